@@ -8,10 +8,9 @@ import { encodeMessage, maxMessageBytes } from '../../shared/protocol/messages.t
 export function writeReport(report: Report, maxBytes = maxMessageBytes): Uint8Array {
   const encode = (whole: Report) => encodeMessage('report', forEarlierCoordinators(whole));
   let bytes = encode(report);
+  if (bytes.byteLength <= maxBytes) return bytes;
   let sections = report.sections;
-  const names = namesBySize(report);
-  for (const name of names) {
-    if (bytes.byteLength <= maxBytes) break;
+  for (const name of namesBySize(report)) {
     const section = sections[name];
     const failed = {
       kind: 'failed' as const,
@@ -22,6 +21,7 @@ export function writeReport(report: Report, maxBytes = maxMessageBytes): Uint8Ar
     };
     sections = { ...sections, [name]: failed };
     bytes = encode({ ...report, sections });
+    if (bytes.byteLength <= maxBytes) break;
   }
   return bytes;
 }
