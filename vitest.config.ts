@@ -44,8 +44,8 @@ const slowTests = [
   'test/agent/privileged/{mounts,verbs}/**',
   'test/coordinator/{bus-away,coordinator,full-disk,remedies}.test.ts',
   'test/coordinator/api/{fairness,fuzz}.test.ts',
-  'test/coordinator/{cli/what-if,core/laws,core/what-if/simulate,store/crash}.test.ts',
-  'test/coordinator/link/{answer-joins,bus-authority,nats-server}.test.ts',
+  'test/coordinator/{cli/what-if,cli/what-if/size-limits,core/laws,core/what-if/simulate,store/crash}.test.ts',
+  'test/coordinator/link/{bus-authority,join-server,nats-server}.test.ts',
   'test/shared/runtime/{lifecycle,nats-bus,run-command}.test.ts',
   'test/simulation/**',
 ];

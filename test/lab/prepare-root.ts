@@ -40,27 +40,29 @@ function hostsTable(record: LabRecord): string {
 const watchScript = `set -u
 shopt -s nullglob
 exec {nothing}<> <(:)
-declare -A kernel seen
+declare -A kernel number seen
 for disk in /dev/vd?; do
-  kernel[$disk]=$(readlink --canonicalize "/sys/dev/block/$(stat --format %Hr:%Lr "$disk")")
+  number[$disk]=$(stat --format %Hr:%Lr "$disk")
+  kernel[$disk]=$(readlink --canonicalize "/sys/dev/block/\${number[$disk]}")
 done
-is_mounted() {
-  local file number
-  for file in "\${kernel[$1]}/dev" "\${kernel[$1]}"/*/dev; do
-    read -r number <"$file" || continue
-    [[ "\${mounts[*]}" != *" $number "* ]] || return 0
+has_mounted_partition() {
+  local file partition
+  for file in "\${kernel[$1]}"/loop*/dev; do
+    read -r partition <"$file" || continue
+    [[ $mounts != *" $partition "* ]] || return 0
   done
   return 1
 }
 while :; do
   changed=
+  mounts=$(</proc/self/mountinfo)
   for disk in "\${!kernel[@]}"; do
+    [[ $mounts != *" \${number[$disk]} "* ]] || continue
     read -ra counts <"\${kernel[$disk]}/stat" || continue
-    partitions=("\${kernel[$disk]}"/*/partition)
+    partitions=("\${kernel[$disk]}"/loop*/partition)
     state="\${counts[4]} \${partitions[*]}"
     [ "$state" != "\${seen[$disk]-}" ] || continue
-    mapfile -t mounts </proc/self/mountinfo
-    is_mounted "$disk" || { seen[$disk]=$state; changed=yes; }
+    has_mounted_partition "$disk" || { seen[$disk]=$state; changed=yes; }
   done
   [ -z "$changed" ] || /bin/sh /etc/lab-disks || seen=()
   read -rt 0.3 -u "$nothing"

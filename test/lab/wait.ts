@@ -1,8 +1,9 @@
 // Polls states of the kernel and systemd that have no notification.
 import { setTimeout as delay } from 'node:timers/promises';
 import { MortarError } from '../../shared/lib/errors.ts';
+import { pollingPause } from '../support/polling-pause.ts';
 
-/** Polling interval: short compared to a server's boot (1 s), long compared to one check (a few ms). */
+/** The shortest pause: short compared to a server's boot (1 s), long compared to one check (a few ms). */
 const betweenLooksMs = 20;
 
 /**
@@ -13,14 +14,15 @@ export async function waitFor<T extends NonNullable<unknown>>(
   timeoutMs: number,
   look: () => Promise<T | null | false> | T | null | false,
 ): Promise<T> {
-  const endMs = performance.now() + timeoutMs;
+  const beganAt = performance.now();
   for (;;) {
     const seen = await look();
     if (seen !== null && seen !== false) return seen;
-    if (performance.now() > endMs) {
+    const waitedMs = performance.now() - beganAt;
+    if (waitedMs > timeoutMs) {
       throw new MortarError('command-timed-out', `waited ${timeoutMs} ms in vain for ${what}`);
     }
-    await delay(betweenLooksMs);
+    await delay(pollingPause(waitedMs, betweenLooksMs));
   }
 }
 

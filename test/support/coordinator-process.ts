@@ -9,12 +9,13 @@ import { exchange } from '../../coordinator/cli/exchange.ts';
 import { findNatsServer } from '../../packaging/nats-server.ts';
 import { present } from '../../shared/lib/assert.ts';
 import { MortarError } from '../../shared/lib/errors.ts';
+import { pollingPause } from './polling-pause.ts';
 
 const fromSources = [process.execPath, join(import.meta.dirname, '../../coordinator/main.ts')];
 
 /** Operations that take a second on an idle machine may take tens of seconds on a busy one. */
 const waitLimitMs = 120_000;
-const askEveryMs = 100;
+const leastPauseMs = 100;
 
 /** A response of the API. The expectations of a test check the fields that it uses. */
 // biome-ignore lint/suspicious/noExplicitAny: the API's own tests hold its answers against their schemas
@@ -26,7 +27,7 @@ export interface Api {
   /** Whether `path` exists. */
   has(path: string): Promise<boolean>;
   send<T = Answer>(method: string, path: string, body?: unknown): Promise<{ status: number; body: T }>;
-  /** Calls `question` every 100 ms until the result is neither null nor false, and returns it. */
+  /** Calls `question` until the result is neither null nor false, and returns it. */
   until<T extends NonNullable<unknown>>(
     what: string,
     question: () => Promise<T | null | false>,
@@ -83,16 +84,16 @@ export function createCoordinatorProcess(options: CoordinatorOptions): Coordinat
       return { status, body: JSON.parse(text) as never };
     },
     async until(what, question, limitMs = waitLimitMs) {
-      const deadline = performance.now() + limitMs;
+      const beganAt = performance.now();
       let lastError: unknown;
-      while (performance.now() < deadline) {
+      while (performance.now() - beganAt < limitMs) {
         try {
           const answer = await question();
           if (answer !== null && answer !== false) return answer;
         } catch (error) {
           lastError = error;
         }
-        await sleep(askEveryMs);
+        await sleep(pollingPause(performance.now() - beganAt, leastPauseMs));
       }
       throw new MortarError('command-timed-out', `waited ${limitMs} ms for ${what}`, { cause: lastError });
     },
