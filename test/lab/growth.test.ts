@@ -103,6 +103,8 @@ for (const distribution of distributions) {
           ]),
         );
         await writer.sh(`umount ${mountPoint}`);
+        // Its plans would hold up the volumes of later tests, which fill its disks.
+        await mortar.send('PUT', `/v1/volumes/${name}/policy`, { ...policy, mode: 'off' });
       },
     );
 

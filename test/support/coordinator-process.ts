@@ -40,7 +40,7 @@ export interface CoordinatorProcess extends Api {
   readonly url: string;
   /** The current process, or the last one. */
   process(): ChildProcess;
-  /** Resolves when it responds. */
+  /** Resolves when it responds. Throws with its last output if it ends before that. */
   start(): Promise<void>;
   /** Stops it (with SIGTERM by default) and resolves when it is gone. */
   stop(signal?: NodeJS.Signals): Promise<void>;
@@ -106,10 +106,20 @@ export function createCoordinatorProcess(options: CoordinatorOptions): Coordinat
       const [file, ...args] = [...dyingWithThis, ...(options.program ?? fromSources), '--config', config];
       const env = { ...process.env, ...options.environment };
       // A separate process group: Ctrl-C in a terminal only reaches this process, which then stops the coordinator.
-      child = spawn(file as string, args, { stdio: ['ignore', 'pipe', 'pipe'], env, detached: true });
-      child.stdout?.pipe(log);
-      child.stderr?.pipe(log);
-      await coordinator.until('the coordinator to answer', () => coordinator.has('/readyz'));
+      const started = spawn(file as string, args, { stdio: ['ignore', 'pipe', 'pipe'], env, detached: true });
+      child = started;
+      let lastOutput = '';
+      let hasEnded = false;
+      started.once('close', () => (hasEnded = true));
+      for (const output of [started.stdout, started.stderr]) {
+        output.on('data', (chunk: Buffer) => (lastOutput = chunk.toString())).pipe(log);
+      }
+      await coordinator.until(
+        'the coordinator to answer',
+        async () => hasEnded || coordinator.has('/readyz'),
+      );
+      if (hasEnded)
+        throw new MortarError('command-failed', `the coordinator has ended: ${lastOutput.trim()}`);
     },
     async stop(signal = 'SIGTERM') {
       isWanted = false;
