@@ -50,10 +50,13 @@ describe.skipIf(missingForBrowser() !== null).each(looks)('an operator %s', (_, 
     await passTime();
     await page.getByText('Changes are frozen').waitFor();
     expect(state().intent).toMatchObject({ isFrozen: true, freezeReason: 'new switch' });
+    await page.getByText('Cannot be approved now').waitFor();
+    expect(await page.getByRole('button', { name: 'Approve' }).count()).toBe(0);
     await press(page, 'Resume changes');
     await passTime();
     await page.getByText('Changes are frozen').waitFor({ state: 'detached' });
     expect(state().intent.isFrozen).toBe(false);
+    await page.getByRole('button', { name: 'Approve' }).waitFor();
   });
 
   test('finds a brick from every screen with the key /', async () => {

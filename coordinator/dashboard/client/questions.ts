@@ -91,8 +91,8 @@ export const questions = {
   history: (name: string, filters: Filters) =>
     question<HistoryView>(`/v1/volumes/${encode(name)}/history`, filters, ['volumes']),
   plans: (filters: Filters) => question<Listed<ListedPlan>>('/v1/plans', filters, ['plans']),
-  /** Without its journal, which can be long and has its own list. */
-  plan: (id: string) => question<PlanView>(`/v1/plans/${encode(id)}`, { limit: 1 }, ['plans']),
+  /** Without its journal, which can be long and has its own list. Its obstacle changes with the findings. */
+  plan: (id: string) => question<PlanView>(`/v1/plans/${encode(id)}`, { limit: 1 }, ['plans', 'findings']),
   maintenance: () => question<{ maintenance: MaintenanceView | null }>('/v1/maintenance', {}, ['health']),
   notified: () =>
     question<{ items: readonly ListedTarget[] }>('/v1/notifications', {}, ['findings', 'health', 'journal']),

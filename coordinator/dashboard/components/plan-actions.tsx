@@ -1,24 +1,16 @@
 // The actions for a plan, depending on its status.
 import type { PlanSummary } from '../../api/views/plan-view.ts';
+import { questions } from '../client/questions.ts';
 import { linkTo } from '../client/route.ts';
+import { useAnswer } from '../client/use-answer.ts';
 import { Action } from './action.tsx';
 
-interface Props {
-  readonly plan: PlanSummary;
-  /** Whether an approval would be refused now. */
-  readonly isBlocked?: boolean;
-}
-
-/** An approval includes the hash of the plan, so no other version can be approved by mistake. */
-export function PlanActions({ plan: { id, hash, status, purpose }, isBlocked = false }: Props) {
+export function PlanActions({ plan }: { plan: PlanSummary }) {
+  const { id, status, purpose } = plan;
   const path = `/v1/plans/${encodeURIComponent(id)}`;
   return (
     <p class="actions">
-      {status === 'proposed' && !isBlocked && (
-        <Action path={`${path}/approve`} body={{ hash }} weight="main">
-          Approve
-        </Action>
-      )}
+      {status === 'proposed' && <Approve plan={plan} path={path} />}
       {status === 'running' && <Action path={`${path}/pause`}>Pause</Action>}
       {status === 'paused' && (
         <Action path={`${path}/resume`} weight="main">
@@ -30,7 +22,23 @@ export function PlanActions({ plan: { id, hash, status, purpose }, isBlocked = f
           Cancel plan
         </Action>
       )}
-      {location.hash !== linkTo('plans', id) && <a href={linkTo('plans', id)}>View plan</a>}
+      {!isShown(plan) && <a href={linkTo('plans', id)}>View plan</a>}
     </p>
   );
+}
+
+/** An approval includes the hash of the plan, so no other version can be approved by mistake. */
+function Approve({ plan, path }: { plan: PlanSummary; path: string }) {
+  const obstacle = useAnswer(questions.plan(plan.id)).value?.obstacle ?? null;
+  // The screen of the plan has a sentence with the obstacle.
+  if (obstacle !== null) return isShown(plan) ? null : <span title={obstacle}>Cannot be approved now</span>;
+  return (
+    <Action path={`${path}/approve`} body={{ hash: plan.hash }} weight="main">
+      Approve
+    </Action>
+  );
+}
+
+function isShown({ id }: PlanSummary): boolean {
+  return location.hash === linkTo('plans', id);
 }

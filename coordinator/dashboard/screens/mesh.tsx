@@ -63,7 +63,9 @@ function Conclusions({ mesh: { conclusions, conclusionCount } }: { mesh: MeshVie
     <>
       {conclusions.map(({ code, subject, sentence }) => (
         <article key={`${code} ${subject} ${sentence}`} class="card">
-          <p class="sentence">{sentence}</p>
+          <p class="sentence">
+            <Linked text={sentence} />
+          </p>
           <p class="fine">
             <a href={linkTo('findings', null, { code })}>{code}</a>
           </p>

@@ -43,7 +43,7 @@ export function PlanScreen({ name }: { name: string }) {
               <Linked text={`Cannot be approved now: ${plan.obstacle}`} />
             </p>
           )}
-          <PlanActions plan={plan} isBlocked={plan.obstacle !== null} />
+          <PlanActions plan={plan} />
           <Section title="Reasons">
             <ul class="reasons">
               {plan.reasons.map((reason) => (
