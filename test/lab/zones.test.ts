@@ -95,7 +95,7 @@ describeLab('growth over two zones of unlike servers', () => {
     await setPolicy(policyFor('plan', 4, 'layout'));
     await blockedBy('the stopped peer', [
       'glusterd on gluster4 does not respond',
-      expect.stringContaining('gluster1 sees gluster4 as disconnected'),
+      expect.stringMatching(/gluster1[\w, ]* sees? gluster4 as disconnected/),
     ]);
     const preview = await mortar.send('POST', `/v1/volumes/${name}/plans`, { goal: 'grow' });
     expect(preview.body).toMatchObject({ plan: null, decision: { kind: 'blocked' } });

@@ -6,10 +6,11 @@ import type { PlanRecord } from '../../../shared/model/plan.ts';
 import { type ClusterServer, serverNamed } from '../cluster/cluster.ts';
 import { describeUnread, hiddenVolumes, unreadOn } from '../cluster/unread.ts';
 import { listed } from '../cluster/wording.ts';
+import { describeDisconnected } from '../membership/disconnected.ts';
 import { gatherEvidence } from '../membership/mesh/evidence.ts';
 import { unreachablePairs } from '../membership/mesh/unreachable-pairs.ts';
 import { findNameProblems } from '../membership/name-problems.ts';
-import { findDisconnected, type PoolMember } from '../membership/pool.ts';
+import type { PoolMember } from '../membership/pool.ts';
 import { closedOf, type GateName, type Gates, gateTable } from './gate-table.ts';
 import { describeFullStores, isStoreFull } from './glusterd-store.ts';
 import type { Asked } from './observations.ts';
@@ -42,7 +43,7 @@ export const poolGates: Gates<GateName<'pool'>, PoolQuestion> = {
   'peers-connected': ({ members }) => {
     const unread = unreadOn(serversAmong(members), 'peer');
     const problems = new Set([
-      ...findDisconnected(members).values(),
+      ...describeDisconnected(members),
       ...unread.map(({ server, entry }) => describeUnread(server.name, entry)),
     ]);
     return problems.size === 0 ? null : listed([...problems]);
@@ -50,8 +51,11 @@ export const poolGates: Gates<GateName<'pool'>, PoolQuestion> = {
 
   'ports-reachable': ({ cluster, members }) => {
     const staying = new Set(members.flatMap(({ server }) => server?.name ?? []));
+    const byTarget = Map.groupBy(unreachablePairs(cluster, staying), ({ to, port }) => `${to}:${port}`);
     const ways = [
-      ...unreachablePairs(cluster, staying).map(({ from, to, port }) => `${from} cannot reach ${to}:${port}`),
+      ...[...byTarget].map(
+        ([target, pairs]) => `${listed(pairs.map(({ from }) => from))} cannot reach ${target}`,
+      ),
       // The address belongs to another machine.
       ...gatherEvidence(cluster).misled.flatMap(({ observer, name, address }) =>
         staying.has(observer) && staying.has(name) ? [`${observer} resolves ${name} to ${address}`] : [],

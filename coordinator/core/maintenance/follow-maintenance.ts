@@ -8,9 +8,10 @@ import type { ServerName } from '../../../shared/model/names.ts';
 import { brickSpec, bricksOf, type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
 import { freshBeatMs, type State } from '../cluster/state.ts';
 import { atTime } from '../cluster/wording.ts';
+import { findDisconnected } from '../membership/disconnected.ts';
 import { gatherEvidence } from '../membership/mesh/evidence.ts';
 import { isServing } from '../membership/mesh/find-gone.ts';
-import { findDisconnected, poolWith } from '../membership/pool.ts';
+import { poolWith } from '../membership/pool.ts';
 import { foreseeOutage, pendingHeals } from './foresee-outage.ts';
 
 /** How long a server must be healthy before the next one may go down: its services start one after another. */

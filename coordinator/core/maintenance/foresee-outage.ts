@@ -136,18 +136,20 @@ function whyOrdered(state: State, now: number): string[] {
 
 function describeDegraded(volume: ClusterVolume, sets: readonly SharedSet[], server: string): string[] {
   const own = sets.filter((each) => each.volume === volume && whyLost(each).length === 0);
-  const words = own.map(({ set, left }) => {
+  const byState = Map.groupBy(own, ({ set, left }) => {
     const up = left.filter(({ isUp }) => isUp === true);
     const spares = Math.min(
       toleratedLosses(volume.volume, up),
       up.length - neededBricks(volume.volume, false),
     );
     const risk = spares > 0 ? '' : ', and one more failure would take it offline';
-    return `subvolume ${set.index + 1} will have ${up.length} of ${set.bricks.length} bricks${risk}`;
+    return `will have ${up.length} of ${set.bricks.length} bricks${risk}`;
   });
-  return words.length === 0
-    ? []
-    : [`while ${server} is offline, ${volume.volume.name} will be degraded: ${listed(words)}`];
+  return [...byState].map(([words, alike]) => {
+    const numbers = listed(alike.map(({ set }) => `${set.index + 1}`));
+    const subject = `${alike.length === 1 ? 'subvolume' : 'each of the subvolumes'} ${numbers}`;
+    return `while ${server} is offline, ${volume.volume.name} will be degraded: ${subject} ${words}`;
+  });
 }
 
 /** Mounted volumes continue to work; only new mounts need the server that they name. */

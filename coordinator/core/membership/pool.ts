@@ -2,7 +2,7 @@
 // even members without a brick of it and those without a reporting agent.
 
 import { compareText } from '../../../shared/lib/compare-text.ts';
-import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
+import { memoizeLast } from '../../../shared/lib/memoize.ts';
 import type { Gluster } from '../../../shared/model/gluster.ts';
 import type { PeerUuid, ServerName } from '../../../shared/model/names.ts';
 import type { Cluster, ClusterServer, ClusterVolume } from '../cluster/cluster.ts';
@@ -125,62 +125,4 @@ export function membersListedBy(gluster: Gluster): ReadonlySet<PeerUuid> {
 /** The state of peers that a glusterd does not see as connected members, by their UUID. */
 export function doubtsOf(gluster: Gluster): ReadonlyMap<PeerUuid, string> {
   return rosterOf(gluster).doubts;
-}
-
-/**
- * Why each member is not connected, in one sentence. Members without an entry are connected to all other online members, in both
- * directions. Both are checked because a firewall may drop only one.
- */
-export const findDisconnected = memoize((pool: readonly PoolMember[]): ReadonlyMap<PeerUuid, string> => {
-  const reasons = createReasons(pool);
-  const places = new Map(pool.map(({ uuid }, at) => [uuid, at]));
-  const missing = new Map<ReadonlySet<PeerUuid>, readonly number[]>();
-  for (const [own, { server, name }] of pool.entries()) {
-    if (server?.isFresh !== true || server.gluster === null) continue;
-    const { uuids, doubts } = rosterOf(server.gluster);
-    const unlisted = missing.get(uuids) ?? placesOutside(uuids, pool);
-    missing.set(uuids, unlisted);
-    for (const [uuid, how] of doubts) {
-      const at = places.get(uuid);
-      if (at !== undefined && at !== own) reasons.add(own, at, (peer) => `${name} sees ${peer} as ${how}`);
-    }
-    for (const at of unlisted) reasons.add(own, at, (peer) => `${name} does not have ${peer} in its pool`);
-  }
-  return reasons.all();
-});
-
-function placesOutside(uuids: ReadonlySet<PeerUuid>, pool: readonly PoolMember[]): number[] {
-  return pool.flatMap(({ uuid }, at) => (uuids.has(uuid) ? [] : [at]));
-}
-
-/**
- * Keeps one reason for each member, from the first other member in the pool's order. What that one reports about the member comes before
- * what the member reports about it.
- */
-function createReasons(pool: readonly PoolMember[]) {
-  const found = new Map<
-    number,
-    { readonly other: number; readonly own: boolean; readonly sentence: string }
-  >();
-  const note = (member: number, other: number, own: boolean, sentence: () => string): void => {
-    const first = found.get(member);
-    if (first !== undefined && (first.other < other || (first.other === other && !first.own))) return;
-    found.set(member, { other, own, sentence: sentence() });
-  };
-  return {
-    /** `observer` does not see `subject` as connected; both are indices in the pool. */
-    add(observer: number, subject: number, describe: (peer: string) => string): void {
-      const sentence = () => describe(pool[subject]?.name ?? '');
-      note(subject, observer, false, sentence);
-      note(observer, subject, true, sentence);
-    },
-    all(): ReadonlyMap<PeerUuid, string> {
-      return new Map(
-        pool.flatMap(({ uuid }, at) => {
-          const reason = found.get(at);
-          return reason === undefined ? [] : [[uuid, reason.sentence] as const];
-        }),
-      );
-    },
-  };
 }

@@ -5,7 +5,7 @@ import { isBlankDisk } from '../../../shared/model/slot.ts';
 import { unusedOverhead } from '../cluster/brick-space.ts';
 import { brickSpec, type ClusterBrick, type ClusterSlot } from '../cluster/cluster.ts';
 import { inPercent } from '../cluster/wording.ts';
-import { findDisconnected } from '../membership/pool.ts';
+import { findDisconnected } from '../membership/disconnected.ts';
 import { freeFor } from './brick-set.ts';
 import {
   type PlacementGround,

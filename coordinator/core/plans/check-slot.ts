@@ -13,7 +13,8 @@ import {
   type ClusterVolume,
 } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
-import { findDisconnected, type PoolMember } from '../membership/pool.ts';
+import { findDisconnected } from '../membership/disconnected.ts';
+import type { PoolMember } from '../membership/pool.ts';
 import { broken, type Violation } from './violation.ts';
 
 export interface NewBrick {

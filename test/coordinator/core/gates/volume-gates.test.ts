@@ -83,6 +83,16 @@ test.each<[string, () => string[], string[]]>([
     ['gluster1 cannot reach gluster2:24007'],
   ],
   [
+    'a port that the probes of several servers find closed',
+    () => {
+      const views = meshViews(['gluster1', 'gluster2', 'gluster3'], (from, to) =>
+        from !== to && to === 'gluster2' ? unreachable(1) : {},
+      );
+      return closed(clusterWith(), { rest: { views } });
+    },
+    ['gluster1 and gluster3 cannot reach gluster2:24007'],
+  ],
+  [
     'a peer that one server sees as disconnected, although the other way is fine',
     () =>
       closed(clusterWith(), {

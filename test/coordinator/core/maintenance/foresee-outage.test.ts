@@ -115,6 +115,17 @@ test.each<[string, ClusterSpec, StateSpec, RegExp]>([
   expect(foresee(cluster, spec).obstacles).toEqual([expect.stringMatching(sentence)]);
 });
 
+test('subvolumes that are degraded in the same way share one sentence', () => {
+  const bricks = [...on(1, 2, 3), ...[1, 2, 3].map((n) => `gluster${n}:b2/films`)];
+  const cluster = {
+    servers: alikeServers(3, { b1: {}, b2: {} }),
+    volumes: { films: { ...replica3, bricks } },
+  };
+  expect(foresee(cluster).effects).toEqual([
+    'while gluster2 is offline, films will be degraded: each of the subvolumes 1 and 2 will have 2 of 3 bricks, and one more failure would take it offline',
+  ]);
+});
+
 test('a server that can be spared may go, and it says what that means', () => {
   expect(foresee(clusterWith(replica3))).toEqual({
     obstacles: [],

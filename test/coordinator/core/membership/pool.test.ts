@@ -1,7 +1,11 @@
 // Who belongs to a volume's pool, and who is not a connected member of it, by what each glusterd lists.
 import { expect, test } from 'vitest';
 import type { Cluster, ClusterServer, ClusterVolume } from '../../../../coordinator/core/cluster/cluster.ts';
-import { findDisconnected, poolOf } from '../../../../coordinator/core/membership/pool.ts';
+import {
+  describeDisconnected,
+  findDisconnected,
+} from '../../../../coordinator/core/membership/disconnected.ts';
+import { poolOf } from '../../../../coordinator/core/membership/pool.ts';
 import type { Gluster, Peer } from '../../../../shared/model/gluster.ts';
 import type { PeerUuid, ServerName } from '../../../../shared/model/names.ts';
 
@@ -73,4 +77,12 @@ test.each([
   ['no server that the same list shows as connected after all', { a: ['!b', 'b'], b: ['a'] }, {}],
 ])('not connected is: %s', (_, lists, problems) => {
   expect(Object.fromEntries(findDisconnected(poolFor(lists)))).toEqual(problems);
+});
+
+test.each([
+  [{ a: ['b', '!c'], b: ['a', '!c'], '~c': ['a', 'b'] }, ['a and b see c as disconnected']],
+  [{ a: ['b', '!c'], b: ['a', '?c'], '~c': [] }, ['a sees c as disconnected', 'b sees c as "Peer Rejected"']],
+  [{ a: ['b', 'c', 'd'], b: ['a', 'c'], c: ['a', 'b'] }, ['b and c do not have d in their pool']],
+])('members that see a peer in the same way share one sentence: %j', (lists, sentences) => {
+  expect(describeDisconnected(poolFor(lists))).toEqual(sentences);
 });
