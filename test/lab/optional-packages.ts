@@ -23,11 +23,17 @@ cp "$2"/archives/*.deb "$2/root/mnt"
 # Python compiles what it needs. Compiling everything would take most of the time.
 mount --bind /bin/true "$2/root/usr/bin/py3compile"
 # Some packages are only unpacked when others are set up, which takes a second run.
-install='dpkg --force-unsafe-io --skip-same-version --install /mnt/*.deb'
-DEBIAN_FRONTEND=noninteractive chroot "$2/root" sh -c "$install || $install; dpkg --configure --pending"
-umount --recursive "$2/root"`;
+install='dpkg --force-unsafe-io --install'
+DEBIAN_FRONTEND=noninteractive chroot "$2/root" sh -c \\
+  "$install /mnt/*.deb || $install --skip-same-version /mnt/*.deb; dpkg --configure --pending"
+umount --recursive "$2/root"
+# The layer marks removed files with devices, which cannot be copied over the image.
+find "$2/layer" -type c -delete`;
 
-/** Returns a bind for `createLab` with the packages `names`, for `installOptional`. */
+/**
+ * Returns a bind for `createLab` with the packages `names`, for `installOptional`. Those that the image has are installed again, which restores
+ * the files that its recipe removes.
+ */
 export async function provideOptional(distribution: Distribution, names: readonly string[]): Promise<Bind> {
   const image = await provideImage(distribution, () => undefined);
   const key = createHash('sha256')
@@ -67,7 +73,8 @@ async function download(image: string, building: string, names: readonly string[
   };
   const apt = ['apt-get', ...Object.entries(settings).flatMap(([key, value]) => ['-o', `${key}=${value}`])];
   await mustRun([...apt, 'update']);
-  await mustRun([...apt, 'install', '--yes', '--no-install-recommends', '--download-only', ...names]);
+  const options = ['--yes', '--no-install-recommends', '--download-only', '--reinstall'];
+  await mustRun([...apt, 'install', ...options, ...names]);
 }
 
 /** Installs the packages of the bind on `server`, and starts `units` as their installation would. */
