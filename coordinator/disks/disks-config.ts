@@ -32,6 +32,14 @@ export const DisksConfig = Type.Object(
       'x-kind': 'bytes',
       description: 'the size of a new disk, such as "500GiB", at least 512 MiB',
     }),
+    /** Default: `size`, because not every provider can enlarge a disk in use. */
+    max_size: Type.Optional(
+      Type.Integer({
+        minimum: leastBytes,
+        'x-kind': 'bytes',
+        description: 'the size up to which disks are enlarged, such as "2TiB", at least 512 MiB',
+      }),
+    ),
     per_server: Type.Integer({ minimum: 1, maximum: 64, default: 4 }),
     /** In the currency of the provider. */
     monthly_cost: Type.Optional(Type.Number({ minimum: 0 })),

@@ -8,7 +8,7 @@ import type { DiskProvider } from './provider.ts';
 
 const periodMs = 5 * minuteMs;
 
-export type DiskLimits = Pick<DiskSupply, 'sizeBytes' | 'disksPerServer' | 'monthlyCost' | 'volumeGroup'>;
+export type DiskLimits = Omit<DiskSupply, 'listed' | 'problem'>;
 
 export interface SupplyWatch {
   supply(): DiskSupply;

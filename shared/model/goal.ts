@@ -86,8 +86,14 @@ export const Goal = Type.Union([
   }),
   /** Formats and mounts a declared disk before it is needed. */
   Type.Object({ kind: Type.Literal('prepare-disk'), server: ServerName, mountPoint: AbsolutePath }),
-  /** Creates disks for the expansion of a volume without free slots. */
-  Type.Object({ kind: Type.Literal('add-disks'), ...OfVolume }),
+  /** Creates disks for a volume without free slots, or enlarges those under its bricks. */
+  Type.Object({
+    kind: Type.Literal('add-disks'),
+    volume: VolumeName,
+    /** Null for a declared volume that does not exist yet. */
+    volumeId: Nullable(VolumeId),
+    isEnlarging: Type.Optional(Type.Boolean()),
+  }),
   /** Enlarges a disk that Mortar has created. Removes it if the size is null. */
   Type.Object({
     kind: Type.Literal('change-disk'),
@@ -139,9 +145,10 @@ export function volumesOf(goal: Goal): { readonly volume: VolumeName; readonly v
     case 'rebalance':
     case 'set-options':
     case 'set-shares':
-    case 'add-disks':
     case 'geo-replicate':
       return [{ volume: goal.volume, volumeId: goal.volumeId }];
+    case 'add-disks':
+      return goal.volumeId === null ? [] : [{ volume: goal.volume, volumeId: goal.volumeId }];
     case 'retire':
       return goal.volumes;
     case 'form-pool':
@@ -175,7 +182,7 @@ export function describeGoal(goal: Goal): string {
     case 'prepare-disk':
       return `prepare the disk of ${goal.server} for ${goal.mountPoint}`;
     case 'add-disks':
-      return `create disks for ${goal.volume}`;
+      return goal.isEnlarging ? `enlarge the disks of ${goal.volume}` : `create disks for ${goal.volume}`;
     case 'change-disk':
       return goal.sizeBytes === null
         ? `remove the disk of ${goal.server} for ${goal.mountPoint}`

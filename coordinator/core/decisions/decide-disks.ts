@@ -1,9 +1,8 @@
-// Decides whether the disk provider creates disks for a volume that needs bricks and has no free slot. The mode of the volume's policy
-// applies as for bricks: `auto` creates them, `plan` proposes them.
+// Decides whether the disk provider creates or enlarges disks for a volume that needs space and has no free slot. The mode of the volume's
+// policy applies as for bricks: `auto` runs the plan, `plan` proposes it.
 import { hourMs } from '../../../shared/lib/time.ts';
-import type { PlanRecord } from '../../../shared/model/plan.ts';
 import { atTime } from '../cluster/wording.ts';
-import { isFromClockAhead, lastRefusal, plansFor, refusalMs } from '../growth/past-growths.ts';
+import { lastDiskFailure, lastRefusal, refusalMs } from '../growth/past-growths.ts';
 import { planDisks } from '../growth/plan-disks.ts';
 import type { GrowthPlan, planGrowth } from '../growth/plan-growth.ts';
 import { type Answer, describeCrossing, type Question } from './question.ts';
@@ -39,7 +38,12 @@ export function decideDisks(
     const why = `${refusal.plan.id} was cancelled by ${refusal.cancelledBy} and is not proposed again until ${atTime(endsAt)}. To propose it now: mortar grow ${volume.volume.name}`;
     return without(why, endsAt);
   }
-  const failure = lastFailure(question);
+  const isEnlarging = plan.goal.isEnlarging ?? false;
+  const failure = lastDiskFailure(state, volume.volume, {
+    now: cluster.now,
+    withinMs: afterFailureMs,
+    isEnlarging,
+  });
   if (failure !== undefined && !isKnown) {
     const endsAt = (failure.endedAt ?? 0) + afterFailureMs;
     return without(
@@ -48,16 +52,10 @@ export function decideDisks(
     );
   }
   const isAuto = policy.mode === 'auto';
-  const deed = isAuto ? 'creates disks for it' : 'would create disks for it and is pending approval';
+  const [verb, what] = isEnlarging ? ['enlarge', 'its disks'] : ['create', 'disks for it'];
+  const deed = isAuto ? `${verb}s ${what}` : `would ${verb} ${what} and is pending approval`;
   return {
     ...{ ...common, kind: isAuto ? 'growing' : 'proposed', reasons: plan.reasons, plan },
     sentence: `${crossing}, and no slot is free: ${plan.id} ${deed}`,
   };
-}
-
-function lastFailure({ state, cluster: { now }, volume }: Question): PlanRecord | undefined {
-  return plansFor(state, volume.volume)
-    .filter(({ plan, status }) => plan.goal.kind === 'add-disks' && status === 'failed')
-    .filter(({ endedAt }) => (endedAt ?? 0) + afterFailureMs > now)
-    .find(({ endedAt }) => !isFromClockAhead(endedAt ?? 0, now, afterFailureMs));
 }

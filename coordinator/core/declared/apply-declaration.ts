@@ -48,7 +48,8 @@ type Turn =
   | { readonly kind: 'wait'; readonly sentence: string | null; readonly until?: number }
   | { readonly kind: 'rest'; readonly until: number };
 
-function turnOf(state: State, cluster: Cluster, { request, subject }: DeclaredWork): Turn {
+function turnOf(state: State, cluster: Cluster, work: DeclaredWork): Turn {
+  const { request, subject } = work;
   if (request === null) return { kind: 'wait', sentence: null };
   const held = whyHeldBack(state, cluster, request, subject);
   if (held !== null) return held;
@@ -62,6 +63,9 @@ function turnOf(state: State, cluster: Cluster, { request, subject }: DeclaredWo
   const preview = previewIn(state, cluster, request);
   if ('notFound' in preview) return { kind: 'wait', sentence: preview.notFound };
   const { decision, plan } = preview;
+  if (request.kind === 'create-volume' && decision.kind === 'no-room' && state.diskSupply !== undefined) {
+    return turnOf(state, cluster, { ...work, request: { kind: 'add-disks', volume: request.volume } });
+  }
   if (decision.kind !== 'proposed' || plan === null) return { kind: 'wait', sentence: decision.sentence };
   const record = state.plans.get(plan.id) ?? proposePlan(plan);
   return { kind: 'start', record: startPlan(record, 'declaration', cluster.now) };

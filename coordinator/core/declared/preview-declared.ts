@@ -10,7 +10,10 @@ import type { Cluster } from '../cluster/cluster.ts';
 import { serverNamed } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
 import type { State } from '../cluster/state.ts';
+import { declaredVolume } from '../goals/create-volume-goal.ts';
 import { previewIn } from '../goals/goal-rules.ts';
+import { notOnePool, planFirstDisks } from '../goals/plan-first-disks.ts';
+import { type NewDisk, withDisks, withProvided } from '../growth/disks-to-be.ts';
 import { proposePlan } from '../plans/propose-plan.ts';
 import { viewCluster } from '../view/view-cluster.ts';
 import { type DeclaredWork, declaredWork } from './declared-work.ts';
@@ -35,45 +38,93 @@ export interface DeclaredPreview {
   readonly hash: string;
 }
 
+/** The state and its view after the pieces so far. */
+interface Outlook {
+  readonly state: State;
+  readonly cluster: Cluster;
+  /** The first volume that needs new disks; null if none does. */
+  readonly awaitsDisks: string | null;
+}
+
 /** The preview of the declaration in `state`, at `now` (ms since 1970). */
 export function previewDeclared(state: State, now: number): DeclaredPreview {
   const cluster = viewCluster(state, now);
-  const plans = new Map(state.plans);
+  let outlook: Outlook = { state, cluster, awaitsDisks: null };
   const pieces: DeclaredPiece[] = [];
   const problems: DeclarationProblem[] = [];
   for (const work of declaredWork(state, cluster)) {
     problems.push(...work.obstacles);
-    const piece = pieceOf({ ...state, plans }, cluster, work, problems);
+    const { disks, ...found } = pieceOf(outlook, work, problems);
+    const { awaitsDisks } = outlook;
+    // Bricks are placed only when the disks have appeared, with their real sizes.
+    const isLater = awaitsDisks !== null && work.request?.kind === 'create-volume';
+    const piece = isLater
+      ? { ...found, plan: null, waitsFor: [`the disks of ${awaitsDisks} come first`] }
+      : found;
     pieces.push(piece);
-    if (piece.plan !== null && !plans.has(piece.plan.id)) plans.set(piece.plan.id, proposePlan(piece.plan));
+    outlook =
+      disks === undefined ? withPlan(outlook, piece.plan) : withFirstDisks(outlook, work.subject, disks);
   }
   const declared = state.declaration?.cluster ?? null;
   const hashes = pieces.map(({ subject, plan }) => [subject, plan?.hash ?? null]);
   return { pieces, problems, hash: sha256Hex(canonicalJson({ declared, hashes })) };
 }
 
-/** The approvals that applying the previewed declaration gives. */
+/** The approvals that applying the previewed declaration gives. A plan for disks leaves the places of the volume's bricks open. */
 export function consentsIn({ pieces }: DeclaredPreview): NonNullable<Declaration['consents']> {
-  return pieces.map(({ subject, plan }) => ({ subject, hash: plan?.hash ?? null }));
+  return pieces.map(({ subject, plan }) => ({
+    subject,
+    hash: plan === null || plan.goal.kind === 'add-disks' ? null : plan.hash,
+  }));
+}
+
+function withPlan(outlook: Outlook, plan: Plan | null): Outlook {
+  const { state } = outlook;
+  if (plan === null || state.plans.has(plan.id)) return outlook;
+  return { ...outlook, state: { ...state, plans: new Map(state.plans).set(plan.id, proposePlan(plan)) } };
+}
+
+function withFirstDisks(
+  { state, cluster, awaitsDisks }: Outlook,
+  volume: string,
+  disks: readonly NewDisk[],
+): Outlook {
+  return {
+    state: withProvided(state, disks, cluster.now),
+    cluster: withDisks(cluster, disks),
+    awaitsDisks: awaitsDisks ?? volume,
+  };
 }
 
 function pieceOf(
-  state: State,
-  cluster: Cluster,
+  { state, cluster }: Outlook,
   { request, subject, sentence }: DeclaredWork,
   problems: DeclarationProblem[],
-): DeclaredPiece {
+): DeclaredPiece & { readonly disks?: readonly NewDisk[] } {
   const found = request === null ? null : previewIn(state, cluster, request);
   if (found === null || 'notFound' in found) return { subject, sentence, plan: null, waitsFor: [] };
   const { decision, plan } = found;
   if (decision.kind === 'no-room') {
+    const isSupplied = request?.kind === 'create-volume' && state.diskSupply !== undefined;
+    const declared = isSupplied ? declaredVolume(state, request.volume) : undefined;
+    const disks = declared && planFirstDisks(state, cluster, declared);
+    if (disks?.kind === 'chosen') {
+      return {
+        ...{ subject, sentence: [sentence, ...disks.reasons].join('; '), plan: disks.plan },
+        waitsFor: disks.plan === null ? [notOnePool] : [],
+        disks: disks.steps,
+      };
+    }
+    const noDisks = disks === undefined ? [] : [`no disk is created: ${disks.sentence}`];
+    const why = [decision.sentence, ...noDisks];
     const awaited = awaitedSlots(state, cluster);
-    if (awaited.length > 0) return { subject, sentence, plan, waitsFor: [decision.sentence, ...awaited] };
+    if (awaited.length > 0 || disks?.kind === 'waiting')
+      return { subject, sentence, plan, waitsFor: [...why, ...awaited] };
     const because = decision.candidates.filter(({ verdict }) => verdict !== 'chosen').map(describeSlot);
     const rest = because.length > mostSlots ? [`and ${because.length - mostSlots} more slots`] : [];
     problems.push({
       pointer: pointerOf(state, subject),
-      sentence: [decision.sentence, ...because.slice(0, mostSlots), ...rest].join('; '),
+      sentence: [...why, ...because.slice(0, mostSlots), ...rest].join('; '),
     });
   }
   return { subject, sentence, plan, waitsFor: decision.kind === 'proposed' ? [] : decision.reasons };

@@ -69,6 +69,9 @@ function isAbout({ goal }: Plan, request: PlanRequest): boolean {
       goal.kind === 'prepare-disk' && goal.server === request.server && goal.mountPoint === request.mountPoint
     );
   }
+  if (request.kind === 'add-disks') {
+    return goal.kind === 'add-disks' && goal.volumeId === null && goal.volume === request.volume;
+  }
   const isOfDeclaration = goal.kind === 'create-volume' || goal.kind === 'set-options';
   return isOfDeclaration && 'volume' in request && volumeOf(goal) === request.volume;
 }

@@ -1,23 +1,38 @@
-// The rule of the goal that creates disks for a volume without free slots. The decision when to do so is in core/decisions.
+// The rule of the goal that creates or enlarges disks for a volume without free slots. When to do so is decided in core/decisions, and for a
+// declared volume that does not exist yet in core/declared.
 
-import { type Cluster, volumeById } from '../cluster/cluster.ts';
+import type { VolumeName } from '../../../shared/model/names.ts';
+import { bricksOf, type Cluster, volumeById } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
+import type { State } from '../cluster/state.ts';
 import { noSuchVolume } from '../cluster/unknown-names.ts';
 import { ongoing } from '../execution/concurrent-plans.ts';
+import { closedPoolGates } from '../gates/pool-gates.ts';
 import { closedGrowthGates } from '../gates/volume-gates.ts';
 import { planDisks } from '../growth/plan-disks.ts';
 import { previewGrowth } from '../growth/preview-growth.ts';
 import { poolOf } from '../membership/pool.ts';
+import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
 import { checkSteps } from '../plans/check-steps.ts';
-import type { GoalRule, PlanFor } from '../plans/goal-rule.ts';
+import type { GoalRule, NotFound, PlanFor, Preview } from '../plans/goal-rule.ts';
 import { policyOf } from '../plans/policy-of.ts';
 import { broken, type Violation } from '../plans/violation.ts';
+import { declaredVolume } from './create-volume-goal.ts';
+import { notOnePool, planFirstDisks } from './plan-first-disks.ts';
+
+const otherDisks = 'other disks are needed now; look at the new plan';
 
 export const addDisksGoal: GoalRule<'add-disks'> = {
   preview: (state, cluster, { volume }) =>
-    previewGrowth(state, cluster, volume) ?? { notFound: noSuchVolume(cluster, volume) },
+    previewGrowth(state, cluster, volume) ?? previewFirstDisks(state, cluster, volume),
 
   whyNotNow(state, cluster, { plan }) {
+    if (plan.goal.volumeId === null) {
+      const found = previewFirstDisks(state, cluster, plan.goal.volume);
+      if ('notFound' in found) return found.notFound;
+      if (found.decision.kind !== 'proposed') return found.decision.sentence;
+      return found.plan?.hash === plan.hash ? null : otherDisks;
+    }
     const volume = volumeById(cluster, plan.goal.volumeId);
     if (volume === undefined) return `no server knows the volume ${plan.goal.volume}`;
     const [gate] = closedGrowthGates({ cluster, volume, ...ongoing(state, cluster, volume, true) });
@@ -27,17 +42,46 @@ export const addDisksGoal: GoalRule<'add-disks'> = {
     const found = planDisks(state, cluster, growth, '');
     if (found === null) return 'no disk provider is configured';
     if (found.kind !== 'planned') return found.sentence;
-    return found.plan.hash === plan.hash ? null : 'other disks are needed now; look at the new plan';
+    return found.plan.hash === plan.hash ? null : otherDisks;
   },
 
-  check: checkNewDisks,
+  check: checkDisks,
 };
 
-/** Every disk is for another place of a server in the volume's pool, where no slot is yet. */
-function checkNewDisks(plan: PlanFor<'add-disks'>, cluster: Cluster): Violation[] {
-  const volume = volumeById(cluster, plan.goal.volumeId);
+function previewFirstDisks(state: State, cluster: Cluster, name: VolumeName): Preview | NotFound {
+  const declared = declaredVolume(state, name);
+  if (declared === undefined) return { notFound: noSuchVolume(cluster, name) };
+  const found = planFirstDisks(state, cluster, declared);
+  const what = `${name} fits on no slot, and no disk is created`;
+  if (found.kind !== 'chosen') {
+    const kind = found.kind === 'refused' ? 'no-room' : 'blocked';
+    return answerWithoutPlan({ volume: name, kind, what, reasons: [found.sentence] });
+  }
+  const { plan } = found;
+  if (plan === null) {
+    return answerWithoutPlan({ volume: name, kind: 'blocked', what, reasons: [notOnePool] });
+  }
+  // No volume changes, but only one change may run at a time.
+  const question = { cluster, members: [], names: [], ...ongoing(state, cluster, null) };
+  const gates = closedPoolGates(question, ['not-frozen', 'no-plan-running']);
+  return answerWithPlan(plan, `disks can be created for ${name}`, what, gates, checkDisks(plan, cluster));
+}
+
+/**
+ * Every disk is another one, of a server in the volume's pool if it has one. A new disk is for a place without bricks, and an enlarged one has a
+ * brick of the volume.
+ */
+function checkDisks(plan: PlanFor<'add-disks'>, cluster: Cluster): Violation[] {
+  const { volumeId, isEnlarging = false } = plan.goal;
+  const volume = volumeId === null ? null : volumeById(cluster, volumeId);
   if (volume === undefined) return [broken(6, `the volume ${plan.goal.volume} is unknown`)];
-  const members = new Set(poolOf(cluster, volume).map(({ server }) => server?.name));
+  const servers = volume === null ? cluster.servers : poolOf(cluster, volume).map(({ server }) => server);
+  const members = new Set(servers.map((server) => server?.name));
+  const used = new Set(
+    (volume === null ? [] : bricksOf(volume)).map(
+      (each) => `${each.server?.name}:${each.filesystem?.mountPoint}`,
+    ),
+  );
   const steps = plan.steps.filter((step) => step.kind === 'provide-disk');
   const names = new Set(steps.map(({ name }) => name));
   return [
@@ -46,6 +90,10 @@ function checkNewDisks(plan: PlanFor<'add-disks'>, cluster: Cluster): Violation[
     ...steps.flatMap(({ server, name, mountPoint, sizeBytes }) => {
       if (sizeBytes === null) return [broken('form', `the disk ${name} would be removed`)];
       if (!members.has(server)) return [broken(6, `${server} is not in the pool of ${plan.goal.volume}`)];
+      if (isEnlarging) {
+        const sentence = `no brick of ${plan.goal.volume} is on the disk ${name}`;
+        return used.has(`${server}:${mountPoint}`) ? [] : [broken('form', sentence)];
+      }
       const [brick] = slotAt(cluster, server, mountPoint)?.bricks ?? [];
       return brick === undefined ? [] : [broken(4, `${brick.path} is on the disk for ${mountPoint}`)];
     }),

@@ -1,7 +1,7 @@
 // Creates a volume that is declared but does not exist yet. Before the servers form a pool, it is placed as if they did, so the result of a
 // declaration can be previewed as a whole.
 import type { DeclaredVolume } from '../../../shared/model/declared-volumes.ts';
-import type { VolumeName } from '../../../shared/model/names.ts';
+import type { ServerName, VolumeName } from '../../../shared/model/names.ts';
 import { whyNotWithoutQuota } from '../../../shared/model/unsettable-options.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import { declaredOptions } from '../cluster/declared-options.ts';
@@ -46,7 +46,7 @@ export const createVolumeGoal: GoalRule<'create-volume'> = {
     const isWhole = pool.steps.length === 0 && pool.obstacles.length === 0;
     const whole = isWhole ? cluster : pooled(cluster, names);
     const volume = volumeToBe(name, creationOf(declared), server, optionsOf(state, declared));
-    const found = keptPlan(state, whole, declared) ?? newPlan(state, whole, volume, declared);
+    const found = keptPlan(state, whole, declared) ?? newCreation(state, whole, server, declared);
     const unsettled = unsettledSlots(state, cluster);
     const isToCome = unsettled.sentences.length > 0 && !('missing' in found && unsettled.areSeen);
     if (isToCome) {
@@ -114,13 +114,15 @@ function keptPlan(
   return checkCreation(kept, cluster, policyOf(state, declared.name)).length === 0 ? kept : undefined;
 }
 
-function newPlan(
+/** A new plan that creates `declared` in the pool of `server`, or why it does not fit. */
+export function newCreation(
   state: State,
   cluster: Cluster,
-  volume: ClusterVolume,
+  server: ServerName,
   declared: DeclaredVolume,
 ): PlanFor<'create-volume'> | { missing: string; candidates: PlanFor<'create-volume'>['candidates'] } {
   const goal = creationOf(declared);
+  const volume = volumeToBe(declared.name, goal, server, optionsOf(state, declared));
   const policy = policyOf(state, declared.name);
   const sized = placeCreation(state, cluster, volume, goal, policy, declared.tags);
   const { missing, candidates } = sized.placement;

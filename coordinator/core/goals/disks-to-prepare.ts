@@ -4,6 +4,7 @@ import { declaresAnother } from '../../../shared/model/disk.ts';
 import { type Cluster, serverNamed } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
 import type { State } from '../cluster/state.ts';
+import { lateDisks } from '../growth/choose-disks.ts';
 import type { PlanRequestOf } from '../plans/plan-request.ts';
 
 interface DiskToPrepare {
@@ -44,10 +45,10 @@ interface UnsettledSlots {
   readonly areSeen: boolean;
 }
 
-/** The declared slots of online servers that cannot take a brick yet. Placement must wait until they are ready. */
+/** The declared slots and new disks of online servers that cannot take a brick yet. Placement must wait until they are ready. */
 export function unsettledSlots(state: State, cluster: Cluster): UnsettledSlots {
   const servers = state.declaration?.cluster.servers ?? [];
-  const unseen = servers.flatMap((machine) =>
+  const unoffered = servers.flatMap((machine) =>
     slotsOf(machine).flatMap(({ path }) => {
       const { name } = machine;
       const isSeen = slotAt(cluster, name, path) !== undefined;
@@ -55,6 +56,8 @@ export function unsettledSlots(state: State, cluster: Cluster): UnsettledSlots {
       return isSeen || !isHeard ? [] : [`${name} does not offer ${path} yet`];
     }),
   );
+  const online = servers.map(({ name }) => name).filter((name) => serverNamed(cluster, name)?.isFresh);
+  const unseen = [...unoffered, ...lateDisks(state, cluster, online)];
   const disks = disksToPrepare(state, cluster).map(({ subject }) => `the disk of ${subject} comes first`);
   return { sentences: [...unseen, ...disks], areSeen: unseen.length === 0 };
 }

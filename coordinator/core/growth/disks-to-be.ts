@@ -1,6 +1,7 @@
 // The disks that a provider could create for each server, and the cluster as it would be with them.
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import type { AbsolutePath } from '../../../shared/model/names.ts';
+import type { ProvidedDisk } from '../../../shared/model/provided-disk.ts';
 import type { Slot } from '../../../shared/model/slot.ts';
 import type { StepOf } from '../../../shared/model/step.ts';
 import { filesystemToBe } from '../cluster/blank-disk.ts';
@@ -66,7 +67,7 @@ export function withDisks(cluster: Cluster, disks: readonly NewDisk[]): Cluster 
           sentence: 'a new disk',
         },
         // No real device has the major number 0.
-        ...{ deviceNumber: `0:${index}`, sizeBytes, serial: null },
+        ...{ deviceNumber: `0:${cluster.slots.length + index}`, sizeBytes, serial: null },
       },
     };
     const filesystem = filesystemToBe(slot);
@@ -76,4 +77,13 @@ export function withDisks(cluster: Cluster, disks: readonly NewDisk[]): Cluster 
     ...cluster,
     slots: sortedByText([...cluster.slots, ...slots], ({ server, slot }) => `${server} ${slot.path}`),
   };
+}
+
+/** `state` as it will be when the provider has attached `disks`. */
+export function withProvided(state: State, disks: readonly NewDisk[], now: number): State {
+  const provided = disks.map(({ kind: _, ...disk }): [string, ProvidedDisk] => [
+    disk.name,
+    { ...disk, state: 'attached', changedAt: now, device: null, serial: null },
+  ]);
+  return { ...state, providedDisks: new Map([...(state.providedDisks ?? []), ...provided]) };
 }

@@ -11,7 +11,7 @@ import { xfsOverheadBytes } from '../cluster/blank-disk.ts';
 import { brickSpace } from '../cluster/brick-space.ts';
 import { bricksOf, type Cluster, type ClusterBrick, type ClusterVolume } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
-import { spaceOf, viewSubvolume } from '../cluster/volume-space.ts';
+import { fullestOf, spaceOf, viewSubvolume } from '../cluster/volume-space.ts';
 import type { PlanFor } from '../plans/goal-rule.ts';
 import { writePlan } from '../plans/write-plan.ts';
 import { growthsOf, startsWithinDay } from './past-growths.ts';
@@ -19,7 +19,7 @@ import { growthsOf, startsWithinDay } from './past-growths.ts';
 type GrowFilesystem = StepOf<'grow-filesystem'>;
 
 /** A device counts as grown if it exceeds its filesystem and the overhead by this much. */
-const leastGainBytes = 64 * 1024 ** 2;
+export const leastGainBytes = 64 * 1024 ** 2;
 const leastGainShare = 0.01;
 
 /** The plan that grows the filesystems of `volume` whose devices have grown; null if there are none or a limit forbids it. */
@@ -31,7 +31,7 @@ export function growInPlace(
   const { volume, policy, before, trigger } = growth;
   const wanted = stepsFor(volume).filter((step) => !wasTried(state, volume, step));
   if (wanted.length === 0 || isLimited(state, volume, policy, cluster.now)) return null;
-  const after = spaceAfter(volume, before, wanted);
+  const after = withGrownFilesystems(volume, wanted).space ?? before;
   // One larger disk does not enlarge a set of copies. The others may follow within a minute.
   if (after.sizeBytes <= before.sizeBytes) return null;
   const { maxSizeBytes } = policy.limits;
@@ -82,7 +82,8 @@ function stepFor({ volume }: ClusterVolume, { server, filesystem }: ClusterBrick
   };
 }
 
-function hasGrown(
+/** Whether a device of `deviceBytes` is so much larger than its filesystem that expanding it is worth a change. */
+export function hasGrown(
   { sizeBytes, device }: Filesystem,
   type: GrowFilesystem['type'],
   deviceBytes: number,
@@ -115,12 +116,15 @@ function isLimited(state: State, { volume }: ClusterVolume, { limits }: Policy, 
   return most !== null && startsWithinDay(state, volume, now).length >= most;
 }
 
-/** The space after these filesystems have grown to the size of their devices. */
-function spaceAfter(
-  { volume, subvolumes }: ClusterVolume,
-  before: Space,
-  steps: readonly GrowFilesystem[],
-): Space {
+/** `whole` after these filesystems have grown to the size of their devices. */
+export function withGrownFilesystems(
+  whole: ClusterVolume,
+  steps: readonly Pick<
+    GrowFilesystem,
+    'server' | 'mountPoint' | 'type' | 'deviceBytes' | 'sizeBytesBefore'
+  >[],
+): ClusterVolume {
+  const { volume, subvolumes } = whole;
   const gains = new Map(
     steps.map(({ server, mountPoint, type, deviceBytes, sizeBytesBefore }) => [
       `${server} ${mountPoint}`,
@@ -131,11 +135,16 @@ function spaceAfter(
     const { server, filesystem, sharedBy } = member;
     const gain = gains.get(`${server?.name} ${filesystem?.mountPoint}`);
     if (filesystem === null || gain === undefined) return member;
-    const { sizeBytes, freeBytes } = filesystem;
-    const larger = { ...filesystem, sizeBytes: sizeBytes + gain, freeBytes: freeBytes + gain };
-    return { ...member, ...brickSpace(volume, larger, sharedBy) };
+    const { sizeBytes, freeBytes, inodes, inodesFree } = filesystem;
+    // The number of inodes is proportional to the size.
+    const more = Math.floor((inodes * gain) / Math.max(1, sizeBytes));
+    const larger = {
+      ...{ ...filesystem, sizeBytes: sizeBytes + gain, freeBytes: freeBytes + gain },
+      ...{ inodes: inodes + more, inodesFree: inodesFree + more },
+    };
+    return { ...member, filesystem: larger, ...brickSpace(volume, larger, sharedBy) };
   };
   const data = dataBricksPerSubvolume(volume);
   const after = subvolumes.map(({ index, bricks }) => viewSubvolume(index, bricks.map(grown), data));
-  return spaceOf(volume, after) ?? before;
+  return { ...whole, subvolumes: after, fullest: fullestOf(after), space: spaceOf(volume, after) };
 }

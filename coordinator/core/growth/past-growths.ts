@@ -96,6 +96,18 @@ export function lastRefusal<K extends 'grow' | 'add-disks'>(
   );
 }
 
+/** A plan that failed to create the volume's disks, or to enlarge them, less than `withinMs` before `now`; undefined if none did. */
+export function lastDiskFailure(
+  state: State,
+  volume: Volume,
+  { now, withinMs, isEnlarging }: { now: number; withinMs: number; isEnlarging: boolean },
+): PlanRecord | undefined {
+  return plansFor(state, volume)
+    .filter(({ plan: { goal } }) => goal.kind === 'add-disks' && (goal.isEnlarging ?? false) === isEnlarging)
+    .filter(({ status, endedAt }) => status === 'failed' && (endedAt ?? 0) + withinMs > now)
+    .findLast(({ endedAt }) => !isFromClockAhead(endedAt ?? 0, now, withinMs));
+}
+
 /**
  * Whether `at` is too far after `now` (both ms since 1970) to be a valid past time: it was recorded while the clock was ahead, and waiting
  * for it could block changes for years. Times that are ahead by less than `spanMs`, the period for which they matter, still count, so

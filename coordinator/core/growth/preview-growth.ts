@@ -69,7 +69,8 @@ function preview(state: State, cluster: Cluster, volume: ClusterVolume, policy: 
   const wanted = { volume, policy, before, trigger };
   const disks = growth.kind === 'no-room' ? planDisks(state, cluster, wanted, noRoom) : null;
   if (disks?.kind === 'planned') {
-    const may = `${trigger}, and no slot is free: disks can be created for it`;
+    const how = disks.plan.goal.isEnlarging ? 'its disks can be enlarged' : 'disks can be created for it';
+    const may = `${trigger}, and no slot is free: ${how}`;
     return answerWithPlan(disks.plan, may, mustNot, []);
   }
   const kind = growth.kind === 'no-room' ? 'no-room' : 'blocked';

@@ -8,7 +8,13 @@ import type { ProvidedDisk } from '../../../shared/model/provided-disk.ts';
 import type { StepOf } from '../../../shared/model/step.ts';
 import { createManualClock } from '../../support/manual-clock.ts';
 
-const limits = { sizeBytes: 1024 ** 3, disksPerServer: 4, monthlyCost: null, volumeGroup: 'fast-disks' };
+const limits = {
+  sizeBytes: 1024 ** 3,
+  maxSizeBytes: 1024 ** 3,
+  disksPerServer: 4,
+  monthlyCost: null,
+  volumeGroup: 'fast-disks',
+};
 
 function setUp(setup: DiskSetup | null) {
   const stored = new Map<string, ProvidedDisk>();

@@ -21,9 +21,14 @@ test('no disks are created without the table', async () => {
 
 test('the size has a unit, and the other limits have defaults', async () => {
   expect(await open('[disks]\nvolume_group = "bricks"\nsize = "500GiB"\n')).toEqual({
-    limits: { sizeBytes: 500 * 1024 ** 3, disksPerServer: 4, monthlyCost: null, volumeGroup: 'bricks' },
+    limits: {
+      ...{ sizeBytes: 500 * 1024 ** 3, maxSizeBytes: 500 * 1024 ** 3 },
+      ...{ disksPerServer: 4, monthlyCost: null, volumeGroup: 'bricks' },
+    },
     provider: null,
   });
+  const setup = await open('[disks]\nvolume_group = "bricks"\nsize = "500GiB"\nmax_size = "2TiB"\n');
+  expect(setup?.limits.maxSizeBytes).toBe(2 * 1024 ** 4);
 });
 
 test('a missing clouds.yaml is a problem of the provider, and the coordinator starts', async () => {

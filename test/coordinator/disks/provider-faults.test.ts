@@ -70,7 +70,8 @@ function createFaultyProvider(clock: Clock, fault?: { call: Call; kind: Fault; c
   return { provider, disks };
 }
 
-function createWorld(fault?: { call: Call; kind: Fault; count: number }) {
+/** The server `blind` never sees its new disks. */
+function createWorld(fault?: { call: Call; kind: Fault; count: number }, blind?: string) {
   const clock = createManualClock(morning);
   const { log } = recordLog();
   const store = openStore({ directory: ':memory:', log });
@@ -87,7 +88,7 @@ function createWorld(fault?: { call: Call; kind: Fault; count: number }) {
       const { content } = JSON.parse(decoded.body.payload);
       for (const { path, disk } of content?.slots ?? []) {
         const isThere = disks.some(({ serial, server }) => serial === disk.serial && server === name);
-        if (isThere)
+        if (isThere && name !== blind)
           spec.servers[name] = { ...spec.servers[name], [path.slice('/bricks/'.length)]: { isBlank: true } };
       }
     });
@@ -103,7 +104,10 @@ function createWorld(fault?: { call: Call; kind: Fault; count: number }) {
       agents.publish(subjects.view(name), encodeMessage('view', viewOf(report, views, sequence + 2)));
     }
   };
-  const limits = { sizeBytes: 100 * GiB, disksPerServer: 4, monthlyCost: null, volumeGroup: null };
+  const limits = {
+    ...{ sizeBytes: 100 * GiB, maxSizeBytes: 100 * GiB },
+    ...{ disksPerServer: 4, monthlyCost: null, volumeGroup: null },
+  };
   async function start() {
     const coordinator = createCoordinator({
       ...{ bus: memory.connect(), clock, log, store, dropped: createDroppedMessages(log, clock.now) },
@@ -167,6 +171,22 @@ describe.each(['list', 'create'] as const)('if %s', (call) => {
     expect(world.coordination.snapshot().decisions[0]?.sentence).toContain(`${call} was refused`);
     expect(disks).toEqual([]);
   });
+});
+
+test('a disk that does not appear on its server is reported, and no further one is created', async () => {
+  const { disks, pass, start } = createWorld(undefined, 'gluster2');
+  const world = await start();
+  onTestFinished(() => void world.stop());
+  await pass(2 * stepMs);
+  world.coordination.setPolicy('vol1' as VolumeName, autoPolicy, 'ann');
+  await pass(12 * minuteMs);
+  const { findings, decisions } = world.coordination.snapshot();
+  expect(findings.filter(({ code }) => code === 'disk-not-there')).toMatchObject([
+    { subject: 'gluster2:/bricks/mortar-1' },
+  ]);
+  expect(decisions[0]?.sentence).toMatch(/the new disk \S+ has not appeared on gluster2 yet$/);
+  expect(plansIn(world)).toEqual(['add-disks done']);
+  expect(disks).toHaveLength(2);
 });
 
 test('a coordinator that is restarted during every call creates each disk once', async () => {

@@ -35,6 +35,7 @@ test('with a provider, one disk is created on each server of the new subvolume',
   expect(plan?.reasons.slice(2)).toEqual([
     'with 2 new disks of 100 GiB on gluster1 and gluster2, it can be expanded',
     'this costs 20.00 EUR a month, and all disks created by Mortar 20.00 EUR',
+    'no disk is enlarged: gluster1:/bricks/b1/vol1-1 is not on a disk of the provider',
   ]);
 });
 

@@ -1,0 +1,125 @@
+// Chooses the new disks for bricks without a free slot. The bricks are placed as if every server already had the disks that the provider may
+// create. The disks that they would use are created; the bricks follow when these have appeared.
+import { formatBytes } from '../../../shared/lib/bytes.ts';
+import { sortedByText } from '../../../shared/lib/compare-text.ts';
+import { counted } from '../../../shared/lib/counted.ts';
+import type { Plan } from '../../../shared/model/plan.ts';
+import type { Cluster, ClusterServer, ClusterSlot } from '../cluster/cluster.ts';
+import { slotAt } from '../cluster/cluster-index.ts';
+import { type DiskSupply, offeredDisks } from '../cluster/disk-supply.ts';
+import type { State } from '../cluster/state.ts';
+import { listed } from '../cluster/wording.ts';
+import { costOf } from './disk-cost.ts';
+import { disksFor, type NewDisk, withDisks } from './disks-to-be.ts';
+
+export interface ChosenDisks {
+  readonly kind: 'chosen';
+  readonly steps: readonly NewDisk[];
+  /** The space that the provider must add, in bytes. */
+  readonly addedBytes: number;
+  /** The disks and their cost, one sentence each. */
+  readonly reasons: readonly string[];
+}
+
+/** Why no disk is provided, in one sentence. `waiting`: only for now, while a provider or a disk is expected. */
+export interface NoDisks {
+  readonly kind: 'refused' | 'waiting';
+  readonly sentence: string;
+}
+
+/** What needs the disks. */
+export interface DiskDemand {
+  readonly servers: readonly ClusterServer[];
+  /** The plan with the new bricks in a cluster with more disks, or why there is none. */
+  readonly place: (cluster: Cluster) => Plan | string;
+  /** What happens to the volume. */
+  readonly deed: 'expanded' | 'created';
+}
+
+/** The new disks that `demand` needs, within the limits of `supply`. */
+export function chooseDisks(
+  state: State,
+  cluster: Cluster,
+  supply: DiskSupply,
+  { servers, place, deed }: DiskDemand,
+): ChosenDisks | NoDisks {
+  const disks = disksFor(state, cluster, servers, supply);
+  // Existing empty slots are used first, so their servers get a disk only if the others are not sufficient.
+  const needy = disks.filter(({ server }) => !cluster.slots.some((slot) => isFree(slot, server)));
+  let sentence = `every server has ${supply.disksPerServer} provided disks, the limit disks.per_server`;
+  for (const offered of [needy, disks]) {
+    if (offered.length === 0) continue;
+    const found = place(withDisks(cluster, offered));
+    if (typeof found === 'string') {
+      sentence = `new disks of ${formatBytes(supply.sizeBytes)} would not help: ${found}`;
+      continue;
+    }
+    const used = disksUsedBy(found, offered);
+    const steps = deed === 'created' ? withoutSpare(cluster, used, place) : used;
+    if (steps.length === 0) continue;
+    const cost = costOf(state, supply, steps);
+    if (cost.excess !== null) return { kind: 'refused', sentence: cost.excess };
+    return {
+      ...{ kind: 'chosen', steps: sortedByText(steps, ({ name }) => name) },
+      addedBytes: steps.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0),
+      reasons: [`with ${describe(steps)}, it can be ${deed}`, ...cost.notes],
+    };
+  }
+  return { kind: 'refused', sentence };
+}
+
+/** Why the provider is not asked for anything now; null if it may be. */
+export function whyNoSupply({ problem, listed: list }: DiskSupply): NoDisks | null {
+  if (problem !== null) return { kind: 'refused', sentence: `the disk provider failed: ${problem}` };
+  return list === null ? { kind: 'waiting', sentence: 'the disk provider has not answered yet' } : null;
+}
+
+/**
+ * The new disks that their `servers` (by name) cannot use yet, one sentence each. A failed disk with a brick does not prevent the creation of
+ * others.
+ */
+export function lateDisks(state: State, cluster: Cluster, servers: readonly string[]): string[] {
+  return offeredDisks(state).flatMap(({ name, server, mountPoint }) => {
+    const slot = slotAt(cluster, server, mountPoint);
+    const isLate = slot === undefined || (slot.slot.problem !== null && slot.bricks.length === 0);
+    return isLate && servers.includes(server)
+      ? [`the new disk ${name} has not appeared on ${server} yet`]
+      : [];
+  });
+}
+
+function isFree({ server, slot, bricks }: ClusterSlot, name: string): boolean {
+  return server === name && slot.problem === null && bricks.length === 0;
+}
+
+/** As many of the `offered` disks as `plan` uses on each server, in their order: those of one server are alike. */
+function disksUsedBy(plan: Plan, offered: readonly NewDisk[]): NewDisk[] {
+  const places = new Set(offered.map(({ server, mountPoint }) => `${server}:${mountPoint}`));
+  const used = plan.steps.flatMap((step) =>
+    step.kind === 'format-disk' && places.has(`${step.server}:${step.mountPoint}`) ? [step.server] : [],
+  );
+  return [...Map.groupBy(offered, ({ server }) => server)].flatMap(([server, disks]) =>
+    disks.slice(0, used.filter((each) => each === server).length),
+  );
+}
+
+/**
+ * `disks` without those whose bricks also fit beside others, as placement prefers empty disks. Only a new volume is placed as a whole or not
+ * at all. Each server keeps a slot, so the bricks stay in as many zones.
+ */
+function withoutSpare(
+  cluster: Cluster,
+  disks: readonly NewDisk[],
+  place: DiskDemand['place'],
+): readonly NewDisk[] {
+  return disks.reduceRight((kept, disk) => {
+    const others = kept.filter((each) => each !== disk);
+    const keepsSlot = [...others, ...cluster.slots].some(({ server }) => server === disk.server);
+    return keepsSlot && typeof place(withDisks(cluster, others)) !== 'string' ? others : kept;
+  }, disks);
+}
+
+function describe(steps: readonly NewDisk[]): string {
+  const servers = listed([...new Set(steps.map(({ server }) => server))]);
+  return `${counted(steps.length, 'new disk')} of ${formatBytes(steps[0]?.sizeBytes ?? 0)} on ${servers}`;
+}
