@@ -33,18 +33,22 @@ export function formatExactBytes(bytes: number): string {
   return `${value}${units[unit]}`;
 }
 
-/** A larger number without a unit can only mean bytes. */
+/** People do not count in bytes, so a smaller number without a unit is a mistake. */
 const plainFrom = 1024 ** 2;
 
-/** Returns `bytes` for a file that people may edit: as a number, or with a unit where `parseBytes` needs one. */
+/** Returns `bytes` for a file that people may edit: as a number, or with a unit where `parseByteCount` needs one. */
 export function writeBytes(bytes: number): number | string {
   return bytes > 0 && bytes < plainFrom ? `${bytes}B` : bytes;
 }
 
+/** Returns the number in `text` if it has no unit and is large enough to be a count of bytes, or else null. */
+export function plainBytesIn(text: string): number | null {
+  return /^\s*\d+(\.\d+)?\s*$/.test(text) && Number(text) >= plainFrom ? Number(text) : null;
+}
+
 /**
  * Returns the number of bytes in `text`, a number with a unit: `10GiB`, `1.5 TB`, `1,5TB` or `512M`. Units without the `i` are powers of 1024 too, as
- * in Gluster. A number without a unit is in bytes if it has at least 1 MiB; a smaller one could be meant in any unit. Throws
- * MortarError('bad-input') for anything else.
+ * in Gluster. Only 0 needs no unit. Throws MortarError('bad-input') for anything else.
  */
 export function parseBytes(text: string): number {
   // 1,5 is a decimal number, but 1,500 may be either.
@@ -53,19 +57,41 @@ export function parseBytes(text: string): number {
   const number = written.replace(',', '.');
   const power = units.findIndex((name) => name[0] === unit[0]?.toUpperCase());
   const bytes = Math.round(Number(number) * 1024 ** Math.max(0, power));
-  if (unit === '' && Number(number) > 0 && bytes < plainFrom) {
-    throw new MortarError('bad-input', `invalid size "${text}": add a unit, for example ${text.trim()}GiB`);
-  }
   if (number !== '' && bytes > Number.MAX_SAFE_INTEGER) {
     throw new MortarError(
       'bad-input',
       `invalid size "${text}": the limit is ${formatBytes(Number.MAX_SAFE_INTEGER)}`,
     );
   }
+  if (unit === '' && Number(number) > 0) {
+    const example = bytes < plainFrom ? `${written}GiB` : `${bytes}B for ${formatBytes(bytes)}`;
+    throw new MortarError('bad-input', `invalid size "${text}": add a unit, for example ${example}`);
+  }
   if (number === '' || !Number.isSafeInteger(bytes)) {
     throw new MortarError('bad-input', `invalid size "${text}": write for example 10GiB or 512M`);
   }
   return bytes;
+}
+
+/** Returns `text` with the unit B if it is such a number. Only for keys whose name says bytes, or together with a warning. */
+export function withByteUnit(text: string): string {
+  return plainBytesIn(text) === null ? text : `${text.trim()}B`;
+}
+
+/** `parseBytes` for the same keys. */
+export function parseByteCount(text: string): number {
+  return parseBytes(withByteUnit(text));
+}
+
+/** Whether `text` has a unit such as TB, which is a power of 1000 on the label of a disk and a power of 1024 in Gluster. */
+export function hasAmbiguousUnit(text: string): boolean {
+  return /\d\s*[KMGTPE]B?\s*$/i.test(text);
+}
+
+/** `parseByteCount` for the size that identifies a disk, which must be right to the byte. */
+export function parseDiskSize(text: string): number {
+  if (hasAmbiguousUnit(text)) throw new MortarError('bad-input', `invalid size "${text}": it is not exact`);
+  return parseByteCount(text);
 }
 
 /** One decimal below 10, none above. */

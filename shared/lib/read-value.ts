@@ -6,8 +6,8 @@ import { isSize, type Schema, schemaOf, variantsOf } from './schema-shape.ts';
 import { valueKinds } from './value-kinds.ts';
 
 /**
- * Returns `value` with every text in it in the form that `schema` requires. In a file (`isFile`), a small size without a unit is refused,
- * because people do not count in bytes. Programs do.
+ * Returns `value` with every text in it in the form that `schema` requires. In a file (`isFile`), a size is read as a text even without
+ * quotes, because people do not count in bytes. Programs do.
  */
 export function readValue(schema: object | undefined, value: unknown, isFile = false): unknown {
   if (schema === undefined) return value;

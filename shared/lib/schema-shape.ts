@@ -2,7 +2,7 @@
 import { formatBytes } from './bytes.ts';
 import { formatDuration } from './duration.ts';
 import { dayMs, hourMs } from './time.ts';
-import { type ValueKindName, valueKinds } from './value-kinds.ts';
+import { sizeKinds, type ValueKindName, valueKinds } from './value-kinds.ts';
 
 /** The parts of a JSON schema that are used here. TypeBox schemas have this form. */
 export interface Schema {
@@ -57,7 +57,7 @@ export function variantsOf(schema: Schema | undefined): readonly Schema[] {
 
 /** Whether the value is a size in bytes. */
 export function isSize(schema: Schema | undefined): boolean {
-  return variantsOf(schema).some((variant) => variant['x-kind'] === 'bytes');
+  return variantsOf(schema).some((variant) => sizeKinds.has(variant['x-kind']));
 }
 
 /**
@@ -100,7 +100,7 @@ function limitsOf(kind: ValueKindName, schema: Schema): string {
   const { maximum } = schema;
   if (kind === 'percent') return rangeOf(schema);
   if (maximum === undefined) return '';
-  if (kind === 'bytes') return `, at most ${formatBytes(maximum)}`;
+  if (sizeKinds.has(kind)) return `, at most ${formatBytes(maximum)}`;
   const unitMs = { milliseconds: 1, seconds: 1000, hours: hourMs, days: dayMs }[kind as string];
   return unitMs === undefined ? '' : `, at most ${formatDuration(maximum * unitMs)}`;
 }

@@ -1,6 +1,6 @@
 // The kinds of values that people write, PURE. A schema names its kind as `x-kind`, so a value is read in the same way from a file, an option
 // and a request.
-import { parseBytes } from './bytes.ts';
+import { hasAmbiguousUnit, parseByteCount, parseBytes, parseDiskSize } from './bytes.ts';
 import { parseDuration } from './duration.ts';
 import { parseFingerprint } from './fingerprint.ts';
 import { parseMoment } from './moment.ts';
@@ -155,6 +155,9 @@ export const valueKinds = {
   },
   percent: { allowed: 'a percentage', read: parsePercent },
   bytes: { allowed: 'a size, such as 10GiB', read: parseBytes },
+  /** For keys whose name says bytes. */
+  'byte-count': { allowed: 'a size, such as 10GiB', read: parseByteCount },
+  'disk-size': { allowed: 'the size to the byte, as blockdev --getsize64 shows it', read: parseDiskSize },
   milliseconds: { allowed: 'a duration, such as 5m', read: numberOr(parseDuration) },
   seconds: { allowed: 'a duration, such as 5m', read: numberOr((text) => parseDuration(text) / 1000) },
   hours: { allowed: 'a duration, such as 72h or 3d', read: numberOr((text) => parseDuration(text) / hourMs) },
@@ -172,8 +175,15 @@ function readDate(text: string): string {
   return year === undefined ? text : `${year}-${month.padStart(2, '0')}-${day.padStart(2, '0')}`;
 }
 
-const withUnits: ReadonlySet<ValueKindName> = new Set([
+/** The kinds that are read as a number of bytes. */
+export const sizeKinds: ReadonlySet<ValueKindName | undefined> = new Set([
   'bytes',
+  'byte-count',
+  'disk-size',
+]);
+
+const withUnits: ReadonlySet<ValueKindName | undefined> = new Set([
+  ...sizeKinds,
   'percent',
   'milliseconds',
   'seconds',
@@ -183,7 +193,8 @@ const withUnits: ReadonlySet<ValueKindName> = new Set([
 
 /** Returns why `text` is refused if its unit is missing or a single character is the reason, as a part of a sentence. */
 export function whyWrong(name: ValueKindName, text: string): string | null {
-  if (name === 'bytes' && /^\s*\d+(\.\d+)?\s*$/.test(text))
+  if (name === 'disk-size' && hasAmbiguousUnit(text)) return 'its unit may be a power of 1000 or of 1024';
+  if (sizeKinds.has(name) && /^\s*\d+(\.\d+)?\s*$/.test(text))
     return Number(text) === 0 ? 'it must be more than 0' : 'the unit is missing';
   if (withUnits.has(name) && /\d,\d{3}/.test(text)) return 'it must have no comma, which has two meanings';
   const { characters }: ValueKind = valueKinds[name];

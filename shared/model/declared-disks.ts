@@ -30,7 +30,7 @@ export const DeclaredDisk = Type.Object(
     size: Type.Optional(
       Type.Integer({
         minimum: 1,
-        'x-kind': 'bytes',
+        'x-kind': 'disk-size',
         description: 'its size, to the byte (blockdev --getsize64), where only one disk of the server has it',
       }),
     ),

@@ -71,9 +71,7 @@ export function shareProblems(shares: readonly DeclaredShare[]): DeclarationProb
 
 function whyNoSize(size: string): string | null {
   try {
-    if (parseBytes(size) <= 0) return 'size must be greater than 0';
-    // A large number could be meant in bytes or in any unit.
-    return /\d\s*$/.test(size) ? `invalid size "${size}": add a unit, for example 200GiB` : null;
+    return parseBytes(size) > 0 ? null : 'size must be greater than 0';
   } catch (error) {
     if (!(error instanceof MortarError)) throw error;
     return error.message;

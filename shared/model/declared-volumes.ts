@@ -1,6 +1,6 @@
 // Volumes in cluster.toml: their type, size and options. PURE.
 import { type Static, type TSchema, Type } from 'typebox';
-import { parseBytes } from '../lib/bytes.ts';
+import { parseByteCount } from '../lib/bytes.ts';
 import { MortarError } from '../lib/errors.ts';
 import { normalizeAddress } from '../lib/ip-address.ts';
 import { pointerOf } from '../lib/json-pointer.ts';
@@ -90,7 +90,7 @@ export function typeOf({ type }: DeclaredVolume): VolumeType {
  * as bytes.
  */
 export function sizeOf({ size }: DeclaredVolume): number | null {
-  return size === undefined ? null : parseBytes(/^\s*\d+\s*$/.test(size) ? `${size}B` : size);
+  return size === undefined ? null : parseByteCount(/^\s*\d+\s*$/.test(size) ? `${size}B` : size);
 }
 
 /** Returns the problems of the declared volumes, each with its JSON pointer. `names` are the declared hosts. */
@@ -130,7 +130,9 @@ function sizeProblems({ size, subvolumes }: DeclaredVolume, at: string) {
     return subvolumes === undefined ? [{ pointer: at, sentence }] : [];
   }
   try {
-    return parseBytes(size) > 0 ? [] : [{ pointer: `${at}/size`, sentence: 'size must be greater than 0' }];
+    return parseByteCount(size) > 0
+      ? []
+      : [{ pointer: `${at}/size`, sentence: 'size must be greater than 0' }];
   } catch (error) {
     if (!(error instanceof MortarError)) throw error;
     return [{ pointer: `${at}/size`, sentence: error.message }];

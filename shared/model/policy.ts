@@ -35,7 +35,7 @@ export const Policy = Type.Object(
         freeBytes: Nullable(
           Type.Integer({
             minimum: 1,
-            'x-kind': 'bytes',
+            'x-kind': 'byte-count',
             description:
               'The same threshold in bytes. Mortar acts when one of the two is crossed. If the subvolumes have this much free on average, the volume is rebalanced instead. An expansion adds bricks until the subvolumes have this much free on average. New bricks are placed only on disks with at least this much free, or their share of it in a dispersed volume. Why no default: the right number depends on the size of the disks',
           }),
@@ -104,7 +104,7 @@ export const Policy = Type.Object(
         maxSizeBytes: Nullable(
           Type.Integer({
             minimum: 1,
-            'x-kind': 'bytes',
+            'x-kind': 'byte-count',
             description: 'Maximum size of the volume, in usable bytes',
           }),
         ),

@@ -30,7 +30,7 @@ export const DiskConfig = Type.Object(
       description: 'the path of a disk, best below /dev/disk/by-id',
     }),
     serial: Type.Optional(Type.String({ minLength: 1, maxLength: 256 })),
-    size_bytes: Type.Optional(Type.Integer({ minimum: 1, 'x-kind': 'bytes' })),
+    size_bytes: Type.Optional(Type.Integer({ minimum: 1, 'x-kind': 'disk-size' })),
     /** Whether the disk first gets a GPT with one partition. */
     partition: Type.Optional(Type.Boolean()),
   },

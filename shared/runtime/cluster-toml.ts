@@ -13,10 +13,13 @@ import {
   placesIn,
   withKey,
 } from './config-file.ts';
+import { describePlainSizes } from './plain-sizes.ts';
 import { writeToml } from './write-toml.ts';
 
 export interface ClusterToml {
   readonly cluster: DeclaredCluster;
+  /** How sizes without a unit were read; null if there are none. */
+  readonly warning: string | null;
   /** Returns an error that lists `problems` with line and column. */
   refuse(problems: readonly DeclarationProblem[]): ConfigError;
   /** Returns the sentence of `problem` with its line, column and key. */
@@ -42,7 +45,8 @@ export function readClusterFile(parsed: ParsedFile): ClusterToml {
     configError(file, problems.map(withKey));
   const problems = declarationProblems(cluster);
   if (problems.length > 0) throw refuse(problems);
-  return { cluster, refuse, locate: (problem) => placesIn(file)(withKey(problem)) };
+  const warning = describePlainSizes(file, ['volumes.*.size', 'servers.*.disks.*.size']);
+  return { cluster, warning, refuse, locate: (problem) => placesIn(file)(withKey(problem)) };
 }
 
 /** With any other key beside it, `cluster` is a mistake: what the file declares there would be ignored. */

@@ -37,7 +37,7 @@ test('a slot may lie below its mount point', async () => {
 });
 
 test.each([
-  ['"10TB"', 10 * 1024 ** 4],
+  ['"10TiB"', 10 * 1024 ** 4],
   ['4000787030016', 4_000_787_030_016],
 ])('a disk may have the size %s', async (size, sizeBytes) => {
   const disk = `disk = { device = "/dev/disk/by-id/x", size_bytes = ${size} }`;
@@ -79,7 +79,12 @@ test.each([
   [
     'a size without a unit',
     `${bus}[[slots]]\npath = "/b"\ndisk = { device = "/dev/sdb", size_bytes = 10 }\n`,
-    /disk\.size_bytes must be a size, such as 10GiB \(found "10": the unit is missing\)/,
+    /disk\.size_bytes must be the size to the byte, .* \(found "10": the unit is missing\)/,
+  ],
+  [
+    'the size on the label of a disk',
+    `${bus}[[slots]]\npath = "/b"\ndisk = { device = "/dev/sdb", size_bytes = "4TB" }\n`,
+    /blockdev --getsize64 shows it \(found "4TB": its unit may be a power of 1000 or of 1024\)/,
   ],
   [
     'an impossible port of the bus',

@@ -47,13 +47,13 @@ export function addClusterFileRoutes(api: Api, coordination: Coordination): void
     (request) => {
       request.isQuestion = true;
       const { text, remove = [] } = request.body;
-      const { cluster, locate } = parse(text);
+      const { cluster, warning, locate } = parse(text);
       const preview = viewDeclarationPreview(coordination.previewDeclaration({ cluster, remove }));
       const refusals = preview.refusals.map(({ pointer, sentence, ...rest }) => ({
         ...{ pointer, ...rest },
         sentence: pointer === null ? sentence : locate({ pointer, sentence }),
       }));
-      return { cluster, preview: { ...preview, refusals } };
+      return { cluster, preview: { ...preview, refusals }, ...(warning !== null && { warning }) };
     },
   );
 }

@@ -80,7 +80,8 @@ const mostIdleMs = 10 * minuteMs;
 async function apply(run: Run, { file, dryRun, remove, shown, wait }: ApplyOptions): Promise<void> {
   // Imported here because its schemas take longer to load than most commands to run.
   const { readClusterToml } = await import('../cluster-toml.ts');
-  const { cluster, refuse } = await readClusterToml(file);
+  const { cluster, warning, refuse } = await readClusterToml(file);
+  if (warning !== null) run.terminal.complain(`mortar: warning: ${warning}\n`);
   const body = { cluster, remove };
   const preview = await run.client.send<DeclarationAnswer>('POST', '/v1/cluster/declared/preview', body);
   if (dryRun === true) run.show(preview, (answer) => renderDry(answer, file));

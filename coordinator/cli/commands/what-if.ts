@@ -16,7 +16,9 @@ export function addWhatIfCommand(program: Command, terminal: Terminal): void {
     .action(async ({ file, json }: { file: string; json?: boolean }) => {
       // Imported here because no other command needs the core and its schemas, which take longer to load than a request to the API.
       const { lookAhead } = await import('../what-if/look-ahead.ts');
-      const { outlook, hasDates } = await lookAhead(file);
+      const { outlook, hasDates } = await lookAhead(file, (sentence) =>
+        terminal.complain(`mortar: warning: ${sentence}\n`),
+      );
       const paper = { width: terminal.width, hasDates };
       terminal.write(
         json === true

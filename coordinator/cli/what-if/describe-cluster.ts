@@ -1,5 +1,6 @@
 // Converts the file for the core: expands names and counts, and parses sizes and times. Also finds mistakes that a schema cannot express,
 // such as duplicate names or a zone without servers. Each error names its key.
+import { withByteUnit } from '../../../shared/lib/bytes.ts';
 import { didYouMean } from '../../../shared/lib/did-you-mean.ts';
 import type { ServerName, Zone } from '../../../shared/model/names.ts';
 import { parseVolumeType } from '../../../shared/model/volume-type.ts';
@@ -61,7 +62,7 @@ function serversOf({ servers }: ClusterFile, refuse: Refuse): DescribedServer[] 
   for (const [index, group] of servers.entries()) {
     const pointer = `/servers/${index}`;
     const disks = group.disks.flatMap(({ count, size, tags, from_day }, position) => {
-      const sizeBytes = readBytes(size, `${pointer}/disks/${position}/size`, refuse);
+      const sizeBytes = readBytes(withByteUnit(size), `${pointer}/disks/${position}/size`, refuse);
       if (sizeBytes === 0) refuse(`${pointer}/disks/${position}/size`, 'a disk must have a size above 0');
       return Array.from({ length: count }, () => ({
         sizeBytes,
@@ -98,17 +99,17 @@ function volumesOf(file: ClusterFile, refuse: Refuse): DescribedVolume[] {
     const { name, size, subvolumes } = volume;
     if (names.has(name)) refuse(`${pointer}/name`, `duplicate volume ${name}`);
     names.add(name);
-    const used = readUse(volume.used, 'volume', `${pointer}/used`, refuse);
+    const used = readUse(withByteUnit(volume.used), 'volume', `${pointer}/used`, refuse);
     if (size === undefined && subvolumes === undefined && !('bytes' in used && used.bytes > 0)) {
       refuse(pointer, `${name} requires size, subvolumes, or used in bytes`);
     }
     return {
       name,
       ...shapeOf(volume.shape, `${pointer}/shape`, refuse),
-      sizeBytes: size === undefined ? null : readBytes(size, `${pointer}/size`, refuse),
+      sizeBytes: size === undefined ? null : readBytes(withByteUnit(size), `${pointer}/size`, refuse),
       subvolumes: subvolumes ?? null,
       used,
-      growth: readGrowth(volume.growth_per_day, `${pointer}/growth_per_day`, refuse),
+      growth: readGrowth(withByteUnit(volume.growth_per_day), `${pointer}/growth_per_day`, refuse),
       policy: readPolicy(base, volume.policy, `${pointer}/policy`, refuse),
       shares: shares.get(name) ?? [],
       fromDay: volume.from_day,

@@ -3,6 +3,7 @@ import { describeError, MortarError } from '../../../shared/lib/errors.ts';
 import { checkConfig, configError } from '../../../shared/runtime/config-file.ts';
 import { readWrittenText } from '../../../shared/runtime/files.ts';
 import { systemFilesystem } from '../../../shared/runtime/filesystem.ts';
+import { describePlainSizes } from '../../../shared/runtime/plain-sizes.ts';
 import type { Outlook } from '../../core/what-if/outlook.ts';
 import { simulate } from '../../core/what-if/simulate.ts';
 import { parseSettings } from '../parse-settings.ts';
@@ -13,19 +14,27 @@ import { findTooMany } from './size-limits.ts';
 /** Ten times the size of a file with a thousand servers, each with ten disks of its own. */
 const mostBytes = 4 * 1024 * 1024;
 
+/** Files of earlier versions have numbers of bytes there. */
+const plainKeys = ['servers.*.disks.*.size', 'volumes.*.size', 'volumes.*.used', 'volumes.*.growth_per_day'];
+
 const remedy = 'begin with the example in mortar what-if --help';
 
 /**
  * Returns the outlook for the cluster in the file at `path`, and whether its days have dates. Throws MortarError: `bad-input` if the file
  * is unreadable, `bad-config` for mistakes in it, each with its line.
  */
-export async function lookAhead(path: string): Promise<{ outlook: Outlook; hasDates: boolean }> {
+export async function lookAhead(
+  path: string,
+  warn: (sentence: string) => void,
+): Promise<{ outlook: Outlook; hasDates: boolean }> {
   const parsed = await parseSettings(path, await readDescription(path), remedy);
   const file = checkConfig(parsed, ClusterFile);
   const tooMany = findTooMany(file);
   if (tooMany !== null) throw configError(parsed, [tooMany]);
   const { cluster, problems } = describeCluster(file);
   if (problems.length > 0) throw configError(parsed, problems);
+  const warning = describePlainSizes(parsed, plainKeys);
+  if (warning !== null) warn(warning);
   return { outlook: simulate(cluster), hasDates: file.start !== undefined };
 }
 

@@ -1,5 +1,5 @@
 // Parses sizes, percentages, rates and durations in the file. Invalid values are reported with their key.
-import { parseBytes } from '../../../shared/lib/bytes.ts';
+import { parseBytes, plainBytesIn } from '../../../shared/lib/bytes.ts';
 import { parseDuration } from '../../../shared/lib/duration.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { parsePercent } from '../../../shared/lib/percent.ts';
@@ -24,7 +24,7 @@ export function readAmount(
 ): { readonly bytes: number } | { readonly percent: number } {
   if (text.includes('%')) return { percent: orRefuse(() => parsePercent(text), 0, pointer, refuse) };
   const number = text.trim();
-  if (/^[0-9.]+$/.test(number) && Number(number) > 0) {
+  if (/^[0-9.]+$/.test(number) && Number(number) > 0 && plainBytesIn(number) === null) {
     refuse(pointer, `"${number}" has no unit: write "${number}%" or "${number}GiB"`);
     return { bytes: 0 };
   }

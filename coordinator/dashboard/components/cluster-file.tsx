@@ -84,6 +84,7 @@ export function ClusterFile() {
       {shown !== null && shown.answer instanceof Refusal && <Problems refusal={shown.answer} />}
       {shown !== null && !(shown.answer instanceof Refusal) && (
         <article class="preview-card">
+          {shown.answer.warning !== undefined && <p class="notice warning">{shown.answer.warning}</p>}
           <DeclaredChanges
             preview={shown.answer.preview}
             remove={shown.remove}

@@ -29,6 +29,12 @@ test('the preview of a file can be applied by its hash, and then the written fil
   expect((await read(text)).preview).toMatchObject({ changes: [], refusals: [] });
 });
 
+test('a size without a unit has a warning', async () => {
+  const volume = (size: string) => `[[volumes]]\nname = "v"\ntype = "distribute"\nsize = "${size}"\n`;
+  expect((await read(one + volume('2147483648'))).warning).toMatch(/^line 7, .* read as bytes \(2 GiB\)/);
+  expect(await read(one + volume('2GiB'))).not.toHaveProperty('warning');
+});
+
 test('each mistake has its line, column and setting', async () => {
   expect(await read(`${one}adress = "x"\n`)).toMatchObject({
     ...{ status: 400, code: 'bad-input' },

@@ -42,7 +42,9 @@ test.each(['200', '"200"', '214748364800', '1.5'])(
   'the size %s of a share is refused with an example',
   async (size) => {
     const text = `${one}[[shares]]\nname = "photos"\nvolume = "films"\nsize = ${size}\n`;
-    await expect(read(text)).rejects.toThrow(/line 7, .*invalid size ".*": add a unit, for example \S+GiB$/);
+    await expect(read(text)).rejects.toThrow(
+      /line 7, .*invalid size ".*": add a unit, for example (\S+GiB|214748364800B for 200 GiB)$/,
+    );
   },
 );
 

@@ -55,6 +55,10 @@ test.each([
   ['policy films --set holdSeconds=5ms', /^holdSeconds must be .* \(found "5ms": only whole seconds are/],
   ['share photos', /^there is no share photos/],
   ['share create photos --volume films --size 100', /^--size: invalid size "100": add a unit/],
+  ['share create photos --volume films --size 5000000000', /^--size: .*add a unit, for example 5000000000B/],
+  ['share resize photos 5000000000', /^size: .*add a unit, for example 5000000000B for 4\.7 GiB$/],
+  ['enlarge-disk gluster1 /bricks/b1 5000000000', /^size: .*add a unit/],
+  ['bricks --filter free<5000000000', /add a unit/],
   ['share resize photos 0B', /^size must be a size, such as 10GiB/],
   ['share resize photos 10', /^size: invalid size "10": add a unit/],
   ['enlarge-disk gluster1 /bricks/b1 10', /^size: invalid size "10": add a unit/],
@@ -75,7 +79,22 @@ test.each([
   expect(stderr.replace(/^mortar: /, '').trimEnd()).toMatch(reason);
 });
 
+test('apply says how it reads sizes without a unit', async () => {
+  const path = join(directory, 'plain.toml');
+  const servers = '[[servers]]\nname = "gluster1"\naddress = "10.0.0.1"\n';
+  const disk = '[[servers.disks]]\nsize = 4000787030016\nmount = "/bricks/b9"\n';
+  await writeFile(
+    path,
+    `${servers}${disk}[[volumes]]\nname = "v"\ntype = "distribute"\nsize = "2147483648"\n`,
+  );
+  const { stderr } = await runMortar(['apply', '--dry-run', '-f', path], { url });
+  expect(stderr.split('\n')[0]).toBe(
+    'mortar: warning: line 10, column 1: volumes[0].size: 2147483648 has no unit and is read as bytes (2 GiB), like 1 more; to confirm it, write "2147483648B"',
+  );
+});
+
 test.each<[string[], RegExp]>([
+  [['policy', 'films', '--set', 'limits.maxSizeBytes=1099511627776'], /^limits\.maxSizeBytes +1/m],
   [['policy', 'films', '--set', ' mode = plan '], /^mode +plan$/m],
   [['policy', 'films', '--set', 'window.days=Mon-Wed'], /^window\.days +mon,tue,wed$/m],
   [['rebalance', 'films', '--dry-run', '--throttle', 'LAZY'], /films has only one subvolume$/m],

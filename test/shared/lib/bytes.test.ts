@@ -1,7 +1,14 @@
 // Sizes as people write and read them.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { formatBytes, formatExactBytes, formatSizes, parseBytes } from '../../../shared/lib/bytes.ts';
+import {
+  formatBytes,
+  formatExactBytes,
+  formatSizes,
+  parseByteCount,
+  parseBytes,
+  parseDiskSize,
+} from '../../../shared/lib/bytes.ts';
 
 const written = [
   [0, '0 B'],
@@ -31,7 +38,7 @@ const read = [
   ['0', 0],
   ['4096 bytes', 4096],
   ['4096B', 4096],
-  ['107374182400', 100 * 1024 ** 3],
+  ['107374182400B', 100 * 1024 ** 3],
   ['1.5TB', 1.5 * 1024 ** 4],
   ['20Gi', 20 * 1024 ** 3],
   ['100GiB\n', 100 * 1024 ** 3],
@@ -49,6 +56,18 @@ test.each(read)('"%s" is %d bytes', (text, bytes) => {
 
 test.each(['50', ' 10000 ', '1.5', '0.4'])('"%s" is refused, because its unit could be any', (text) => {
   expect(() => parseBytes(text)).toThrow(`add a unit, for example ${text.trim()}GiB`);
+});
+
+test('a large number is in bytes only where the key says so', () => {
+  expect(() => parseBytes('107374182400')).toThrow('add a unit, for example 107374182400B for 100 GiB');
+  expect(parseByteCount('107374182400')).toBe(100 * 1024 ** 3);
+  expect(() => parseByteCount('100')).toThrow('add a unit, for example 100GiB');
+});
+
+test('the size of a disk has no unit with two meanings', () => {
+  for (const text of ['4TB', '4 T', '500gb']) expect(() => parseDiskSize(text)).toThrow('it is not exact');
+  for (const text of ['1GiB', '1Gi', '1073741824', '1073741824 B', '1073741824 bytes'])
+    expect(parseDiskSize(text)).toBe(1024 ** 3);
 });
 
 test.each(['', 'GiB', '-1G', '1e3', '1 G 2 M', '1,500G', '10 GBit', '10iB', 'NaN', '99999P', '1GiB\nx'])(

@@ -145,6 +145,11 @@ test.each([
     /line 4, column 10: servers\[0\]\.slots\[0\] has several paths/,
   ],
   ['a size in words', disk('size = "big"; mount = "/a"'), /line 5, column 1: .*size/],
+  [
+    'the size on the label',
+    disk('size = "4TB"; mount = "/a"'),
+    /line 5, column 1: .*a power of 1000 or of 1024/,
+  ],
   ['a size without a unit', disk('size = 4; mount = "/a"'), /line 5, column 1: .*size.*the unit is missing/],
 ])('%s is refused with its place', (_, text, message) => {
   expect(() => parse(text)).not.toThrow();
