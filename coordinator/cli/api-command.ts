@@ -11,6 +11,7 @@ import { adviseWide, type List, type NamedThing, renderList, writeCsv, writeName
 import { optionOf } from './option-of.ts';
 import { printableLines } from './table.ts';
 import type { Terminal } from './terminal.ts';
+import { warn } from './warn.ts';
 
 export interface Run {
   readonly client: Client;
@@ -126,7 +127,7 @@ const warned = new WeakSet<Command>();
 
 /** A watched command has a new client for each look. */
 function warnOnce(command: Command, terminal: Terminal, sentence: string): void {
-  if (!warned.has(command)) terminal.complain(`mortar: warning: ${sentence}\n`);
+  if (!warned.has(command)) warn(terminal, sentence);
   warned.add(command);
 }
 

@@ -1,10 +1,14 @@
 // Reads cluster.toml for `mortar apply`.
 import { describeError, MortarError } from '../../shared/lib/errors.ts';
+import type { DeclaredCluster } from '../../shared/model/declared-cluster.ts';
+import { defaultPolicy } from '../../shared/model/policy.ts';
+import { readPolicyTable } from '../../shared/model/policy-table.ts';
 import { type ClusterToml, readClusterFile } from '../../shared/runtime/cluster-toml.ts';
 import { readWrittenText } from '../../shared/runtime/files.ts';
 import { systemFilesystem } from '../../shared/runtime/filesystem.ts';
 import { parseSettings } from './parse-settings.ts';
 import { mostInputBytes, readStandardInput } from './standard-input.ts';
+import { tagsIn } from './unknown-tags.ts';
 
 const remedy =
   'mortar export > cluster.toml writes the existing cluster; a new one begins with servers = [{ name = "gluster1", address = "10.0.0.11" }]';
@@ -23,4 +27,9 @@ export async function readClusterToml(path: string): Promise<ClusterToml> {
   });
   const source = isInput ? 'standard input' : path;
   return readClusterFile(await parseSettings(source, text, remedy));
+}
+
+/** Returns the tags in the policies of the declared volumes. */
+export function policyTagsOf({ volumes }: DeclaredCluster): string[] {
+  return volumes.flatMap(({ policy = {} }) => tagsIn(readPolicyTable(defaultPolicy, policy).policy));
 }

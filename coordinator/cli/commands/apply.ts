@@ -18,6 +18,8 @@ import { follow } from '../follow.ts';
 import { describeProgress } from '../follow-plan.ts';
 import { printable } from '../table.ts';
 import type { Terminal } from '../terminal.ts';
+import { warnOfUnknownTags } from '../unknown-tags.ts';
+import { warn } from '../warn.ts';
 
 interface ApplyOptions {
   file: string;
@@ -79,9 +81,9 @@ const mostIdleMs = 10 * minuteMs;
 
 async function apply(run: Run, { file, dryRun, remove, shown, wait }: ApplyOptions): Promise<void> {
   // Imported here because its schemas take longer to load than most commands to run.
-  const { readClusterToml } = await import('../cluster-toml.ts');
+  const { policyTagsOf, readClusterToml } = await import('../cluster-toml.ts');
   const { cluster, warning, refuse } = await readClusterToml(file);
-  if (warning !== null) run.terminal.complain(`mortar: warning: ${warning}\n`);
+  if (warning !== null) warn(run.terminal, warning);
   const body = { cluster, remove };
   const preview = await run.client.send<DeclarationAnswer>('POST', '/v1/cluster/declared/preview', body);
   if (dryRun === true) run.show(preview, (answer) => renderDry(answer, file));
@@ -91,6 +93,7 @@ async function apply(run: Run, { file, dryRun, remove, shown, wait }: ApplyOptio
   const others = preview.refusals.filter(({ pointer }) => pointer === null);
   if (others.length > 0) throw new MortarError('conflict', others.map(({ sentence }) => sentence).join('\n'));
   if (problems.length > 0) throw refuse(problems);
+  await warnOfUnknownTags(run, policyTagsOf(cluster));
   if (dryRun !== true) {
     // `shown` makes the API refuse the declaration if its result differs from the preview.
     const wanted = { ...body, shown: shown ?? preview.hash };

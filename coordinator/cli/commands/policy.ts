@@ -12,6 +12,7 @@ import { apiCommand, runOf } from '../api-command.ts';
 import type { Client } from '../client.ts';
 import { renderTable } from '../table.ts';
 import type { Terminal } from '../terminal.ts';
+import { tagsIn, warnOfUnknownTags } from '../unknown-tags.ts';
 
 export function addPolicyCommand(program: Command, terminal: Terminal): void {
   apiCommand(program, 'policy [volume]', 'Show or change the policy of a volume, or the default')
@@ -22,12 +23,15 @@ export function addPolicyCommand(program: Command, terminal: Terminal): void {
     .action(async (volume: string | undefined, options: Options, command: Command) => {
       const run = await runOf(command, terminal);
       const reasons = options.explain === true ? `\n${await explanations()}` : '';
+      const isChanged = options.set !== undefined || options.file !== undefined;
       if (volume === undefined) {
         const answer = await workOnDefaults(run.client, options);
+        if (isChanged) await warnOfUnknownTags(run, tagsIn(answer.defaults));
         const whole = { policy: answer.defaults, isDefault: false };
         return run.show(answer, () => renderPolicy(whole, terminal.width, reasons));
       }
       const answer = await workOnVolume(run.client, volume, options);
+      if (isChanged) await warnOfUnknownTags(run, tagsIn(answer.policy));
       run.show(answer, (shown) => renderPolicy(shown, terminal.width, reasons));
     });
 }

@@ -4,6 +4,7 @@ import type { Command } from 'commander';
 import { jsonOption } from '../api-command.ts';
 import { fold } from '../fold.ts';
 import type { Terminal } from '../terminal.ts';
+import { warn } from '../warn.ts';
 import { renderOutlook } from '../what-if/render-outlook.ts';
 
 export function addWhatIfCommand(program: Command, terminal: Terminal): void {
@@ -16,9 +17,7 @@ export function addWhatIfCommand(program: Command, terminal: Terminal): void {
     .action(async ({ file, json }: { file: string; json?: boolean }) => {
       // Imported here because no other command needs the core and its schemas, which take longer to load than a request to the API.
       const { lookAhead } = await import('../what-if/look-ahead.ts');
-      const { outlook, hasDates } = await lookAhead(file, (sentence) =>
-        terminal.complain(`mortar: warning: ${sentence}\n`),
-      );
+      const { outlook, hasDates } = await lookAhead(file, (sentence) => warn(terminal, sentence));
       const paper = { width: terminal.width, hasDates };
       terminal.write(
         json === true

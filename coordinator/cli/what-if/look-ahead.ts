@@ -1,12 +1,15 @@
 // Runs the coordinator's decision code on the simulated cluster in a file.
+import { didYouMean } from '../../../shared/lib/did-you-mean.ts';
 import { describeError, MortarError } from '../../../shared/lib/errors.ts';
 import { checkConfig, configError } from '../../../shared/runtime/config-file.ts';
 import { readWrittenText } from '../../../shared/runtime/files.ts';
 import { systemFilesystem } from '../../../shared/runtime/filesystem.ts';
 import { describePlainSizes } from '../../../shared/runtime/plain-sizes.ts';
+import type { DescribedCluster } from '../../core/what-if/described-cluster.ts';
 import type { Outlook } from '../../core/what-if/outlook.ts';
 import { simulate } from '../../core/what-if/simulate.ts';
 import { parseSettings } from '../parse-settings.ts';
+import { describeUnknownTags, tagsIn } from '../unknown-tags.ts';
 import { ClusterFile } from './cluster-file.ts';
 import { describeCluster } from './describe-cluster.ts';
 import { findTooMany } from './size-limits.ts';
@@ -35,7 +38,22 @@ export async function lookAhead(
   if (problems.length > 0) throw configError(parsed, problems);
   const warning = describePlainSizes(parsed, plainKeys);
   if (warning !== null) warn(warning);
+  for (const sentence of describeUnknownNames(cluster)) warn(sentence);
   return { outlook: simulate(cluster), hasDates: file.start !== undefined };
+}
+
+/** A policy that excludes a misspelt tag or server excludes nothing. */
+function describeUnknownNames({ servers, volumes }: DescribedCluster): string[] {
+  const names = servers.map(({ name }) => name);
+  const excluded = new Set(volumes.flatMap(({ policy }) => policy.placement.excludeServers));
+  const tags = volumes.flatMap(({ policy }) => tagsIn(policy));
+  const disks = servers.flatMap((server) => server.disks);
+  return [
+    ...describeUnknownTags(tags, disks),
+    ...[...excluded.difference(new Set(names))].map(
+      (name) => `placement.excludeServers: there is no server ${name}${didYouMean(name, names)}`,
+    ),
+  ];
 }
 
 async function readDescription(path: string): Promise<string> {

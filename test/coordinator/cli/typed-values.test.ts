@@ -79,6 +79,24 @@ test.each([
   expect(stderr.replace(/^mortar: /, '').trimEnd()).toMatch(reason);
 });
 
+test('a tag that no slot has gets a warning where it is accepted', async () => {
+  const warning = 'mortar: warning: no slot has the tag tape\n';
+  const path = join(directory, 'tags.toml');
+  const servers = [1, 2, 3].map((n) => `[[servers]]\nname = "gluster${n}"\naddress = "10.0.0.${n}"\n`);
+  const volume = '[[volumes]]\nname = "films"\ntype = "replica 3"\nsubvolumes = 1\n';
+  await writeFile(path, `${servers.join('')}${volume}policy.placement.allowTags = ["tape"]\n`);
+  expect(await runMortar(['apply', '--dry-run', '-f', path], { url })).toMatchObject({
+    code: 2,
+    stderr: warning,
+  });
+  for (const volumes of [['films'], []]) {
+    const set = (tag: string) =>
+      runMortar(['policy', ...volumes, '--json', '--set', `placement.allowTags=${tag}`], { url });
+    expect(await set('tape')).toMatchObject({ code: 0, stderr: warning });
+    expect(await set('none')).toMatchObject({ code: 0, stderr: '' });
+  }
+});
+
 test('apply says how it reads sizes without a unit', async () => {
   const path = join(directory, 'plain.toml');
   const servers = '[[servers]]\nname = "gluster1"\naddress = "10.0.0.1"\n';

@@ -54,6 +54,12 @@ describe('a large number without a unit', () => {
   );
 });
 
+test('tags and servers that a policy names and the file does not have get a warning', async () => {
+  const policy = '[policy.placement]\nexcludeTags = ["hdd"]\nexcludeServers = ["s1", "t9"]\n';
+  const { stderr } = await whatIf(`days = 1\n${server}${films}${policy}`);
+  expect(stderr).toMatch(/^mortar: warning: no slot has the tag hdd\n.* there is no server t9.*\n$/);
+});
+
 describe('the examples', () => {
   test.each([
     [
