@@ -20,6 +20,7 @@ import { reservationsFor } from '../placement/reservations.ts';
 import { checkGrowth } from '../plans/check-growth.ts';
 import type { PlanFor, RecordFor } from '../plans/goal-rule.ts';
 import { whyNoLongerHolds } from '../plans/plan-holds.ts';
+import { mostNotChosen } from '../plans/propose-plan.ts';
 import { describeViolation } from '../plans/violation.ts';
 import { growthSteps, writePlan } from '../plans/write-plan.ts';
 import { fillRateOf, lasts } from './fill-rate.ts';
@@ -51,8 +52,8 @@ export type GrowthPlan =
 
 /**
  * Plans the growth of `volume`, whose space is `before`. `trigger` is the first reason of the plan. `proposal` is kept if it still holds;
- * by default it is the volume's open proposal. A new plan lists every slot with its reason. Without a plan, the slots are listed only if
- * `isExplained`.
+ * by default it is the volume's open proposal. A new plan lists every slot with its reason, or only those that its record keeps if
+ * `isExplained` is false. Without a plan, the slots are listed only if `isExplained`.
  */
 export function planGrowth(
   state: State,
@@ -86,6 +87,7 @@ export function planGrowth(
     minFreeInodesPercent: policy.level.freeInodesPercent,
     minFreeBytes: Math.ceil((policy.level.freeBytes ?? 0) / shapeOf(volume.volume).dataBricks),
     ...policy.placement,
+    ...(growth.isExplained === false && { mostOthers: mostNotChosen }),
   };
   const starts = startsWithinDay(state, volume.volume, cluster.now);
   const bytesPerDay = fillRateOf(state, volume, policy);

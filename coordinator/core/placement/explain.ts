@@ -18,11 +18,17 @@ interface Result {
   readonly chosen: readonly SlotSet[];
 }
 
-/** Every slot of the cluster, in its order. `whySpare` returns, as a clause after a comma, why a usable slot was not taken. */
-export function listCandidates(result: Result & { whySpare: (slot: ClusterSlot) => string }): Candidate[] {
-  const { tree, judge, request, chosen, whySpare } = result;
+/**
+ * The chosen slots and the first `mostOthers` of the others, in the cluster's order. `whySpare` returns, as a clause after a comma, why a usable
+ * slot was not taken.
+ */
+export function listCandidates(
+  result: Result & { whySpare: (slot: ClusterSlot) => string },
+  mostOthers = Number.POSITIVE_INFINITY,
+): Candidate[] {
+  const { request, chosen, whySpare } = result;
   const roles = rolesOf(chosen, request);
-  return [...tree.slots.keys()].flatMap(judge).map((judged) => {
+  return judgeListed(result, roles, mostOthers).map((judged) => {
     const { slot } = judged;
     const role = roles.get(slot);
     return {
@@ -35,6 +41,26 @@ export function listCandidates(result: Result & { whySpare: (slot: ClusterSlot) 
       sizeBytes: slot.filesystem?.sizeBytes ?? null,
     };
   });
+}
+
+/** Servers without a listed slot are not judged. */
+function judgeListed(
+  { tree, judge }: Result,
+  roles: ReadonlyMap<ClusterSlot, Role>,
+  mostOthers: number,
+): SlotVerdict[] {
+  const chosenServers = new Set<string>(roles.keys().map(({ server }) => server));
+  const verdicts: SlotVerdict[] = [];
+  let others = 0;
+  for (const server of tree.slots.keys()) {
+    if (others >= mostOthers && !chosenServers.has(server)) continue;
+    for (const verdict of judge(server)) {
+      const isChosen = roles.has(verdict.slot);
+      if (isChosen || others < mostOthers) verdicts.push(verdict);
+      if (!isChosen) others += 1;
+    }
+  }
+  return verdicts;
 }
 
 /** The expected fill of the filesystem with the brick on it; null if no brick is allowed there. */

@@ -179,7 +179,7 @@ function explained({ tree, judge, request, chosen, sets, missing, beyond, count,
     candidates:
       ground.isExplained?.(sets.length) === false
         ? []
-        : listCandidates({ tree, judge, request, chosen, whySpare }),
+        : listCandidates({ tree, judge, request, chosen, whySpare }, ground.mostOthers),
     copysets: { before, after: tree.copysets.size },
     scatterWidth: {
       before: scatterWidthBefore,

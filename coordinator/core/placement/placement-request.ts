@@ -33,6 +33,8 @@ export interface PlacementGround extends PlacementRule {
    * longer than the choice itself.
    */
   readonly isExplained?: (sets: number) => boolean;
+  /** Of the slots that are not chosen, only this many are listed; all by default. */
+  readonly mostOthers?: number;
   /** Why the caller excludes a slot, in one sentence, whatever its other properties; null if it may be used. */
   readonly whyUnwanted?: (slot: ClusterSlot) => string | null;
   /** Why a usable slot was not taken, if the caller knows a better reason than the placement. */

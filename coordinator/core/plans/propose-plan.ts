@@ -17,7 +17,7 @@ export const untouchedStep: StepProgress = {
  * The maximum number of rejected slots in a record. A preview lists all of them, but a record is written with each step and kept for years.
  * With 1,000 servers it would take 5 MB.
  */
-const mostNotChosen = 100;
+export const mostNotChosen = 100;
 
 /** A record that waits for approval; `askedBy` is the operator who requested it, or null. */
 export function proposePlan(plan: Plan, askedBy: string | null = null): PlanRecord {
