@@ -20,9 +20,14 @@ export function describeUnknownTags(
   return [...unknown].map((tag) => `no slot has the tag ${tag}${didYouMean(tag, [...known])}`);
 }
 
-/** Writes a warning for each of `tags` that no slot of the cluster has. */
-export async function warnOfUnknownTags({ client, terminal }: Run, tags: readonly string[]): Promise<void> {
-  if (tags.length === 0) return;
-  for (const sentence of describeUnknownTags(tags, await client.list<SlotAnswer>('/v1/slots', {})))
-    warn(terminal, sentence);
+/** Writes a warning for each of `tags` that no slot of the cluster has, unless it was in use `before`. */
+export async function warnOfUnknownTags(
+  { client, terminal }: Run,
+  tags: readonly string[],
+  before: readonly string[],
+): Promise<void> {
+  const added = tags.filter((tag) => !before.includes(tag));
+  if (added.length === 0) return;
+  const slots = await client.list<SlotAnswer>('/v1/slots');
+  for (const sentence of describeUnknownTags(added, slots)) warn(terminal, sentence);
 }

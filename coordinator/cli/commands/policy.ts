@@ -8,8 +8,7 @@ import type { Policy } from '../../../shared/model/policy.ts';
 import type { PolicyChange } from '../../../shared/model/policy-change.ts';
 import { settingsOf } from '../../../shared/model/policy-settings.ts';
 import type { ClusterAnswer, PolicyAnswer } from '../answers.ts';
-import { apiCommand, runOf } from '../api-command.ts';
-import type { Client } from '../client.ts';
+import { apiCommand, type Run, runOf } from '../api-command.ts';
 import { renderTable } from '../table.ts';
 import type { Terminal } from '../terminal.ts';
 import { tagsIn, warnOfUnknownTags } from '../unknown-tags.ts';
@@ -23,15 +22,12 @@ export function addPolicyCommand(program: Command, terminal: Terminal): void {
     .action(async (volume: string | undefined, options: Options, command: Command) => {
       const run = await runOf(command, terminal);
       const reasons = options.explain === true ? `\n${await explanations()}` : '';
-      const isChanged = options.set !== undefined || options.file !== undefined;
       if (volume === undefined) {
-        const answer = await workOnDefaults(run.client, options);
-        if (isChanged) await warnOfUnknownTags(run, tagsIn(answer.defaults));
+        const answer = await workOnDefaults(run, options);
         const whole = { policy: answer.defaults, isDefault: false };
         return run.show(answer, () => renderPolicy(whole, terminal.width, reasons));
       }
-      const answer = await workOnVolume(run.client, volume, options);
-      if (isChanged) await warnOfUnknownTags(run, tagsIn(answer.policy));
+      const answer = await workOnVolume(run, volume, options);
       run.show(answer, (shown) => renderPolicy(shown, terminal.width, reasons));
     });
 }
@@ -42,26 +38,35 @@ interface Options {
   explain?: boolean;
 }
 
-async function workOnVolume(client: Client, volume: string, options: Options): Promise<PolicyAnswer> {
+async function workOnVolume(run: Run, volume: string, options: Options): Promise<PolicyAnswer> {
   const path = `/v1/volumes/${encodeURIComponent(volume)}/policy`;
-  const { file, set } = options;
-  const present = await client.get<PolicyAnswer>(path);
-  if (file !== undefined) return client.send('PATCH', path, await changeFromFile(file, present.policy, set));
-  return set === undefined ? present : client.send('PATCH', path, await changeOf(present.policy, set));
+  const present = await run.client.get<PolicyAnswer>(path);
+  const change = await wantedChange(present.policy, options);
+  if (change === null) return present;
+  const changed = await run.client.send<PolicyAnswer>('PATCH', path, change);
+  await warnOfUnknownTags(run, tagsIn(changed.policy), tagsIn(present.policy));
+  return changed;
 }
 
-async function workOnDefaults(client: Client, { file, set }: Options): Promise<ClusterAnswer> {
+async function workOnDefaults(run: Run, options: Options): Promise<ClusterAnswer> {
   const path = '/v1/cluster';
-  const send = (defaults: PolicyChange): Promise<ClusterAnswer> =>
-    client.send<ClusterAnswer>('PATCH', path, { defaults }).catch((error) => {
-      if (!(error instanceof MortarError)) throw error;
-      // The user has typed `level.freePercent`, not `defaults.level.freePercent`.
-      const message = error.message.replaceAll(/(^|; )defaults(\.|: )/g, '$1');
-      throw new MortarError(error.code, message, { cause: error });
-    });
-  const present = await client.get<ClusterAnswer>(path);
-  if (file !== undefined) return send(await changeFromFile(file, present.defaults, set));
-  return set === undefined ? present : send(await changeOf(present.defaults, set));
+  const present = await run.client.get<ClusterAnswer>(path);
+  const defaults = await wantedChange(present.defaults, options);
+  if (defaults === null) return present;
+  const changed = await run.client.send<ClusterAnswer>('PATCH', path, { defaults }).catch((error) => {
+    if (!(error instanceof MortarError)) throw error;
+    // The user has typed `level.freePercent`, not `defaults.level.freePercent`.
+    const message = error.message.replaceAll(/(^|; )defaults(\.|: )/g, '$1');
+    throw new MortarError(error.code, message, { cause: error });
+  });
+  await warnOfUnknownTags(run, tagsIn(changed.defaults), tagsIn(present.defaults));
+  return changed;
+}
+
+/** Returns null if the options change nothing. */
+async function wantedChange(present: Policy, { file, set }: Options): Promise<PolicyChange | null> {
+  if (file !== undefined) return changeFromFile(file, present, set);
+  return set === undefined ? null : changeOf(present, set);
 }
 
 /** Returns only the given settings, because other users may change the rest at the same time. */

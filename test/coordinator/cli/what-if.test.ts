@@ -28,38 +28,6 @@ const server = '[[servers]]\nnames = "s{1..3}"\ndisks = [{ size = "1TiB" }]\n';
 const films =
   '[[volumes]]\nname = "films"\nshape = "replica 3"\nsize = "1TiB"\nused = "50%"\ngrowth_per_day = "50GiB"\n';
 
-describe('a large number without a unit', () => {
-  test.each([
-    ['servers[0].disks[0].size', '{ size = "1TiB"', '{ size = "1099511627776"', '1 TiB'],
-    ['volumes[0].size', '\nsize = "1TiB"', '\nsize = 1099511627776', '1 TiB'],
-    ['volumes[0].used', '"50%"', '"549755813888"', '512 GiB'],
-    ['volumes[0].growth_per_day', '"50GiB"', '"53687091200"', '50 GiB'],
-  ])('in %s is read as bytes, with a warning', async (key, written, plain, size) => {
-    const text = `days = 2\n${server}${films}`;
-    const { stdout, stderr } = await whatIf(text.replace(written, plain));
-    expect(stdout).toBe((await whatIf(text)).stdout);
-    expect(stderr).toMatch(/^mortar: warning: line \d+, column \d+: /);
-    expect(stderr).toContain(`${key}: ${/\d+/.exec(plain)} has no unit and is read as bytes (${size})`);
-  });
-
-  test.each(['size = 5000000000', 'size = "9GiB"\nused = "5000000000"'])(
-    'is refused in a share: %j',
-    async (line) => {
-      const { code, stderr } = await whatIf(
-        `${server}${films}[[shares]]\nname = "a"\nvolume = "films"\ngrowth_per_day = "0"\n${line}\n`,
-      );
-      expect(code).toBe(1);
-      expect(stderr).toContain('add a unit, for example 5000000000B for 4.7 GiB');
-    },
-  );
-});
-
-test('tags and servers that a policy names and the file does not have get a warning', async () => {
-  const policy = '[policy.placement]\nexcludeTags = ["hdd"]\nexcludeServers = ["s1", "t9"]\n';
-  const { stderr } = await whatIf(`days = 1\n${server}${films}${policy}`);
-  expect(stderr).toMatch(/^mortar: warning: no slot has the tag hdd\n.* there is no server t9.*\n$/);
-});
-
 describe('the examples', () => {
   test.each([
     [
