@@ -113,6 +113,13 @@ export const Declaration = Type.Object({
         // The longest subject is a host name, a colon and a mount point.
         subject: Type.String({ maxLength: 512 }),
         hash: Nullable(Type.String({ maxLength: 64 })),
+        /** The disks that the preview showed for a new volume: their total size, and the hash of their plan if it had one. */
+        disks: Type.Optional(
+          Type.Object({
+            bytes: Type.Integer({ minimum: 1 }),
+            hash: Nullable(Type.String({ maxLength: 64 })),
+          }),
+        ),
       }),
       { maxItems: mostPieces },
     ),

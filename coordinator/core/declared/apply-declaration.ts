@@ -1,6 +1,6 @@
 // Implements the declaration, one plan at a time. Applying the declaration is the approval. Pieces without a choice run automatically, and
-// a new volume is created as previewed. Failed plans are retried only when the declaration is applied again,
-// except those for shares.
+// a new volume and its disks are created as previewed. Failed plans are retried only when the declaration is applied again, except those for
+// shares.
 import { volumeOf } from '../../../shared/model/goal.ts';
 import type { VolumeName } from '../../../shared/model/names.ts';
 import type { PlanRecord } from '../../../shared/model/plan.ts';
@@ -9,6 +9,7 @@ import type { State } from '../cluster/state.ts';
 import { approvePlan, startPlan } from '../decisions/approve-plan.ts';
 import { ongoing } from '../execution/concurrent-plans.ts';
 import { previewIn } from '../goals/goal-rules.ts';
+import { bytesOf } from '../growth/disks-to-be.ts';
 import { proposePlan } from '../plans/propose-plan.ts';
 import { runningPlans } from '../plans/stored-plans.ts';
 import { type DeclaredWork, declaredWork } from './declared-work.ts';
@@ -48,8 +49,7 @@ type Turn =
   | { readonly kind: 'wait'; readonly sentence: string | null; readonly until?: number }
   | { readonly kind: 'rest'; readonly until: number };
 
-function turnOf(state: State, cluster: Cluster, work: DeclaredWork): Turn {
-  const { request, subject } = work;
+function turnOf(state: State, cluster: Cluster, { request, subject }: DeclaredWork): Turn {
   if (request === null) return { kind: 'wait', sentence: null };
   const held = whyHeldBack(state, cluster, request, subject);
   if (held !== null) return held;
@@ -64,7 +64,9 @@ function turnOf(state: State, cluster: Cluster, work: DeclaredWork): Turn {
   if ('notFound' in preview) return { kind: 'wait', sentence: preview.notFound };
   const { decision, plan } = preview;
   if (request.kind === 'create-volume' && decision.kind === 'no-room' && state.diskSupply !== undefined) {
-    return turnOf(state, cluster, { ...work, request: { kind: 'add-disks', volume: request.volume } });
+    return consent?.disks === undefined
+      ? { kind: 'wait', sentence: `${decision.sentence}; ${noDisksShown}` }
+      : turnOfDisks(state, cluster, request.volume, consent.disks);
   }
   if (decision.kind !== 'proposed' || plan === null) return { kind: 'wait', sentence: decision.sentence };
   const record = state.plans.get(plan.id) ?? proposePlan(plan);
@@ -75,6 +77,29 @@ const namesAlone =
   'the declaration was applied by an earlier version, which used only its names; to apply this part, apply it again';
 const notShown =
   'it existed or was not declared when the declaration was applied; to create it, apply the declaration again';
+const noDisksShown = 'the dry run showed no disks for it; to create some, apply the declaration again';
+const otherDisks =
+  'other disks are needed now than the dry run showed; to create them, apply the declaration again';
+
+/** Disks cost money: only the previewed plan may run. If the preview had none yet, its disks may not take more space than was shown. */
+function turnOfDisks(
+  state: State,
+  cluster: Cluster,
+  volume: VolumeName,
+  shown: { readonly bytes: number; readonly hash: string | null },
+): Turn {
+  const request = { kind: 'add-disks', volume } as const;
+  const held = whyHeldBack(state, cluster, request, volume);
+  if (held !== null) return held;
+  const preview = previewIn(state, cluster, request);
+  if ('notFound' in preview) return { kind: 'wait', sentence: preview.notFound };
+  const { decision, plan } = preview;
+  if (decision.kind !== 'proposed' || plan === null) return { kind: 'wait', sentence: decision.sentence };
+  const isShown = shown.hash === null ? bytesOf(plan.steps) <= shown.bytes : plan.hash === shown.hash;
+  return isShown
+    ? { kind: 'start', record: startPlan(proposePlan(plan), 'declaration', cluster.now) }
+    : { kind: 'wait', sentence: otherDisks };
+}
 
 /** The placement of a new volume is a choice: only the previewed plan may run, otherwise it must be previewed again. */
 function turnOfShown(state: State, volume: VolumeName, hash: string, now: number): Turn {

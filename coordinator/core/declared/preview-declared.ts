@@ -13,7 +13,7 @@ import type { State } from '../cluster/state.ts';
 import { declaredVolume } from '../goals/create-volume-goal.ts';
 import { previewIn } from '../goals/goal-rules.ts';
 import { notOnePool, planFirstDisks } from '../goals/plan-first-disks.ts';
-import { type NewDisk, withDisks, withProvided } from '../growth/disks-to-be.ts';
+import { bytesOf, type NewDisk, withDisks, withProvided } from '../growth/disks-to-be.ts';
 import { proposePlan } from '../plans/propose-plan.ts';
 import { viewCluster } from '../view/view-cluster.ts';
 import { type DeclaredWork, declaredWork } from './declared-work.ts';
@@ -28,13 +28,15 @@ export interface DeclaredPiece {
   readonly plan: Plan | null;
   /** Why it does not begin at once. */
   readonly waitsFor: readonly string[];
+  /** The disks that the provider creates for a new volume; left out if it needs none. */
+  readonly disks?: readonly NewDisk[];
 }
 
 export interface DeclaredPreview {
   readonly pieces: readonly DeclaredPiece[];
   /** Why such a declaration is refused. */
   readonly problems: readonly DeclarationProblem[];
-  /** SHA-256 over the declaration and the plans. */
+  /** SHA-256 over the declaration, the plans and the new disks. */
   readonly hash: string;
 }
 
@@ -54,7 +56,7 @@ export function previewDeclared(state: State, now: number): DeclaredPreview {
   const problems: DeclarationProblem[] = [];
   for (const work of declaredWork(state, cluster)) {
     problems.push(...work.obstacles);
-    const { disks, ...found } = pieceOf(outlook, work, problems);
+    const found = pieceOf(outlook, work, problems);
     const { awaitsDisks } = outlook;
     // Bricks are placed only when the disks have appeared, with their real sizes.
     const isLater = awaitsDisks !== null && work.request?.kind === 'create-volume';
@@ -62,20 +64,22 @@ export function previewDeclared(state: State, now: number): DeclaredPreview {
       ? { ...found, plan: null, waitsFor: [`the disks of ${awaitsDisks} come first`] }
       : found;
     pieces.push(piece);
+    const { disks } = piece;
     outlook =
       disks === undefined ? withPlan(outlook, piece.plan) : withFirstDisks(outlook, work.subject, disks);
   }
   const declared = state.declaration?.cluster ?? null;
-  const hashes = pieces.map(({ subject, plan }) => [subject, plan?.hash ?? null]);
+  const hashes = pieces.map(({ subject, plan, disks = [] }) => [subject, plan?.hash ?? null, ...disks]);
   return { pieces, problems, hash: sha256Hex(canonicalJson({ declared, hashes })) };
 }
 
 /** The approvals that applying the previewed declaration gives. A plan for disks leaves the places of the volume's bricks open. */
 export function consentsIn({ pieces }: DeclaredPreview): NonNullable<Declaration['consents']> {
-  return pieces.map(({ subject, plan }) => ({
-    subject,
-    hash: plan === null || plan.goal.kind === 'add-disks' ? null : plan.hash,
-  }));
+  return pieces.map(({ subject, plan, disks }) => {
+    const hash = plan?.hash ?? null;
+    if (disks === undefined) return { subject, hash };
+    return { subject, hash: null, disks: { bytes: bytesOf(disks), hash } };
+  });
 }
 
 function withPlan(outlook: Outlook, plan: Plan | null): Outlook {
@@ -100,7 +104,7 @@ function pieceOf(
   { state, cluster }: Outlook,
   { request, subject, sentence }: DeclaredWork,
   problems: DeclarationProblem[],
-): DeclaredPiece & { readonly disks?: readonly NewDisk[] } {
+): DeclaredPiece {
   const found = request === null ? null : previewIn(state, cluster, request);
   if (found === null || 'notFound' in found) return { subject, sentence, plan: null, waitsFor: [] };
   const { decision, plan } = found;

@@ -47,6 +47,10 @@ export function whyHeldBack(
   if (endedAt === null) return null;
   const until = endedAt + (isRepair ? repairRestMs : restMs);
   if (endedAt <= now && now < until) return { kind: 'rest', until };
+  if (request.kind === 'add-disks') {
+    const sentence = `${last?.plan.id} has created its disks, but it still fits on no slot; to create more, apply the declaration again`;
+    return { kind: 'wait', sentence };
+  }
   return request.kind === 'create-volume' ? { kind: 'wait', sentence: gone } : null;
 }
 

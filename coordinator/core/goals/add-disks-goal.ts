@@ -20,20 +20,13 @@ import { broken, type Violation } from '../plans/violation.ts';
 import { declaredVolume } from './create-volume-goal.ts';
 import { notOnePool, planFirstDisks } from './plan-first-disks.ts';
 
-const otherDisks = 'other disks are needed now; look at the new plan';
-
 export const addDisksGoal: GoalRule<'add-disks'> = {
   preview: (state, cluster, { volume }) =>
     previewGrowth(state, cluster, volume) ?? previewFirstDisks(state, cluster, volume),
 
   whyNotNow(state, cluster, { plan }) {
-    if (plan.goal.volumeId === null) {
-      const found = previewFirstDisks(state, cluster, plan.goal.volume);
-      if ('notFound' in found) return found.notFound;
-      if (found.decision.kind !== 'proposed') return found.decision.sentence;
-      return found.plan?.hash === plan.hash ? null : otherDisks;
-    }
-    const volume = volumeById(cluster, plan.goal.volumeId);
+    // The disks of a new volume are never proposed: applying the declaration starts their plan.
+    const volume = plan.goal.volumeId === null ? undefined : volumeById(cluster, plan.goal.volumeId);
     if (volume === undefined) return `no server knows the volume ${plan.goal.volume}`;
     const [gate] = closedGrowthGates({ cluster, volume, ...ongoing(state, cluster, volume, true) });
     if (gate !== undefined) return gate;
@@ -42,7 +35,7 @@ export const addDisksGoal: GoalRule<'add-disks'> = {
     const found = planDisks(state, cluster, growth, '');
     if (found === null) return 'no disk provider is configured';
     if (found.kind !== 'planned') return found.sentence;
-    return found.plan.hash === plan.hash ? null : otherDisks;
+    return found.plan.hash === plan.hash ? null : 'other disks are needed now; look at the new plan';
   },
 
   check: checkDisks,

@@ -6,7 +6,6 @@ import type { State } from '../cluster/state.ts';
 import { type ChosenDisks, chooseDisks, type NoDisks, whyNoSupply } from '../growth/choose-disks.ts';
 import { pooled } from '../membership/pooled.ts';
 import type { PlanFor } from '../plans/goal-rule.ts';
-import { proposedBefore } from '../plans/stored-plans.ts';
 import { writePlan } from '../plans/write-plan.ts';
 import { newCreation } from './create-volume-goal.ts';
 import { unsettledSlots } from './disks-to-prepare.ts';
@@ -56,5 +55,5 @@ export function planFirstDisks(
   const goal = { kind: 'add-disks', volume: declared.name, volumeId: null } as const;
   const trigger = `${declared.name} is declared as ${describeDeclared(creationOf(declared))}, and fits on no slot`;
   const plan = writePlan(state, cluster, goal, chosen.steps, { reasons: [trigger, ...chosen.reasons] });
-  return { ...chosen, plan: proposedBefore(state, plan) };
+  return { ...chosen, plan };
 }

@@ -10,7 +10,7 @@ import { type DiskSupply, offeredDisks } from '../cluster/disk-supply.ts';
 import type { State } from '../cluster/state.ts';
 import { listed } from '../cluster/wording.ts';
 import { costOf } from './disk-cost.ts';
-import { disksFor, type NewDisk, withDisks } from './disks-to-be.ts';
+import { bytesOf, disksFor, type NewDisk, withDisks } from './disks-to-be.ts';
 
 export interface ChosenDisks {
   readonly kind: 'chosen';
@@ -61,7 +61,7 @@ export function chooseDisks(
     if (cost.excess !== null) return { kind: 'refused', sentence: cost.excess };
     return {
       ...{ kind: 'chosen', steps: sortedByText(steps, ({ name }) => name) },
-      addedBytes: steps.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0),
+      addedBytes: bytesOf(steps),
       reasons: [`with ${describe(steps)}, it can be ${deed}`, ...cost.notes],
     };
   }

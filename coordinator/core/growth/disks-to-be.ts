@@ -3,7 +3,7 @@ import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import type { AbsolutePath } from '../../../shared/model/names.ts';
 import type { ProvidedDisk } from '../../../shared/model/provided-disk.ts';
 import type { Slot } from '../../../shared/model/slot.ts';
-import type { StepOf } from '../../../shared/model/step.ts';
+import type { Step, StepOf } from '../../../shared/model/step.ts';
 import { filesystemToBe } from '../cluster/blank-disk.ts';
 import type { Cluster, ClusterServer, ClusterSlot } from '../cluster/cluster.ts';
 import { type DiskSupply, existingDisks } from '../cluster/disk-supply.ts';
@@ -46,6 +46,11 @@ export function disksFor(
     }
     return [...requested, ...fresh].map((disk) => ({ kind: 'provide-disk', server, ...disk }));
   });
+}
+
+/** The total size of the disks that `steps` provide, in bytes. */
+export function bytesOf(steps: readonly Step[]): number {
+  return steps.reduce((sum, step) => sum + (step.kind === 'provide-disk' ? (step.sizeBytes ?? 0) : 0), 0);
 }
 
 /** Whether the agent can create logical volumes. Agents that issue no tickets are older than that step. */

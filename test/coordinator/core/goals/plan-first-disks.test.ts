@@ -11,6 +11,7 @@ import {
   alikeServers,
   buildState,
   type ClusterSpec,
+  GiB,
   morning,
   type StateSpec,
 } from '../../../support/cluster-builder.ts';
@@ -45,10 +46,10 @@ function preview(declared: DeclaredCluster, cluster = whole, supply: Partial<Dis
   return previewDeclared(buildState(cluster, supplied(declaring(declared), supply)), morning);
 }
 
-/** Applies `declared` after its dry run. A disk appears on its server 40 seconds after the provider has created it. */
-function createWorld(declared: DeclaredCluster, cluster: ClusterSpec) {
+/** Applies `declared` after the dry run `shown`. A disk appears on its server 40 seconds after the provider has created it. */
+function createWorld(declared: DeclaredCluster, cluster: ClusterSpec, shown = preview(declared, cluster)) {
   const pool = createPool(cluster);
-  const consents = consentsIn(preview(declared, cluster));
+  const consents = consentsIn(shown);
   const providedDisks = new Map<string, ProvidedDisk>();
   function run(seconds: number, changedAt = 0): string[] {
     let sentences: string[] = [];
@@ -145,7 +146,7 @@ test.each<[string, DeclaredCluster, Partial<DiskSupply>, string]>([
 test('no disk is created while a declared server is offline, which may have slots', () => {
   const three = { ...one, servers: [...one.servers, ...declare({ gluster3: '10.0.0.3' }).servers] };
   expect(preview(three).problems).toEqual([]);
-  const { run, plans } = createWorld(three, whole);
+  const { run, plans } = createWorld(three, whole, preview(one));
   expect(run(20).join()).toContain('no disk is created: no data from gluster3 about its slots');
   expect(plans()).toEqual([]);
 });
@@ -158,4 +159,34 @@ test('disks that failed are tried again only when the declaration is applied aga
   pool.interfere = () => undefined;
   run(200, pool.now);
   expect(plans()).toEqual(['add-disks failed', 'add-disks done', 'create-volume done']);
+});
+
+test.each<[string, ClusterSpec, Partial<DiskSupply>, string]>([
+  ['no disks', whole, { listed: null }, 'the dry run showed no disks for it'],
+  ['another plan', whole, { sizeBytes: 200 * GiB }, 'other disks are needed now'],
+  ['smaller disks, and no plan yet', bare, { sizeBytes: 50 * GiB }, 'other disks are needed now'],
+])('no disk is created if the dry run showed %s', (_, cluster, supply, why) => {
+  const { run, plans } = createWorld(one, cluster, preview(one, cluster, supply));
+  expect(run(60).join()).toMatch(new RegExp(`${why}.*apply the declaration again`));
+  expect(plans()).not.toContainEqual(expect.stringContaining('add-disks'));
+});
+
+test('the hash of the dry run covers disks that have no plan yet', () => {
+  expect(preview(one, bare, { sizeBytes: 50 * GiB }).hash).not.toBe(preview(one, bare).hash);
+});
+
+test('a later volume does not order the failed disks of an earlier one', () => {
+  const { pool, run, plans } = createWorld(declaration({ size: '10GiB' }, { size: '10GiB' }), whole);
+  pool.interfere = () => 'failed';
+  run(60);
+  expect(plans()).toEqual(['add-disks failed']);
+});
+
+test('disks are created only once, even if they turn out to be useless', () => {
+  const { pool, run, plans } = createWorld(one, bare);
+  const full = { 'mortar-1': { freePercent: 0 } };
+  for (let turn = 0; turn < 50 && !plans().includes('add-disks done'); turn += 1) run(2);
+  Object.assign(pool.cluster.servers, { gluster1: full, gluster2: full });
+  expect(run(120).join()).toMatch(/disks-vol1-\w+ has created its disks.*apply the declaration again/);
+  expect(plans()).toEqual(['form-pool done', 'add-disks done']);
 });
