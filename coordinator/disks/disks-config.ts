@@ -32,7 +32,7 @@ export const DisksConfig = Type.Object(
       'x-kind': 'bytes',
       description: 'the size of a new disk, such as "500GiB", at least 512 MiB',
     }),
-    /** Default: `size`, because not every provider can enlarge a disk in use. */
+    /** Without it, no disk is enlarged automatically: not every provider can enlarge a disk in use. */
     max_size: Type.Optional(
       Type.Integer({
         minimum: leastBytes,

@@ -15,7 +15,7 @@ const timeoutMs = 2 * minuteMs;
 
 /** Returns the disk provider in `config`, which names exactly one, and its limits. */
 export function openDisks(config: DisksConfig): DiskSetup {
-  const { size, max_size = size, per_server, monthly_cost = null, volume_group = null } = config;
+  const { size, max_size = null, per_server, monthly_cost = null, volume_group = null } = config;
   return {
     limits: {
       sizeBytes: size,

@@ -6,13 +6,7 @@ import { GiB, morning } from './cluster-builder.ts';
 
 /** Creates disks of 100 GiB for 10 EUR a month. */
 export const diskSupply: DiskSupply = {
-  ...{
-    sizeBytes: 100 * GiB,
-    maxSizeBytes: 100 * GiB,
-    disksPerServer: 4,
-    monthlyCost: null,
-    volumeGroup: null,
-  },
+  ...{ sizeBytes: 100 * GiB, maxSizeBytes: null, disksPerServer: 4, monthlyCost: null, volumeGroup: null },
   ...{ listed: { disks: [], price: { perGib: 0.1, currency: 'EUR' } }, problem: null },
 };
 

@@ -5,8 +5,8 @@ import type { State } from './state.ts';
 export interface DiskSupply {
   /** The size of a new disk. */
   readonly sizeBytes: number;
-  /** The size up to which disks are enlarged without a request. */
-  readonly maxSizeBytes: number;
+  /** The size up to which disks are enlarged without a request; null if none is. */
+  readonly maxSizeBytes: number | null;
   /** The maximum number of provided disks of one server. */
   readonly disksPerServer: number;
   /** The maximum cost of all provided disks in a month; null for no limit. */

@@ -21,8 +21,12 @@ export function costOf(
   const names = new Set(disks.map(({ name }) => name));
   const others = existingDisks(state).filter(({ name }) => !names.has(name));
   const inWords = (cost: number): string => `${cost.toFixed(2)} ${price.currency}`;
+  // A disk may have been enlarged although its plan has failed.
+  const listedBytes = new Map(listed?.disks.map(({ name, sizeBytes }) => [name, sizeBytes]));
+  const paidBytes = ({ name, sizeBytes }: SizedDisk): number =>
+    Math.max(sizeBytes, listedBytes.get(name) ?? 0);
   const costs = (some: readonly SizedDisk[]): number =>
-    some.reduce((sum, { sizeBytes }) => sum + (sizeBytes / 1024 ** 3) * price.perGib, 0);
+    some.reduce((sum, disk) => sum + (paidBytes(disk) / 1024 ** 3) * price.perGib, 0);
   const total = costs([...others, ...disks]);
   const all = `all disks created by Mortar ${inWords(total)}`;
   if (monthlyCost === null || total <= monthlyCost) {

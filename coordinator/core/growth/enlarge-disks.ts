@@ -12,7 +12,7 @@ import { type DiskSupply, offeredDisks } from '../cluster/disk-supply.ts';
 import type { State } from '../cluster/state.ts';
 import type { ChosenDisks, NoDisks } from './choose-disks.ts';
 import { costOf } from './disk-cost.ts';
-import type { NewDisk } from './disks-to-be.ts';
+import { knowsLogicalVolumes, type NewDisk } from './disks-to-be.ts';
 import { fillRateOf, lastsForLeadTime } from './fill-rate.ts';
 import { hasGrown, leastGainBytes, withGrownFilesystems } from './grow-in-place.ts';
 import { crossedLevels } from './level.ts';
@@ -44,6 +44,7 @@ export function chooseEnlargement(
   const why = whyNotNow(state, cluster, volume, disks, smallest);
   if (why !== null) return why;
   const { maxSizeBytes: most } = supply;
+  if (most === null) return refused('disks.max_size is not set');
   if (smallest + leastGainBytes > most) return refused(`the limit disks.max_size is ${formatBytes(most)}`);
   const sizes = factors.map((factor) => Math.min(most, Math.ceil((smallest * factor) / gibibyte) * gibibyte));
   const bytesPerDay = fillRateOf(state, volume, policy);
@@ -79,7 +80,7 @@ function refused(sentence: string): NoDisks {
   return { kind: 'refused', sentence };
 }
 
-/** The disks of all data bricks, sorted by name; or a sentence about a brick whose disk the provider cannot change. */
+/** The disks of all data bricks, sorted by name; or a sentence about a disk that cannot be changed. */
 function disksUnder(state: State, volume: ClusterVolume, supply: DiskSupply): DiskInUse[] | string {
   const names = new Set(supply.listed?.disks.map(({ name }) => name));
   // The others are those of a provider that was configured before.
@@ -93,6 +94,8 @@ function disksUnder(state: State, volume: ClusterVolume, supply: DiskSupply): Di
     const disk = byPlace.get(`${server?.name}:${filesystem?.mountPoint}`);
     if (disk === undefined || filesystem === null)
       return `${brickSpec(brick)} is not on a disk of the provider`;
+    if (disk.volumeGroup !== null && !knowsLogicalVolumes(server ?? undefined))
+      return `the agent on ${disk.server} cannot change logical volumes: update it`;
     found.set(disk.name, { disk, filesystem });
   }
   return sortedByText(found.values(), ({ disk }) => disk.name);

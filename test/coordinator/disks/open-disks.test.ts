@@ -22,7 +22,7 @@ test('no disks are created without the table', async () => {
 test('the size has a unit, and the other limits have defaults', async () => {
   expect(await open('[disks]\nvolume_group = "bricks"\nsize = "500GiB"\n')).toEqual({
     limits: {
-      ...{ sizeBytes: 500 * 1024 ** 3, maxSizeBytes: 500 * 1024 ** 3 },
+      ...{ sizeBytes: 500 * 1024 ** 3, maxSizeBytes: null },
       ...{ disksPerServer: 4, monthlyCost: null, volumeGroup: 'bricks' },
     },
     provider: null,

@@ -104,7 +104,12 @@ test('disks that lack inodes are enlarged until they have enough', () => {
 
 test.each<[string, Case, string]>([
   [
-    'no maximum size is set',
+    'no maximum size is set, although new disks are larger than the old ones',
+    { supply: { sizeBytes: 200 * GiB, maxSizeBytes: null } },
+    'no disk is enlarged: disks.max_size is not set',
+  ],
+  [
+    'the old ones have the maximum size',
     { supply: { maxSizeBytes: 100 * GiB } },
     'no disk is enlarged: the limit disks.max_size is 100 GiB',
   ],
@@ -154,6 +159,24 @@ test.each<[string, Case, string]>([
   expect(plan).toBeNull();
   expect(decision.kind).toBe('no-room');
   expect(decision.sentence.split('no disk is enlarged: ')[1]).toContain(why);
+});
+
+test('no logical volume is enlarged by an agent that does not know how', () => {
+  const volumeGroup = 'bricks';
+  const { decision, plan } = decideIn(stateOf({ provided: { volumeGroup }, supply: { volumeGroup } }));
+  expect(plan).toBeNull();
+  expect(decision.sentence).toContain('the agent on gluster1 cannot change logical volumes: update it');
+});
+
+test('a disk costs as much as the provider lists, if its enlargement was not confirmed', () => {
+  const disks = ['gluster1', 'gluster2'].map((server) => ({
+    ...providedDisk(server, 1, { sizeBytes: 150 * GiB })[1],
+    isReady: true,
+  }));
+  const listed = { disks, price: diskSupply.listed?.price ?? null };
+  const { decision, plan } = decideIn(stateOf({ supply: { listed, maxSizeBytes: null, monthlyCost: 45 } }));
+  expect(plan).toBeNull();
+  expect(decision.sentence).toContain('would cost 50.00 EUR a month');
 });
 
 describe('after an enlargement', () => {
