@@ -1,5 +1,6 @@
 // Warns about tags that no slot has. Files and scripts may name them before their servers exist, so they are not refused there.
 import { didYouMean } from '../../shared/lib/did-you-mean.ts';
+import { MortarError } from '../../shared/lib/errors.ts';
 import type { Policy } from '../../shared/model/policy.ts';
 import type { SlotAnswer } from './answers.ts';
 import type { Run } from './api-command.ts';
@@ -20,14 +21,24 @@ export function describeUnknownTags(
   return [...unknown].map((tag) => `no slot has the tag ${tag}${didYouMean(tag, [...known])}`);
 }
 
-/** Writes a warning for each of `tags` that no slot of the cluster has, unless it was in use `before`. */
+/**
+ * Writes a warning for each of `tags` that no slot of the cluster has, unless it is one of `tagsBefore`. A failed request is only a warning,
+ * too: the change does not depend on it, and may have been made already.
+ */
 export async function warnOfUnknownTags(
   { client, terminal }: Run,
   tags: readonly string[],
-  before: readonly string[],
+  tagsBefore: () => string[] | Promise<string[]>,
 ): Promise<void> {
-  const added = tags.filter((tag) => !before.includes(tag));
-  if (added.length === 0) return;
-  const slots = await client.list<SlotAnswer>('/v1/slots');
-  for (const sentence of describeUnknownTags(added, slots)) warn(terminal, sentence);
+  if (tags.length === 0) return;
+  try {
+    const before = await tagsBefore();
+    const added = tags.filter((tag) => !before.includes(tag));
+    if (added.length === 0) return;
+    const slots = await client.list<SlotAnswer>('/v1/slots');
+    for (const sentence of describeUnknownTags(added, slots)) warn(terminal, sentence);
+  } catch (error) {
+    if (!(error instanceof MortarError)) throw error;
+    warn(terminal, `the tags were not checked: ${error.message}`);
+  }
 }

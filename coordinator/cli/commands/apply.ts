@@ -93,11 +93,10 @@ async function apply(run: Run, { file, dryRun, remove, shown, wait }: ApplyOptio
   const others = preview.refusals.filter(({ pointer }) => pointer === null);
   if (others.length > 0) throw new MortarError('conflict', others.map(({ sentence }) => sentence).join('\n'));
   if (problems.length > 0) throw refuse(problems);
-  const tags = policyTagsOf(cluster);
-  if (tags.length > 0) {
+  await warnOfUnknownTags(run, policyTagsOf(cluster), async () => {
     const existing = await run.client.get<ExportAnswer>('/v1/cluster/export');
-    await warnOfUnknownTags(run, tags, policyTagsOf(existing.cluster));
-  }
+    return policyTagsOf(existing.cluster);
+  });
   if (dryRun !== true) {
     // `shown` makes the API refuse the declaration if its result differs from the preview.
     const wanted = { ...body, shown: shown ?? preview.hash };

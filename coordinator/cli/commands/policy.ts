@@ -44,7 +44,7 @@ async function workOnVolume(run: Run, volume: string, options: Options): Promise
   const change = await wantedChange(present.policy, options);
   if (change === null) return present;
   const changed = await run.client.send<PolicyAnswer>('PATCH', path, change);
-  await warnOfUnknownTags(run, tagsIn(changed.policy), tagsIn(present.policy));
+  await warnOfUnknownTags(run, tagsIn(changed.policy), () => tagsIn(present.policy));
   return changed;
 }
 
@@ -59,7 +59,7 @@ async function workOnDefaults(run: Run, options: Options): Promise<ClusterAnswer
     const message = error.message.replaceAll(/(^|; )defaults(\.|: )/g, '$1');
     throw new MortarError(error.code, message, { cause: error });
   });
-  await warnOfUnknownTags(run, tagsIn(changed.defaults), tagsIn(present.defaults));
+  await warnOfUnknownTags(run, tagsIn(changed.defaults), () => tagsIn(present.defaults));
   return changed;
 }
 
