@@ -1,6 +1,6 @@
 // Volumes in cluster.toml: their type, size and options. PURE.
 import { type Static, type TSchema, Type } from 'typebox';
-import { parseByteCount } from '../lib/bytes.ts';
+import { parseByteCount, parseBytes } from '../lib/bytes.ts';
 import { MortarError } from '../lib/errors.ts';
 import { normalizeAddress } from '../lib/ip-address.ts';
 import { pointerOf } from '../lib/json-pointer.ts';
@@ -90,7 +90,7 @@ export function typeOf({ type }: DeclaredVolume): VolumeType {
  * as bytes.
  */
 export function sizeOf({ size }: DeclaredVolume): number | null {
-  return size === undefined ? null : parseByteCount(/^\s*\d+\s*$/.test(size) ? `${size}B` : size);
+  return size === undefined ? null : parseBytes(/^\s*[\d.]+\s*$/.test(size) ? `${size}B` : size);
 }
 
 /** Returns the problems of the declared volumes, each with its JSON pointer. `names` are the declared hosts. */

@@ -21,6 +21,7 @@ test('a good one has no problems, and says its type and size', () => {
   expect(sizeOf(good)).toBe(1024 ** 4);
   // Stored by earlier versions.
   expect(sizeOf({ ...good, size: '4096' })).toBe(4096);
+  expect(sizeOf({ ...good, size: '1.5' })).toBe(2);
 });
 
 test.each<[string, DeclaredVolume[], string, RegExp]>([
