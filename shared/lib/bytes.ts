@@ -73,12 +73,12 @@ export function parseBytes(text: string): number {
   return bytes;
 }
 
-/** Returns `text` with the unit B if it is such a number. Only for keys whose name says bytes, or together with a warning. */
+/** Adds the unit B to a large number without a unit. Only for keys that are counts of bytes, or together with a warning. */
 export function withByteUnit(text: string): string {
   return plainBytesIn(text) === null ? text : `${text.trim()}B`;
 }
 
-/** `parseBytes` for the same keys. */
+/** Like `parseBytes`, but reads a large number without a unit as bytes. */
 export function parseByteCount(text: string): number {
   return parseBytes(withByteUnit(text));
 }

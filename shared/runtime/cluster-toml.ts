@@ -18,7 +18,7 @@ import { writeToml } from './write-toml.ts';
 
 export interface ClusterToml {
   readonly cluster: DeclaredCluster;
-  /** How sizes without a unit were read; null if there are none. */
+  /** How sizes of volumes without a unit were read; null if there are none. */
   readonly warning: string | null;
   /** Returns an error that lists `problems` with line and column. */
   refuse(problems: readonly DeclarationProblem[]): ConfigError;
@@ -45,7 +45,8 @@ export function readClusterFile(parsed: ParsedFile): ClusterToml {
     configError(file, problems.map(withKey));
   const problems = declarationProblems(cluster);
   if (problems.length > 0) throw refuse(problems);
-  const warning = describePlainSizes(file, ['volumes.*.size', 'servers.*.disks.*.size']);
+  // The size of a disk is a count of bytes: blockdev shows it so, and an export writes it so.
+  const warning = describePlainSizes(file, ['volumes.*.size']);
   return { cluster, warning, refuse, locate: (problem) => placesIn(file)(withKey(problem)) };
 }
 

@@ -1,5 +1,6 @@
 // Says how sizes without a unit are read, for the keys of a file that take them although their name does not say bytes.
 import { formatBytes, plainBytesIn } from '../lib/bytes.ts';
+import { counted } from '../lib/counted.ts';
 import { pointerOf, valueAt } from '../lib/json-pointer.ts';
 import { type ParsedFile, placesIn, withKey } from './config-file.ts';
 
@@ -13,7 +14,7 @@ export function describePlainSizes(file: ParsedFile, keys: readonly string[]): s
     });
   if (first === undefined) return null;
   const { pointer, bytes } = first;
-  const more = others.length === 0 ? '' : `, like ${others.length} more`;
+  const more = others.length === 0 ? '' : `, like ${counted(others.length, 'other size')}`;
   const sentence = `${bytes} has no unit and is read as bytes (${formatBytes(bytes)})${more}; to confirm it, write "${bytes}B"`;
   return placesIn(file)(withKey({ pointer, sentence }));
 }

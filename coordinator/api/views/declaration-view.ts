@@ -57,7 +57,7 @@ export const ClusterFileView = Type.Object({
   cluster: DeclaredCluster,
   /** The sentences of its refusals begin with line, column and setting. */
   preview: DeclarationPreviewView,
-  /** How sizes without a unit were read, if there are any. */
+  /** How sizes of volumes without a unit were read, if there are any. */
   warning: Type.Optional(Type.String()),
 });
 export type ClusterFileView = Static<typeof ClusterFileView>;

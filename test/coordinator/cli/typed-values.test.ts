@@ -97,7 +97,7 @@ test('a tag that no slot has gets a warning where it is accepted', async () => {
   }
 });
 
-test('apply says how it reads sizes without a unit', async () => {
+test('apply says how it reads the size of a volume without a unit, but that of a disk is in bytes', async () => {
   const path = join(directory, 'plain.toml');
   const servers = '[[servers]]\nname = "gluster1"\naddress = "10.0.0.1"\n';
   const disk = '[[servers.disks]]\nsize = 4000787030016\nmount = "/bricks/b9"\n';
@@ -107,7 +107,7 @@ test('apply says how it reads sizes without a unit', async () => {
   );
   const { stderr } = await runMortar(['apply', '--dry-run', '-f', path], { url });
   expect(stderr.split('\n')[0]).toBe(
-    'mortar: warning: line 10, column 1: volumes[0].size: 2147483648 has no unit and is read as bytes (2 GiB), like 1 more; to confirm it, write "2147483648B"',
+    'mortar: warning: line 10, column 1: volumes[0].size: 2147483648 has no unit and is read as bytes (2 GiB); to confirm it, write "2147483648B"',
   );
 });
 

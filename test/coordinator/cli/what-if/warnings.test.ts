@@ -37,6 +37,11 @@ describe('a large number without a unit', () => {
     expect(stderr).toContain(`${key}: ${/\d+/.exec(plain)} has no unit and is read as bytes (${size})`);
   });
 
+  test('has one warning for all places', async () => {
+    const { stderr } = await whatIf(`days = 1\n${server}${films}`.replaceAll('"1TiB"', '1099511627776'));
+    expect(stderr).toMatch(/^mortar: warning: .*\(1 TiB\), like 1 other size; .*\n$/);
+  });
+
   test.each(['size = 5000000000', 'size = "9GiB"\nused = "5000000000"'])(
     'is refused in a share: %j',
     async (line) => {
