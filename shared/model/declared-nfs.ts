@@ -10,6 +10,7 @@ import type { Share } from './share.ts';
 
 /** Each gateway can serve all clients. More than two only help if several servers fail together. */
 export const mostGateways = 8;
+export const nfsPort = 2049;
 
 /** An IPv4 address with the length of its network. */
 export const FloatingAddress = Type.String({ maxLength: 18, pattern: '^[0-9.]+/[0-9]{1,2}$' });

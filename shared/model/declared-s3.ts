@@ -4,8 +4,9 @@ import { hostInUrl } from '../lib/ip-address.ts';
 import { isWithin } from '../lib/mount-table.ts';
 import type { DeclarationProblem } from './declaration-problems.ts';
 import type { DeclaredCluster } from './declared-cluster.ts';
-import { whyNoGateway } from './declared-nfs.ts';
+import { nfsPort, whyNoGateway } from './declared-nfs.ts';
 import { AbsolutePath, ServerName } from './names.ts';
+import { glusterdPort } from './roster.ts';
 import { mountsForS3 } from './s3-content.ts';
 
 export const DeclaredS3 = Type.Object(
@@ -40,7 +41,7 @@ export type DeclaredS3 = Static<typeof DeclaredS3>;
 
 /** Returns all problems of the table [s3]. Empty if it can be applied. */
 export function s3Problems(
-  cluster: Pick<DeclaredCluster, 'servers' | 'clients' | 'mounts' | 's3'>,
+  cluster: Pick<DeclaredCluster, 'servers' | 'clients' | 'mounts' | 'firewall' | 'nfs' | 's3'>,
 ): DeclarationProblem[] {
   const { s3, mounts = [] } = cluster;
   if (s3 === undefined) return [];
@@ -51,11 +52,27 @@ export function s3Problems(
     return [{ pointer: `/mounts/${index}/at`, sentence: why }];
   });
   const problems = sentence === null ? nested : [{ pointer: '/s3/gateway', sentence }, ...nested];
-  if (s3.certificate === undefined || s3.host !== undefined) return problems;
-  return [
-    ...problems,
-    { pointer: '/s3/certificate', sentence: 'set host, too: the name in the certificate' },
-  ];
+  const service = serviceOnPort(s3, cluster);
+  if (service !== null) {
+    const why = `${s3.port} is the port of ${service} on ${s3.gateway}: choose another one`;
+    problems.push({ pointer: '/s3/port', sentence: why });
+  }
+  if (s3.certificate !== undefined && s3.host === undefined)
+    problems.push({ pointer: '/s3/certificate', sentence: 'set host, too: the name in the certificate' });
+  return problems;
+}
+
+/**
+ * The other service of the gateway that needs the port; null if there is none. After a boot, the service that starts first would get it, and
+ * the firewall would open it for the clients of shares.
+ */
+function serviceOnPort(
+  { gateway, port }: DeclaredS3,
+  { firewall, nfs }: Pick<DeclaredCluster, 'firewall' | 'nfs'>,
+): string | null {
+  if (port === glusterdPort) return 'glusterd';
+  if (port === nfsPort && nfs?.gateways.includes(gateway)) return 'NFS';
+  return port === firewall?.nats_port && firewall.nats_on.includes(gateway) ? 'NATS' : null;
 }
 
 /** Returns the host and port for clients, such as `10.0.0.11:7483`. Null without a gateway. */

@@ -22,6 +22,22 @@ test.each([
   expect(s3Problems(withS3(s3)).map(({ pointer, sentence }) => `${pointer} ${sentence}`)).toEqual(problems);
 });
 
+test.each([
+  [24_007, 'alpha', ['24007 is the port of glusterd on alpha: choose another one']],
+  [2049, 'alpha', ['2049 is the port of NFS on alpha: choose another one']],
+  [7482, 'alpha', ['7482 is the port of NATS on alpha: choose another one']],
+  [2049, 'gamma', []],
+  [7482, 'gamma', []],
+])('the port %i on %s has the problems %j', (port, gateway, sentences) => {
+  const services = {
+    nfs: { gateways: ['alpha'] },
+    firewall: { allow: [], nats_on: ['alpha'], nats_port: 7482 },
+  } as unknown as Pick<DeclaredCluster, 'firewall' | 'nfs'>;
+  expect(s3Problems({ ...withS3({ gateway, port }), ...services })).toEqual(
+    sentences.map((sentence) => ({ pointer: '/s3/port', sentence })),
+  );
+});
+
 test.each(['/srv', '/srv/mortar-s3/films'])('the gateway cannot mount another volume on %s', (at) => {
   const mounts = [
     { volume: 'films', on: ['gamma'], at, options: [] },

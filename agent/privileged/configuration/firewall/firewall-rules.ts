@@ -2,6 +2,7 @@
 // have to know what else runs here, and stateful rules would make the kernel track all connections. Blocked packets are dropped, not
 // rejected, because the mesh counts a rejection as a response.
 import type { FirewallContent } from '../../../../shared/model/bundle.ts';
+import { nfsPort } from '../../../../shared/model/declared-nfs.ts';
 import type { PortRange } from './glusterd-ports.ts';
 
 export interface FirewallRules {
@@ -20,7 +21,6 @@ export interface FirewallRules {
 }
 
 export const tableName = 'inet mortar';
-const nfsPort = 2049;
 
 /** Returns the rules for `content` on a server whose Gluster uses the ports `gluster`. */
 export function rulesOf(content: FirewallContent, gluster: readonly PortRange[]): FirewallRules {
