@@ -1,7 +1,7 @@
 // Debian packages that only some tests need. Servers cannot reach a mirror, and an installation takes minutes on a busy machine. So the packages
 // are installed once in a layer above the base image, and servers copy its files.
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, renameSync, rmSync, statSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdirSync, renameSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { withFileLock } from './file-lock.ts';
 import { provideImage } from './image.ts';
@@ -60,9 +60,12 @@ export async function provideOptional(distribution: Distribution, names: readonl
 
 /** Uses apt of this machine with the sources, keys and installed packages of the image. */
 async function download(image: string, building: string, names: readonly string[]): Promise<void> {
+  // apt locks the directory of this file, and other layers of the image may be built at the same time.
+  const status = join(building, 'state/status');
+  copyFileSync(join(image, 'var/lib/dpkg/status'), status);
   const settings = {
     'Dir::State': join(building, 'state'),
-    'Dir::State::status': join(image, 'var/lib/dpkg/status'),
+    'Dir::State::status': status,
     'Dir::Cache': join(building, 'cache'),
     'Dir::Cache::archives': join(building, 'archives'),
     'Dir::Etc::sourcelist': join(image, 'etc/apt/sources.list'),
