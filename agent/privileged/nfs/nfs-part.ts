@@ -14,6 +14,7 @@ import { createTurns } from '../orders/turns.ts';
 import { createExportManager } from './export-manager.ts';
 import { createAddressKeeper } from './keep-address.ts';
 import { createExportKeeper } from './keep-exports.ts';
+import { createLayoutKeeper } from './keep-layouts.ts';
 import { type OwnAddress, parseAddresses, renderKeepalived } from './keepalived-config.ts';
 import {
   describeFiles,
@@ -47,6 +48,7 @@ export function createNfsPart(edges: NfsEdges): NfsPart {
   const { filesystem, runCommand, systemctl, clock, log } = edges;
   const manager = createExportManager(runCommand);
   const exportKeeper = createExportKeeper({ manager, systemctl, clock });
+  const layouts = createLayoutKeeper(edges);
   const address = createAddressKeeper(systemctl);
   const turns = createTurns(maxWaiting);
   /** Whether no gateway is wanted, and nothing of one was found. */
@@ -70,6 +72,7 @@ export function createNfsPart(edges: NfsEdges): NfsPart {
       if (written === undefined) return;
       await exportKeeper.keep(written.exports);
       if (written.floating !== null) await address.keep();
+      await layouts.keep(written.exports);
     });
   }
 

@@ -1,0 +1,97 @@
+// Restarts NFS-Ganesha when it has incomplete layouts of directories, which say in which subvolume a name belongs. If it looks up a directory
+// while a subvolume is down, as when all servers start together, it keeps that layout even after the subvolume is back, and clients get I/O
+// errors for a part of all names. Only the log of its GlusterFS client shows this.
+import { systemCodeOf } from '../../../shared/lib/errors.ts';
+import type { NfsExport } from '../../../shared/model/nfs-content.ts';
+import type { Clock } from '../../../shared/runtime/clock.ts';
+import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
+import type { Log } from '../../../shared/runtime/log.ts';
+import type { RunCommand } from '../../../shared/runtime/run-command.ts';
+import type { Systemctl } from '../mounts/systemctl.ts';
+import { ganeshaUnit } from './keep-exports.ts';
+
+const clientLogPath = '/var/log/ganesha/ganesha-gfapi.log';
+/** More than the client logs between two checks. */
+const tailBytes = 512 * 1024;
+const limits = { timeoutMs: 5_000, maxOutputBytes: 2 * tailBytes };
+/** A line with its time in UTC and its volume: a lookup without a subvolume, or a connection to a brick. */
+const event =
+  /^\[(\S+ \S+) \+0000\] . \[MSGID: \d+\] \[\S+\] \d+-(\S+)-(?:(dht: .*\{subvol-down=)|client-\d+: Connected)/gm;
+
+export interface LayoutEdges {
+  filesystem: Filesystem;
+  runCommand: RunCommand;
+  systemctl: Systemctl;
+  clock: Clock;
+  log: Log;
+}
+
+export interface LayoutKeeper {
+  /** Restarts the service if a brick of `exports` has returned since it missed a subvolume. Before that, a restart would not help. */
+  keep(exports: readonly NfsExport[]): Promise<void>;
+}
+
+export function createLayoutKeeper(edges: LayoutEdges): LayoutKeeper {
+  const { filesystem, runCommand, systemctl, clock, log } = edges;
+  /** The last lookup without a subvolume, by volume. After a long failure, it is no longer at the end of the log. */
+  const missedAt = new Map<string, number>();
+  /** Earlier lookups were made by a run of the service that has ended. */
+  let settledAt = 0;
+  let readVersion: number | undefined;
+
+  /** Returns the time of the last lookup without a subvolume that a connection followed; 0 if there is none. */
+  function lastOutdated(text: string, volumes: ReadonlySet<string>): number {
+    let last = 0;
+    for (const [, time = '', volume = '', missed] of text.matchAll(event)) {
+      const at = parseUtc(time);
+      // The clock may have been set back.
+      if (!volumes.has(volume) || !(at <= clock.now())) continue;
+      const before = missedAt.get(volume) ?? 0;
+      if (missed !== undefined) missedAt.set(volume, at);
+      else if (at >= before) last = Math.max(last, before);
+    }
+    return last;
+  }
+
+  /** Returns null if the service has not started since the boot. */
+  async function readStart(): Promise<number | null> {
+    const args = ['show', '--timestamp=us+utc', '--property=ExecMainStartTimestamp', ganeshaUnit];
+    const { stdout } = await runCommand({ file: '/usr/bin/systemctl', args, ...limits });
+    const time = /(\S+ \S+) UTC$/m.exec(stdout)?.[1];
+    return time === undefined ? null : parseUtc(time);
+  }
+
+  /** Returns whether the log needs no further look until it changes. */
+  async function restartIfOutdated(exports: readonly NfsExport[]): Promise<boolean> {
+    const args = [`--bytes=${tailBytes}`, clientLogPath];
+    const { code, stdout } = await runCommand({ file: '/usr/bin/tail', args, ...limits });
+    if (code !== 0) return false;
+    const outdatedAt = lastOutdated(stdout, new Set(exports.map(({ volume }) => volume)));
+    if (outdatedAt <= settledAt) return true;
+    const startedAt = await readStart();
+    if (startedAt === null) return false;
+    if (outdatedAt >= startedAt) {
+      const problem = await systemctl.run('try-restart', '--no-block', ganeshaUnit);
+      log.warn({ problem }, 'restarting NFS-Ganesha, which looked up directories while a subvolume was down');
+      if (problem !== null) return false;
+    }
+    settledAt = outdatedAt;
+    return true;
+  }
+
+  return {
+    async keep(exports) {
+      const stats = await filesystem.lstat(clientLogPath).catch((error: unknown) => {
+        if (systemCodeOf(error) === 'ENOENT') return null;
+        throw error;
+      });
+      if (stats === null || stats.ctimeMs === readVersion) return;
+      if (await restartIfOutdated(exports)) readVersion = stats.ctimeMs;
+    },
+  };
+}
+
+/** Returns `2026-12-25 18:47:01.388583` in ms since 1970. */
+function parseUtc(time: string): number {
+  return Date.parse(`${time.replace(' ', 'T')}Z`);
+}
