@@ -22,7 +22,7 @@ from swift.common.db import DatabaseBroker
 from swift.common.http_protocol import SwiftHttpProtocol
 from swift.common.middleware.tempauth import TempAuth
 from swift.common.ring.ring import RingData
-from swift.common.swob import HTTPBadRequest, HTTPForbidden, HTTPNotFound, HTTPRequestEntityTooLarge
+from swift.common.swob import HTTPBadRequest, HTTPForbidden, HTTPNotFound, HTTPRequestEntityTooLarge, HTTPServiceUnavailable
 from swift.common.wsgi import run_wsgi
 from swift.container.backend import ContainerBroker
 from swift.container.server import ContainerController
@@ -149,6 +149,9 @@ def check_share(app):
             if 'x-delete-at' in req.headers or 'x-delete-after' in req.headers:
                 return HTTPBadRequest(request=req, body='Objects cannot expire on this gateway.\n')
             refusal = has_key(req)
+            # Without its account, Swift would answer that the bucket does not exist.
+            if refusal is None and not os.path.isdir(f"{share['directory']}/swift"):
+                return HTTPServiceUnavailable(request=req, body='The volume of the share is not available.\n')
             if refusal is None and name and req.method == 'PUT' and (req.content_length or 0) > free_in(share):
                 return HTTPRequestEntityTooLarge(request=req, body='The share is full.\n')
             return refusal

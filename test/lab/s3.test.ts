@@ -158,6 +158,16 @@ for (const distribution of triedDistributions()) {
       expect(await tried()).toEqual(['read', 'read']);
     });
 
+    test('a bucket is not reported as missing while its share is not available', async () => {
+      const directory = '/srv/mortar-s3/films/shares/backups';
+      // The restart empties the cache of accounts.
+      await gateway.sh(`chmod 0 ${directory}; systemctl restart mortar-s3`);
+      const list = swift.replace('swift stat', 'swift --retries=0 list letters');
+      const { stderr } = await client.run(['sh', '-c', list]);
+      await gateway.sh(`chmod 755 ${directory}`);
+      expect(stderr).toContain('503');
+    });
+
     test('its files are the same with GlusterFS and NFS, apart from the objects, and share their size', async () => {
       const { command } = printedMount(await run('shares', 'backups'), 'glusterfs');
       await client.sh(`${command}; mountpoint /mnt/backups; echo hello >/mnt/backups/hello`);
