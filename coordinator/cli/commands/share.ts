@@ -130,32 +130,38 @@ function show(run: Run, share: ShareAnswer): void {
   if (share.state === 'failed') run.terminal.exitWith(2);
 }
 
-/** The gateways get a new export within seconds. If they do not, the answer says why. */
-const mostNfsMs = 30_000;
+/** The gateways get a new share within seconds. If they do not, the answer says why. */
+const mostGatewayMs = 30_000;
 /** Setting up a share takes seconds, unless something must be fixed first. */
 const usualMs = 60_000;
 
-/** Returns the share when its volume has its size and its clients and its gateways export it, or when that has failed. */
+/** Returns the share when its volume has its size and its clients and its gateways serve it, or when that has failed. */
 async function untilReady(run: Run, share: ShareAnswer): Promise<ShareAnswer> {
   let last = share;
   let readyAt: number | null = null;
   let noteAt = performance.now() + usualMs;
   await follow(run, async () => {
     last = await run.client.get<ShareAnswer>(pathOf(share.name));
-    const { state, reason, mounts, nfsProblem = null } = last;
+    const { state, reason } = last;
     if (state === 'ready') readyAt ??= performance.now();
-    const hasGateway = mounts.some(({ protocol }) => protocol === 'nfs');
-    const isExported = nfsProblem === null || !hasGateway || performance.now() - (readyAt ?? 0) >= mostNfsMs;
-    const isOver = state === 'failed' || (state === 'ready' && isExported);
+    const problem = gatewayProblem(last);
+    const isServed = problem === null || performance.now() - (readyAt ?? 0) >= mostGatewayMs;
+    const isOver = state === 'failed' || (state === 'ready' && isServed);
     if (!isOver && performance.now() > noteAt) {
       noteAt = Number.POSITIVE_INFINITY;
       run.terminal.complain(
         `\n${share.name} is stored, and set up as soon as this is possible. You can end this command with Ctrl-C.\n`,
       );
     }
-    return { step: `setting up ${share.name}`, detail: reason ?? nfsProblem ?? '', isOver };
+    return { step: `setting up ${share.name}`, detail: reason ?? problem ?? '', isOver };
   });
   return last;
+}
+
+/** Why a gateway does not serve the share yet. Null if all do, or if there is none to wait for. */
+function gatewayProblem({ mounts, nfsProblem = null, s3 }: ShareAnswer): string | null {
+  const ofNfs = mounts.some(({ protocol }) => protocol === 'nfs') ? nfsProblem : null;
+  return ofNfs ?? (s3?.endpoint == null ? null : s3.problem);
 }
 
 function pathOf(name: string): string {

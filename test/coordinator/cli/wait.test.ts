@@ -168,3 +168,17 @@ test('apply waits for its own plans, not for a rebalance of days', async () => {
     await rm(directory, { recursive: true });
   }
 });
+
+test.each([
+  ['until its gateway serves it', 'https://10.0.0.1:7483', false],
+  ['for no gateway if there is none', null, true],
+])('a new share with objects waits %s', async (_, endpoint, hasProblem) => {
+  const shareWith = (problem: string | null) => ({
+    ...{ name: 'backups', volume: 'films', sizeBytes: GiB, usedBytes: 0, allow: [], mounts: [] },
+    ...{ state: 'ready', reason: null, s3: { endpoint, problem, keys: [] } },
+  });
+  const url = await serve(oneByOne(['starting', 'starting', 'starting', null].map(shareWith)));
+  const words = ['share', 'create', 'backups', '--volume', 'films', '--size', '1GiB', '--s3'];
+  const { code, stdout } = await runMortar(words, { url });
+  expect([code, stdout.includes('S3 and Swift do not work yet')]).toEqual([0, hasProblem]);
+});
