@@ -33,8 +33,10 @@ for (const distribution of triedDistributions()) {
 
     const run = (...words: string[]): Promise<Ended> => runMortar(words, { url: mortar.url });
     const isMounted = async (server: Server, command: string): Promise<boolean> => {
-      await server.run(['sh', '-c', command]);
-      return (await server.run(['mountpoint', '-q', '/mnt/photos'])).code === 0;
+      const { code } = await server.run(['sh', '-c', command]);
+      const isThere = (await server.run(['mountpoint', '-q', '/mnt/photos'])).code === 0;
+      expect(code === 0, 'the exit code of the command').toBe(isThere);
+      return isThere;
     };
     /** The bytes that a client could write before an error. */
     const fill = async (mebibytes: number): Promise<number> => {

@@ -131,7 +131,8 @@ function glusterMount(real: ClusterVolume, share: Share): ShareView['mounts'][nu
   const words = options.length === 0 ? '' : ` -o ${options.join(',')}`;
   return {
     protocol: 'glusterfs',
-    command: `mkdir -p ${place} && mount -t glusterfs${words} ${source} ${place}`,
+    // mount may succeed without a message although the bricks refuse the client.
+    command: `mkdir -p ${place} && mount -t glusterfs${words} ${source} ${place} && mountpoint ${place}`,
     fstab: `${source} ${place} glusterfs ${['defaults', '_netdev', 'X-mount.mkdir', ...options].join(',')} 0 0`,
   };
 }
