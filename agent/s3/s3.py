@@ -265,6 +265,13 @@ def keep_object(_device, path):
     return path
 
 
+def put_durably(broker, record, put=DatabaseBroker.put_record):
+    """Changes a list. Swift does not sync that, so after a power failure, objects would be missing in the list for good."""
+    put(broker, record)
+    with open(broker.pending_file, 'ab') as file:
+        os.fsync(file.fileno())
+
+
 def write(path, content):
     with open(os.open(path, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600), 'wb') as file:
         file.write(content)
@@ -296,6 +303,7 @@ def start_swift(config, certificate, devices, port):
     storage_policy.reload_storage_policies()
     # Only replication between copies needs these hashes.
     BaseDiskFileManager.invalidate_hash = staticmethod(lambda _directory: None)
+    DatabaseBroker.put_record = put_durably
     DatabaseBroker.quarantine = keep_list
     BaseDiskFileManager.quarantine_renamer = staticmethod(keep_object)
     # Only used to move away changes of lists that cannot be read.

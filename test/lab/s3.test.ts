@@ -223,14 +223,16 @@ for (const distribution of triedDistributions()) {
       expect(stdout).not.toContain(/secret_key = (\S+)/.exec(s3cmd)?.[1]);
     });
 
-    test('the gateway returns after a power cut', async () => {
+    test('the gateway returns after a power cut, and lists the last object', async () => {
       await client.sh('umount /mnt/backups');
+      expect((await s3(client, 'put /tmp/sum s3://letters/last', 'desktop')).code).toBe(0);
       await gateway.powerCut();
       await gateway.boot();
       await mortar.until(
         'the objects',
         async () => (await s3(client, 'ls s3://letters', 'desktop')).code === 0,
       );
+      expect((await s3(client, 'ls s3://letters', 'desktop')).stdout).toContain('s3://letters/last');
     });
 
     test('deleting it ends all ways to it, and a new share can have its files and objects', async () => {
