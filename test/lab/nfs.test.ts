@@ -254,10 +254,12 @@ for (const distribution of triedDistributions()) {
       );
       expect(Math.max(...pauses)).toBeLessThan(60);
 
-      await other.sh('mkdir -p /mnt/films; mount -t glusterfs gluster1:/films /mnt/films');
-      const lost = `for name in ${names.join(' ')}; do [ "$(cat $name)" = $name ] || echo $name; done`;
-      expect(await other.sh(`cd /mnt/films/shares/photos; ${lost}`)).toBe('');
-      await other.sh('umount /mnt/films');
+      // Unlike a mount of the whole volume, that of a share does not know that the volume was expanded.
+      const { stdout } = await runMortar(['shares', 'photos'], { url: mortar.url });
+      await client.sh(printedMount(stdout, 'glusterfs').command);
+      const lost = `for name in hello ${names.join(' ')}; do [ "$(cat $name)" = $name ] || echo $name; done`;
+      expect(await client.sh(`cd /mnt/photos; ${lost}`)).toBe('');
+      await client.sh('umount /mnt/photos');
     });
 
     test('without gateways, nothing of Mortar is left', async () => {

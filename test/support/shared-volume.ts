@@ -11,12 +11,20 @@ export const photos: Share = {
   ...{ size: 10 * GiB, allow: ['10.0.5.0/24'], nfs: false },
 };
 
+interface Settings {
+  seen?: BrickShare[];
+  allow?: string;
+  changes?: Partial<ShareChanges>;
+  lookupOptimize?: 'on' | 'off';
+}
+
 /** The volume has 100 GiB, half of them free. `seen` are the shares that its bricks report; without it, it has no quota. */
 export function stateWith(
   shares: readonly Share[],
-  { seen, allow, changes }: { seen?: BrickShare[]; allow?: string; changes?: Partial<ShareChanges> } = {},
+  { seen, allow, changes, lookupOptimize = 'off' }: Settings = {},
 ): State {
   const options = {
+    'cluster.lookup-optimize': lookupOptimize,
     ...(seen === undefined ? {} : { 'features.quota': 'on' }),
     ...(allow === undefined ? {} : { 'auth.allow': allow }),
   };

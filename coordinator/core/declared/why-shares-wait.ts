@@ -9,6 +9,7 @@ import type { State } from '../cluster/state.ts';
 import { atTime } from '../cluster/wording.ts';
 import { dueShareSteps, shareSteps } from '../goals/set-shares-goal.ts';
 import { type Attempts, mostAttempts, shareAttempts, sharePlans } from '../goals/share-attempts.ts';
+import { allowOption } from '../membership/allow-list.ts';
 
 export type Held =
   /** `until`: when this may change without a new report. Missing if it cannot. */
@@ -92,5 +93,6 @@ function failureOf(step: Step, attempts: Attempts | undefined): ShareFailure | n
     nextAt === null
       ? `There is no further attempt after ${mostAttempts}. To try again, ${again}`
       : `Attempt ${failures + 1} of ${mostAttempts} follows at ${atTime(nextAt)}`;
-  return { why: isShare ? message : `the clients of all shares: ${message}`, next };
+  const isAccess = step.kind === 'set-option' && step.option === allowOption;
+  return { why: isAccess ? `the clients of all shares: ${message}` : message, next };
 }

@@ -8,6 +8,7 @@ import type { Step } from '../../../shared/model/step.ts';
 import { type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { freshReportsOf } from '../cluster/volume-reports.ts';
+import { allowOption } from '../membership/allow-list.ts';
 import { withPresentAccess } from '../membership/share-access.ts';
 import { hasLoweredLimit } from '../plans/free-disk-limit.ts';
 import { isOfSession } from '../plans/session-steps.ts';
@@ -162,7 +163,8 @@ export function stepAsOrdered(step: Step, progress: StepProgress, cluster: Clust
 
 /** The clients of shares are part of an option with others, which may have changed since the plan was written. */
 function withAccess(step: Step, { plan }: PlanRecord, cluster: Cluster): Step {
-  if (step.kind !== 'set-option' || plan.goal.kind !== 'set-shares') return step;
+  if (step.kind !== 'set-option' || step.option !== allowOption || plan.goal.kind !== 'set-shares')
+    return step;
   const volume = volumeById(cluster, plan.goal.volumeId);
   return volume === undefined ? step : { ...step, value: withPresentAccess(cluster, volume, step.value) };
 }

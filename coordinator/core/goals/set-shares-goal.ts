@@ -9,6 +9,7 @@ import type { State } from '../cluster/state.ts';
 import { noSuchVolume } from '../cluster/unknown-names.ts';
 import { ongoing } from '../execution/concurrent-plans.ts';
 import { gatesWithoutShares } from '../execution/set-share-rule.ts';
+import { areFilesHidden } from '../gates/rebalance-gates.ts';
 import { closedGates } from '../gates/volume-gates.ts';
 import { allowOption } from '../membership/allow-list.ts';
 import { accessToSet } from '../membership/share-access.ts';
@@ -19,6 +20,8 @@ import { proposedBefore } from '../plans/stored-plans.ts';
 import { broken, type Violation } from '../plans/violation.ts';
 import { serverFor, spaceNow, writePlan } from '../plans/write-plan.ts';
 import { shareAttempts } from './share-attempts.ts';
+
+const lookupOption = 'cluster.lookup-optimize';
 
 export const setSharesGoal: GoalRule<'set-shares'> = {
   preview(state, cluster, { volume: name }) {
@@ -97,16 +100,34 @@ function stepsFor(
     const files = share.deletesFiles ? 'delete' : 'keep';
     return { kind: 'set-share', ...of, share: share.name, sizeBytes: null, files };
   });
-  return [...sized.map(sizeStep), ...access, ...ends.filter(isPossible)];
+  const lookups: Step[] =
+    limited.length > 0 && needsFullLookups(state, volume)
+      ? [{ kind: 'set-option', ...of, option: lookupOption, value: 'off' }]
+      : [];
+  return [...sized.map(sizeStep), ...access, ...[...ends, ...lookups].filter(isPossible)];
+}
+
+/**
+ * A client that mounts a directory never sees the mark on the root of the volume that says whether all files are where the layout expects
+ * them. With the option, it assumes that they are: on GlusterFS 11.1, it did not find half of the older files after an expansion. A declared
+ * value would be set again.
+ */
+function needsFullLookups({ declaration }: State, { volume }: ClusterVolume): boolean {
+  const declared = declaration?.cluster.volumes.find(({ name }) => name === volume.name);
+  return areFilesHidden(volume) && declared?.options[lookupOption] === undefined;
 }
 
 /** Clients are admitted once, and only to shares. */
 function checkShares(plan: PlanFor<'set-shares'>, cluster: Cluster): Violation[] {
-  const options = plan.steps.flatMap((step) => (step.kind === 'set-option' ? [step.option] : []));
+  const options = plan.steps.flatMap((step) =>
+    step.kind === 'set-option' && !(step.option === lookupOption && step.value === 'off')
+      ? [step.option]
+      : [],
+  );
   return [
     ...checkSteps(plan, cluster),
     ...(options.some((option) => option !== allowOption) || options.length > 1
-      ? [broken('form', `shares need no option except ${allowOption}, which is set once`)]
+      ? [broken('form', `shares only set ${allowOption} once, and turn ${lookupOption} off`)]
       : []),
   ];
 }

@@ -5,6 +5,7 @@ import type { VolumeName } from '../../../shared/model/names.ts';
 import type { PlanRecord } from '../../../shared/model/plan.ts';
 import type { Step } from '../../../shared/model/step.ts';
 import type { State } from '../cluster/state.ts';
+import { allowOption } from '../membership/allow-list.ts';
 import { shareAccessIn } from '../membership/share-access.ts';
 import { endedSince } from './ended-since.ts';
 
@@ -59,5 +60,6 @@ export function sharePlans(state: State, volume: VolumeName, now: number): PlanR
 /** Equal for steps with the same effect on shares. */
 function keyOf(step: Step): string {
   if (step.kind === 'set-share') return `${step.share} ${step.sizeBytes}`;
-  return step.kind === 'set-option' ? shareAccessIn(step.value) : step.kind;
+  if (step.kind !== 'set-option') return step.kind;
+  return step.option === allowOption ? shareAccessIn(step.value) : step.option;
 }

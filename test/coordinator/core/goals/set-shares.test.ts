@@ -9,10 +9,12 @@ import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts'
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { present } from '../../../../shared/lib/assert.ts';
+import type { Declaration } from '../../../../shared/model/declared-cluster.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
 import type { ShareName } from '../../../../shared/model/share.ts';
 import { describeStep } from '../../../../shared/model/step.ts';
 import { alikeServers, buildState, GiB, morning } from '../../../support/cluster-builder.ts';
+import { declare } from '../../../support/declare.ts';
 import { photos, stateWith } from '../../../support/shared-volume.ts';
 
 const own = { name: 'photos', limitBytes: 10 * GiB, usedBytes: 1 };
@@ -44,6 +46,19 @@ describe('the steps', () => {
       [mail, photos],
     ])
       expect(stepsIn(stateWith(shares, { seen, allow: `${set},/shares/mail(10.0.5.*)` }))).toEqual([]);
+  });
+
+  test('turn cluster.lookup-optimize off, with which clients of shares miss files after an expansion', () => {
+    const state = stateWith([photos], { seen: [own], allow: set, lookupOptimize: 'on' });
+    expect(stepsIn(state)).toEqual(['set cluster.lookup-optimize of films to off']);
+    expect(reconcile(state, morning).orders).toMatchObject([{ step: { value: 'off' } }]);
+  });
+
+  test('leave cluster.lookup-optimize alone if it is declared', () => {
+    const volumes = [{ name: 'films', options: { 'cluster.lookup-optimize': 'on' } }];
+    const declaration = { cluster: { ...declare({}), volumes }, changedAt: 0 } as unknown as Declaration;
+    const state = stateWith([photos], { seen: [own], allow: set, lookupOptimize: 'on' });
+    expect(stepsIn({ ...state, declaration })).toEqual([]);
   });
 
   test('keep everything else in auth.allow', () => {
