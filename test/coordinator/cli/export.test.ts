@@ -34,6 +34,7 @@ const state = buildState(
         bricks: ['gluster2:b1/vol2'],
         options: {
           'features.quota': 'on',
+          'cluster.lookup-optimize': 'off',
           'auth.allow': '/(10.0.0.*|gluster1|gluster2),/shares/photos/files(10.0.5.*)',
         },
         shares: [{ name: 'photos', limitBytes: photos.size, usedBytes: 1 }],
