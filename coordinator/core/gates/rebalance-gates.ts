@@ -37,6 +37,11 @@ export function whyFilesStay(volume: ClusterVolume, declared: DeclaredCluster | 
   return whyVersionUnsafe(volume) ?? whyOptionStays(volume, declared);
 }
 
+/** Why a rebalance moves no files of `volume`, however long it waits, in one sentence; null if it may. */
+export function whyNeverMoved(volume: ClusterVolume, declared: DeclaredCluster | null): string | null {
+  return whyFilesStay(volume, declared) ?? whySharded(volume.volume);
+}
+
 /** A plan first turns the option off. If it is declared as on, it would be turned on again. */
 function whyOptionStays({ volume }: ClusterVolume, declared: DeclaredCluster | null): string | null {
   const wanted = declared?.volumes.find(({ name }) => name === volume.name);

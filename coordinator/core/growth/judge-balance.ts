@@ -7,7 +7,7 @@ import type { Policy } from '../../../shared/model/policy.ts';
 import type { ClusterVolume, Subvolume } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { inPercent } from '../cluster/wording.ts';
-import { whyFilesStay, whySharded } from '../gates/rebalance-gates.ts';
+import { whyNeverMoved } from '../gates/rebalance-gates.ts';
 import { areInodesEven, describeFill, isEven, spreadEvenly } from '../gates/spread-evenly.ts';
 import { fillRateOf, lastsForLeadTime } from './fill-rate.ts';
 import type { Level } from './level.ts';
@@ -52,8 +52,7 @@ function whyNotCalledFor(state: State, volume: ClusterVolume, policy: Policy, le
   return (
     even ??
     (level.by === 'inodes' ? null : whyLittleGain(level.fullest, space, policy)) ??
-    whyFilesStay(volume, state.declaration?.cluster ?? null) ??
-    whySharded(volume.volume)
+    whyNeverMoved(volume, state.declaration?.cluster ?? null)
   );
 }
 

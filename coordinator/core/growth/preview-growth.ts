@@ -6,6 +6,7 @@ import { type Policy, policyObstacles } from '../../../shared/model/policy.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { ongoing } from '../execution/concurrent-plans.ts';
+import { whyNeverMoved } from '../gates/rebalance-gates.ts';
 import { closedGrowthGates } from '../gates/volume-gates.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
 import type { Preview } from '../plans/goal-rule.ts';
@@ -53,9 +54,14 @@ function preview(state: State, cluster: Cluster, volume: ClusterVolume, policy: 
     const { plan } = growth;
     const isLow = crossedLevels(volume, policy).some(({ by }) => by === 'percent' || by === 'bytes');
     const isRelieved = plan.steps.some(({ kind }) => kind === 'rebalance');
+    const whyStaying = whyNeverMoved(volume, state.declaration?.cluster ?? null);
+    const advice =
+      whyStaying === null
+        ? `: mortar rebalance ${name} does`
+        : `, and its files cannot be moved: ${whyStaying}`;
     const relief =
       isLow && !isRelieved && isUnbalanced(volume, policy.level)
-        ? `; new bricks do not relieve that subvolume: mortar rebalance ${name} does`
+        ? `; new bricks do not relieve that subvolume${advice}`
         : '';
     return answerWithPlan(plan, `${trigger}, and can be expanded${relief}`, mustNot, gates);
   }

@@ -11,6 +11,7 @@ import { freshReportsOf } from '../cluster/volume-reports.ts';
 import { freeInodesPercentOf, knownPartOf } from '../cluster/volume-space.ts';
 import { listed } from '../cluster/wording.ts';
 import type { GrowthConclusion } from '../decisions/decide-growth.ts';
+import { whyNeverMoved } from '../gates/rebalance-gates.ts';
 import { areInodesEven } from '../gates/spread-evenly.ts';
 import { whyUnsupported } from '../gates/unsupported-volume.ts';
 import { whyRemovalOpen } from '../gates/volume-gates.ts';
@@ -137,11 +138,12 @@ function findFull(
   // A reached limit has a finding of its own.
   const isHeldBack = decision?.kind === 'blocked' && conclusion?.limits.length === 0;
   const obstacle = isHeldBack ? decision.reasons[0] : undefined;
-  const describe = (words: string) =>
-    `${name} has ${words}${obstacle === undefined ? '' : `, and cannot be changed now: ${obstacle}`}`;
+  // The version of an offline server is unknown, which is no lasting obstacle.
+  const whyStaying = isSeen ? whyNeverMoved(whole, state.declaration?.cluster ?? null) : null;
   /** A rebalance adds no space for shares. */
   const detailsFor = (by: Trigger) => {
     if (planned !== null) return planned;
+    if (whyUnsupported(whole.volume) !== null) return { as: 'unsupported' };
     if (obstacle !== undefined) return { as: 'held-back' };
     const isForInodes = by === 'inodes';
     const isUnbalanced = isForInodes ? !areInodesEven(whole.subvolumes) : hasEnough && by !== 'promised';
@@ -150,23 +152,27 @@ function findFull(
       const obstacle = conclusion && obstacleOf(conclusion);
       return obstacle ? { as: obstacle } : {};
     }
+    if (whyStaying !== null) return { as: 'unmovable' };
     return { as: lastRefusedRebalance(state, whole.volume, now) === undefined ? 'unbalanced' : 'cancelled' };
   };
-  if (fullest !== null && (fullest.freePercent ?? 0) < fullPercent) {
-    const sentence = describe(describeFullest(fullest));
-    return [makeFinding('volume-full', name, sentence, name, detailsFor('percent'))];
-  }
+  const found = (code: 'volume-full' | 'volume-low-on-space', words: string, by: Trigger): Finding[] => {
+    const details = detailsFor(by);
+    const heldBack = obstacle === undefined ? '' : `, and cannot be changed now: ${obstacle}`;
+    const staying = details.as === 'unmovable' ? `, and its files cannot be moved: ${whyStaying}` : '';
+    return [makeFinding(code, name, `${name} has ${words}${heldBack}${staying}`, name, details)];
+  };
+  if (fullest !== null && (fullest.freePercent ?? 0) < fullPercent)
+    return found('volume-full', describeFullest(fullest), 'percent');
   // Promises to shares concern all subvolumes.
   const levels = crossedLevels(volume, policy).filter(({ by }) => isSeen || by !== 'promised');
   const inodes = levels.find((level) => level.by === 'inodes');
   if (inodes !== undefined && (freeInodesPercentOf(inodes.fullest) ?? 100) < fullPercent)
-    return [makeFinding('volume-full', name, describe(inodes.words), name, detailsFor('inodes'))];
+    return found('volume-full', inodes.words, 'inodes');
   const [crossed] = levels;
   // One subvolume may stay slightly below the threshold while the volume as a whole has enough space: no action is needed.
   const needsNothing = isSeen ? decision?.kind === 'nothing-to-do' : hasEnough;
   if (crossed === undefined || (needsNothing && !hasEmptierSubvolume(lastKnown))) return [];
-  const sentence = describe(crossed.words);
-  return [makeFinding('volume-low-on-space', name, sentence, name, detailsFor(crossed.by))];
+  return found('volume-low-on-space', crossed.words, crossed.by);
 }
 
 /** The advice for a volume whose current plan `id` gives it space, or null. */

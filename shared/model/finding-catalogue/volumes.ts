@@ -13,6 +13,19 @@ const cancelled: Advice = {
     'Create a new plan to rebalance the volume, then approve it. To see when Mortar plans it without a request: mortar volumes VOLUME. Run: mortar rebalance VOLUME',
 };
 
+const unmovable: Advice = {
+  cause: 'Some subvolumes are fuller than others, and a rebalance could damage or hide files of this volume.',
+  remedy:
+    'Remove the obstacle named in the finding, if possible. Otherwise delete files, or enlarge the disks of the full subvolume and expand their filesystems: mortar grow VOLUME. To let new files use all subvolumes, create a plan to fix the layout, then approve it. Run: mortar rebalance VOLUME --layout-only',
+};
+
+const unsupported: Advice = {
+  cause:
+    'Clients have filled the volume, and Mortar does not change it, because it has an unsupported feature.',
+  remedy:
+    'Delete files, or follow the finding volume-unsupported. Run: mortar findings volume-unsupported VOLUME',
+};
+
 /** Cases of low space for which a plan exists, by its status. */
 const planned = {
   proposed: {
@@ -178,14 +191,14 @@ export const aboutVolumes = {
     severity: 'critical',
     cause: 'The volume filled faster than it could be expanded, or its policy prevents an expansion.',
     remedy: 'Delete files, or create a plan to expand the volume and approve it. Run: mortar grow VOLUME',
-    cases: { unbalanced, cancelled, ...planned, ...stuck, 'held-back': heldBack },
+    cases: { unbalanced, cancelled, unmovable, unsupported, ...planned, ...stuck, 'held-back': heldBack },
   },
   'volume-low-on-space': {
     severity: 'warning',
     cause: 'Clients have filled the volume, or one of its subvolumes, faster than it was expanded.',
     remedy:
       'Create a plan to expand the volume, then approve it. If no expansion is possible, the reasons are shown. Run: mortar grow VOLUME',
-    cases: { unbalanced, cancelled, ...planned, ...stuck, 'held-back': heldBack },
+    cases: { unbalanced, cancelled, unmovable, unsupported, ...planned, ...stuck, 'held-back': heldBack },
   },
   'quota-full': {
     severity: 'critical',
