@@ -15,7 +15,7 @@ import { closedSuccessionGates } from '../gates/shrink-gates.ts';
 import { whyUnsupported } from '../gates/unsupported-volume.ts';
 import { findBrick, isNeededWhileAlive } from '../membership/brick-in-set.ts';
 import { knownNames } from '../membership/known-names.ts';
-import { poolWith } from '../membership/pool.ts';
+import { deadMembers, poolWith } from '../membership/pool.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
 import { exchangesOf } from '../plans/exchanges.ts';
 import type { GoalRule } from '../plans/goal-rule.ts';
@@ -125,9 +125,11 @@ function gatesNow(
   if (never.length > 0) return never;
   const members = poolWith(cluster, goal.peer);
   if (bricks.length === 0) {
-    // No volume changes, but the pool does.
-    const names = members.map(({ name }) => name);
-    return closedGatesOfPoolItself({ cluster, members, names, ...ongoing(state, cluster) });
+    // No volume changes, but the pool does. The server itself is not needed for that if it is dead.
+    const givenUp = deadMembers(members).find(({ uuid }) => uuid === goal.peer);
+    const needed = members.filter((member) => member !== givenUp);
+    const names = needed.map(({ name }) => name);
+    return closedGatesOfPoolItself({ cluster, members: needed, names, ...ongoing(state, cluster) });
   }
   const all = bricks.flatMap(({ volume, found }) => {
     const input = { cluster, volume, ...ongoing(state, cluster) };

@@ -9,7 +9,9 @@ import { defaultClusterIntent } from '../../../../shared/model/cluster-intent.ts
 import type { AbsolutePath, ServerName } from '../../../../shared/model/names.ts';
 import type { Plan } from '../../../../shared/model/plan.ts';
 import { defaultPolicy } from '../../../../shared/model/policy.ts';
+import type { Report } from '../../../../shared/model/report.ts';
 import type { Step } from '../../../../shared/model/step.ts';
+import { uuidOf } from '../../../support/build-gluster.ts';
 import {
   alikeServers,
   buildState,
@@ -70,6 +72,18 @@ test.each(['gluster3', 'gluster4'])(
 
 test('one without a brick just leaves', () => {
   expect(kinds(preview('gluster3').plan)).toEqual(['detach-peer']);
+});
+
+test.each([
+  ['leaves if it is dead, because it blocks all other changes', false, 'proposed'],
+  ['stays if only its agent is silent', true, 'blocked'],
+])('one without a brick %s', (_, isConnected, kind) => {
+  const asSeen = gluster(({ peers }) => ({
+    peers: peers.map((peer) => (peer.uuid === uuidOf(pool4, 'gluster3') ? { ...peer, isConnected } : peer)),
+  }));
+  const change = (report: Report) => onServer(report.server, asSeen)(report);
+  const { decision } = preview('gluster3', pool4, { silentMs: { gluster3: 600_000 }, change });
+  expect(decision.kind).toBe(kind);
 });
 
 test.each<[string, ClusterSpec, StateSpec, string[]]>([
