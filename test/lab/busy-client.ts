@@ -28,6 +28,8 @@ export interface Written {
 
 const kibibyte = 1024;
 const mostErrors = 20;
+/** Only the oldest files grow, as logs and mailboxes do. They stay on the first subvolume unless a rebalance moves them. */
+const growingFiles = 80;
 
 const [mode, directory, list, ...rest] = process.argv.slice(2);
 if (directory === undefined || list === undefined)
@@ -78,7 +80,7 @@ async function write(
       files.push(file);
       written.files += 1;
     }
-    const old = files[(turn * 7919) % files.length];
+    const old = files[(turn * 7919) % Math.min(files.length, growingFiles)];
     if (old !== undefined && sizes[old] !== undefined) append(old, 256 * kibibyte);
     const dueMs = (written.bytes / bytesPerSecond) * 1000 - (Date.now() - beganAt);
     await sleep(Math.max(0, dueMs));

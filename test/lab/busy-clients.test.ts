@@ -1,7 +1,7 @@
 // Clients on two real servers create files, append to old ones and make directories while a volume fills to 90% and expands twice. With
-// Mortar no call fails. If bricks are only added by hand, calls fail although the volume has space, which proves the test.
-import { afterAll, beforeAll, expect, test } from 'vitest';
-import { defaultPolicy } from '../../shared/model/policy.ts';
+// Mortar no call fails. In the same run with bricks added by hand, calls fail although the volume has space, which proves the test.
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { defaultPolicy, type Policy } from '../../shared/model/policy.ts';
 import type { Written } from './busy-client.ts';
 import { describeLab } from './describe-lab.ts';
 import { eagerPolicy } from './eager-policy.ts';
@@ -33,43 +33,53 @@ for (const distribution of triedDistributions()) {
     });
     afterAll(() => mortar?.stop());
 
-    /** Creates a volume on the first disks, with a client on each of two servers. */
-    async function startClients(name: string, shape: Shape) {
+    /** Creates a volume on the first disks for the current test, with a client on each of two servers. */
+    async function startClients(name: string, shape: Shape, policy: Policy) {
       const { mountPoint } = await makeVolume(mortar.lab.servers, { name, shape, slot: '/bricks/b1' });
       const clients = mortar.lab.servers.slice(0, 2);
+      onTestFinished(async () => {
+        for (const client of clients) await client.sh(`umount -l ${mountPoint}`);
+        await mortar.lab.server(1).sh(`gluster --mode=script volume stop ${name} force
+          gluster --mode=script volume delete ${name}`);
+        for (const server of mortar.lab.servers) await server.sh(`rm -rf /bricks/b?/${name}-*`);
+      }, planLimitMs);
       const mount = ({ name: host }: Server) =>
         `mkdir -p ${mountPoint}; mountpoint -q ${mountPoint} || mount -t glusterfs ${host}:/${name} ${mountPoint}`;
+      const listOf = (client: Server) => `${mountPoint}/${client.name} /root/${name}.json`;
       const run = (client: Server, words: string) =>
         client
           .sh(`/usr/lib/mortar/bin/node ${program} ${words}`, { timeoutMs: 2 * planLimitMs })
           .then(JSON.parse);
+      const onEach = (script: string) => Promise.all(clients.map((client) => client.sh(script)));
+      const write = (fillPercent: number, bytesPerSecond: number): Promise<Written[]> =>
+        Promise.all(
+          clients.map((client) => run(client, `write ${listOf(client)} ${fillPercent} ${bytesPerSecond}`)),
+        );
       for (const client of clients) await client.sh(`${mount(client)}; mkdir ${mountPoint}/${client.name}`);
-      const listOf = (client: Server) => `${mountPoint}/${client.name} /root/${name}.json`;
+      await mortar.until('the volume to be known', () => mortar.has(`/v1/volumes/${name}`));
+      expect(await mortar.send('PUT', `/v1/volumes/${name}/policy`, policy)).toMatchObject({ status: 200 });
       return {
-        write: (fillPercent: number, bytesPerSecond: number): Promise<Written[]> =>
-          Promise.all(
-            clients.map((client) => run(client, `write ${listOf(client)} ${fillPercent} ${bytesPerSecond}`)),
-          ),
-        pause: () => Promise.all(clients.map((client) => client.sh(`touch /root/${name}.json.stop`))),
-        resume: () => Promise.all(clients.map((client) => client.sh(`rm /root/${name}.json.stop`))),
-        /** Resolves when the mounts have so many times the size of a disk. */
-        seeSize: (times: number) =>
-          mortar.until('the clients to see the new size', async () => {
-            const spaces = await Promise.all(clients.map((client) => spaceOf(client, mountPoint)));
-            return spaces.every(({ sizeBytes }) => sizeBytes > (times - 0.8) * diskSizeBytes);
-          }),
+        space: () => spaceOf(mortar.lab.server(1), mountPoint),
+        /** Fills the volume to 90% and returns the errors. `expansion` resolves when the volume has so many subvolumes. */
+        async fill(expansion: (subvolumes: number) => Promise<unknown>): Promise<Written['errors']> {
+          const written: Written[] = [];
+          for (const subvolumes of [2, 3]) {
+            written.push(...(await write(48, fast)));
+            const during = write(90, slowBytesPerSecond);
+            await expansion(subvolumes);
+            await onEach(`touch /root/${name}.json.stop`);
+            written.push(...(await during));
+            await onEach(`rm /root/${name}.json.stop`);
+          }
+          written.push(...(await write(90, fast)));
+          return written.flatMap(({ errors }) => errors);
+        },
         /** Reads all files through new mounts. */
         async verify() {
           for (const client of clients) {
             await client.sh(`umount -l ${mountPoint}; ${mount(client)}`);
             expect(await run(client, `verify ${listOf(client)}`)).toMatchObject({ wrong: 0, examples: [] });
           }
-        },
-        async remove() {
-          for (const client of clients) await client.sh(`umount -l ${mountPoint}`);
-          await mortar.lab.server(1).sh(`gluster --mode=script volume stop ${name} force
-            gluster --mode=script volume delete ${name}`);
-          for (const server of mortar.lab.servers) await server.sh(`rm -rf /bricks/b?/${name}-*`);
         },
       };
     }
@@ -84,56 +94,63 @@ for (const distribution of triedDistributions()) {
       );
     }
 
-    test.each(tried)('get no error from a %s volume with policy auto', async (shape) => {
-      const name = shape.replaceAll(/[^a-z0-9]+/g, '-');
-      const clients = await startClients(name, shape);
-      await mortar.until('the volume to be known', () => mortar.has(`/v1/volumes/${name}`));
-      const policy = { ...eagerPolicy(3 * shapes[shape].bricks), balance: defaultPolicy.balance };
-      expect(await mortar.send('PUT', `/v1/volumes/${name}/policy`, policy)).toMatchObject({ status: 200 });
+    async function areHealsKnown(name: string): Promise<boolean> {
+      const { items } = await mortar.get(`/v1/bricks?volume=${name}`);
+      return items.every(({ lingeringHeals }: { lingeringHeals: number | null }) => lingeringHeals !== null);
+    }
 
-      if (shape === 'disperse 2+1') {
-        // Marks of files in flight look like pending heals in the first minute of a brick, and those prevent any change.
-        await mortar.until(
-          'pending heals to be known',
-          async () => {
-            const { items } = await mortar.get(`/v1/bricks?volume=${name}`);
-            return items.every(
-              ({ lingeringHeals }: { lingeringHeals: number | null }) => lingeringHeals !== null,
-            );
-          },
-          planLimitMs,
-        );
-      }
-      const written: Written[] = [];
-      for (const expected of [2, 3]) {
-        written.push(...(await clients.write(45, fast)));
-        const during = clients.write(90, slowBytesPerSecond);
-        await mortar.until(
-          `at least ${expected} subvolumes and no plan`,
-          () => isExpanded(name, expected),
-          planLimitMs,
-        );
-        await clients.pause();
-        written.push(...(await during));
-        await clients.resume();
-      }
-      written.push(...(await clients.write(90, fast)));
-      expect(written.flatMap(({ errors }) => errors)).toEqual([]);
-      await clients.verify();
-      await clients.remove();
-    });
-
-    test('get errors while the volume has space if bricks are only added by hand', async () => {
-      const clients = await startClients('byhand', 'distribute');
-      await clients.write(95, fast);
+    /** Adds subvolume `number`, and lets all directories use it. */
+    async function expandByHand(name: string, shape: Shape, number: number): Promise<void> {
       const first = mortar.lab.server(1);
-      await first.sh(`gluster volume add-brick byhand gluster2:/bricks/b2/byhand-2 gluster3:/bricks/b3/byhand-3
-        gluster volume rebalance byhand fix-layout start`);
-      await clients.seeSize(3);
-      const errors = (await clients.write(85, fast)).flatMap((written) => written.errors);
-      expect(errors).toContainEqual(expect.objectContaining({ code: 'ENOSPC' }));
-      for (const { freePercent } of errors) expect(freePercent).toBeGreaterThan(10);
-      await clients.remove();
+      const bricks = mortar.lab.servers
+        .slice(0, shapes[shape].bricks)
+        .map((server) => `${server.name}:/bricks/b${number}/${name}-${number}`);
+      await first.sh(`gluster --mode=script volume add-brick ${name} ${bricks.join(' ')}
+        gluster volume rebalance ${name} fix-layout start`);
+      const isFixed = async () =>
+        /<aggregate>.*fix-layout completed/s.test(
+          await first.sh(`sleep 1; gluster --xml volume rebalance ${name} status`),
+        );
+      await mortar.until('the layout to be fixed', isFixed, planLimitMs);
+    }
+
+    describe.each(tried)('of type %s', { timeout: 4 * planLimitMs }, (shape) => {
+      const type = shape.replaceAll(/[^a-z0-9]+/g, '-');
+      const policy = { ...eagerPolicy(3 * shapes[shape].bricks), balance: defaultPolicy.balance };
+
+      test('get no error with policy auto', async () => {
+        const name = `${type}-auto`;
+        const clients = await startClients(name, shape, policy);
+        // Marks of files in flight look like pending heals in the first minute of a brick, and those prevent any change.
+        if (shape === 'disperse 2+1')
+          await mortar.until('pending heals to be known', () => areHealsKnown(name), planLimitMs);
+        const errors = await clients.fill((subvolumes) =>
+          mortar.until(
+            `at least ${subvolumes} subvolumes and no plan`,
+            () => isExpanded(name, subvolumes),
+            planLimitMs,
+          ),
+        );
+        expect(errors).toEqual([]);
+        await clients.verify();
+      });
+
+      // This proves the test and not Mortar, so it need not run each time.
+      if (!isAll) return;
+      test('get errors while the volume has space if bricks are added by hand at the same threshold', async () => {
+        const name = `${type}-by-hand`;
+        const clients = await startClients(name, shape, { ...policy, mode: 'off' });
+        const isBelowThreshold = async () => {
+          const { freeBytes, sizeBytes } = await clients.space();
+          return (100 * freeBytes) / sizeBytes < policy.level.freePercent;
+        };
+        const errors = await clients.fill(async (subvolumes) => {
+          await mortar.until('the threshold to be crossed', isBelowThreshold, planLimitMs);
+          await expandByHand(name, shape, subvolumes);
+        });
+        expect(errors).toContainEqual(expect.objectContaining({ code: 'ENOSPC' }));
+        for (const { freePercent } of errors) expect(freePercent).toBeGreaterThan(10);
+      });
     });
   });
 }
