@@ -117,7 +117,8 @@ export const aboutVolumes = {
   },
   'rebalance-failed': {
     severity: 'warning',
-    cause: 'A server or a brick went offline during the rebalance, or a disk was full.',
+    cause:
+      'A server or a brick went offline during the rebalance, a disk was full, or clients wrote to files while they were moved. Such files stay intact where they are.',
     remedy:
       'Check /var/log/glusterfs/VOLUME-rebalance.log on these servers, fix the cause, and start a new rebalance: mortar rebalance VOLUME. If no rebalance is needed any more, end this finding with mortar rebalance VOLUME --layout-only.',
   },
