@@ -6,8 +6,9 @@ import type { ProvidedDisk } from '../../shared/model/provided-disk.ts';
 import type { StepOf } from '../../shared/model/step.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';
 import type { ReleaseStack } from '../../shared/runtime/release-stack.ts';
+import type { ListedDisk } from '../core/cluster/disk-supply.ts';
 import type { State } from '../core/cluster/state.ts';
-import { pathOfLogicalVolume, recordRequest, recordResult } from './disk-records.ts';
+import { pathOfLogicalVolume, recordListing, recordRequest, recordResult } from './disk-records.ts';
 import { createDiskMaker } from './provide-disks.ts';
 import type { DiskProvider } from './provider.ts';
 import { createSupplyWatch, type DiskLimits } from './watch-supply.ts';
@@ -43,7 +44,10 @@ export function createDisks(edges: {
   const answer = (outcome: Outcome): void => {
     if (!isStopped) edges.answer(outcome);
   };
-  const watch = setup === null ? null : createSupplyWatch({ ...edges, ...setup });
+  const onList = (before: readonly ListedDisk[], listed: readonly ListedDisk[]): void => {
+    if (!isStopped) isStored(() => recordListing(before, listed, edges));
+  };
+  const watch = setup === null ? null : createSupplyWatch({ ...edges, ...setup, onList });
   const make =
     watch === null || setup?.provider == null
       ? refuseAll
@@ -57,17 +61,6 @@ export function createDisks(edges: {
     }
   }
 
-  /** Whether the request is stored. While nothing can be saved, its order is not sent. */
-  function isRecorded(step: StepOf<'provide-disk'>): boolean {
-    try {
-      recordRequest(step, edges);
-      return true;
-    } catch (error) {
-      if (errorCodeOf(error) !== 'store-unavailable') throw error;
-      return false;
-    }
-  }
-
   return {
     supply: () => watch?.supply(),
     take(orders) {
@@ -76,7 +69,9 @@ export function createDisks(edges: {
         const { step } = order;
         const isOwn = step.kind === 'provide-disk' && step.volumeGroup === null;
         if (isOwn) own.push(order);
-        else if (step.kind !== 'provide-disk' || isRecorded(step)) others.push(order);
+        // While nothing can be saved, the order is not sent.
+        else if (step.kind !== 'provide-disk' || isStored(() => recordRequest(step, edges)))
+          others.push(order);
       }
       make(own);
       return others;
@@ -96,4 +91,15 @@ export function createDisks(edges: {
       });
     },
   };
+}
+
+/** Runs `record`. Returns false if nothing can be saved now. */
+function isStored(record: () => void): boolean {
+  try {
+    record();
+    return true;
+  } catch (error) {
+    if (errorCodeOf(error) !== 'store-unavailable') throw error;
+    return false;
+  }
 }

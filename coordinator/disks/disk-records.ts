@@ -3,6 +3,7 @@ import type { AbsolutePath } from '../../shared/model/names.ts';
 import type { ProvidedDisk } from '../../shared/model/provided-disk.ts';
 import type { StepOf } from '../../shared/model/step.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';
+import type { ListedDisk } from '../core/cluster/disk-supply.ts';
 
 type ProvideDisk = StepOf<'provide-disk'>;
 
@@ -19,9 +20,10 @@ export function recordRequest(step: ProvideDisk, { known, save, clock }: RecordE
   const { name, server, mountPoint, volumeGroup, sizeBytes } = step;
   const disk = known(name);
   const changedAt = clock.now();
+  const isChanged = disk?.sizeBytes !== sizeBytes || disk.volumeGroup !== volumeGroup;
   if (sizeBytes === null) {
     if (disk?.state !== 'leaving' && disk !== undefined) save({ ...disk, state: 'leaving', changedAt });
-  } else if (disk === undefined) {
+  } else if (disk === undefined || (disk.state === 'requested' && isChanged)) {
     const unknown = { device: null, serial: null };
     save({ name, server, mountPoint, volumeGroup, sizeBytes, ...unknown, state: 'requested', changedAt });
   }
@@ -44,6 +46,30 @@ export function recordResult(
   if (found !== null) {
     save({ name, server, mountPoint, volumeGroup, ...found, state: 'attached', changedAt });
   } else if (disk !== undefined) save({ ...disk, state: 'removed', changedAt });
+}
+
+/**
+ * Stores what the provider has done without confirming it, from two of its lists. Any other disk that is missing keeps its record: the list
+ * may be wrong, and the disk may hold a brick.
+ */
+export function recordListing(
+  before: readonly ListedDisk[],
+  listed: readonly ListedDisk[],
+  { known, save, clock }: RecordEdges,
+): void {
+  const byName = Map.groupBy(listed, ({ name }) => name);
+  for (const name of new Set([...before, ...listed].map(({ name }) => name))) {
+    const disk = known(name);
+    if (disk === undefined || disk.volumeGroup !== null) continue;
+    const [found, ...others] = byName.get(name) ?? [];
+    if (found === undefined) {
+      if (disk.state === 'leaving') save({ ...disk, state: 'removed', changedAt: clock.now() });
+    } else if (disk.state === 'attached' && found.server === disk.server && others.length === 0) {
+      // Disks do not shrink, so a smaller size is from a list that began before an enlargement.
+      const { sizeBytes } = found;
+      if (sizeBytes > disk.sizeBytes) save({ ...disk, sizeBytes, changedAt: clock.now() });
+    }
+  }
 }
 
 /** The path that udev gives a logical volume. Device mapper doubles the hyphens in both names. */

@@ -16,6 +16,7 @@ import type { SupplyWatch } from './watch-supply.ts';
 /** Less than the longest run of a step (core/execution/latest-possible-end.ts), with the last call. */
 const limitMs = 8 * minuteMs;
 const lookEveryMs = 5_000;
+const mostChars = 4000;
 
 type ProvideDisk = StepOf<'provide-disk'>;
 type Result = Pick<Outcome, 'kind' | 'message'>;
@@ -38,7 +39,10 @@ export function createDiskMaker(edges: DiskEdges): (orders: readonly Order[]) =>
     running.set(order.id, progress);
     const beganAt = clock.now();
     const result = await carryOut(step, progress, edges).catch((error: unknown): Result => {
-      return { kind: isTemporary(error) ? 'busy' : 'failed', message: describeError(error).slice(0, 4000) };
+      return {
+        kind: isTemporary(error) ? 'busy' : 'failed',
+        message: describeError(error).slice(0, mostChars),
+      };
     });
     running.delete(order.id);
     const { id: orderId, plan, stepIndex, server } = order;
@@ -62,8 +66,12 @@ async function carryOut(
   const { name, server } = step;
   const endsAt = edges.clock.elapsed() + limitMs;
   let isAsked = false;
+  /** The error of the call. The provider may have acted before it, so the next list decides. */
+  let refusal: { readonly error: unknown } | null = null;
   for (;;) {
-    const { disks } = await edges.list();
+    const { disks } = await edges.list().catch((error: unknown) => {
+      throw refusal === null ? error : refusal.error;
+    });
     const [disk, ...others] = disks.filter((each) => each.name === name);
     if (others.length > 0) {
       const message = `the provider has ${others.length + 1} disks called ${name}: delete the unused ones there`;
@@ -73,16 +81,32 @@ async function carryOut(
       return { kind: 'failed', message: `the disk ${name} belongs to ${disk.server} and not to ${server}` };
     }
     const missing = whatIsMissing(step, disk);
-    if (missing === null) return finish(step, disk, edges);
+    if (missing === null) {
+      const result = finish(step, disk, disks, edges);
+      if (refusal === null) return result;
+      const remark = `the provider reported an error: ${describeError(refusal.error)}`;
+      return { ...result, message: `${result.message}; ${remark}`.slice(0, mostChars) };
+    }
+    if (refusal !== null) {
+      recordRefusal(step, edges);
+      throw refusal.error;
+    }
+    // An empty disk of the same name would hide that the data is gone.
+    if (disk === undefined && (edges.known(name)?.state ?? 'requested') !== 'requested') {
+      const message = `the provider no longer lists the disk ${name}: check at the provider whether it still exists`;
+      return { kind: 'failed', message };
+    }
     // The look may have taken minutes, and an earlier call may have had an effect.
     if (progress.isWithdrawn) return { kind: 'busy', message: 'the order was withdrawn' };
     if (!isAsked) {
       const wanted = { name, server, sizeBytes: step.sizeBytes ?? disk?.sizeBytes ?? 0 };
       recordRequest(step, edges);
-      await edges.provider[missing](wanted).catch((error: unknown) => {
-        if (!isTemporary(error)) recordRefusal(step, edges);
-        throw error;
-      });
+      try {
+        await edges.provider[missing](wanted);
+      } catch (error) {
+        if (isTemporary(error)) throw error;
+        refusal = { error };
+      }
       isAsked = true;
       continue;
     }
@@ -110,7 +134,12 @@ function whatIsMissing(
   return disk.isReady ? null : 'create';
 }
 
-function finish(step: ProvideDisk, disk: ListedDisk | undefined, edges: DiskEdges): Result {
+function finish(
+  step: ProvideDisk,
+  disk: ListedDisk | undefined,
+  listed: readonly ListedDisk[],
+  edges: DiskEdges,
+): Result {
   const { name } = step;
   if (disk === undefined) {
     recordResult(step, null, edges);
@@ -123,6 +152,16 @@ function finish(step: ProvideDisk, disk: ListedDisk | undefined, edges: DiskEdge
     const message = `the provider does not identify the disk ${name} with a serial number or a device: ${why}`;
     return { kind: 'failed', message };
   }
+  const twin = listed.find((other) => other !== disk && isSameDisk(other, disk));
+  if (twin !== undefined) {
+    const message = `the provider lists the same serial number or device for the disk ${name} as for the disk ${twin.name}`;
+    return { kind: 'failed', message };
+  }
   recordResult(step, found, edges);
   return { kind: 'done', message: `the disk ${name} of ${formatBytes(sizeBytes)} exists` };
+}
+
+/** Whether their server cannot tell the two apart. */
+function isSameDisk(one: ListedDisk, other: ListedDisk): boolean {
+  return one.server === other.server && one.serial === other.serial && one.device === other.device;
 }

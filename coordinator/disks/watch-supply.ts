@@ -24,6 +24,8 @@ export function createSupplyWatch(edges: {
   provider: DiskProvider | null;
   clock: Clock;
   onChange: () => void;
+  /** Receives the disks of the previous and of each new list. */
+  onList: (before: Listing['disks'], listed: Listing['disks']) => void;
 }): SupplyWatch {
   const { limits, provider, onChange } = edges;
   let listed: Listing | null = provider === null ? { disks: [], price: null } : null;
@@ -32,6 +34,7 @@ export function createSupplyWatch(edges: {
   async function list(): Promise<Listing> {
     try {
       const listing = (await provider?.list()) ?? { disks: [], price: null };
+      edges.onList(listed?.disks ?? [], listing.disks);
       listed = listing;
       problem = null;
       return listing;

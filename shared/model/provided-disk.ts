@@ -57,8 +57,9 @@ export function slotOfDisk({
   serial,
   sizeBytes,
 }: Pick<ProvidedDisk, 'mountPoint' | 'device' | 'serial' | 'sizeBytes'>): OfferedSlot {
-  // Names such as /dev/sdb may belong to another disk after a reboot, so the size must match too.
-  const isCertain = serial !== null || device?.startsWith('/dev/disk/by-id/') === true;
-  const disk = { device, serial, sizeBytes: isCertain ? null : sizeBytes, hasPartition: false };
+  // Names such as /dev/sdb may belong to another disk after a reboot, so the size must match too. A size alone would match
+  // the disks of an operator: without a serial and a device, the slot names no disk and is invalid.
+  const needsSize = serial === null && device !== null && !device.startsWith('/dev/disk/by-id/');
+  const disk = { device, serial, sizeBytes: needsSize ? sizeBytes : null, hasPartition: false };
   return { path: mountPoint, mountPoint, disk };
 }

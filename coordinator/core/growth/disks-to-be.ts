@@ -84,11 +84,11 @@ export function withDisks(cluster: Cluster, disks: readonly NewDisk[]): Cluster 
   };
 }
 
-/** `state` as it will be when the provider has attached `disks`. */
+/** `state` as it will be when the provider has attached `disks`. Their names stand in for the serial numbers. */
 export function withProvided(state: State, disks: readonly NewDisk[], now: number): State {
   const provided = disks.map(({ kind: _, ...disk }): [string, ProvidedDisk] => [
     disk.name,
-    { ...disk, state: 'attached', changedAt: now, device: null, serial: null },
+    { ...disk, state: 'attached', changedAt: now, device: null, serial: disk.name },
   ]);
   return { ...state, providedDisks: new Map([...(state.providedDisks ?? []), ...provided]) };
 }

@@ -28,9 +28,9 @@ const stepMs = 4_000;
 type Call = 'list' | 'create' | 'enlarge' | 'remove';
 /**
  * refused: nothing happens. lost: it happens, and the call fails. hangs: the same after two minutes. twice: it is called again. halfway:
- * the disk is created but not attached, and the call fails.
+ * the disk is created but not attached, and the call fails. denied: it happens, and the call ends with an error that is not repeated.
  */
-type Fault = 'refused' | 'lost' | 'hangs' | 'twice' | 'halfway';
+type Fault = 'refused' | 'lost' | 'hangs' | 'twice' | 'halfway' | 'denied';
 
 /** A provider that creates disks by name. The next `count` calls of one kind have a fault. */
 function createFaultyProvider(clock: Clock, fault?: { call: Call; kind: Fault; count: number }) {
@@ -55,7 +55,8 @@ function createFaultyProvider(clock: Clock, fault?: { call: Call; kind: Fault; c
     if (!isFaulty) return;
     if (fault.kind === 'twice') return deed(true);
     if (fault.kind === 'hangs') await wait(clock, 2 * minuteMs);
-    throw new MortarError('command-timed-out', `${name} was ${fault.kind}`);
+    const code = fault.kind === 'denied' ? 'command-failed' : 'command-timed-out';
+    throw new MortarError(code, `${name} was ${fault.kind}`);
   }
   const provider: DiskProvider = {
     async list() {
@@ -147,7 +148,7 @@ const hasEndedWithoutRoom = ({ coordination }: World) =>
 const faults: Fault[] = ['refused', 'lost', 'hangs', 'twice'];
 
 describe.each(['list', 'create'] as const)('if %s', (call) => {
-  test.each<Fault>(call === 'create' ? [...faults, 'halfway'] : faults)(
+  test.each<Fault>(call === 'create' ? [...faults, 'halfway', 'denied'] : faults)(
     'is %s, one disk for each server is created, and the volume is expanded',
     async (kind) => {
       const { disks, pass, passUntil, start } = createWorld({ call, kind, count: 2 });
@@ -223,7 +224,7 @@ describe.each<[Call, number | null, [number, string][]]>([
     ],
   ],
 ])('on request, after the call %s', (call, sizeGiB, expected) => {
-  test.each(faults)('was %s, only that disk is changed', async (kind) => {
+  test.each<Fault>([...faults, 'denied'])('was %s, only that disk is changed', async (kind) => {
     const { disks, pass, passUntil, start } = createWorld({ call, kind, count: 1 });
     const world = await start();
     onTestFinished(() => void world.stop());

@@ -1,0 +1,115 @@
+// Orders for a provider whose list contradicts its exit codes or the stored disks.
+import { expect, onTestFinished, test } from 'vitest';
+import type { ListedDisk } from '../../../coordinator/core/cluster/disk-supply.ts';
+import { createDisks } from '../../../coordinator/disks/create-disks.ts';
+import type { DiskProvider } from '../../../coordinator/disks/provider.ts';
+import { MortarError } from '../../../shared/lib/errors.ts';
+import { minuteMs } from '../../../shared/lib/time.ts';
+import type { PlanId } from '../../../shared/model/names.ts';
+import type { Outcome } from '../../../shared/model/order.ts';
+import type { ProvidedDisk } from '../../../shared/model/provided-disk.ts';
+import { ReleaseStack } from '../../../shared/runtime/release-stack.ts';
+import { GiB } from '../../support/cluster-builder.ts';
+import { diskSupply, providedDisk } from '../../support/disk-supply.ts';
+import { createManualClock } from '../../support/manual-clock.ts';
+
+const [name, attached] = providedDisk('gluster1', 1);
+const { server, mountPoint } = attached;
+const listed: ListedDisk = { name, server, sizeBytes: 100 * GiB, isReady: true, serial: name, device: null };
+
+/** Every call but `list` fails. `list` answers with `lists` in turn and repeats the last one; null is a failure. */
+function setUp(disk: ProvidedDisk | undefined, ...lists: (ListedDisk[] | null)[]) {
+  const clock = createManualClock();
+  const calls: string[] = [];
+  const answers: Outcome[] = [];
+  let stored = disk;
+  const refuse = (call: string) => async () => {
+    calls.push(call);
+    throw new MortarError('command-failed', `${call} was refused`);
+  };
+  const provider: DiskProvider = {
+    async list() {
+      const disks = lists.length > 1 ? lists.shift() : lists[0];
+      if (disks == null) throw new MortarError('command-failed', 'list was refused');
+      return { disks, price: null };
+    },
+    ...{ create: refuse('create'), enlarge: refuse('enlarge'), remove: refuse('remove'), stop() {} },
+  };
+  const disks = createDisks({
+    ...{ setup: { limits: diskSupply, provider }, clock, onChange() {} },
+    answer: (outcome) => answers.push(outcome),
+    known: (wanted) => (wanted === name ? stored : undefined),
+    save(changed) {
+      stored = changed;
+    },
+  });
+  async function order(sizeBytes: number | null): Promise<Outcome | undefined> {
+    const step = { kind: 'provide-disk', server, name, mountPoint, sizeBytes, volumeGroup: null } as const;
+    const plan = 'disks-vol1' as PlanId;
+    disks.take([{ id: '1', epoch: 1, plan, stepIndex: 0, server, issuedAt: 0, deadline: 60_000, step }]);
+    await clock.advance(1000);
+    return answers.at(-1);
+  }
+  async function watch(): Promise<void> {
+    const stack = new ReleaseStack();
+    disks.start(stack);
+    onTestFinished(() => void stack.release());
+    await clock.advance(6 * minuteMs);
+  }
+  return { order, watch, calls, stored: () => stored };
+}
+
+test.each<[string, ListedDisk[], string]>([
+  ['neither serial nor device', [{ ...listed, serial: null }], 'does not identify the disk'],
+  ['the serial of another disk', [listed, { ...listed, name: 'other' }], 'as for the disk other'],
+])('a disk with %s is not offered for formatting', async (_, disks, why) => {
+  const { order, stored } = setUp({ ...attached, state: 'requested' }, disks);
+  expect(await order(100 * GiB)).toMatchObject({ kind: 'failed', message: expect.stringContaining(why) });
+  expect(stored()?.state).toBe('requested');
+});
+
+test('a disk that the provider no longer lists is not created again', async () => {
+  const { order, calls, stored } = setUp(attached, []);
+  const message = expect.stringContaining(`the provider no longer lists the disk ${name}`);
+  expect(await order(200 * GiB)).toMatchObject({ kind: 'failed', message });
+  expect(calls).toEqual([]);
+  expect(stored()).toEqual(attached);
+});
+
+test('a request with a corrected size replaces the stored one', async () => {
+  const { order, stored } = setUp({ ...attached, state: 'requested', sizeBytes: 500 * GiB }, []);
+  expect(await order(100 * GiB)).toMatchObject({ kind: 'failed', message: 'create was refused' });
+  expect(stored()).toMatchObject({ state: 'requested', sizeBytes: 100 * GiB });
+});
+
+test('a disk whose removal is refused stays in use', async () => {
+  const { order, stored } = setUp(attached, [listed]);
+  expect(await order(null)).toMatchObject({ kind: 'failed', message: 'remove was refused' });
+  expect(stored()?.state).toBe('attached');
+});
+
+test('a removal with an unknown result is settled by a later list', async () => {
+  const { order, watch, stored } = setUp(attached, [listed], null, []);
+  expect(await order(null)).toMatchObject({ kind: 'failed', message: 'remove was refused' });
+  expect(stored()?.state).toBe('leaving');
+  await watch();
+  expect(stored()?.state).toBe('removed');
+});
+
+test('an enlargement that ends after its plan has failed is stored', async () => {
+  const { order, watch, stored } = setUp(attached, [listed], [listed], [{ ...listed, sizeBytes: 200 * GiB }]);
+  expect(await order(200 * GiB)).toMatchObject({ kind: 'failed', message: 'enlarge was refused' });
+  await watch();
+  expect(stored()).toMatchObject({ state: 'attached', sizeBytes: 200 * GiB });
+});
+
+test.each<[string, ProvidedDisk, ListedDisk[]]>([
+  ['a disk in use that is missing', attached, []],
+  ['a disk that it shows smaller', attached, [{ ...listed, sizeBytes: GiB }]],
+  ['a disk of another server', attached, [{ ...listed, server: 'gluster2', sizeBytes: 200 * GiB }]],
+  ['a logical volume', { ...attached, state: 'leaving', volumeGroup: 'bricks' }, []],
+])('the list does not change %s', async (_, disk, disks) => {
+  const { watch, stored } = setUp(disk, disks);
+  await watch();
+  expect(stored()).toEqual(disk);
+});
