@@ -13,7 +13,7 @@ export type NewDisk = StepOf<'provide-disk'> & { readonly sizeBytes: number };
 
 /**
  * The steps that provide `servers` with as many disks as allowed. A disk that was requested without a known result comes first, with its
- * own name, because it may exist already.
+ * own name, because it may exist already. It follows the current settings, which may have been corrected since.
  */
 export function disksFor(
   state: State,
@@ -27,7 +27,11 @@ export function disksFor(
     const own = existingDisks(state).filter((disk) => disk.server === server);
     const requested = own
       .filter((disk) => disk.state === 'requested')
-      .map(({ name, mountPoint, sizeBytes, volumeGroup }) => ({ name, mountPoint, sizeBytes, volumeGroup }));
+      .map(({ name, mountPoint }) => {
+        // One that exists keeps its size: not every provider can enlarge it.
+        const listedBytes = listed?.disks.find((disk) => disk.name === name)?.sizeBytes || sizeBytes;
+        return { name, mountPoint, sizeBytes: Math.min(sizeBytes, listedBytes), volumeGroup };
+      });
     // The UUID distinguishes clusters that use the same provider.
     const prefix = `mortar-${server.split('.')[0]?.slice(0, 30)}-${gluster.uuid.slice(0, 8)}-`;
     const taken = new Set([
