@@ -1,5 +1,6 @@
 // The disk provider in coordinator.toml. Without this table, Mortar creates no disks.
 import { type Static, Type } from 'typebox';
+import { formatBytes } from '../../shared/lib/bytes.ts';
 import { AbsolutePath } from '../../shared/model/names.ts';
 import { VolumeGroup } from '../../shared/model/provided-disk.ts';
 
@@ -50,11 +51,20 @@ export type DisksConfig = Static<typeof DisksConfig>;
 
 const providers = ['command', 'volume_group', 'openstack'] as const;
 
-/** Returns why `config` does not name exactly one provider, or null if it does. */
+/** Returns why `config` does not name exactly one provider with limits that it can meet, or null if it does. */
 export function whyNoProvider(config: DisksConfig): string | null {
   const chosen = providers.filter((key) => config[key] !== undefined);
-  if (chosen.length === 1) return null;
+  if (chosen.length === 1) return whyWrongLimits(config);
   return chosen.length === 0
     ? `set one of ${providers.join(', ')}`
     : `set only one of ${chosen.join(' and ')}`;
+}
+
+function whyWrongLimits({ size, max_size, monthly_cost, command, openstack }: DisksConfig): string | null {
+  if (max_size !== undefined && max_size < size) {
+    return `max_size (${formatBytes(max_size)}) must be at least size (${formatBytes(size)})`;
+  }
+  if (monthly_cost === undefined || command !== undefined) return null;
+  const provider = openstack === undefined ? 'LVM' : 'OpenStack';
+  return `remove monthly_cost: ${provider} reports no prices, so no disk could be created`;
 }

@@ -1,4 +1,4 @@
-// Findings about the disk provider: its failures, and disks that have not appeared or that no volume uses.
+// Findings about the disk provider: its failures, its cost, and disks that have not appeared or that no volume uses.
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { dayMs } from '../../../shared/lib/time.ts';
 import type { Finding } from '../../../shared/model/finding.ts';
@@ -7,6 +7,7 @@ import { type Cluster, serverNamed } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
 import { existingDisks } from '../cluster/disk-supply.ts';
 import type { State } from '../cluster/state.ts';
+import { whyTooCostly } from '../growth/disk-cost.ts';
 import { makeFinding } from './make-finding.ts';
 
 /** An expansion that is pending approval may use the disk within this time. */
@@ -18,9 +19,17 @@ export function diskSupplyFindings(state: State, cluster: Cluster): Finding[] {
     supply === undefined || supply.problem === null
       ? []
       : [makeFinding('disk-provider-failed', 'disks', `the disk provider failed: ${supply.problem}`)];
+  const excess = supply === undefined ? null : whyTooCostly(state, supply);
+  const listed = new Set(supply?.listed?.disks.map(({ name }) => name));
+  // No list shows logical volumes.
+  const mayExist = ({ name, state, volumeGroup }: ProvidedDisk): boolean =>
+    state !== 'requested' || volumeGroup !== null || listed.has(name);
   return [
     ...failed,
-    ...existingDisks(state).flatMap((disk) => findProblem(disk, cluster)),
+    ...(excess === null ? [] : [makeFinding('disk-cost-exceeded', 'disks', excess)]),
+    ...existingDisks(state)
+      .filter(mayExist)
+      .flatMap((disk) => findProblem(disk, cluster)),
     ...findUnknown(state, cluster),
   ];
 }
@@ -38,7 +47,8 @@ function findProblem(disk: ProvidedDisk, cluster: Cluster): Finding[] {
   }
   const isUsed = (slot?.bricks.length ?? 0) > 0;
   if (isUsed || cluster.now < changedAt + unusedMs) return [];
-  const sentence = `the disk ${name} of ${formatBytes(sizeBytes)} was created for ${subject}, but has no brick`;
+  const deed = state === 'requested' ? 'requested' : 'created';
+  const sentence = `the disk ${name} of ${formatBytes(sizeBytes)} was ${deed} for ${subject}, but has no brick`;
   return [makeFinding('disk-unused', subject, sentence, null, details)];
 }
 

@@ -8,6 +8,13 @@ export const aboutDisks = {
     remedy:
       'Fix the error shown, or correct [disks] in /etc/mortar/coordinator.toml. Until then, no disks are created.',
   },
+  'disk-cost-exceeded': {
+    severity: 'warning',
+    cause:
+      'The provider has created larger disks than requested, its price has risen, or the limit was lowered.',
+    remedy:
+      'Raise disks.monthly_cost in /etc/mortar/coordinator.toml, or remove unused disks. Until then, no disks are created or enlarged.',
+  },
   'disk-not-there': {
     severity: 'warning',
     // Enough to attach a disk, and for udev to announce it.

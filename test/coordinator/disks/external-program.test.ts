@@ -24,6 +24,7 @@ const disk = { name: 'mortar-gluster1-1', server: 'gluster1', sizeBytes: 1000 };
 
 test('the example of the guide assigns spare disks, once for each name', async () => {
   const [, example = ''] = /```python\n(.*?)```/s.exec(await readFile(guide, 'utf8')) ?? [];
+  expect(example.trimEnd().split('\n').length).toBeLessThanOrEqual(20);
   const file = join(directory, 'spare-disks');
   await writeFile(file, 'gluster1 SMALL 999\ngluster1 WD-1 1000\ngluster2 WD-2 1000\n');
   const provider = await providerOf(example.replace('/var/lib/mortar-coordinator/spare-disks', file));

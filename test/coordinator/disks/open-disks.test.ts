@@ -45,6 +45,18 @@ test.each([
     'size = "500GiB"\ncommand = "/a"\nvolume_group = "b"',
     'line 1, column 1: disks: set only one of command and volume_group',
   ],
+  [
+    'command = "/a"\nsize = "500GiB"\nmax_size = "100GiB"',
+    'line 1, column 1: disks: max_size (100 GiB) must be at least size (500 GiB)',
+  ],
+  [
+    'volume_group = "b"\nsize = "500GiB"\nmonthly_cost = 10',
+    'line 1, column 1: disks: remove monthly_cost: LVM reports no prices',
+  ],
+  [
+    'openstack = { cloud = "a" }\nsize = "500GiB"\nmonthly_cost = 0',
+    'line 1, column 1: disks: remove monthly_cost: OpenStack reports no prices',
+  ],
   ['size = "500GiB"\nopenstack = {}', 'disks.openstack.cloud'],
   ['command = "/a"', 'disks.size'],
   ['command = "/a"\nsize = "1MiB"', 'disks.size'],
