@@ -16,6 +16,7 @@ import { mergeView, type SeenView } from '../core/cluster/seen-view.ts';
 import { type Reconciliation, returnWindowMs, type ServerState, type State } from '../core/cluster/state.ts';
 import { endedPlansInMemory } from '../store/store.ts';
 import { createInterning, internBeat } from './intern-reports.ts';
+import { createResizes } from './resized-filesystems.ts';
 
 /** The number of earlier runs remembered for each server, so a late message is not mistaken for a new run. */
 const retiredRunsKept = 8;
@@ -106,6 +107,7 @@ export function createLiveState(start: {
    */
   const recalled = new Set<ServerName>();
   const share = createInterning();
+  const resizes = createResizes();
   for (const { report, reportAt } of start.reports) {
     const { server: name } = report;
     servers.set(name, { name, report: share(report), reportAt, beat: null, beatAt: null });
@@ -201,7 +203,7 @@ export function createLiveState(start: {
         name: report.server,
         report: share(report, known?.report),
         reportAt: now,
-        beat: isSameRun ? known.beat : null,
+        beat: isSameRun ? resizes.afterReport(known, report) : null,
         beatAt: isSameRun ? known.beatAt : null,
       });
       return true;
@@ -214,7 +216,8 @@ export function createLiveState(start: {
       }
       if (recalled.has(beat.server)) return 'unknown';
       if (known.beat !== null && beat.sequence <= known.beat.sequence) return false;
-      const shared = known.beat === null ? beat : internBeat(beat, known.beat);
+      const valid = resizes.inBeat(beat);
+      const shared = known.beat === null ? valid : internBeat(valid, known.beat);
       servers.set(beat.server, { ...known, beat: shared, beatAt: now });
       return true;
     },
