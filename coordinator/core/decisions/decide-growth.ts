@@ -10,7 +10,7 @@ import type { State } from '../cluster/state.ts';
 import { atTime } from '../cluster/wording.ts';
 import { ongoing } from '../execution/concurrent-plans.ts';
 import { closedGrowthGates } from '../gates/volume-gates.ts';
-import { type Wait, waitAfterLast, waitForWindow } from '../growth/hold-and-cooldown.ts';
+import { type Wait, waitAfterLast, waitForNewSizes, waitForWindow } from '../growth/hold-and-cooldown.ts';
 import { judgeBalance } from '../growth/judge-balance.ts';
 import { crossedLevels } from '../growth/level.ts';
 import { lastRefusal, openProposal, refusalMs } from '../growth/past-growths.ts';
@@ -56,7 +56,11 @@ export function decideGrowth(
   const own = askAbout(state, volume, cluster.now);
   const question = { ...own, cluster, isExplained };
   const answer =
-    answerAlone(own) ?? whetherAllowed(question) ?? whetherRebalanced(question) ?? whetherGrown(question);
+    answerAlone(own) ??
+    whetherAllowed(question) ??
+    waiting(question, waitForNewSizes(state, cluster, volume.volume)) ??
+    whetherRebalanced(question) ??
+    whetherGrown(question);
   return conclude(own, answer);
 }
 

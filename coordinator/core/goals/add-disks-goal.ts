@@ -18,6 +18,7 @@ import type { GoalRule, NotFound, PlanFor, Preview } from '../plans/goal-rule.ts
 import { policyOf } from '../plans/policy-of.ts';
 import { broken, type Violation } from '../plans/violation.ts';
 import { declaredVolume } from './create-volume-goal.ts';
+import { whyUnwanted } from './grow-goal.ts';
 import { notOnePool, planFirstDisks } from './plan-first-disks.ts';
 
 export const addDisksGoal: GoalRule<'add-disks'> = {
@@ -35,10 +36,18 @@ export const addDisksGoal: GoalRule<'add-disks'> = {
     const found = planDisks(state, cluster, growth, '');
     if (found === null) return 'no disk provider is configured';
     if (found.kind !== 'planned') return found.sentence;
-    return found.plan.hash === plan.hash ? null : 'other disks are needed now; look at the new plan';
+    return found.plan.hash === plan.hash
+      ? null
+      : `other disks are needed now; to propose them: mortar grow ${plan.goal.volume}`;
   },
 
   check: checkDisks,
+
+  whyObsolete(state, cluster, { id, goal }) {
+    const volume = goal.volumeId === null ? undefined : volumeById(cluster, goal.volumeId);
+    if (volume?.space == null || state.plans.get(id)?.askedBy != null) return null;
+    return whyUnwanted(state, volume, volume.space, policyOf(state, goal.volume), cluster.now);
+  },
 };
 
 function previewFirstDisks(state: State, cluster: Cluster, name: VolumeName): Preview | NotFound {

@@ -50,7 +50,7 @@ export const growGoal: GoalRule<'grow'> = {
  * Why the policy no longer needs a plan that only the policy has requested. A plan that an operator requested is always needed, whatever
  * the mode and the threshold, and the approving operator decides about hold, cooldown and window.
  */
-function whyUnwanted(
+export function whyUnwanted(
   state: State,
   volume: ClusterVolume,
   space: Space,

@@ -15,6 +15,7 @@ import { costOf } from './disk-cost.ts';
 import { knowsLogicalVolumes, type NewDisk } from './disks-to-be.ts';
 import { fillRateOf, lastsForLeadTime } from './fill-rate.ts';
 import { hasGrown, leastGainBytes, withGrownFilesystems } from './grow-in-place.ts';
+import { waitForNewSizes } from './hold-and-cooldown.ts';
 import { crossedLevels } from './level.ts';
 import { lastDiskFailure } from './past-growths.ts';
 
@@ -104,11 +105,14 @@ function disksUnder(state: State, volume: ClusterVolume, supply: DiskSupply): Di
 /** Why an earlier enlargement prevents the next one; null if none does. `smallest` is the size of the smallest disk. */
 function whyNotNow(
   state: State,
-  { now }: Cluster,
+  cluster: Cluster,
   { volume }: ClusterVolume,
   disks: readonly DiskInUse[],
   smallest: number,
 ): NoDisks | null {
+  const { now } = cluster;
+  const wait = waitForNewSizes(state, cluster, volume);
+  if (wait !== null) return { kind: 'waiting', sentence: wait.words };
   for (const { disk, filesystem } of disks) {
     const { name, server, sizeBytes, changedAt } = disk;
     const seenBytes = filesystem.deviceBytes ?? null;

@@ -1,14 +1,16 @@
-// Waits before a growth or a rebalance: the hold time, the cooldown after the last one, and the maintenance window. An emergency shortens
-// the hold and may skip the cooldown once.
+// Waits before a growth or a rebalance: the hold time, the cooldown after the last one, the report of expanded filesystems, and the
+// maintenance window. An emergency shortens the hold and may skip the cooldown once.
 import { formatDuration } from '../../../shared/lib/duration.ts';
-import { hourMs } from '../../../shared/lib/time.ts';
+import { hourMs, minuteMs } from '../../../shared/lib/time.ts';
 import type { PlanRecord } from '../../../shared/model/plan.ts';
 import type { Policy } from '../../../shared/model/policy.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
 import { nextOpening } from '../../../shared/model/window.ts';
+import type { Cluster } from '../cluster/cluster.ts';
+import { filesystemAt } from '../cluster/cluster-index.ts';
 import type { State } from '../cluster/state.ts';
 import { atTime } from '../cluster/wording.ts';
-import { endedGrowths, isFromClockAhead, refusalMs } from './past-growths.ts';
+import { endedGrowths, growthsOf, isFromClockAhead, refusalMs } from './past-growths.ts';
 import { endedRebalances, hasHelped, lastRefusedRebalance } from './past-rebalances.ts';
 
 /** How long an emergency must last: ten beats, so one bad sample of zero bytes does not cause a growth. */
@@ -100,6 +102,27 @@ export function waitAfterRefusal(
     words: `${plan.id} was cancelled by ${cancelledBy}, and no rebalance is planned until ${atTime(endsAt)}`,
     endsAt,
   };
+}
+
+/** A server reports the new size of a filesystem within a minute. After twice that time, the expansion has had no effect. */
+const newSizeWithinMs = 2 * minuteMs;
+
+/**
+ * The wait until the servers report the filesystems that a plan has just expanded; null if they do. The plan ends with the outcomes of its
+ * commands, and the old sizes would cause another growth. An emergency does not skip this wait, because it may be over, too.
+ */
+export function waitForNewSizes(state: State, cluster: Cluster, volume: Volume): Wait | null {
+  for (const { plan, steps, endedAt } of growthsOf(state, volume)) {
+    if (endedAt === null || Math.abs(cluster.now - endedAt) >= newSizeWithinMs) continue;
+    for (const [index, step] of plan.steps.entries()) {
+      if (step.kind !== 'grow-filesystem' || steps[index]?.status !== 'done') continue;
+      const { server, mountPoint, sizeBytesBefore } = step;
+      if (filesystemAt(cluster, server, mountPoint)?.sizeBytes !== sizeBytesBefore) continue;
+      const words = `${server} has not reported the new size of ${mountPoint} yet`;
+      return { words, endsAt: endedAt + newSizeWithinMs };
+    }
+  }
+  return null;
 }
 
 /** The wait for the maintenance window; null if it is open or none is set. */

@@ -54,7 +54,7 @@ function mayHaveGrown({ status, plan, steps }: PlanRecord): boolean {
 
 /**
  * The volume's growths that have ended, by end time. Plans that only grew filesystems in place are left out, because the volume can be
- * evaluated again at once.
+ * evaluated again as soon as their new sizes are reported.
  */
 export function endedGrowths(state: State, volume: Volume): PlanRecord[] {
   return growthsOf(state, volume)

@@ -2,7 +2,11 @@
 import { describe, expect, test } from 'vitest';
 import type { DiskSupply } from '../../../../coordinator/core/cluster/disk-supply.ts';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
-import { approvePlan, checkPlan } from '../../../../coordinator/core/decisions/approve-plan.ts';
+import {
+  approvePlan,
+  checkPlan,
+  endObsoleteProposals,
+} from '../../../../coordinator/core/decisions/approve-plan.ts';
 import { hashPlan } from '../../../../coordinator/core/plans/hash-plan.ts';
 import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
@@ -89,6 +93,18 @@ test('the preview shows the same plan, which stays valid for the approval while 
   const plans = new Map([[id, proposePlan(present(plan, 'a plan'))]]);
   const later = stateOf({ policy, plans, disk: { freePercent: 11.5 } });
   expect(approvePlan(later, { id, hash, who: 'ann' }, morning)).toMatchObject({ ok: true });
+});
+
+test('a proposal ends when the volume no longer needs it, unless an operator has requested it', () => {
+  const policy = { mode: 'plan' } as const;
+  const record = proposePlan(planOf(stateOf({ policy })));
+  const endedAt = (freePercent: number, askedBy: string | null = null) => {
+    const plans = new Map([[record.plan.id, { ...record, askedBy }]]);
+    const state = stateOf({ policy, plans, disk: { freePercent } });
+    return endObsoleteProposals(state, viewCluster(state, morning), morning).map(({ message }) => message);
+  };
+  expect(endedAt(63)).toEqual([expect.stringContaining('vol1 has 63.0% free by now')]);
+  expect([endedAt(11), endedAt(21), endedAt(63, 'ann')]).toEqual([[], [], []]);
 });
 
 test('disks are enlarged if no new one is allowed', () => {
@@ -205,6 +221,16 @@ describe('after an enlargement', () => {
     expect(planOf(stateOf({ ...spec, plans })).reasons.at(-1)).toBe(
       'no disk is enlarged: the filesystem on mortar-gluster1-known-1 does not fill the disk yet',
     );
+  });
+
+  test('no disk is planned until the servers report the expanded filesystems', () => {
+    const spec = { provided, disk: { deviceGiB: 150 } };
+    const record = proposePlan(planOf(stateOf(spec)));
+    const steps = record.steps.map((step) => ({ ...step, status: 'done' as const, attempts: 1 }));
+    const done = { ...record, steps, status: 'done' as const, endedAt: morning };
+    const state = stateOf({ ...spec, plans: new Map([[record.plan.id, done]]) });
+    expect(decideIn(state)).toMatchObject({ decision: { kind: 'waiting' }, plan: null });
+    expect(previewGrowthAt(state, 'vol1' as VolumeName, morning)?.plan).toBeNull();
   });
 
   test('that failed, new disks are created at once, and enlarging is tried again a day later', () => {

@@ -96,10 +96,14 @@ describe('carried out', () => {
     const apply = { ...pool.cluster.servers };
     runToEnd(pool, { policies });
     Object.assign(pool.cluster.servers, apply);
-    pool.now += 1000;
-    activate(pool, { policies });
-    const kinds = [...pool.memory.plans.values()].map(({ plan }) => plan.steps[0]?.kind);
-    expect(kinds).toEqual(['grow-filesystem', 'make-brick-directory']);
+    const kindsAfter = (ms: number) => {
+      pool.now += ms;
+      activate(pool, { policies });
+      return [...pool.memory.plans.values()].map(({ plan }) => plan.steps[0]?.kind);
+    };
+    // The report of the new sizes may still arrive.
+    expect(kindsAfter(1000)).toEqual(['grow-filesystem']);
+    expect(kindsAfter(120_000)).toEqual(['grow-filesystem', 'make-brick-directory']);
   });
 
   test('a disk whose turn never came, because the plan failed before, is grown by the next plan', () => {
