@@ -1,6 +1,6 @@
 // Copies all changes of a volume to a volume of another cluster, with geo-replication of GlusterFS. Also adds new servers to a session, and
 // starts a stopped one.
-import { targetSpec } from '../../../shared/model/replication.ts';
+import { type ReplicaTarget, targetSpec } from '../../../shared/model/replication.ts';
 import type { Step } from '../../../shared/model/step.ts';
 import { type Cluster, type ClusterVolume, volumeById } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
@@ -9,6 +9,7 @@ import { replicasOf, type VolumeReplica } from '../cluster/volume-replicas.ts';
 import { ongoing } from '../execution/concurrent-plans.ts';
 import { gatesWithoutSession } from '../execution/session-rules.ts';
 import { closedGates } from '../gates/volume-gates.ts';
+import { isHostInPool } from '../membership/known-names.ts';
 import { poolOf } from '../membership/pool.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
 import { checkSteps } from '../plans/check-steps.ts';
@@ -27,6 +28,8 @@ export const geoReplicateGoal: GoalRule<'geo-replicate'> = {
     if (others.length > 0) return { notFound: `there are several volumes called ${name}` };
     if (from !== null && !poolOf(cluster, volume).some((member) => member.name === from))
       return { notFound: `${from} is not in the pool of ${name}` };
+    const itself = whyOntoItself(cluster, volume, target);
+    if (itself !== null) return answerWithoutPlan({ volume: name, kind: 'blocked', what: itself });
     const spec = targetSpec(target);
     const replica = replicasOf(volume).find((each) => each.target === spec);
     const steps = stepsFor(cluster, volume, replica, request);
@@ -51,11 +54,19 @@ export const geoReplicateGoal: GoalRule<'geo-replicate'> = {
   whyNotNow(state, cluster, { plan }) {
     const volume = volumeById(cluster, plan.goal.volumeId);
     if (volume === undefined) return `no server knows the volume ${plan.goal.volume}`;
-    return gatesNow(state, cluster, volume)[0] ?? null;
+    return whyOntoItself(cluster, volume, plan.goal.target) ?? gatesNow(state, cluster, volume)[0] ?? null;
   },
 
   check: (plan, cluster) => checkSession(plan, cluster),
 };
+
+/** The refusal if `target` is `volume` itself, in one sentence; else null. */
+function whyOntoItself(cluster: Cluster, volume: ClusterVolume, target: ReplicaTarget): string | null {
+  const { name } = volume.volume;
+  return target.volume === name && isHostInPool(cluster, poolOf(cluster, volume), target.host)
+    ? `${targetSpec(target)} is ${name} itself, because ${target.host} is in its pool: name a volume of another cluster`
+    : null;
+}
 
 function stepsFor(
   cluster: Cluster,

@@ -56,6 +56,27 @@ describe('the steps', () => {
   });
 });
 
+describe('a target in the own pool', () => {
+  const previewTo = (host: string, volume = films) => {
+    const own = { ...target, host: host as HostName, volume };
+    const request = { kind: 'geo-replicate', volume: films, target: own, from: null } as const;
+    return previewRequest(stateWith(null), request, morning);
+  };
+
+  test.each(['gluster1', 'GLUSTER2', 'gluster3', '10.0.0.2', 'localhost', '127.0.1.1', '0:0::1'])(
+    'is refused if it is the volume itself, by the name %s',
+    (host) => {
+      const sentence = expect.stringContaining(`root@${host}::films is films itself`);
+      expect(previewTo(host)).toMatchObject({ plan: null, decision: { kind: 'blocked', sentence } });
+    },
+  );
+
+  test('may be another volume, and one of another pool may have the same name', () => {
+    const proposed = { decision: { kind: 'proposed' } };
+    expect([previewTo('gluster1', target.volume), previewTo('backup1')]).toMatchObject([proposed, proposed]);
+  });
+});
+
 test('a server of another pool cannot log in for the volume', () => {
   expect(stepsIn(stateWith(null), 'other' as ServerName)).toEqual(['other is not in the pool of films']);
 });
