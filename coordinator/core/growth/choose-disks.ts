@@ -65,7 +65,24 @@ export function chooseDisks(
       reasons: [`with ${describe(steps)}, it can be ${deed}`, ...cost.notes],
     };
   }
-  return { kind: 'refused', sentence };
+  const isLimited = disks.length > 0 && wouldMoreHelp(state, cluster, supply, { servers, place, deed });
+  const limit = `more disks of ${formatBytes(supply.sizeBytes)} are needed than the limit disks.per_server allows, which is ${supply.disksPerServer}`;
+  return { kind: 'refused', sentence: isLimited ? limit : sentence };
+}
+
+/** The highest value of disks.per_server that the configuration accepts. */
+const mostDisksPerServer = 64;
+
+/** Whether a higher disks.per_server would meet `demand`. An expansion can begin with one more disk, but a new volume is placed as a whole. */
+function wouldMoreHelp(
+  state: State,
+  cluster: Cluster,
+  supply: DiskSupply,
+  { servers, place, deed }: DiskDemand,
+): boolean {
+  const disksPerServer = deed === 'created' ? mostDisksPerServer : supply.disksPerServer + 1;
+  const disks = disksFor(state, cluster, servers, { ...supply, disksPerServer });
+  return typeof place(withDisks(cluster, disks)) !== 'string';
 }
 
 /** Why the provider is not asked for anything now; null if it may be. */

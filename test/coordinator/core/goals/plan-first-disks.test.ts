@@ -128,7 +128,18 @@ test('a server with a free slot gets no disk', () => {
 });
 
 test.each<[string, DeclaredCluster, Partial<DiskSupply>, string]>([
-  ['too many disks', declaration({ size: '1TiB' }), {}, 'new disks of 100 GiB would not help: '],
+  [
+    'too many disks',
+    declaration({ size: '1TiB' }),
+    {},
+    'more disks of 100 GiB are needed than the limit disks.per_server allows, which is 4',
+  ],
+  [
+    'more disks than any limit allows',
+    declaration({ size: '100TiB' }),
+    {},
+    'new disks of 100 GiB would not help: ',
+  ],
   ['too much money', one, { monthlyCost: 15 }, 'all disks created by Mortar would cost 20.00 EUR a month'],
   [
     'too much money for all volumes together',
