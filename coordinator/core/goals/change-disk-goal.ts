@@ -26,9 +26,13 @@ export const changeDiskGoal: GoalRule<'change-disk'> = {
     const where = `${server}:${mountPoint}`;
     const disk = diskOf(state, request);
     if (disk === undefined) return { notFound: `Mortar has not created a disk for ${where}` };
-    if (sizeBytes !== null && sizeBytes <= disk.sizeBytes) {
-      const what = `the disk of ${where} has ${formatBytes(disk.sizeBytes)}, and disks cannot shrink`;
+    if (sizeBytes === disk.sizeBytes) {
+      const what = `the disk of ${where} already has ${formatBytes(disk.sizeBytes)}`;
       return answerWithoutPlan({ kind: 'nothing-to-do', what });
+    }
+    if (sizeBytes !== null && sizeBytes < disk.sizeBytes) {
+      const what = `the disk of ${where} has ${formatBytes(disk.sizeBytes)}, and disks cannot shrink`;
+      return answerWithoutPlan({ kind: 'blocked', what });
     }
     const goal = { kind: 'change-disk', server, mountPoint, sizeBytes } as const;
     const plan = proposedBefore(state, planChange(state, cluster, goal, disk));

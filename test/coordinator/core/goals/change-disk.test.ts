@@ -67,8 +67,15 @@ test('a disk is enlarged while it is in use, within the cost limit', () => {
 
 test('a disk does not shrink', () => {
   expect(preview(50 * GiB, {})).toEqual([
-    'nothing-to-do',
+    'blocked',
     'the disk of gluster1:/bricks/mortar-1 has 100 GiB, and disks cannot shrink',
+  ]);
+});
+
+test('a disk of the wanted size needs no change', () => {
+  expect(preview(100 * GiB, {})).toEqual([
+    'nothing-to-do',
+    'the disk of gluster1:/bricks/mortar-1 already has 100 GiB',
   ]);
 });
 
