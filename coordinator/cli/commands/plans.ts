@@ -59,7 +59,7 @@ export const planList: List<PlanAnswer> = {
       kind: 'bytes',
       canDrop: true,
       value: ({ before, after }) => after.sizeBytes - before.sizeBytes,
-      text: growthOf,
+      text: (plan) => (hasSizes(plan) ? growthOf(plan) : '-'),
     },
     { title: 'CREATED', kind: 'time', canDrop: true, value: ({ writtenAt }) => writtenAt },
     { title: 'MESSAGE', isText: true, value: ({ message }) => message },
@@ -69,7 +69,12 @@ export const planList: List<PlanAnswer> = {
 
 /** Returns a plan with its status in one line. */
 export function planLine({ id, status, purpose, ...plan }: PlanAnswer): string {
-  return `${id}: ${planWords[status]} (${purpose}, ${growthOf(plan)})\n`;
+  return `${id}: ${planWords[status]} (${purpose}${hasSizes(plan) ? `, ${growthOf(plan)}` : ''})\n`;
+}
+
+/** Whether a plan records the size of a volume. Plans for a server or for a single disk do not. */
+export function hasSizes({ before, after }: Pick<PlanAnswer, 'before' | 'after'>): boolean {
+  return before.bricks > 0 || after.bricks > 0;
 }
 
 /** Returns "1.0 GiB → 2.0 GiB". */
@@ -114,7 +119,9 @@ function describeApproval({ id, status, approvedBy, obstacle }: PlanInFull): str
 function renderPlan(plan: PlanInFull, width: number | null): string {
   const head = [
     `${plan.id}: ${plan.purpose}, ${describeStatus(plan)}${plan.message === null ? '' : ` (${plan.message})`}`,
-    `size: ${growthOf(plan)}, bricks: ${plan.before.bricks} → ${plan.after.bricks}`,
+    ...(hasSizes(plan)
+      ? [`size: ${growthOf(plan)}, bricks: ${plan.before.bricks} → ${plan.after.bricks}`]
+      : []),
     `approved: ${describeApproval(plan)}`,
     ...plan.reasons.map((reason) => `reason: ${reason}`),
     ...(plan.job === null ? [] : [describeJob(plan.job)]),

@@ -11,7 +11,7 @@ import { printable } from '../table.ts';
 import type { Terminal } from '../terminal.ts';
 import { describeSharing, ordinal } from '../wording.ts';
 import { renderBalance } from './balance.ts';
-import { growthOf } from './plans.ts';
+import { growthOf, hasSizes } from './plans.ts';
 
 export interface PlanOptions {
   readonly dryRun?: true;
@@ -89,7 +89,10 @@ function renderEffect(
   isWide: boolean,
 ): string {
   const steps = descriptions.map((line, index) => `  ${ordinal(index)}. ${printable(line)}\n`).join('');
+  const sizes = hasSizes(plan)
+    ? ` ${growthOf(plan)}, ${plan.before.bricks} → ${plan.after.bricks} bricks`
+    : '';
   return plan.balance === undefined
-    ? `The plan: ${growthOf(plan)}, ${plan.before.bricks} → ${plan.after.bricks} bricks\n${steps}${isWide ? `${describeSharing(plan)}\n` : ''}`
+    ? `The plan:${sizes}\n${steps}${isWide ? `${describeSharing(plan)}\n` : ''}`
     : `${renderBalance(plan.balance, width)}\nThe plan:\n${steps}`;
 }

@@ -69,6 +69,7 @@ export async function serveState(
     dropped: () => state.dropped,
     notified: () => state.notified,
     own: () => state.own,
+    supply: () => state.diskSupply,
   });
   for (const server of state.servers.values()) {
     live.takeReport(server.report, server.reportAt);
