@@ -1,11 +1,11 @@
 // Expands a volume automatically on real servers while a client fills it through a FUSE mount. The client must never get ENOSPC, and all
-// written data must read back unchanged.
+// written data must read back unchanged, and directories in use must keep their owner and mode.
 import { spawnSync } from 'node:child_process';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { describeLab } from './describe-lab.ts';
 import { eagerPolicy } from './eager-policy.ts';
 import { distributions } from './lab-record.ts';
-import { type MortarLab, startMortarLab } from './mortar.ts';
+import { type MortarLab, planLimitMs, startMortarLab } from './mortar.ts';
 import { makeVolume, type Shape, spaceOf } from './volume.ts';
 
 const mebibyte = 1024 ** 2;
@@ -30,6 +30,10 @@ const cases: Record<
   ],
   trixie: [{ shape: 'replica 3', slot: '/bricks/b1', fastBytes: 130 * mebibyte, totalBytes: 360 * mebibyte }],
 };
+
+/** Looks up directories in parallel, as the workers of a web server do, until /run/looked exists. */
+const lookUp = (directories: string): string => `rm -f /run/looked
+  for worker in 1 2 3; do until [ -e /run/looked ]; do stat ${directories} >/dev/null || true; sleep 0.2; done & done; wait`;
 
 const nameOf = (shape: Shape): string => shape.replaceAll(/[^a-z0-9]+/g, '-');
 
@@ -68,6 +72,9 @@ for (const distribution of distributions) {
         };
         const slowBytes = 20 * slowBytesPerSecond;
         expect(await write(thisCase.fastBytes, 1e9)).toMatchObject({ error: null });
+        const directories = [1, 2, 3, 4, 5, 6, 7, 8].map((n) => `${mountPoint}/site/${n}/a/b`).join(' ');
+        await writer.sh(`mkdir -p ${directories}; chown -R 33:33 ${mountPoint}/site`);
+        const lookingUp = writer.sh(lookUp(directories), { timeoutMs: planLimitMs });
         expect(await write(slowBytes, slowBytesPerSecond)).toMatchObject({ error: null });
         const grown = await mortar.until('the growth to end', async () => {
           const { items } = await mortar.get(`/v1/plans?volume=${name}`);
@@ -76,6 +83,8 @@ for (const distribution of distributions) {
             null
           );
         });
+        await writer.sh('touch /run/looked');
+        await lookingUp;
         expect(grown).toMatchObject({ status: 'done' });
         expect(await write(thisCase.totalBytes - thisCase.fastBytes - slowBytes, 1e9)).toMatchObject({
           error: null,
@@ -89,6 +98,9 @@ for (const distribution of distributions) {
           `/usr/lib/mortar/bin/node /usr/lib/mortar/test/writer.ts verify ${mountPoint} /root/${name}.jsonl`,
         );
         expect(JSON.parse(verified)).toMatchObject({ wrong: 0 });
+        expect(await writer.sh(`find ${mountPoint}/site -printf '%U:%G %m\\n' | sort -u`)).toBe(
+          '33:33 755\n',
+        );
 
         const { journal } = await mortar.get(`/v1/plans/${grown.id}`);
         const events = journal.items.map((entry: { event: string }) => entry.event);

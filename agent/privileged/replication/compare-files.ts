@@ -1,15 +1,17 @@
 // Compares files of a brick with their copies in the other cluster, because GlusterFS can report a working session while files arrive empty.
-// PID 1 mounts both volumes in a unit with mounts of its own: it can use the network, and the mounts end with it, even if this process is
-// killed. A file has the same GFID in both volumes.
+// A file has the same GFID in both volumes.
 import { mostDiffering, type ReplicaCheck } from '../../../shared/model/replication.ts';
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';
 import type { Session } from '../gluster/parse-sessions.ts';
+import { runInUnit } from '../run-in-unit.ts';
 
 /** The number of files in one comparison. */
 const sampleSize = 16;
 /** The part of a large file that is compared, besides its size. */
 const comparedBytes = 4 * 1024 * 1024;
 const timeoutMs = 300_000;
+/** If SIGPIPE is ignored, `find` reads whole directories, although `head` has ended. */
+const properties = ['Nice=19', 'IgnoreSIGPIPE=no'];
 
 /**
  * Arguments: both volumes as mount sources, the brick, the time until which changes are copied, the time of the newest copies to compare, both
@@ -70,41 +72,28 @@ export async function compareFiles(
   again: readonly string[],
   runCommand: RunCommand,
 ): Promise<Comparison> {
-  const unit = [
-    '--quiet',
-    '--collect',
-    '--pipe',
-    '--wait',
-    '--property=PrivateMounts=yes',
-    '--property=Nice=19',
-    // Otherwise `find` reads whole directories, although `head` has ended.
-    '--property=IgnoreSIGPIPE=no',
-  ];
   const sources = [`localhost:/${volume}`, `${other.host}:/${other.volume}`];
-  const { code, isTimedOut, stdout, stderr } = await runCommand({
-    file: '/usr/bin/systemd-run',
-    args: [
-      ...[...unit, `--property=RuntimeMaxSec=${timeoutMs / 1_000}`, '/bin/sh', '-c', script, 'sh'],
-      ...[...sources, path, ...[syncedAt, newestAt].map((ms) => `${Math.floor(ms / 1_000)}`), ...again],
-    ],
-    // The unit has its own limit, and its end is awaited.
-    timeoutMs: timeoutMs + 10_000,
-    maxOutputBytes: 256 * 1024,
-  });
+  const times = [syncedAt, newestAt].map((ms) => `${Math.floor(ms / 1_000)}`);
+  const { ok, stdout, said } = await runInUnit(
+    {
+      script,
+      args: [...sources, path, ...times, ...again],
+      timeoutMs,
+      maxOutputBytes: 256 * 1024,
+      properties,
+    },
+    runCommand,
+  );
   const lines = stdout.split('\n').filter((line) => line !== '');
   const differing = lines.flatMap((line) => {
     const [, gfid, name] = /^differs ([0-9a-f-]{36}) ?(.*)$/.exec(line) ?? [];
     return gfid === undefined ? [] : [{ gfid, name: (name || gfid).slice(0, 1024) }];
   });
-  const said = stderr
-    .trim()
-    .replaceAll(/\s*\n\s*/g, '; ')
-    .slice(0, 500);
   const known = differing.slice(0, mostDiffering);
   return {
     files: lines.length,
     differing: known.map(({ name }) => name),
     gfids: known.map(({ gfid }) => gfid),
-    problem: code === 0 && !isTimedOut ? null : said || 'the volumes did not respond',
+    problem: ok ? null : said || 'the volumes did not respond',
   };
 }

@@ -4,6 +4,7 @@ import type { StepOf } from '../../../shared/model/step.ts';
 import { subvolumeSize } from '../../../shared/model/volume.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
 import { nameOf, whyNoSets } from './brick-sets.ts';
+import { markDirectories } from './mark-directories.ts';
 import type { Applied, Verb } from './verb.ts';
 import { volumeToRearrange } from './volume-of-step.ts';
 
@@ -22,10 +23,15 @@ export const addBrick: Verb<'add-brick'> = {
     if (!found.ok) return { kind: 'refused', message: found.sentence };
     const sentence = whyNotAdd(step, found.volume);
     if (sentence) return { kind: 'refused', message: sentence };
+    const unmarked = await markDirectories(found.volume, edges.runCommand);
     const bricks = step.bricks.map(({ host, path }) => `${host}:${path}`);
     const answer = await edges.gluster.change(['volume', 'add-brick', step.volume, ...bricks]);
     if (answer.kind !== 'accepted') return { kind: answer.kind, message: answer.message };
-    return { kind: 'applied', message: `added ${bricks.length} bricks to ${step.volume}` };
+    const risk =
+      unmarked === null
+        ? ''
+        : `; some of its directories were not protected against a reset to mode 000: ${unmarked}`;
+    return { kind: 'applied', message: `added ${bricks.length} bricks to ${step.volume}${risk}` };
   },
 };
 

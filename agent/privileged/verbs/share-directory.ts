@@ -1,7 +1,6 @@
 // Works on the directory of a share through a mount of its volume, because a directory that is created on a brick is not part of the volume.
-// PID 1 runs the commands in a unit with mounts of its own: they can use the network, and the mount ends with them, even if this process is
-// killed.
 import type { StepOf } from '../../../shared/model/step.ts';
+import { runInUnit } from '../run-in-unit.ts';
 import type { StepEdges } from './verb.ts';
 
 type SetShare = StepOf<'set-share'>;
@@ -58,21 +57,14 @@ export async function changeShareDirectory(
   { runCommand }: Pick<StepEdges, 'runCommand'>,
 ): Promise<DirectoryAnswer> {
   const timeoutMs = action === 'make' ? makeTimeoutMs : removeTimeoutMs;
-  const unit = ['--quiet', '--collect', '--pipe', '--wait', '--property=PrivateMounts=yes'];
-  const limit = `--property=RuntimeMaxSec=${timeoutMs / 1000}`;
-  const script = ['/bin/sh', '-c', scripts[action], 'sh', volume, share, place];
-  const result = await runCommand({
-    file: '/usr/bin/systemd-run',
-    args: [...unit, limit, ...script],
-    // The unit has its own limit, and its end is awaited.
-    timeoutMs: timeoutMs + 10_000,
-    maxOutputBytes: 64 * 1024,
-  });
-  if (result.code === 0 && !result.isTimedOut) return { ok: true, output: result.stdout.trim() };
-  const said = result.stderr.trim().replaceAll(/\s*\n\s*/g, '; ');
+  const { ok, stdout, said } = await runInUnit(
+    { script: scripts[action], args: [volume, share, place], timeoutMs, maxOutputBytes: 64 * 1024 },
+    runCommand,
+  );
+  if (ok) return { ok, output: stdout.trim() };
   const isFinal = /is a symbolic link: delete it$|: File exists|: Not a directory/.test(said);
   return {
     ...{ ok: false, kind: isFinal ? 'failed' : 'busy' },
-    message: said.slice(0, 500) || `${volume} could not be mounted on this server`,
+    message: said || `${volume} could not be mounted on this server`,
   };
 }

@@ -15,7 +15,15 @@ let gluster: GlusterStandIn;
 let edges: StepEdges;
 let close: () => Promise<void>;
 beforeEach(async () => {
-  ({ gluster, edges, close } = await openVerbs());
+  const runCommand = async () => ({
+    code: 0,
+    signal: null,
+    stdout: '',
+    stderr: '',
+    isTimedOut: false,
+    durationMs: 1,
+  });
+  ({ gluster, edges, close } = await openVerbs({}, { runCommand }));
 });
 afterEach(() => close());
 

@@ -1,0 +1,54 @@
+// When add-brick marks the directories of a volume, and what it reports. test/lab/growth.test.ts shows the effect on real servers.
+import { expect, onTestFinished, test } from 'vitest';
+import { runStep } from '../../../../agent/privileged/verbs/run-step.ts';
+import type { CommandResult } from '../../../../shared/runtime/run-command.ts';
+import { glusterFixture, withBricks } from '../gluster-stand-in.ts';
+import { addBrickStep } from '../orders/make-order.ts';
+import { openVerbs } from './verbs-on-stand-in.ts';
+
+const oneSubvolume = {
+  volume: { name: 'disp', id: 'e10b7ea7-c8d8-4409-9e8a-ddf9de1b7406', brickCountBefore: 3 },
+  info: glusterFixture('volume-info-one.xml'),
+  bricks: ['fx1:/b/c/disp', 'fx2:/b/c/disp', 'fx3:/b/c/disp'],
+};
+const twoSubvolumes = {
+  volume: { name: 'dist', id: '428170b9-ae3c-412e-93d4-375eb2e34b6b', brickCountBefore: 2 },
+  info: glusterFixture('volume-info-after-busy.xml'),
+  bricks: ['fx1:/b/c/dist'],
+};
+
+/** Returns the message of the step, and for each run of the script how many changes GlusterFS had received before. */
+async function expand({ volume, info, bricks }: typeof oneSubvolume, result: Partial<CommandResult> = {}) {
+  const marked: number[] = [];
+  const files = { info, answer: glusterFixture('add-brick.xml'), after: withBricks(info, bricks) };
+  const { gluster, edges, close } = await openVerbs(files, {
+    async runCommand() {
+      marked.push(gluster.changes().length);
+      return { code: 0, signal: null, stdout: '', stderr: '', isTimedOut: false, durationMs: 1, ...result };
+    },
+  });
+  onTestFinished(close);
+  return { ...(await runStep(addBrickStep(volume, bricks), edges)), marked };
+}
+
+test('directories are marked before a volume gets its second subvolume', async () => {
+  expect(await expand(oneSubvolume)).toEqual({
+    kind: 'done',
+    message: 'added 3 bricks to disp',
+    marked: [0],
+  });
+});
+
+test('a volume with two subvolumes has its marks', async () => {
+  expect(await expand(twoSubvolumes)).toMatchObject({ kind: 'done', marked: [] });
+});
+
+test.each([
+  [{ code: 1, stderr: 'it cannot be mounted\n' }, 'it cannot be mounted'],
+  [{ code: 1, durationMs: 60_100 }, 'this took more than 60 s'],
+])('the volume is also expanded after %j, and the outcome names the risk', async (result, why) => {
+  expect(await expand(oneSubvolume, result)).toMatchObject({
+    kind: 'done',
+    message: `added 3 bricks to disp; some of its directories were not protected against a reset to mode 000: ${why}`,
+  });
+});
