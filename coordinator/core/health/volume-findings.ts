@@ -142,7 +142,8 @@ function findFull(
   const whyStaying = isSeen ? whyNeverMoved(whole, state.declaration?.cluster ?? null) : null;
   /** A rebalance adds no space for shares. */
   const detailsFor = (by: Trigger) => {
-    if (planned !== null) return planned;
+    // An obstacle also prevents the approval of a proposal.
+    if (planned !== null && (planned.as !== 'proposed' || obstacle === undefined)) return planned;
     if (whyUnsupported(whole.volume) !== null) return { as: 'unsupported' };
     if (obstacle !== undefined) return { as: 'held-back' };
     const isForInodes = by === 'inodes';

@@ -65,7 +65,7 @@ const stuck = {
 const withoutSlots: Advice = {
   cause: 'The volume should be expanded, but there are not enough free slots on different servers.',
   remedy:
-    'Mount new disks on as many servers as the finding says. Add the mount point of each to /etc/mortar/agent.toml there, as [[slots]] with a path, and restart mortar-privileged and mortar-agent. A new server must also be in the pool: gluster peer probe NEW-SERVER. To see why each slot was rejected: mortar grow VOLUME --dry-run -o wide.',
+    'Mount new disks on as many servers as the finding says. Add the mount point of each to /etc/mortar/agent.toml there, as [[slots]] with a path, and restart mortar-privileged and mortar-agent. A new server must also be in the pool: gluster peer probe NEW-SERVER. Or let a disk provider create the disks: see [disks] in man mortar-coordinator.toml. To see why each slot was rejected: mortar grow VOLUME --dry-run -o wide.',
 };
 
 const atLimit: Advice = {

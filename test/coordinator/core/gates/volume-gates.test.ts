@@ -50,6 +50,13 @@ test('all gates of a healthy volume are open', () => {
   expect(closed(clusterWith())).toEqual([]);
 });
 
+function closedWithoutPath(...sources: string[]) {
+  const views = meshViews(['gluster1', 'gluster2', 'gluster3'], (from, to) =>
+    sources.includes(from) && to === 'gluster2' ? unreachable(1) : {},
+  );
+  return closed(clusterWith(), { rest: { views } });
+}
+
 test.each<[string, () => string[], string[]]>([
   [
     'a stopped volume',
@@ -74,22 +81,12 @@ test.each<[string, () => string[], string[]]>([
   ],
   [
     'a port that the probes of one server find closed',
-    () => {
-      const views = meshViews(['gluster1', 'gluster2', 'gluster3'], (from, to) =>
-        from === 'gluster1' && to === 'gluster2' ? unreachable(1) : {},
-      );
-      return closed(clusterWith(), { rest: { views } });
-    },
+    () => closedWithoutPath('gluster1'),
     ['gluster1 cannot reach gluster2:24007'],
   ],
   [
     'a port that the probes of several servers find closed',
-    () => {
-      const views = meshViews(['gluster1', 'gluster2', 'gluster3'], (from, to) =>
-        from !== to && to === 'gluster2' ? unreachable(1) : {},
-      );
-      return closed(clusterWith(), { rest: { views } });
-    },
+    () => closedWithoutPath('gluster1', 'gluster3'),
     ['gluster1 and gluster3 cannot reach gluster2:24007'],
   ],
   [

@@ -1,11 +1,15 @@
 // A volume that is full while not all of its bricks are known: what the others show is enough to say so.
 import { expect, test } from 'vitest';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
+import { reconcile } from '../../../../coordinator/core/reconcile.ts';
+import { defaultPolicy } from '../../../../shared/model/policy.ts';
 import {
   alikeServers,
   buildState,
   type ClusterSpec,
+  morning,
   onServer,
+  type StateSpec,
   seenValue,
   type VolumeSpec,
 } from '../../../support/cluster-builder.ts';
@@ -21,6 +25,7 @@ const stopped = onServer('gluster2', ({ bricks }) => ({
   bricks: seen(seenValue(bricks).map((brick) => ({ ...brick, port: 49999 }))),
 }));
 const silent = { silentMs: { gluster2: 90_000 } };
+const hasty = { ...defaultPolicy, holdSeconds: 0 };
 
 const bricks = ['gluster1:b1/vol1-1', 'gluster2:b1/vol1-2'];
 const pair: VolumeSpec = { kind: 'distribute', bricks };
@@ -80,4 +85,17 @@ test.each<[string, State, string[][]]>([
 ])('a volume that is %s', (_, state, expected) => {
   const findings = found(state).filter(([code]) => /^volume-(full|low)/.test(code));
   expect(findings.map(([code, , sentence]) => [code, sentence])).toEqual(expected);
+});
+
+test('the remedy approves a proposal only while that is possible', () => {
+  const cluster = { ...distributed(12), servers: alikeServers(2, { b1: { freePercent: 12 }, b2: {} }) };
+  const { plans } = reconcile(buildState(cluster, { policies: { vol1: hasty } }), morning);
+  expect(plans).toMatchObject([{ status: 'proposed' }]);
+  const rest = { plans: new Map(plans.map((record) => [record.plan.id, record])) };
+  const remedyWith = (spec: StateSpec) =>
+    reconcile(buildState(cluster, { ...spec, rest, policies: { vol1: hasty } }), morning).findings.find(
+      ({ code }) => code === 'volume-low-on-space',
+    )?.remedy;
+  expect(remedyWith({})).toContain('mortar plan approve');
+  expect(remedyWith(silent)).toMatch(/^Fix the problem named in the finding/);
 });
