@@ -71,12 +71,17 @@ const labAlone = ['lab', 'leftovers', 'storm', 'format-disk'].map((name) => `tes
 
 /** Those that take longest begin first, so that at the end none of them runs alone. */
 const longestLabs = [
+  'remedies',
+  'maintenance',
   'packages',
-  'busy-clients',
+  'disk-provider',
+  'nfs',
   'replace-brick',
   'growth',
   'histories',
-  'remedies',
+  'busy-clients',
+  'geo-replication',
+  's3',
   'rebalance',
   'tampering',
 ];
@@ -215,8 +220,8 @@ export default defineConfig({
           env,
           include: ['test/lab/**/*.test.ts'],
           exclude: [mainPathTest, openstackTest, ...labAlone],
-          // Each has a lab of its own. Two of them keep two cores busy, and with more of them their servers miss their time limits.
-          maxWorkers: 2,
+          // Each has a lab of its own, and waits for its servers most of the time. Four of them keep two cores busy.
+          maxWorkers: 4,
           ...labLimits,
           sequence: { groupOrder: 3 },
         },
