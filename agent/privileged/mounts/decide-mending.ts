@@ -11,7 +11,7 @@ const firstDelayMs = 5_000;
 /** Maximum delay between attempts, which never stop, so no manual action is needed when the servers return. */
 const longestDelayMs = 300_000;
 /** After this time without problems, the next delay is the shortest again. */
-const calmMs = 600_000;
+export const calmMs = 600_000;
 
 export interface Attempts {
   /** Number of attempts without a stable period in between. */

@@ -7,6 +7,7 @@ import type { Clock } from '../../../shared/runtime/clock.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
 import type { Log } from '../../../shared/runtime/log.ts';
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';
+import { calmMs, delayBefore } from '../mounts/decide-mending.ts';
 import type { Systemctl } from '../mounts/systemctl.ts';
 import { ganeshaUnit } from './keep-exports.ts';
 
@@ -35,9 +36,13 @@ export function createLayoutKeeper(edges: LayoutEdges): LayoutKeeper {
   const { filesystem, runCommand, systemctl, clock, log } = edges;
   /** The last lookup without a subvolume, by volume. After a long failure, it is no longer at the end of the log. */
   const missedAt = new Map<string, number>();
+  /** The last of these lookups that a connection followed. */
+  let outdatedAt = 0;
   /** Earlier lookups were made by a run of the service that has ended. */
   let settledAt = 0;
   let readVersion: number | undefined;
+  /** The restarts without a calm time in between. `lastAt` is a time of `clock.elapsed`. */
+  let restarts = { count: 0, lastAt: Number.NEGATIVE_INFINITY };
 
   /** Returns the time of the last lookup without a subvolume that a connection followed; 0 if there is none. */
   function lastOutdated(text: string, volumes: ReadonlySet<string>): number {
@@ -61,20 +66,27 @@ export function createLayoutKeeper(edges: LayoutEdges): LayoutKeeper {
     return time === undefined ? null : parseUtc(time);
   }
 
+  /** Returns false if it is too early or fails. While a subvolume stays down, each start can log what calls for the next one. */
+  async function restart(): Promise<boolean> {
+    const agoMs = clock.elapsed() - restarts.lastAt;
+    if (agoMs < delayBefore(restarts.count)) return false;
+    const problem = await systemctl.run('try-restart', '--no-block', ganeshaUnit);
+    log.warn({ problem }, 'restarting NFS-Ganesha, which looked up directories while a subvolume was down');
+    if (problem !== null) return false;
+    restarts = { count: agoMs < calmMs ? restarts.count + 1 : 1, lastAt: clock.elapsed() };
+    return true;
+  }
+
   /** Returns whether the log needs no further look until it changes. */
   async function restartIfOutdated(exports: readonly NfsExport[]): Promise<boolean> {
     const args = [`--bytes=${tailBytes}`, clientLogPath];
     const { code, stdout } = await runCommand({ file: '/usr/bin/tail', args, ...limits });
     if (code !== 0) return false;
-    const outdatedAt = lastOutdated(stdout, new Set(exports.map(({ volume }) => volume)));
+    outdatedAt = Math.max(outdatedAt, lastOutdated(stdout, new Set(exports.map(({ volume }) => volume))));
     if (outdatedAt <= settledAt) return true;
     const startedAt = await readStart();
     if (startedAt === null) return false;
-    if (outdatedAt >= startedAt) {
-      const problem = await systemctl.run('try-restart', '--no-block', ganeshaUnit);
-      log.warn({ problem }, 'restarting NFS-Ganesha, which looked up directories while a subvolume was down');
-      if (problem !== null) return false;
-    }
+    if (outdatedAt >= startedAt && !(await restart())) return false;
     settledAt = outdatedAt;
     return true;
   }

@@ -25,10 +25,11 @@ function createService() {
       ...{ stderr: '', signal: null, isTimedOut: false, durationMs: 1 },
     };
   };
+  const clock = createManualClock(Date.parse('2026-12-25T19:00:00Z'));
   const keeper = createLayoutKeeper({
     filesystem: { ...systemFilesystem, lstat: async () => ({ ctimeMs: service.version }) as FileStats },
     ...{ runCommand, systemctl: createSystemctl(runCommand), log: recordLog().log },
-    clock: createManualClock(Date.parse('2026-12-25T19:00:00Z')),
+    clock,
   });
   async function check(text: string): Promise<string[]> {
     if (text !== service.text) service.version += 1;
@@ -36,7 +37,7 @@ function createService() {
     await keeper.keep([exportOf('photos')]);
     return service.commands.splice(0);
   }
-  return { service, check };
+  return { service, clock, check };
 }
 
 const outdated = missed('18:47:01') + connected('18:47:06');
@@ -70,4 +71,25 @@ test('a restart that was refused is repeated', async () => {
   service.canRestart = false;
   await check(outdated);
   expect(await check(outdated)).toContain('try-restart');
+});
+
+test('restarts that do not help become rare, and the first one after a calm time is not delayed', async () => {
+  const { clock, check } = createService();
+  const isRestartedAfter = async (ms: number): Promise<boolean> => {
+    await clock.advance(ms);
+    const ago = (seconds: number) => new Date(clock.now() - seconds * 1_000).toISOString().slice(11, 19);
+    return (await check(missed(ago(2)) + connected(ago(1)))).includes('try-restart');
+  };
+  const seconds: number[] = [];
+  for (let second = 0; second < 180; second += 5) if (await isRestartedAfter(5_000)) seconds.push(second);
+  expect(seconds).toEqual([0, 5, 15, 35, 75, 155]);
+  expect([await isRestartedAfter(600_000), await isRestartedAfter(5_000)]).toEqual([true, true]);
+});
+
+test('a delayed restart follows even if its lines have left the end of the log', async () => {
+  const { clock, check } = createService();
+  await check(outdated);
+  expect(await check(missed('18:48:00') + connected('18:48:05'))).not.toContain('try-restart');
+  await clock.advance(5_000);
+  expect(await check('other lines')).toContain('try-restart');
 });
