@@ -60,9 +60,12 @@ export function shareFailures(
   const volume = cluster.volumes.find((each) => each.volume.name === name);
   if (refused !== null || volume === undefined) return () => refused;
   const attemptsAt = shareAttempts(state, name, cluster.now);
-  const failures = shareSteps(state, cluster, volume).flatMap((step) => {
+  const failures = shareSteps(state, cluster, volume).flatMap((step): [ShareName | null, ShareFailure][] => {
     const failure = failureOf(step, attemptsAt(step));
-    return failure === null ? [] : [[step.kind === 'set-share' ? step.share : null, failure] as const];
+    if (failure === null) return [];
+    if (step.kind === 'set-share') return [[step.share, failure]];
+    // Shares are ready without the other options.
+    return setsAccess(step) ? [[null, failure]] : [];
   });
   const bySubject = new Map(failures);
   return (share) => bySubject.get(share) ?? bySubject.get(null) ?? null;
@@ -93,6 +96,10 @@ function failureOf(step: Step, attempts: Attempts | undefined): ShareFailure | n
     nextAt === null
       ? `There is no further attempt after ${mostAttempts}. To try again, ${again}`
       : `Attempt ${failures + 1} of ${mostAttempts} follows at ${atTime(nextAt)}`;
-  const isAccess = step.kind === 'set-option' && step.option === allowOption;
-  return { why: isAccess ? `the clients of all shares: ${message}` : message, next };
+  if (step.kind !== 'set-option') return { why: message, next };
+  return { why: `${setsAccess(step) ? 'the clients of all shares' : step.option}: ${message}`, next };
+}
+
+function setsAccess(step: Step): boolean {
+  return step.kind === 'set-option' && step.option === allowOption;
 }

@@ -106,3 +106,13 @@ test('the files of a deleted share are not deleted again and again if that fails
   runFor(10 * minuteMs, [photos]);
   expect(attemptsAt(archive.name)).toEqual([0, 1, 3, 7]);
 });
+
+test('an option that cannot be set is named, and is no failure of a share', () => {
+  pool.interfere = ({ step }) =>
+    step.kind === 'set-option' && step.option === 'cluster.lookup-optimize' ? 'failed' : undefined;
+  const [sentence] = runFor(2 * minuteMs, [photos]);
+  expect(optionOf()).toContain('/shares/photos(10.0.5.*)');
+  const state = stateOf(pool, rest([photos]));
+  expect(shareFailures(state, viewCluster(state, pool.now), photos.volume)(photos.name)).toBeNull();
+  expect(sentence).toContain("cluster.lookup-optimize: Gluster's words for failed");
+});
