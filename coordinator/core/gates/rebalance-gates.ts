@@ -13,6 +13,8 @@ import { spreadEvenly } from './spread-evenly.ts';
 import { whyUnsupported } from './unsupported-volume.ts';
 import { type GateInput, questionOf, type VolumeQuestion } from './volume-gates.ts';
 
+export const lookupOption = 'cluster.lookup-optimize';
+
 interface Question extends VolumeQuestion {
   /** The declaration. Its options are set again if they are changed. */
   readonly declared: DeclaredCluster | null;
@@ -47,7 +49,7 @@ function whyOptionStays({ volume }: ClusterVolume, declared: DeclaredCluster | n
   const wanted = declared?.volumes.find(({ name }) => name === volume.name);
   if (declared === null || wanted === undefined) return null;
   const options = declaredOptions(declared, wanted).map(({ option, value }) => [option, value]);
-  return isOptionOn({ options: Object.fromEntries(options) }, 'cluster.lookup-optimize', false)
+  return isOptionOn({ options: Object.fromEntries(options) }, lookupOption, false)
     ? `cluster.lookup-optimize of ${volume.name} is declared as on, so clients would not find some of the moved files; declare it as off first`
     : null;
 }
@@ -95,7 +97,7 @@ function whyVersionUnsafe(volume: ClusterVolume): string | null {
  * were intact on their bricks, but on another subvolume than the layout says.
  */
 export function areFilesHidden(volume: Volume): boolean {
-  return isOptionOn(volume, 'cluster.lookup-optimize', true);
+  return isOptionOn(volume, lookupOption, true);
 }
 
 function whyFilesHidden(volume: Volume): string | null {

@@ -1,5 +1,6 @@
 // Gives the shares of a volume their directories, limits and clients, as operators requested them. Clients are admitted after their share has
 // its limit, and refused before the limit of a deleted share is removed.
+import type { ServerName } from '../../../shared/model/names.ts';
 import type { Share } from '../../../shared/model/share.ts';
 import type { Step } from '../../../shared/model/step.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
@@ -9,19 +10,19 @@ import type { State } from '../cluster/state.ts';
 import { noSuchVolume } from '../cluster/unknown-names.ts';
 import { ongoing } from '../execution/concurrent-plans.ts';
 import { gatesWithoutShares } from '../execution/set-share-rule.ts';
-import { areFilesHidden } from '../gates/rebalance-gates.ts';
+import { lookupOption } from '../gates/rebalance-gates.ts';
 import { closedGates } from '../gates/volume-gates.ts';
 import { allowOption } from '../membership/allow-list.ts';
 import { accessToSet } from '../membership/share-access.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
+import { turnsOptionOff } from '../plans/check-move.ts';
 import { checkSteps } from '../plans/check-steps.ts';
 import type { GoalRule, PlanFor } from '../plans/goal-rule.ts';
+import { stepsToFindFiles } from '../plans/move-steps.ts';
 import { proposedBefore } from '../plans/stored-plans.ts';
 import { broken, type Violation } from '../plans/violation.ts';
 import { serverFor, spaceNow, writePlan } from '../plans/write-plan.ts';
 import { shareAttempts } from './share-attempts.ts';
-
-const lookupOption = 'cluster.lookup-optimize';
 
 export const setSharesGoal: GoalRule<'set-shares'> = {
   preview(state, cluster, { volume: name }) {
@@ -100,29 +101,24 @@ function stepsFor(
     const files = share.deletesFiles ? 'delete' : 'keep';
     return { kind: 'set-share', ...of, share: share.name, sizeBytes: null, files };
   });
-  const lookups: Step[] =
-    limited.length > 0 && needsFullLookups(state, volume)
-      ? [{ kind: 'set-option', ...of, option: lookupOption, value: 'off' }]
-      : [];
+  const lookups = limited.length > 0 ? lookupSteps(state, volume, server) : [];
   return [...sized.map(sizeStep), ...access, ...[...ends, ...lookups].filter(isPossible)];
 }
 
 /**
  * A client that mounts a directory never sees the mark on the root of the volume that says whether all files are where the layout expects
- * them. With the option, it assumes that they are: on GlusterFS 11.1, it did not find half of the older files after an expansion. A declared
- * value would be set again.
+ * them. With cluster.lookup-optimize, it assumes that they are: on GlusterFS 11.1, it did not find half of the older files after an
+ * expansion. A declared value stays, because it would be set again.
  */
-function needsFullLookups({ declaration }: State, { volume }: ClusterVolume): boolean {
+function lookupSteps({ declaration }: State, { volume }: ClusterVolume, server: ServerName): Step[] {
   const declared = declaration?.cluster.volumes.find(({ name }) => name === volume.name);
-  return areFilesHidden(volume) && declared?.options[lookupOption] === undefined;
+  return declared?.options[lookupOption] === undefined ? stepsToFindFiles(volume, server) : [];
 }
 
 /** Clients are admitted once, and only to shares. */
 function checkShares(plan: PlanFor<'set-shares'>, cluster: Cluster): Violation[] {
   const options = plan.steps.flatMap((step) =>
-    step.kind === 'set-option' && !(step.option === lookupOption && step.value === 'off')
-      ? [step.option]
-      : [],
+    step.kind === 'set-option' && !turnsOptionOff(step) ? [step.option] : [],
   );
   return [
     ...checkSteps(plan, cluster),

@@ -64,7 +64,7 @@ export function checkLimit(steps: readonly Step[], { id, name, options }: Volume
   return [broken('form', `cluster.min-free-disk of ${name} is now ${value}, which the plan would overwrite`)];
 }
 
-function turnsOptionOff(step: Step): boolean {
+export function turnsOptionOff(step: Step): boolean {
   return step.kind === 'set-option' && step.option === 'cluster.lookup-optimize' && step.value === 'off';
 }
 

@@ -5,7 +5,7 @@ import type { Step } from '../../../shared/model/step.ts';
 import type { Throttle } from '../../../shared/model/throttles.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
 import type { Subvolume } from '../cluster/cluster.ts';
-import { areFilesHidden } from '../gates/rebalance-gates.ts';
+import { areFilesHidden, lookupOption } from '../gates/rebalance-gates.ts';
 import { type Room, spreadOver } from '../gates/shrink-gates.ts';
 import { isLimitInTheWay, withLowerLimit } from './free-disk-limit.ts';
 
@@ -18,13 +18,16 @@ export function optionNote(volume: Volume): string[] {
     : [];
 }
 
+/** The step that turns off cluster.lookup-optimize of `volume`; empty if it is off. */
+export function stepsToFindFiles(volume: Volume, server: ServerName): Step[] {
+  const of = { server, volume: volume.name, volumeId: volume.id };
+  return areFilesHidden(volume) ? [{ kind: 'set-option', ...of, option: lookupOption, value: 'off' }] : [];
+}
+
 /** The steps before any move of files of `volume`: clients must find the moved files. */
 function stepsBeforeMove(volume: Volume, throttle: Throttle | null, server: ServerName): Step[] {
   const of = { server, volume: volume.name, volumeId: volume.id };
-  const steps: Step[] = [];
-  if (areFilesHidden(volume)) {
-    steps.push({ kind: 'set-option', ...of, option: 'cluster.lookup-optimize', value: 'off' });
-  }
+  const steps = stepsToFindFiles(volume, server);
   if (throttle !== null) steps.push({ kind: 'set-throttle', ...of, throttle });
   return steps;
 }
