@@ -48,6 +48,8 @@ export const ProvideDisk = Type.Object({
   sizeBytes: Nullable(Type.Integer({ minimum: 1 })),
   /** For a logical volume: its volume group on the server, which runs the step. Null if the coordinator calls the provider. */
   volumeGroup: Nullable(VolumeGroup),
+  /** Set for an enlargement, which must not create the disk: an empty one of the same name would hide that the data is gone. */
+  mustExist: Type.Optional(Type.Literal(true)),
 });
 
 /** Returns the slot that `disk` is on its server: the permission to format it while it is blank. */

@@ -25,6 +25,10 @@ export const provideDisk: Verb<'provide-disk'> = {
     // LVM only accepts whole sectors, and rounds up to whole extents.
     const size = `--size=${Math.ceil(sizeBytes / 1024 ** 2)}m`;
     if ((await sizeOf(step, edges)) !== null) return run('lvextend', [size, target], edges);
+    if (step.mustExist === true) {
+      const message = `the logical volume ${target} no longer exists: check whether it was renamed or removed`;
+      return { kind: 'failed', message };
+    }
     // The volume consists of free space. Old signatures in it would prevent it from being formatted.
     const cleaning = ['--yes', '--zero=y', '--wipesignatures=y'];
     return run('lvcreate', [...cleaning, `--name=${name}`, size, volumeGroup], edges);

@@ -26,6 +26,10 @@ export const changeDiskGoal: GoalRule<'change-disk'> = {
     const where = `${server}:${mountPoint}`;
     const disk = diskOf(state, request);
     if (disk === undefined) return { notFound: `Mortar has not created a disk for ${where}` };
+    if (sizeBytes !== null && disk.state === 'requested') {
+      const what = `the disk of ${where} was requested, but its creation has not finished; to see why: mortar plans`;
+      return answerWithoutPlan({ kind: 'blocked', what });
+    }
     if (sizeBytes === disk.sizeBytes) {
       const what = `the disk of ${where} already has ${formatBytes(disk.sizeBytes)}`;
       return answerWithoutPlan({ kind: 'nothing-to-do', what });
@@ -69,7 +73,8 @@ function planChange(
       : costOf(state, state.diskSupply, [{ name, sizeBytes: goal.sizeBytes }]).notes;
   const reasons = [`Mortar has created the disk ${name} of ${formatBytes(sizeBytes)}`, ...costs];
   const step = { kind: 'provide-disk', server, name, mountPoint, volumeGroup } as const;
-  return writePlan(state, cluster, goal, [{ ...step, sizeBytes: goal.sizeBytes }], { reasons });
+  const change = goal.sizeBytes === null ? {} : ({ mustExist: true } as const);
+  return writePlan(state, cluster, goal, [{ ...step, sizeBytes: goal.sizeBytes, ...change }], { reasons });
 }
 
 /** No volume changes, but only one change may run at a time. */

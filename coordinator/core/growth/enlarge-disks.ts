@@ -62,7 +62,7 @@ export function chooseEnlargement(
   }
   const small = disks.map(({ disk }) => disk).filter((disk) => disk.sizeBytes < sizeBytes);
   const steps = small.map(({ server, name, mountPoint, volumeGroup }): NewDisk => {
-    return { kind: 'provide-disk', server, name, mountPoint, sizeBytes, volumeGroup };
+    return { kind: 'provide-disk', server, name, mountPoint, sizeBytes, volumeGroup, mustExist: true };
   });
   const cost = costOf(state, supply, steps);
   if (cost.excess !== null) return refused(cost.excess);

@@ -79,3 +79,24 @@ describe.skipIf(!isPossible)('a logical volume', () => {
     expect(await provide(50 * mebibyte, null)).toMatchObject({ kind: 'refused' });
   }, 60_000);
 });
+
+test('a logical volume that has vanished is not created by an enlargement', async () => {
+  const programs = new Set<string>();
+  const runWithoutVolumes = async ({ file }: Command) => {
+    programs.add(file);
+    return { code: 0, stdout: '', stderr: '', isTimedOut: false };
+  };
+  const outcome = await runStep(
+    {
+      ...{ kind: 'provide-disk', server: 'any' as ServerName, name: 'mortar-any-1', volumeGroup: 'bricks' },
+      ...{ mountPoint: '/bricks/mortar-1' as AbsolutePath, sizeBytes: 100 * mebibyte, mustExist: true },
+    },
+    { runCommand: runWithoutVolumes } as unknown as StepEdges,
+  );
+  expect([...programs]).toEqual(['/usr/sbin/lvs']);
+  expect(outcome).toEqual({
+    kind: 'failed',
+    message:
+      'the logical volume bricks/mortar-any-1 no longer exists: check whether it was renamed or removed',
+  });
+});

@@ -12,13 +12,18 @@ import type { DiskSpec } from '../../../support/disk-spec.ts';
 import { diskSupply, providedDisk } from '../../../support/disk-supply.ts';
 
 /** The preview for the disk on gluster1:/bricks/mortar-1, which its server reports like this. */
-function preview(sizeBytes: number | null, disk: DiskSpec, rest: Partial<State> = {}) {
+function previewChange(sizeBytes: number | null, disk: DiskSpec, rest: Partial<State> = {}) {
   const spec = cluster(50, {});
   const servers = { ...spec.servers, gluster1: { b1: {}, 'mortar-1': disk } };
   const providedDisks = new Map([providedDisk('gluster1', 1)]);
   const state = buildState({ ...spec, servers }, { rest: { diskSupply, providedDisks, ...rest } });
   const place = { server: 'gluster1' as ServerName, mountPoint: '/bricks/mortar-1' as AbsolutePath };
-  const found = previewRequest(state, { kind: 'change-disk', ...place, sizeBytes }, morning);
+  return previewRequest(state, { kind: 'change-disk', ...place, sizeBytes }, morning);
+}
+
+/** The decision and the steps of that preview, in words. */
+function preview(...args: Parameters<typeof previewChange>) {
+  const found = previewChange(...args);
   if ('notFound' in found) return found.notFound;
   return [found.decision.kind, found.decision.sentence, ...(found.plan?.steps.map(describeStep) ?? [])];
 }
@@ -63,6 +68,21 @@ test('a disk is enlarged while it is in use, within the cost limit', () => {
   const [kind, sentence] = preview(200 * GiB, {}, { diskSupply: { ...diskSupply, monthlyCost: 15 } });
   expect(kind).toBe('blocked');
   expect(sentence).toContain('would cost 20.00 EUR a month, and the limit disks.monthly_cost is 15.00 EUR');
+});
+
+test('an enlargement requires that the disk still exists', () => {
+  expect(previewChange(200 * GiB, {})).toMatchObject({ plan: { steps: [{ mustExist: true }] } });
+});
+
+test('a disk that is only requested can be removed, but not enlarged', () => {
+  const providedDisks = new Map([providedDisk('gluster1', 1, { state: 'requested' })]);
+  for (const sizeBytes of [100 * GiB, 200 * GiB]) {
+    expect(preview(sizeBytes, { isBlank: true }, { providedDisks })).toEqual([
+      'blocked',
+      'the disk of gluster1:/bricks/mortar-1 was requested, but its creation has not finished; to see why: mortar plans',
+    ]);
+  }
+  expect(preview(null, { isBlank: true }, { providedDisks })[0]).toBe('proposed');
 });
 
 test('a disk does not shrink', () => {

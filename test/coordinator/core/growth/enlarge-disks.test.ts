@@ -75,6 +75,7 @@ test('the disks get the smallest size that reaches the target, which costs less 
     'provide gluster1 with the disk mortar-gluster1-known-1 of 150 GiB',
     'provide gluster2 with the disk mortar-gluster2-known-1 of 150 GiB',
   ]);
+  expect(plan?.steps).toMatchObject([{ mustExist: true }, { mustExist: true }]);
   expect(plan?.reasons.slice(2)).toEqual([
     'with 2 disks enlarged to 150 GiB, it can be expanded to 150 GiB without moving files',
     'this costs 30.00 EUR a month, and all disks created by Mortar 30.00 EUR',
