@@ -2,6 +2,9 @@
 import type { ProvidedDisk } from '../../../shared/model/provided-disk.ts';
 import type { State } from './state.ts';
 
+/** The highest value of disks.per_server. */
+export const mostDisksPerServer = 64;
+
 export interface DiskSupply {
   /** The size of a new disk. */
   readonly sizeBytes: number;

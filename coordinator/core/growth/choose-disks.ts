@@ -6,7 +6,7 @@ import { counted } from '../../../shared/lib/counted.ts';
 import type { Plan } from '../../../shared/model/plan.ts';
 import type { Cluster, ClusterServer, ClusterSlot } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
-import { type DiskSupply, offeredDisks } from '../cluster/disk-supply.ts';
+import { type DiskSupply, mostDisksPerServer, offeredDisks } from '../cluster/disk-supply.ts';
 import type { State } from '../cluster/state.ts';
 import { listed } from '../cluster/wording.ts';
 import { costOf } from './disk-cost.ts';
@@ -69,9 +69,6 @@ export function chooseDisks(
   const limit = `more disks of ${formatBytes(supply.sizeBytes)} are needed than the limit disks.per_server allows, which is ${supply.disksPerServer}`;
   return { kind: 'refused', sentence: isLimited ? limit : sentence };
 }
-
-/** The highest value of disks.per_server that the configuration accepts. */
-const mostDisksPerServer = 64;
 
 /** Whether a higher disks.per_server would meet `demand`. An expansion can begin with one more disk, but a new volume is placed as a whole. */
 function wouldMoreHelp(
@@ -137,6 +134,9 @@ function withoutSpare(
 }
 
 function describe(steps: readonly NewDisk[]): string {
-  const servers = listed([...new Set(steps.map(({ server }) => server))]);
-  return `${counted(steps.length, 'new disk')} of ${formatBytes(steps[0]?.sizeBytes ?? 0)} on ${servers}`;
+  const bySize = [...Map.groupBy(steps, ({ sizeBytes }) => formatBytes(sizeBytes))].map(([size, disks]) => {
+    const servers = listed([...new Set(disks.map(({ server }) => server))]);
+    return `${counted(disks.length, 'new disk')} of ${size} on ${servers}`;
+  });
+  return bySize.join(', and ');
 }

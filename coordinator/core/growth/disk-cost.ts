@@ -22,7 +22,7 @@ export function costOf(
   }
   const names = new Set(disks.map(({ name }) => name));
   const others = existingDisks(state).filter(({ name }) => !names.has(name));
-  // A disk may have been enlarged although its plan has failed.
+  // A provider may have created a larger disk than requested.
   const listedBytes = new Map(listed?.disks.map(({ name, sizeBytes }) => [name, sizeBytes]));
   const paidBytes = ({ name, sizeBytes }: SizedDisk): number =>
     Math.max(sizeBytes, listedBytes.get(name) ?? 0);

@@ -17,7 +17,7 @@ import {
 } from '../../../support/cluster-builder.ts';
 import { declare } from '../../../support/declare.ts';
 import { declaring } from '../../../support/declaring.ts';
-import { diskSupply } from '../../../support/disk-supply.ts';
+import { diskSupply, providedDisk } from '../../../support/disk-supply.ts';
 import { activate, createPool } from '../../../support/simulated-pool.ts';
 
 const machines = declare({ gluster1: '10.0.0.1', gluster2: '10.0.0.2' });
@@ -120,6 +120,24 @@ test('later volumes use the disks of earlier ones, and get only those that they 
   run(300);
   expect(Object.keys(pool.cluster.volumes)).toEqual(['vol1', 'vol2', 'vol3']);
   expect(providedDisks.size).toBe(4);
+});
+
+test('disks of different sizes are named with each size', () => {
+  const [name, disk] = providedDisk('gluster1', 1, { state: 'requested' });
+  const listed = { disks: [{ ...disk, sizeBytes: 90 * GiB, isReady: false }], price: null };
+  const { rest, ...spec } = supplied(declaring(one), { listed });
+  const state = buildState(whole, { ...spec, rest: { ...rest, providedDisks: new Map([[name, disk]]) } });
+  expect(previewDeclared(state, morning).pieces[0]?.sentence).toContain(
+    'with 1 new disk of 90 GiB on gluster1, and 1 new disk of 100 GiB on gluster2, it can be created',
+  );
+});
+
+test.each([
+  ['350GiB', 2],
+  ['390GiB', 4],
+])('a volume of %s needs %i disks of 500 GiB, to keep its threshold free', (size, count) => {
+  const { pieces } = preview(declaration({ size }), whole, { sizeBytes: 500 * GiB });
+  expect(pieces[0]?.plan?.steps).toHaveLength(count);
 });
 
 test('a server with a free slot gets no disk', () => {
