@@ -6,7 +6,7 @@ import { OneOf } from '../shared/model/schema.ts';
 import { readConfigFile } from '../shared/runtime/config-file.ts';
 import type { ConfigProblem } from '../shared/runtime/config-problems.ts';
 import { type LogLevel, logLevels } from '../shared/runtime/logger.ts';
-import { DisksConfig, whyNoProvider } from './disks/disks-config.ts';
+import { DisksConfig, findDiskProblems } from './disks/disks-config.ts';
 import { hostSetting } from './host-setting.ts';
 import { NotifyConfig } from './notify/notify-config.ts';
 
@@ -87,9 +87,8 @@ export function readCoordinatorConfig(path: string): Promise<CoordinatorConfig> 
 /** The coordinator also works with a wrong address for notifications, so that does not prevent its start. */
 function findProblems({ disks, nats }: CoordinatorConfig): ConfigProblem[] {
   const isWrong = nats.url !== undefined && !URL.canParse(nats.url);
-  const noProvider = disks === undefined ? null : whyNoProvider(disks);
   return [
     ...(isWrong ? [{ pointer: '/nats/url', sentence: 'invalid address: check its host and port' }] : []),
-    ...(noProvider === null ? [] : [{ pointer: '/disks', sentence: noProvider }]),
+    ...(disks === undefined ? [] : findDiskProblems(disks)),
   ];
 }

@@ -3,6 +3,8 @@ import { type Static, Type } from 'typebox';
 import { formatBytes } from '../../shared/lib/bytes.ts';
 import { AbsolutePath } from '../../shared/model/names.ts';
 import { VolumeGroup } from '../../shared/model/provided-disk.ts';
+import type { ConfigProblem } from '../../shared/runtime/config-problems.ts';
+import { mostDisksPerServer } from '../core/cluster/disk-supply.ts';
 
 /** Smaller disks have no room for XFS and a brick. */
 const leastBytes = 512 * 1024 ** 2;
@@ -41,7 +43,7 @@ export const DisksConfig = Type.Object(
         description: 'the size up to which disks are enlarged, such as "2TiB", at least 512 MiB',
       }),
     ),
-    per_server: Type.Integer({ minimum: 1, maximum: 64, default: 4 }),
+    per_server: Type.Integer({ minimum: 1, maximum: mostDisksPerServer, default: 4 }),
     /** In the currency of the provider. */
     monthly_cost: Type.Optional(Type.Number({ minimum: 0 })),
   },
@@ -51,20 +53,24 @@ export type DisksConfig = Static<typeof DisksConfig>;
 
 const providers = ['command', 'volume_group', 'openstack'] as const;
 
-/** Returns why `config` does not name exactly one provider with limits that it can meet, or null if it does. */
-export function whyNoProvider(config: DisksConfig): string | null {
+/** Returns what prevents `config` from naming exactly one provider, with limits that it can meet. */
+export function findDiskProblems(config: DisksConfig): ConfigProblem[] {
   const chosen = providers.filter((key) => config[key] !== undefined);
-  if (chosen.length === 1) return whyWrongLimits(config);
-  return chosen.length === 0
-    ? `set one of ${providers.join(', ')}`
-    : `set only one of ${chosen.join(' and ')}`;
+  if (chosen.length === 1) return findWrongLimits(config);
+  const sentence =
+    chosen.length === 0 ? `set one of ${providers.join(', ')}` : `set only one of ${chosen.join(' and ')}`;
+  return [{ pointer: '/disks', sentence }];
 }
 
-function whyWrongLimits({ size, max_size, monthly_cost, command, openstack }: DisksConfig): string | null {
+function findWrongLimits({ size, max_size, monthly_cost, command, openstack }: DisksConfig): ConfigProblem[] {
+  const problems: ConfigProblem[] = [];
   if (max_size !== undefined && max_size < size) {
-    return `max_size (${formatBytes(max_size)}) must be at least size (${formatBytes(size)})`;
+    problems.push({ pointer: '/disks/max_size', sentence: `must be at least size (${formatBytes(size)})` });
   }
-  if (monthly_cost === undefined || command !== undefined) return null;
-  const provider = openstack === undefined ? 'LVM' : 'OpenStack';
-  return `remove monthly_cost: ${provider} reports no prices, so no disk could be created`;
+  if (monthly_cost !== undefined && command === undefined) {
+    const provider = openstack === undefined ? 'LVM' : 'OpenStack';
+    const sentence = `remove this key: ${provider} reports no prices, so no disk could be created`;
+    problems.push({ pointer: '/disks/monthly_cost', sentence });
+  }
+  return problems;
 }

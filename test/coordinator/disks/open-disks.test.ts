@@ -47,15 +47,15 @@ test.each([
   ],
   [
     'command = "/a"\nsize = "500GiB"\nmax_size = "100GiB"',
-    'line 1, column 1: disks: max_size (100 GiB) must be at least size (500 GiB)',
+    'line 4, column 1: disks.max_size: must be at least size (500 GiB)',
   ],
   [
     'volume_group = "b"\nsize = "500GiB"\nmonthly_cost = 10',
-    'line 1, column 1: disks: remove monthly_cost: LVM reports no prices',
+    'line 4, column 1: disks.monthly_cost: remove this key: LVM reports no prices',
   ],
   [
     'openstack = { cloud = "a" }\nsize = "500GiB"\nmonthly_cost = 0',
-    'line 1, column 1: disks: remove monthly_cost: OpenStack reports no prices',
+    'line 4, column 1: disks.monthly_cost: remove this key: OpenStack reports no prices',
   ],
   ['size = "500GiB"\nopenstack = {}', 'disks.openstack.cloud'],
   ['command = "/a"', 'disks.size'],
