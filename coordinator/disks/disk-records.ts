@@ -29,10 +29,13 @@ export function recordRequest(step: ProvideDisk, { known, save, clock }: RecordE
   }
 }
 
-/** Stores that a disk stays in use, because the provider refused to remove it. */
+/** Stores that a disk stays as it was, because the provider refused to remove it. */
 export function recordRefusal({ name }: ProvideDisk, { known, save, clock }: RecordEdges): void {
   const disk = known(name);
-  if (disk?.state === 'leaving') save({ ...disk, state: 'attached', changedAt: clock.now() });
+  if (disk?.state !== 'leaving') return;
+  // Only a disk that was attached has a serial number or a device.
+  const state = disk.serial === null && disk.device === null ? 'requested' : 'attached';
+  save({ ...disk, state, changedAt: clock.now() });
 }
 
 /** Stores that the disk exists as `found`, or with null that it no longer exists. */

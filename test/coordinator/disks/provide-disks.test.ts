@@ -88,6 +88,12 @@ test('a disk whose removal is refused stays in use', async () => {
   expect(stored()?.state).toBe('attached');
 });
 
+test('a requested disk whose removal is refused is still not offered to its server', async () => {
+  const { order, stored } = setUp({ ...attached, state: 'requested', serial: null }, [listed]);
+  expect(await order(null)).toMatchObject({ kind: 'failed', message: 'remove was refused' });
+  expect(stored()?.state).toBe('requested');
+});
+
 test('a removal with an unknown result is settled by a later list', async () => {
   const { order, watch, stored } = setUp(attached, [listed], null, []);
   expect(await order(null)).toMatchObject({ kind: 'failed', message: 'remove was refused' });
