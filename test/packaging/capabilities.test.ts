@@ -16,6 +16,7 @@ const needs: Readonly<Record<string, readonly string[]>> = {
   chrt: [],
   find: ['DAC_READ_SEARCH'],
   stat: [],
+  tail: ['DAC_READ_SEARCH'],
   nft: ['NET_ADMIN'],
   wipefs: [],
   blkid: [],

@@ -79,13 +79,9 @@ test.each<[string, () => string[], string[]]>([
       'no recent data from gluster4: no agent reports from gluster4; install mortar-agent there, or detach it from the pool',
     ],
   ],
+  ['a closed port', () => closedWithoutPath('gluster1'), ['gluster1 cannot reach gluster2:24007']],
   [
-    'a port that the probes of one server find closed',
-    () => closedWithoutPath('gluster1'),
-    ['gluster1 cannot reach gluster2:24007'],
-  ],
-  [
-    'a port that the probes of several servers find closed',
+    'a port that is closed to two servers',
     () => closedWithoutPath('gluster1', 'gluster3'),
     ['gluster1 and gluster3 cannot reach gluster2:24007'],
   ],
