@@ -104,7 +104,12 @@ const missing = Type.Array(
   { maxItems: mostMissingExports },
 );
 
-export const NfsState = Type.Object({ ...PartState.properties, missing });
+export const NfsState = Type.Object({
+  ...PartState.properties,
+  missing,
+  /** Of NFS-Ganesha, such as `4.3`. Missing if it is unknown. */
+  version: Type.Optional(Type.String({ maxLength: 32 })),
+});
 export type NfsState = Static<typeof NfsState>;
 
 export const S3State = Type.Object({

@@ -178,10 +178,12 @@ for (const distribution of triedDistributions()) {
       );
       expect(await client.sh('cmp /mnt/backups/sum /tmp/sum; ls /mnt/backups')).toBe('hello\nsum\n');
       expect((await nfs("nfs-cat 'SHARE/hello?version=4'")).stdout).toBe('hello\n');
-      expect((await nfs("nfs-ls 'SHARE?version=4'")).stdout.match(/\S+$/gm)?.toSorted()).toEqual([
-        'hello',
-        'sum',
-      ]);
+      const { items: warnings } = await mortar.get('/v1/findings?code=nfs-gateway-unsafe');
+      expect(warnings).toHaveLength(distribution === 'trixie' ? 1 : 0);
+      if (warnings.length === 0) {
+        const { stdout } = await nfs("nfs-ls 'SHARE?version=4'");
+        expect(stdout.match(/\S+$/gm)?.toSorted()).toEqual(['hello', 'sum']);
+      }
       expect((await s3(client, 'ls')).stdout.match(/s3:.*/g)).toEqual(['s3://letters', 's3://photos']);
       await mortar.until('the use of both', async () => {
         const { usedBytes } = await mortar.get('/v1/shares/backups');

@@ -1,5 +1,5 @@
 // The files with Mortar's NFS configuration: their current texts, and those that a bundle wants.
-import { errorCodeOf } from '../../../shared/lib/errors.ts';
+import { errorCodeOf, systemCodeOf } from '../../../shared/lib/errors.ts';
 import type { NfsContent } from '../../../shared/model/nfs-content.ts';
 import { isThere, readFileBytes } from '../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
@@ -69,6 +69,15 @@ export async function whyNoGanesha({ ganesha }: NfsFiles, filesystem: Filesystem
   return hidesPaths(ganesha)
     ? `${ganeshaPath} sets mount_path_pseudo, and Mortar could not tell its exports from others: remove that line, then: systemctl restart nfs-ganesha`
     : null;
+}
+
+/** Returns the version of NFS-Ganesha, which Debian has in the name of its library; null if there is no such file. */
+export async function readGaneshaVersion(filesystem: Filesystem): Promise<string | null> {
+  const names = await filesystem.readdir('/usr/lib/ganesha').catch((error: unknown) => {
+    if (systemCodeOf(error) === null) throw error;
+    return [];
+  });
+  return /^libganesha_nfsd\.so\.(\d[\d.]{0,31})$/m.exec(names.join('\n'))?.[1] ?? null;
 }
 
 /** Returns why keepalived cannot be used, or its configuration not be replaced; null if both can. */

@@ -19,6 +19,7 @@ import { type OwnAddress, parseAddresses, renderKeepalived } from './keepalived-
 import {
   describeFiles,
   type NfsFiles,
+  readGaneshaVersion,
   readNfsFiles,
   wantedGanesha,
   whyNoGanesha,
@@ -95,16 +96,18 @@ export function createNfsPart(edges: NfsEdges): NfsPart {
     if (refusal !== null) return { kind: 'refused', sentence: refusal, facts: { missing: [] } };
     const { files, problem } = await want(content, found);
     const missing = exportKeeper.missing();
+    const version = content === undefined ? null : await readGaneshaVersion(filesystem);
+    const facts = { missing, ...(version !== null && { version }) };
     const difference = describeFiles(files, found);
-    if (difference.length > 0) return { kind: 'differs', difference, facts: { missing } };
+    if (difference.length > 0) return { kind: 'differs', difference, facts };
     isAbsent = content === undefined;
     written = content && problem !== null ? { ...content, floating: null } : content;
     if (written !== undefined) periodic.start();
     const failed = missing.filter(({ isWaiting }) => !isWaiting).map(({ reason }) => reason);
     const others = [problem, written?.floating ? address.problem() : null, exportKeeper.stillOpen()];
     failed.push(...others.filter((each) => each !== null));
-    if (failed.length === 0) return { kind: 'as-wanted', facts: { missing } };
-    return { kind: 'refused', sentence: [...new Set(failed)].join('; '), facts: { missing } };
+    if (failed.length === 0) return { kind: 'as-wanted', facts };
+    return { kind: 'refused', sentence: [...new Set(failed)].join('; '), facts };
   }
 
   async function readAddresses(): Promise<OwnAddress[]> {

@@ -33,6 +33,16 @@ test('exports are added, changed and removed beside those of others', async () =
   expect(gateway.read('/etc/ganesha/mortar.conf')).toBeNull();
 });
 
+test('the version of NFS-Ganesha is reported', async () => {
+  await gateway.filesystem.mkdir('/usr/lib/ganesha', { mode: 0o755 });
+  for (const name of ['libganesha_nfsd.so', 'libganesha_nfsd.so.6.5'])
+    await (await gateway.filesystem.open(`/usr/lib/ganesha/${name}`, 'wx')).close();
+  expect(await keep(gateway.create(), one)).toEqual({
+    kind: 'as-wanted',
+    facts: { missing: [], version: '6.5' },
+  });
+});
+
 test('a service without other exports is restarted once, to read its parameters', async () => {
   await gateway.remove();
   gateway = createGateway('# nothing\n');

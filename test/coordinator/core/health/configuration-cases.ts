@@ -256,4 +256,20 @@ export const configurationCases: [string, () => [string, string, string][], [str
       ],
     ],
   ],
+  [
+    'a gateway with an NFS-Ganesha that crashes',
+    () => found(withGanesha('6.5')),
+    [
+      [
+        'nfs-gateway-unsafe',
+        'gluster2',
+        'NFS-Ganesha 6.5 on gluster2 can crash when a client lists a directory',
+      ],
+    ],
+  ],
+  ['a gateway with another one', () => found(withGanesha('4.3')), []],
 ];
+
+function withGanesha(version: string): State {
+  return configured({}, { taken: { parts: { hosts: applied, nfs: { ...applied, missing: [], version } } } });
+}
