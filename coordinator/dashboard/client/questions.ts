@@ -91,8 +91,13 @@ export const questions = {
   history: (name: string, filters: Filters) =>
     question<HistoryView>(`/v1/volumes/${encode(name)}/history`, filters, ['volumes']),
   plans: (filters: Filters) => question<Listed<ListedPlan>>('/v1/plans', filters, ['plans']),
-  /** Without its journal, which can be long and has its own list. Its obstacle changes with the findings. */
-  plan: (id: string) => question<PlanView>(`/v1/plans/${encode(id)}`, { limit: 1 }, ['plans', 'findings']),
+  /** Without its journal, which can be long and has its own list. */
+  plan: (id: string) => question<PlanView>(`/v1/plans/${encode(id)}`, { limit: 1 }, ['plans']),
+  /** Why a plan cannot be approved, which any report or policy can change. */
+  obstacle: (id: string) => ({
+    ...question<Pick<PlanView, 'obstacle'>>(`/v1/plans/${encode(id)}`, { limit: 1 }, ['plans', 'volumes']),
+    restMs: 5_000,
+  }),
   maintenance: () => question<{ maintenance: MaintenanceView | null }>('/v1/maintenance', {}, ['health']),
   notified: () =>
     question<{ items: readonly ListedTarget[] }>('/v1/notifications', {}, ['findings', 'health', 'journal']),

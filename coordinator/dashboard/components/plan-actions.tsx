@@ -4,6 +4,7 @@ import { questions } from '../client/questions.ts';
 import { linkTo } from '../client/route.ts';
 import { useAnswer } from '../client/use-answer.ts';
 import { Action } from './action.tsx';
+import { Linked } from './linked.tsx';
 
 export function PlanActions({ plan }: { plan: PlanSummary }) {
   const { id, status, purpose } = plan;
@@ -29,9 +30,16 @@ export function PlanActions({ plan }: { plan: PlanSummary }) {
 
 /** An approval includes the hash of the plan, so no other version can be approved by mistake. */
 function Approve({ plan, path }: { plan: PlanSummary; path: string }) {
-  const obstacle = useAnswer(questions.plan(plan.id)).value?.obstacle ?? null;
-  // The screen of the plan has a sentence with the obstacle.
-  if (obstacle !== null) return isShown(plan) ? null : <span title={obstacle}>Cannot be approved now</span>;
+  const obstacle = useAnswer(questions.obstacle(plan.id)).value?.obstacle ?? null;
+  if (obstacle !== null) {
+    // Other screens have the obstacle in a finding or in the growth status.
+    const why = isShown(plan) ? `: ${obstacle}` : '';
+    return (
+      <span title={obstacle}>
+        <Linked text={`Cannot be approved now${why}`} />
+      </span>
+    );
+  }
   return (
     <Action path={`${path}/approve`} body={{ hash: plan.hash }} weight="main">
       Approve

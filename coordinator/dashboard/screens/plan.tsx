@@ -11,7 +11,6 @@ import { BalanceTable } from '../components/balance-table.tsx';
 import { Candidates } from '../components/candidates.tsx';
 import { JobFacts } from '../components/job-facts.tsx';
 import { JournalLines } from '../components/journal-lines.tsx';
-import { Linked } from '../components/linked.tsx';
 import { Listing } from '../components/listing.tsx';
 import { PlanActions } from '../components/plan-actions.tsx';
 import { PlanEffect } from '../components/plan-effect.tsx';
@@ -38,11 +37,6 @@ export function PlanScreen({ name }: { name: string }) {
             {plan.approvedBy !== null && <span>approved by {plan.approvedBy}</span>}
           </p>
           {plan.message !== null && <p class="sentence">{plan.message}</p>}
-          {plan.obstacle !== null && (
-            <p class="sentence">
-              <Linked text={`Cannot be approved now: ${plan.obstacle}`} />
-            </p>
-          )}
           <PlanActions plan={plan} />
           <Section title="Reasons">
             <ul class="reasons">
