@@ -36,7 +36,7 @@ export interface PrivilegedClient {
 
 /** A healthy glusterd may not respond for 10 s while it starts a rebalance. */
 const lookLimitMs = 30_000;
-/** An order takes 225 s at most (150 s for the gluster command and three looks of 25 s), and may wait for two others. */
+/** Most orders take 225 s at most (150 s for the gluster command and three looks of 25 s), and may wait for two others. */
 const orderLimitMs = 660_000;
 /** Above the normal maximum of nine looks and eight orders at a time. */
 const maxInFlight = 20;

@@ -178,7 +178,7 @@ for (const distribution of triedDistributions()) {
       );
       expect(await client.sh('cmp /mnt/backups/sum /tmp/sum; ls /mnt/backups')).toBe('hello\nsum\n');
       expect((await nfs("nfs-cat 'SHARE/hello?version=4'")).stdout).toBe('hello\n');
-      const { items: warnings } = await mortar.get('/v1/findings?code=nfs-gateway-unsafe');
+      const { items: warnings } = await mortar.get('/v1/findings?code=nfs-gateway-unstable');
       expect(warnings).toHaveLength(distribution === 'trixie' ? 1 : 0);
       if (warnings.length === 0) {
         const { stdout } = await nfs("nfs-ls 'SHARE?version=4'");

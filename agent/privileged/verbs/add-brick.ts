@@ -4,8 +4,8 @@ import type { StepOf } from '../../../shared/model/step.ts';
 import { subvolumeSize } from '../../../shared/model/volume.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
 import { nameOf, whyNoSets } from './brick-sets.ts';
-import { markDirectories } from './mark-directories.ts';
-import type { Applied, Verb } from './verb.ts';
+import { lacksMarks, markDirectories } from './mark-directories.ts';
+import type { Applied, StepEdges, Verb } from './verb.ts';
 import { volumeToRearrange } from './volume-of-step.ts';
 
 type AddBrick = StepOf<'add-brick'>;
@@ -19,21 +19,28 @@ export const addBrick: Verb<'add-brick'> = {
   },
 
   async apply(step, edges): Promise<Applied> {
-    const found = await volumeToRearrange(step, edges);
+    let found = await volumeToExpand(step, edges);
+    let risk = '';
+    if (found.ok && lacksMarks(found.volume)) {
+      const problem = await markDirectories(found.volume, edges.runCommand);
+      if (problem !== null)
+        risk = `; some directories were not protected against a reset to mode 000: ${problem}`;
+      // The volume may have been changed meanwhile.
+      found = await volumeToExpand(step, edges);
+    }
     if (!found.ok) return { kind: 'refused', message: found.sentence };
-    const sentence = whyNotAdd(step, found.volume);
-    if (sentence) return { kind: 'refused', message: sentence };
-    const unmarked = await markDirectories(found.volume, edges.runCommand);
     const bricks = step.bricks.map(({ host, path }) => `${host}:${path}`);
     const answer = await edges.gluster.change(['volume', 'add-brick', step.volume, ...bricks]);
-    if (answer.kind !== 'accepted') return { kind: answer.kind, message: answer.message };
-    const risk =
-      unmarked === null
-        ? ''
-        : `; some of its directories were not protected against a reset to mode 000: ${unmarked}`;
+    if (answer.kind !== 'accepted') return { kind: answer.kind, message: answer.message + risk };
     return { kind: 'applied', message: `added ${bricks.length} bricks to ${step.volume}${risk}` };
   },
 };
+
+async function volumeToExpand(step: AddBrick, edges: StepEdges): ReturnType<typeof volumeToRearrange> {
+  const found = await volumeToRearrange(step, edges);
+  const sentence = found.ok ? whyNotAdd(step, found.volume) : null;
+  return sentence === null ? found : { ok: false, sentence };
+}
 
 function whyNotAdd(step: AddBrick, volume: VolumeInfo): string | null {
   const present = new Set(volume.bricks.map(nameOf));

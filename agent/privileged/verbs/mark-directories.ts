@@ -12,10 +12,11 @@ const timeoutMs = 60_000;
 /**
  * Arguments: the name of the volume, its ID in hexadecimal digits, and the paths of its bricks, one of which is on this server. Listing them
  * there is much faster than through the mount. The upper directories come first, because every path leads through them, and those that were
- * created meanwhile last. `mount` also succeeds if the bricks refuse the client.
+ * created or filled meanwhile last; their ctime would not tell, because a mark changes it. `mount` also succeeds if the bricks refuse the client.
  */
 const script = `
-volume=$1 id=$2 top=/run/mortar-mark began=$(date +%s)
+export LC_ALL=C
+volume=$1 id=$2 top=/run/mortar-mark began=$(date +%s) first=
 shift 2
 fail() { echo "$1" >&2; exit 1; }
 for brick in "$@" ""; do
@@ -31,26 +32,32 @@ list() (
 )
 mark() {
   problem=$(list "$@" | xargs -0 -r -n 100 -P 4 setfattr -h -n trusted.glusterfs.dht.mds -v 0x00000000 2>&1 |
-    grep -Ev ': (No such file or directory|Stale file handle|Not a directory)$' | head -n 1)
-  [ -z "$problem" ] || fail "$problem"
+    grep -Ev ': (No such file or directory|Stale file handle|Not a directory)$' | sed -n 1p)
+  [ -n "$first" ] || first=$problem
 }
 [ -n "$(list 1 | head -c 1)" ] || exit 0
 mkdir -p "$top" && mount -t glusterfs "localhost:/$volume" "$top" && mountpoint -q "$top" && cd "$top" || fail "it cannot be mounted"
 mark 3
 mark 4096 -path './*/*/*/*'
-mark 4096 -newermt "@$((began - 1))"`;
+mark 4096 -newermt "@$((began - 1))"
+[ -z "$first" ] || fail "$first"`;
 
-/** Clients can replace a directory by a link to one of this server at any time, so everything else is read-only. */
+/** Clients can replace a directory by a link to one of this server at any time, so the server's own disks are read-only. */
 const properties = [
   'ProtectSystem=strict',
   'PrivateTmp=yes',
-  'ReadWritePaths=/run /var/log/glusterfs',
+  'ProtectHome=read-only',
+  'ReadWritePaths=/run -/var/log/glusterfs',
   'IgnoreSIGPIPE=no',
 ];
 
-/** Marks the directories of `volume` if it needs that. Returns why some may still lack the mark, or null. */
+/** A stopped volume has no clients, and cannot be mounted. */
+export function lacksMarks(volume: VolumeInfo): boolean {
+  return volume.status === 'started' && volume.bricks.length === subvolumeSize(volume);
+}
+
+/** Marks the directories of `volume`. Returns why some may still lack the mark, or null. */
 export async function markDirectories(volume: VolumeInfo, runCommand: RunCommand): Promise<string | null> {
-  if (volume.status !== 'started' || volume.bricks.length > subvolumeSize(volume)) return null;
   const args = [volume.name, volume.id.replaceAll('-', ''), ...volume.bricks.map(({ path }) => path)];
   const { ok, said, durationMs } = await runInUnit(
     { script, args, timeoutMs, maxOutputBytes: 64 * 1024, properties },

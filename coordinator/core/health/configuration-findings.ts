@@ -53,7 +53,7 @@ export function configurationFindings(state: State, cluster: Cluster): Finding[]
           .filter((kind) => isWanted(kind, server.name) || said?.parts[kind]?.state === 'refused')
           .flatMap((kind) => findDrift(server, said, kind)),
         ...findReverted(server.name, said?.parts.firewall),
-        ...findUnsafeGateway(server.name, said?.parts.nfs?.version),
+        ...findUnstableGateway(server.name, said?.parts.nfs?.version),
         ...findLeftOutShares(state, cluster, server.name),
         ...(hosts === null ? [] : findConflicts(server, hosts, owners)),
         ...findMisled(state, server, hosts, owners),
@@ -139,10 +139,10 @@ function findReverted(name: string, firewall: FirewallState | undefined): Findin
 /** These versions release a handle of GlusterFS before they close it: https://github.com/nfs-ganesha/nfs-ganesha/issues/1328 */
 const crashingGanesha = /^[56]\./;
 
-function findUnsafeGateway(name: string, version = ''): Finding[] {
+function findUnstableGateway(name: string, version = ''): Finding[] {
   if (!crashingGanesha.test(version)) return [];
   const sentence = `NFS-Ganesha ${version} on ${name} can crash when a client lists a directory`;
-  return [makeFinding('nfs-gateway-unsafe', name, sentence)];
+  return [makeFinding('nfs-gateway-unstable', name, sentence)];
 }
 
 function findLeftOutShares({ declaration, shares }: State, cluster: Cluster, name: string): Finding[] {

@@ -93,7 +93,7 @@ export const questions = {
   plans: (filters: Filters) => question<Listed<ListedPlan>>('/v1/plans', filters, ['plans']),
   /** Without its journal, which can be long and has its own list. */
   plan: (id: string) => question<PlanView>(`/v1/plans/${encode(id)}`, { limit: 1 }, ['plans']),
-  /** Why a plan cannot be approved, which any report or policy can change. */
+  /** Why a plan cannot be approved, which any report or policy can change. While servers report, it is requested every 5 s. */
   obstacle: (id: string) => ({
     ...question<Pick<PlanView, 'obstacle'>>(`/v1/plans/${encode(id)}`, { limit: 1 }, ['plans', 'volumes']),
     restMs: 5_000,

@@ -55,7 +55,7 @@ export const aboutConfiguration = {
     remedy:
       'Check that cluster.toml has the address from which each host connects, and that the coordinator and the agent are running. The same rules are not tried again automatically. To try them again, set manage = false under [firewall] and apply cluster.toml. Then undo that edit and apply the file again.',
   },
-  'nfs-gateway-unsafe': {
+  'nfs-gateway-unstable': {
     severity: 'warning',
     cause:
       'With GlusterFS, NFS-Ganesha 5 and 6 can crash when they list a file that they have opened before. The listing fails, and all NFS clients pause until Mortar has started the service again.',

@@ -49,6 +49,22 @@ test.each([
 ])('the volume is also expanded after %j, and the outcome names the risk', async (result, why) => {
   expect(await expand(oneSubvolume, result)).toMatchObject({
     kind: 'done',
-    message: `added 3 bricks to disp; some of its directories were not protected against a reset to mode 000: ${why}`,
+    message: `added 3 bricks to disp; some directories were not protected against a reset to mode 000: ${why}`,
   });
+});
+
+test('no bricks are added if the volume was expanded while its directories were marked', async () => {
+  const { volume, info, bricks } = oneSubvolume;
+  const { gluster, edges, close } = await openVerbs(
+    { info },
+    {
+      async runCommand() {
+        gluster.set({ info: withBricks(info, ['fx1:/other', 'fx2:/other', 'fx3:/other']) });
+        return { code: 0, signal: null, stdout: '', stderr: '', isTimedOut: false, durationMs: 1 };
+      },
+    },
+  );
+  onTestFinished(close);
+  expect(await runStep(addBrickStep(volume, bricks), edges)).toMatchObject({ kind: 'refused' });
+  expect(gluster.changes()).toEqual([]);
 });

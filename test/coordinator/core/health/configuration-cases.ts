@@ -261,7 +261,7 @@ export const configurationCases: [string, () => [string, string, string][], [str
     () => found(withGanesha('6.5')),
     [
       [
-        'nfs-gateway-unsafe',
+        'nfs-gateway-unstable',
         'gluster2',
         'NFS-Ganesha 6.5 on gluster2 can crash when a client lists a directory',
       ],
