@@ -13,7 +13,8 @@ const { from, count } = {
 }[testPart()];
 
 test(`${count} seeds keep all laws, and many of them carry a plan out`, {
-  timeout: 600_000,
+  // Up to six minutes alone, and twice as long beside the browser tests, which have a higher priority.
+  timeout: 1_800_000,
 }, async () => {
   const runs: Run[] = [];
   const onRun = (run: Run) => {
