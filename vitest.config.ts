@@ -220,8 +220,8 @@ export default defineConfig({
           env,
           include: ['test/lab/**/*.test.ts'],
           exclude: [mainPathTest, openstackTest, ...labAlone],
-          // Each has a lab of its own, and waits for its servers most of the time. Four of them keep two cores busy.
-          maxWorkers: 4,
+          // Each has a lab of its own, and often waits for its servers. Three of them keep two cores busy.
+          maxWorkers: 3,
           ...labLimits,
           sequence: { groupOrder: 3 },
         },

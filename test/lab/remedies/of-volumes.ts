@@ -80,13 +80,18 @@ export const ofVolumes: readonly Trouble[] = [
   },
   {
     what: 'a subvolume is full beside an empty one',
-    async provoke([one, two]) {
+    async provoke([one, two], mortar) {
       const brick = (server: Server) => `${server.name}:/bricks/b2/vault`;
       await one.sh(`gluster --mode=script volume create vault ${brick(one)}
         gluster --mode=script volume start vault
         mkdir -p /mnt/vault; mount -t glusterfs ${one.name}:/vault /mnt/vault
         for n in $(seq 200); do fallocate -l 4M /mnt/vault/f$n || break; [ $(df --output=pcent /bricks/b2 | tail -n 1 | tr -d ' %') -lt 96 ] || break; done
         gluster --mode=script volume add-brick vault ${brick(two)}`);
+      // The volume is full before its new brick is reported, and has another remedy until then.
+      await mortar.until('the advice to rebalance', async () => {
+        const { items } = await mortar.get('/v1/findings?code=volume-full');
+        return items.some(({ remedy }: { remedy: string }) => remedy.endsWith('mortar rebalance vault'));
+      });
     },
     finding: 'volume-full vault',
     says: /vault has \d\.\d% free in subvolume 1/,
