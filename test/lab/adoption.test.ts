@@ -1,6 +1,6 @@
 // Adopts a pool that was created by hand, with addresses instead of names: nothing in it may change. Then the coordinator loses its
 // database, which is restored as the guide describes, and the volume is expanded.
-import { readFile, writeFile } from 'node:fs/promises';
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { runMortar } from '../coordinator/cli/run-mortar.ts';
@@ -84,16 +84,11 @@ describeLab('a pool that was made by hand', () => {
     await mortar.stopCoordinator('SIGKILL');
     const state = join(mortar.directory, 'state');
     await writeFile(join(state, 'intents.db'), 'x'.repeat(8192));
-    // It exits at once, so this call only succeeds when the next coordinator responds.
-    const refused = mortar.startCoordinator();
-    await mortar.until('the way forward in its log', async () =>
-      (await readFile(join(mortar.directory, 'coordinator.log'), 'utf8')).includes(
-        `mortar restore ${file} --state-directory ${state}`,
-      ),
+    await expect(mortar.startCoordinator()).rejects.toThrow(
+      `mortar restore ${file} --state-directory ${state}`,
     );
-    await mortar.stopCoordinator();
     expect(await run('restore', file, '--state-directory', state)).toMatchObject({ code: 0, stderr: '' });
-    await Promise.all([refused, mortar.startCoordinator()]);
+    await mortar.startCoordinator();
     expect(await mortar.get('/v1/volumes/old/policy')).toMatchObject({
       policy: { level: { freePercent: 17 } },
     });
