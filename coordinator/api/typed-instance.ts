@@ -2,11 +2,15 @@
 import type { TypeBoxTypeProvider } from '@fastify/type-provider-typebox';
 import type {
   FastifyBaseLogger,
+  FastifyContextConfig,
   FastifyInstance,
   FastifyRequest,
   RawReplyDefaultExpression,
   RawRequestDefaultExpression,
   RawServerDefault,
+  RouteGenericInterface,
+  RouteHandlerMethod,
+  RouteOptions,
 } from 'fastify';
 import { type TProperties, Type } from 'typebox';
 import { assert } from '../../shared/lib/assert.ts';
@@ -20,6 +24,54 @@ export type Api = FastifyInstance<
   FastifyBaseLogger,
   TypeBoxTypeProvider
 >;
+
+/** One operation of the API: its entry in the OpenAPI document, its options and its handler. */
+interface Route<Params, Query, Body, Response> extends Pick<FastifyContextConfig, 'isShared'> {
+  readonly operationId: string;
+  readonly summary: string;
+  readonly description?: string;
+  readonly params?: Params;
+  readonly querystring?: Query;
+  readonly headers?: object;
+  readonly body?: Body;
+  /** By status. */
+  readonly response: Response;
+  readonly bodyLimit?: number;
+  readonly exposeHeadRoute?: boolean;
+  readonly preValidation?: (request: FastifyRequest) => Promise<void>;
+  readonly handler: RouteHandlerMethod<
+    RawServerDefault,
+    RawRequestDefaultExpression,
+    RawReplyDefaultExpression,
+    RouteGenericInterface,
+    unknown,
+    NoInfer<{ params: Params; querystring: Query; body: Body; response: Response }>,
+    TypeBoxTypeProvider
+  >;
+}
+
+type Method = 'get' | 'post' | 'put' | 'patch' | 'delete';
+type AddRoute = <Params, Query, Body, Response>(
+  url: string,
+  route: Route<Params, Query, Body, Response>,
+) => void;
+
+/** Returns the functions that add routes to `api`, in the section `tag` of the OpenAPI document. */
+export function routesOf(api: Api, tag: string): Record<Method, AddRoute> {
+  function adding(method: Method): AddRoute {
+    return (url, { isShared, bodyLimit, exposeHeadRoute, preValidation, handler, ...schema }) => {
+      const options = { bodyLimit, exposeHeadRoute, preValidation, handler, config: { isShared } };
+      api.route({ ...options, method, url, schema: { ...schema, tags: [tag] } } as RouteOptions);
+    };
+  }
+  return {
+    get: adding('get'),
+    post: adding('post'),
+    put: adding('put'),
+    patch: adding('patch'),
+    delete: adding('delete'),
+  };
+}
 
 /** Needed only by the routes for tokens and the audit log. */
 export interface Access extends Pick<Store, 'tokens' | 'audit'> {

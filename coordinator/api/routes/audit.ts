@@ -3,33 +3,27 @@ import { Type } from 'typebox';
 import type { Coordination } from '../../loop/coordination.ts';
 import type { AuditEntry } from '../../store/audit.ts';
 import { readLog } from '../read-log.ts';
-import { type Access, type Api, Strict } from '../typed-instance.ts';
+import { type Access, type Api, routesOf, Strict } from '../typed-instance.ts';
 import { AuditView } from '../views/audit-view.ts';
 import { isLike, pageQuery, writeCursor } from '../views/page.ts';
 import { journalPage, timeQuery } from './journal.ts';
 
 export function addAuditRoutes(api: Api, _: Coordination, { audit }: Access): void {
-  api.get(
-    '/v1/audit',
-    {
-      schema: {
-        operationId: 'readAudit',
-        summary: 'List requested changes with caller and result, newest first',
-        tags: ['access'],
-        querystring: Strict({
-          ...pageQuery,
-          ...timeQuery,
-          who: Type.Optional(
-            Type.String({ maxLength: 255, description: 'Only callers with this text in the name.' }),
-          ),
-          path: Type.Optional(
-            Type.String({ maxLength: 255, description: 'Only paths that contain this text.' }),
-          ),
-        }),
-        response: { 200: AuditView },
-      },
-    },
-    async ({ query }) => {
+  const routes = routesOf(api, 'access');
+
+  routes.get('/v1/audit', {
+    operationId: 'readAudit',
+    summary: 'List requested changes with caller and result, newest first',
+    querystring: Strict({
+      ...pageQuery,
+      ...timeQuery,
+      who: Type.Optional(
+        Type.String({ maxLength: 255, description: 'Only callers with this text in the name.' }),
+      ),
+      path: Type.Optional(Type.String({ maxLength: 255, description: 'Only paths that contain this text.' })),
+    }),
+    response: { 200: AuditView },
+    async handler({ query }) {
       const { since, until, who, path } = query;
       const page = journalPage(query);
       const { items, next } = await readLog(audit.page, page, {
@@ -39,5 +33,5 @@ export function addAuditRoutes(api: Api, _: Coordination, { audit }: Access): vo
       });
       return { items, next: next === null ? null : writeCursor(String(next)) };
     },
-  );
+  });
 }

@@ -3,40 +3,30 @@ import { type Static, Type } from 'typebox';
 import { AbsolutePath } from '../../../shared/model/names.ts';
 import type { Coordination } from '../../loop/coordination.ts';
 import type { Backup } from '../../store/backups.ts';
-import { type Api, askerOf, Strict } from '../typed-instance.ts';
+import { type Api, askerOf, routesOf, Strict } from '../typed-instance.ts';
 import { Count } from '../views/page.ts';
 
 export function addBackupRoutes(api: Api, coordination: Coordination): void {
-  api.get(
-    '/v1/backups',
-    {
-      schema: {
-        operationId: 'listBackups',
-        summary: 'List the backups on the coordinator host, newest first; at most 30',
-        tags: ['cluster'],
-        response: { 200: Type.Object({ items: Type.Array(BackupView) }) },
-      },
-    },
-    () => ({ items: coordination.backups().map(viewBackup) }),
-  );
+  const routes = routesOf(api, 'cluster');
 
-  api.post(
-    '/v1/backups',
-    {
-      schema: {
-        operationId: 'writeBackup',
-        summary: 'Back up policies, plans, journal and keys to the state directory',
-        tags: ['cluster'],
-        body: Strict({}),
-        response: { 201: BackupView },
-      },
-    },
-    async (request, reply) => {
+  routes.get('/v1/backups', {
+    operationId: 'listBackups',
+    summary: 'List the backups on the coordinator host, newest first; at most 30',
+    response: { 200: Type.Object({ items: Type.Array(BackupView) }) },
+    handler: () => ({ items: coordination.backups().map(viewBackup) }),
+  });
+
+  routes.post('/v1/backups', {
+    operationId: 'writeBackup',
+    summary: 'Back up policies, plans, journal and keys to the state directory',
+    body: Strict({}),
+    response: { 201: BackupView },
+    async handler(request, reply) {
       const backup = await coordination.backUp(askerOf(request));
       void reply.code(201);
       return viewBackup(backup);
     },
-  );
+  });
 }
 
 export const BackupView = Type.Object({

@@ -3,35 +3,28 @@ import { Type } from 'typebox';
 import { ServerName, VolumeName } from '../../../shared/model/names.ts';
 import { OneOf } from '../../../shared/model/schema.ts';
 import type { Coordination } from '../../loop/coordination.ts';
-import { shared } from '../keep-answers.ts';
 import { foundBy } from '../known-names.ts';
-import { type Api, Strict } from '../typed-instance.ts';
+import { type Api, routesOf, Strict } from '../typed-instance.ts';
 import { BrickView, viewBricks } from '../views/brick-view.ts';
 import { nameKey, Page, pageQuery, paginate } from '../views/page.ts';
 
 const states = { up: true, down: false, unknown: null } as const;
 
 export function addBrickRoutes(api: Api, coordination: Coordination): void {
-  api.get(
-    '/v1/bricks',
-    {
-      config: shared,
-      schema: {
-        operationId: 'listBricks',
-        summary: 'List bricks by volume, host and path',
-        tags: ['bricks'],
-        querystring: Strict({
-          ...pageQuery,
-          volume: Type.Optional(VolumeName),
-          server: Type.Optional(ServerName),
-          state: Type.Optional(
-            OneOf(['up', 'down', 'unknown'], { description: 'State of the brick process.' }),
-          ),
-        }),
-        response: { 200: Page(BrickView) },
-      },
-    },
-    (request) => {
+  const routes = routesOf(api, 'bricks');
+
+  routes.get('/v1/bricks', {
+    operationId: 'listBricks',
+    summary: 'List bricks by volume, host and path',
+    querystring: Strict({
+      ...pageQuery,
+      volume: Type.Optional(VolumeName),
+      server: Type.Optional(ServerName),
+      state: Type.Optional(OneOf(['up', 'down', 'unknown'], { description: 'State of the brick process.' })),
+    }),
+    response: { 200: Page(BrickView) },
+    isShared: true,
+    handler(request) {
       const { query } = request;
       const snapshot = coordination.snapshot();
       const wanted = snapshot.cluster.volumes
@@ -48,5 +41,5 @@ export function addBrickRoutes(api: Api, coordination: Coordination): void {
         query,
       );
     },
-  );
+  });
 }

@@ -8,43 +8,32 @@ import {
 import { ConfigError } from '../../../shared/runtime/config-file.ts';
 import type { Coordination } from '../../loop/coordination.ts';
 import { RefusedError } from '../errors.ts';
-import { shared } from '../keep-answers.ts';
-import { type Api, Strict } from '../typed-instance.ts';
+import { type Api, routesOf, Strict } from '../typed-instance.ts';
 import { ClusterFileView, viewDeclarationPreview, viewExport } from '../views/declaration-view.ts';
 import { bodyLimit, Removals } from './declaration.ts';
 
 export function addClusterFileRoutes(api: Api, coordination: Coordination): void {
-  api.get(
-    '/v1/cluster/file',
-    {
-      config: shared,
-      schema: {
-        operationId: 'writeClusterFile',
-        summary: 'Get the text of a cluster.toml that declares the existing cluster',
-        tags: ['cluster'],
-        response: { 200: Type.Object({ text: Type.String() }) },
-      },
-    },
-    () => {
+  const routes = routesOf(api, 'cluster');
+
+  routes.get('/v1/cluster/file', {
+    operationId: 'writeClusterFile',
+    summary: 'Get the text of a cluster.toml that declares the existing cluster',
+    response: { 200: Type.Object({ text: Type.String() }) },
+    isShared: true,
+    handler() {
       const { cluster, omissions } = viewExport(coordination.snapshot());
       return { text: writeClusterToml(cluster, omissions) };
     },
-  );
+  });
 
-  api.post(
-    '/v1/cluster/file',
-    {
-      bodyLimit,
-      schema: {
-        operationId: 'readClusterFile',
-        summary:
-          'Read the text of a cluster.toml, and preview its changes, or why it would be refused. Changes nothing. Errors have line and column',
-        tags: ['cluster'],
-        body: Strict({ text: Type.String({ minLength: 1 }), remove: Type.Optional(Removals) }),
-        response: { 200: ClusterFileView },
-      },
-    },
-    (request) => {
+  routes.post('/v1/cluster/file', {
+    operationId: 'readClusterFile',
+    summary:
+      'Read the text of a cluster.toml, and preview its changes, or why it would be refused. Changes nothing. Errors have line and column',
+    body: Strict({ text: Type.String({ minLength: 1 }), remove: Type.Optional(Removals) }),
+    response: { 200: ClusterFileView },
+    bodyLimit,
+    handler(request) {
       request.isQuestion = true;
       const { text, remove = [] } = request.body;
       const { cluster, warning, locate } = parse(text);
@@ -55,7 +44,7 @@ export function addClusterFileRoutes(api: Api, coordination: Coordination): void
       }));
       return { cluster, preview: { ...preview, refusals }, ...(warning !== null && { warning }) };
     },
-  );
+  });
 }
 
 /** An invalid file is the caller's mistake, with a reason for each problem. */

@@ -8,7 +8,7 @@ import { changedPolicy, PolicyChange } from '../../../shared/model/policy-change
 import { changedSettings } from '../../../shared/model/policy-settings.ts';
 import type { Coordination } from '../../loop/coordination.ts';
 import { refuseUnknownPlaces } from '../known-names.ts';
-import { type Api, askerOf, Strict } from '../typed-instance.ts';
+import { type Api, askerOf, routesOf, Strict } from '../typed-instance.ts';
 import { requireVersion, versionHeaders, withVersion } from '../versions.ts';
 
 /** Accepts a response of GET unchanged. `changedAt` and `maintenance` are ignored. */
@@ -28,6 +28,7 @@ const ClusterChange = Strict({
 });
 
 export function addClusterRoutes(api: Api, coordination: Coordination): void {
+  const routes = routesOf(api, 'cluster');
   const present = () => coordination.snapshot().state.intent;
 
   function set(request: FastifyRequest, reply: FastifyReply, wanted: ClusterRequest): ClusterIntent {
@@ -44,33 +45,21 @@ export function addClusterRoutes(api: Api, coordination: Coordination): void {
     return withVersion(reply, after);
   }
 
-  api.get(
-    '/v1/cluster',
-    {
-      schema: {
-        operationId: 'getCluster',
-        summary: 'Get the default policy, and whether the cluster is frozen',
-        tags: ['cluster'],
-        response: { 200: ClusterIntent },
-      },
-    },
-    (_, reply) => withVersion(reply, present()),
-  );
+  routes.get('/v1/cluster', {
+    operationId: 'getCluster',
+    summary: 'Get the default policy, and whether the cluster is frozen',
+    response: { 200: ClusterIntent },
+    handler: (_, reply) => withVersion(reply, present()),
+  });
 
-  api.patch(
-    '/v1/cluster',
-    {
-      schema: {
-        operationId: 'changeCluster',
-        summary:
-          'Change only the given settings, for example the freeze. When this returns, a freeze applies to all orders that are not sent yet',
-        tags: ['cluster'],
-        headers: versionHeaders,
-        body: ClusterChange,
-        response: { 200: ClusterIntent },
-      },
-    },
-    (request, reply) => {
+  routes.patch('/v1/cluster', {
+    operationId: 'changeCluster',
+    summary:
+      'Change only the given settings, for example the freeze. When this returns, a freeze applies to all orders that are not sent yet',
+    headers: versionHeaders,
+    body: ClusterChange,
+    response: { 200: ClusterIntent },
+    handler(request, reply) {
       const { defaults = {}, isFrozen, freezeReason } = request.body;
       const before = present();
       const wanted = {
@@ -85,22 +74,16 @@ export function addClusterRoutes(api: Api, coordination: Coordination): void {
         );
       return set(request, reply, wanted);
     },
-  );
+  });
 
-  api.put(
-    '/v1/cluster',
-    {
-      schema: {
-        operationId: 'setCluster',
-        summary:
-          'Replace all settings. Missing policy settings get their defaults. To change single settings, use PATCH',
-        tags: ['cluster'],
-        headers: versionHeaders,
-        body: ClusterBody,
-        response: { 200: ClusterIntent },
-      },
-    },
-    (request, reply) => {
+  routes.put('/v1/cluster', {
+    operationId: 'setCluster',
+    summary:
+      'Replace all settings. Missing policy settings get their defaults. To change single settings, use PATCH',
+    headers: versionHeaders,
+    body: ClusterBody,
+    response: { 200: ClusterIntent },
+    handler(request, reply) {
       const { defaults, isFrozen, freezeReason = null } = request.body;
       return set(request, reply, {
         defaults: changedPolicy(defaultPolicy, defaults),
@@ -108,5 +91,5 @@ export function addClusterRoutes(api: Api, coordination: Coordination): void {
         freezeReason,
       });
     },
-  );
+  });
 }

@@ -5,7 +5,7 @@ import { MortarError } from '../../../shared/lib/errors.ts';
 import { ServerName } from '../../../shared/model/names.ts';
 import { compareWithReality } from '../../core/declared/compare-with-reality.ts';
 import type { Coordination } from '../../loop/coordination.ts';
-import { type Api, Strict } from '../typed-instance.ts';
+import { type Api, routesOf, Strict } from '../typed-instance.ts';
 import {
   ConfigurationSummary,
   ConfigurationView,
@@ -16,18 +16,14 @@ import {
 import { nameKey, Page, pageQuery, paginate } from '../views/page.ts';
 
 export function addConfigurationRoutes(api: Api, coordination: Coordination): void {
-  api.get(
-    '/v1/servers/:name/config',
-    {
-      schema: {
-        operationId: 'getServerConfiguration',
-        summary: 'Get the declared and the reported configuration of a server, and the differences',
-        tags: ['servers'],
-        params: Strict({ name: ServerName }),
-        response: { 200: ConfigurationView },
-      },
-    },
-    ({ params }) => {
+  const routes = routesOf(api, 'servers');
+
+  routes.get('/v1/servers/:name/config', {
+    operationId: 'getServerConfiguration',
+    summary: 'Get the declared and the reported configuration of a server, and the differences',
+    params: Strict({ name: ServerName }),
+    response: { 200: ConfigurationView },
+    handler({ params }) {
       const { state, cluster, findings } = coordination.snapshot();
       const view = viewConfiguration(params.name, state, cluster, findings);
       if (view === null)
@@ -40,47 +36,35 @@ export function addConfigurationRoutes(api: Api, coordination: Coordination): vo
         );
       return view;
     },
-  );
+  });
 
-  api.get(
-    '/v1/configurations',
-    {
-      schema: {
-        operationId: 'listConfigurations',
-        summary: 'List the configuration generation of each host, and whether it is applied',
-        tags: ['servers'],
-        querystring: Strict({
-          ...pageQuery,
-          taken: Type.Optional(Type.Boolean({ description: 'Whether it is applied.' })),
-        }),
-        response: { 200: Page(ConfigurationSummary) },
-      },
-    },
-    ({ query }) => {
+  routes.get('/v1/configurations', {
+    operationId: 'listConfigurations',
+    summary: 'List the configuration generation of each host, and whether it is applied',
+    querystring: Strict({
+      ...pageQuery,
+      taken: Type.Optional(Type.Boolean({ description: 'Whether it is applied.' })),
+    }),
+    response: { 200: Page(ConfigurationSummary) },
+    handler({ query }) {
       const { state, cluster } = coordination.snapshot();
       const wanted = [...state.configurations.values()]
         .map((known) => summarizeConfiguration(known, state, cluster))
         .filter(({ isTaken }) => query.taken === undefined || (isTaken === true) === query.taken);
       return paginate(wanted, ({ server }) => nameKey(server), query);
     },
-  );
+  });
 
-  api.get(
-    '/v1/cluster/diff',
-    {
-      schema: {
-        operationId: 'getClusterDifferences',
-        summary: 'List differences between the declared and the actual cluster',
-        tags: ['cluster'],
-        response: { 200: DifferencesView },
-      },
-    },
-    () => {
+  routesOf(api, 'cluster').get('/v1/cluster/diff', {
+    operationId: 'getClusterDifferences',
+    summary: 'List differences between the declared and the actual cluster',
+    response: { 200: DifferencesView },
+    handler() {
       const { state, cluster, findings } = coordination.snapshot();
       return {
         isDeclared: state.declaration !== null,
         differences: [...compareWithReality(state, cluster, findings)],
       };
     },
-  );
+  });
 }

@@ -8,8 +8,7 @@ import { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
 import { keyAt } from '../../../shared/runtime/config-problems.ts';
 import type { Coordination } from '../../loop/coordination.ts';
 import { RefusedError } from '../errors.ts';
-import { shared } from '../keep-answers.ts';
-import { type Api, askerOf, Strict } from '../typed-instance.ts';
+import { type Api, askerOf, routesOf, Strict } from '../typed-instance.ts';
 import { requireVersion, versionHeaders, withVersion } from '../versions.ts';
 import {
   DeclarationPreviewView,
@@ -43,40 +42,30 @@ async function fillIn(request: FastifyRequest): Promise<void> {
 }
 
 export function addDeclarationRoutes(api: Api, coordination: Coordination): void {
+  const routes = routesOf(api, 'cluster');
+
   function present(): DeclaredView {
     const { declaration } = coordination.snapshot().state;
     return { cluster: declaration?.cluster ?? null, changedAt: declaration?.changedAt ?? null };
   }
 
-  api.get(
-    '/v1/cluster/declared',
-    {
-      schema: {
-        operationId: 'getDeclaredCluster',
-        summary: 'Get the declared cluster',
-        tags: ['cluster'],
-        response: { 200: DeclaredView },
-      },
-    },
-    (_, reply) => withVersion(reply, present()),
-  );
+  routes.get('/v1/cluster/declared', {
+    operationId: 'getDeclaredCluster',
+    summary: 'Get the declared cluster',
+    response: { 200: DeclaredView },
+    handler: (_, reply) => withVersion(reply, present()),
+  });
 
-  api.put(
-    '/v1/cluster/declared',
-    {
-      bodyLimit,
-      preValidation: fillIn,
-      schema: {
-        operationId: 'declareCluster',
-        summary:
-          'Declare the cluster. Hosts and mounts to remove must be listed in `remove`. Missing settings get their defaults',
-        tags: ['cluster'],
-        headers: versionHeaders,
-        body: Body,
-        response: { 200: DeclarationPreviewView },
-      },
-    },
-    (request, reply) => {
+  routes.put('/v1/cluster/declared', {
+    operationId: 'declareCluster',
+    summary:
+      'Declare the cluster. Hosts and mounts to remove must be listed in `remove`. Missing settings get their defaults',
+    headers: versionHeaders,
+    body: Body,
+    response: { 200: DeclarationPreviewView },
+    bodyLimit,
+    preValidation: fillIn,
+    handler(request, reply) {
       requireVersion(request, present());
       const wanted = checked(request.body);
       const answer = coordination.declare(wanted, askerOf(request));
@@ -90,41 +79,28 @@ export function addDeclarationRoutes(api: Api, coordination: Coordination): void
       withVersion(reply, present());
       return viewDeclarationPreview(answer);
     },
-  );
+  });
 
-  api.post(
-    '/v1/cluster/declared/preview',
-    {
-      bodyLimit,
-      preValidation: fillIn,
-      schema: {
-        operationId: 'previewDeclaration',
-        summary: 'Preview the changes of a declaration, or why it would be refused. Changes nothing',
-        tags: ['cluster'],
-        body: Body,
-        response: { 200: DeclarationPreviewView },
-      },
-    },
-    (request) => {
+  routes.post('/v1/cluster/declared/preview', {
+    operationId: 'previewDeclaration',
+    summary: 'Preview the changes of a declaration, or why it would be refused. Changes nothing',
+    body: Body,
+    response: { 200: DeclarationPreviewView },
+    bodyLimit,
+    preValidation: fillIn,
+    handler(request) {
       request.isQuestion = true;
       return viewDeclarationPreview(coordination.previewDeclaration(checked(request.body)));
     },
-  );
+  });
 
-  api.get(
-    '/v1/cluster/export',
-    {
-      config: shared,
-      schema: {
-        operationId: 'exportCluster',
-        summary:
-          'Get a declaration of the existing cluster: declared hosts, and all other servers that report',
-        tags: ['cluster'],
-        response: { 200: ExportView },
-      },
-    },
-    () => viewExport(coordination.snapshot()),
-  );
+  routes.get('/v1/cluster/export', {
+    operationId: 'exportCluster',
+    summary: 'Get a declaration of the existing cluster: declared hosts, and all other servers that report',
+    response: { 200: ExportView },
+    isShared: true,
+    handler: () => viewExport(coordination.snapshot()),
+  });
 }
 
 function checked(body: Static<typeof Body>): Static<typeof Body> {

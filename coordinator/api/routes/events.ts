@@ -10,7 +10,7 @@ import { settlesWithin } from '../../../shared/runtime/delay.ts';
 import { keepConnection } from '../../../shared/runtime/keep-port-free.ts';
 import type { Coordination } from '../../loop/coordination.ts';
 import type { Caller } from '../callers.ts';
-import { type Api, callerOf } from '../typed-instance.ts';
+import { type Api, callerOf, routesOf } from '../typed-instance.ts';
 
 /** A tenth of the maximum number of connections. */
 const maxListeners = 100;
@@ -32,6 +32,8 @@ const description = `\`event: changed\` is sent at most once per second, with \`
 const Events = Type.Unsafe<Readable>({ type: 'string' });
 
 export function addEventRoutes(api: Api, { changes }: Coordination): void {
+  const routes = routesOf(api, 'health');
+
   /** Oldest first. */
   const streams = new Map<Readable, Listener>();
   const end = (stream: Readable) => {
@@ -61,19 +63,13 @@ export function addEventRoutes(api: Api, { changes }: Coordination): void {
     end(oldest[0]);
   }
 
-  api.get(
-    '/v1/events',
-    {
-      exposeHeadRoute: false,
-      schema: {
-        operationId: 'followEvents',
-        summary: 'Stream notices of changed data as server-sent events',
-        description,
-        tags: ['health'],
-        response: { 200: { description: 'Events', content: { 'text/event-stream': { schema: Events } } } },
-      },
-    },
-    (request, reply) => {
+  routes.get('/v1/events', {
+    operationId: 'followEvents',
+    summary: 'Stream notices of changed data as server-sent events',
+    description,
+    response: { 200: { description: 'Events', content: { 'text/event-stream': { schema: Events } } } },
+    exposeHeadRoute: false,
+    handler(request, reply) {
       const who = listenerOf(callerOf(request));
       if (streams.size >= maxListeners) makeRoom(who);
       const stream = new Readable({ highWaterMark: maxWaitingBytes, read() {} });
@@ -93,7 +89,7 @@ export function addEventRoutes(api: Api, { changes }: Coordination): void {
       void reply.header('x-accel-buffering', 'no');
       return stream;
     },
-  );
+  });
 }
 
 /** Anonymous callers from one network share an identity. */

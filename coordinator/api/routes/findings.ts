@@ -8,9 +8,8 @@ import { OneOf } from '../../../shared/model/schema.ts';
 import { severities } from '../../../shared/model/severity.ts';
 import { serverIn } from '../../core/health/trouble-by-server.ts';
 import type { Coordination } from '../../loop/coordination.ts';
-import { shared } from '../keep-answers.ts';
 import { foundBy, refuseMisspeltSubject } from '../known-names.ts';
-import { type Api, askerOf, Strict } from '../typed-instance.ts';
+import { type Api, askerOf, routesOf, Strict } from '../typed-instance.ts';
 import { findingKey } from '../views/health-view.ts';
 import { Page, pageQuery, paginate } from '../views/page.ts';
 
@@ -26,34 +25,29 @@ const Code = OneOf(findingCodes, {
 const params = Strict({ code: Code });
 
 export function addFindingRoutes(api: Api, coordination: Coordination): void {
+  const routes = routesOf(api, 'health');
   const { muting } = coordination;
 
-  api.get(
-    '/v1/findings',
-    {
-      config: shared,
-      schema: {
-        operationId: 'listFindings',
-        summary: 'List findings, most severe first, including muted ones',
-        tags: ['health'],
-        querystring: Strict({
-          ...pageQuery,
-          code: Type.Optional(Code),
-          severity: Type.Optional(OneOf(severities, { description: 'Severity of the findings.' })),
-          subject: Type.Optional(
-            Type.String({ maxLength: 4096, 'x-kind': 'place', description: 'Subject of the findings.' }),
-          ),
-          server: Type.Optional(
-            Type.Unsafe<ServerName>({
-              ...ServerName,
-              description: 'Only findings about this server or anything on it.',
-            }),
-          ),
+  routes.get('/v1/findings', {
+    operationId: 'listFindings',
+    summary: 'List findings, most severe first, including muted ones',
+    querystring: Strict({
+      ...pageQuery,
+      code: Type.Optional(Code),
+      severity: Type.Optional(OneOf(severities, { description: 'Severity of the findings.' })),
+      subject: Type.Optional(
+        Type.String({ maxLength: 4096, 'x-kind': 'place', description: 'Subject of the findings.' }),
+      ),
+      server: Type.Optional(
+        Type.Unsafe<ServerName>({
+          ...ServerName,
+          description: 'Only findings about this server or anything on it.',
         }),
-        response: { 200: Page(ListedFinding) },
-      },
-    },
-    (request) => {
+      ),
+    }),
+    response: { 200: Page(ListedFinding) },
+    isShared: true,
+    handler(request) {
       const { query } = request;
       const snapshot = coordination.snapshot();
       const wanted = snapshot.findings.filter(
@@ -65,62 +59,44 @@ export function addFindingRoutes(api: Api, coordination: Coordination): void {
       );
       return paginate(foundBy(request, snapshot, wanted), findingKey, query);
     },
-  );
+  });
 
-  api.get(
-    '/v1/mutes',
-    {
-      schema: {
-        operationId: 'listMutes',
-        summary: 'List mutes, including those without a current finding',
-        tags: ['health'],
-        response: { 200: Type.Object({ items: Type.Array(Mute) }) },
-      },
-    },
-    () => ({ items: muting.mutes() }),
-  );
+  routes.get('/v1/mutes', {
+    operationId: 'listMutes',
+    summary: 'List mutes, including those without a current finding',
+    response: { 200: Type.Object({ items: Type.Array(Mute) }) },
+    handler: () => ({ items: muting.mutes() }),
+  });
 
-  api.post(
-    '/v1/findings/:code/mute',
-    {
-      schema: {
-        operationId: 'muteFinding',
-        summary:
-          'Mute findings with a code for a limited time: they do not affect the health, and no notifications are sent',
-        tags: ['health'],
-        params,
-        body: Strict({
-          subject: Type.Optional(Subject),
-          forMs: Type.Integer({
-            ...{ minimum: 1, maximum: longestMuteMs, 'x-kind': 'milliseconds' },
-            description: 'At most 90 days.',
-          }),
-          reason: Type.Optional(Type.String({ minLength: 1, maxLength: 1000 })),
-        }),
-        response: { 200: Mute },
-      },
-    },
-    (request) => {
+  routes.post('/v1/findings/:code/mute', {
+    operationId: 'muteFinding',
+    summary:
+      'Mute findings with a code for a limited time: they do not affect the health, and no notifications are sent',
+    params,
+    body: Strict({
+      subject: Type.Optional(Subject),
+      forMs: Type.Integer({
+        ...{ minimum: 1, maximum: longestMuteMs, 'x-kind': 'milliseconds' },
+        description: 'At most 90 days.',
+      }),
+      reason: Type.Optional(Type.String({ minLength: 1, maxLength: 1000 })),
+    }),
+    response: { 200: Mute },
+    handler(request) {
       const { subject = null, reason = null, forMs } = request.body;
       if (subject !== null)
         refuseMisspeltSubject(request, coordination.snapshot(), request.params.code, subject);
       return muting.mute({ code: request.params.code, subject, reason, forMs }, askerOf(request));
     },
-  );
+  });
 
-  api.delete(
-    '/v1/findings/:code/mute',
-    {
-      schema: {
-        operationId: 'unmuteFinding',
-        summary: 'Remove a mute: for one subject, or for all findings with the code',
-        tags: ['health'],
-        params,
-        querystring: Strict({ subject: Type.Optional(Subject) }),
-        response: { 200: Mute },
-      },
-    },
-    (request) =>
+  routes.delete('/v1/findings/:code/mute', {
+    operationId: 'unmuteFinding',
+    summary: 'Remove a mute: for one subject, or for all findings with the code',
+    params,
+    querystring: Strict({ subject: Type.Optional(Subject) }),
+    response: { 200: Mute },
+    handler: (request) =>
       muting.unmute({ code: request.params.code, subject: request.query.subject ?? null }, askerOf(request)),
-  );
+  });
 }

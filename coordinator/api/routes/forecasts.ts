@@ -7,9 +7,8 @@ import { VolumeName } from '../../../shared/model/names.ts';
 import { quotaKey, type SubvolumeKey, subvolumeKey } from '../../core/cluster/subvolume-key.ts';
 import type { Sample } from '../../core/forecast/sample.ts';
 import type { Coordination } from '../../loop/coordination.ts';
-import { shared } from '../keep-answers.ts';
 import { nextTurn } from '../take-turns.ts';
-import { type Api, Strict } from '../typed-instance.ts';
+import { type Api, routesOf, Strict } from '../typed-instance.ts';
 import {
   CapacityView,
   capacityPoints,
@@ -35,26 +34,22 @@ const Time = (description: string) =>
   Type.Optional(Type.Integer({ minimum: 0, maximum: 8.64e15, description }));
 
 export function addForecastRoutes(api: Api, coordination: Coordination): void {
-  api.get(
-    '/v1/capacity',
-    {
-      config: shared,
-      schema: {
-        operationId: 'getCapacity',
-        summary: 'Get the size and usage of all volumes together: now, in the past, and their trend',
-        tags: ['volumes'],
-        querystring: Strict({
-          days: Type.Optional(
-            Type.Integer({
-              ...{ minimum: 1, maximum: 366 },
-              description: `Days of history; default: ${daysInMemory}. The more subvolumes, the fewer points before that.`,
-            }),
-          ),
+  const routes = routesOf(api, 'volumes');
+
+  routes.get('/v1/capacity', {
+    operationId: 'getCapacity',
+    summary: 'Get the size and usage of all volumes together: now, in the past, and their trend',
+    querystring: Strict({
+      days: Type.Optional(
+        Type.Integer({
+          ...{ minimum: 1, maximum: 366 },
+          description: `Days of history; default: ${daysInMemory}. The more subvolumes, the fewer points before that.`,
         }),
-        response: { 200: CapacityView },
-      },
-    },
-    async ({ query: { days = daysInMemory } }) => {
+      ),
+    }),
+    response: { 200: CapacityView },
+    isShared: true,
+    async handler({ query: { days = daysInMemory } }) {
       const snapshot = coordination.snapshot();
       if (days <= daysInMemory) return viewCapacity(snapshot, days);
       const subvolumes = subvolumesIn(snapshot);
@@ -68,51 +63,39 @@ export function addForecastRoutes(api: Api, coordination: Coordination): void {
       }
       return viewCapacity(snapshot, days, (key) => past.get(key) ?? []);
     },
-  );
+  });
 
-  api.get(
-    '/v1/volumes/:name/forecast',
-    {
-      schema: {
-        operationId: 'getForecast',
-        summary: 'Get when each subvolume and each share will be full, with a range, earliest first',
-        tags: ['volumes'],
-        params,
-        response: { 200: ForecastView },
-      },
-    },
-    (request) => {
+  routes.get('/v1/volumes/:name/forecast', {
+    operationId: 'getForecast',
+    summary: 'Get when each subvolume and each share will be full, with a range, earliest first',
+    params,
+    response: { 200: ForecastView },
+    handler(request) {
       const snapshot = coordination.snapshot();
       return viewForecast(snapshot, findVolume(snapshot, request.params.name));
     },
-  );
+  });
 
-  api.get(
-    '/v1/volumes/:name/history',
-    {
-      schema: {
-        operationId: 'getHistory',
-        summary: `Get the usage history of each subvolume: one day by minute, one year by hour; at most ${mostPoints} points each and ${mostPointsInAll} in total`,
-        tags: ['volumes'],
-        params,
-        querystring: Strict({
-          from: Time('ms since 1970; default: one day before `to`'),
-          to: Time('ms since 1970; default: now'),
-          step: Type.Optional(
-            Type.Integer({
-              minimum: minuteMs,
-              maximum: 366 * dayMs,
-              description: `ms between two points; default: a step that gives ${usualPoints} points`,
-            }),
-          ),
-          subvolume: Type.Optional(
-            Type.Integer({ minimum: 0, description: 'Only this subvolume, counted from 0' }),
-          ),
+  routes.get('/v1/volumes/:name/history', {
+    operationId: 'getHistory',
+    summary: `Get the usage history of each subvolume: one day by minute, one year by hour; at most ${mostPoints} points each and ${mostPointsInAll} in total`,
+    params,
+    querystring: Strict({
+      from: Time('ms since 1970; default: one day before `to`'),
+      to: Time('ms since 1970; default: now'),
+      step: Type.Optional(
+        Type.Integer({
+          minimum: minuteMs,
+          maximum: 366 * dayMs,
+          description: `ms between two points; default: a step that gives ${usualPoints} points`,
         }),
-        response: { 200: HistoryView },
-      },
-    },
-    async ({ params: { name }, query }) => {
+      ),
+      subvolume: Type.Optional(
+        Type.Integer({ minimum: 0, description: 'Only this subvolume, counted from 0' }),
+      ),
+    }),
+    response: { 200: HistoryView },
+    async handler({ params: { name }, query }) {
       const snapshot = coordination.snapshot();
       const { volume, subvolumes, quota } = findVolume(snapshot, name);
       const { from, to, stepMs } = rangeOf(query, snapshot.now);
@@ -135,7 +118,7 @@ export function addForecastRoutes(api: Api, coordination: Coordination): void {
         quota: quota.kind === 'set' && query.subvolume === undefined ? pointsOf(quotaKey(volume.id)) : null,
       };
     },
-  );
+  });
 }
 
 /** Returns the requested range. Throws MortarError('bad-input') if it is invalid or has too many points. */

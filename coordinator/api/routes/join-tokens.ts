@@ -3,69 +3,53 @@ import { Type } from 'typebox';
 import { longestTtlSeconds } from '../../../shared/model/access-roles.ts';
 import { ServerName } from '../../../shared/model/names.ts';
 import type { Coordination } from '../../loop/coordination.ts';
-import { type Api, askerOf, Strict } from '../typed-instance.ts';
+import { type Api, askerOf, routesOf, Strict } from '../typed-instance.ts';
 import { JoinTokenView, NewJoinTokenView, viewJoinToken } from '../views/join-token-view.ts';
 
 export function addJoinTokenRoutes(api: Api, { membership }: Coordination): void {
-  api.get(
-    '/v1/join-tokens',
-    {
-      schema: {
-        operationId: 'listJoinTokens',
-        summary: 'List valid join tokens, newest first; at most 1000',
-        tags: ['servers'],
-        response: { 200: Type.Object({ items: Type.Array(JoinTokenView) }) },
-      },
-    },
-    () => ({ items: membership.tokens().map(viewJoinToken) }),
-  );
+  const routes = routesOf(api, 'servers');
 
-  api.post(
-    '/v1/join-tokens',
-    {
-      schema: {
-        operationId: 'createJoinToken',
-        summary: 'Create a join token. Its text is only in this response',
-        tags: ['servers'],
-        body: Strict({
-          server: Type.Optional(ServerName),
-          ttlSeconds: Type.Optional(
-            Type.Integer({ minimum: 1, maximum: longestTtlSeconds, default: 3_600, 'x-kind': 'seconds' }),
-          ),
-          uses: Type.Optional(Type.Integer({ minimum: 1, maximum: 1_000, default: 1 })),
-        }),
-        response: { 201: NewJoinTokenView },
-      },
-    },
-    (request, reply) => {
+  routes.get('/v1/join-tokens', {
+    operationId: 'listJoinTokens',
+    summary: 'List valid join tokens, newest first; at most 1000',
+    response: { 200: Type.Object({ items: Type.Array(JoinTokenView) }) },
+    handler: () => ({ items: membership.tokens().map(viewJoinToken) }),
+  });
+
+  routes.post('/v1/join-tokens', {
+    operationId: 'createJoinToken',
+    summary: 'Create a join token. Its text is only in this response',
+    body: Strict({
+      server: Type.Optional(ServerName),
+      ttlSeconds: Type.Optional(
+        Type.Integer({ minimum: 1, maximum: longestTtlSeconds, default: 3_600, 'x-kind': 'seconds' }),
+      ),
+      uses: Type.Optional(Type.Integer({ minimum: 1, maximum: 1_000, default: 1 })),
+    }),
+    response: { 201: NewJoinTokenView },
+    handler(request, reply) {
       const { server = null, ttlSeconds = 3_600, uses = 1 } = request.body;
       const made = membership.createToken({ server, ttlMs: ttlSeconds * 1_000, uses }, askerOf(request));
       void reply.code(201);
       return { ...viewJoinToken(made.token), token: made.text };
     },
-  );
+  });
 
-  api.delete(
-    '/v1/join-tokens/:id',
-    {
-      schema: {
-        operationId: 'revokeJoinToken',
-        summary: 'Revoke a join token; joined servers are not affected',
-        tags: ['servers'],
-        params: Strict({
-          id: Type.String({
-            pattern: '^[0-9a-f]{12}$',
-            'x-kind': 'token-id',
-            description: 'ID of a join token.',
-          }),
-        }),
-        body: Strict({}),
-        response: { 200: Strict({ id: Type.String() }) },
-      },
-    },
-    (request) => {
+  routes.delete('/v1/join-tokens/:id', {
+    operationId: 'revokeJoinToken',
+    summary: 'Revoke a join token; joined servers are not affected',
+    params: Strict({
+      id: Type.String({
+        pattern: '^[0-9a-f]{12}$',
+        'x-kind': 'token-id',
+        description: 'ID of a join token.',
+      }),
+    }),
+    body: Strict({}),
+    response: { 200: Strict({ id: Type.String() }) },
+    handler(request) {
       membership.revokeToken(request.params.id, askerOf(request));
       return { id: request.params.id };
     },
-  );
+  });
 }

@@ -8,7 +8,7 @@ import type { Coordination } from '../../loop/coordination.ts';
 import type { JournalEvent } from '../../store/store.ts';
 import { foundBy } from '../known-names.ts';
 import { readLog } from '../read-log.ts';
-import { type Api, Strict } from '../typed-instance.ts';
+import { type Api, routesOf, Strict } from '../typed-instance.ts';
 import { JournalView, viewJournal } from '../views/journal-view.ts';
 import { type PageQuery, pageQuery, readCursor } from '../views/page.ts';
 
@@ -37,30 +37,26 @@ function isOutline({ event }: { event: JournalEvent }): boolean {
 const defaultLimit = 500;
 
 export function addJournalRoutes(api: Api, coordination: Coordination): void {
-  api.get(
-    '/v1/journal',
-    {
-      schema: {
-        operationId: 'readJournal',
-        summary: 'List events, newest first: decisions, plans, orders, results and requested changes',
-        tags: ['journal'],
-        querystring: Strict({
-          ...pageQuery,
-          ...timeQuery,
-          plan: Type.Optional(PlanId),
-          volume: Type.Optional(VolumeName),
-          server: Type.Optional(ServerName),
-          event: Type.Optional(OneOf(journalEvents, { description: 'Kind of event.' })),
-          brief: Type.Optional(
-            Type.Boolean({
-              description: 'Leave out decisions, completed steps and other details of plans.',
-            }),
-          ),
+  const routes = routesOf(api, 'journal');
+
+  routes.get('/v1/journal', {
+    operationId: 'readJournal',
+    summary: 'List events, newest first: decisions, plans, orders, results and requested changes',
+    querystring: Strict({
+      ...pageQuery,
+      ...timeQuery,
+      plan: Type.Optional(PlanId),
+      volume: Type.Optional(VolumeName),
+      server: Type.Optional(ServerName),
+      event: Type.Optional(OneOf(journalEvents, { description: 'Kind of event.' })),
+      brief: Type.Optional(
+        Type.Boolean({
+          description: 'Leave out decisions, completed steps and other details of plans.',
         }),
-        response: { 200: JournalView },
-      },
-    },
-    async (request) => {
+      ),
+    }),
+    response: { 200: JournalView },
+    async handler(request) {
       const { limit: _, cursor, brief, since, until, ...filter } = request.query;
       const page = journalPage(request.query);
       const read = (position: typeof page, names = filter) =>
@@ -79,7 +75,7 @@ export function addJournalRoutes(api: Api, coordination: Coordination): void {
       }
       return viewJournal(found);
     },
-  );
+  });
 }
 
 /** Returns the requested page of the journal. Throws MortarError('bad-input') for a cursor of another list. */

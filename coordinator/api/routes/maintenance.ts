@@ -8,8 +8,7 @@ import { Nullable } from '../../../shared/model/schema.ts';
 import { serverNamed } from '../../core/cluster/cluster.ts';
 import { noSuchServer } from '../../core/cluster/unknown-names.ts';
 import type { Coordination } from '../../loop/coordination.ts';
-import { shared } from '../keep-answers.ts';
-import { type Api, askerOf, Strict } from '../typed-instance.ts';
+import { type Api, askerOf, routesOf, Strict } from '../typed-instance.ts';
 import { MaintenanceView, OutageView, viewMaintenance, viewOutage } from '../views/maintenance-view.ts';
 
 /** Enough for an update with a restart and the heals after it. */
@@ -19,106 +18,77 @@ const Answer = Type.Object({ maintenance: Nullable(MaintenanceView) });
 const { limitMs, reason } = Maintenance.properties;
 
 export function addMaintenanceRoutes(api: Api, coordination: Coordination): void {
+  const routes = routesOf(api, 'servers');
   const present = () => ({ maintenance: viewMaintenance(coordination.snapshot()) });
 
-  api.get(
-    '/v1/servers/:name/outage',
-    {
-      config: shared,
-      schema: {
-        operationId: 'checkOutage',
-        summary: 'Check whether a server can go offline now, and the effects on volumes and clients',
-        tags: ['servers'],
-        params: Strict({ name: ServerName }),
-        response: { 200: OutageView },
-      },
-    },
-    ({ params: { name } }) => {
+  routes.get('/v1/servers/:name/outage', {
+    operationId: 'checkOutage',
+    summary: 'Check whether a server can go offline now, and the effects on volumes and clients',
+    params: Strict({ name: ServerName }),
+    response: { 200: OutageView },
+    isShared: true,
+    handler({ params: { name } }) {
       const { state, cluster } = coordination.snapshot();
       if (serverNamed(cluster, name) === undefined)
         throw new MortarError('not-found', noSuchServer({ cluster, state }, name));
       return viewOutage(state, cluster, name);
     },
-  );
+  });
 
-  api.get(
-    '/v1/maintenance',
-    {
-      config: shared,
-      schema: {
-        operationId: 'getMaintenance',
-        summary: 'Get the current maintenance and what it waits for; null if there is none',
-        tags: ['servers'],
-        response: { 200: Answer },
-      },
-    },
-    present,
-  );
+  routes.get('/v1/maintenance', {
+    operationId: 'getMaintenance',
+    summary: 'Get the current maintenance and what it waits for; null if there is none',
+    response: { 200: Answer },
+    isShared: true,
+    handler: present,
+  });
 
-  api.post(
-    '/v1/maintenance',
-    {
-      schema: {
-        operationId: 'startMaintenance',
-        summary:
-          'Start the maintenance of servers, one at a time: plans are paused, and expected findings are muted',
-        tags: ['servers'],
-        body: Strict({
-          servers: Type.Array(ServerName, {
-            ...{ minItems: 1, maxItems: 1000, uniqueItems: true },
-            description: 'In this order; the next server follows when the last one is online and healed.',
-          }),
-          limitMs: Type.Optional(
-            Type.Integer({
-              ...limitMs,
-              description: 'Time limit for each server in ms; default: 4 hours.',
-            }),
-          ),
-          reason: Type.Optional(reason),
+  routes.post('/v1/maintenance', {
+    operationId: 'startMaintenance',
+    summary:
+      'Start the maintenance of servers, one at a time: plans are paused, and expected findings are muted',
+    body: Strict({
+      servers: Type.Array(ServerName, {
+        ...{ minItems: 1, maxItems: 1000, uniqueItems: true },
+        description: 'In this order; the next server follows when the last one is online and healed.',
+      }),
+      limitMs: Type.Optional(
+        Type.Integer({
+          ...limitMs,
+          description: 'Time limit for each server in ms; default: 4 hours.',
         }),
-        response: { 200: Answer },
-      },
-    },
-    (request) => {
+      ),
+      reason: Type.Optional(reason),
+    }),
+    response: { 200: Answer },
+    handler(request) {
       const { servers, limitMs = usualLimitMs, reason = null } = request.body;
       const [first, ...others] = servers;
       if (first === undefined) throw new MortarError('bad-input', 'servers must name at least one server');
       coordination.startMaintenance({ servers: [first, ...others], limitMs, reason }, askerOf(request));
       return present();
     },
-  );
+  });
 
-  api.patch(
-    '/v1/maintenance',
-    {
-      schema: {
-        operationId: 'finishMaintenanceWork',
-        summary: 'Report the work on the server as done, which ends its maintenance without a restart',
-        tags: ['servers'],
-        body: Strict({ server: ServerName, isDone: Type.Literal(true) }),
-        response: { 200: Answer },
-      },
-    },
-    (request) => {
+  routes.patch('/v1/maintenance', {
+    operationId: 'finishMaintenanceWork',
+    summary: 'Report the work on the server as done, which ends its maintenance without a restart',
+    body: Strict({ server: ServerName, isDone: Type.Literal(true) }),
+    response: { 200: Answer },
+    handler(request) {
       coordination.finishWork(request.body.server, askerOf(request));
       return present();
     },
-  );
+  });
 
-  api.delete(
-    '/v1/maintenance',
-    {
-      schema: {
-        operationId: 'endMaintenance',
-        summary: 'End the maintenance now, including that of the remaining servers',
-        tags: ['servers'],
-        body: Strict({}),
-        response: { 200: Answer },
-      },
-    },
-    (request) => {
+  routes.delete('/v1/maintenance', {
+    operationId: 'endMaintenance',
+    summary: 'End the maintenance now, including that of the remaining servers',
+    body: Strict({}),
+    response: { 200: Answer },
+    handler(request) {
       coordination.endMaintenance(askerOf(request));
       return present();
     },
-  );
+  });
 }

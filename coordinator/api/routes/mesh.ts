@@ -4,29 +4,24 @@ import { MortarError } from '../../../shared/lib/errors.ts';
 import { ServerName } from '../../../shared/model/names.ts';
 import { noSuchServer } from '../../core/cluster/unknown-names.ts';
 import type { Coordination } from '../../loop/coordination.ts';
-import { shared } from '../keep-answers.ts';
-import { type Api, Strict } from '../typed-instance.ts';
+import { type Api, routesOf, Strict } from '../typed-instance.ts';
 import { MeshView, viewConclusions, viewObservers } from '../views/mesh-view.ts';
 import { nameKey, pageQuery, paginate } from '../views/page.ts';
 
 export function addMeshRoutes(api: Api, coordination: Coordination): void {
-  api.get(
-    '/v1/mesh',
-    {
-      config: shared,
-      schema: {
-        operationId: 'getMesh',
-        summary: 'Get the connectivity between servers, and the conclusions',
-        tags: ['servers'],
-        querystring: Strict({
-          ...pageQuery,
-          server: Type.Optional(ServerName),
-          trouble: Type.Optional(Type.Boolean({ description: 'Only failed probes.' })),
-        }),
-        response: { 200: MeshView },
-      },
-    },
-    ({ query }) => {
+  const routes = routesOf(api, 'servers');
+
+  routes.get('/v1/mesh', {
+    operationId: 'getMesh',
+    summary: 'Get the connectivity between servers, and the conclusions',
+    querystring: Strict({
+      ...pageQuery,
+      server: Type.Optional(ServerName),
+      trouble: Type.Optional(Type.Boolean({ description: 'Only failed probes.' })),
+    }),
+    response: { 200: MeshView },
+    isShared: true,
+    handler({ query }) {
       const { cluster, state } = coordination.snapshot();
       const about = query.server;
       if (about !== undefined && !cluster.servers.some(({ name }) => name === about))
@@ -37,5 +32,5 @@ export function addMeshRoutes(api: Api, coordination: Coordination): void {
         ...paginate(rows, ({ server }) => nameKey(server), query),
       };
     },
-  );
+  });
 }

@@ -2,7 +2,7 @@
 import { Type } from 'typebox';
 import type { Coordination } from '../../loop/coordination.ts';
 import { nextTurn } from '../take-turns.ts';
-import type { Api } from '../typed-instance.ts';
+import { type Api, routesOf } from '../typed-instance.ts';
 import { exposeCluster } from '../views/cluster-metrics.ts';
 
 /** `exposeProcess` returns the metrics of the process in the Prometheus text format. */
@@ -11,19 +11,15 @@ export function addMetricRoutes(
   coordination: Coordination,
   exposeProcess: () => Promise<string>,
 ): void {
-  api.get(
-    '/metrics',
-    {
-      schema: {
-        operationId: 'getMetrics',
-        summary: 'Get metrics for Prometheus',
-        tags: ['health'],
-        response: {
-          200: { description: 'Metrics', content: { 'text/plain': { schema: Type.String() } } },
-        },
-      },
+  const routes = routesOf(api, 'health');
+
+  routes.get('/metrics', {
+    operationId: 'getMetrics',
+    summary: 'Get metrics for Prometheus',
+    response: {
+      200: { description: 'Metrics', content: { 'text/plain': { schema: Type.String() } } },
     },
-    async (_, reply) => {
+    async handler(_, reply) {
       void reply.type('text/plain; version=0.0.4; charset=utf-8');
       const parts: string[] = [];
       for (const part of exposeCluster(coordination.snapshot())) {
@@ -32,5 +28,5 @@ export function addMetricRoutes(
       }
       return parts.join('') + (await exposeProcess());
     },
-  );
+  });
 }

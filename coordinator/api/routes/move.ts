@@ -6,7 +6,7 @@ import { valueKinds } from '../../../shared/lib/value-kinds.ts';
 import { ServerName } from '../../../shared/model/names.ts';
 import { Place } from '../../../shared/protocol/joining.ts';
 import type { Coordination } from '../../loop/coordination.ts';
-import { type Api, Strict } from '../typed-instance.ts';
+import { type Api, routesOf, Strict } from '../typed-instance.ts';
 
 /** As for `join.address` in coordinator.toml. The last part of a name is not a number: otherwise it is a wrong IPv4 address. */
 const hostName = /^(?!.*(^|\.)\d+$)[a-z0-9_\u00a1-\uffff][a-z0-9._\u00a1-\uffff-]*$/;
@@ -28,23 +28,19 @@ function readHost(text: string): string {
 }
 
 export function addMoveRoutes(api: Api, coordination: Coordination): void {
-  api.post(
-    '/v1/move',
-    {
-      schema: {
-        operationId: 'moveCoordinator',
-        summary:
-          'Tell all servers the new address of the coordinator. `untold` lists servers that do not know it. `isHere` is true if the coordinator already has that address, which cancels an earlier move',
-        tags: ['cluster'],
-        body: Strict({ address: Place.properties.host }),
-        response: {
-          200: Strict({ address: Type.String(), isHere: Type.Boolean(), untold: Type.Array(ServerName) }),
-        },
-      },
+  const routes = routesOf(api, 'cluster');
+
+  routes.post('/v1/move', {
+    operationId: 'moveCoordinator',
+    summary:
+      'Tell all servers the new address of the coordinator. `untold` lists servers that do not know it. `isHere` is true if the coordinator already has that address, which cancels an earlier move',
+    body: Strict({ address: Place.properties.host }),
+    response: {
+      200: Strict({ address: Type.String(), isHere: Type.Boolean(), untold: Type.Array(ServerName) }),
     },
-    async ({ body }) => {
+    async handler({ body }) {
       const address = readHost(body.address);
       return { address, ...(await coordination.moveTo(address)) };
     },
-  );
+  });
 }

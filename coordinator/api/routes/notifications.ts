@@ -17,7 +17,7 @@ import {
   type TargetSettings,
   withoutSecrets,
 } from '../../notify/target-settings.ts';
-import { type Api, Strict } from '../typed-instance.ts';
+import { type Api, routesOf, Strict } from '../typed-instance.ts';
 import { requireVersion, versionHeaders, withVersion } from '../versions.ts';
 import { ListedTarget } from '../views/notification-view.ts';
 
@@ -33,52 +33,38 @@ const salt = randomUUID();
 const versioned = (settings: TargetSettings) => ({ settings, salt });
 
 export function addNotificationRoutes(api: Api, { notifications }: Coordination): void {
-  api.get(
-    '/v1/notifications',
-    {
-      schema: {
-        operationId: 'listNotified',
-        summary: 'List notification targets and their delivery status',
-        tags: ['health'],
-        response: { 200: Type.Object({ items: Type.Array(ListedTarget) }) },
-      },
-    },
-    () => ({ items: notifications.targets().map((one) => ({ ...one, isEditable: isOwn(one.name) })) }),
-  );
+  const routes = routesOf(api, 'health');
 
-  api.get(
-    '/v1/notifications/:name',
-    {
-      schema: {
-        operationId: 'getNotificationTarget',
-        summary: 'Get the settings of a notification target that was added here, without its secrets',
-        tags: ['health'],
-        params,
-        response: { 200: ShownTarget },
-      },
-    },
-    ({ params: { name } }, reply) => {
+  routes.get('/v1/notifications', {
+    operationId: 'listNotified',
+    summary: 'List notification targets and their delivery status',
+    response: { 200: Type.Object({ items: Type.Array(ListedTarget) }) },
+    handler: () => ({
+      items: notifications.targets().map((one) => ({ ...one, isEditable: isOwn(one.name) })),
+    }),
+  });
+
+  routes.get('/v1/notifications/:name', {
+    operationId: 'getNotificationTarget',
+    summary: 'Get the settings of a notification target that was added here, without its secrets',
+    params,
+    response: { 200: ShownTarget },
+    handler({ params: { name } }, reply) {
       const settings = find(name);
       return withVersion(reply, withoutSecrets(settings), versioned(settings));
     },
-  );
+  });
 
-  api.put(
-    '/v1/notifications/:name',
-    {
-      preValidation: fillIn,
-      schema: {
-        operationId: 'setNotificationTarget',
-        summary:
-          'Add a notification target, or change it: either `webhook` or `email`. Secrets that are left out stay as they are, including the URL of a webhook',
-        tags: ['health'],
-        params,
-        headers: versionHeaders,
-        body: TargetChange,
-        response: { 200: ShownTarget },
-      },
-    },
-    (request, reply) => {
+  routes.put('/v1/notifications/:name', {
+    operationId: 'setNotificationTarget',
+    summary:
+      'Add a notification target, or change it: either `webhook` or `email`. Secrets that are left out stay as they are, including the URL of a webhook',
+    params,
+    headers: versionHeaders,
+    body: TargetChange,
+    response: { 200: ShownTarget },
+    preValidation: fillIn,
+    handler(request, reply) {
       const { name } = request.params;
       const before = notifications.own().get(name) ?? {};
       requireVersion(request, versioned(before));
@@ -90,39 +76,27 @@ export function addNotificationRoutes(api: Api, { notifications }: Coordination)
       ];
       return withVersion(reply, withoutSecrets(settings), versioned(settings));
     },
-  );
+  });
 
-  api.delete(
-    '/v1/notifications/:name',
-    {
-      schema: {
-        operationId: 'removeNotificationTarget',
-        summary: 'Remove a notification target that was added here, and what waits for it',
-        tags: ['health'],
-        params,
-        response: { 200: ShownTarget },
-      },
-    },
-    ({ params: { name } }) => {
+  routes.delete('/v1/notifications/:name', {
+    operationId: 'removeNotificationTarget',
+    summary: 'Remove a notification target that was added here, and what waits for it',
+    params,
+    response: { 200: ShownTarget },
+    handler({ params: { name } }) {
       const settings = find(name);
       notifications.setOwn(name, null);
       return withoutSecrets(settings);
     },
-  );
+  });
 
-  api.post(
-    '/v1/notifications/test',
-    {
-      schema: {
-        operationId: 'testNotifications',
-        summary: 'Send a test notification to one target, or to all, and return the results',
-        tags: ['health'],
-        body: Strict({ name: Type.Optional(Type.String({ minLength: 1, maxLength: 63 })) }),
-        response: { 200: Type.Object({ items: Type.Array(Tested) }) },
-      },
-    },
-    async ({ body }) => ({ items: await notifications.test(body.name ?? null) }),
-  );
+  routes.post('/v1/notifications/test', {
+    operationId: 'testNotifications',
+    summary: 'Send a test notification to one target, or to all, and return the results',
+    body: Strict({ name: Type.Optional(Type.String({ minLength: 1, maxLength: 63 })) }),
+    response: { 200: Type.Object({ items: Type.Array(Tested) }) },
+    handler: async ({ body }) => ({ items: await notifications.test(body.name ?? null) }),
+  });
 
   function isOwn(name: string): boolean {
     return notifications.own().has(name);

@@ -3,7 +3,7 @@ import { Type } from 'typebox';
 import { policyFields } from '../../../shared/model/policy-fields.ts';
 import type { Coordination } from '../../loop/coordination.ts';
 import { nextTurn } from '../take-turns.ts';
-import { type Api, Strict } from '../typed-instance.ts';
+import { type Api, routesOf, Strict } from '../typed-instance.ts';
 import {
   PolicyPreviewRequest,
   PolicyPreviewView,
@@ -12,34 +12,24 @@ import {
 } from '../views/policy-preview-view.ts';
 
 export function addPolicyPreviewRoutes(api: Api, coordination: Coordination): void {
-  api.get(
-    '/v1/policy-settings',
-    {
-      schema: {
-        operationId: 'listPolicySettings',
-        summary: 'List all settings of a policy with their defaults and explanations',
-        tags: ['volumes'],
-        response: { 200: Type.Object({ items: Type.Array(PolicySettingView) }) },
-      },
-    },
-    () => ({ items: policyFields().map((field) => ({ ...field, choices: [...field.choices] })) }),
-  );
+  const routes = routesOf(api, 'volumes');
 
-  api.post(
-    '/v1/policy-preview',
-    {
-      schema: {
-        operationId: 'previewPolicy',
-        summary:
-          'Preview the effect of changed settings on a volume, or on all volumes with the default policy. Nothing is changed',
-        tags: ['volumes'],
-        body: Strict(PolicyPreviewRequest),
-        response: { 200: PolicyPreviewView },
-      },
-    },
-    (request) => {
+  routes.get('/v1/policy-settings', {
+    operationId: 'listPolicySettings',
+    summary: 'List all settings of a policy with their defaults and explanations',
+    response: { 200: Type.Object({ items: Type.Array(PolicySettingView) }) },
+    handler: () => ({ items: policyFields().map((field) => ({ ...field, choices: [...field.choices] })) }),
+  });
+
+  routes.post('/v1/policy-preview', {
+    operationId: 'previewPolicy',
+    summary:
+      'Preview the effect of changed settings on a volume, or on all volumes with the default policy. Nothing is changed',
+    body: Strict(PolicyPreviewRequest),
+    response: { 200: PolicyPreviewView },
+    handler(request) {
       request.isQuestion = true;
       return previewPolicy(coordination.snapshot(), request.body, nextTurn);
     },
-  );
+  });
 }

@@ -8,39 +8,34 @@ import { type ServerSpace, spaceOn } from '../../core/cluster/server-space.ts';
 import { noSuchServer } from '../../core/cluster/unknown-names.ts';
 import { noTrouble, type Trouble, troubleByServer } from '../../core/health/trouble-by-server.ts';
 import type { Coordination } from '../../loop/coordination.ts';
-import { shared } from '../keep-answers.ts';
 import { foundBy } from '../known-names.ts';
-import { type Api, askerOf, Strict } from '../typed-instance.ts';
+import { type Api, askerOf, routesOf, Strict } from '../typed-instance.ts';
 import { isLike, keyOfParts, nameKey, Page, pageQuery, paginate, searchText } from '../views/page.ts';
 import { ServerSummary, ServerView, summarizeServer, viewServer } from '../views/server-view.ts';
 
 export function addServerRoutes(api: Api, coordination: Coordination): void {
-  api.get(
-    '/v1/servers',
-    {
-      config: shared,
-      schema: {
-        operationId: 'listServers',
-        summary: 'List servers by name',
-        tags: ['servers'],
-        querystring: Strict({
-          ...pageQuery,
-          fresh: Type.Optional(Type.Boolean({ description: 'Whether they are online, with recent data.' })),
-          search: Type.Optional(searchText),
-          zone: Type.Optional(
-            Type.Unsafe<Zone>({ ...Zone, description: 'Only servers in this zone or in one within it.' }),
-          ),
-          order: Type.Optional(
-            OneOf(['name', 'worst', 'fullest'] as const, {
-              description:
-                '`worst`: offline servers first, then by critical findings and warnings; `fullest`: least free space on a filesystem first',
-            }),
-          ),
+  const routes = routesOf(api, 'servers');
+
+  routes.get('/v1/servers', {
+    operationId: 'listServers',
+    summary: 'List servers by name',
+    querystring: Strict({
+      ...pageQuery,
+      fresh: Type.Optional(Type.Boolean({ description: 'Whether they are online, with recent data.' })),
+      search: Type.Optional(searchText),
+      zone: Type.Optional(
+        Type.Unsafe<Zone>({ ...Zone, description: 'Only servers in this zone or in one within it.' }),
+      ),
+      order: Type.Optional(
+        OneOf(['name', 'worst', 'fullest'] as const, {
+          description:
+            '`worst`: offline servers first, then by critical findings and warnings; `fullest`: least free space on a filesystem first',
         }),
-        response: { 200: Page(ServerSummary) },
-      },
-    },
-    (request) => {
+      ),
+    }),
+    response: { 200: Page(ServerSummary) },
+    isShared: true,
+    handler(request) {
       const { query } = request;
       const snapshot = coordination.snapshot();
       const trouble = troubleByServer(snapshot.findings);
@@ -61,47 +56,34 @@ export function addServerRoutes(api: Api, coordination: Coordination): void {
         next,
       };
     },
-  );
+  });
 
-  api.get(
-    '/v1/servers/:name',
-    {
-      config: shared,
-      schema: {
-        operationId: 'getServer',
-        summary: 'Get one server in detail',
-        tags: ['servers'],
-        params: Strict({ name: ServerName }),
-        response: { 200: ServerView },
-      },
-    },
-    ({ params }) => {
+  routes.get('/v1/servers/:name', {
+    operationId: 'getServer',
+    summary: 'Get one server in detail',
+    params: Strict({ name: ServerName }),
+    response: { 200: ServerView },
+    isShared: true,
+    handler({ params }) {
       const snapshot = coordination.snapshot();
       const server = serverNamed(snapshot.cluster, params.name);
       if (server === undefined) throw new MortarError('not-found', noSuchServer(snapshot, params.name));
       return viewServer(server, snapshot, troubleByServer(snapshot.findings).get(params.name));
     },
-  );
+  });
 
-  api.delete(
-    '/v1/servers/:name',
-    {
-      schema: {
-        operationId: 'forgetServer',
-        summary:
-          'Remove a server from the bus and the database until it joins again. Changes nothing in Gluster',
-        tags: ['servers'],
-        params: Strict({ name: ServerName }),
-        body: Strict({}),
-        response: { 200: Strict({ name: ServerName }) },
-      },
-    },
-    async (request) => {
+  routes.delete('/v1/servers/:name', {
+    operationId: 'forgetServer',
+    summary: 'Remove a server from the bus and the database until it joins again. Changes nothing in Gluster',
+    params: Strict({ name: ServerName }),
+    body: Strict({}),
+    response: { 200: Strict({ name: ServerName }) },
+    async handler(request) {
       const { name } = request.params;
       await coordination.membership.retire(name, askerOf(request));
       return { name };
     },
-  );
+  });
 }
 
 /** Returns a sort key for `order`. Equal servers are sorted by name. */

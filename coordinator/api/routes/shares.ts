@@ -7,9 +7,8 @@ import { mostShareClients, Share, ShareName } from '../../../shared/model/share.
 import type { ShareChange } from '../../core/declared/change-shares.ts';
 import type { Coordination } from '../../loop/coordination.ts';
 import { RefusedError } from '../errors.ts';
-import { shared } from '../keep-answers.ts';
 import { foundBy } from '../known-names.ts';
-import { type Api, askerOf, Strict } from '../typed-instance.ts';
+import { type Api, askerOf, routesOf, Strict } from '../typed-instance.ts';
 import { Page, pageQuery, paginate } from '../views/page.ts';
 import { ShareView, viewShares } from '../views/share-view.ts';
 
@@ -35,6 +34,8 @@ export function changeShare(coordination: Coordination, wanted: ShareChange, who
 }
 
 export function addShareRoutes(api: Api, coordination: Coordination): void {
+  const routes = routesOf(api, 'shares');
+
   function find(name: string): ShareView {
     const all = viewShares(coordination.snapshot());
     const found = all.find((share) => share.name === name);
@@ -45,19 +46,13 @@ export function addShareRoutes(api: Api, coordination: Coordination): void {
 
   const change = (wanted: ShareChange, who: string) => changeShare(coordination, wanted, who);
 
-  api.get(
-    '/v1/shares',
-    {
-      config: shared,
-      schema: {
-        operationId: 'listShares',
-        summary: 'List shares with their use, their clients and the commands that mount them',
-        tags: ['shares'],
-        querystring: Strict({ ...pageQuery, volume: Type.Optional(VolumeName) }),
-        response: { 200: Page(ShareView) },
-      },
-    },
-    (request) => {
+  routes.get('/v1/shares', {
+    operationId: 'listShares',
+    summary: 'List shares with their use, their clients and the commands that mount them',
+    querystring: Strict({ ...pageQuery, volume: Type.Optional(VolumeName) }),
+    response: { 200: Page(ShareView) },
+    isShared: true,
+    handler(request) {
       const { query } = request;
       const snapshot = coordination.snapshot();
       const wanted = viewShares(snapshot).filter(
@@ -65,47 +60,35 @@ export function addShareRoutes(api: Api, coordination: Coordination): void {
       );
       return paginate(foundBy(request, snapshot, wanted), ({ name }) => name, query);
     },
-  );
+  });
 
-  api.get(
-    '/v1/shares/:name',
-    {
-      config: shared,
-      schema: {
-        operationId: 'getShare',
-        summary: 'Get one share',
-        tags: ['shares'],
-        params,
-        response: { 200: ShareView },
-      },
-    },
-    (request) => find(request.params.name),
-  );
+  routes.get('/v1/shares/:name', {
+    operationId: 'getShare',
+    summary: 'Get one share',
+    params,
+    response: { 200: ShareView },
+    isShared: true,
+    handler: (request) => find(request.params.name),
+  });
 
-  api.post(
-    '/v1/shares',
-    {
-      schema: {
-        operationId: 'createShare',
-        summary: 'Create a share. Its `state` is `ready` as soon as clients can mount it',
-        tags: ['shares'],
-        body: Strict({
-          name: ShareName,
-          volume: Share.properties.volume,
-          sizeBytes,
-          allow: Type.Optional(allow),
-          nfs: Type.Optional(nfs),
-          s3: Type.Optional(s3),
-          useFiles: Type.Optional(
-            Type.Boolean({
-              description: 'Whether its directory may already have files, which it then contains.',
-            }),
-          ),
+  routes.post('/v1/shares', {
+    operationId: 'createShare',
+    summary: 'Create a share. Its `state` is `ready` as soon as clients can mount it',
+    body: Strict({
+      name: ShareName,
+      volume: Share.properties.volume,
+      sizeBytes,
+      allow: Type.Optional(allow),
+      nfs: Type.Optional(nfs),
+      s3: Type.Optional(s3),
+      useFiles: Type.Optional(
+        Type.Boolean({
+          description: 'Whether its directory may already have files, which it then contains.',
         }),
-        response: { 201: ShareView },
-      },
-    },
-    (request, reply) => {
+      ),
+    }),
+    response: { 201: ShareView },
+    handler(request, reply) {
       const {
         sizeBytes: size,
         useFiles = false,
@@ -120,51 +103,39 @@ export function addShareRoutes(api: Api, coordination: Coordination): void {
       void reply.code(201).header('location', `/v1/shares/${share.name}`);
       return find(share.name);
     },
-  );
+  });
 
-  api.patch(
-    '/v1/shares/:name',
-    {
-      schema: {
-        operationId: 'changeShare',
-        summary:
-          'Change the size or the clients of a share. `allow` replaces all clients, `addedClients` are allowed in addition',
-        tags: ['shares'],
-        params,
-        body: Strict({
-          sizeBytes: Type.Optional(sizeBytes),
-          allow: Type.Optional(allow),
-          addedClients: Type.Optional(allow),
-          nfs: Type.Optional(nfs),
-        }),
-        response: { 200: ShareView },
-      },
-    },
-    (request) => {
+  routes.patch('/v1/shares/:name', {
+    operationId: 'changeShare',
+    summary:
+      'Change the size or the clients of a share. `allow` replaces all clients, `addedClients` are allowed in addition',
+    params,
+    body: Strict({
+      sizeBytes: Type.Optional(sizeBytes),
+      allow: Type.Optional(allow),
+      addedClients: Type.Optional(allow),
+      nfs: Type.Optional(nfs),
+    }),
+    response: { 200: ShareView },
+    handler(request) {
       const { name } = request.params;
       const { sizeBytes: size, ...settings } = request.body;
       change({ kind: 'change', name, ...settings, ...(size !== undefined && { size }) }, askerOf(request));
       return find(name);
     },
-  );
+  });
 
-  api.delete(
-    '/v1/shares/:name',
-    {
-      schema: {
-        operationId: 'deleteShare',
-        summary: 'Delete a share. Its files are kept in its volume unless `deleteFiles` is true',
-        tags: ['shares'],
-        params,
-        body: Strict({ deleteFiles: Type.Optional(Type.Boolean()) }),
-        response: { 200: ShareView },
-      },
-    },
-    (request) => {
+  routes.delete('/v1/shares/:name', {
+    operationId: 'deleteShare',
+    summary: 'Delete a share. Its files are kept in its volume unless `deleteFiles` is true',
+    params,
+    body: Strict({ deleteFiles: Type.Optional(Type.Boolean()) }),
+    response: { 200: ShareView },
+    handler(request) {
       const share = find(request.params.name);
       const deletesFiles = request.body.deleteFiles === true;
       change({ kind: 'delete', name: share.name, deletesFiles }, askerOf(request));
       return share;
     },
-  );
+  });
 }

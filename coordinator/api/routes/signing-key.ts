@@ -1,24 +1,19 @@
 // The key that signs orders and configurations. It can be replaced, but is never returned.
 import type { Coordination } from '../../loop/coordination.ts';
-import { type Api, askerOf, Strict } from '../typed-instance.ts';
+import { type Api, askerOf, routesOf, Strict } from '../typed-instance.ts';
 
 export function addSigningKeyRoutes(api: Api, coordination: Coordination): void {
-  api.post(
-    '/v1/signing-key',
-    {
-      schema: {
-        operationId: 'replaceSigningKey',
-        summary:
-          'Replace the key that signs orders. Offline servers trust the old key until their next order',
-        tags: ['cluster'],
-        body: Strict({}),
-        response: { 201: Strict({}) },
-      },
-    },
-    (request, reply) => {
+  const routes = routesOf(api, 'cluster');
+
+  routes.post('/v1/signing-key', {
+    operationId: 'replaceSigningKey',
+    summary: 'Replace the key that signs orders. Offline servers trust the old key until their next order',
+    body: Strict({}),
+    response: { 201: Strict({}) },
+    handler(request, reply) {
       coordination.replaceSigningKey(askerOf(request));
       void reply.code(201);
       return {};
     },
-  );
+  });
 }

@@ -2,30 +2,25 @@
 import { Type } from 'typebox';
 import { ServerName } from '../../../shared/model/names.ts';
 import type { Coordination } from '../../loop/coordination.ts';
-import { shared } from '../keep-answers.ts';
 import { foundBy } from '../known-names.ts';
-import { type Api, Strict } from '../typed-instance.ts';
+import { type Api, routesOf, Strict } from '../typed-instance.ts';
 import { nameKey, Page, pageQuery, paginate } from '../views/page.ts';
 import { SlotView, viewSlots } from '../views/slot-view.ts';
 
 export function addSlotRoutes(api: Api, coordination: Coordination): void {
-  api.get(
-    '/v1/slots',
-    {
-      config: shared,
-      schema: {
-        operationId: 'listSlots',
-        summary: 'List slots by server and path',
-        tags: ['slots'],
-        querystring: Strict({
-          ...pageQuery,
-          server: Type.Optional(ServerName),
-          usable: Type.Optional(Type.Boolean({ description: 'Whether the slot has no problem.' })),
-        }),
-        response: { 200: Page(SlotView) },
-      },
-    },
-    (request) => {
+  const routes = routesOf(api, 'slots');
+
+  routes.get('/v1/slots', {
+    operationId: 'listSlots',
+    summary: 'List slots by server and path',
+    querystring: Strict({
+      ...pageQuery,
+      server: Type.Optional(ServerName),
+      usable: Type.Optional(Type.Boolean({ description: 'Whether the slot has no problem.' })),
+    }),
+    response: { 200: Page(SlotView) },
+    isShared: true,
+    handler(request) {
       const { query } = request;
       const snapshot = coordination.snapshot();
       const wanted = snapshot.cluster.slots.filter(
@@ -40,5 +35,5 @@ export function addSlotRoutes(api: Api, coordination: Coordination): void {
       );
       return { items: viewSlots(items, snapshot), next };
     },
-  );
+  });
 }

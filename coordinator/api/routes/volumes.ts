@@ -12,9 +12,8 @@ import { decisionKinds, volumeKinds } from '../../../shared/model/volume-words.t
 import type { ClusterVolume } from '../../core/cluster/cluster.ts';
 import { noSuchVolume } from '../../core/cluster/unknown-names.ts';
 import type { Coordination, Snapshot } from '../../loop/coordination.ts';
-import { shared } from '../keep-answers.ts';
 import { refuseUnknownPlaces } from '../known-names.ts';
-import { type Api, askerOf, Strict } from '../typed-instance.ts';
+import { type Api, askerOf, routesOf, Strict } from '../typed-instance.ts';
 import { requireVersion, versionHeaders, withVersion } from '../versions.ts';
 import { firstFullAt } from '../views/forecast-view.ts';
 import { isLike, keyOfParts, nameKey, Page, pageQuery, paginate, searchText } from '../views/page.ts';
@@ -31,30 +30,26 @@ import {
 const params = Strict({ name: VolumeName });
 
 export function addVolumeRoutes(api: Api, coordination: Coordination): void {
-  api.get(
-    '/v1/volumes',
-    {
-      config: shared,
-      schema: {
-        operationId: 'listVolumes',
-        summary: 'List volumes by name',
-        tags: ['volumes'],
-        querystring: Strict({
-          ...pageQuery,
-          kind: Type.Optional(OneOf(volumeKinds, { description: 'Kind of the volumes.' })),
-          decision: Type.Optional(OneOf(decisionKinds, { description: 'Current decision.' })),
-          search: Type.Optional(searchText),
-          order: Type.Optional(
-            OneOf(['name', 'fullest', 'full-in'] as const, {
-              description:
-                '`fullest`: by the free space of the fullest subvolume in percent, least first; `full-in`: by the forecast time until the volume is full, then as `fullest`',
-            }),
-          ),
+  const routes = routesOf(api, 'volumes');
+
+  routes.get('/v1/volumes', {
+    operationId: 'listVolumes',
+    summary: 'List volumes by name',
+    querystring: Strict({
+      ...pageQuery,
+      kind: Type.Optional(OneOf(volumeKinds, { description: 'Kind of the volumes.' })),
+      decision: Type.Optional(OneOf(decisionKinds, { description: 'Current decision.' })),
+      search: Type.Optional(searchText),
+      order: Type.Optional(
+        OneOf(['name', 'fullest', 'full-in'] as const, {
+          description:
+            '`fullest`: by the free space of the fullest subvolume in percent, least first; `full-in`: by the forecast time until the volume is full, then as `fullest`',
         }),
-        response: { 200: Page(VolumeSummary) },
-      },
-    },
-    ({ query }) => {
+      ),
+    }),
+    response: { 200: Page(VolumeSummary) },
+    isShared: true,
+    handler({ query }) {
       const snapshot = coordination.snapshot();
       const wanted = snapshot.cluster.volumes.filter(
         ({ volume }) =>
@@ -65,77 +60,53 @@ export function addVolumeRoutes(api: Api, coordination: Coordination): void {
       const { items, next } = paginate(wanted, orders[query.order ?? 'name'](snapshot), query);
       return { items: items.map((volume) => summarizeVolume(snapshot, volume)), next };
     },
-  );
+  });
 
-  api.get(
-    '/v1/volumes/:name',
-    {
-      config: shared,
-      schema: {
-        operationId: 'getVolume',
-        summary:
-          'Get one volume: its subvolumes (fullest first), its policy, and the decision with all slots considered',
-        tags: ['volumes'],
-        params,
-        response: { 200: VolumeView },
-      },
-    },
-    (request) => {
+  routes.get('/v1/volumes/:name', {
+    operationId: 'getVolume',
+    summary:
+      'Get one volume: its subvolumes (fullest first), its policy, and the decision with all slots considered',
+    params,
+    response: { 200: VolumeView },
+    isShared: true,
+    handler(request) {
       const snapshot = coordination.snapshot();
       return viewVolume(snapshot, findVolume(snapshot, request.params.name));
     },
-  );
+  });
 
-  api.get(
-    '/v1/volumes/:name/policy',
-    {
-      schema: {
-        operationId: 'getPolicy',
-        summary: 'Get the policy of a volume',
-        tags: ['volumes'],
-        params,
-        response: { 200: PolicyView },
-      },
-    },
-    (request, reply) => withVersion(reply, present(request.params.name)),
-  );
+  routes.get('/v1/volumes/:name/policy', {
+    operationId: 'getPolicy',
+    summary: 'Get the policy of a volume',
+    params,
+    response: { 200: PolicyView },
+    handler: (request, reply) => withVersion(reply, present(request.params.name)),
+  });
 
-  api.patch(
-    '/v1/volumes/:name/policy',
-    {
-      schema: {
-        operationId: 'changePolicy',
-        summary:
-          'Change only the given settings of the policy; null means "none". The change is saved when this returns',
-        tags: ['volumes'],
-        params,
-        headers: versionHeaders,
-        body: PolicyChange,
-        response: { 200: PolicyView },
-      },
-    },
-    (request, reply) => {
+  routes.patch('/v1/volumes/:name/policy', {
+    operationId: 'changePolicy',
+    summary:
+      'Change only the given settings of the policy; null means "none". The change is saved when this returns',
+    params,
+    headers: versionHeaders,
+    body: PolicyChange,
+    response: { 200: PolicyView },
+    handler(request, reply) {
       const { policy } = present(request.params.name);
       return setPolicy(request, reply, changedPolicy(policy, request.body));
     },
-  );
+  });
 
-  api.put(
-    '/v1/volumes/:name/policy',
-    {
-      schema: {
-        operationId: 'setPolicy',
-        summary:
-          'Replace the whole policy. Missing settings get their defaults. The change is saved when this returns. To change single settings, use PATCH',
-        tags: ['volumes'],
-        params,
-        headers: versionHeaders,
-        body: PolicyChange,
-        response: { 200: PolicyView },
-      },
-    },
-    (request, reply) => setPolicy(request, reply, changedPolicy(defaultPolicy, request.body)),
-  );
+  routes.put('/v1/volumes/:name/policy', {
+    operationId: 'setPolicy',
+    summary:
+      'Replace the whole policy. Missing settings get their defaults. The change is saved when this returns. To change single settings, use PATCH',
+    params,
+    headers: versionHeaders,
+    body: PolicyChange,
+    response: { 200: PolicyView },
+    handler: (request, reply) => setPolicy(request, reply, changedPolicy(defaultPolicy, request.body)),
+  });
 
   function present(name: VolumeName): PolicyView {
     const snapshot = coordination.snapshot();
