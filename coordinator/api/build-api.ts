@@ -11,49 +11,42 @@ import { readValue } from '../../shared/lib/read-value.ts';
 import { keepPortFree } from '../../shared/runtime/keep-port-free.ts';
 import type { Log } from '../../shared/runtime/log.ts';
 import type { Coordination } from '../loop/coordination.ts';
+import { addSecurityHeaders, refuseForeignPages } from './browser-security.ts';
 import { addressOf, type Recognise } from './callers.ts';
-import type { DashboardFile } from './dashboard-files.ts';
+import { addDashboardRoutes, type DashboardFile } from './dashboard-files.ts';
 import { completeDocument, documentHead } from './document.ts';
-import { answerClientError, sendError, sendProblem } from './errors.ts';
+import { answerClientError, requestPath, sendError, sendProblem } from './errors.ts';
 import { guardAccess } from './guard-access.ts';
-import { hostProblem, originProblem } from './guard-requests.ts';
 import { keepAnswers } from './keep-answers.ts';
 import { limitRequests, limitWarnings, type RequestLimits } from './limit-requests.ts';
-import { addAuditRoutes } from './routes/audit.ts';
+import { addAccessRoutes } from './routes/access.ts';
 import { addBackupRoutes } from './routes/backups.ts';
 import { addBrickRoutes } from './routes/bricks.ts';
-import { addCallerRoutes } from './routes/caller.ts';
 import { addClusterRoutes } from './routes/cluster.ts';
-import { addClusterFileRoutes } from './routes/cluster-file.ts';
 import { addConfigurationRoutes } from './routes/configuration.ts';
-import { addDashboardRoutes } from './routes/dashboard.ts';
 import { addDeclarationRoutes } from './routes/declaration.ts';
 import { addDocumentRoutes } from './routes/document.ts';
 import { addEventRoutes } from './routes/events.ts';
 import { addFindingRoutes } from './routes/findings.ts';
 import { addForecastRoutes } from './routes/forecasts.ts';
 import { addHealthRoutes } from './routes/health.ts';
-import { addJoinTokenRoutes } from './routes/join-tokens.ts';
+import { addJoiningRoutes } from './routes/joining.ts';
 import { addJournalRoutes } from './routes/journal.ts';
 import { addMaintenanceRoutes } from './routes/maintenance.ts';
 import { addMeshRoutes } from './routes/mesh.ts';
 import { addMetricRoutes } from './routes/metrics.ts';
 import { addMountRoutes } from './routes/mounts.ts';
 import { addMoveRoutes } from './routes/move.ts';
-import { addNatsConfigRoutes } from './routes/nats-config.ts';
 import { addNotificationRoutes } from './routes/notifications.ts';
 import { addPlanRoutes } from './routes/plans.ts';
 import { addPolicyPreviewRoutes } from './routes/policy-preview.ts';
 import { addSearchRoutes } from './routes/search.ts';
 import { addServerRoutes } from './routes/servers.ts';
-import { addShareKeyRoutes } from './routes/share-keys.ts';
 import { addShareRoutes } from './routes/shares.ts';
 import { addSigningKeyRoutes } from './routes/signing-key.ts';
 import { addSlotRoutes } from './routes/slots.ts';
-import { addTokenRoutes } from './routes/tokens.ts';
 import { addVolumeRoutes } from './routes/volumes.ts';
 import { addZoneRoutes } from './routes/zones.ts';
-import { addSecurityHeaders } from './security-headers.ts';
 import { takeTurns } from './take-turns.ts';
 import type { Access, Api } from './typed-instance.ts';
 
@@ -76,29 +69,24 @@ const routes = [
   addServerRoutes,
   addMaintenanceRoutes,
   addZoneRoutes,
-  addJoinTokenRoutes,
-  addNatsConfigRoutes,
+  addJoiningRoutes,
   addSlotRoutes,
   addBrickRoutes,
   addMountRoutes,
   addVolumeRoutes,
   addShareRoutes,
-  addShareKeyRoutes,
   addForecastRoutes,
   addPolicyPreviewRoutes,
   addMeshRoutes,
   addPlanRoutes,
   addClusterRoutes,
   addDeclarationRoutes,
-  addClusterFileRoutes,
   addConfigurationRoutes,
   addSigningKeyRoutes,
   addJournalRoutes,
   addBackupRoutes,
   addMoveRoutes,
-  addTokenRoutes,
-  addCallerRoutes,
-  addAuditRoutes,
+  addAccessRoutes,
 ];
 
 export interface ApiOptions {
@@ -152,22 +140,9 @@ export function buildApi({ hostNames = [hostname()], ...options }: ApiOptions): 
   keepPortFree(api.server, mostConnections);
 
   addSecurityHeaders(api);
-  function* ownNames() {
+  refuseForeignPages(api, log, function* ownNames() {
     yield* hostNames;
     yield* coordination.snapshot().state.servers.keys();
-  }
-  // After the rate limit, because this check reads the whole state, which is expensive with many servers.
-  api.addHook('preParsing', (request, _reply, _payload, done) => {
-    const problem = request.is404
-      ? null
-      : (hostProblem(request.hostname, ownNames) ??
-        originProblem(request.headers['sec-fetch-site']?.toString(), request.method));
-    if (problem === null) return done();
-    log.warn(
-      { address: addressOf(request), problem },
-      'refused a request that may come from a page of another site',
-    );
-    throw new MortarError('bad-input', problem);
   });
   // The body is optional if all its fields are. PUT is excluded: without a body it would reset everything to its default.
   api.addHook('preValidation', (request, _reply, done) => {
@@ -237,7 +212,7 @@ function whyInvalid(text: string, error: Error): Error {
 function answerUnknownPaths(scope: Api, log: Log): void {
   scope.setNotFoundHandler((request, reply) => {
     const { method, caller } = request;
-    const path = request.url.split('?', 1)[0];
+    const path = requestPath(request);
     if (typeof caller === 'string')
       log.warn(
         { address: addressOf(request), method, path },

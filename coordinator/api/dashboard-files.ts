@@ -1,8 +1,10 @@
-// Reads the files of the dashboard once at the start. The API never opens a file by a name from a request.
+// Serves the files of the dashboard, which are read once at the start. The API never opens a file by a name from a request.
+
 import { createHash } from 'node:crypto';
 import { readdir, readFile } from 'node:fs/promises';
 import { extname, join } from 'node:path';
 import { MortarError, systemCodeOf } from '../../shared/lib/errors.ts';
+import type { Api } from './typed-instance.ts';
 
 const types: Readonly<Record<string, string>> = {
   '.html': 'text/html; charset=utf-8',
@@ -39,4 +41,16 @@ export async function readDashboard(directory: string): Promise<DashboardFile[]>
       return { path: name === 'index.html' ? '/' : `/${name}`, type, body, etag };
     }),
   );
+}
+
+/** The files need no token, because they are the same in every installation. The page asks for one when the API requires it. */
+export function addDashboardRoutes(api: Api, files: readonly DashboardFile[]): void {
+  for (const { path, type, body, etag } of files) {
+    api.get(path, { schema: { hide: true, operationId: 'getDashboard' } }, (request, reply) => {
+      // Browsers revalidate the files at each visit, and download them only after an update of Mortar.
+      void reply.headers({ 'cache-control': 'no-cache', etag });
+      if (request.headers['if-none-match'] === etag) return reply.code(304).send();
+      return reply.type(type).send(body);
+    });
+  }
 }

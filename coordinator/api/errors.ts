@@ -12,7 +12,6 @@ import { pathOf, valueAt } from '../../shared/lib/json-pointer.ts';
 import { describeAllowed, schemaAt } from '../../shared/lib/schema-shape.ts';
 import { OneOf } from '../../shared/model/schema.ts';
 import type { Log } from '../../shared/runtime/log.ts';
-import type { Answer } from '../loop/coordination.ts';
 import type { WarnOfUnreadable } from './limit-requests.ts';
 
 // TypeBox stops after eight errors by default, and each allowed value of an enumeration counts as one.
@@ -60,6 +59,7 @@ export const Problem = Type.Object({
 export type Problem = Static<typeof Problem>;
 
 type Extensions = Pick<Problem, 'errors' | 'reasons'>;
+type Described = Pick<Problem, 'code' | 'detail'> & Extensions;
 
 /** Time limit for a client to read the last response on a connection. */
 const closingMs = 1_000;
@@ -83,20 +83,20 @@ export function sendProblem(
   detail: string,
   extensions: Extensions = {},
 ): void {
-  const { status, title } = problemTable[code];
-  const instance = request.url.split('?', 1)[0] ?? '';
-  const problem: Problem = {
-    type: `urn:mortar:error:${code}`,
-    title,
-    status,
-    detail,
-    code,
-    instance,
-    ...extensions,
-  };
+  const problem: Problem = { ...problemOf(code, detail), instance: requestPath(request), ...extensions };
   // HTTP requires this header for a 401.
   if (code === 'unauthenticated') void reply.header('www-authenticate', 'Bearer');
-  void reply.code(status).type('application/problem+json').send(JSON.stringify(problem));
+  void reply.code(problem.status).type('application/problem+json').send(JSON.stringify(problem));
+}
+
+function problemOf(code: ErrorCode, detail: string): Problem {
+  const { status, title } = problemTable[code];
+  return { type: `urn:mortar:error:${code}`, title, status, detail, code };
+}
+
+/** Returns the URL of a request without its query. */
+export function requestPath({ url }: FastifyRequest): string {
+  return url.split('?', 1)[0] ?? '';
 }
 
 /** Responds to invalid HTTP on the raw socket, and closes it. */
@@ -109,16 +109,9 @@ export function answerClientError(
   const isLate = error.code === 'ERR_HTTP_REQUEST_TIMEOUT';
   warn(socket.remoteAddress, error.code, isLate ? 'request timed out' : 'refused an invalid HTTP request');
   const code = error.code === 'HPE_HEADER_OVERFLOW' ? 'too-large' : 'bad-input';
-  const { title } = problemTable[code];
   const status = isLate ? 408 : problemTable[code].status;
-  const problem: Problem = {
-    type: `urn:mortar:error:${code}`,
-    title,
-    status,
-    detail: isLate ? 'the request did not arrive in time' : 'invalid HTTP request',
-    code,
-  };
-  const body = JSON.stringify(problem);
+  const detail = isLate ? 'the request did not arrive in time' : 'invalid HTTP request';
+  const body = JSON.stringify({ ...problemOf(code, detail), status });
   const head = [
     `HTTP/1.1 ${status} ${STATUS_CODES[status]}`,
     'content-type: application/problem+json; charset=utf-8',
@@ -134,16 +127,13 @@ export function answerClientError(
 export class RefusedError extends MortarError {
   readonly reasons: readonly string[];
 
-  constructor(answer: Extract<Answer, { kind: 'refused' }>) {
-    super(answer.code, answer.reasons.join(' '));
-    this.reasons = answer.reasons;
+  constructor({ code, reasons }: { readonly code: ErrorCode; readonly reasons: readonly string[] }) {
+    super(code, reasons.join(' '));
+    this.reasons = reasons;
   }
 }
 
-function describe(
-  error: FastifyError,
-  request: FastifyRequest,
-): { code: ErrorCode; detail: string } & Extensions {
+function describe(error: FastifyError, request: FastifyRequest): Described {
   if (error instanceof RefusedError) {
     return { code: error.code, detail: error.message, reasons: [...error.reasons] };
   }
@@ -165,10 +155,7 @@ function describe(
   };
 }
 
-function describeValidation(
-  error: FastifyError,
-  request: FastifyRequest,
-): { code: ErrorCode; detail: string } & Extensions {
+function describeValidation(error: FastifyError, request: FastifyRequest): Described {
   const part = error.validationContext ?? 'body';
   const { schema = {} } = request.routeOptions;
   const [wrong] = error.validation ?? [];

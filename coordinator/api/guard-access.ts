@@ -1,5 +1,6 @@
 // Checks the role of callers and writes the audit log: all changes, and refused requests of known callers. Requests without a valid token
 // go to the log of the process instead, so unknown clients cannot fill the disk.
+
 import type { FastifyReply, FastifyRequest, preParsingHookHandler } from 'fastify';
 import { assert } from '../../shared/lib/assert.ts';
 import { describeError, MortarError } from '../../shared/lib/errors.ts';
@@ -7,6 +8,7 @@ import { type AccessRole, isAllowed } from '../../shared/model/access-roles.ts';
 import type { Log } from '../../shared/runtime/log.ts';
 import type { Audit } from '../store/audit.ts';
 import { addressOf, type Caller, type Recognise } from './callers.ts';
+import { requestPath } from './errors.ts';
 import { neededRoles } from './needed-roles.ts';
 import type { Api } from './typed-instance.ts';
 
@@ -65,7 +67,7 @@ export function guardAccess(api: Api, { recognise, audit, log, now }: AccessEdge
     const { name: who, role, address } = caller;
     const problem = reply.statusCode < 400 ? null : problemIn(payload);
     const operation = request.routeOptions.schema?.operationId ?? null;
-    const [path, status] = [pathOf(request), reply.statusCode];
+    const [path, status] = [requestPath(request), reply.statusCode];
     const changes = request.changes && [...request.changes];
     try {
       audit.append({ at: now(), who, role, address, operation, method, path, status, problem, changes });
@@ -88,7 +90,10 @@ function guardFor(neededRole: AccessRole, log: Log): preParsingHookHandler {
         : (['forbidden', whyForbidden(caller, neededRole)] as const);
     if (typeof caller === 'string' || caller.isAnonymous === true) {
       const address = addressOf(request);
-      log.warn({ address, method, path: pathOf(request), reason }, 'refused a request without a valid token');
+      log.warn(
+        { address, method, path: requestPath(request), reason },
+        'refused a request without a valid token',
+      );
     }
     throw new MortarError(code, reason);
   };
@@ -107,10 +112,6 @@ function howToGet(role: AccessRole): string {
 function isToBeKept({ method, isQuestion }: FastifyRequest, { statusCode }: FastifyReply): boolean {
   if (statusCode === 403) return true;
   return !isQuestion && !['GET', 'HEAD', 'OPTIONS'].includes(method);
-}
-
-function pathOf({ url }: FastifyRequest): string {
-  return url.split('?', 1)[0] ?? '';
 }
 
 /** Every refusal is a Problem in JSON. */

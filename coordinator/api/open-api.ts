@@ -10,9 +10,8 @@ import type { Store } from '../store/store.ts';
 import { type ApiOptions, buildApi } from './build-api.ts';
 import { recogniseByToken, recogniseLocal } from './callers.ts';
 import type { DashboardFile } from './dashboard-files.ts';
-import { followCertificate } from './follow-certificate.ts';
 import { listen, listenOnSocket } from './listen.ts';
-import { type PortCertificate, portCertificate, portUrl } from './port-certificate.ts';
+import { followCertificate, type PortCertificate, portCertificate, portUrl } from './port-certificate.ts';
 
 export interface ApiEdges {
   readonly coordination: Coordination;
@@ -42,13 +41,7 @@ export async function openApi(config: CoordinatorConfig['http'], edges: ApiEdges
     return edges.ownCertificate();
   });
   const url = portUrl(config, certificate);
-  let fingerprint = certificate?.fingerprint ?? null;
-  const port = {
-    url,
-    get fingerprint() {
-      return fingerprint;
-    },
-  };
+  const port = { url, fingerprint: certificate?.fingerprint ?? null };
   const access = { tokens: store.tokens, audit: store.audit, now: clock.now, port };
   const shared = { coordination, log, access, exposeProcess };
 
@@ -73,7 +66,7 @@ export async function openApi(config: CoordinatorConfig['http'], edges: ApiEdges
       show(newer) {
         if (api.server instanceof Server)
           api.server.setSecureContext({ cert: newer.certificatePem, key: newer.keyPem });
-        fingerprint = newer.fingerprint;
+        port.fingerprint = newer.fingerprint;
         edges.onCertificate(newer.certificatePem);
       },
     });

@@ -1,12 +1,17 @@
 // Chooses the certificate of the API port. The loopback uses plain HTTP; a port that other hosts can reach always uses TLS.
+
 import { X509Certificate } from 'node:crypto';
 import { hostname } from 'node:os';
 import { createSecureContext } from 'node:tls';
-import { MortarError } from '../../shared/lib/errors.ts';
+import { describeError, MortarError } from '../../shared/lib/errors.ts';
 import { parseFingerprint } from '../../shared/lib/fingerprint.ts';
-import { isLoopbackAddress } from '../../shared/lib/ip-address.ts';
+import { hostInUrl, isLoopbackAddress } from '../../shared/lib/ip-address.ts';
+import { minuteMs } from '../../shared/lib/time.ts';
+import type { Clock } from '../../shared/runtime/clock.ts';
 import { readTextFile } from '../../shared/runtime/files.ts';
 import { systemFilesystem } from '../../shared/runtime/filesystem.ts';
+import type { Log } from '../../shared/runtime/log.ts';
+import { createPeriodic, type Periodic } from '../../shared/runtime/periodic.ts';
 import type { Certificate } from '../certificate.ts';
 import type { CoordinatorConfig } from '../config.ts';
 
@@ -39,9 +44,42 @@ export async function portCertificate(
 /** Returns the URL that users on other hosts are most likely to need. */
 export function portUrl({ host, port }: Http, certificate: PortCertificate | null): string {
   const name = ['0.0.0.0', '::'].includes(host) ? hostname() : host;
-  return `${certificate === null ? 'http' : 'https'}://${name.includes(':') ? `[${name}]` : name}:${port}`;
+  return `${certificate === null ? 'http' : 'https'}://${hostInUrl(name)}:${port}`;
 }
 
 function readPem(path: string): Promise<string> {
   return readTextFile(systemFilesystem, path, { maxBytes: maxPemBytes });
+}
+
+/**
+ * Follows the renewals of the certificate of [http.tls] by other software. Calls `read` every minute, and `show` for each certificate that
+ * differs from `first` or the last one. An invalid certificate is logged once and ignored.
+ */
+export function followCertificate(edges: {
+  first: PortCertificate;
+  read: () => Promise<PortCertificate>;
+  show: (certificate: PortCertificate) => void;
+  clock: Clock;
+  log: Log;
+}): Periodic {
+  const { read, show, clock, log } = edges;
+  let shown = edges.first;
+  let told = '';
+  return createPeriodic({
+    clock,
+    periodMs: minuteMs,
+    async task() {
+      const found = await read();
+      told = '';
+      if (found.certificatePem === shown.certificatePem && found.keyPem === shown.keyPem) return;
+      show(found);
+      shown = found;
+      log.info({ fingerprint: found.fingerprint }, 'the API uses its new certificate');
+    },
+    onError(error) {
+      const problem = describeError(error);
+      if (problem !== told) log.warn({ problem }, 'invalid new certificate; the API keeps the old one');
+      told = problem;
+    },
+  });
 }

@@ -1,16 +1,25 @@
-// The declared cluster: the current declaration, a preview of changes, and an export of the actual state.
+// The declared cluster: the current declaration, a preview of changes, and an export of the actual state. Clients that cannot read or
+// write TOML, such as the dashboard, get and send cluster.toml as a text.
+
 import type { FastifyRequest } from 'fastify';
 import { type Static, Type } from 'typebox';
 import { Value } from 'typebox/value';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { declarationProblems } from '../../../shared/model/declaration-problems.ts';
 import { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
+import {
+  type ClusterToml,
+  parseClusterToml,
+  writeClusterToml,
+} from '../../../shared/runtime/cluster-toml.ts';
+import { ConfigError } from '../../../shared/runtime/config-file.ts';
 import { keyAt } from '../../../shared/runtime/config-problems.ts';
 import type { Coordination } from '../../loop/coordination.ts';
 import { RefusedError } from '../errors.ts';
 import { type Api, askerOf, routesOf, Strict } from '../typed-instance.ts';
 import { requireVersion, versionHeaders, withVersion } from '../versions.ts';
 import {
+  ClusterFileView,
   DeclarationPreviewView,
   DeclaredView,
   ExportView,
@@ -19,7 +28,7 @@ import {
 } from '../views/declaration-view.ts';
 
 /** Three times the size of a declaration with a thousand servers and ten thousand disks. */
-export const bodyLimit = 4 * 1024 * 1024;
+const bodyLimit = 4 * 1024 * 1024;
 
 const Removable = Type.String({
   pattern: '^[a-z0-9][a-z0-9.-]*(:/[^\\s]+)?$',
@@ -27,7 +36,7 @@ const Removable = Type.String({
   'x-kind': 'place',
 });
 /** Previously declared hosts that are missing now, and mounts as `machine:/place`. */
-export const Removals = Type.Array(Removable, { maxItems: 4_000, default: [] });
+const Removals = Type.Array(Removable, { maxItems: 4_000, default: [] });
 
 const Body = Strict({
   cluster: DeclaredCluster,
@@ -73,7 +82,7 @@ export function addDeclarationRoutes(api: Api, coordination: Coordination): void
         const reasons = answer.refusals.map(({ pointer, sentence }) =>
           pointer === null ? sentence : `${keyAt(pointer)}: ${sentence}`,
         );
-        throw new RefusedError({ kind: 'refused', code: 'conflict', reasons });
+        throw new RefusedError({ code: 'conflict', reasons });
       }
       request.changes = answer.changes.map(({ sentence }) => sentence);
       withVersion(reply, present());
@@ -101,6 +110,38 @@ export function addDeclarationRoutes(api: Api, coordination: Coordination): void
     isShared: true,
     handler: () => viewExport(coordination.snapshot()),
   });
+
+  routes.get('/v1/cluster/file', {
+    operationId: 'writeClusterFile',
+    summary: 'Get the text of a cluster.toml that declares the existing cluster',
+    response: { 200: Type.Object({ text: Type.String() }) },
+    isShared: true,
+    handler() {
+      const { cluster, omissions } = viewExport(coordination.snapshot());
+      return { text: writeClusterToml(cluster, omissions) };
+    },
+  });
+
+  routes.post('/v1/cluster/file', {
+    operationId: 'readClusterFile',
+    summary:
+      'Read the text of a cluster.toml, and preview its changes, or why it would be refused. Changes nothing. Errors have line and column',
+    body: Strict({ text: Type.String({ minLength: 1 }), remove: Type.Optional(Removals) }),
+    response: { 200: ClusterFileView },
+    bodyLimit,
+    handler(request) {
+      request.isQuestion = true;
+      const { text, remove = [] } = request.body;
+      const { cluster, warning, locate } = parse(text);
+      const preview = viewDeclarationPreview(coordination.previewDeclaration({ cluster, remove }));
+      const refusals = preview.refusals.map(({ pointer, sentence, ...rest }) => ({
+        pointer,
+        ...rest,
+        sentence: pointer === null ? sentence : locate({ pointer, sentence }),
+      }));
+      return { cluster, preview: { ...preview, refusals }, ...(warning !== null && { warning }) };
+    },
+  });
 }
 
 function checked(body: Static<typeof Body>): Static<typeof Body> {
@@ -108,4 +149,14 @@ function checked(body: Static<typeof Body>): Static<typeof Body> {
   if (problems.length === 0) return body;
   const sentences = problems.map(({ pointer, sentence }) => `${keyAt(pointer)}: ${sentence}`);
   throw new MortarError('bad-input', sentences.slice(0, 20).join('; '));
+}
+
+/** An invalid file is the caller's mistake, with a reason for each problem. */
+function parse(text: string): ClusterToml {
+  try {
+    return parseClusterToml('cluster.toml', text);
+  } catch (error) {
+    if (!(error instanceof ConfigError)) throw error;
+    throw new RefusedError({ code: 'bad-input', reasons: error.problems });
+  }
 }

@@ -2,7 +2,7 @@
 // useless.
 import { Type } from 'typebox';
 import { MortarError } from '../../../shared/lib/errors.ts';
-import { dayMs } from '../../../shared/lib/time.ts';
+import { dayMs, minuteMs } from '../../../shared/lib/time.ts';
 import { VolumeName } from '../../../shared/model/names.ts';
 import { quotaKey, type SubvolumeKey, subvolumeKey } from '../../core/cluster/subvolume-key.ts';
 import type { Sample } from '../../core/forecast/sample.ts';
@@ -19,7 +19,6 @@ import {
 import { ForecastView, HistoryView, pointsPerStep, viewForecast } from '../views/forecast-view.ts';
 import { findVolume } from './volumes.ts';
 
-const minuteMs = 60_000;
 /** Per subvolume. More than a screen has columns. */
 const mostPoints = 1000;
 /** Per response, about 2 MB of JSON. */

@@ -1,15 +1,15 @@
 // Maintenance of servers: whether a server can go offline, and the current maintenance.
+
 import { Type } from 'typebox';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { hourMs } from '../../../shared/lib/time.ts';
 import { Maintenance } from '../../../shared/model/maintenance.ts';
 import { ServerName } from '../../../shared/model/names.ts';
 import { Nullable } from '../../../shared/model/schema.ts';
-import { serverNamed } from '../../core/cluster/cluster.ts';
-import { noSuchServer } from '../../core/cluster/unknown-names.ts';
 import type { Coordination } from '../../loop/coordination.ts';
 import { type Api, askerOf, routesOf, Strict } from '../typed-instance.ts';
 import { MaintenanceView, OutageView, viewMaintenance, viewOutage } from '../views/maintenance-view.ts';
+import { findServer } from './servers.ts';
 
 /** Enough for an update with a restart and the heals after it. */
 const usualLimitMs = 4 * hourMs;
@@ -28,10 +28,8 @@ export function addMaintenanceRoutes(api: Api, coordination: Coordination): void
     response: { 200: OutageView },
     isShared: true,
     handler({ params: { name } }) {
-      const { state, cluster } = coordination.snapshot();
-      if (serverNamed(cluster, name) === undefined)
-        throw new MortarError('not-found', noSuchServer({ cluster, state }, name));
-      return viewOutage(state, cluster, name);
+      const snapshot = coordination.snapshot();
+      return viewOutage(snapshot.state, snapshot.cluster, findServer(snapshot, name).name);
     },
   });
 

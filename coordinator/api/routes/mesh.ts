@@ -1,12 +1,12 @@
 // Connectivity between servers, from the probes of all agents.
+
 import { Type } from 'typebox';
-import { MortarError } from '../../../shared/lib/errors.ts';
 import { ServerName } from '../../../shared/model/names.ts';
-import { noSuchServer } from '../../core/cluster/unknown-names.ts';
 import type { Coordination } from '../../loop/coordination.ts';
 import { type Api, routesOf, Strict } from '../typed-instance.ts';
 import { MeshView, viewConclusions, viewObservers } from '../views/mesh-view.ts';
 import { nameKey, pageQuery, paginate } from '../views/page.ts';
+import { findServer } from './servers.ts';
 
 export function addMeshRoutes(api: Api, coordination: Coordination): void {
   const routes = routesOf(api, 'servers');
@@ -22,10 +22,9 @@ export function addMeshRoutes(api: Api, coordination: Coordination): void {
     response: { 200: MeshView },
     isShared: true,
     handler({ query }) {
-      const { cluster, state } = coordination.snapshot();
-      const about = query.server;
-      if (about !== undefined && !cluster.servers.some(({ name }) => name === about))
-        throw new MortarError('not-found', noSuchServer({ cluster, state }, about));
+      const snapshot = coordination.snapshot();
+      const { cluster } = snapshot;
+      const about = query.server && findServer(snapshot, query.server).name;
       const rows = viewObservers(cluster, { about, onlyTrouble: query.trouble === true });
       return {
         ...viewConclusions(cluster, about),

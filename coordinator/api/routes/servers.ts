@@ -7,7 +7,7 @@ import { type ClusterServer, serverNamed } from '../../core/cluster/cluster.ts';
 import { type ServerSpace, spaceOn } from '../../core/cluster/server-space.ts';
 import { noSuchServer } from '../../core/cluster/unknown-names.ts';
 import { noTrouble, type Trouble, troubleByServer } from '../../core/health/trouble-by-server.ts';
-import type { Coordination } from '../../loop/coordination.ts';
+import type { Coordination, Snapshot } from '../../loop/coordination.ts';
 import { foundBy } from '../known-names.ts';
 import { type Api, askerOf, routesOf, Strict } from '../typed-instance.ts';
 import { isLike, keyOfParts, nameKey, Page, pageQuery, paginate, searchText } from '../views/page.ts';
@@ -66,8 +66,7 @@ export function addServerRoutes(api: Api, coordination: Coordination): void {
     isShared: true,
     handler({ params }) {
       const snapshot = coordination.snapshot();
-      const server = serverNamed(snapshot.cluster, params.name);
-      if (server === undefined) throw new MortarError('not-found', noSuchServer(snapshot, params.name));
+      const server = findServer(snapshot, params.name);
       return viewServer(server, snapshot, troubleByServer(snapshot.findings).get(params.name));
     },
   });
@@ -99,4 +98,11 @@ function rankOf(
   if (order === 'fullest') return free;
   if (order !== 'worst') return '';
   return `${isFresh ? 'heard' : ''} ${digits(1e8 - critical)} ${digits(1e8 - warning)} ${free}`;
+}
+
+/** Returns the server called `name`. Throws MortarError('not-found') if it has not reported. */
+export function findServer(snapshot: Snapshot, name: ServerName): ClusterServer {
+  const server = serverNamed(snapshot.cluster, name);
+  if (server === undefined) throw new MortarError('not-found', noSuchServer(snapshot, name));
+  return server;
 }

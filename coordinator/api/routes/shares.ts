@@ -1,15 +1,18 @@
-// Shares: directories of volumes with a size and a list of clients.
+// Shares: directories of volumes with a size and a list of clients, and their keys for S3 and Swift.
+
+import { randomBytes } from 'node:crypto';
 import { Type } from 'typebox';
 import { didYouMean } from '../../../shared/lib/did-you-mean.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { VolumeName } from '../../../shared/model/names.ts';
-import { mostShareClients, Share, ShareName } from '../../../shared/model/share.ts';
+import { mostShareClients, Share, ShareKey, ShareName } from '../../../shared/model/share.ts';
 import type { ShareChange } from '../../core/declared/change-shares.ts';
 import type { Coordination } from '../../loop/coordination.ts';
 import { RefusedError } from '../errors.ts';
 import { foundBy } from '../known-names.ts';
-import { type Api, askerOf, routesOf, Strict } from '../typed-instance.ts';
+import { type Access, type Api, askerOf, routesOf, Strict } from '../typed-instance.ts';
 import { Page, pageQuery, paginate } from '../views/page.ts';
+import { NewShareKeyView, viewNewKey } from '../views/s3-view.ts';
 import { ShareView, viewShares } from '../views/share-view.ts';
 
 const params = Strict({ name: ShareName });
@@ -26,14 +29,9 @@ const s3 = Type.Boolean({
   description: 'Whether it also has objects for S3 and Swift. Cannot change later.',
 });
 
-/** Changes a share, or throws why that is refused. */
-export function changeShare(coordination: Coordination, wanted: ShareChange, who: string): void {
-  const changed = coordination.changeShare(wanted, who);
-  if (!changed.ok)
-    throw new RefusedError({ kind: 'refused', code: changed.code, reasons: [changed.sentence] });
-}
+const { name: KeyName } = ShareKey.properties;
 
-export function addShareRoutes(api: Api, coordination: Coordination): void {
+export function addShareRoutes(api: Api, coordination: Coordination, { now }: Access): void {
   const routes = routesOf(api, 'shares');
 
   function find(name: string): ShareView {
@@ -44,7 +42,11 @@ export function addShareRoutes(api: Api, coordination: Coordination): void {
     throw new MortarError('not-found', `there is no share ${name}${didYouMean(name, names)}`);
   }
 
-  const change = (wanted: ShareChange, who: string) => changeShare(coordination, wanted, who);
+  /** Changes a share, or throws why that is refused. */
+  function change(wanted: ShareChange, who: string): void {
+    const changed = coordination.changeShare(wanted, who);
+    if (!changed.ok) throw new RefusedError({ code: changed.code, reasons: [changed.sentence] });
+  }
 
   routes.get('/v1/shares', {
     operationId: 'listShares',
@@ -89,16 +91,8 @@ export function addShareRoutes(api: Api, coordination: Coordination): void {
     }),
     response: { 201: ShareView },
     handler(request, reply) {
-      const {
-        sizeBytes: size,
-        useFiles = false,
-        allow: clients = [],
-        nfs: isExported = false,
-        s3: hasObjects = false,
-        ...of
-      } = request.body;
-      const keys = hasObjects ? { keys: [] } : {};
-      const share = { ...of, size, allow: clients, nfs: isExported, ...keys };
+      const { name, volume, sizeBytes, allow = [], nfs = false, s3 = false, useFiles = false } = request.body;
+      const share = { name, volume, size: sizeBytes, allow, nfs, ...(s3 && { keys: [] }) };
       change({ kind: 'create', share, mayHaveFiles: useFiles }, askerOf(request));
       void reply.code(201).header('location', `/v1/shares/${share.name}`);
       return find(share.name);
@@ -136,6 +130,42 @@ export function addShareRoutes(api: Api, coordination: Coordination): void {
       const deletesFiles = request.body.deleteFiles === true;
       change({ kind: 'delete', name: share.name, deletesFiles }, askerOf(request));
       return share;
+    },
+  });
+
+  routes.post('/v1/shares/:name/keys', {
+    operationId: 'createShareKey',
+    summary: 'Create a key for S3 and Swift clients. Its secret is only in this response',
+    params: Strict({ name: ShareName }),
+    body: Strict({ name: Type.Optional(KeyName) }),
+    response: { 201: NewShareKeyView },
+    handler(request, reply) {
+      const { name } = request.params;
+      const key: ShareKey = {
+        name: request.body.name ?? randomBytes(4).toString('hex'),
+        secret: randomBytes(30).toString('base64url'),
+        createdAt: now(),
+        createdBy: askerOf(request),
+      };
+      const snapshot = coordination.snapshot();
+      const share = snapshot.state.shares.find((each) => each.name === name);
+      const made = share?.keys === undefined ? null : viewNewKey(snapshot, share, key);
+      if (typeof made === 'string') throw new MortarError('conflict', made);
+      change({ kind: 'add-key', name, key }, askerOf(request));
+      void reply.code(201);
+      return made as NewShareKeyView;
+    },
+  });
+
+  routes.delete('/v1/shares/:name/keys/:key', {
+    operationId: 'revokeShareKey',
+    summary: 'Revoke a key of S3 and Swift clients, with effect within seconds',
+    params: Strict({ name: ShareName, key: KeyName }),
+    response: { 200: ShareView },
+    handler(request) {
+      const { name, key } = request.params;
+      change({ kind: 'revoke-key', name, key }, askerOf(request));
+      return find(name);
     },
   });
 }

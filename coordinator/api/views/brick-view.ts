@@ -5,7 +5,7 @@ import { BrickWalk } from '../../../shared/model/brick-walk.ts';
 import { ServerName, VolumeName } from '../../../shared/model/names.ts';
 import { Nullable } from '../../../shared/model/schema.ts';
 import { VolumeBrick } from '../../../shared/model/volume.ts';
-import type { ClusterBrick, ClusterVolume, Subvolume } from '../../core/cluster/cluster.ts';
+import type { ClusterVolume, Subvolume } from '../../core/cluster/cluster.ts';
 import { Amount, Count } from './page.ts';
 
 const { pid, port, mountPoint, hasVolumeId, pendingHeals } = Brick.properties;
@@ -45,15 +45,9 @@ export function viewBricks(volume: ClusterVolume): BrickView[] {
 
 /** Returns the bricks of one subvolume in Gluster's order. */
 export function viewBricksOf({ volume }: ClusterVolume, subvolume: Subvolume): BrickView[] {
-  return subvolume.bricks.map((brick) => ({
+  return subvolume.bricks.map(({ brick, server, seen, isUp, sizeBytes, freeBytes, inodesFree }) => ({
     volume: volume.name,
     subvolume: subvolume.index,
-    ...viewBrick(brick),
-  }));
-}
-
-function viewBrick({ brick, server, seen, isUp, sizeBytes, freeBytes, inodesFree }: ClusterBrick) {
-  return {
     host: brick.host,
     path: brick.path,
     isArbiter: brick.isArbiter,
@@ -70,5 +64,5 @@ function viewBrick({ brick, server, seen, isUp, sizeBytes, freeBytes, inodesFree
     sizeBytes,
     freeBytes,
     inodesFree,
-  };
+  }));
 }

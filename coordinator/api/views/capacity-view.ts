@@ -11,7 +11,6 @@ import type { Sample } from '../../core/forecast/sample.ts';
 import { trendOf, usefulHistoryMs } from '../../core/forecast/trend.ts';
 import type { Snapshot } from '../../loop/coordination.ts';
 import { Amount, Count } from './page.ts';
-import { sumHistories } from './sum-histories.ts';
 
 /** A chart shows no more points. */
 export const capacityPoints = 180;
@@ -122,4 +121,47 @@ function rateOf({ histories }: State, subvolumes: readonly PresentUse[]): Capaci
   );
   const [least, most] = [Math.min(...rates), Math.max(...rates)];
   return { least, likely: (least + most) / 2, most };
+}
+
+interface Sums {
+  readonly used: Float64Array;
+  readonly size: Float64Array;
+}
+
+/**
+ * Returns the sum of `histories` for each of the `count` hours before `now`, oldest first, from the first hour with a sample. Each history
+ * counts from its first sample. In a gap, the last value counts: a server that does not report still holds its data.
+ */
+function sumHistories(histories: readonly (readonly Sample[])[], now: number, count: number): Sample[] {
+  const sums = { used: new Float64Array(count), size: new Float64Array(count) };
+  const firstHour = Math.floor(now / hourMs) - count;
+  const starts = histories.map((hours) => addHours(sums, hours, firstHour));
+  const start = starts.reduce((least, each) => Math.min(least, each), count);
+  return Array.from(sums.used.subarray(start), (usedBytes, index) => ({
+    at: (firstHour + start + index) * hourMs + hourMs / 2,
+    usedBytes,
+    sizeBytes: sums.size[start + index] ?? 0,
+  }));
+}
+
+/** Adds one history. Returns the index of its first hour, or the number of hours if it has none. */
+function addHours({ used, size }: Sums, hours: readonly Sample[], firstHour: number): number {
+  const [first] = hours;
+  if (first === undefined) return used.length;
+  const indexOf = ({ at }: Sample) => Math.floor(at / hourMs) - firstHour;
+  const start = Math.min(used.length, Math.max(0, indexOf(first)));
+  let last = first;
+  let next = start;
+  const fillUntil = (end: number) => {
+    for (; next < end; next += 1) {
+      used[next] = (used[next] ?? 0) + last.usedBytes;
+      size[next] = (size[next] ?? 0) + last.sizeBytes;
+    }
+  };
+  for (const sample of hours) {
+    fillUntil(Math.min(used.length, indexOf(sample)));
+    last = sample;
+  }
+  fillUntil(used.length);
+  return start;
 }

@@ -61,7 +61,7 @@ export function summarizeConfiguration(
   return {
     server: known.server,
     generation: known.generation,
-    ...comingAlong(server, known, state, cluster),
+    ...viewProgress(server, known, state, cluster),
     parts: partKinds.flatMap((kind) => {
       const part = taken?.parts[kind];
       return part === undefined ? [] : [{ kind, state: part.state }];
@@ -69,7 +69,7 @@ export function summarizeConfiguration(
   };
 }
 
-function comingAlong(
+function viewProgress(
   server: ClusterServer | undefined,
   known: ServerConfiguration | undefined,
   state: State,
@@ -107,7 +107,7 @@ export function viewConfiguration(
             content: shownContent(wantedContent(state, name, mountableVolumes(cluster)).content),
           },
     taken: seen(server?.state.report.sections.configuration),
-    ...comingAlong(server, known, state, cluster),
+    ...viewProgress(server, known, state, cluster),
     differences: compareWithReality(state, cluster, findings).filter(
       ({ subject }) => subject === name || subject.startsWith(`${name}/`),
     ),

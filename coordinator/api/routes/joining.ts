@@ -1,4 +1,4 @@
-// Join tokens: permissions for servers to become members.
+// How servers become members: join tokens, and the configuration with which an existing nats-server admits them.
 import { Type } from 'typebox';
 import { longestTtlSeconds } from '../../../shared/model/access-roles.ts';
 import { ServerName } from '../../../shared/model/names.ts';
@@ -6,7 +6,7 @@ import type { Coordination } from '../../loop/coordination.ts';
 import { type Api, askerOf, routesOf, Strict } from '../typed-instance.ts';
 import { JoinTokenView, NewJoinTokenView, viewJoinToken } from '../views/join-token-view.ts';
 
-export function addJoinTokenRoutes(api: Api, { membership }: Coordination): void {
+export function addJoiningRoutes(api: Api, { membership }: Coordination): void {
   const routes = routesOf(api, 'servers');
 
   routes.get('/v1/join-tokens', {
@@ -51,5 +51,13 @@ export function addJoinTokenRoutes(api: Api, { membership }: Coordination): void
       membership.revokeToken(request.params.id, askerOf(request));
       return { id: request.params.id };
     },
+  });
+
+  // The lines contain no secrets, only public keys.
+  routes.get('/v1/nats-config', {
+    operationId: 'getNatsConfig',
+    summary: 'Get the configuration with which an existing nats-server admits only members',
+    response: { 200: Strict({ text: Type.String() }) },
+    handler: async () => ({ text: await membership.natsConfig() }),
   });
 }

@@ -1,14 +1,21 @@
-// API tokens and their roles.
+// Access to the API: tokens and their roles, the role of the caller, and the audit log of requested changes.
+
 import { Type } from 'typebox';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { accessRoles, mostLifeSeconds } from '../../../shared/model/access-roles.ts';
 import { OneOf } from '../../../shared/model/schema.ts';
 import type { Coordination } from '../../loop/coordination.ts';
+import type { AuditEntry } from '../../store/audit.ts';
 import { makeTokenText } from '../bearer-tokens.ts';
-import { type Access, type Api, askerOf, routesOf, Strict } from '../typed-instance.ts';
+import { readLog } from '../read-log.ts';
+import { type Access, type Api, askerOf, callerOf, routesOf, Strict } from '../typed-instance.ts';
+import { AuditView } from '../views/audit-view.ts';
+import { CallerView } from '../views/caller-view.ts';
+import { isLike, pageQuery, writeCursor } from '../views/page.ts';
 import { NewTokenView, TokenId, TokenName, TokenView, viewToken } from '../views/token-view.ts';
+import { journalPage, timeQuery } from './journal.ts';
 
-export function addTokenRoutes(api: Api, _: Coordination, { tokens, now, port }: Access): void {
+export function addAccessRoutes(api: Api, _: Coordination, { tokens, audit, now, port }: Access): void {
   const routes = routesOf(api, 'access');
 
   routes.get('/v1/tokens', {
@@ -48,6 +55,40 @@ export function addTokenRoutes(api: Api, _: Coordination, { tokens, now, port }:
       const token = tokens.remove(id);
       if (token === null) throw new MortarError('not-found', `unknown token ${id}`);
       return viewToken(token);
+    },
+  });
+
+  routes.get('/v1/caller', {
+    operationId: 'getCaller',
+    summary: 'Get the name and role of the caller',
+    response: { 200: CallerView },
+    handler(request) {
+      const { name, role } = callerOf(request);
+      return { name, role };
+    },
+  });
+
+  routes.get('/v1/audit', {
+    operationId: 'readAudit',
+    summary: 'List requested changes with caller and result, newest first',
+    querystring: Strict({
+      ...pageQuery,
+      ...timeQuery,
+      who: Type.Optional(
+        Type.String({ maxLength: 255, description: 'Only callers with this text in the name.' }),
+      ),
+      path: Type.Optional(Type.String({ maxLength: 255, description: 'Only paths that contain this text.' })),
+    }),
+    response: { 200: AuditView },
+    async handler({ query }) {
+      const { since, until, who, path } = query;
+      const page = journalPage(query);
+      const { items, next } = await readLog(audit.page, page, {
+        ...(since && { since }),
+        ...(until && { until }),
+        isWanted: (entry: AuditEntry) => isLike(entry.who, who) && isLike(entry.path, path),
+      });
+      return { items, next: next === null ? null : writeCursor(String(next)) };
     },
   });
 }
