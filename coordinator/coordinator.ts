@@ -42,7 +42,7 @@ import { createReportKeeper } from './loop/report-keeper.ts';
 import { createSampleHistory } from './loop/sample-history.ts';
 import { watchClock } from './loop/watch-clock.ts';
 import { createSelfWatch } from './loop/watch-itself.ts';
-import type { Store } from './store/store.ts';
+import type { Store } from './store/open-store.ts';
 
 /** How often changed reports and the start times of findings are written to the cache. */
 const saveCacheEveryMs = 1_000;

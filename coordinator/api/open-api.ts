@@ -6,7 +6,7 @@ import type { Log } from '../../shared/runtime/log.ts';
 import type { ReleaseStack } from '../../shared/runtime/release-stack.ts';
 import type { CoordinatorConfig } from '../config.ts';
 import type { Coordination } from '../loop/coordination.ts';
-import type { Store } from '../store/store.ts';
+import type { Store } from '../store/open-store.ts';
 import { type ApiOptions, buildApi } from './build-api.ts';
 import { recogniseByToken, recogniseLocal } from './callers.ts';
 import type { DashboardFile } from './dashboard-files.ts';

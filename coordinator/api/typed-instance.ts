@@ -14,7 +14,7 @@ import type {
 } from 'fastify';
 import { type TProperties, Type } from 'typebox';
 import { assert } from '../../shared/lib/assert.ts';
-import type { Store } from '../store/store.ts';
+import type { Store } from '../store/open-store.ts';
 import { type Caller, describeCaller } from './callers.ts';
 
 export type Api = FastifyInstance<

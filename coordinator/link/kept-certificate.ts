@@ -6,7 +6,7 @@ import { Type } from 'typebox';
 import { writeFileDurably } from '../../shared/runtime/files.ts';
 import { systemFilesystem } from '../../shared/runtime/filesystem.ts';
 import { type Certificate, ownCertificate } from '../certificate.ts';
-import type { Store } from '../store/store.ts';
+import type { Store } from '../store/open-store.ts';
 import { readerOf } from '../store/stored-json.ts';
 
 const readKept = readerOf(Type.Object({ certificatePem: Type.String(), keyPem: Type.String() }));

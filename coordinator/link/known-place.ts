@@ -6,7 +6,7 @@ import { type Static, Type } from 'typebox';
 import { normalizeAddress } from '../../shared/lib/ip-address.ts';
 import { defaultJoinPort, Place } from '../../shared/protocol/joining.ts';
 import type { CoordinatorConfig } from '../config.ts';
-import type { Store } from '../store/store.ts';
+import type { Store } from '../store/open-store.ts';
 import { rowReaderOf } from '../store/stored-json.ts';
 
 /** Not the usual port 4222 of NATS: Debian's package starts an unprotected service there. */

@@ -9,7 +9,7 @@ import type { Certificate } from '../certificate.ts';
 import type { CoordinatorConfig } from '../config.ts';
 import { revokedAt } from '../core/membership/admit-member.ts';
 import type { Authority } from '../loop/membership.ts';
-import type { Store } from '../store/store.ts';
+import type { Store } from '../store/open-store.ts';
 import { readerOf } from '../store/stored-json.ts';
 import { announceOnceAdded } from './announce-address.ts';
 import { BusKeys, createBusAuthority, createBusKeys, tlsLine } from './bus-authority.ts';

@@ -9,7 +9,7 @@ import type { Clock, Timer } from '../../shared/runtime/clock.ts';
 import type { Log } from '../../shared/runtime/log.ts';
 import type { Reconciliation } from '../core/cluster/state.ts';
 import { reconcile } from '../core/reconcile.ts';
-import type { Store } from '../store/store.ts';
+import type { Store } from '../store/open-store.ts';
 import { journalEntries } from './journal-entries.ts';
 import type { LiveState } from './live-state.ts';
 

@@ -4,7 +4,7 @@ import { dayMs, hourMs } from '../../shared/lib/time.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';
 import type { Log } from '../../shared/runtime/log.ts';
 import { createPeriodic, type Periodic } from '../../shared/runtime/periodic.ts';
-import type { Store } from '../store/store.ts';
+import type { Store } from '../store/open-store.ts';
 
 /** How often to check whether a backup is due, and when to retry a failed one. */
 const lookEveryMs = hourMs;

@@ -28,7 +28,7 @@ import { refusedDisks } from '../core/declared/refuse-disks.ts';
 import { findShutOut } from '../core/declared/shut-out.ts';
 import { proposePlan } from '../core/plans/propose-plan.ts';
 import { viewCluster } from '../core/view/view-cluster.ts';
-import type { Store } from '../store/store.ts';
+import type { Store } from '../store/open-store.ts';
 import type { Activation } from './activate.ts';
 import type { Coordination, DeclarationPreview, DeclarationRequest } from './coordination.ts';
 import { entryOfPolicy } from './journal-entries.ts';

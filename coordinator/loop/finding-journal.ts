@@ -9,7 +9,8 @@ import { atTime } from '../core/cluster/wording.ts';
 import { hasLasted } from '../core/health/follow-findings.ts';
 import { serverIn } from '../core/health/trouble-by-server.ts';
 import { concludedIn, newNotifications, type ToldMatters } from '../core/notifications/new-notifications.ts';
-import type { JournalEntry, Store } from '../store/store.ts';
+import type { Store } from '../store/open-store.ts';
+import type { JournalEntry } from '../store/store.ts';
 import type { Snapshot } from './coordination.ts';
 
 /** Earlier than notifications report it: the newest entries should not look like current problems for long. */

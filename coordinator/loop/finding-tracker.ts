@@ -8,7 +8,8 @@ import type { Clock } from '../../shared/runtime/clock.ts';
 import { atTime } from '../core/cluster/wording.ts';
 import { findingId, followFindings, type KnownFindings } from '../core/health/follow-findings.ts';
 import { listFindings } from '../core/health/list-findings.ts';
-import type { JournalEntry, Store } from '../store/store.ts';
+import type { Store } from '../store/open-store.ts';
+import type { JournalEntry } from '../store/store.ts';
 
 /** More than operators can keep track of. */
 const mostMutes = 1_000;

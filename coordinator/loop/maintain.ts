@@ -9,7 +9,7 @@ import { serverNamed } from '../core/cluster/cluster.ts';
 import { noSuchServer } from '../core/cluster/unknown-names.ts';
 import { beginMaintenance, withoutMaintenance } from '../core/maintenance/follow-maintenance.ts';
 import { viewCluster } from '../core/view/view-cluster.ts';
-import type { Store } from '../store/store.ts';
+import type { Store } from '../store/open-store.ts';
 import type { Activation } from './activate.ts';
 import type { LiveState } from './live-state.ts';
 

@@ -26,7 +26,8 @@ import {
   revokedAt,
   whyNotJoined,
 } from '../core/membership/admit-member.ts';
-import type { JournalEntry, Store } from '../store/store.ts';
+import type { Store } from '../store/open-store.ts';
+import type { JournalEntry } from '../store/store.ts';
 
 /** Tokens are valid for hours; this many at once indicate a script error. */
 const mostTokens = 1_000;

@@ -12,7 +12,8 @@ import type { Clock } from '../../shared/runtime/clock.ts';
 import type { DroppedMessages } from '../../shared/runtime/dropped-messages.ts';
 import type { State } from '../core/cluster/state.ts';
 import { epochOf } from '../core/execution/step-progress.ts';
-import type { JournalEntry, Store } from '../store/store.ts';
+import type { Store } from '../store/open-store.ts';
+import type { JournalEntry } from '../store/store.ts';
 import type { LiveState } from './live-state.ts';
 
 /**

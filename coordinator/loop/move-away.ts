@@ -3,7 +3,7 @@ import type { ServerName } from '../../shared/model/names.ts';
 import type { Place } from '../../shared/protocol/joining.ts';
 import { type Clock, wait } from '../../shared/runtime/clock.ts';
 import { viewCluster } from '../core/view/view-cluster.ts';
-import type { Store } from '../store/store.ts';
+import type { Store } from '../store/open-store.ts';
 import type { LiveState } from './live-state.ts';
 import type { Authority } from './membership.ts';
 

@@ -15,7 +15,7 @@ import {
   type ToldMatters,
 } from '../core/notifications/new-notifications.ts';
 import { createTarget, type TargetSettings } from '../notify/target-settings.ts';
-import type { Store } from '../store/store.ts';
+import type { Store } from '../store/open-store.ts';
 import { createDeliveryLine, type DeliveryLine, type Target } from './delivery-line.ts';
 import { type OwnTargets, ownTargetsIn } from './own-targets.ts';
 

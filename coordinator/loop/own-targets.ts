@@ -5,7 +5,7 @@ import { describeError, MortarError } from '../../shared/lib/errors.ts';
 import { keepFitting } from '../../shared/model/keep-fitting.ts';
 import type { LeftOut } from '../core/cluster/own-condition.ts';
 import { TargetSettings } from '../notify/target-settings.ts';
-import type { Store } from '../store/store.ts';
+import type { Store } from '../store/open-store.ts';
 import { rowReaderOf } from '../store/stored-json.ts';
 
 const key = 'notification-targets';

@@ -3,7 +3,8 @@
 // waited longest first. Agents resend within 30 s what a crash loses.
 import type { ServerName } from '../../shared/model/names.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';
-import type { Store, StoredReport } from '../store/store.ts';
+import type { Store } from '../store/open-store.ts';
+import type { StoredReport } from '../store/store.ts';
 import type { LiveState } from './live-state.ts';
 
 /** The time limit for one write, ms. It is enough for all reports of a pool with some hundred servers. */

@@ -8,7 +8,7 @@ import { addSample, type History, historyFrom, mostHours, noHistory } from '../c
 import { usefulHistoryMs } from '../core/forecast/trend.ts';
 import { goneSubvolumes, takeSamples } from '../core/growth/take-samples.ts';
 import { viewCluster } from '../core/view/view-cluster.ts';
-import type { Store } from '../store/store.ts';
+import type { Store } from '../store/open-store.ts';
 
 /** The limit for each sample, because deleting a year of one subvolume takes the store some ms. */
 const mostForgotten = 200;

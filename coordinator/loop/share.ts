@@ -4,7 +4,7 @@ import type { Share } from '../../shared/model/share.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';
 import { type ChangedShares, changeShares, type ShareChange } from '../core/declared/change-shares.ts';
 import { viewCluster } from '../core/view/view-cluster.ts';
-import type { Store } from '../store/store.ts';
+import type { Store } from '../store/open-store.ts';
 import type { Activation } from './activate.ts';
 import type { LiveState } from './live-state.ts';
 

@@ -7,7 +7,7 @@ import type { Log } from '../../shared/runtime/log.ts';
 import { createPeriodic } from '../../shared/runtime/periodic.ts';
 import type { ReleaseStack } from '../../shared/runtime/release-stack.ts';
 import type { OwnCondition, OwnDisk } from '../core/cluster/own-condition.ts';
-import type { Store } from '../store/store.ts';
+import type { Store } from '../store/open-store.ts';
 
 /** Frequent enough to notice a disk that fills within minutes, and rare enough not to wear it out with syncs. */
 const lookEveryMs = 15_000;
@@ -25,7 +25,7 @@ export interface SelfWatch {
 /** Creates the monitor; `leftOut` returns the stored values that this version cannot read. */
 export function createSelfWatch(edges: {
   bus: Pick<Bus, 'isConnected' | 'onStatus'>;
-  store: Pick<Store, 'failure' | 'cacheProblem' | 'lookAtDisk'>;
+  store: Pick<Store, 'failure' | 'cacheProblem' | 'probeDisk'>;
   clock: Clock;
   log: Log;
   leftOut: () => OwnCondition['leftOut'];
@@ -83,7 +83,7 @@ export function createSelfWatch(edges: {
         async task() {
           beganAt = clock.now();
           try {
-            disk = await store.lookAtDisk();
+            disk = await store.probeDisk();
             lookedAt = clock.now();
           } finally {
             beganAt = null;

@@ -43,14 +43,9 @@ export interface AuditPage {
   readonly next: number | null;
 }
 
-export interface Audit {
-  append(entry: AuditEntry): void;
-  /** At most `limit` entries, starting at `next` of the previous page, or at the newest. */
-  page(query: { readonly limit: number; readonly from: number | null }): AuditPage;
-}
+export type Audit = ReturnType<typeof auditIn>;
 
-/** The audit log in `database`. */
-export function auditIn(database: Database): Audit {
+export function auditIn(database: Database) {
   const prune = pruningOf(database, 'audit');
   const insert = database.prepare(
     `INSERT INTO audit (at, who, role, address, operation, method, path, status, problem, changes)
@@ -60,18 +55,18 @@ export function auditIn(database: Database): Audit {
     'SELECT * FROM audit WHERE sequence < ? ORDER BY sequence DESC LIMIT ?',
   );
   const append = database.transaction((entry: AuditEntry) => {
-    const [path, problem] = [entry.path.slice(0, maxTextLength), entry.problem?.slice(0, maxTextLength)];
     const { lastInsertRowid } = insert.run({
-      ...{ ...entry, path, problem: problem ?? null },
-      changes:
-        entry.changes &&
-        JSON.stringify(entry.changes.slice(0, maxChanges).map((text) => text.slice(0, maxTextLength))),
+      ...entry,
+      path: shorten(entry.path),
+      problem: entry.problem && shorten(entry.problem),
+      changes: entry.changes && JSON.stringify(entry.changes.slice(0, maxChanges).map(shorten)),
     });
     prune(Number(lastInsertRowid), entry.at);
   });
   return {
-    append: (entry) => append.immediate(entry),
-    page({ limit, from }) {
+    append: append.immediate,
+    /** At most `limit` entries, starting at `next` of the previous page, or at the newest. */
+    page({ limit, from }: { readonly limit: number; readonly from: number | null }): AuditPage {
       const rows = select.all(from ?? Number.MAX_SAFE_INTEGER, limit + 1);
       const shown = rows.slice(0, limit);
       return {
@@ -83,4 +78,8 @@ export function auditIn(database: Database): Audit {
       };
     },
   };
+}
+
+function shorten(text: string): string {
+  return text.slice(0, maxTextLength);
 }

@@ -34,19 +34,7 @@ export interface StoredHistory {
   readonly samples: Sample[];
 }
 
-export interface HistoryTables {
-  /** One transaction. Subvolumes with new hours also lose a few of their oldest rows. */
-  save(change: HistoryChange): void;
-  /** Everything from `from` to `now`, oldest first, by key. Subvolumes that have been gone for half a year are deleted first. */
-  load(from: number, now: number): StoredHistory[];
-  /** The use of a subvolume from `from` until before `to`, oldest first: single samples where available, hours before that. */
-  points(key: SubvolumeKey, from: number, to: number): HourOfUse[];
-  /** The first hour of each `stepMs` in the same range, oldest first. This reads much less than all hours. */
-  sparsePoints(key: SubvolumeKey, from: number, to: number, stepMs: number): HourOfUse[];
-}
-
-/** The history in `database`. */
-export function historyIn(database: Database): HistoryTables {
+export function historyIn(database: Database) {
   const sql = prepareStatements(database);
 
   const idOf = (key: SubvolumeKey): number | null => sql.getId.get(key)?.id ?? null;
@@ -62,7 +50,8 @@ export function historyIn(database: Database): HistoryTables {
   }
 
   return {
-    save: database.transaction(({ samples, hours, gone = [] }: HistoryChange) => {
+    /** Subvolumes with new hours also lose a few of their oldest rows. */
+    saveHistory: database.transaction(({ samples, hours, gone = [] }: HistoryChange): void => {
       for (const { key, sample } of samples) {
         sql.putSample.run(idFor(key), sample.at, sample.usedBytes, sample.sizeBytes);
       }
@@ -73,43 +62,39 @@ export function historyIn(database: Database): HistoryTables {
         sql.pruneHours.run({ id, before: hour.at - keptMs });
       }
       for (const key of gone) drop(idOf(key));
-    }),
-    load: database.transaction((from: number, now: number) => {
+    }).deferred,
+    /** Everything from `from` to `now` (ms since 1970), oldest first, by key. Subvolumes that have been gone for half a year are deleted first. */
+    loadHistory: database.transaction((from: number, now: number): StoredHistory[] => {
       // Subvolumes that are gone get no new hours, so their age is measured by the hours of others.
       const goneBefore = sql.getGoneBefore.get()?.at ?? null;
       for (const { id } of goneBefore === null ? [] : sql.getGone.all(goneBefore, goneBefore)) drop(id);
       sql.pruneIds.run();
       return sql.getIds.all().map(({ id, key }) => ({
         key,
-        hours: sql.getHours.all(id, from, now).map(hourOf),
+        hours: sql.getHours.all(id, from, now),
         samples: sql.getSamples.all(id, from, now + 1),
       }));
-    }),
-    points(key, from, to) {
+    }).deferred,
+    /** The use of a subvolume from `from` until before `to`, oldest first: single samples where available, hours before that. */
+    usage(key: SubvolumeKey, from: number, to: number): HourOfUse[] {
       const id = idOf(key);
       if (id === null) return [];
       const samplesFrom = sql.firstSample.get(id)?.at ?? Number.MAX_SAFE_INTEGER;
-      const hours = sql.getHours.all(id, from, Math.min(to, samplesFrom)).map(hourOf);
+      const hours = sql.getHours.all(id, from, Math.min(to, samplesFrom));
       const samples = sql.getSamples.all(id, from, to);
       return [...hours, ...samples.map((sample) => ({ ...sample, mostUsedBytes: sample.usedBytes }))];
     },
-    sparsePoints(key, from, to, stepMs) {
+    /** The first hour of each `stepMs` in the same range, oldest first. This reads much less than all hours. */
+    sparseUsage(key: SubvolumeKey, from: number, to: number, stepMs: number): HourOfUse[] {
       const id = idOf(key);
       const found: HourOfUse[] = [];
       for (let at = from; id !== null && at < to; at += stepMs) {
         const hour = sql.firstHour.get(id, at, Math.min(to, at + stepMs));
-        if (hour !== undefined) found.push(hourOf(hour));
+        if (hour !== undefined) found.push(hour);
       }
       return found;
     },
   };
-}
-
-interface HourRow {
-  at: number;
-  usedBytes: number;
-  mostUsedBytes: number;
-  sizeBytes: number;
 }
 
 function prepareStatements(database: Database) {
@@ -133,11 +118,11 @@ function prepareStatements(database: Database) {
       'SELECT at FROM samples WHERE subvolume = ? ORDER BY at LIMIT 1',
     ),
     // An hour that overlaps the first samples is left out, because the samples cover it.
-    getHours: database.prepare<[number, number, number], HourRow>(
+    getHours: database.prepare<[number, number, number], HourOfUse>(
       `SELECT at, used AS usedBytes, most AS mostUsedBytes, size AS sizeBytes FROM hours
        WHERE subvolume = ? AND at >= ? AND at + 3600000 <= ? ORDER BY at LIMIT ${mostPoints}`,
     ),
-    firstHour: database.prepare<[number, number, number], HourRow>(
+    firstHour: database.prepare<[number, number, number], HourOfUse>(
       `SELECT at, used AS usedBytes, most AS mostUsedBytes, size AS sizeBytes FROM hours
        WHERE subvolume = ? AND at >= ? AND at < ? ORDER BY at LIMIT 1`,
     ),
@@ -169,8 +154,4 @@ function pruning(database: Database, table: 'samples' | 'hours', most: number) {
     `DELETE FROM ${table} WHERE subvolume = $id AND at IN (SELECT at FROM ${table}
      WHERE subvolume = $id AND at < $before ORDER BY at LIMIT ${most})`,
   );
-}
-
-function hourOf({ at, usedBytes, mostUsedBytes, sizeBytes }: HourRow): HourOfUse {
-  return { at, usedBytes, mostUsedBytes, sizeBytes };
 }

@@ -12,13 +12,7 @@ import { ShareIntents } from '../../shared/model/share-intents.ts';
 import type { Journal } from './journal.ts';
 import { loadIntents } from './load-intents.ts';
 import { membershipIn } from './membership.ts';
-import {
-  endedPlansInMemory,
-  type JournalEntry,
-  type StoreChange,
-  type StoredIntents,
-  type StoredMembership,
-} from './store.ts';
+import { endedPlansInMemory, type JournalEntry, type StoreChange, type StoredIntents } from './store.ts';
 import { writerOf } from './stored-json.ts';
 
 /** The number of ended plans that are kept: years of growths, about 100 MB. */
@@ -31,22 +25,8 @@ const writeSharing = writerOf(ShareIntents);
 /** Their key in `meta`. Earlier versions ignore it. */
 export const sharingKey = 'shares';
 
-export interface Intents {
-  load(): StoredIntents;
-  loadMembership(): StoredMembership;
-  takeEpoch(atLeast: number): number;
-  save(change: StoreChange): void;
-  settleOrder(outcome: Outcome, entry: JournalEntry): void;
-  /** The value of `key`; on first use it is created by `make`. */
-  once(key: string, make: () => string): string;
-  /** The value of `key`, or null. */
-  find(key: string): string | null;
-  /** Replaces the value and adds the journal entries. */
-  replace(key: string, value: string, entries: readonly JournalEntry[]): void;
-}
-
 /** The data in `database`; `journal` is written in the same transactions. */
-export function intentsIn(database: Database, journal: Journal): Intents {
+export function intentsIn(database: Database, journal: Journal) {
   const sql = prepareStatements(database);
   const membership = membershipIn(database);
   /** Mutes that only another version can read. They are kept for it. */
@@ -79,7 +59,7 @@ export function intentsIn(database: Database, journal: Journal): Intents {
     throw new MortarError('conflict', message);
   }
 
-  const saveAll = database.transaction(({ plans = [], ...change }: StoreChange) => {
+  function writeChange({ plans = [], ...change }: StoreChange): void {
     for (const order of change.orders ?? []) writeOrder(order);
     for (const record of plans) writePlan(record);
     writePolicies(change.policies ?? []);
@@ -98,47 +78,42 @@ export function intentsIn(database: Database, journal: Journal): Intents {
     }
     journal.append(change.journal ?? []);
     if (plans.length > 0) sql.prunePlans.run();
-  });
-
-  const takeEpoch = database.transaction((atLeast: number): number => {
-    const epoch = Math.max(Number(sql.getMeta.get('epoch')?.value ?? 0) + 1, atLeast);
-    sql.putMeta.run('epoch', String(epoch));
-    return epoch;
-  });
-
-  const settleOrder = database.transaction((outcome: Outcome, entry: JournalEntry): void => {
-    sql.settleOrder.run(JSON.stringify(outcome), outcome.orderId);
-    journal.append([entry]);
-  });
-
-  const once = database.transaction((key: string, make: () => string): string => {
-    const known = sql.getMeta.get(key)?.value;
-    if (known !== undefined) return known;
-    const value = make();
-    sql.putMeta.run(key, value);
-    return value;
-  });
-
-  const replace = database.transaction(
-    (key: string, value: string, entries: readonly JournalEntry[]): void => {
-      sql.putMeta.run(key, value);
-      journal.append(entries);
-    },
-  );
+  }
 
   return {
-    load() {
+    load(): StoredIntents {
       const loaded = loadIntents(sql);
       unreadMutes = loaded.leftOut.flatMap(({ kind, name }) => (kind === 'mute' ? [name] : []));
       return loaded;
     },
     loadMembership: membership.load,
-    takeEpoch: (atLeast) => takeEpoch.immediate(atLeast),
-    save: (change) => saveAll.immediate(change),
-    settleOrder: (outcome, entry) => settleOrder.immediate(outcome, entry),
-    once: (key, make) => once.immediate(key, make),
-    find: (key) => sql.getMeta.get(key)?.value ?? null,
-    replace: (key, value, entries) => replace.immediate(key, value, entries),
+    /** One transaction. A new order replaces an older one for the same step. The orders of a plan are deleted when it ends. */
+    save: database.transaction(writeChange).immediate,
+    /** The epoch for a coordinator that takes over now: higher than any before, and at least `atLeast`. */
+    takeEpoch: database.transaction((atLeast: number): number => {
+      const epoch = Math.max(Number(sql.getMeta.get('epoch')?.value ?? 0) + 1, atLeast);
+      sql.putMeta.run('epoch', String(epoch));
+      return epoch;
+    }).immediate,
+    /** Stores the outcome of an order until its plan ends, together with its journal entry. */
+    settleOrder: database.transaction((outcome: Outcome, entry: JournalEntry): void => {
+      sql.settleOrder.run(JSON.stringify(outcome), outcome.orderId);
+      journal.append([entry]);
+    }).immediate,
+    /** The secret called `name`; on first use it is created by `make`. */
+    secret: database.transaction((name: string, make: () => string): string => {
+      const known = sql.getMeta.get(name)?.value;
+      if (known !== undefined) return known;
+      const value = make();
+      sql.putMeta.run(name, value);
+      return value;
+    }).immediate,
+    /** The same secret; null if it was never created. */
+    knownSecret: (name: string): string | null => sql.getMeta.get(name)?.value ?? null,
+    replaceSecret: database.transaction((name: string, value: string, entries: JournalEntry[]): void => {
+      sql.putMeta.run(name, value);
+      journal.append(entries);
+    }).immediate,
   };
 }
 

@@ -12,14 +12,9 @@ const maxPage = 1000;
 const mostLookedAt = 20_000;
 const readEntry = rowReaderOf(JournalEntry);
 
-export interface Journal {
-  /** Appends entries within the caller's transaction. */
-  append(entries: readonly JournalEntry[]): void;
-  page(query: JournalQuery): JournalPage;
-}
+export type Journal = ReturnType<typeof journalIn>;
 
-/** The journal in `database`. */
-export function journalIn(database: Database): Journal {
+export function journalIn(database: Database) {
   const insert = database.prepare(
     `INSERT INTO journal (at, plan, event, volume, server, step_index, message)
      VALUES (@at, @plan, @event, @volume, @server, @stepIndex, @message)`,
@@ -31,13 +26,15 @@ export function journalIn(database: Database): Journal {
   );
 
   return {
-    append(entries) {
+    /** Appends entries within the caller's transaction. */
+    append(entries: readonly JournalEntry[]): void {
       for (const entry of entries) {
         const row = { volume: null, server: null, stepIndex: null, ...entry };
         prune(Number(insert.run(row).lastInsertRowid), entry.at);
       }
     },
-    page(query) {
+    /** One page of events, with at most 1000 entries, and possibly fewer than exist. */
+    page(query: JournalQuery): JournalPage {
       const size = Math.min(query.limit, maxPage);
       const { first, last } = ends.get() as { first: number | null; last: number | null };
       if (first === null || last === null) return { items: [], next: null };
@@ -63,7 +60,8 @@ const filterKeys = ['plan', 'volume', 'server', 'event'] as const;
 function selectionOf(query: JournalQuery): string {
   const [beyond, upTo, direction] = query.order === 'oldest-first' ? ['>', '<=', 'ASC'] : ['<', '>=', 'DESC'];
   const wanted = filterKeys.filter((key) => query[key] !== undefined).map((key) => `AND ${key} = @${key}`);
-  return `SELECT * FROM journal WHERE sequence ${beyond} @from AND sequence ${upTo} @until ${wanted.join(' ')}
+  return `SELECT sequence, at, plan, event, volume, server, step_index AS stepIndex, message FROM journal
+    WHERE sequence ${beyond} @from AND sequence ${upTo} @until ${wanted.join(' ')}
     ORDER BY sequence ${direction} LIMIT @count`;
 }
 
@@ -74,19 +72,13 @@ interface Range {
   readonly count: number;
 }
 
+/** The other columns are unchecked until `entryOf` has read them. */
 interface JournalRow {
-  sequence: number;
-  at: number;
-  plan: string | null;
-  event: string;
-  volume: string | null;
-  server: string | null;
-  step_index: number | null;
-  message: string;
+  readonly sequence: number;
 }
 
 /** Empty for entries that only another version of Mortar writes. */
-function entryOf({ sequence: _, step_index, ...row }: JournalRow): JournalEntry[] {
-  const entry = readEntry(JSON.stringify({ ...row, stepIndex: step_index }));
+function entryOf({ sequence: _, ...row }: JournalRow): JournalEntry[] {
+  const entry = readEntry(JSON.stringify(row));
   return 'value' in entry ? [entry.value] : [];
 }

@@ -31,15 +31,7 @@ export interface StoredNotifications {
   readonly deliveries: readonly Delivery[];
 }
 
-export interface NotificationTables {
-  /** Saves everything in one transaction. */
-  save(change: NotificationChange): void;
-  /** Entries of another version that cannot be read are skipped; their news is sent again. */
-  load(): StoredNotifications;
-}
-
-/** The tables in `database`. */
-export function notificationsIn(database: Database): NotificationTables {
+export function notificationsIn(database: Database) {
   const forgetTold = database.prepare('DELETE FROM told');
   const putTold = database.prepare('INSERT INTO told (id, news, gone_at) VALUES (?, ?, ?)');
   const selectTold = database.prepare<[], { id: string; news: string; goneAt: number | null }>(
@@ -62,8 +54,9 @@ export function notificationsIn(database: Database): NotificationTables {
     for (const id of change.drop ?? []) drop.run(id);
   });
   return {
-    save: (change) => save.immediate(change),
-    load: () => ({
+    save: save.immediate,
+    /** Entries of another version that cannot be read are skipped; their news is sent again. */
+    load: (): StoredNotifications => ({
       told: selectTold.all().flatMap((row) => {
         const news = readNews(row.news);
         return 'value' in news ? [{ ...row, news: news.value }] : [];

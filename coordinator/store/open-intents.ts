@@ -4,10 +4,9 @@ import { existsSync, statSync } from 'node:fs';
 import type { Database } from 'better-sqlite3';
 import { MortarError } from '../../shared/lib/errors.ts';
 import { version } from '../../shared/lib/version.ts';
-import { removeUnfinished, writeBackupNow } from './backups.ts';
+import { recoveryAdvice, removeUnfinished, writeBackupNow } from './backups.ts';
 import { intentsMigrations } from './migrations.ts';
 import { openDatabase } from './open-database.ts';
-import { wayForward } from './way-forward.ts';
 
 export interface IntentsPaths {
   readonly intents: string;
@@ -77,7 +76,7 @@ function refuseSilentFreshStart(intents: string, publicKey: string | null): void
 function emptyAlthough(intents: string, publicKey: string): MortarError {
   return new MortarError(
     'store-unavailable',
-    `${intents} is missing or empty, but ${publicKey} shows that there was one: ${wayForward(intents)}`,
+    `${intents} is missing or empty, but ${publicKey} shows that there was one: ${recoveryAdvice(intents)}`,
   );
 }
 

@@ -1,30 +1,43 @@
-// Opens the two databases of a state directory as one Store.
+// Opens the two databases of a state directory as one Store. Changes are durable when their call returns, except for caches such as reports.
+// So nothing is acknowledged that a crash could undo.
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Type } from 'typebox';
+import { type Static, Type } from 'typebox';
 import { errorCodeOf, MortarError } from '../../shared/lib/errors.ts';
 import { version } from '../../shared/lib/version.ts';
 import type { Log } from '../../shared/runtime/log.ts';
+import type { OwnDisk } from '../core/cluster/own-condition.ts';
 import { auditIn } from './audit.ts';
-import { listBackups, writeBackup } from './backups.ts';
+import { type Backup, listBackups, recoveryAdvice, writeBackup } from './backups.ts';
 import { intentsIn, isEmpty } from './intents.ts';
 import { journalIn } from './journal.ts';
-import { lookAtDisk } from './look-at-disk.ts';
 import { storeError } from './open-database.ts';
 import { openIntents, orClose } from './open-intents.ts';
+import { probeDisk } from './probe-disk.ts';
 import { cacheError, openReportCache } from './report-cache.ts';
-import type { Store } from './store.ts';
+import type { JournalEntry, StoreChange, StoredIntents } from './store.ts';
 import { readerOf } from './stored-json.ts';
 import { tokensIn } from './tokens.ts';
-import { wayForward } from './way-forward.ts';
 
-const readKeys = readerOf(
-  Type.Object({
-    privatePem: Type.String(),
-    publicPem: Type.String(),
-    successions: Type.Optional(Type.Array(Type.Object({ payload: Type.String(), signature: Type.String() }))),
-  }),
-);
+/** The key pair that signs orders, as PEM. */
+const StoredKeys = Type.Object({
+  privatePem: Type.String(),
+  publicPem: Type.String(),
+  /** The proof that it follows from the previous keys, signed by each of them. */
+  successions: Type.Optional(Type.Array(Type.Object({ payload: Type.String(), signature: Type.String() }))),
+});
+type StoredKeys = Static<typeof StoredKeys>;
+const readKeys = readerOf(StoredKeys);
+
+/** Every call throws MortarError('store-unavailable') if the disk or the database fails. */
+export type Store = ReturnType<typeof openStore>;
+
+interface WriteFailure {
+  readonly at: number;
+  readonly why: string;
+}
+
+type Call<Args extends unknown[], Result> = (...args: Args) => Result;
 
 export interface StoreOptions {
   /** The state directory, which is created if missing; ':memory:' for a store that ends with the process. */
@@ -36,7 +49,7 @@ export interface StoreOptions {
  * Opens the store in a state directory and locks it for this process. Throws MortarError('store-unavailable') with the file and the remedy
  * if a file is damaged, missing, in use by another process or not writable.
  */
-export function openStore({ directory, log }: StoreOptions): Store {
+export function openStore({ directory, log }: StoreOptions) {
   const inMemory = directory === ':memory:';
   const paths = {
     intents: inMemory ? ':memory:' : join(directory, 'intents.db'),
@@ -46,44 +59,60 @@ export function openStore({ directory, log }: StoreOptions): Store {
   };
   if (!inMemory) prepareDirectory(directory);
 
-  const { database, backup } = guarded(paths.intents, () => openIntents(paths));
-  const guard = <T>(work: () => T): T => guarded(paths.intents, work);
+  const intentsError = (error: unknown): unknown => storeError(paths.intents, error, recoveryAdvice);
+  const { database, backup } = guarded(openIntents, intentsError)(paths);
+  const openTables = guarded(() => {
+    const journal = journalIn(database);
+    return {
+      journal: guardEach(journal, intentsError),
+      intents: guardEach(intentsIn(database, journal), intentsError),
+      tokens: guardEach(tokensIn(database), intentsError),
+      audit: guardEach(auditIn(database), intentsError),
+    };
+  }, intentsError);
+  const tables = orClose(database, openTables);
+  const cache = orClose(database, () => openReportCache(paths.cache, log));
+  const { replaceSecret, ...intents } = tables.intents;
   let writes = 0;
-  let failure: ReturnType<Store['failure']> = null;
-  const write = <T>(work: () => T): T => {
-    writes += 1;
-    try {
-      const result = guard(work);
-      failure = null;
-      return result;
-    } catch (error) {
-      if (errorCodeOf(error) === 'store-unavailable')
-        failure = { at: Date.now(), why: (error as Error).message };
-      throw error;
-    }
-  };
-  const guardedCache = <T>(work: () => T): T => guarded(paths.cache, work, cacheError);
-  const { journal, intents, tokens, audit, cache } = orClose(database, () => {
-    const journal = guard(() => journalIn(database));
-    const intents = guard(() => intentsIn(database, journal));
-    const tokens = guard(() => tokensIn(database));
-    const audit = guard(() => auditIn(database));
-    return { journal, intents, tokens, audit, cache: openReportCache(paths.cache, log) };
-  });
+  let failure: WriteFailure | null = null;
+
+  /** Returns `write` as a function that also updates `writes` and `failure`. */
+  function tracked<Args extends unknown[], Result>(write: Call<Args, Result>): Call<Args, Result> {
+    return (...args) => {
+      writes += 1;
+      try {
+        const result = write(...args);
+        failure = null;
+        return result;
+      } catch (error) {
+        if (errorCodeOf(error) === 'store-unavailable')
+          failure = { at: Date.now(), why: (error as Error).message };
+        throw error;
+      }
+    };
+  }
+  const save = tracked(intents.save);
+  const replace = tracked(replaceSecret);
+
   if (backup !== null) {
     const message = `a backup was written before the first start of Mortar ${version}: ${backup}`;
     log.info({ backup }, message);
-    const entry = { at: Date.now(), plan: null, event: 'backed-up', message } as const;
-    write(() => intents.save({ journal: [entry] }));
+    save({ journal: [{ at: Date.now(), plan: null, event: 'backed-up', message }] });
   }
 
   return {
-    writes: () => writes,
-    failure: () => failure,
-    cacheProblem: cache.cacheProblem,
-    lookAtDisk: async () => (inMemory ? null : lookAtDisk(directory)),
-    load() {
-      const loaded = guard(() => intents.load());
+    ...intents,
+    ...guardEach(cache, (error) => cacheError(paths.cache, error)),
+    journal: tables.journal.page,
+    /** The API tokens. Users on the coordinator's own machine need none. */
+    tokens: { ...tables.tokens, add: tracked(tables.tokens.add), remove: tracked(tables.tokens.remove) },
+    audit: { ...tables.audit, append: tracked(tables.audit.append) },
+    takeEpoch: tracked(intents.takeEpoch),
+    settleOrder: tracked(intents.settleOrder),
+    /** Skips empty changes, because each commit costs a disk sync, and most activations of a quiet cluster change nothing. */
+    save: (change: StoreChange): void => (isEmpty(change) ? undefined : save(change)),
+    load(): StoredIntents {
+      const loaded = intents.load();
       for (const { kind, name, problem } of loaded.leftOut)
         log.warn(
           { kind, name, problem },
@@ -91,66 +120,42 @@ export function openStore({ directory, log }: StoreOptions): Store {
         );
       return loaded;
     },
-    takeEpoch: (atLeast) => write(() => intents.takeEpoch(atLeast)),
-    // Skips empty changes, because each commit costs a disk sync, and most activations of a quiet cluster change nothing.
-    save: (change) => (isEmpty(change) ? undefined : write(() => intents.save(change))),
-    settleOrder: (outcome, entry) => write(() => intents.settleOrder(outcome, entry)),
-    journal: (query) => guard(() => journal.page(query)),
-    tokens: {
-      add: (token) => write(() => tokens.add(token)),
-      find: (id) => guard(() => tokens.find(id)),
-      list: (now) => guard(() => tokens.list(now)),
-      remove: (id) => write(() => tokens.remove(id)),
-    },
-    audit: {
-      append: (entry) => write(() => audit.append(entry)),
-      page: (query) => guard(() => audit.page(query)),
-    },
-    async backUp(now) {
+    /** Increases with each write of requests or decisions. While it is unchanged, results derived from them stay valid. */
+    writes: (): number => writes,
+    /** Null if the last write succeeded. */
+    failure: (): WriteFailure | null => failure,
+    probeDisk: async (): Promise<OwnDisk | null> => (inMemory ? null : probeDisk(directory)),
+    /** Writes a backup of everything except the caches into the state directory; `now` is ms since 1970. */
+    async backUp(now: number): Promise<Backup> {
       if (inMemory) throw new MortarError('unsupported', 'a store in memory has no backups');
       try {
         return await writeBackup(database, paths.backups, now);
-      } catch (error) {
+      } catch (cause) {
         throw new MortarError(
           'store-unavailable',
           `no backup could be written into ${paths.backups}: check the directory, its owner and its disk`,
-          {
-            cause: error,
-          },
+          { cause },
         );
       }
     },
-    backups: () => (inMemory ? [] : listBackups(paths.backups)),
-    signingKeys(generate) {
-      const text = guard(() => intents.once('signing-keys', () => JSON.stringify(generate())));
+    /** Newest first. */
+    backups: (): Backup[] => (inMemory ? [] : listBackups(paths.backups)),
+    /** The keys are created once by `generate`; the public one is also in coordinator.pub. */
+    signingKeys(generate: () => StoredKeys): StoredKeys {
+      const text = intents.secret('signing-keys', () => JSON.stringify(generate()));
       const keys = readKeys(text, `the signing key in ${paths.intents}`);
       // Written after the commit: if a crash occurs in between, the next start writes the missing public file.
       if (paths.publicKey !== null) publish(paths.publicKey, keys.publicPem);
       return keys;
     },
-    replaceSigningKeys(keys, entry) {
-      write(() => intents.replace('signing-keys', JSON.stringify(keys), [entry]));
+    replaceSigningKeys(keys: StoredKeys, entry: JournalEntry): void {
+      replace('signing-keys', JSON.stringify(keys), [entry]);
       if (paths.publicKey !== null) publish(paths.publicKey, keys.publicPem);
     },
-    secret: (name, make) => guard(() => intents.once(name, make)),
-    knownSecret: (name) => guard(() => intents.find(name)),
-    keepSecret(name, value) {
-      if (guard(() => intents.find(name)) !== value) write(() => intents.replace(name, value, []));
+    keepSecret(name: string, value: string): void {
+      if (intents.knownSecret(name) !== value) replace(name, value, []);
     },
-    loadMembership: () => guard(() => intents.loadMembership()),
-    dropReport: cache.dropReport,
-    saveReports: cache.saveReports,
-    loadReports: () => guardedCache(() => cache.loadReports()),
-    saveFindings: cache.saveFindings,
-    loadFindings: () => guardedCache(() => cache.loadFindings()),
-    saveNotifications: cache.saveNotifications,
-    loadNotifications: () => guardedCache(() => cache.loadNotifications()),
-    saveHistory: (change) => guardedCache(() => cache.history.save(change)),
-    loadHistory: (from, now) => guardedCache(() => cache.history.load(from, now)),
-    usage: (key, from, to) => guardedCache(() => cache.history.points(key, from, to)),
-    sparseUsage: (key, from, to, stepMs) =>
-      guardedCache(() => cache.history.sparsePoints(key, from, to, stepMs)),
-    close() {
+    close(): void {
       cache.close();
       database.close();
     },
@@ -160,27 +165,34 @@ export function openStore({ directory, log }: StoreOptions): Store {
 function prepareDirectory(directory: string): void {
   try {
     mkdirSync(directory, { recursive: true, mode: 0o700 });
-  } catch (error) {
+  } catch (cause) {
     throw new MortarError(
       'store-unavailable',
       `the state directory ${directory} cannot be made: check the directory above it, or state_directory in coordinator.toml`,
-      {
-        cause: error,
-      },
+      { cause },
     );
   }
 }
 
-function guarded<T>(path: string, work: () => T, errorOf = intentsError): T {
-  try {
-    return work();
-  } catch (error) {
-    throw errorOf(path, error);
-  }
+/** Returns `call` as a function whose errors are converted by `errorOf`. */
+function guarded<Args extends unknown[], Result>(
+  call: Call<Args, Result>,
+  errorOf: (error: unknown) => unknown,
+): Call<Args, Result> {
+  return (...args) => {
+    try {
+      return call(...args);
+    } catch (error) {
+      throw errorOf(error);
+    }
+  };
 }
 
-function intentsError(path: string, error: unknown): unknown {
-  return storeError(path, error, wayForward);
+function guardEach<T extends Record<string, Call<never[], unknown>>>(
+  calls: T,
+  errorOf: (error: unknown) => unknown,
+): T {
+  return Object.fromEntries(Object.entries(calls).map(([name, call]) => [name, guarded(call, errorOf)])) as T;
 }
 
 function publish(path: string, publicPem: string): void {
@@ -189,13 +201,11 @@ function publish(path: string, publicPem: string): void {
     // Written under another name and renamed, so no reader sees an incomplete key.
     writeFileSync(`${path}.new`, publicPem, { mode: 0o644, flush: true });
     renameSync(`${path}.new`, path);
-  } catch (error) {
+  } catch (cause) {
     throw new MortarError(
       'store-unavailable',
       `the public key cannot be written to ${path}: check the directory, its owner and its disk`,
-      {
-        cause: error,
-      },
+      { cause },
     );
   }
 }

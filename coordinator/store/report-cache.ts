@@ -1,17 +1,19 @@
 // cache.db contains the history (history.ts), notifications (notifications.ts), since when findings are known, and the last report of each
 // server, so a restarted coordinator knows the cluster at once. It may be deleted at any time, so a damaged file is set aside and a failed
 // write is only logged.
+
 import { existsSync, renameSync, rmSync } from 'node:fs';
 import type { Database } from 'better-sqlite3';
 import { describeError, MortarError } from '../../shared/lib/errors.ts';
+import type { ServerName } from '../../shared/model/names.ts';
 import { Report } from '../../shared/model/report.ts';
 import type { Log } from '../../shared/runtime/log.ts';
 import type { KnownFinding } from '../core/health/follow-findings.ts';
-import { type HistoryTables, historyIn } from './history.ts';
+import { historyIn } from './history.ts';
 import { cacheMigrations } from './migrations.ts';
-import { notificationsIn } from './notifications.ts';
+import { type NotificationChange, notificationsIn } from './notifications.ts';
 import { type DatabaseShape, isCorrupt, openDatabase, storeError } from './open-database.ts';
-import type { Store, StoredReport } from './store.ts';
+import type { StoredReport } from './store.ts';
 import { rowReaderOf } from './stored-json.ts';
 
 /** More servers than any pool has; the limit protects against agents with invented names. */
@@ -22,15 +24,8 @@ const mostAside = 10;
 
 const readReport = rowReaderOf(Report);
 
-type Cached = 'Reports' | 'Findings' | 'Notifications';
-
-export interface ReportCache
-  extends Pick<Store, `save${Cached}` | `load${Cached}` | 'dropReport' | 'cacheProblem' | 'close'> {
-  readonly history: HistoryTables;
-}
-
 /** Opens the cache in the file `path` (or ':memory:'). If that fails, the cache is in memory until the next start. */
-export function openReportCache(path: string, log: Log): ReportCache {
+export function openReportCache(path: string, log: Log) {
   const { database, problem } = openOrGoWithout(path, log);
   const put = database.prepare('INSERT OR REPLACE INTO reports (server, report_at, report) VALUES (?, ?, ?)');
   const prune = database.prepare(
@@ -56,7 +51,6 @@ export function openReportCache(path: string, log: Log): ReportCache {
     dropFindings.run();
     for (const one of known) putFinding.run(one);
   });
-  const history = historyIn(database);
   const notifications = notificationsIn(database);
   let isFailing = false;
 
@@ -73,12 +67,15 @@ export function openReportCache(path: string, log: Log): ReportCache {
   }
 
   return {
-    cacheProblem: () => problem,
-    saveReports(reports) {
+    ...historyIn(database),
+    /** Why the caches are only in memory until the next start; null if they are not. */
+    cacheProblem: (): string | null => problem,
+    /** Stores the last report of each server. A failure is only logged, because agents send new ones. */
+    saveReports(reports: Iterable<StoredReport>): void {
       // In memory they would take space and never be read.
       if (problem === null) attempt(() => putAll.immediate(reports));
     },
-    loadReports() {
+    loadReports(): StoredReport[] {
       const reports: StoredReport[] = [];
       for (const row of select.all()) {
         const report = readReport(row.report);
@@ -91,13 +88,14 @@ export function openReportCache(path: string, log: Log): ReportCache {
       }
       return reports;
     },
-    dropReport: (server) => attempt(() => drop.run(server)),
-    saveFindings: (known) => attempt(() => putFindings.immediate(known)),
-    loadFindings: () => selectFindings.all(),
-    saveNotifications: (change) => attempt(() => notifications.save(change)),
-    loadNotifications: () => notifications.load(),
-    history,
-    close: () => void database.close(),
+    dropReport: (server: ServerName): void => attempt(() => drop.run(server)),
+    /** Replaces all earlier data. A failure is logged, and the next change is saved with all data. */
+    saveFindings: (known: readonly KnownFinding[]): void => attempt(() => putFindings.immediate(known)),
+    loadFindings: (): KnownFinding[] => selectFindings.all(),
+    /** A failure is logged; affected notifications may be sent again. */
+    saveNotifications: (change: NotificationChange): void => attempt(() => notifications.save(change)),
+    loadNotifications: notifications.load,
+    close: (): void => void database.close(),
   };
 }
 

@@ -9,13 +9,13 @@ import { hourMs } from '../../shared/lib/time.ts';
 import type { PlanRecord } from '../../shared/model/plan.ts';
 import type { ShareIntents } from '../../shared/model/share-intents.ts';
 import type { Member } from '../core/membership/admit-member.ts';
+import { syncNow } from './backups.ts';
 import { intentsIn } from './intents.ts';
 import { journalIn } from './journal.ts';
 import { membershipIn } from './membership.ts';
 import { cacheMigrations, intentsMigrations } from './migrations.ts';
 import { isDamage, isInUse, openDatabase } from './open-database.ts';
 import type { StoreChange } from './store.ts';
-import { syncNow } from './sync-now.ts';
 
 /** The number of replaced databases that are kept. It allows an operator to try several backups without losing the original database. */
 const keptReplaced = 10;
@@ -191,13 +191,15 @@ function stage(
         membership: { tokens: [], members: retired },
         journal: [{ at: now, plan: null, event: 'restored', message }],
       });
-      const place = intents.find('place');
+      const place = intents.knownSecret('place');
       const open = [...plans.values()].filter(({ endedAt }) => endedAt === null);
       const revokedTokens = isCurrent ? 0 : revokeTokens(database);
       database.pragma('journal_mode = DELETE');
       return {
-        ...{ openPlans: open.length, policies: policies.size, revokedTokens },
-        hasCertificate: intents.find('certificate') !== null,
+        openPlans: open.length,
+        policies: policies.size,
+        revokedTokens,
+        hasCertificate: intents.knownSecret('certificate') !== null,
         address: place === null ? null : JSON.parse(place).host,
       };
     } finally {

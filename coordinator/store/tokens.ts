@@ -28,21 +28,11 @@ export interface StoredToken extends Token {
   readonly secretHash: string;
 }
 
-export interface Tokens {
-  /** Throws MortarError('conflict') if there are already a thousand, not counting those that expired long ago. */
-  add(token: StoredToken): void;
-  /** Returns the same object until a token is added or removed. */
-  find(id: string): StoredToken | null;
-  /** All tokens, including recently expired ones, by name. */
-  list(now: number): Token[];
-  /** Revokes a token at once. Returns it, or null if there is none. */
-  remove(id: string): Token | null;
-}
+export type Tokens = ReturnType<typeof tokensIn>;
 
 const columns = `id, name, role, created_at AS createdAt, created_by AS createdBy, expires_at AS expiresAt`;
 
-/** The tokens in `database`. */
-export function tokensIn(database: Database): Tokens {
+export function tokensIn(database: Database) {
   const forget = database.prepare(
     `DELETE FROM tokens WHERE id IN (SELECT id FROM tokens WHERE expires_at < ?
      ORDER BY expires_at DESC LIMIT -1 OFFSET ${mostExpired})`,
@@ -73,17 +63,21 @@ export function tokensIn(database: Database): Tokens {
   const found = new Map<string, StoredToken>();
 
   return {
-    add(token) {
+    /** Throws MortarError('conflict') if there are already a thousand, not counting those that expired long ago. */
+    add(token: StoredToken): void {
       found.clear();
       add.immediate(token);
     },
-    find(id) {
+    /** Returns the same object until a token is added or removed. */
+    find(id: string): StoredToken | null {
       const token = found.get(id) ?? find.get(id) ?? null;
       if (token !== null) found.set(id, token);
       return token;
     },
-    list: (now) => list.all(now - listedExpiredMs),
-    remove(id) {
+    /** All tokens, including recently expired ones, by name. */
+    list: (now: number): Token[] => list.all(now - listedExpiredMs),
+    /** Revokes a token at once. Returns it, or null if there is none. */
+    remove(id: string): Token | null {
       found.delete(id);
       return remove.get(id) ?? null;
     },

@@ -1,7 +1,8 @@
 // The coordinator's store as seen by one run. The database survives the run. Each write is an action at which the run may be killed, and
 // fails with SQLite's error if the disk is full or failing. Observers are notified of each write.
 import { isEmpty } from '../../coordinator/store/intents.ts';
-import type { Store, StoreChange } from '../../coordinator/store/store.ts';
+import type { Store } from '../../coordinator/store/open-store.ts';
+import type { StoreChange } from '../../coordinator/store/store.ts';
 import { MortarError } from '../../shared/lib/errors.ts';
 import type { Outcome } from '../../shared/model/order.ts';
 import type { SimulatedProcess } from './process.ts';

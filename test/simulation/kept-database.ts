@@ -1,8 +1,8 @@
 // The coordinator's database in a simulated world. It survives each run, can be backed up, and can be lost: either only its caches, or all
 // of it. In the second case a backup, not always the newest, replaces it, with the cluster frozen as after `mortar restore`. The database
 // files are covered by their own tests.
-import { openStore } from '../../coordinator/store/open-store.ts';
-import type { Store, StoredIntents, StoredMembership } from '../../coordinator/store/store.ts';
+import { openStore, type Store } from '../../coordinator/store/open-store.ts';
+import type { StoredIntents, StoredMembership } from '../../coordinator/store/store.ts';
 import { present } from '../../shared/lib/assert.ts';
 import type { Order } from '../../shared/model/order.ts';
 import type { Log } from '../../shared/runtime/log.ts';

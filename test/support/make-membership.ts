@@ -1,7 +1,6 @@
 // A membership with an in-memory store and a manual clock. By default its bus has no authentication.
 import { type Authority, createMembership, type Membership } from '../../coordinator/loop/membership.ts';
-import { openStore } from '../../coordinator/store/open-store.ts';
-import type { Store } from '../../coordinator/store/store.ts';
+import { openStore, type Store } from '../../coordinator/store/open-store.ts';
 import type { ServerName } from '../../shared/model/names.ts';
 import { parseJoinToken } from '../../shared/protocol/joining.ts';
 import { createNkey } from '../../shared/runtime/nkey.ts';

@@ -11,8 +11,7 @@ import { createFindingTracker } from '../../../coordinator/loop/finding-tracker.
 import { createLiveState } from '../../../coordinator/loop/live-state.ts';
 import { createMembership } from '../../../coordinator/loop/membership.ts';
 import { createNotifying, type Notifying } from '../../../coordinator/loop/notifying.ts';
-import { openStore } from '../../../coordinator/store/open-store.ts';
-import type { Store } from '../../../coordinator/store/store.ts';
+import { openStore, type Store } from '../../../coordinator/store/open-store.ts';
 import type { PlanId } from '../../../shared/model/names.ts';
 import type { Order } from '../../../shared/model/order.ts';
 import type { Beat } from '../../../shared/model/report.ts';

@@ -1,7 +1,7 @@
 // The daily backup: when it is due, and that it continues after a failure.
 import { expect, test } from 'vitest';
 import { createDailyBackup } from '../../../coordinator/loop/daily-backup.ts';
-import type { Store } from '../../../coordinator/store/store.ts';
+import type { Store } from '../../../coordinator/store/open-store.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { dayMs, hourMs } from '../../../shared/lib/time.ts';
 import { recordLog } from '../../support/log-recorder.ts';

@@ -16,7 +16,7 @@ test('it says since when nothing can be saved, for as long as that is tried in v
     store: {
       failure: () => failure,
       cacheProblem: () => null,
-      lookAtDisk: async () => ({ freeBytes: 2 ** 40, tookMs: 1, problem: null }),
+      probeDisk: async () => ({ freeBytes: 2 ** 40, tookMs: 1, problem: null }),
     },
   });
   const stack = new ReleaseStack();

@@ -3,8 +3,7 @@ import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { SubvolumeKey } from '../../../coordinator/core/cluster/subvolume-key.ts';
-import { openStore } from '../../../coordinator/store/open-store.ts';
-import type { Store } from '../../../coordinator/store/store.ts';
+import { openStore, type Store } from '../../../coordinator/store/open-store.ts';
 import { inStateDirectory, recordingLog } from './samples.ts';
 
 const minuteMs = 60_000;

@@ -2,8 +2,7 @@
 // that has returned, and kills itself as `kill -9` would after the given one. Usage: killed-writer.ts DIRECTORY CALLS
 import { writeSync } from 'node:fs';
 import { argv, pid } from 'node:process';
-import { openStore } from '../../../coordinator/store/open-store.ts';
-import type { Store } from '../../../coordinator/store/store.ts';
+import { openStore, type Store } from '../../../coordinator/store/open-store.ts';
 import { generateSigningKeys } from '../../../shared/protocol/signing.ts';
 import {
   change,

@@ -12,8 +12,8 @@ import {
 import { join } from 'node:path';
 import Database from 'better-sqlite3';
 import { describe, expect, test } from 'vitest';
-import { openStore } from '../../../coordinator/store/open-store.ts';
-import type { JournalEntry, JournalFilter, Store } from '../../../coordinator/store/store.ts';
+import { openStore, type Store } from '../../../coordinator/store/open-store.ts';
+import type { JournalEntry, JournalFilter } from '../../../coordinator/store/store.ts';
 import { describeError, MortarError } from '../../../shared/lib/errors.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import { generateSigningKeys } from '../../../shared/protocol/signing.ts';

@@ -8,8 +8,7 @@ import type { OwnDisk } from '../core/cluster/own-condition.ts';
 /** One block. */
 const content = Buffer.alloc(4096);
 
-/** The disk under `directory`. */
-export async function lookAtDisk(directory: string): Promise<OwnDisk> {
+export async function probeDisk(directory: string): Promise<OwnDisk> {
   const file = join(directory, 'disk-probe');
   const beganAt = performance.now();
   let problem: string | null = null;
