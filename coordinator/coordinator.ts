@@ -95,7 +95,7 @@ export function createCoordinator(edges: CoordinatorEdges) {
     known: (name) => live.view().providedDisks?.get(name),
     save(disk) {
       store.save({ providedDisks: [disk] });
-      live.setDisk(disk);
+      live.apply({ providedDisks: [disk] });
     },
     onChange: () => activation.activate(),
     answer: (outcome) => orEnd(intake.outcome)(outcome),

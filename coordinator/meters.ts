@@ -10,15 +10,8 @@ const durationBuckets = [0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5
 /** Gauges of prom-client with names that end in `_total`, which Prometheus reserves for counters. */
 const misnamed = ['handles', 'requests', 'resources'].map((kind) => `nodejs_active_${kind}_total`);
 
-export interface Meters {
-  /** Records an activation. */
-  activated(tookMs: number): void;
-  /** Returns all metrics in the Prometheus text format. */
-  expose(): Promise<string>;
-}
-
 /** Returns the meters of this process, and `bus` wrapped to count its messages. */
-export function createMeters(bus: Bus, dropped: Pick<DroppedMessages, 'total'>): Meters & { bus: Bus } {
+export function createMeters(bus: Bus, dropped: Pick<DroppedMessages, 'total'>) {
   const registry = new Registry();
   const registers = [registry];
   collectDefaultMetrics({ register: registry });
@@ -60,8 +53,10 @@ export function createMeters(bus: Bus, dropped: Pick<DroppedMessages, 'total'>):
   });
 
   return {
-    activated: (tookMs) => activations.observe(tookMs / 1000),
-    expose: () => registry.metrics(),
+    /** Records an activation. */
+    activated: (tookMs: number): void => activations.observe(tookMs / 1000),
+    /** Returns all metrics in the Prometheus text format. */
+    expose: (): Promise<string> => registry.metrics(),
     bus: {
       publish(subject, data) {
         bus.publish(subject, data);
@@ -78,7 +73,7 @@ export function createMeters(bus: Bus, dropped: Pick<DroppedMessages, 'total'>):
       onStatus: (handler) => bus.onStatus(handler),
       flush: () => bus.flush(),
       close: () => bus.close(),
-    },
+    } satisfies Bus,
   };
 }
 

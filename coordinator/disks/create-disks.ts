@@ -19,15 +19,6 @@ export interface DiskSetup {
   readonly provider: DiskProvider | null;
 }
 
-export interface Disks {
-  supply(): State['diskSupply'];
-  /** Accepts the orders for the provider and returns the others, which are for the servers. */
-  take(orders: readonly Order[]): Order[];
-  /** Stores the result of a step that a server has carried out. */
-  settle(step: StepOf<'provide-disk'>): void;
-  start(stack: ReleaseStack): void;
-}
-
 /** Without a `setup`, no disks are created. */
 export function createDisks(edges: {
   setup: DiskSetup | null;
@@ -37,7 +28,7 @@ export function createDisks(edges: {
   save: (disk: ProvidedDisk) => void;
   onChange: () => void;
   answer: (outcome: Outcome) => void;
-}): Disks {
+}) {
   const { setup, clock } = edges;
   let isStopped = false;
   // A call that was stopped with the coordinator has not failed. The next coordinator repeats its order.
@@ -62,8 +53,9 @@ export function createDisks(edges: {
   }
 
   return {
-    supply: () => watch?.supply(),
-    take(orders) {
+    supply: (): State['diskSupply'] => watch?.supply(),
+    /** Accepts the orders for the provider and returns the others, which are for the servers. */
+    take(orders: readonly Order[]): Order[] {
       const [own, others]: [Order[], Order[]] = [[], []];
       for (const order of orders) {
         const { step } = order;
@@ -76,13 +68,14 @@ export function createDisks(edges: {
       make(own);
       return others;
     },
-    settle(step) {
+    /** Stores the result of a step that a server has carried out. */
+    settle(step: StepOf<'provide-disk'>): void {
       const { volumeGroup, name, sizeBytes } = step;
       if (volumeGroup === null) return;
       const device = pathOfLogicalVolume(volumeGroup, name);
       recordResult(step, sizeBytes === null ? null : { sizeBytes, serial: null, device }, edges);
     },
-    start(stack) {
+    start(stack: ReleaseStack): void {
       watch?.start();
       stack.defer('the disk provider', () => {
         isStopped = true;

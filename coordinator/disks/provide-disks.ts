@@ -11,7 +11,6 @@ import { wait } from '../../shared/runtime/clock.ts';
 import type { ListedDisk } from '../core/cluster/disk-supply.ts';
 import { type RecordEdges, recordRefusal, recordRequest, recordResult } from './disk-records.ts';
 import type { DiskProvider } from './provider.ts';
-import type { SupplyWatch } from './watch-supply.ts';
 
 /** Less than the longest run of a step (core/execution/latest-possible-end.ts), with the last call. */
 const limitMs = 8 * minuteMs;
@@ -23,7 +22,7 @@ type Result = Pick<Outcome, 'kind' | 'message'>;
 
 export interface DiskEdges extends RecordEdges {
   readonly provider: DiskProvider;
-  readonly list: SupplyWatch['list'];
+  readonly list: DiskProvider['list'];
   /** Receives the outcome of each order. */
   readonly answer: (outcome: Outcome) => void;
 }

@@ -10,14 +10,6 @@ const periodMs = 5 * minuteMs;
 
 export type DiskLimits = Omit<DiskSupply, 'listed' | 'problem'>;
 
-export interface SupplyWatch {
-  supply(): DiskSupply;
-  /** Asks the provider now. */
-  list(): Promise<Listing>;
-  start(): void;
-  stop(): Promise<void>;
-}
-
 /** Without a `provider`, the servers create the disks in their volume group. `onChange` is called after each answer. */
 export function createSupplyWatch(edges: {
   limits: DiskLimits;
@@ -26,11 +18,12 @@ export function createSupplyWatch(edges: {
   onChange: () => void;
   /** Receives the disks of the previous and of each new list. */
   onList: (before: Listing['disks'], listed: Listing['disks']) => void;
-}): SupplyWatch {
+}) {
   const { limits, provider, onChange } = edges;
   let listed: Listing | null = provider === null ? { disks: [], price: null } : null;
   let problem: string | null = null;
 
+  /** Asks the provider now. */
   async function list(): Promise<Listing> {
     try {
       const listing = (await provider?.list()) ?? { disks: [], price: null };
@@ -49,9 +42,9 @@ export function createSupplyWatch(edges: {
   // The problem is a part of the state, where it becomes a finding.
   const periodic = createPeriodic({ clock: edges.clock, periodMs, task: list, onError: () => {} });
   return {
-    supply: () => ({ ...limits, listed, problem }),
+    supply: (): DiskSupply => ({ ...limits, listed, problem }),
     list,
-    start() {
+    start(): void {
       if (provider !== null) periodic.start();
     },
     stop: periodic.stop,

@@ -7,13 +7,6 @@ import { subjects } from '../../shared/protocol/subjects.ts';
 import type { Bus } from '../../shared/runtime/bus.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';
 
-export interface ReportAsker {
-  /** Asks all agents now. */
-  ask(): void;
-  /** Called for each beat of an unknown server. Asks unless the last request was sent too recently. */
-  missReport(): void;
-}
-
 /** Reports arrive within a second. */
 const firstRestMs = 2_000;
 /** Every agent reports twice a minute anyway. */
@@ -32,11 +25,12 @@ export function createReportAsker({
   clock: Clock;
   epoch: () => number;
   place: () => Place | null;
-}): ReportAsker {
+}) {
   let askedAt = Number.NEGATIVE_INFINITY;
   let missedAt = Number.NEGATIVE_INFINITY;
   let restMs = firstRestMs;
 
+  /** Asks all agents now. */
   function ask(): void {
     askedAt = clock.elapsed();
     const at = place();
@@ -45,7 +39,8 @@ export function createReportAsker({
 
   return {
     ask,
-    missReport() {
+    /** Called for each beat of an unknown server. Asks unless the last request was sent too recently. */
+    missReport(): void {
       const now = clock.elapsed();
       if (now - missedAt >= settledMs) restMs = firstRestMs;
       missedAt = now;

@@ -9,15 +9,6 @@ import type { Bus } from '../../shared/runtime/bus.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';
 import type { DroppedMessages } from '../../shared/runtime/dropped-messages.ts';
 
-export interface MeshTeller {
-  /** Sends `roster` to all agents if it differs from the last one and enough time has passed. */
-  tellRoster(roster: Roster): void;
-  /** Sends the roster to a server whose view shows another one. */
-  answer(view: View): void;
-  /** Makes the watchers of `servers` probe them now. */
-  miss(servers: readonly ServerName[]): void;
-}
-
 /**
  * Minimum time between two rosters to all agents, for each server on it. A thousand agents receive 100 kB each at most every ten seconds,
  * however often bricks start.
@@ -26,18 +17,15 @@ const restPerServerMs = 10;
 /** A server needs a moment to show a new roster in its view. */
 const answerRestMs = 3_000;
 
-export function createMeshTeller(edges: {
-  bus: Bus;
-  clock: Clock;
-  drop: DroppedMessages['drop'];
-}): MeshTeller {
+export function createMeshTeller(edges: { bus: Bus; clock: Clock; drop: DroppedMessages['drop'] }) {
   const { bus, clock, drop } = edges;
   let newest: { epoch: number; generation: string; bytes: Uint8Array } | null = null;
   let toldAt = Number.NEGATIVE_INFINITY;
   const answeredAt = new Map<ServerName, number>();
 
   return {
-    tellRoster(roster) {
+    /** Sends `roster` to all agents if it differs from the last one and enough time has passed. */
+    tellRoster(roster: Roster): void {
       const isRested = clock.elapsed() - toldAt >= restPerServerMs * roster.servers.length;
       const { epoch, generation } = roster;
       // Agents reject a roster from an older epoch, so send it again after the coordinator has taken a new one.
@@ -56,7 +44,8 @@ export function createMeshTeller(edges: {
       answeredAt.clear();
       bus.publish(subjects.roster(), bytes);
     },
-    answer({ server, roster }) {
+    /** Sends the roster to a server whose view shows another one. */
+    answer({ server, roster }: View): void {
       if (newest === null || roster === newest.generation) return;
       const now = clock.elapsed();
       const before = Math.max(toldAt, answeredAt.get(server) ?? 0);
@@ -65,7 +54,8 @@ export function createMeshTeller(edges: {
       answeredAt.set(server, now);
       bus.publish(subjects.rosterOf(server), newest.bytes);
     },
-    miss(servers) {
+    /** Makes the watchers of `servers` probe them now. */
+    miss(servers: readonly ServerName[]): void {
       for (const target of servers)
         bus.publish(subjects.rumour(target, null), encodeMessage('rumour', { server: null, target }));
     },

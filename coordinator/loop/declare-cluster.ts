@@ -2,14 +2,14 @@
 // its journal entry, and only then acknowledged. Declaring the same cluster again changes nothing.
 import { canonicalJson } from '../../shared/lib/canonical-json.ts';
 import { sha256Hex } from '../../shared/lib/hash.ts';
-import { type DeclaredCluster, machinesOf } from '../../shared/model/declared-cluster.ts';
+import { type Declaration, type DeclaredCluster, machinesOf } from '../../shared/model/declared-cluster.ts';
 import type { PlanRecord } from '../../shared/model/plan.ts';
-import type { Clock } from '../../shared/runtime/clock.ts';
 import type { State } from '../core/cluster/state.ts';
 import { whyTooLarge } from '../core/configuration/compile-bundles.ts';
 import { undeclaredAddresses } from '../core/configuration/undeclared-addresses.ts';
 import {
   compareDeclarations,
+  type DeclarationChange,
   leftOut,
   leftOutFirewall,
   leftOutMounts,
@@ -18,34 +18,54 @@ import {
 } from '../core/declared/compare-declarations.ts';
 import { leftOutNfs } from '../core/declared/compare-nfs.ts';
 import { leftOutS3 } from '../core/declared/compare-s3.ts';
-import { declaredPolicies, withoutPolicies } from '../core/declared/declared-policies.ts';
-import { declaredShares, withoutShares } from '../core/declared/declared-shares.ts';
+import {
+  type DeclaredPolicies,
+  declaredPolicies,
+  withoutPolicies,
+} from '../core/declared/declared-policies.ts';
+import { type DeclaredSharing, declaredShares, withoutShares } from '../core/declared/declared-shares.ts';
 import { misspeltTags } from '../core/declared/misspelt-tags.ts';
 import { mountObstacles } from '../core/declared/mount-obstacles.ts';
 import { namesStillInUse } from '../core/declared/names-in-use.ts';
-import { consentsIn, previewDeclared } from '../core/declared/preview-declared.ts';
+import { consentsIn, type DeclaredPreview, previewDeclared } from '../core/declared/preview-declared.ts';
 import { refusedDisks } from '../core/declared/refuse-disks.ts';
 import { findShutOut } from '../core/declared/shut-out.ts';
 import { proposePlan } from '../core/plans/propose-plan.ts';
 import { viewCluster } from '../core/view/view-cluster.ts';
-import type { Store } from '../store/open-store.ts';
-import type { Activation } from './activate.ts';
-import type { Coordination, DeclarationPreview, DeclarationRequest } from './coordination.ts';
+import type { RequestEdges } from './coordination.ts';
 import { entryOfPolicy } from './journal-entries.ts';
-import type { LiveState } from './live-state.ts';
 
 /** The maximum number of changes in a journal entry; the full declaration is in the store. */
 const mostNamed = 20;
 
-/** The part of a Coordination that handles declarations. */
-export function createDeclaring(edges: {
-  live: LiveState;
-  store: Store;
-  clock: Clock;
-  activation: Activation;
-}): Pick<Coordination, 'previewDeclaration' | 'declare'> {
-  const { live, store, clock, activation } = edges;
+interface DeclarationRefusal {
+  /** A JSON pointer into the declaration; null if something is missing from it. */
+  readonly pointer: string | null;
+  readonly sentence: string;
+  /** The name that must be in `remove` to allow this removal. */
+  readonly removal?: string;
+}
 
+/** The changes and effects of a declaration, and why it is refused. Without refusals it would be accepted. */
+export interface DeclarationPreview
+  extends Pick<DeclaredPreview, 'pieces' | 'hash'>,
+    Pick<DeclaredPolicies, 'policies'>,
+    Pick<DeclaredSharing, 'sharing'> {
+  readonly changes: readonly DeclarationChange[];
+  readonly consents: NonNullable<Declaration['consents']>;
+  readonly refusals: readonly DeclarationRefusal[];
+}
+
+/** A cluster to declare, and the previously declared names that may be missing from it. */
+interface DeclarationRequest {
+  readonly cluster: DeclaredCluster;
+  readonly remove: readonly string[];
+  /** The hash of the preview that the operator has reviewed; if omitted, the current preview is approved. */
+  readonly shown?: string;
+}
+
+export function createDeclaring({ live, clock, commit }: RequestEdges) {
+  /** Previews `declare` without changing anything. */
   function previewDeclaration({ cluster, remove }: DeclarationRequest): DeclarationPreview {
     const state = live.view();
     const now = clock.now();
@@ -95,7 +115,8 @@ export function createDeclaring(edges: {
 
   return {
     previewDeclaration,
-    declare(request, who) {
+    /** Declares the cluster unless it is refused. The caller has validated it. */
+    declare(request: DeclarationRequest, who: string): DeclarationPreview {
       const preview = previewDeclaration(request);
       if (preview.refusals.length > 0) return preview;
       if (request.shown !== undefined && request.shown !== preview.hash) {
@@ -115,18 +136,13 @@ export function createDeclaring(edges: {
       const more = preview.changes.length - sentences.length;
       if (more > 0) sentences.push(`and ${more} more`);
       const message = `declared by ${who}: ${sentences.join('; ') || 'no changes'}`;
-      store.save({
+      commit({
         ...{ plans: proposals, policies: preview.policies, declaration, ...(sharing && { sharing }) },
         journal: [
           { at: now, plan: null, event: 'cluster-declared', message },
           ...preview.policies.map((each) => entryOfPolicy(live.view(), each, who, now)),
         ],
       });
-      live.setDeclaration(declaration);
-      if (sharing !== undefined) live.setSharing(sharing);
-      for (const { volume, policy } of preview.policies) live.setPolicy(volume, policy);
-      for (const record of proposals) live.setPlan(record);
-      activation.activate();
       return preview;
     },
   };
@@ -155,7 +171,7 @@ function unsaidRemovals(
   before: DeclaredCluster | null,
   after: DeclaredCluster,
   remove: readonly string[],
-): DeclarationPreview['refusals'] {
+): DeclarationRefusal[] {
   const places = [...leftOutMounts(before, after), ...leftOutSlots(before, after)];
   const tables = [
     ...leftOutFirewall(before, after),

@@ -19,24 +19,7 @@ export interface MuteRequest extends Pick<Mute, 'code' | 'subject' | 'reason'> {
   readonly forMs: number;
 }
 
-/** Manages the mutes. */
-export interface Muting {
-  /** The active mutes, by code and subject. */
-  mutes(): Mute[];
-  /** Replaces an earlier mute for the same findings. Throws MortarError('conflict') if there are already a thousand. */
-  mute(request: MuteRequest, who: string): Mute;
-  /** Removes a mute. Throws MortarError('not-found') if there is none for exactly these findings. */
-  unmute(what: Pick<Mute, 'code' | 'subject'>, who: string): Mute;
-}
-
-export interface FindingTracker extends Muting {
-  /** Updates the known findings with all current ones. */
-  follow(findings: readonly Finding[]): void;
-  /** `findings` as shown to users now. */
-  list(findings: readonly Finding[]): ListedFinding[];
-  /** Saves since when they are known, if that has changed. */
-  save(): void;
-}
+export type FindingTracker = ReturnType<typeof createFindingTracker>;
 
 /** Continues with the data of `store`; `mutes` are the stored ones. */
 export function createFindingTracker({
@@ -47,7 +30,7 @@ export function createFindingTracker({
   store: Pick<Store, 'save' | 'loadFindings' | 'saveFindings'>;
   clock: Clock;
   mutes: readonly Mute[];
-}): FindingTracker {
+}) {
   let known: KnownFindings = new Map(store.loadFindings().map((one) => [findingId(one), one]));
   let saved = known;
   let { mutes } = start;
@@ -61,17 +44,23 @@ export function createFindingTracker({
   }
 
   return {
-    follow(findings) {
+    /** Updates the known findings with all current ones. */
+    follow(findings: readonly Finding[]): void {
       known = followFindings(known, findings, clock.now());
     },
-    list: (findings) => listFindings(findings, known, mutes, clock.now()),
-    save() {
+    /** `findings` as shown to users now. */
+    list: (findings: readonly Finding[]): ListedFinding[] =>
+      listFindings(findings, known, mutes, clock.now()),
+    /** Saves since when they are known, if that has changed. */
+    save(): void {
       if (known === saved) return;
       store.saveFindings([...known.values()]);
       saved = known;
     },
-    mutes: () => holding(clock.now()),
-    mute({ code, subject, reason, forMs }, who) {
+    /** The active mutes, by code and subject. */
+    mutes: (): Mute[] => holding(clock.now()),
+    /** Replaces an earlier mute for the same findings. Throws MortarError('conflict') if there are already a thousand. */
+    mute({ code, subject, reason, forMs }: MuteRequest, who: string): Mute {
       const now = clock.now();
       const others = mutes.filter((mute) => !isFor(mute, code, subject));
       if (others.filter(({ until }) => until > now).length >= mostMutes) {
@@ -90,7 +79,8 @@ export function createFindingTracker({
       );
       return mute;
     },
-    unmute({ code, subject }, who) {
+    /** Removes a mute. Throws MortarError('not-found') if there is none for exactly these findings. */
+    unmute({ code, subject }: Pick<Mute, 'code' | 'subject'>, who: string): Mute {
       const now = holding(clock.now());
       const mute = now.find((each) => isFor(each, code, subject));
       if (mute === undefined) {

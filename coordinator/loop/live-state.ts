@@ -1,20 +1,15 @@
 // The coordinator's memory between activations: the newest report and beat of each server, policies, plans, outcomes. It only accepts
 // messages and rejects those that are older than its data. The core draws all conclusions.
-import type { ClusterIntent } from '../../shared/model/cluster-intent.ts';
-import type { Declaration } from '../../shared/model/declared-cluster.ts';
-import type { PlanId, ServerName, VolumeName } from '../../shared/model/names.ts';
+import type { ServerName, VolumeName } from '../../shared/model/names.ts';
 import type { Order, Outcome } from '../../shared/model/order.ts';
-import { mostSteps, type PlanRecord } from '../../shared/model/plan.ts';
-import type { Policy } from '../../shared/model/policy.ts';
-import type { ProvidedDisk } from '../../shared/model/provided-disk.ts';
+import { mostSteps } from '../../shared/model/plan.ts';
 import type { Beat, Report } from '../../shared/model/report.ts';
-import type { ServerConfiguration } from '../../shared/model/server-configuration.ts';
 import type { Share } from '../../shared/model/share.ts';
 import type { ShareIntents } from '../../shared/model/share-intents.ts';
 import type { View } from '../../shared/model/view.ts';
 import { mergeView, type SeenView } from '../core/cluster/seen-view.ts';
 import { type Reconciliation, returnWindowMs, type ServerState, type State } from '../core/cluster/state.ts';
-import { endedPlansInMemory } from '../store/store.ts';
+import { endedPlansInMemory, type StoreChange, type StoredReport } from '../store/store.ts';
 import { createInterning, internBeat } from './intern-reports.ts';
 import { createResizes } from './resized-filesystems.ts';
 
@@ -37,12 +32,8 @@ export interface LiveState {
   /** Stores a view. Returns false if it is old, or if its server has not reported yet. */
   takeView(view: View, now: number): boolean;
   takeOutcome(outcome: Outcome): void;
-  setPolicy(volume: VolumeName, policy: Policy): void;
-  setIntent(intent: ClusterIntent): void;
-  setDeclaration(declaration: Declaration): void;
-  setDisk(disk: ProvidedDisk): void;
-  setSharing(sharing: ShareIntents): void;
-  setPlan(record: PlanRecord): void;
+  /** Applies a change after it was saved. */
+  apply(change: StoreChange): void;
   setEpoch(epoch: number): void;
   /** Removes a server until it reports again. Late messages from before its removal are ignored. */
   forget(server: ServerName, now: number): void;
@@ -58,18 +49,12 @@ const noShares: readonly Share[] = [];
 /** The maximum delay of a message. */
 const lateMs = 10_000;
 
-/** A memory that starts with the data of the store. `reports` are from an earlier process and have their original age. */
-export function createLiveState(start: {
-  epoch: number;
-  policies: ReadonlyMap<VolumeName, Policy>;
-  intent: ClusterIntent;
-  declaration: Declaration | null;
-  configurations: ReadonlyMap<ServerName, ServerConfiguration>;
-  plans: ReadonlyMap<PlanId, PlanRecord>;
+type Stored = 'epoch' | 'policies' | 'intent' | 'declaration' | 'configurations' | 'plans' | 'outcomes';
+
+interface Start extends Pick<State, Stored | 'providedDisks'> {
   /** Orders of an earlier process without a known end. */
   outbox: readonly Order[];
-  outcomes: ReadonlyMap<string, Outcome>;
-  reports: readonly { report: Report; reportAt: number }[];
+  reports: readonly StoredReport[];
   /** Since when the clock has not been set. */
   steadySince: () => number;
   /** Use of subvolumes, recently dropped messages, notification targets and the condition of this process, queried for each view. */
@@ -77,11 +62,13 @@ export function createLiveState(start: {
   dropped: () => State['dropped'];
   notified: () => State['notified'];
   own: () => State['own'];
-  /** The disks that were requested from a provider, and the provider, if there are any. */
-  providedDisks?: State['providedDisks'];
+  /** The disk provider, if there is one. */
   supply?: () => State['diskSupply'];
   sharing?: ShareIntents;
-}): LiveState {
+}
+
+/** A memory that starts with the data of the store. `reports` are from an earlier process and have their original age. */
+export function createLiveState(start: Start): LiveState {
   let epoch = start.epoch;
   const servers = new Map<ServerName, ServerState>();
   const views = new Map<ServerName, SeenView>();
@@ -90,9 +77,7 @@ export function createLiveState(start: {
   const plans = new Map(start.plans);
   const orders = new Map(start.outbox.map((order) => [order.id, order]));
   const outcomes = new Map(start.outcomes);
-  let providedDisks = start.providedDisks;
-  let { intent, declaration, sharing } = start;
-  let configurations = start.configurations;
+  let { intent, declaration, sharing, configurations, providedDisks } = start;
   let behindSince: ReadonlyMap<ServerName, number> = new Map();
   let crossedSince: ReadonlyMap<VolumeName, number> = new Map();
   let emergencySince: ReadonlyMap<VolumeName, number> = new Map();
@@ -156,6 +141,21 @@ export function createLiveState(start: {
       const record = plans.get(plan);
       if (record?.endedAt !== null || record.steps[stepIndex]?.orderId !== id) orders.delete(id);
     }
+  }
+
+  /** Configurations and disks get new maps, so that a comparison of references shows the change. */
+  function apply({ plans: records = [], configurations: changed = [], ...change }: StoreChange): void {
+    for (const record of records) plans.set(record.plan.id, record);
+    if (records.length > 0) forgetOldPlans();
+    for (const order of change.orders ?? []) orders.set(order.id, order);
+    for (const { volume, policy } of change.policies ?? []) policies.set(volume, policy);
+    for (const disk of change.providedDisks ?? [])
+      providedDisks = new Map(providedDisks).set(disk.name, disk);
+    if (changed.length > 0)
+      configurations = new Map([...configurations, ...changed.map((each) => [each.server, each] as const)]);
+    intent = change.intent ?? intent;
+    declaration = change.declaration ?? declaration;
+    sharing = change.sharing ?? sharing;
   }
 
   return {
@@ -235,23 +235,7 @@ export function createLiveState(start: {
         outcomes.delete(oldest);
       }
     },
-    setPolicy: (volume, policy) => void policies.set(volume, policy),
-    setIntent(value) {
-      intent = value;
-    },
-    setDeclaration(value) {
-      declaration = value;
-    },
-    setDisk(disk) {
-      providedDisks = new Map([...(providedDisks ?? []), [disk.name, disk]]);
-    },
-    setSharing(value) {
-      sharing = value;
-    },
-    setPlan(record) {
-      plans.set(record.plan.id, record);
-      forgetOldPlans();
-    },
+    apply,
     setEpoch(value) {
       epoch = value;
     },
@@ -266,18 +250,9 @@ export function createLiveState(start: {
     },
     forgetClones: (server) => void returnedRuns.delete(server),
     adopt(reconciliation) {
-      for (const record of reconciliation.plans) plans.set(record.plan.id, record);
-      for (const order of reconciliation.orders) orders.set(order.id, order);
-      if (reconciliation.plans.length > 0) {
-        forgetOldPlans();
-        forgetOldOrders();
-      }
-      if (reconciliation.configurations.length > 0) {
-        const changed = reconciliation.configurations.map((each) => [each.server, each] as const);
-        configurations = new Map([...configurations, ...changed]);
-      }
+      apply(reconciliation);
+      if (reconciliation.plans.length > 0) forgetOldOrders();
       intent = reconciliation.followed?.intent ?? intent;
-      sharing = reconciliation.sharing ?? sharing;
       behindSince = reconciliation.behindSince;
       crossedSince = reconciliation.crossedSince;
       emergencySince = reconciliation.emergencySince;

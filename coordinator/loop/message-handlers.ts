@@ -22,13 +22,6 @@ import type { LiveState } from './live-state.ts';
  */
 const mostEpochsAhead = 1_000_000;
 
-export interface MessageHandlers {
-  report(report: Report): void;
-  beat(beat: Beat): void;
-  outcome(outcome: Outcome): void;
-  view(view: View): void;
-}
-
 /**
  * Creates the intake. `drop` counts ignored messages, `missReport` is called for each beat of an unknown server, and `answerView` receives
  * each new view of a known one.
@@ -44,7 +37,7 @@ export function createMessageHandlers(edges: {
   answerView: (view: View) => void;
   /** Receives each successful step that concerned a provided disk, before its outcome is saved. */
   settleDisk: (step: StepOf<'provide-disk'>) => void;
-}): MessageHandlers {
+}) {
   const { live, store, clock } = edges;
 
   /** Whether the outcome belongs to the newest order of its step, and comes from the server that received it. */
@@ -55,7 +48,7 @@ export function createMessageHandlers(edges: {
   }
 
   return {
-    report(report) {
+    report(report: Report): void {
       const now = clock.now();
       const { epoch } = live.view();
       if ((report.epoch ?? 0) > epoch + mostEpochsAhead) {
@@ -69,17 +62,17 @@ export function createMessageHandlers(edges: {
       if (isTaken(report, live.view())) live.setEpoch(store.takeEpoch((report.epoch ?? 0) + 1));
       edges.activate();
     },
-    beat(beat) {
+    beat(beat: Beat): void {
       const taken = live.takeBeat(beat, clock.now());
       if (taken === 'unknown') edges.missReport();
       if (taken === true) edges.activate();
     },
-    view(view) {
+    view(view: View): void {
       if (!live.takeView(view, clock.now())) return;
       edges.answerView(view);
       edges.activate();
     },
-    outcome(told) {
+    outcome(told: Outcome): void {
       // A late outcome of an earlier attempt has no effect, and a forged one must not cause a write to the disk.
       if (!isAwaited(told) || live.view().outcomes.has(told.orderId)) return;
       const now = clock.now();

@@ -18,12 +18,7 @@ export interface Moved {
   readonly untold: ServerName[];
 }
 
-export interface Moving {
-  /** The place that agents receive with each request; null while the coordinator stays where it is. */
-  place(): Place | null;
-  /** Tells the agents that the coordinator will be at `host`. */
-  moveTo(host: string): Promise<Moved>;
-}
+export type Moving = ReturnType<typeof createMoving>;
 
 /** `ask` requests a report from all agents, which also tells them the place. */
 export function createMoving(edges: {
@@ -32,7 +27,7 @@ export function createMoving(edges: {
   store: Pick<Store, 'keepSecret'>;
   clock: Clock;
   ask: () => void;
-}): Moving {
+}) {
   const { authority, live, store, clock, ask } = edges;
   let place = authority.isMoved ? authority.place : null;
 
@@ -43,8 +38,10 @@ export function createMoving(edges: {
   }
 
   return {
-    place: () => place,
-    async moveTo(host) {
+    /** The place that agents receive with each request; null while the coordinator stays where it is. */
+    place: (): Place | null => place,
+    /** Tells the agents that the coordinator will be at `host`. */
+    async moveTo(host: string): Promise<Moved> {
       const next = { ...authority.place, host };
       // Saved first: if a restart lost the place, servers would look for the coordinator at an address that it never moves to.
       store.keepSecret('place', JSON.stringify({ ...next, isMoved: true }));

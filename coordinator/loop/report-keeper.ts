@@ -12,14 +12,7 @@ const longestTurnMs = 10;
 /** The time limit for the last write, ms: the whole shutdown has 10 s. */
 const longestEndMs = 1_000;
 
-export interface ReportKeeper {
-  /** Marks the newest report of `server` as unsaved. */
-  keep(server: ServerName): void;
-  /** Writes for a short time: at least one report, if there are any. */
-  saveSome(): void;
-  /** Writes the remaining reports, for at most a second. */
-  saveRest(): void;
-}
+export type ReportKeeper = ReturnType<typeof createReportKeeper>;
 
 /** A keeper without unsaved reports. It writes the reports in `live`, where servers share equal parts. */
 export function createReportKeeper({
@@ -30,7 +23,7 @@ export function createReportKeeper({
   live: Pick<LiveState, 'view'>;
   store: Pick<Store, 'saveReports'>;
   clock: Pick<Clock, 'now'>;
-}): ReportKeeper {
+}) {
   const unsaved = new Set<ServerName>();
 
   function save(limitMs: number): void {
@@ -50,9 +43,11 @@ export function createReportKeeper({
   }
 
   return {
-    // A server that is already in the set keeps its position.
-    keep: (server) => void unsaved.add(server),
-    saveSome: () => save(longestTurnMs),
-    saveRest: () => save(longestEndMs),
+    /** Marks the newest report of `server` as unsaved. A server that is already marked keeps its position. */
+    keep: (server: ServerName): void => void unsaved.add(server),
+    /** Writes for a short time: at least one report, if there are any. */
+    saveSome: (): void => save(longestTurnMs),
+    /** Writes the remaining reports, for at most a second. */
+    saveRest: (): void => save(longestEndMs),
   };
 }

@@ -11,25 +11,20 @@ const outdatedBeats = 5;
 /** Smaller changes are not a resize: the size of a ZFS dataset varies with the use of its pool. */
 const leastChangeShare = 0.01;
 
-export interface Resizes {
-  /** Notes the filesystems that `report` shows with another size than `known`. Returns the known beat without them. */
-  afterReport(known: ServerState, report: Report): Beat | null;
-  /** Returns a new beat without the filesystems that it may have measured before their resize. */
-  inBeat(beat: Beat): Beat;
-}
-
-export function createResizes(): Resizes {
+export function createResizes() {
   /** By server: the resized filesystems, and the number of beats that may still have their old numbers. */
   const recent = new Map<ServerName, { readonly mountPoints: readonly string[]; readonly beats: number }>();
   return {
-    afterReport({ name, report: before, beat }, report) {
+    /** Notes the filesystems that `report` shows with another size than `known`. Returns the known beat without them. */
+    afterReport({ name, report: before, beat }: ServerState, report: Report): Beat | null {
       const resized = resizedBetween(before, report);
       if (resized.length === 0) return beat;
       const mountPoints = [...new Set([...(recent.get(name)?.mountPoints ?? []), ...resized])];
       recent.set(name, { mountPoints, beats: outdatedBeats });
       return beat && without(beat, resized);
     },
-    inBeat(beat) {
+    /** Returns a new beat without the filesystems that it may have measured before their resize. */
+    inBeat(beat: Beat): Beat {
       const found = recent.get(beat.server);
       if (found === undefined) return beat;
       if (found.beats > 1) recent.set(beat.server, { ...found, beats: found.beats - 1 });

@@ -13,13 +13,6 @@ import type { Store } from '../store/open-store.ts';
 /** The limit for each sample, because deleting a year of one subvolume takes the store some ms. */
 const mostForgotten = 200;
 
-export interface SampleHistory {
-  /** The input of the core: replaced at each sample, never modified. */
-  histories(): State['histories'];
-  /** Takes a sample of the current `state`. */
-  sample(state: State): void;
-}
-
 /** Loads the histories from the store. */
 export function createSampleHistory({
   store,
@@ -29,7 +22,7 @@ export function createSampleHistory({
   store: Store;
   clock: Clock;
   drop: DroppedMessages['drop'];
-}): SampleHistory {
+}) {
   const now = clock.now();
   let histories: State['histories'] = new Map(
     store
@@ -38,8 +31,10 @@ export function createSampleHistory({
   );
 
   return {
-    histories: () => histories,
-    sample(state) {
+    /** The input of the core: replaced at each sample, never modified. */
+    histories: (): State['histories'] => histories,
+    /** Takes a sample of the current `state`. */
+    sample(state: State): void {
       const at = clock.now();
       const cluster = viewCluster(state, at);
       const { samples, left } = takeSamples(cluster, state.shares);

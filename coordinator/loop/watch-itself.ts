@@ -14,14 +14,6 @@ const lookEveryMs = 15_000;
 /** With less free space a small file may still be written when the database cannot. */
 const roomToSaveBytes = 16 * 1024 ** 2;
 
-export interface SelfWatch {
-  condition(): OwnCondition;
-  /** Sets the operator's certificate for the API, as PEM; null if it is not usable. */
-  setCertificate(pem: string | null): void;
-  /** Starts to check the disk; changes are reported to `onChange`. */
-  start(stack: ReleaseStack): void;
-}
-
 /** Creates the monitor; `leftOut` returns the stored values that this version cannot read. */
 export function createSelfWatch(edges: {
   bus: Pick<Bus, 'isConnected' | 'onStatus'>;
@@ -30,7 +22,7 @@ export function createSelfWatch(edges: {
   log: Log;
   leftOut: () => OwnCondition['leftOut'];
   onChange: () => void;
-}): SelfWatch {
+}) {
   const { store, clock, log, leftOut } = edges;
   // If the bus was already connected at the start, there is no need to wait for agents to reconnect.
   let bus = { isThere: edges.bus.isConnected(), since: edges.bus.isConnected() ? 0 : clock.now() };
@@ -66,17 +58,19 @@ export function createSelfWatch(edges: {
   }
 
   return {
-    condition() {
+    condition(): OwnCondition {
       const why = whyUnsaved();
       if (why !== unsaved?.why) unsaved = why === null ? null : { since: unsaved?.since ?? clock.now(), why };
       const stored = { leftOut: leftOut(), cacheProblem: store.cacheProblem() };
       return { bus, disk: diskNow(), unsaved, ...stored, certificate };
     },
-    setCertificate(pem) {
+    /** Sets the operator's certificate for the API, as PEM; null if it is not usable. */
+    setCertificate(pem: string | null): void {
       certificate = pem === null ? 'unusable' : validityOf(pem);
       edges.onChange();
     },
-    start(stack) {
+    /** Starts to check the disk; changes are reported to `onChange`. */
+    start(stack: ReleaseStack): void {
       const looking = createPeriodic({
         clock,
         periodMs: lookEveryMs,

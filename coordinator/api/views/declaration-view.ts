@@ -6,7 +6,8 @@ import { describeStep } from '../../../shared/model/step.ts';
 import { withPolicies } from '../../core/declared/declared-policies.ts';
 import { withShares } from '../../core/declared/declared-shares.ts';
 import { exportCluster } from '../../core/declared/export-cluster.ts';
-import type { DeclarationPreview, Snapshot } from '../../loop/coordination.ts';
+import type { Snapshot } from '../../loop/coordination.ts';
+import type { DeclarationPreview } from '../../loop/declare-cluster.ts';
 
 export const DeclaredView = Type.Object({
   cluster: Nullable(DeclaredCluster),

@@ -59,10 +59,10 @@ test('an agent that has obeyed a higher epoch lifts this coordinator above it', 
 test('an agent that has obeyed this epoch lifts a frozen coordinator above it, once, and no other', () => {
   const { intake, live } = setUp();
   // As after a restore: nothing was ordered in this epoch, as far as this coordinator knows.
-  live.setPlan(samplePlan(1, 'running'));
+  live.apply({ plans: [samplePlan(1, 'running')] });
   intake.report(sampleReport('gluster1', { epoch: 1, sequence: 1 }));
   expect(live.view().epoch).toBe(1);
-  live.setIntent({ ...live.view().intent, isFrozen: true });
+  live.apply({ intent: { ...live.view().intent, isFrozen: true } });
   intake.report(sampleReport('gluster1', { epoch: 1, sequence: 2 }));
   expect(live.view().epoch).toBe(2);
   intake.report(sampleReport('gluster1', { epoch: 1, sequence: 3 }));
@@ -71,7 +71,7 @@ test('an agent that has obeyed this epoch lifts a frozen coordinator above it, o
 
 test('a coordinator that is frozen after an order keeps its epoch', () => {
   const { intake, live } = setUp();
-  live.setIntent({ ...live.view().intent, isFrozen: true });
+  live.apply({ intent: { ...live.view().intent, isFrozen: true } });
   intake.report(sampleReport('gluster1', { epoch: 1 }));
   expect(live.view().epoch).toBe(1);
 });

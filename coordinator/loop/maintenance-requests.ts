@@ -1,51 +1,24 @@
 // Handles API requests about the maintenance of servers. Each change is saved before it is acknowledged. The next activation derives the
 // rest from the reports.
+
 import { MortarError } from '../../shared/lib/errors.ts';
 import type { ClusterIntent } from '../../shared/model/cluster-intent.ts';
 import type { Maintenance } from '../../shared/model/maintenance.ts';
 import type { ServerName } from '../../shared/model/names.ts';
-import type { Clock } from '../../shared/runtime/clock.ts';
 import { serverNamed } from '../core/cluster/cluster.ts';
 import { noSuchServer } from '../core/cluster/unknown-names.ts';
 import { beginMaintenance, withoutMaintenance } from '../core/maintenance/follow-maintenance.ts';
 import { viewCluster } from '../core/view/view-cluster.ts';
-import type { Store } from '../store/open-store.ts';
-import type { Activation } from './activate.ts';
-import type { LiveState } from './live-state.ts';
+import type { RequestEdges } from './coordination.ts';
 
 /** The servers to take down, one after another, and how long each may be offline. */
 export interface MaintenanceRequest extends Pick<Maintenance, 'limitMs' | 'reason'> {
   readonly servers: readonly [ServerName, ...ServerName[]];
 }
 
-export interface Maintaining {
-  /**
-   * Starts the maintenance of these servers. A repeated request for the server that is already in maintenance changes nothing. Throws
-   * MortarError: `not-found` for an unknown server, `conflict` while another one is in maintenance.
-   */
-  startMaintenance(request: MaintenanceRequest, who: string): void;
-  /**
-   * Records that the work on `server` is done, so the maintenance can end even if the server was never seen offline. Throws
-   * MortarError('conflict').
-   */
-  finishWork(server: ServerName, who: string): void;
-  /** Ends the maintenance, including that of the following servers. Throws MortarError('conflict') if there is none. */
-  endMaintenance(who: string): void;
-}
-
-export function createMaintaining(edges: {
-  live: Pick<LiveState, 'view' | 'setIntent'>;
-  store: Pick<Store, 'save'>;
-  clock: Clock;
-  activation: Pick<Activation, 'activate'>;
-}): Maintaining {
-  const { live, store, clock, activation } = edges;
-
+export function createMaintenanceRequests({ live, clock, commit }: RequestEdges) {
   function save(intent: ClusterIntent, server: ServerName, message: string): void {
-    const entry = { at: clock.now(), plan: null, server, event: 'cluster-set', message } as const;
-    store.save({ intent, journal: [entry] });
-    live.setIntent(intent);
-    activation.activate();
+    commit({ intent, journal: [{ at: clock.now(), plan: null, server, event: 'cluster-set', message }] });
   }
 
   function present(): Maintenance {
@@ -55,7 +28,11 @@ export function createMaintaining(edges: {
   }
 
   return {
-    startMaintenance({ servers, limitMs, reason }, who) {
+    /**
+     * Starts the maintenance of these servers. A repeated request for the server that is already in maintenance changes nothing. Throws
+     * MortarError: `not-found` for an unknown server, `conflict` while another one is in maintenance.
+     */
+    startMaintenance({ servers, limitMs, reason }: MaintenanceRequest, who: string): void {
       const state = live.view();
       const now = clock.now();
       const cluster = viewCluster(state, now);
@@ -80,7 +57,11 @@ export function createMaintaining(edges: {
         `the maintenance of ${server}${more} was started by ${who}`,
       );
     },
-    finishWork(server, who) {
+    /**
+     * Records that the work on `server` is done, so the maintenance can end even if the server was never seen offline. Throws
+     * MortarError('conflict').
+     */
+    finishWork(server: ServerName, who: string): void {
       const maintenance = present();
       if (maintenance.server !== server)
         throw new MortarError('conflict', `${maintenance.server} is in maintenance, and not ${server}`);
@@ -88,7 +69,8 @@ export function createMaintaining(edges: {
       const intent = { ...live.view().intent, maintenance: { ...maintenance, doneAt: clock.now() } };
       save(intent, server, `the work on ${server} was reported as done by ${who}`);
     },
-    endMaintenance(who) {
+    /** Ends the maintenance, including that of the following servers. Throws MortarError('conflict') if there is none. */
+    endMaintenance(who: string): void {
       const { server } = present();
       save(
         withoutMaintenance(live.view().intent),

@@ -1,27 +1,15 @@
 // Handles API requests about shares. Each change is saved before it is acknowledged; the next activations carry it out.
+
 import type { VolumeName } from '../../shared/model/names.ts';
 import type { Share } from '../../shared/model/share.ts';
-import type { Clock } from '../../shared/runtime/clock.ts';
 import { type ChangedShares, changeShares, type ShareChange } from '../core/declared/change-shares.ts';
 import { viewCluster } from '../core/view/view-cluster.ts';
-import type { Store } from '../store/open-store.ts';
-import type { Activation } from './activate.ts';
-import type { LiveState } from './live-state.ts';
+import type { RequestEdges } from './coordination.ts';
 
-export interface Sharing {
-  /** Creates, changes or deletes a share, unless it is refused. */
-  changeShare(change: ShareChange, who: string): ChangedShares;
-}
-
-export function createSharing(edges: {
-  live: Pick<LiveState, 'view' | 'setSharing'>;
-  store: Pick<Store, 'save'>;
-  clock: Clock;
-  activation: Pick<Activation, 'activate'>;
-}): Sharing {
-  const { live, store, clock, activation } = edges;
+export function createShareRequests({ live, clock, commit }: RequestEdges) {
   return {
-    changeShare(change, who) {
+    /** Creates, changes or deletes a share, unless it is refused. */
+    changeShare(change: ShareChange, who: string): ChangedShares {
       const state = live.view();
       const now = clock.now();
       const changed = changeShares(state, viewCluster(state, now), change);
@@ -29,9 +17,7 @@ export function createSharing(edges: {
       const { sharing } = changed;
       const message = `the share ${describe(change)} by ${who}`;
       const volume = volumeOf(change, state.shares);
-      store.save({ sharing, journal: [{ at: now, plan: null, event: 'share-set', volume, message }] });
-      live.setSharing(sharing);
-      activation.activate();
+      commit({ sharing, journal: [{ at: now, plan: null, event: 'share-set', volume, message }] });
       return changed;
     },
   };
