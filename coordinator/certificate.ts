@@ -21,6 +21,8 @@ export interface Certificate {
   fingerprint: string;
 }
 
+type PemPair = Pick<Certificate, 'certificatePem' | 'keyPem'>;
+
 /** Clients pin the fingerprint, so with a new certificate every server has to join again. */
 const validDays = 36_500;
 const maxPemBytes = 64 * 1024;
@@ -30,37 +32,38 @@ const maxPemBytes = 64 * 1024;
  * MortarError: `not-installed` without the program openssl, `bad-config` if the files are not a matching certificate and key.
  */
 export async function ownCertificate(directory: string, names: readonly string[]): Promise<Certificate> {
-  const certificatePath = join(directory, 'certificate.pem');
-  const keyPath = join(directory, 'key.pem');
-  const known = await readPem(certificatePath);
-  if (known !== null) {
-    const keyPem = (await readPem(keyPath)) ?? '';
-    return { certificatePath, keyPath, certificatePem: known, keyPem, fingerprint: check(known, keyPem) };
+  const paths = pathsIn(directory);
+  const known = await readPem(paths.certificatePath);
+  const pair =
+    known === null
+      ? await makeCertificate(names)
+      : { certificatePem: known, keyPem: (await readPem(paths.keyPath)) ?? '' };
+  if (known === null) await writeCertificate(directory, pair);
+  try {
+    const certificate = new X509Certificate(pair.certificatePem);
+    if (!certificate.checkPrivateKey(createPrivateKey(pair.keyPem)))
+      throw new Error('its key is another one');
+    return { ...paths, ...pair, fingerprint: parseFingerprint(certificate.fingerprint256) };
+  } catch (cause) {
+    const what = `${paths.certificatePath} is not a certificate for the key in ${paths.keyPath}`;
+    const advice = 'restore both, or remove both and join all servers again';
+    throw new MortarError('bad-config', `${what}: ${advice}`, { cause });
   }
-  await mkdir(directory, { recursive: true, mode: 0o750 });
-  const made = await makeCertificate(names);
-  // Write the certificate last: if it is missing after a crash, both files are created again, and no client has seen the first pair.
-  await writeFileDurably(systemFilesystem, keyPath, made.keyPem, { mode: 0o600 });
-  await writeFileDurably(systemFilesystem, certificatePath, made.certificatePem, { mode: 0o644 });
-  return { certificatePath, keyPath, ...made, fingerprint: check(made.certificatePem, made.keyPem) };
+}
 
-  /** Returns the fingerprint. Throws if the key does not match the certificate. */
-  function check(certificatePem: string, keyPem: string): string {
-    try {
-      const certificate = new X509Certificate(certificatePem);
-      if (!certificate.checkPrivateKey(createPrivateKey(keyPem))) throw new Error('its key is another one');
-      return parseFingerprint(certificate.fingerprint256);
-    } catch (cause) {
-      const what = `${certificatePath} is not a certificate for the key in ${keyPath}`;
-      throw new MortarError(
-        'bad-config',
-        `${what}: restore both, or remove both and join all servers again`,
-        {
-          cause,
-        },
-      );
-    }
-  }
+/** The certificate is written last: if it is missing after a crash, both files are written again, and no client has seen the first pair. */
+export async function writeCertificate(
+  directory: string,
+  { certificatePem, keyPem }: PemPair,
+): Promise<void> {
+  const { certificatePath, keyPath } = pathsIn(directory);
+  await mkdir(directory, { recursive: true, mode: 0o750 });
+  await writeFileDurably(systemFilesystem, keyPath, keyPem, { mode: 0o600 });
+  await writeFileDurably(systemFilesystem, certificatePath, certificatePem, { mode: 0o644 });
+}
+
+function pathsIn(directory: string): Pick<Certificate, 'certificatePath' | 'keyPath'> {
+  return { certificatePath: join(directory, 'certificate.pem'), keyPath: join(directory, 'key.pem') };
 }
 
 async function readPem(path: string): Promise<string | null> {
@@ -73,9 +76,7 @@ async function readPem(path: string): Promise<string | null> {
 }
 
 /** Calls openssl, because Node cannot create certificates. Debian installs it together with the CA certificates. */
-async function makeCertificate(
-  names: readonly string[],
-): Promise<{ certificatePem: string; keyPem: string }> {
+async function makeCertificate(names: readonly string[]): Promise<PemPair> {
   const subjects = names.map((name) => `${isIP(name) === 0 ? 'DNS' : 'IP'}:${name}`);
   const { code, stdout, stderr } = await runCommand({
     file: 'openssl',

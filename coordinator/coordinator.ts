@@ -27,7 +27,7 @@ import { createReportAsker } from './link/ask-for-reports.ts';
 import { createBundlePusher } from './link/push-bundles.ts';
 import { receiveFromServers } from './link/receive.ts';
 import { createOrderSender } from './link/send-orders.ts';
-import { createMeshTeller } from './link/tell-mesh.ts';
+import { createRosterSender } from './link/send-roster.ts';
 import { createActivation } from './loop/activate.ts';
 import { createCoordination } from './loop/create-coordination.ts';
 import { createDailyBackup } from './loop/daily-backup.ts';
@@ -36,12 +36,12 @@ import { createFindingTracker } from './loop/finding-tracker.ts';
 import { createLiveState } from './loop/live-state.ts';
 import { type Authority, createMembership } from './loop/membership.ts';
 import { createMessageHandlers } from './loop/message-handlers.ts';
-import { createMoving } from './loop/move-away.ts';
-import { createNotifying } from './loop/notifying.ts';
+import { createMoving } from './loop/move-coordinator.ts';
+import { createNotifier } from './loop/notifier.ts';
 import { createReportKeeper } from './loop/report-keeper.ts';
 import { createSampleHistory } from './loop/sample-history.ts';
+import { createSelfMonitor } from './loop/self-monitor.ts';
 import { watchClock } from './loop/watch-clock.ts';
-import { createSelfWatch } from './loop/watch-itself.ts';
 import type { Store } from './store/open-store.ts';
 
 /** How often changed reports and the start times of findings are written to the cache. */
@@ -85,9 +85,9 @@ export function createCoordinator(edges: CoordinatorEdges) {
   const findings = createFindingTracker({ store, clock, mutes: intents.mutes });
   const look = () => (activation.latest() === null ? null : coordination.snapshot());
   const conclude = () => (activation.latest() === null ? null : concludedIn(coordination.snapshot()));
-  const notifying = createNotifying({ store, clock, log, look: conclude });
-  const watch = createSelfWatch({
-    ...{ bus, store, clock, log, leftOut: () => [...intents.leftOut, ...notifying.unread()] },
+  const notifier = createNotifier({ store, clock, log, look: conclude });
+  const monitor = createSelfMonitor({
+    ...{ bus, store, clock, log, leftOut: () => [...intents.leftOut, ...notifier.unread()] },
     onChange: () => activation.activate(),
   });
   const disks = createDisks({
@@ -98,7 +98,7 @@ export function createCoordinator(edges: CoordinatorEdges) {
       live.apply({ providedDisks: [disk] });
     },
     onChange: () => activation.activate(),
-    answer: (outcome) => orEnd(intake.outcome)(outcome),
+    answer: (outcome) => orEnd(handlers.outcome)(outcome),
   });
   const takeEpoch = () => store.takeEpoch(highestEpoch(reports) + 1);
   let epoch = orNull(takeEpoch);
@@ -110,14 +110,14 @@ export function createCoordinator(edges: CoordinatorEdges) {
     steadySince: watchClock(clock),
     histories: () => history.histories(),
     dropped: () => dropped.lately().map(({ droppedAt: _, ...rest }) => rest),
-    notified: notifying.targets,
-    own: watch.condition,
+    notified: notifier.targets,
+    own: monitor.condition,
     supply: disks.supply,
   });
   let keys = store.signingKeys(generateSigningKeys);
   const sign = (body: Order | Bundle) => signAsCoordinator(body, keys);
   const send = createOrderSender({ bus, clock, drop: dropped.drop, sign });
-  const teller = createMeshTeller({ bus, clock, drop: dropped.drop });
+  const rosterSender = createRosterSender({ bus, clock, drop: dropped.drop });
   const push = createBundlePusher({ bus, clock, drop: dropped.drop, sign });
   const activation = createActivation({
     ...{ ...edges, live },
@@ -164,7 +164,7 @@ export function createCoordinator(edges: CoordinatorEdges) {
     activation,
     membership,
     findings,
-    notifications: notifying,
+    notifications: notifier,
     isConnected: () => bus.isConnected(),
     replaceKeys(entry) {
       const next = nextSigningKeys(keys);
@@ -179,7 +179,7 @@ export function createCoordinator(edges: CoordinatorEdges) {
   const reportKeeper = createReportKeeper({ live, store, clock });
   const asker = createReportAsker({ bus, clock, epoch: () => live.view().epoch, place: moving.place });
 
-  const intake = createMessageHandlers({
+  const handlers = createMessageHandlers({
     live,
     store,
     clock,
@@ -187,7 +187,7 @@ export function createCoordinator(edges: CoordinatorEdges) {
     keepReport: reportKeeper.keep,
     drop: dropped.drop,
     missReport: asker.missReport,
-    answerView: teller.answer,
+    answerView: rosterSender.answer,
     settleDisk: disks.settle,
   });
 
@@ -213,12 +213,13 @@ export function createCoordinator(edges: CoordinatorEdges) {
     },
     {
       periodMs: rosterEveryMs,
-      task: () => teller.tellRoster(makeRoster(viewCluster(live.view(), clock.now()), live.view().epoch)),
+      task: () =>
+        rosterSender.sendRoster(makeRoster(viewCluster(live.view(), clock.now()), live.view().epoch)),
       failure: 'the mesh was not told',
     },
     {
       periodMs: missEveryMs,
-      task: () => teller.miss(missedServers(live.view(), clock.now(), missEveryMs)),
+      task: () => rosterSender.miss(missedServers(live.view(), clock.now(), missEveryMs)),
       failure: 'the mesh was not told',
     },
   ];
@@ -237,16 +238,16 @@ export function createCoordinator(edges: CoordinatorEdges) {
   return {
     coordination,
     /** Replaces the notification targets. */
-    setTargets: notifying.setTargets,
+    setTargets: notifier.setTargets,
     /** Sets the operator's certificate for the API, whose expiry is a finding. */
-    setCertificate: watch.setCertificate,
+    setCertificate: monitor.setCertificate,
     async start(stack: ReleaseStack): Promise<void> {
       stack.defer('the loop', () => activation.stop());
       const end = receiveFromServers(bus, dropped.drop, {
-        report: orEnd(intake.report),
-        outcome: orEnd(intake.outcome),
-        beat: orEnd(intake.beat),
-        view: orEnd(intake.view),
+        report: orEnd(handlers.report),
+        outcome: orEnd(handlers.outcome),
+        beat: orEnd(handlers.beat),
+        view: orEnd(handlers.view),
         hail(hail) {
           const reportAt = live.view().servers.get(hail.server)?.reportAt;
           const reportAgeMs = reportAt === undefined ? null : Math.max(0, Math.round(clock.now() - reportAt));
@@ -266,9 +267,9 @@ export function createCoordinator(edges: CoordinatorEdges) {
       );
       for (const job of jobs) job.start();
       stack.defer('the periodic jobs', () => Promise.all(jobs.map((job) => job.stop())));
-      notifying.start(stack);
+      notifier.start(stack);
       disks.start(stack);
-      watch.start(stack);
+      monitor.start(stack);
       const backingUp = createDailyBackup(edges);
       backingUp.start();
       stack.defer('the daily backup', () => backingUp.stop());

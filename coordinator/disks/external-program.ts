@@ -1,15 +1,13 @@
 // A disk provider that is a program of the operator: one call for each request, with JSON on standard input and output.
-import { type Static, Type } from 'typebox';
+import { Type } from 'typebox';
 import { formatDuration } from '../../shared/lib/duration.ts';
 import { MortarError } from '../../shared/lib/errors.ts';
-import { invalidPlaces } from '../../shared/lib/invalid-places.ts';
 import { parseJson } from '../../shared/lib/parse-json.ts';
-import { Compile } from '../../shared/model/compile.ts';
 import { AbsolutePath } from '../../shared/model/names.ts';
 import { Nullable } from '../../shared/model/schema.ts';
 import type { RunCommand } from '../../shared/runtime/run-command.ts';
 import type { Listing } from '../core/cluster/disk-supply.ts';
-import type { DiskProvider, WantedDisk } from './provider.ts';
+import { checkAnswer, type DiskProvider, type WantedDisk } from './provider.ts';
 
 const Answer = Type.Object({
   disks: Type.Array(
@@ -30,8 +28,6 @@ const Answer = Type.Object({
     }),
   ),
 });
-type Answer = Static<typeof Answer>;
-const validAnswer = Compile(Answer);
 
 /** EX_TEMPFAIL of sysexits.h. */
 const tryLater = 75;
@@ -68,19 +64,15 @@ export function createExternalProvider({
     throw new MortarError(code, `${what} ${end}${words === '' ? '' : `: ${words}`}`);
   }
 
+  async function change(action: string, { name, server, sizeBytes }: WantedDisk): Promise<void> {
+    await call({ action, name, server, sizeBytes });
+  }
+
   return {
-    async list() {
-      return listingIn(await call({ action: 'list' }), command);
-    },
-    async create({ name, server, sizeBytes }) {
-      await call({ action: 'create', name, server, sizeBytes });
-    },
-    async enlarge({ name, server, sizeBytes }) {
-      await call({ action: 'enlarge', name, server, sizeBytes });
-    },
-    async remove({ name, server, sizeBytes }) {
-      await call({ action: 'remove', name, server, sizeBytes });
-    },
+    list: async () => listingIn(await call({ action: 'list' }), command),
+    create: (disk) => change('create', disk),
+    enlarge: (disk) => change('enlarge', disk),
+    remove: (disk) => change('remove', disk),
     stop: () => stopping.abort(),
   };
 }
@@ -96,12 +88,7 @@ function listingIn(output: string, command: string): Listing {
   } catch (cause) {
     throw new MortarError('bad-output', `${what} is not JSON`, { cause });
   }
-  if (!validAnswer.Check(answer)) {
-    const [first] = invalidPlaces(Answer, validAnswer.Errors(answer), answer);
-    const problem = `${first?.pointer || '/'} ${first?.detail ?? 'is invalid'}`;
-    throw new MortarError('bad-output', `${what} is invalid: ${problem}`);
-  }
-  const { disks, price }: Answer = answer;
+  const { disks, price } = checkAnswer(Answer, answer, `${command} (list)`);
   return {
     disks: disks.map(({ ready = true, serial = null, device = null, ...disk }) => ({
       ...{ ...disk, isReady: ready, serial, device },

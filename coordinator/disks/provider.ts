@@ -1,5 +1,9 @@
 // The contract of a disk provider. Only `list` shows what exists: the answers of the other calls are not used, so a lost answer, a repeated
 // call and a provider that works in the background need no special handling.
+import type { Static, TSchema } from 'typebox';
+import { MortarError } from '../../shared/lib/errors.ts';
+import { invalidPlaces } from '../../shared/lib/invalid-places.ts';
+import { Compile } from '../../shared/model/compile.ts';
 import type { Listing } from '../core/cluster/disk-supply.ts';
 
 export interface WantedDisk {
@@ -21,4 +25,13 @@ export interface DiskProvider {
   remove(disk: WantedDisk): Promise<void>;
   /** Ends all calls in progress. */
   stop(): void;
+}
+
+/** Returns `answer` if it fits `schema`. Throws MortarError('bad-output') with its `source` and the first mismatch. */
+export function checkAnswer<T extends TSchema>(schema: T, answer: unknown, source: string): Static<T> {
+  const valid = Compile(schema);
+  if (valid.Check(answer)) return answer as Static<T>;
+  const [first] = invalidPlaces(schema, valid.Errors(answer), answer);
+  const problem = `${first?.pointer || '/'} ${first?.detail ?? 'is invalid'}`;
+  throw new MortarError('bad-output', `the answer of ${source} is invalid: ${problem}`);
 }

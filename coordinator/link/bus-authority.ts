@@ -1,5 +1,6 @@
 // Access to the bus by NATS's own means: an operator, one account for Mortar and one for the system, and a JWT with permissions for each
 // user. The keys are in intents.db; a nats-server needs only the output of `serverLines`.
+
 import {
   decode,
   encodeAccount,
@@ -10,9 +11,11 @@ import {
   type User,
 } from '@nats-io/jwt';
 import { type Static, Type } from 'typebox';
+import { MortarError } from '../../shared/lib/errors.ts';
 import type { ServerName } from '../../shared/model/names.ts';
 import { type BusPermissions, permissionsOfAgent } from '../../shared/protocol/bus-permissions.ts';
 import type { RenewRequest } from '../../shared/protocol/joining.ts';
+import { askBus } from '../../shared/runtime/ask-bus.ts';
 import type { BusAccess } from '../../shared/runtime/bus-access.ts';
 import { createNkey, isSignedByNkey, type Nkey, signWithNkey } from '../../shared/runtime/nkey.ts';
 import type { Certificate } from '../certificate.ts';
@@ -31,17 +34,22 @@ export function createBusKeys(): BusKeys {
   };
 }
 
+type OwnUser = NonNullable<BusAccess['user']>;
+
 export interface BusAuthority {
   /** Returns configuration lines that make a nats-server admit only users with a credential. It stores JWTs in `directory`. */
   serverLines(directory: string, revoked: readonly Member[]): Promise<string[]>;
-  /** The current JWT of the account. It tells a running nats-server which users to reject. */
-  accountJwt(revoked: readonly Member[]): Promise<string>;
+  /**
+   * Sends the complete list `revoked` to the running nats-server at `access`, which closes their connections at once and stores the list. A
+   * member that is not on it is admitted again. Rejects with MortarError('bus-unavailable') if the bus is offline or rejects the list.
+   */
+  revoke(access: BusAccess, revoked: readonly Member[]): Promise<void>;
   /** Returns the credential for an agent's public key. `until` is in ms since 1970. */
   admit(server: ServerName, publicKey: string, until: number): Promise<string>;
   /** Returns the holder of the JWT if this authority issued it and the holder signed the request, even if it has expired. */
   holderOf(request: RenewRequest): Pick<Member, 'publicKey' | 'server'> | null;
   /** Creates a user for this process: the coordinator itself, or one that may update accounts on the nats-server. */
-  ownUser(account: 'account' | 'system'): Promise<NonNullable<BusAccess['user']>>;
+  ownUser(account: 'account' | 'system'): Promise<OwnUser>;
 }
 
 /** NATS treats a missing limit as 0. */
@@ -62,6 +70,7 @@ const everything: BusPermissions = { publish: ['>'], subscribe: ['>'] };
 export function createBusAuthority({ operator, system, account }: BusKeys): BusAuthority {
   const signer = pairOf(operator);
 
+  /** It tells a nats-server which users to reject. */
   function accountJwt(revoked: readonly Member[]): Promise<string> {
     const revocations = Object.fromEntries(revoked.map(({ publicKey }) => [publicKey, always]));
     return encodeAccount('mortar', account.publicKey, { limits: unlimited, revocations }, { signer });
@@ -80,8 +89,22 @@ export function createBusAuthority({ operator, system, account }: BusKeys): BusA
     return encodeUser(name, publicKey, pairOf(issuer), rights, limit);
   }
 
+  async function ownUser(kind: 'account' | 'system'): Promise<OwnUser> {
+    const { seed, publicKey } = createNkey('User');
+    const issuer = kind === 'system' ? system : account;
+    return { seed, jwt: await userJwt(issuer, { name: 'coordinator', publicKey, permissions: everything }) };
+  }
+
   return {
-    accountJwt,
+    async revoke(access, revoked) {
+      const user = await ownUser('system');
+      const answer = await askBus({ ...access, user }, '$SYS.REQ.CLAIMS.UPDATE', await accountJwt(revoked));
+      if (/"code": ?200\b/.test(answer)) return;
+      throw new MortarError(
+        'bus-unavailable',
+        `the bus did not accept the revoked members: ${answer.slice(0, 500)}`,
+      );
+    },
     async serverLines(directory, revoked) {
       const systemJwt = encodeAccount('system', system.publicKey, { limits: unlimited }, { signer });
       return [
@@ -102,14 +125,7 @@ export function createBusAuthority({ operator, system, account }: BusKeys): BusA
       const isHolder = isSignedByNkey(claims.sub, Buffer.from(jwt), Buffer.from(signature, 'base64'));
       return isHolder ? { publicKey: claims.sub, server: claims.name as ServerName } : null;
     },
-    async ownUser(kind) {
-      const { seed, publicKey } = createNkey('User');
-      const issuer = kind === 'system' ? system : account;
-      return {
-        seed,
-        jwt: await userJwt(issuer, { name: 'coordinator', publicKey, permissions: everything }),
-      };
-    },
+    ownUser,
   };
 }
 

@@ -1,11 +1,10 @@
 // Keeps the coordinator's certificate in files, for nats-server, and in intents.db. Servers therefore recognise a coordinator that is
 // restored from a backup on another host.
-import { mkdir } from 'node:fs/promises';
+
 import { join } from 'node:path';
 import { Type } from 'typebox';
-import { writeFileDurably } from '../../shared/runtime/files.ts';
 import { systemFilesystem } from '../../shared/runtime/filesystem.ts';
-import { type Certificate, ownCertificate } from '../certificate.ts';
+import { type Certificate, ownCertificate, writeCertificate } from '../certificate.ts';
 import type { Store } from '../store/open-store.ts';
 import { readerOf } from '../store/stored-json.ts';
 
@@ -19,13 +18,7 @@ export async function keptCertificate(
 ): Promise<Certificate> {
   const kept = store.knownSecret('certificate');
   if (kept !== null && !(await isThere(join(directory, 'certificate.pem')))) {
-    const { certificatePem, keyPem } = readKept(kept, 'the certificate in intents.db');
-    await mkdir(directory, { recursive: true, mode: 0o750 });
-    // Write the certificate last: if it is missing after a crash, both files are restored again.
-    await writeFileDurably(systemFilesystem, join(directory, 'key.pem'), keyPem, { mode: 0o600 });
-    await writeFileDurably(systemFilesystem, join(directory, 'certificate.pem'), certificatePem, {
-      mode: 0o644,
-    });
+    await writeCertificate(directory, readKept(kept, 'the certificate in intents.db'));
   }
   const certificate = await ownCertificate(directory, names);
   const { certificatePem, keyPem } = certificate;

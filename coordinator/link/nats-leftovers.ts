@@ -5,6 +5,7 @@ import { readdir, readFile } from 'node:fs/promises';
 import { connect } from 'node:net';
 import { basename } from 'node:path';
 import { MortarError, systemCodeOf } from '../../shared/lib/errors.ts';
+import { hostFromUrl } from '../../shared/lib/ip-address.ts';
 import { delay } from '../../shared/runtime/delay.ts';
 
 /** nats-server stops within a few ms. After this time it is killed. */
@@ -90,7 +91,7 @@ const maxLineBytes = 65_536;
 /** Returns the name of the NATS server at `host` and `port`, which it sends in its first line; null if none responds. */
 export function readServerName(host: string, port: number): Promise<string | null> {
   return new Promise((resolve) => {
-    const socket = connect({ host: host.replace(/^\[|\]$/g, ''), port });
+    const socket = connect({ host: hostFromUrl(host), port });
     let text = '';
     socket.setTimeout(answerLimitMs, () => socket.destroy());
     socket.on('data', (chunk) => {

@@ -1,11 +1,13 @@
 // Runs the coordinator's nats-server as a child process with a generated configuration. It has its own process group, so Ctrl-C reaches the
 // coordinator first. It is restarted after each crash, but a failed first start is an error that an operator has to fix.
+
 import { type ChildProcess, spawn } from 'node:child_process';
 import { constants } from 'node:fs';
 import { access, mkdir } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { describeError, MortarError } from '../../shared/lib/errors.ts';
+import { hostInUrl } from '../../shared/lib/ip-address.ts';
 import { maxMessageBytes } from '../../shared/protocol/messages.ts';
 import { delay, settlesWithin } from '../../shared/runtime/delay.ts';
 import { sweepUnfinished, writeFileDurably } from '../../shared/runtime/files.ts';
@@ -26,8 +28,6 @@ export interface NatsServerOptions {
   /** Configuration lines for its certificate and for access control. */
   access: readonly string[];
   log: Log;
-  /** Called with the reason each time the server exits unexpectedly. The server is then restarted. */
-  onExit?: (reason: string) => void;
 }
 
 export interface NatsServer {
@@ -62,10 +62,11 @@ export async function startNatsServer(options: NatsServerOptions): Promise<NatsS
   await sweepUnfinished(systemFilesystem, resolve(options.stateDirectory));
   await writeConfig(configPath, options);
 
-  const keeper = new Keeper(options, binary, configPath);
-  await keeper.start();
-  void keeper.keep();
-  return { url: `nats://${reachable(host)}:${port}`, stop: () => keeper.stop() };
+  const logLine = createLineLogger(log);
+  const stop = await supervise(options, (name) =>
+    spawnServer(binary, natsArguments(configPath, name), logLine),
+  );
+  return { url: `nats://${reachable(host)}:${port}`, stop };
 }
 
 /** On a full disk the previous file is sufficient: it admits the same members, and the bus receives the list of revoked members again. */
@@ -94,7 +95,7 @@ function configText({ host, port, access }: NatsServerOptions): string {
 function reachable(host: string): string {
   if (host === '0.0.0.0') return '127.0.0.1';
   if (host === '::') return '[::1]';
-  return host.includes(':') ? `[${host}]` : host;
+  return hostInUrl(host);
 }
 
 /**
@@ -128,33 +129,24 @@ interface Running {
   ended: Promise<string>;
 }
 
-class Keeper {
-  readonly #options: NatsServerOptions;
-  readonly #binary: string;
-  readonly #configPath: string;
-  readonly #stopping = new AbortController();
-  #running: Running | null = null;
-  #warnings = { since: 0, count: 0 };
+/** Starts the server with `launch`, and again after each crash. Resolves when it first listens, with a function that stops it. */
+async function supervise(
+  { host, port, log }: NatsServerOptions,
+  launch: (name: string) => Running,
+): Promise<() => Promise<void>> {
+  const stopping = new AbortController();
+  let running: Running | null = null;
 
-  constructor(options: NatsServerOptions, binary: string, configPath: string) {
-    this.#options = options;
-    this.#binary = binary;
-    this.#configPath = configPath;
-  }
-
-  /** Starts the server once. Resolves when it listens. */
-  async start(): Promise<void> {
-    const { host, port } = this.#options;
+  async function start(): Promise<void> {
     const name = newServerName();
-    const running = this.#spawn(name);
-    this.#running = running;
+    running = launch(name);
     const listening = new AbortController();
     const outcome = await Promise.race([
       running.ended.then((lastWords) => ({ isUp: false, lastWords })),
-      this.#listens(name, listening.signal).then((isUp) => ({ isUp, lastWords: 'it does not answer' })),
+      listens(name, listening.signal).then((isUp) => ({ isUp, lastWords: 'it does not answer' })),
     ]).finally(() => listening.abort());
     if (outcome.isUp) return;
-    await this.#end();
+    await end();
     if (/address already in use/.test(outcome.lastWords)) {
       throw new MortarError(
         'conflict',
@@ -164,90 +156,8 @@ class Keeper {
     throw new MortarError('internal', `nats-server does not start: ${outcome.lastWords}`);
   }
 
-  /** Restarts the server after each crash. Returns after `stop`. */
-  async keep(): Promise<void> {
-    let failures = 0;
-    for (;;) {
-      const running = this.#running;
-      const lastWords = running ? await running.ended : 'it did not start';
-      if (this.#stopping.signal.aborted) return;
-      if (running) {
-        if (performance.now() - running.startedAt >= steadyAfterMs) failures = 0;
-        this.#running = null;
-        this.#options.log.error({ lastWords }, 'nats-server died, starting it again');
-        this.#options.onExit?.(`nats-server died: ${lastWords}`);
-      }
-      await delay(
-        Math.min(longestDelayMs, firstDelayMs * 2 ** Math.min(failures, 16)),
-        this.#stopping.signal,
-      );
-      if (this.#stopping.signal.aborted) return;
-      failures += 1;
-      try {
-        await this.start();
-        this.#options.log.info({}, 'nats-server is up again');
-      } catch (error) {
-        if (this.#stopping.signal.aborted) return;
-        this.#options.log.error({ error, failures }, 'nats-server could not be started again');
-      }
-    }
-  }
-
-  async stop(): Promise<void> {
-    this.#stopping.abort();
-    await this.#end();
-  }
-
-  async #end(): Promise<void> {
-    const running = this.#running;
-    if (!running) return;
-    running.child.kill('SIGTERM');
-    if ((await settlesWithin(running.ended, stopLimitMs)) === undefined) {
-      running.child.kill('SIGKILL');
-      await settlesWithin(running.ended, stopLimitMs);
-    }
-    if (this.#running === running) this.#running = null;
-  }
-
-  #spawn(name: string): Running {
-    const child = spawn(this.#binary, natsArguments(this.#configPath, name), {
-      cwd: '/',
-      detached: true,
-      // The generated configuration uses no variables. The environment lets the starter of this process identify the server among its
-      // children.
-      env: process.env,
-      stdio: ['ignore', 'ignore', 'pipe'],
-    });
-    // The server ends with this process. After a SIGKILL of this process, the next start ends it.
-    const endWithUs = () => child.kill('SIGKILL');
-    process.once('exit', endWithUs);
-    child.once('close', () => process.off('exit', endWithUs));
-    let lastWords = 'it said nothing';
-    createInterface({ input: child.stderr }).on('line', (line) => {
-      const words = line.replace(/^\[\d+\] \S+ \S+ /, '').slice(0, 500);
-      if (!ownDoing.test(words)) lastWords = words;
-      this.#repeat(words);
-    });
-    const ended = new Promise<string>((resolve) => {
-      child.once('error', (error) => resolve(error.message));
-      child.once('close', () => resolve(lastWords));
-    });
-    return { child, startedAt: performance.now(), ended };
-  }
-
-  /** Copies a log line of the server to our log. */
-  #repeat(line: string): void {
-    const now = performance.now();
-    if (now - this.#warnings.since > 60_000) this.#warnings = { since: now, count: 0 };
-    const isWarning =
-      /^\[(WRN|ERR|FTL)\]/.test(line) && !ownDoing.test(line) && this.#warnings.count < warningsPerMinute;
-    if (isWarning) this.#warnings.count += 1;
-    this.#options.log[isWarning ? 'warn' : 'debug']({ line }, 'nats-server says');
-  }
-
   /** Whether the server called `name` accepts connections before the time limit or `signal`. Another server on the port does not count. */
-  async #listens(name: string, signal: AbortSignal): Promise<boolean> {
-    const { host, port } = this.#options;
+  async function listens(name: string, signal: AbortSignal): Promise<boolean> {
     const until = performance.now() + startLimitMs;
     while (performance.now() < until && !signal.aborted) {
       if ((await readServerName(reachable(host), port)) === name) return true;
@@ -255,4 +165,80 @@ class Keeper {
     }
     return false;
   }
+
+  async function restartAfterCrashes(): Promise<void> {
+    let failures = 0;
+    for (;;) {
+      if (running !== null) {
+        const { startedAt, ended } = running;
+        const lastWords = await ended;
+        if (stopping.signal.aborted) return;
+        if (performance.now() - startedAt >= steadyAfterMs) failures = 0;
+        running = null;
+        log.error({ lastWords }, 'nats-server died, starting it again');
+      }
+      await delay(Math.min(longestDelayMs, firstDelayMs * 2 ** Math.min(failures, 16)), stopping.signal);
+      if (stopping.signal.aborted) return;
+      failures += 1;
+      try {
+        await start();
+        log.info({}, 'nats-server is up again');
+      } catch (error) {
+        if (stopping.signal.aborted) return;
+        log.error({ error, failures }, 'nats-server could not be started again');
+      }
+    }
+  }
+
+  async function end(): Promise<void> {
+    const ending = running;
+    if (ending === null) return;
+    ending.child.kill('SIGTERM');
+    if ((await settlesWithin(ending.ended, stopLimitMs)) === undefined) {
+      ending.child.kill('SIGKILL');
+      await settlesWithin(ending.ended, stopLimitMs);
+    }
+    if (running === ending) running = null;
+  }
+
+  await start();
+  void restartAfterCrashes();
+  return () => {
+    stopping.abort();
+    return end();
+  };
+}
+
+function spawnServer(binary: string, args: string[], onLine: (line: string) => void): Running {
+  // The generated configuration uses no variables. The inherited environment lets the starter of this process identify the server among
+  // its children.
+  const child = spawn(binary, args, { cwd: '/', detached: true, stdio: ['ignore', 'ignore', 'pipe'] });
+  // The server ends with this process. After a SIGKILL of this process, the next start ends it.
+  const endWithUs = () => child.kill('SIGKILL');
+  process.once('exit', endWithUs);
+  child.once('close', () => process.off('exit', endWithUs));
+  let lastWords = 'it said nothing';
+  createInterface({ input: child.stderr }).on('line', (line) => {
+    const words = line.replace(/^\[\d+\] \S+ \S+ /, '').slice(0, 500);
+    if (!ownDoing.test(words)) lastWords = words;
+    onLine(words);
+  });
+  const ended = new Promise<string>((resolve) => {
+    child.once('error', (error) => resolve(error.message));
+    child.once('close', () => resolve(lastWords));
+  });
+  return { child, startedAt: performance.now(), ended };
+}
+
+/** Returns a function that copies a log line of the server to `log`. */
+function createLineLogger(log: Log): (line: string) => void {
+  let warnings = { since: 0, count: 0 };
+  return (line) => {
+    const now = performance.now();
+    if (now - warnings.since > 60_000) warnings = { since: now, count: 0 };
+    const isWarning =
+      /^\[(WRN|ERR|FTL)\]/.test(line) && !ownDoing.test(line) && warnings.count < warningsPerMinute;
+    if (isWarning) warnings.count += 1;
+    log[isWarning ? 'warn' : 'debug']({ line }, 'nats-server says');
+  };
 }

@@ -16,7 +16,6 @@ import { BusKeys, createBusAuthority, createBusKeys, tlsLine } from './bus-autho
 import { keptCertificate } from './kept-certificate.ts';
 import { isOwnAddress, knownPlace, missingAddress } from './known-place.ts';
 import { startNatsServer } from './nats-server.ts';
-import { revokeMembers } from './revoke-members.ts';
 
 export interface OpenBus {
   /** Connection settings for the coordinator itself. */
@@ -84,7 +83,7 @@ export async function openBus(
       admit: busAuthority.admit,
       holderOf: busAuthority.holderOf,
       serverLines: busAuthority.serverLines,
-      revoke: (members) => revokeMembers(busAuthority, access, members),
+      revoke: (members) => busAuthority.revoke(access, members),
     },
   };
 }

@@ -31,8 +31,8 @@ import { describeStop, entryOfPolicy } from './journal-entries.ts';
 import type { LiveState } from './live-state.ts';
 import { createMaintenanceRequests } from './maintenance-requests.ts';
 import type { Membership } from './membership.ts';
-import type { Moving } from './move-away.ts';
-import type { Notifications } from './notifying.ts';
+import type { Moving } from './move-coordinator.ts';
+import type { Notifications } from './notifier.ts';
 import { createShareRequests } from './share-requests.ts';
 import { topicParts } from './topic-parts.ts';
 

@@ -23,7 +23,7 @@ import type { LiveState } from './live-state.ts';
 const mostEpochsAhead = 1_000_000;
 
 /**
- * Creates the intake. `drop` counts ignored messages, `missReport` is called for each beat of an unknown server, and `answerView` receives
+ * `drop` counts ignored messages, `missReport` is called for each beat of an unknown server, and `answerView` receives
  * each new view of a known one.
  */
 export function createMessageHandlers(edges: {

@@ -1,5 +1,5 @@
 // Creates the notification targets from the configuration.
-import type { Target } from '../loop/delivery-line.ts';
+import type { Target } from './delivery-queue.ts';
 import { createEmail } from './email.ts';
 import type { NotifyConfig } from './notify-config.ts';
 import { createWebhook } from './webhook.ts';

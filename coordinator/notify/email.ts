@@ -2,7 +2,7 @@
 import { createTransport } from 'nodemailer';
 import { MortarError } from '../../shared/lib/errors.ts';
 import { subjectOf, textOf } from '../core/notifications/write-text.ts';
-import type { Target } from '../loop/delivery-line.ts';
+import type { Target } from './delivery-queue.ts';
 import type { EmailConfig } from './notify-config.ts';
 import { readSecret } from './read-secret.ts';
 

@@ -1,7 +1,7 @@
 // Notification targets that operators add through the API, with the same settings as in coordinator.toml. Their secrets are stored with
 // them, not in separate files.
 import { type Static, Type } from 'typebox';
-import type { Target } from '../loop/delivery-line.ts';
+import type { Target } from './delivery-queue.ts';
 import { createEmail } from './email.ts';
 import { EmailConfig, WebhookConfig } from './notify-config.ts';
 import { createWebhook } from './webhook.ts';

@@ -1,7 +1,12 @@
 // Moves the coordinator to another host: tells the servers its new address.
 import { Type } from 'typebox';
 import { MortarError } from '../../../shared/lib/errors.ts';
-import { isLoopbackAddress, normalizeAddress, whyUnreachable } from '../../../shared/lib/ip-address.ts';
+import {
+  hostFromUrl,
+  isLoopbackAddress,
+  normalizeAddress,
+  whyUnreachable,
+} from '../../../shared/lib/ip-address.ts';
 import { valueKinds } from '../../../shared/lib/value-kinds.ts';
 import { ServerName } from '../../../shared/model/names.ts';
 import { Place } from '../../../shared/protocol/joining.ts';
@@ -13,7 +18,7 @@ const hostName = /^(?!.*(^|\.)\d+$)[a-z0-9_\u00a1-\uffff][a-z0-9._\u00a1-\uffff-
 
 /** Returns the address or name in its usual notation. Throws MortarError('bad-input'): servers would lose the coordinator. */
 function readHost(text: string): string {
-  const host = valueKinds.host.read(text).replace(/^\[(.*)\]$/, '$1');
+  const host = hostFromUrl(valueKinds.host.read(text));
   if (hostName.test(host)) return host;
   const address = normalizeAddress(host);
   if (address === null) {

@@ -1,11 +1,13 @@
 // One HTTP request with JSON in both directions. The time and the size of the response are limited. Redirects are not followed, because the
 // token would be sent to an address that is not in the catalogue.
+
 import type { IncomingHttpHeaders, IncomingMessage } from 'node:http';
 import type { RequestOptions } from 'node:https';
 import { getCACertificates } from 'node:tls';
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { formatDuration } from '../../../shared/lib/duration.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
+import { hostFromUrl } from '../../../shared/lib/ip-address.ts';
 import { requestOverHttp } from '../../../shared/runtime/http-client.ts';
 
 export interface JsonRequest {
@@ -63,7 +65,7 @@ function send(
 ): Promise<IncomingMessage> {
   const text = body === undefined ? '' : JSON.stringify(body);
   const options: RequestOptions = {
-    ...{ method, signal, agent: false, host: url.hostname.replace(/^\[|\]$/g, ''), port: url.port },
+    ...{ method, signal, agent: false, host: hostFromUrl(url.hostname), port: url.port },
     path: `${url.pathname}${url.search}`,
     headers: {
       accept: 'application/json',

@@ -2,7 +2,7 @@
 import { createServer, type IncomingMessage, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
-import { createNotifying } from '../../../coordinator/loop/notifying.ts';
+import { createNotifier } from '../../../coordinator/loop/notifier.ts';
 import { newsEvents } from '../../../shared/model/notification.ts';
 import { buildState } from '../../support/cluster-builder.ts';
 import { type ServedState, serveState } from './served-state.ts';
@@ -52,7 +52,7 @@ test('a new webhook is signed, can be changed without its secrets, and is remove
   expect(await send('GET', '')).toMatchObject({ items: [{ name: 'chat', isEditable: true }] });
 
   const { store, clock, apiOptions } = served;
-  const next = createNotifying({ store, clock, log: apiOptions.log, look: () => null });
+  const next = createNotifier({ store, clock, log: apiOptions.log, look: () => null });
   next.setTargets([]);
   expect(next.targets()).toMatchObject([{ name: 'chat' }]);
 
@@ -67,12 +67,12 @@ test('a target with settings of a newer version is used as far as they are known
   const stored = store.knownSecret('notification-targets') ?? '';
   const edges = { store, clock, log: apiOptions.log, look: () => null };
   store.keepSecret('notification-targets', stored.replace('"finding"', '"finding","new-event"'));
-  const next = createNotifying(edges);
+  const next = createNotifier(edges);
   next.setTargets([]);
   expect(next.own().get('chat')).toMatchObject({ webhook: { events: ['finding'] } });
   expect(next.unread()).toMatchObject([{ kind: 'notification-target', name: 'chat' }]);
   store.keepSecret('notification-targets', stored);
-  expect(createNotifying(edges).unread()).toEqual([]);
+  expect(createNotifier(edges).unread()).toEqual([]);
 });
 
 test('an email target keeps its password for the same server and user alone', async () => {

@@ -10,7 +10,7 @@ import { createCoordination } from '../../../coordinator/loop/create-coordinatio
 import { createFindingTracker } from '../../../coordinator/loop/finding-tracker.ts';
 import { createLiveState } from '../../../coordinator/loop/live-state.ts';
 import { createMembership } from '../../../coordinator/loop/membership.ts';
-import { createNotifying, type Notifying } from '../../../coordinator/loop/notifying.ts';
+import { createNotifier, type Notifier } from '../../../coordinator/loop/notifier.ts';
 import { openStore, type Store } from '../../../coordinator/store/open-store.ts';
 import type { PlanId } from '../../../shared/model/names.ts';
 import type { Order } from '../../../shared/model/order.ts';
@@ -32,7 +32,7 @@ export interface ServedState {
   readonly log: LogRecord[];
   readonly clock: ManualClock;
   /** There are no notification targets unless a test sets them. */
-  readonly notifying: Notifying;
+  readonly notifying: Notifier;
   /** Beats that come in now. */
   hear(beats: readonly Beat[]): void;
   /** Lets the loop take notice of what was changed. */
@@ -103,7 +103,7 @@ export async function serveState(
     forget: (server) => live.forget(server, clock.now()),
     forgetClones: (server) => live.forgetClones(server),
   });
-  const notifying = createNotifying({ store, clock, log, look: () => null });
+  const notifying = createNotifier({ store, clock, log, look: () => null });
   const coordination = createCoordination({
     ...{
       live,

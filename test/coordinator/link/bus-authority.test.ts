@@ -7,7 +7,6 @@ import { type Certificate, ownCertificate } from '../../../coordinator/certifica
 import type { Member } from '../../../coordinator/core/membership/admit-member.ts';
 import { createBusAuthority, createBusKeys, tlsLine } from '../../../coordinator/link/bus-authority.ts';
 import { type NatsServer, startNatsServer } from '../../../coordinator/link/nats-server.ts';
-import { revokeMembers } from '../../../coordinator/link/revoke-members.ts';
 import { findNatsServer } from '../../../packaging/nats-server.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import { subjects } from '../../../shared/protocol/subjects.ts';
@@ -160,7 +159,7 @@ test('who is revoked is off the bus at once and stays off, also after a restart;
   const [retired, staying] = [await connected(one), await connected(other)];
   const losses: boolean[] = [];
   staying.bus.onStatus((isConnected) => losses.push(isConnected));
-  await revokeMembers(authority, accessOf({}), [one.member]);
+  await authority.revoke(accessOf({}), [one.member]);
   await whenConnected(retired.bus, false);
   await expect.poll(() => retired.records.length, { timeout: 10_000 }).toBeGreaterThan(2);
   expect(retired.bus.isConnected()).toBe(false);

@@ -6,7 +6,6 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { ownCertificate } from '../../../coordinator/certificate.ts';
 import { createBusAuthority, createBusKeys, tlsLine } from '../../../coordinator/link/bus-authority.ts';
-import { revokeMembers } from '../../../coordinator/link/revoke-members.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { Bus } from '../../../shared/runtime/bus.ts';
 import type { BusAccess } from '../../../shared/runtime/bus-access.ts';
@@ -59,7 +58,7 @@ test('a member gets in, a stranger does not, and who is retired is put out', asy
       .poll(() => JSON.stringify(stranger.records), { timeout: 20_000 })
       .toMatch(/authoriz|authentic|write after end/i);
     expect(stranger.bus.isConnected()).toBe(false);
-    await revokeMembers(authority, access, [{ publicKey, server, joinedAt: 0, retiredAt: Date.now() }]);
+    await authority.revoke(access, [{ publicKey, server, joinedAt: 0, retiredAt: Date.now() }]);
     await whenConnected(member.bus, false);
   } finally {
     await member.bus.close();

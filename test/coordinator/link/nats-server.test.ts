@@ -79,9 +79,8 @@ describe('startNatsServer', () => {
   });
 
   test('one that is killed comes back, its death is told, and clients connect again', async () => {
-    const exits: string[] = [];
     const { log, records } = recordLog();
-    const { url } = await start({ log, onExit: (reason) => exits.push(reason) });
+    const { url } = await start({ log });
     const bus = await connectNatsBus({ access: { servers: [url] }, name: 'test', log: quiet });
     const connections = { count: 0, twice: () => {} };
     const twice = new Promise<void>((resolve) => {
@@ -96,7 +95,7 @@ describe('startNatsServer', () => {
     process.kill(killed, 'SIGKILL');
     await twice;
     await bus.flush();
-    expect(exits).toHaveLength(1);
+    expect(records.filter(({ message }) => message.startsWith('nats-server died'))).toHaveLength(1);
     expect(await serverPids()).not.toContain(killed);
     expect(records.filter((record) => record.level === 'error')).toHaveLength(1);
     await bus.close();

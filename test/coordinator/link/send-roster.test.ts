@@ -1,6 +1,6 @@
 // When the roster goes out, to whom, and when it does not.
 import { expect, test } from 'vitest';
-import { createMeshTeller } from '../../../coordinator/link/tell-mesh.ts';
+import { createRosterSender } from '../../../coordinator/link/send-roster.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { Roster } from '../../../shared/model/roster.ts';
 import type { View } from '../../../shared/model/view.ts';
@@ -15,7 +15,7 @@ function setUp() {
   const heard: string[] = [];
   memory.connect().subscribe('mortar.v1.>', ({ subject }) => heard.push(subject));
   const dropped: string[] = [];
-  const teller = createMeshTeller({
+  const teller = createRosterSender({
     bus: memory.connect(),
     clock,
     drop: (_, problem) => dropped.push(problem),
@@ -39,21 +39,21 @@ function viewOf(roster: Roster | null): View {
 
 test('a roster goes to every server once, and again when it is another one and the last was long enough ago', async () => {
   const { teller, clock, heard } = setUp();
-  teller.tellRoster(rosterOf(100, '1'));
-  teller.tellRoster(rosterOf(100, '1'));
-  teller.tellRoster(rosterOf(100, '2'));
+  teller.sendRoster(rosterOf(100, '1'));
+  teller.sendRoster(rosterOf(100, '1'));
+  teller.sendRoster(rosterOf(100, '2'));
   await clock.advance(1_000);
   expect(heard).toEqual(['mortar.v1.roster']);
-  teller.tellRoster(rosterOf(100, '2'));
+  teller.sendRoster(rosterOf(100, '2'));
   await clock.advance(0);
   expect(heard).toEqual(['mortar.v1.roster', 'mortar.v1.roster']);
 });
 
 test('the same roster goes out again when the coordinator has taken an epoch', async () => {
   const { teller, clock, heard } = setUp();
-  teller.tellRoster({ ...rosterOf(2, '1'), epoch: 0 });
+  teller.sendRoster({ ...rosterOf(2, '1'), epoch: 0 });
   await clock.advance(1_000);
-  teller.tellRoster({ ...rosterOf(2, '1'), epoch: 2 });
+  teller.sendRoster({ ...rosterOf(2, '1'), epoch: 2 });
   await clock.advance(0);
   expect(heard).toEqual(['mortar.v1.roster', 'mortar.v1.roster']);
 });
@@ -61,7 +61,7 @@ test('the same roster goes out again when the coordinator has taken an epoch', a
 test('who has none or another one gets it alone, and not at each view', async () => {
   const { teller, clock, heard, view } = setUp();
   teller.answer(view(null));
-  teller.tellRoster(rosterOf(2, '2'));
+  teller.sendRoster(rosterOf(2, '2'));
   teller.answer(view(rosterOf(2, '2')));
   teller.answer(view(rosterOf(2, '1')));
   await clock.advance(3_000);
@@ -78,7 +78,7 @@ test('who has none or another one gets it alone, and not at each view', async ()
 test('a roster that the bus rejects is not sent, and is logged', () => {
   const { teller, dropped } = setUp();
   const { servers } = rosterOf(1);
-  teller.tellRoster(rosterOf(servers.map((server) => ({ ...server, name: noise(3_000_000) as ServerName }))));
+  teller.sendRoster(rosterOf(servers.map((server) => ({ ...server, name: noise(3_000_000) as ServerName }))));
   expect(dropped).toEqual([expect.stringContaining('more than the bus accepts')]);
 });
 

@@ -1,6 +1,6 @@
 // The new address of a coordinator that moves: told only once it is kept.
 import { expect, test } from 'vitest';
-import { createMoving } from '../../../coordinator/loop/move-away.ts';
+import { createMoving } from '../../../coordinator/loop/move-coordinator.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { alikeServers, buildState } from '../../support/cluster-builder.ts';
 import { createManualClock } from '../../support/manual-clock.ts';

@@ -15,7 +15,7 @@ const lookEveryMs = 15_000;
 const roomToSaveBytes = 16 * 1024 ** 2;
 
 /** Creates the monitor; `leftOut` returns the stored values that this version cannot read. */
-export function createSelfWatch(edges: {
+export function createSelfMonitor(edges: {
   bus: Pick<Bus, 'isConnected' | 'onStatus'>;
   store: Pick<Store, 'failure' | 'cacheProblem' | 'probeDisk'>;
   clock: Clock;

@@ -14,10 +14,10 @@ import {
   newNotifications,
   type ToldMatters,
 } from '../core/notifications/new-notifications.ts';
+import { createDeliveryQueue, type DeliveryQueue, type Target } from '../notify/delivery-queue.ts';
+import { type StoredTargets, storedTargetsIn } from '../notify/stored-targets.ts';
 import { createTarget, type TargetSettings } from '../notify/target-settings.ts';
 import type { Store } from '../store/open-store.ts';
-import { createDeliveryLine, type DeliveryLine, type Target } from './delivery-line.ts';
-import { type OwnTargets, ownTargetsIn } from './own-targets.ts';
 
 const lookEveryMs = 10_000;
 
@@ -36,7 +36,7 @@ export interface Notifications {
   setOwn(name: string, settings: TargetSettings | null): void;
 }
 
-export interface Notifying extends Notifications, Pick<OwnTargets, 'unread'> {
+export interface Notifier extends Notifications, Pick<StoredTargets, 'unread'> {
   /**
    * Replaces the targets of coordinator.toml. Notifications that wait for a remaining target are kept. `page` is the URL of the dashboard,
    * for links.
@@ -46,18 +46,18 @@ export interface Notifying extends Notifications, Pick<OwnTargets, 'unread'> {
 }
 
 /** Nothing is sent before `setTargets` and `start`. `look` returns null before the first conclusions. */
-export function createNotifying(edges: {
+export function createNotifier(edges: {
   store: Pick<Store, 'saveNotifications' | 'loadNotifications' | 'knownSecret' | 'keepSecret'>;
   clock: Clock;
   log: Log;
   look: () => Conclusions | null;
-}): Notifying {
+}): Notifier {
   const { store, clock, log } = edges;
   const stored = store.loadNotifications();
   let told: ToldMatters = new Map(stored.told.map((one) => [one.id, one]));
   let leftOver = stored.deliveries;
-  let lines = new Map<string, { line: DeliveryLine; target: Target }>();
-  const own = ownTargetsIn(store);
+  let queues = new Map<string, { queue: DeliveryQueue; target: Target }>();
+  const own = storedTargetsIn(store);
   let configured: { readonly targets: readonly Target[]; readonly page: string | null } = {
     targets: [],
     page: null,
@@ -68,13 +68,13 @@ export function createNotifying(edges: {
   }
 
   function tell(): void {
-    const concluded = lines.size === 0 ? null : edges.look();
+    const concluded = queues.size === 0 ? null : edges.look();
     if (concluded === null) return;
     const telling = newNotifications(told, concluded, clock.now());
     if (telling.told === told) return;
-    for (const { line, target } of lines.values()) {
+    for (const { queue, target } of queues.values()) {
       const chosen = chooseNews(telling.news, target.wanted);
-      if (chosen !== null) line.add(notificationOf(chosen));
+      if (chosen !== null) queue.add(notificationOf(chosen));
     }
     // Saved after the queues: a crash in between causes a duplicate notification instead of a lost one.
     told = telling.told;
@@ -82,19 +82,19 @@ export function createNotifying(edges: {
   }
 
   return {
-    targets: () => [...lines.values()].map(({ line }) => line.state()),
+    targets: () => [...queues.values()].map(({ queue }) => queue.state()),
     async test(name) {
-      const asked = [...lines].filter(([each]) => name === null || each === name);
-      if (asked.length === 0) throw new MortarError('not-found', describeMissing(name, [...lines.keys()]));
+      const asked = [...queues].filter(([each]) => name === null || each === name);
+      if (asked.length === 0) throw new MortarError('not-found', describeMissing(name, [...queues.keys()]));
       const news: News = {
         ...{ event: 'test', severity: 'info', code: 'test', subject: 'test', remedy: null, place: '/' },
         sentence: 'this is a test: notifications of Mortar arrive here',
         at: clock.now(),
       };
       return Promise.all(
-        asked.map(async ([each, { line }]) => ({
+        asked.map(async ([each, { queue }]) => ({
           name: each,
-          problem: await line.handOver(notificationOf({ news: [news], more: 0 })),
+          problem: await queue.handOver(notificationOf({ news: [news], more: 0 })),
         })),
       );
     },
@@ -120,7 +120,7 @@ export function createNotifying(edges: {
       looking.start();
       stack.defer('notifications', async () => {
         await looking.stop();
-        for (const { line } of lines.values()) line.stop();
+        for (const { queue } of queues.values()) queue.stop();
       });
     },
   };
@@ -139,23 +139,23 @@ export function createNotifying(edges: {
     const added = [...ownTargets()].flatMap(
       ([name, settings]) => createTarget(name, settings, configured.page) ?? [],
     );
-    const before = lines;
-    lines = new Map(
+    const before = queues;
+    queues = new Map(
       [...configured.targets, ...added].map((target) => {
-        const line = before.get(target.name)?.line;
-        line?.retarget(target);
-        return [target.name, { target, line: line ?? createLine(target) }];
+        const queue = before.get(target.name)?.queue;
+        queue?.retarget(target);
+        return [target.name, { target, queue: queue ?? createQueue(target) }];
       }),
     );
-    const gone = [...before].filter(([name]) => !lines.has(name)).flatMap(([, { line }]) => line.stop());
-    const unwanted = [...gone, ...leftOver.filter(({ target }) => !lines.has(target))];
+    const gone = [...before].filter(([name]) => !queues.has(name)).flatMap(([, { queue }]) => queue.stop());
+    const unwanted = [...gone, ...leftOver.filter(({ target }) => !queues.has(target))];
     store.saveNotifications({ drop: unwanted.map(({ notification }) => notification.id) });
     leftOver = [];
   }
 
-  function createLine(target: Target): DeliveryLine {
+  function createQueue(target: Target): DeliveryQueue {
     const waiting = leftOver.filter((delivery) => delivery.target === target.name);
-    return createDeliveryLine({ target, waiting, clock, log, save: store.saveNotifications });
+    return createDeliveryQueue({ target, waiting, clock, log, save: store.saveNotifications });
   }
 }
 

@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { listFindings } from '../../../coordinator/core/health/list-findings.ts';
 import { makeFinding } from '../../../coordinator/core/health/make-finding.ts';
-import { mostWaiting, type Target } from '../../../coordinator/loop/delivery-line.ts';
-import { createNotifying } from '../../../coordinator/loop/notifying.ts';
+import { createNotifier } from '../../../coordinator/loop/notifier.ts';
+import { mostWaiting, type Target } from '../../../coordinator/notify/delivery-queue.ts';
 import { openStore } from '../../../coordinator/store/open-store.ts';
 import { dayMs, hourMs, minuteMs } from '../../../shared/lib/time.ts';
 import type { Finding } from '../../../shared/model/finding.ts';
@@ -45,7 +45,7 @@ interface World {
   /** What is found now. */
   findings: Finding[];
   /** Starts a coordinator's part that tells, over the same state directory. */
-  start(...receivers: Receiver[]): ReturnType<typeof createNotifying> & { end(): Promise<void> };
+  start(...receivers: Receiver[]): ReturnType<typeof createNotifier> & { end(): Promise<void> };
 }
 
 async function inWorld(play: (world: World) => Promise<void>): Promise<void> {
@@ -61,7 +61,7 @@ async function inWorld(play: (world: World) => Promise<void>): Promise<void> {
           plans: [],
           silent: [],
         });
-        const notifying = createNotifying({ store, clock, log, look });
+        const notifying = createNotifier({ store, clock, log, look });
         notifying.setTargets(receivers.map(({ target }) => target));
         const stack = new ReleaseStack();
         notifying.start(stack);

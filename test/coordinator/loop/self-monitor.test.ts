@@ -1,6 +1,6 @@
 // What the coordinator says of itself while its database cannot be written, although its disk takes other files.
 import { expect, test } from 'vitest';
-import { createSelfWatch } from '../../../coordinator/loop/watch-itself.ts';
+import { createSelfMonitor } from '../../../coordinator/loop/self-monitor.ts';
 import { ReleaseStack } from '../../../shared/runtime/release-stack.ts';
 import { recordLog } from '../../support/log-recorder.ts';
 import { createManualClock } from '../../support/manual-clock.ts';
@@ -10,7 +10,7 @@ test('it says since when nothing can be saved, for as long as that is tried in v
   const { log } = recordLog();
   const beganAt = clock.now();
   let failure = { at: beganAt, why: 'intents.db cannot be written' };
-  const watch = createSelfWatch({
+  const watch = createSelfMonitor({
     ...{ clock, log, leftOut: () => [], onChange() {} },
     bus: { isConnected: () => true, onStatus() {} },
     store: {

@@ -4,15 +4,15 @@ import { Type } from 'typebox';
 import { describeError, MortarError } from '../../shared/lib/errors.ts';
 import { keepFitting } from '../../shared/model/keep-fitting.ts';
 import type { LeftOut } from '../core/cluster/own-condition.ts';
-import { TargetSettings } from '../notify/target-settings.ts';
 import type { Store } from '../store/open-store.ts';
 import { rowReaderOf } from '../store/stored-json.ts';
+import { TargetSettings } from './target-settings.ts';
 
 const key = 'notification-targets';
 const mostTargets = 50;
 const readRow = rowReaderOf(Type.Record(Type.String(), Type.Unknown()));
 
-export interface OwnTargets {
+export interface StoredTargets {
   /** By name, with the settings that this version knows. */
   all(): ReadonlyMap<string, TargetSettings>;
   /** The targets of which this version cannot read everything. */
@@ -21,7 +21,7 @@ export interface OwnTargets {
   set(name: string, settings: TargetSettings | null): void;
 }
 
-export function ownTargetsIn(store: Pick<Store, 'knownSecret' | 'keepSecret'>): OwnTargets {
+export function storedTargetsIn(store: Pick<Store, 'knownSecret' | 'keepSecret'>): StoredTargets {
   /** Includes what only another version can read. It is kept for that. */
   let stored = read(store.knownSecret(key));
   const readAll = () => Object.entries(stored).map(([name, settings]) => ({ name, ...readTarget(settings) }));

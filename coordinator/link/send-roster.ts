@@ -17,7 +17,7 @@ const restPerServerMs = 10;
 /** A server needs a moment to show a new roster in its view. */
 const answerRestMs = 3_000;
 
-export function createMeshTeller(edges: { bus: Bus; clock: Clock; drop: DroppedMessages['drop'] }) {
+export function createRosterSender(edges: { bus: Bus; clock: Clock; drop: DroppedMessages['drop'] }) {
   const { bus, clock, drop } = edges;
   let newest: { epoch: number; generation: string; bytes: Uint8Array } | null = null;
   let toldAt = Number.NEGATIVE_INFINITY;
@@ -25,7 +25,7 @@ export function createMeshTeller(edges: { bus: Bus; clock: Clock; drop: DroppedM
 
   return {
     /** Sends `roster` to all agents if it differs from the last one and enough time has passed. */
-    tellRoster(roster: Roster): void {
+    sendRoster(roster: Roster): void {
       const isRested = clock.elapsed() - toldAt >= restPerServerMs * roster.servers.length;
       const { epoch, generation } = roster;
       // Agents reject a roster from an older epoch, so send it again after the coordinator has taken a new one.

@@ -21,7 +21,7 @@ export interface Target {
   deliver(notification: Notification): Promise<string | null>;
 }
 
-export interface DeliveryLine {
+export interface DeliveryQueue {
   state(): Notified;
   /** Adds a notification at the end. If there are too many, the oldest of the least severe ones is dropped. */
   add(notification: Notification): void;
@@ -47,13 +47,13 @@ function pauseAfter(attempts: number): number {
 }
 
 /** A queue for `target`, starting with the deliveries that an earlier coordinator left `waiting`. `save` stores changes. */
-export function createDeliveryLine(edges: {
+export function createDeliveryQueue(edges: {
   target: Target;
   waiting: readonly Delivery[];
   clock: Clock;
   log: Log;
   save: (change: NotificationChange) => void;
-}): DeliveryLine {
+}): DeliveryQueue {
   const { clock, log, save } = edges;
   const { name } = edges.target;
   let { target } = edges;
