@@ -44,17 +44,6 @@ import { createSelfMonitor } from './loop/self-monitor.ts';
 import { watchClock } from './loop/watch-clock.ts';
 import type { Store } from './store/open-store.ts';
 
-/** How often changed reports and the start times of findings are written to the cache. */
-const saveCacheEveryMs = 1_000;
-
-/** The median of 60 samples an hour tolerates many outliers. More samples would enlarge the history without a better forecast. */
-const sampleEveryMs = 60_000;
-
-const recordFindingsEveryMs = 10_000;
-
-/** The roster has the new port of a restarted brick within this time. */
-const rosterEveryMs = 2_000;
-
 /** How often the coordinator checks for missing beats. */
 const missEveryMs = 1_000;
 
@@ -117,7 +106,7 @@ export function createCoordinator(edges: CoordinatorEdges) {
   let keys = store.signingKeys(generateSigningKeys);
   const sign = (body: Order | Bundle) => signAsCoordinator(body, keys);
   const send = createOrderSender({ bus, clock, drop: dropped.drop, sign });
-  const rosterSender = createRosterSender({ bus, clock, drop: dropped.drop });
+  const mesh = createRosterSender({ bus, clock, drop: dropped.drop });
   const push = createBundlePusher({ bus, clock, drop: dropped.drop, sign });
   const activation = createActivation({
     ...{ ...edges, live },
@@ -187,39 +176,40 @@ export function createCoordinator(edges: CoordinatorEdges) {
     keepReport: reportKeeper.keep,
     drop: dropped.drop,
     missReport: asker.missReport,
-    answerView: rosterSender.answer,
+    answerView: mesh.answer,
     settleDisk: disks.settle,
   });
 
   const periodicJobs = [
     {
-      periodMs: saveCacheEveryMs,
+      periodMs: 1_000,
       task() {
         reportKeeper.saveSome();
         findings.save();
       },
       failure: 'the reports were not saved',
     },
-    // A failed sample is not repeated before the next one is due. Forecasts tolerate gaps.
+    // The median of 60 samples an hour tolerates many outliers; more would enlarge the history without a better forecast. A failed sample is
+    // not repeated, because forecasts tolerate gaps.
     {
-      periodMs: sampleEveryMs,
+      periodMs: 60_000,
       task: () => history.sample(live.view()),
       failure: 'no sample was taken',
     },
     {
-      periodMs: recordFindingsEveryMs,
+      periodMs: 10_000,
       task: createFindingJournal({ store, clock, look }),
       failure: 'the findings were not recorded in the journal',
     },
+    // The roster has the new port of a restarted brick within this time.
     {
-      periodMs: rosterEveryMs,
-      task: () =>
-        rosterSender.sendRoster(makeRoster(viewCluster(live.view(), clock.now()), live.view().epoch)),
+      periodMs: 2_000,
+      task: () => mesh.sendRoster(makeRoster(viewCluster(live.view(), clock.now()), live.view().epoch)),
       failure: 'the mesh was not told',
     },
     {
       periodMs: missEveryMs,
-      task: () => rosterSender.miss(missedServers(live.view(), clock.now(), missEveryMs)),
+      task: () => mesh.miss(missedServers(live.view(), clock.now(), missEveryMs)),
       failure: 'the mesh was not told',
     },
   ];
@@ -237,7 +227,6 @@ export function createCoordinator(edges: CoordinatorEdges) {
 
   return {
     coordination,
-    /** Replaces the notification targets. */
     setTargets: notifier.setTargets,
     /** Sets the operator's certificate for the API, whose expiry is a finding. */
     setCertificate: monitor.setCertificate,

@@ -53,7 +53,6 @@ export function createMeters(bus: Bus, dropped: Pick<DroppedMessages, 'total'>) 
   });
 
   return {
-    /** Records an activation. */
     activated: (tookMs: number): void => activations.observe(tookMs / 1000),
     /** Returns all metrics in the Prometheus text format. */
     expose: (): Promise<string> => registry.metrics(),

@@ -6,11 +6,10 @@ import { assert } from '../../shared/lib/assert.ts';
 import { describeError, MortarError } from '../../shared/lib/errors.ts';
 import { type AccessRole, isAllowed } from '../../shared/model/access-roles.ts';
 import type { Log } from '../../shared/runtime/log.ts';
-import type { Audit } from '../store/audit.ts';
 import { addressOf, type Caller, type Recognise } from './callers.ts';
 import { requestPath } from './errors.ts';
 import { neededRoles } from './needed-roles.ts';
-import type { Api } from './typed-instance.ts';
+import type { Access, Api } from './typed-instance.ts';
 
 declare module 'fastify' {
   interface FastifyRequest {
@@ -29,12 +28,9 @@ declare module 'fastify' {
   }
 }
 
-export interface AccessEdges {
+interface AccessEdges extends Pick<Access, 'audit' | 'now'> {
   readonly recognise: Recognise;
-  readonly audit: Audit;
   readonly log: Log;
-  /** ms since 1970. */
-  readonly now: () => number;
 }
 
 /** Protects every route that is added to `api` after this call. */

@@ -2,10 +2,8 @@
 import { hostname } from 'node:os';
 import { Server } from 'node:tls';
 import type { Clock } from '../../shared/runtime/clock.ts';
-import type { Log } from '../../shared/runtime/log.ts';
 import type { ReleaseStack } from '../../shared/runtime/release-stack.ts';
 import type { CoordinatorConfig } from '../config.ts';
-import type { Coordination } from '../loop/coordination.ts';
 import type { Store } from '../store/open-store.ts';
 import { type ApiOptions, buildApi } from './build-api.ts';
 import { recogniseByToken, recogniseLocal } from './callers.ts';
@@ -13,14 +11,11 @@ import type { DashboardFile } from './dashboard-files.ts';
 import { listen, listenOnSocket } from './listen.ts';
 import { followCertificate, type PortCertificate, portCertificate, portUrl } from './port-certificate.ts';
 
-export interface ApiEdges {
-  readonly coordination: Coordination;
+export interface ApiEdges extends Pick<ApiOptions, 'coordination' | 'log' | 'exposeProcess'> {
   readonly store: Store;
   readonly clock: Clock;
-  readonly log: Log;
   readonly stack: ReleaseStack;
   readonly dashboard: readonly DashboardFile[];
-  readonly exposeProcess: ApiOptions['exposeProcess'];
   /** The coordinator's own certificate, for a port that other hosts can reach. */
   readonly ownCertificate: () => Promise<PortCertificate>;
   /** Receives the PEM of the configured certificate, and of each newer one; null while it is not usable. */

@@ -62,7 +62,6 @@ const turns = createTurns(() => performance.now());
 /** For requests with long work: resolves when other requests have had their turn. */
 export const nextTurn = turns.next;
 
-/** Applies this to all requests of `api`. */
 export function takeTurns(api: Pick<Api, 'addHook'>, { enqueue }: Turns = turns): void {
   const lines = new WeakMap<Socket, Line>();
 

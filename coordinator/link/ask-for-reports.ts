@@ -30,7 +30,6 @@ export function createReportAsker({
   let missedAt = Number.NEGATIVE_INFINITY;
   let restMs = firstRestMs;
 
-  /** Asks all agents now. */
   function ask(): void {
     askedAt = clock.elapsed();
     const at = place();

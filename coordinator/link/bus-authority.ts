@@ -66,7 +66,6 @@ const always = Number.MAX_SAFE_INTEGER;
 
 const everything: BusPermissions = { publish: ['>'], subscribe: ['>'] };
 
-/** Creates the authority for `keys`. */
 export function createBusAuthority({ operator, system, account }: BusKeys): BusAuthority {
   const signer = pairOf(operator);
 

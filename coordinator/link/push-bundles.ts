@@ -4,7 +4,6 @@ import { encodeMessage, type SignedBundle } from '../../shared/protocol/messages
 import { subjects } from '../../shared/protocol/subjects.ts';
 import { createRepeater, type RepeatEdges } from './repeat-messages.ts';
 
-/** Returns a function that sends the bundles that are due. */
 export function createBundlePusher(edges: RepeatEdges & { sign: (bundle: Bundle) => SignedBundle }) {
   return createRepeater<Bundle>(edges, {
     key: ({ server }) => server,

@@ -12,7 +12,6 @@ export interface RepeatEdges {
   drop: DroppedMessages['drop'];
 }
 
-/** Describes how one kind of message is sent. */
 export interface MessageType<T> {
   /** Only the newest message of a key is sent. */
   key(message: T): string;

@@ -32,7 +32,7 @@ import type { LiveState } from './live-state.ts';
 import { createMaintenanceRequests } from './maintenance-requests.ts';
 import type { Membership } from './membership.ts';
 import type { Moving } from './move-coordinator.ts';
-import type { Notifications } from './notifier.ts';
+import type { Notifier } from './notifier.ts';
 import { createShareRequests } from './share-requests.ts';
 import { topicParts } from './topic-parts.ts';
 
@@ -47,7 +47,7 @@ export function createCoordination(edges: {
   activation: Activation;
   membership: Membership;
   findings: FindingTracker;
-  notifications: Notifications;
+  notifications: Notifier;
   moving: Pick<Moving, 'moveTo'>;
   isConnected: () => boolean;
   /** Switches to the next signing key, and writes `entry` to the journal. */

@@ -22,26 +22,7 @@ const outcomesKept = 2 * mostSteps;
 /** The maximum number of servers. A pool has at most some hundreds; the limit prevents invented names from filling the memory. */
 const serversKept = 20_000;
 
-export interface LiveState {
-  /** The current input of the core. */
-  view(): State;
-  /** Stores a report. Returns false if it is older than the known one, `too-many` if the limit of servers is reached. */
-  takeReport(report: Report, now: number): boolean | 'too-many';
-  /** Stores a beat. Returns false if it is old, `unknown` if no report of that run has arrived since the start. */
-  takeBeat(beat: Beat, now: number): boolean | 'unknown';
-  /** Stores a view. Returns false if it is old, or if its server has not reported yet. */
-  takeView(view: View, now: number): boolean;
-  takeOutcome(outcome: Outcome): void;
-  /** Applies a change after it was saved. */
-  apply(change: StoreChange): void;
-  setEpoch(epoch: number): void;
-  /** Removes a server until it reports again. Late messages from before its removal are ignored. */
-  forget(server: ServerName, now: number): void;
-  /** Clears the warning that two agents use this server's name. */
-  forgetClones(server: ServerName): void;
-  /** Applies the result of an activation after it was saved. */
-  adopt(reconciliation: Reconciliation): void;
-}
+export type LiveState = ReturnType<typeof createLiveState>;
 
 /** The same list each time, because views are cached by their parts. */
 const noShares: readonly Share[] = [];
@@ -68,7 +49,7 @@ interface Start extends Pick<State, Stored | 'providedDisks'> {
 }
 
 /** A memory that starts with the data of the store. `reports` are from an earlier process and have their original age. */
-export function createLiveState(start: Start): LiveState {
+export function createLiveState(start: Start) {
   let epoch = start.epoch;
   const servers = new Map<ServerName, ServerState>();
   const views = new Map<ServerName, SeenView>();
@@ -143,7 +124,7 @@ export function createLiveState(start: Start): LiveState {
     }
   }
 
-  /** Configurations and disks get new maps, so that a comparison of references shows the change. */
+  /** Applies a change after it was saved. Configurations and disks get new maps, so that a comparison of references shows the change. */
   function apply({ plans: records = [], configurations: changed = [], ...change }: StoreChange): void {
     for (const record of records) plans.set(record.plan.id, record);
     if (records.length > 0) forgetOldPlans();
@@ -159,7 +140,8 @@ export function createLiveState(start: Start): LiveState {
   }
 
   return {
-    view: () => ({
+    /** The current input of the core. */
+    view: (): State => ({
       epoch,
       steadySince: start.steadySince(),
       servers,
@@ -185,7 +167,8 @@ export function createLiveState(start: Start): LiveState {
       providedDisks,
       diskSupply: start.supply?.(),
     }),
-    takeReport(report, now) {
+    /** Stores a report. Returns false if it is older than the known one, `too-many` if the limit of servers is reached. */
+    takeReport(report: Report, now: number): boolean | 'too-many' {
       const known = servers.get(report.server);
       if (isOfForgotten(report, now)) return false;
       if (known === undefined && servers.size >= serversKept) return 'too-many';
@@ -208,7 +191,8 @@ export function createLiveState(start: Start): LiveState {
       });
       return true;
     },
-    takeBeat(beat, now) {
+    /** Stores a beat. Returns false if it is old, `unknown` if no report of that run has arrived since the start. */
+    takeBeat(beat: Beat, now: number): boolean | 'unknown' {
       const known = servers.get(beat.server);
       if (known === undefined) return isOfForgotten(beat, now) ? false : 'unknown';
       if (known.report.run !== beat.run) {
@@ -221,13 +205,14 @@ export function createLiveState(start: Start): LiveState {
       servers.set(beat.server, { ...known, beat: shared, beatAt: now });
       return true;
     },
-    takeView(view, now) {
+    /** Stores a view. Returns false if it is old, or if its server has not reported yet. */
+    takeView(view: View, now: number): boolean {
       if (!servers.has(view.server)) return false;
       const merged = mergeView(views.get(view.server) ?? null, view, now);
       if (merged !== null) views.set(view.server, merged);
       return merged !== null;
     },
-    takeOutcome(outcome) {
+    takeOutcome(outcome: Outcome): void {
       orders.delete(outcome.orderId);
       outcomes.set(outcome.orderId, outcome);
       for (const oldest of outcomes.keys()) {
@@ -236,10 +221,11 @@ export function createLiveState(start: Start): LiveState {
       }
     },
     apply,
-    setEpoch(value) {
+    setEpoch(value: number): void {
       epoch = value;
     },
-    forget(server, now) {
+    /** Removes a server until it reports again. Late messages from before its removal are ignored. */
+    forget(server: ServerName, now: number): void {
       const run = servers.get(server)?.report.run;
       if (run !== undefined) forgotten.set(server, { run, at: now });
       servers.delete(server);
@@ -248,8 +234,10 @@ export function createLiveState(start: Start): LiveState {
       returnedRuns.delete(server);
       recalled.delete(server);
     },
-    forgetClones: (server) => void returnedRuns.delete(server),
-    adopt(reconciliation) {
+    /** Clears the warning that two agents use this server's name. */
+    forgetClones: (server: ServerName): void => void returnedRuns.delete(server),
+    /** Applies the result of an activation after it was saved. */
+    adopt(reconciliation: Reconciliation): void {
       apply(reconciliation);
       if (reconciliation.plans.length > 0) forgetOldOrders();
       intent = reconciliation.followed?.intent ?? intent;

@@ -65,33 +65,7 @@ export interface TokenRequest {
   readonly uses: number;
 }
 
-export interface Membership {
-  /** Creates a token. Its text is returned only once. */
-  createToken(request: TokenRequest, who: string): { token: JoinToken; text: string };
-  /** The valid tokens, newest first. */
-  tokens(): JoinToken[];
-  /** Revokes the token whose hash begins with `id`. Throws MortarError('not-found'). */
-  revokeToken(id: string, who: string): void;
-  /** Admits a server. Throws MortarError('order-refused') with the reason if it may not join. */
-  join(request: JoinRequest): Promise<Admission>;
-  /** Issues the next credential of a member. Throws like `join`. */
-  renew(request: RenewRequest): Promise<Admission>;
-  /**
-   * Permanently removes a server from the bus and deletes its data; resolves after the removal. Throws MortarError: `not-found` for an
-   * unknown server, `bus-unavailable` while the bus does not accept the change, and `conflict` if it cannot. The server stays known in
-   * these cases.
-   */
-  retire(server: ServerName, who: string): Promise<void>;
-  /** The configuration for using an existing NATS as the bus. */
-  natsConfig(): Promise<string>;
-  /** Retires the servers that plans have removed from the pool. It is called after each activation, so a crash cannot skip a server. */
-  followPlans(state: Pick<State, 'plans' | 'declaration'>): void;
-  /**
-   * Sends the list of retired members to the bus again, after the bus was disconnected or replaced. Returns why the bus did not accept it;
-   * null if it did.
-   */
-  tellBus(): Promise<string | null>;
-}
+export type Membership = ReturnType<typeof createMembership>;
 
 /** Creates the membership from the data in `store`. `orderKey` returns the PEM of the key that signs orders. */
 export function createMembership(edges: {
@@ -106,7 +80,7 @@ export function createMembership(edges: {
   forget: (server: ServerName) => void;
   /** Called after a server has joined again and the bus has disconnected all agents with its old key. */
   forgetClones: (server: ServerName) => void;
-}): Membership {
+}) {
   const { store, clock, log, authority } = edges;
   const known = store.loadMembership();
   const tokens = new Map(known.tokens.map((token) => [token.hash, token]));
@@ -135,6 +109,10 @@ export function createMembership(edges: {
   }
 
   /** One call at a time, because the bus applies the last list that it received. */
+  /**
+   * Sends the list of retired members to the bus again, after the bus was disconnected or replaced. Returns why the bus did not accept it;
+   * null if it did.
+   */
   function tellBus(): Promise<string | null> {
     telling = telling.then(tellRetired);
     return telling;
@@ -168,7 +146,8 @@ export function createMembership(edges: {
   }
 
   return {
-    createToken({ server, ttlMs, uses }, who) {
+    /** Creates a token. Its text is returned only once. */
+    createToken({ server, ttlMs, uses }: TokenRequest, who: string): { token: JoinToken; text: string } {
       const now = clock.now();
       const expired = [...tokens.values()].filter((token) => !isValid(token, now));
       // Some expired tokens are kept: if the clock is ahead for a moment, valid ones look expired.
@@ -185,9 +164,11 @@ export function createMembership(edges: {
       save({ tokens: [...ended, token] }, { event: 'join-token-made', server, message });
       return { token, text: formatJoinToken(authority.door, secret) };
     },
-    tokens: () =>
+    /** The valid tokens, newest first. */
+    tokens: (): JoinToken[] =>
       [...tokens.values()].filter((token) => isValid(token, clock.now())).sort((a, b) => b.madeAt - a.madeAt),
-    revokeToken(id, who) {
+    /** Revokes the token whose hash begins with `id`. Throws MortarError('not-found'). */
+    revokeToken(id: string, who: string): void {
       const found = [...tokens.values()].filter(({ hash }) => hash.startsWith(id));
       if (found.length === 0) throw new MortarError('not-found', `there is no join token ${id}`);
       const message = `the join token ${id} was revoked by ${who}`;
@@ -196,7 +177,8 @@ export function createMembership(edges: {
         { event: 'join-token-revoked', message },
       );
     },
-    async join({ server, publicKey, secret }) {
+    /** Admits a server. Throws MortarError('order-refused') with the reason if it may not join. */
+    async join({ server, publicKey, secret }: JoinRequest): Promise<Admission> {
       const now = clock.now();
       const token = tokens.get(sha256Hex(secret));
       const why = whyNotJoined(token, server, members.values(), now);
@@ -217,7 +199,8 @@ export function createMembership(edges: {
       if (replaced.length > 0) void tellBus();
       return admit({ server, publicKey });
     },
-    async renew(request) {
+    /** Issues the next credential of a member. Throws like `join`. */
+    async renew(request: RenewRequest): Promise<Admission> {
       const holder = authority.holderOf(request);
       if (holder === null)
         throw new MortarError('order-refused', 'the credential is from another cluster; join again');
@@ -235,7 +218,12 @@ export function createMembership(edges: {
       }
       return admit(holder);
     },
-    async retire(server, who) {
+    /**
+     * Permanently removes a server from the bus and deletes its data; resolves after the removal. Throws MortarError: `not-found` for an
+     * unknown server, `bus-unavailable` while the bus does not accept the change, and `conflict` if it cannot. The server stays known in
+     * these cases.
+     */
+    async retire(server: ServerName, who: string): Promise<void> {
       const isMember = [...members.values()].some((member) => member.server === server);
       if (!isMember && !edges.isKnown(server))
         throw new MortarError('not-found', `no server called ${server} has joined or reported`);
@@ -252,14 +240,16 @@ export function createMembership(edges: {
         );
       if (!isMember) edges.forget(server);
     },
-    async natsConfig() {
+    /** The configuration for using an existing NATS as the bus. */
+    async natsConfig(): Promise<string> {
       const lines = await authority.serverLines(
         '/var/lib/nats/mortar',
         revokedAt(members.values(), clock.now()),
       );
       return `${[...natsConfigHead, ...lines].join('\n')}\n`;
     },
-    followPlans({ plans, declaration }) {
+    /** Retires the servers that plans have removed from the pool. It is called after each activation, so a crash cannot skip a server. */
+    followPlans({ plans, declaration }: Pick<State, 'plans' | 'declaration'>): void {
       for (const server of retiredByPlans(plans.values(), members.values(), declaration?.cluster ?? null)) {
         retireMembers(server, 'the plan that retired it').catch((error: unknown) =>
           log.warn(

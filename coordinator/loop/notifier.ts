@@ -14,36 +14,15 @@ import {
   newNotifications,
   type ToldMatters,
 } from '../core/notifications/new-notifications.ts';
+import { createTarget } from '../notify/create-targets.ts';
 import { createDeliveryQueue, type DeliveryQueue, type Target } from '../notify/delivery-queue.ts';
-import { type StoredTargets, storedTargetsIn } from '../notify/stored-targets.ts';
-import { createTarget, type TargetSettings } from '../notify/target-settings.ts';
+import { createStoredTargets } from '../notify/stored-targets.ts';
+import type { TargetSettings } from '../notify/target-settings.ts';
 import type { Store } from '../store/open-store.ts';
 
 const lookEveryMs = 10_000;
 
-/** Notification functions for the API. */
-export interface Notifications {
-  /** Each target, by name. */
-  targets(): Notified[];
-  /** Sends a test notification to the target of that name, or to all. Throws MortarError('not-found') if there is none. */
-  test(name: string | null): Promise<Tested[]>;
-  /** The targets that were added through the API and are in use, by name. They contain secrets. */
-  own(): ReadonlyMap<string, TargetSettings>;
-  /**
-   * Adds, replaces or removes (null) such a target. Throws MortarError('conflict') if its name is in coordinator.toml, or if there are too
-   * many.
-   */
-  setOwn(name: string, settings: TargetSettings | null): void;
-}
-
-export interface Notifier extends Notifications, Pick<StoredTargets, 'unread'> {
-  /**
-   * Replaces the targets of coordinator.toml. Notifications that wait for a remaining target are kept. `page` is the URL of the dashboard,
-   * for links.
-   */
-  setTargets(targets: readonly Target[], page?: string | null): void;
-  start(stack: ReleaseStack): void;
-}
+export type Notifier = ReturnType<typeof createNotifier>;
 
 /** Nothing is sent before `setTargets` and `start`. `look` returns null before the first conclusions. */
 export function createNotifier(edges: {
@@ -51,13 +30,13 @@ export function createNotifier(edges: {
   clock: Clock;
   log: Log;
   look: () => Conclusions | null;
-}): Notifier {
+}) {
   const { store, clock, log } = edges;
   const stored = store.loadNotifications();
   let told: ToldMatters = new Map(stored.told.map((one) => [one.id, one]));
   let leftOver = stored.deliveries;
   let queues = new Map<string, { queue: DeliveryQueue; target: Target }>();
-  const own = storedTargetsIn(store);
+  const own = createStoredTargets(store);
   let configured: { readonly targets: readonly Target[]; readonly page: string | null } = {
     targets: [],
     page: null,
@@ -82,8 +61,10 @@ export function createNotifier(edges: {
   }
 
   return {
-    targets: () => [...queues.values()].map(({ queue }) => queue.state()),
-    async test(name) {
+    /** Each target, by name. */
+    targets: (): Notified[] => [...queues.values()].map(({ queue }) => queue.state()),
+    /** Sends a test notification to the target of that name, or to all. Throws MortarError('not-found') if there is none. */
+    async test(name: string | null): Promise<Tested[]> {
       const asked = [...queues].filter(([each]) => name === null || each === name);
       if (asked.length === 0) throw new MortarError('not-found', describeMissing(name, [...queues.keys()]));
       const news: News = {
@@ -98,19 +79,28 @@ export function createNotifier(edges: {
         })),
       );
     },
+    /** The targets that were added through the API and are in use, by name. They contain secrets. */
     own: ownTargets,
     unread: own.unread,
-    setOwn(name, settings) {
+    /**
+     * Adds, replaces or removes (null) such a target. Throws MortarError('conflict') if its name is in coordinator.toml, or if there are too
+     * many.
+     */
+    setOwn(name: string, settings: TargetSettings | null): void {
       if (isConfigured(name))
         throw new MortarError('conflict', `${name} is set in /etc/mortar/coordinator.toml: change it there`);
       own.set(name, settings);
       useTargets();
     },
-    setTargets(targets, page = null) {
+    /**
+     * Replaces the targets of coordinator.toml. Notifications that wait for a remaining target are kept. `page` is the URL of the dashboard,
+     * for links.
+     */
+    setTargets(targets: readonly Target[], page: string | null = null): void {
       configured = { targets, page };
       useTargets();
     },
-    start(stack) {
+    start(stack: ReleaseStack): void {
       const looking = createPeriodic({
         clock,
         periodMs: lookEveryMs,

@@ -13,7 +13,6 @@ import type { Store } from '../store/open-store.ts';
 /** The limit for each sample, because deleting a year of one subvolume takes the store some ms. */
 const mostForgotten = 200;
 
-/** Loads the histories from the store. */
 export function createSampleHistory({
   store,
   clock,
@@ -33,7 +32,6 @@ export function createSampleHistory({
   return {
     /** The input of the core: replaced at each sample, never modified. */
     histories: (): State['histories'] => histories,
-    /** Takes a sample of the current `state`. */
     sample(state: State): void {
       const at = clock.now();
       const cluster = viewCluster(state, at);

@@ -21,17 +21,7 @@ export interface Target {
   deliver(notification: Notification): Promise<string | null>;
 }
 
-export interface DeliveryQueue {
-  state(): Notified;
-  /** Adds a notification at the end. If there are too many, the oldest of the least severe ones is dropped. */
-  add(notification: Notification): void;
-  /** Delivers it now, ahead of all others. Returns the problem in one sentence, or null. */
-  handOver(notification: Notification): Promise<string | null>;
-  /** Continues with a new address, key or selection for the same target. */
-  retarget(target: Target): void;
-  /** Returns the waiting deliveries. A delivery in progress may have arrived, and is sent again after a restart with the same id. */
-  stop(): readonly Delivery[];
-}
+export type DeliveryQueue = ReturnType<typeof createDeliveryQueue>;
 
 /** With one every ten seconds this covers half an hour of continuous news, far more than anyone reads. */
 export const mostWaiting = 200;
@@ -53,7 +43,7 @@ export function createDeliveryQueue(edges: {
   clock: Clock;
   log: Log;
   save: (change: NotificationChange) => void;
-}): DeliveryQueue {
+}) {
   const { clock, log, save } = edges;
   const { name } = edges.target;
   let { target } = edges;
@@ -126,11 +116,12 @@ export function createDeliveryQueue(edges: {
 
   goOn();
   return {
-    state: () => ({
+    state: (): Notified => ({
       ...{ name, address: target.address, waiting: waiting.length, ...counts },
       ...{ deliveredAt, failingSince, problem },
     }),
-    add(notification) {
+    /** Adds a notification at the end. If there are too many, the oldest of the least severe ones is dropped. */
+    add(notification: Notification): void {
       const delivery = { target: name, notification, attempts: 0, dueAt: 0 };
       waiting = [...waiting, delivery];
       save({ put: [delivery] });
@@ -142,17 +133,20 @@ export function createDeliveryQueue(edges: {
       }
       goOn();
     },
-    async handOver(notification) {
+    /** Delivers it now, ahead of all others. Returns the problem in one sentence, or null. */
+    async handOver(notification: Notification): Promise<string | null> {
       await handOver(notification);
       goOn();
       return problem;
     },
-    retarget(next) {
+    /** Continues with a new address, key or selection for the same target. */
+    retarget(next: Target): void {
       target = next;
       waiting = waiting.map((each) => (each === underWay ? each : { ...each, dueAt: 0 }));
       goOn();
     },
-    stop() {
+    /** Returns the waiting deliveries. A delivery in progress may have arrived, and is sent again after a restart with the same id. */
+    stop(): readonly Delivery[] {
       isStopped = true;
       timer?.cancel();
       return waiting;

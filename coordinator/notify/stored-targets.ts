@@ -12,27 +12,21 @@ const key = 'notification-targets';
 const mostTargets = 50;
 const readRow = rowReaderOf(Type.Record(Type.String(), Type.Unknown()));
 
-export interface StoredTargets {
-  /** By name, with the settings that this version knows. */
-  all(): ReadonlyMap<string, TargetSettings>;
-  /** The targets of which this version cannot read everything. */
-  unread(): LeftOut[];
-  /** Adds, replaces or removes (null) a target. Throws MortarError('conflict') if there are too many. */
-  set(name: string, settings: TargetSettings | null): void;
-}
-
-export function storedTargetsIn(store: Pick<Store, 'knownSecret' | 'keepSecret'>): StoredTargets {
+export function createStoredTargets(store: Pick<Store, 'knownSecret' | 'keepSecret'>) {
   /** Includes what only another version can read. It is kept for that. */
   let stored = read(store.knownSecret(key));
   const readAll = () => Object.entries(stored).map(([name, settings]) => ({ name, ...readTarget(settings) }));
   return {
-    all: () =>
+    /** By name, with the settings that this version knows. */
+    all: (): ReadonlyMap<string, TargetSettings> =>
       new Map(readAll().flatMap(({ name, known }) => (known === null ? [] : [[name, known] as const]))),
-    unread: () =>
+    /** The targets of which this version cannot read everything. */
+    unread: (): LeftOut[] =>
       readAll().flatMap(({ name, known, problem }) =>
         problem === null ? [] : [{ kind: 'notification-target', name, problem, instead: known }],
       ),
-    set(name, settings) {
+    /** Adds, replaces or removes (null) a target. Throws MortarError('conflict') if there are too many. */
+    set(name: string, settings: TargetSettings | null): void {
       const { [name]: _, ...others } = stored;
       if (settings !== null && Object.keys(others).length >= mostTargets)
         throw new MortarError(

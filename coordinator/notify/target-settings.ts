@@ -1,10 +1,7 @@
 // Notification targets that operators add through the API, with the same settings as in coordinator.toml. Their secrets are stored with
 // them, not in separate files.
 import { type Static, Type } from 'typebox';
-import type { Target } from './delivery-queue.ts';
-import { createEmail } from './email.ts';
 import { EmailConfig, WebhookConfig } from './notify-config.ts';
-import { createWebhook } from './webhook.ts';
 
 const strict = { additionalProperties: false } as const;
 
@@ -46,7 +43,6 @@ export const ShownTarget = Type.Object({
 });
 export type ShownTarget = Static<typeof ShownTarget>;
 
-/** Returns `settings` without secrets. */
 export function withoutSecrets({ webhook, email }: TargetSettings): ShownTarget {
   if (webhook !== undefined) {
     const { url: _, secret, ...rest } = webhook;
@@ -66,14 +62,4 @@ export function changedSecrets(before: TargetSettings, after: TargetSettings): s
     ...(before.webhook?.secret === after.webhook?.secret ? [] : ['webhook.secret: changed']),
     ...(before.email?.password === after.email?.password ? [] : ['email.password: changed']),
   ];
-}
-
-/** Returns the target called `name`. `page` is the URL of the dashboard, for links. */
-export function createTarget(
-  name: string,
-  { webhook, email }: TargetSettings,
-  page: string | null,
-): Target | null {
-  if (webhook !== undefined) return createWebhook(name, webhook, page);
-  return email === undefined ? null : { ...createEmail(email, page), name };
 }

@@ -43,8 +43,6 @@ export interface AuditPage {
   readonly next: number | null;
 }
 
-export type Audit = ReturnType<typeof auditIn>;
-
 export function auditIn(database: Database) {
   const prune = pruningOf(database, 'audit');
   const insert = database.prepare(

@@ -16,7 +16,7 @@ import { assert } from '../../shared/lib/assert.ts';
 import { systemCodeOf } from '../../shared/lib/errors.ts';
 import { syncPath } from '../../shared/runtime/files.ts';
 import { systemFilesystem } from '../../shared/runtime/filesystem.ts';
-import { createForOwner } from './open-database.ts';
+import { closing, createForOwner } from './open-database.ts';
 
 /** One backup a day for a month. */
 const keptBackups = 30;
@@ -101,14 +101,11 @@ export function listBackups(directory: string): Backup[] {
 
 /** Without a write-ahead log, so the backup is a single file. */
 function check(path: string): void {
-  const copy = new BetterSqlite(path);
-  try {
+  closing(new BetterSqlite(path), (copy) => {
     copy.pragma('journal_mode = DELETE');
     const problems = copy.prepare('PRAGMA quick_check(1)').pluck().all();
     assert(problems[0] === 'ok', `the backup ${path} does not pass the check: ${problems.join('; ')}`);
-  } finally {
-    copy.close();
-  }
+  });
 }
 
 const backupName = /^intents-(\d{4}-\d\d-\d\dT)(\d\d)-(\d\d)-(\d\d)-(\d{3}Z)\.db$/;

@@ -175,7 +175,6 @@ function prepareStatements(database: Database) {
   };
 }
 
-/** Whether there is nothing to save. */
 export function isEmpty(change: StoreChange): boolean {
   // An empty list of mutes is a change: it removes all of them.
   const { mutes, ...others } = change;

@@ -31,7 +31,6 @@ const readMute = rowReaderOf(Mute);
 const readOrder = rowReaderOf(Order);
 const readOutcome = rowReaderOf(Outcome);
 
-/** Loads all data with the statements `sql`. */
 export function loadIntents(sql: Statements): StoredIntents {
   const leftOut: LeftOut[] = [];
 

@@ -39,6 +39,15 @@ export function openDatabase(shape: DatabaseShape): Database.Database {
   }
 }
 
+/** Returns the result of `work`, and closes `database` in any case. */
+export function closing<T>(database: Database.Database, work: (database: Database.Database) => T): T {
+  try {
+    return work(database);
+  } finally {
+    database.close();
+  }
+}
+
 /** Whether `error` says that another process has the database open. */
 export function isInUse(error: unknown): boolean {
   return isSqliteError(error) && busyCodes.test(error.code);

@@ -102,8 +102,9 @@ export function openReportCache(path: string, log: Log) {
 /** The file may be intact, with a year of history, so it stays as it is for the next start. */
 function openOrGoWithout(path: string, log: Log): { database: Database; problem: string | null } {
   try {
-    return { database: openOrBeginAnew(path, log), problem: null };
-  } catch (error) {
+    return { database: openOrRecreate(path, log), problem: null };
+  } catch (cause) {
+    const error = cacheError(path, cause);
     if (!(error instanceof MortarError)) throw error;
     const problem = describeError(error);
     log.error({ path, error: problem }, 'the report cache cannot be opened; going on without it');
@@ -116,22 +117,18 @@ function shapeOf(path: string): DatabaseShape {
   return { path, synchronous: 'NORMAL', migrations: cacheMigrations, whenNewer };
 }
 
-function openOrBeginAnew(path: string, log: Log): Database {
+function openOrRecreate(path: string, log: Log): Database {
   try {
     return openDatabase(shapeOf(path));
   } catch (error) {
     // An intact file stays where it is: a newer version has written it, and its history counts again when that version returns.
-    if (!isCorrupt(error) || !existsSync(path)) throw cacheError(path, error);
+    if (!isCorrupt(error) || !existsSync(path)) throw error;
     const aside = setAside(path);
     log.warn(
       { path, aside, error: describeError(error) },
       'the report cache was not usable and was recreated',
     );
-  }
-  try {
     return openDatabase(shapeOf(path));
-  } catch (error) {
-    throw cacheError(path, error);
   }
 }
 

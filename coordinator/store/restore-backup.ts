@@ -14,7 +14,7 @@ import { intentsIn } from './intents.ts';
 import { journalIn } from './journal.ts';
 import { membershipIn } from './membership.ts';
 import { cacheMigrations, intentsMigrations } from './migrations.ts';
-import { isDamage, isInUse, openDatabase } from './open-database.ts';
+import { closing, isDamage, isInUse, openDatabase } from './open-database.ts';
 import type { StoreChange } from './store.ts';
 
 /** The number of replaced databases that are kept. It allows an operator to try several backups without losing the original database. */
@@ -122,13 +122,8 @@ function refuseWhileInUse(intents: string): void {
 function retiredIn(intents: string): Member[] {
   if (!existsSync(intents)) return [];
   try {
-    const database = new BetterSqlite(intents);
-    try {
-      const { members } = membershipIn(database).load();
-      return members.filter(({ retiredAt }) => retiredAt !== null);
-    } finally {
-      database.close();
-    }
+    const { members } = closing(new BetterSqlite(intents), (database) => membershipIn(database).load());
+    return members.filter(({ retiredAt }) => retiredAt !== null);
   } catch (error) {
     // Damaged, or older than the members table.
     if (error instanceof BetterSqlite.SqliteError) return [];
@@ -153,13 +148,11 @@ function stageCache(file: string, staged: string, now: number): boolean {
     if (isDamage(error)) return false;
     throw error;
   }
-  try {
+  return closing(database, () => {
     const heardAt = Number(database.prepare('SELECT max(report_at) FROM reports').pluck().get() ?? 0);
     database.pragma('journal_mode = DELETE');
     return Math.abs(now - heardAt) < currentMs;
-  } finally {
-    database.close();
-  }
+  });
 }
 
 /**
@@ -180,7 +173,7 @@ function stage(
   try {
     refuseOthers(staged);
     const database = openDatabase({ path: staged, synchronous: 'FULL', migrations: intentsMigrations });
-    try {
+    return closing(database, () => {
       const intents = intentsIn(database, journalIn(database));
       const { intent, plans, policies, sharing } = intents.load();
       const freezeReason = `restored from a backup (${file}): look at policies, plans and what is declared (mortar diff), then mortar thaw`;
@@ -202,9 +195,7 @@ function stage(
         hasCertificate: intents.knownSecret('certificate') !== null,
         address: place === null ? null : JSON.parse(place).host,
       };
-    } finally {
-      database.close();
-    }
+    });
   } catch (error) {
     throw new MortarError('bad-input', `${file} cannot be restored: ${whyNot(error, staged, file)}`, {
       cause: error,
@@ -241,17 +232,14 @@ function revokeTokens(database: BetterSqlite.Database): number {
 
 /** The file of another program, or an empty one, would otherwise be "migrated" into an empty coordinator. */
 function refuseOthers(path: string): void {
-  const database = new BetterSqlite(path, { readonly: true });
-  try {
+  closing(new BetterSqlite(path, { readonly: true }), (database) => {
     const tables = database
       .prepare("SELECT name FROM sqlite_schema WHERE name IN ('meta', 'plans', 'journal')")
       .all();
     const key =
       tables.length === 3 && database.prepare("SELECT 1 FROM meta WHERE key = 'signing-keys'").get();
     if (!key) throw new MortarError('bad-input', 'it is not a backup of a coordinator');
-  } finally {
-    database.close();
-  }
+  });
 }
 
 function whyNot(error: unknown, staged: string, file: string): string {

@@ -6,7 +6,7 @@ import type { Coordination } from '../../loop/coordination.ts';
 import { foundBy } from '../known-names.ts';
 import { type Api, routesOf, Strict } from '../typed-instance.ts';
 import { BrickView, viewBricks } from '../views/brick-view.ts';
-import { nameKey, Page, pageQuery, paginate } from '../views/page.ts';
+import { nameKey, Page, pageQuery, paginate, passes } from '../views/page.ts';
 
 const states = { up: true, down: false, unknown: null } as const;
 
@@ -31,15 +31,12 @@ export function addBrickRoutes(api: Api, coordination: Coordination): void {
         .flatMap(viewBricks)
         .filter(
           (brick) =>
-            (query.volume === undefined || brick.volume === query.volume) &&
-            (query.server === undefined || brick.server === query.server) &&
-            (query.state === undefined || brick.isUp === states[query.state]),
+            passes(brick.volume, query.volume) &&
+            passes(brick.server, query.server) &&
+            passes(brick.isUp, query.state && states[query.state]),
         );
-      return paginate(
-        foundBy(request, snapshot, wanted),
-        ({ volume, host, path }) => nameKey(volume, host, path),
-        query,
-      );
+      const keyOf = ({ volume, host, path }: BrickView) => nameKey(volume, host, path);
+      return paginate(foundBy(request, snapshot, wanted), keyOf, query);
     },
   });
 }

@@ -13,7 +13,7 @@ import {
   summarizeConfiguration,
   viewConfiguration,
 } from '../views/configuration-view.ts';
-import { nameKey, Page, pageQuery, paginate } from '../views/page.ts';
+import { nameKey, Page, pageQuery, paginate, passes } from '../views/page.ts';
 
 export function addConfigurationRoutes(api: Api, coordination: Coordination): void {
   const routes = routesOf(api, 'servers');
@@ -50,7 +50,7 @@ export function addConfigurationRoutes(api: Api, coordination: Coordination): vo
       const { state, cluster } = coordination.snapshot();
       const wanted = [...state.configurations.values()]
         .map((known) => summarizeConfiguration(known, state, cluster))
-        .filter(({ isTaken }) => query.taken === undefined || (isTaken === true) === query.taken);
+        .filter(({ isTaken }) => passes(isTaken === true, query.taken));
       return paginate(wanted, ({ server }) => nameKey(server), query);
     },
   });

@@ -11,7 +11,7 @@ import type { Coordination } from '../../loop/coordination.ts';
 import { foundBy, refuseMisspeltSubject } from '../known-names.ts';
 import { type Api, askerOf, routesOf, Strict } from '../typed-instance.ts';
 import { findingKey } from '../views/health-view.ts';
-import { Page, pageQuery, paginate } from '../views/page.ts';
+import { Page, pageQuery, paginate, passes } from '../views/page.ts';
 
 const Subject = Type.String({
   maxLength: 4096,
@@ -52,10 +52,10 @@ export function addFindingRoutes(api: Api, coordination: Coordination): void {
       const snapshot = coordination.snapshot();
       const wanted = snapshot.findings.filter(
         (finding) =>
-          (query.code === undefined || finding.code === query.code) &&
-          (query.severity === undefined || finding.severity === query.severity) &&
-          (query.subject === undefined || finding.subject === query.subject) &&
-          (query.server === undefined || serverIn(finding.subject) === query.server),
+          passes(finding.code, query.code) &&
+          passes(finding.severity, query.severity) &&
+          passes(finding.subject, query.subject) &&
+          passes(serverIn(finding.subject), query.server),
       );
       return paginate(foundBy(request, snapshot, wanted), findingKey, query);
     },

@@ -25,7 +25,6 @@ const mostPoints = 1000;
 const mostPointsInAll = 20_000;
 /** Hours that a capacity chart reads from the store for all subvolumes together: about a second of work. */
 const mostReadInAll = 100_000;
-/** The default number of points. */
 const usualPoints = 300;
 
 const params = Strict({ name: VolumeName });

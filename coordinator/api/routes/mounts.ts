@@ -5,7 +5,7 @@ import type { Coordination } from '../../loop/coordination.ts';
 import { foundBy } from '../known-names.ts';
 import { type Api, routesOf, Strict } from '../typed-instance.ts';
 import { MountView, viewMounts } from '../views/mount-view.ts';
-import { nameKey, Page, pageQuery, paginate } from '../views/page.ts';
+import { nameKey, Page, pageQuery, paginate, passes } from '../views/page.ts';
 
 export function addMountRoutes(api: Api, coordination: Coordination): void {
   const routes = routesOf(api, 'servers');
@@ -25,11 +25,7 @@ export function addMountRoutes(api: Api, coordination: Coordination): void {
       const snapshot = coordination.snapshot();
       const wanted = snapshot.cluster.servers
         .flatMap(viewMounts)
-        .filter(
-          ({ volume, machine }) =>
-            (query.volume === undefined || volume === query.volume) &&
-            (query.server === undefined || machine === query.server),
-        );
+        .filter(({ volume, machine }) => passes(volume, query.volume) && passes(machine, query.server));
       return paginate(foundBy(request, snapshot, wanted), ({ machine, at }) => nameKey(machine, at), query);
     },
   });

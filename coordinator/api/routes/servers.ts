@@ -10,7 +10,7 @@ import { noTrouble, type Trouble, troubleByServer } from '../../core/health/trou
 import type { Coordination, Snapshot } from '../../loop/coordination.ts';
 import { foundBy } from '../known-names.ts';
 import { type Api, askerOf, routesOf, Strict } from '../typed-instance.ts';
-import { isLike, keyOfParts, nameKey, Page, pageQuery, paginate, searchText } from '../views/page.ts';
+import { isLike, keyOfParts, nameKey, Page, pageQuery, paginate, passes, searchText } from '../views/page.ts';
 import { ServerSummary, ServerView, summarizeServer, viewServer } from '../views/server-view.ts';
 
 export function addServerRoutes(api: Api, coordination: Coordination): void {
@@ -42,7 +42,7 @@ export function addServerRoutes(api: Api, coordination: Coordination): void {
       const wanted = snapshot.cluster.servers.filter(
         (server) =>
           (query.zone === undefined || `${server.zone}/`.startsWith(`${query.zone}/`)) &&
-          (query.fresh === undefined || server.isFresh === query.fresh) &&
+          passes(server.isFresh, query.fresh) &&
           isLike(server.name, query.search),
       );
       const keyOf = (server: ClusterServer) =>

@@ -11,7 +11,7 @@ import type { Coordination } from '../../loop/coordination.ts';
 import { RefusedError } from '../errors.ts';
 import { foundBy } from '../known-names.ts';
 import { type Access, type Api, askerOf, routesOf, Strict } from '../typed-instance.ts';
-import { Page, pageQuery, paginate } from '../views/page.ts';
+import { Page, pageQuery, paginate, passes } from '../views/page.ts';
 import { NewShareKeyView, viewNewKey } from '../views/s3-view.ts';
 import { ShareView, viewShares } from '../views/share-view.ts';
 
@@ -57,9 +57,7 @@ export function addShareRoutes(api: Api, coordination: Coordination, { now }: Ac
     handler(request) {
       const { query } = request;
       const snapshot = coordination.snapshot();
-      const wanted = viewShares(snapshot).filter(
-        ({ volume }) => query.volume === undefined || volume === query.volume,
-      );
+      const wanted = viewShares(snapshot).filter(({ volume }) => passes(volume, query.volume));
       return paginate(foundBy(request, snapshot, wanted), ({ name }) => name, query);
     },
   });

@@ -1,10 +1,11 @@
 // Slots of all servers. Unusable slots include a reason.
 import { Type } from 'typebox';
 import { ServerName } from '../../../shared/model/names.ts';
+import type { ClusterSlot } from '../../core/cluster/cluster.ts';
 import type { Coordination } from '../../loop/coordination.ts';
 import { foundBy } from '../known-names.ts';
 import { type Api, routesOf, Strict } from '../typed-instance.ts';
-import { nameKey, Page, pageQuery, paginate } from '../views/page.ts';
+import { nameKey, Page, pageQuery, paginate, passes } from '../views/page.ts';
 import { SlotView, viewSlots } from '../views/slot-view.ts';
 
 export function addSlotRoutes(api: Api, coordination: Coordination): void {
@@ -24,15 +25,10 @@ export function addSlotRoutes(api: Api, coordination: Coordination): void {
       const { query } = request;
       const snapshot = coordination.snapshot();
       const wanted = snapshot.cluster.slots.filter(
-        ({ server, slot }) =>
-          (query.server === undefined || server === query.server) &&
-          (query.usable === undefined || (slot.problem === null) === query.usable),
+        ({ server, slot }) => passes(server, query.server) && passes(slot.problem === null, query.usable),
       );
-      const { items, next } = paginate(
-        foundBy(request, snapshot, wanted),
-        ({ server, slot }) => nameKey(server, slot.path),
-        query,
-      );
+      const keyOf = ({ server, slot }: ClusterSlot) => nameKey(server, slot.path);
+      const { items, next } = paginate(foundBy(request, snapshot, wanted), keyOf, query);
       return { items: viewSlots(items, snapshot), next };
     },
   });

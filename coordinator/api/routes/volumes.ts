@@ -16,7 +16,7 @@ import { refuseUnknownPlaces } from '../known-names.ts';
 import { type Api, askerOf, routesOf, Strict } from '../typed-instance.ts';
 import { requireVersion, versionHeaders, withVersion } from '../versions.ts';
 import { firstFullAt } from '../views/forecast-view.ts';
-import { isLike, keyOfParts, nameKey, Page, pageQuery, paginate, searchText } from '../views/page.ts';
+import { isLike, keyOfParts, nameKey, Page, pageQuery, paginate, passes, searchText } from '../views/page.ts';
 import {
   decisionOn,
   PolicyView,
@@ -53,11 +53,12 @@ export function addVolumeRoutes(api: Api, coordination: Coordination): void {
       const snapshot = coordination.snapshot();
       const wanted = snapshot.cluster.volumes.filter(
         ({ volume }) =>
-          (query.kind === undefined || volume.kind === query.kind) &&
+          passes(volume.kind, query.kind) &&
           isLike(volume.name, query.search) &&
           (query.decision === undefined || decisionOn(snapshot, volume.name)?.kind === query.decision),
       );
-      const { items, next } = paginate(wanted, orders[query.order ?? 'name'](snapshot), query);
+      const keyOf = (volume: ClusterVolume) => sortKey(snapshot, volume, query.order ?? 'name');
+      const { items, next } = paginate(wanted, keyOf, query);
       return { items: items.map((volume) => summarizeVolume(snapshot, volume)), next };
     },
   });
@@ -129,16 +130,12 @@ export function addVolumeRoutes(api: Api, coordination: Coordination): void {
   }
 }
 
-/** Returns the sort key of a volume for each order. */
-const orders: Record<'name' | 'fullest' | 'full-in', (snapshot: Snapshot) => (of: ClusterVolume) => string> =
-  {
-    name: () => byName,
-    fullest: () => fullestFirst,
-    'full-in': (snapshot) => (volume) => {
-      const at = firstFullAt(snapshot, volume)?.likely ?? 8.64e15;
-      return keyOfParts(String(at).padStart(16, '0'), fullestFirst(volume));
-    },
-  };
+function sortKey(snapshot: Snapshot, volume: ClusterVolume, order: 'name' | 'fullest' | 'full-in'): string {
+  if (order === 'name') return byName(volume);
+  if (order === 'fullest') return fullestFirst(volume);
+  const at = firstFullAt(snapshot, volume)?.likely ?? 8.64e15;
+  return keyOfParts(String(at).padStart(16, '0'), fullestFirst(volume));
+}
 
 function byName({ volume: { name, id } }: ClusterVolume): string {
   return nameKey(name, id);

@@ -66,3 +66,11 @@ export function viewBricksOf({ volume }: ClusterVolume, subvolume: Subvolume): B
     inodesFree,
   }));
 }
+
+/** Counts `bricks` by the state of their process. */
+export function countStates(
+  bricks: readonly Pick<BrickView, 'isUp'>[],
+): Record<'up' | 'down' | 'unknown', number> {
+  const count = (state: boolean | null) => bricks.filter(({ isUp }) => isUp === state).length;
+  return { up: count(true), down: count(false), unknown: count(null) };
+}

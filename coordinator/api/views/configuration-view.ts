@@ -50,7 +50,6 @@ export const DifferencesView = Type.Object({
 });
 export type DifferencesView = Static<typeof DifferencesView>;
 
-/** Returns one entry of the list of configurations. */
 export function summarizeConfiguration(
   known: ServerConfiguration,
   state: State,

@@ -83,7 +83,6 @@ export function viewExport({ state, cluster }: Pick<Snapshot, 'state' | 'cluster
   };
 }
 
-/** Converts `preview` for the API. */
 export function viewDeclarationPreview(preview: DeclarationPreview): DeclarationPreviewView {
   return {
     changes: [...preview.changes],

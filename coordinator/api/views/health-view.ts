@@ -1,13 +1,15 @@
 // The health of the cluster as the API returns it, PURE. The most severe finding determines the status.
+
 import { type Static, Type } from 'typebox';
 import { counted } from '../../../shared/lib/counted.ts';
 import { type Finding, ListedFinding } from '../../../shared/model/finding.ts';
 import { OneOf } from '../../../shared/model/schema.ts';
 import { type Severity, severities } from '../../../shared/model/severity.ts';
-import type { Cluster } from '../../core/cluster/cluster.ts';
+import { bricksOf, type Cluster } from '../../core/cluster/cluster.ts';
 import type { Role } from '../../core/cluster/role.ts';
 import { healthOf } from '../../core/health/health-of.ts';
 import type { Snapshot } from '../../loop/coordination.ts';
+import { countStates } from './brick-view.ts';
 import { MaintenanceView, viewMaintenance } from './maintenance-view.ts';
 import { Count, keyOfParts } from './page.ts';
 
@@ -83,11 +85,7 @@ function countMachines({ servers }: Cluster, role: Role): { total: number; fresh
 }
 
 function countAll({ state, cluster, findings }: Snapshot, open: readonly Finding[]): HealthView['counts'] {
-  const bricks = cluster.volumes.flatMap(({ subvolumes }) =>
-    subvolumes.flatMap((subvolume) => subvolume.bricks),
-  );
-  const up = bricks.filter((brick) => brick.isUp === true).length;
-  const down = bricks.filter((brick) => brick.isUp === false).length;
+  const bricks = cluster.volumes.flatMap(bricksOf);
   const plans = [...state.plans.values()];
   const bySeverity = (severity: Severity) => open.filter((finding) => finding.severity === severity).length;
   return {
@@ -98,7 +96,7 @@ function countAll({ state, cluster, findings }: Snapshot, open: readonly Finding
       total: cluster.slots.length,
       usable: cluster.slots.filter(({ slot }) => slot.problem === null).length,
     },
-    bricks: { total: bricks.length, up, down, unknown: bricks.length - up - down },
+    bricks: { total: bricks.length, ...countStates(bricks) },
     plans: {
       proposed: plans.filter((record) => record.status === 'proposed').length,
       running: plans.filter((record) => record.status === 'running').length,

@@ -27,6 +27,11 @@ export function isLike(name: string, wanted: string | undefined): boolean {
   return name.toLowerCase().includes((wanted ?? '').trim().toLowerCase());
 }
 
+/** Whether `value` passes a filter of the query. Every value passes a filter that is not given. */
+export function passes<T>(value: T, filter: T | undefined): boolean {
+  return filter === undefined || value === filter;
+}
+
 export interface PageQuery {
   readonly limit?: number;
   readonly cursor?: string;
@@ -60,7 +65,6 @@ export function paginate<T>(
   };
 }
 
-/** Returns a cursor for `key`. */
 export function writeCursor(key: string): string {
   return Buffer.from(JSON.stringify(key)).toString('base64url');
 }
@@ -91,7 +95,6 @@ export function nameKey(...names: readonly string[]): string {
   return keyOfParts(...padded, ...names);
 }
 
-/** Schema for a count. */
 export const Count = Type.Integer({ minimum: 0 });
 /** Schema for bytes, ms or inodes that may be unknown. */
 export const Amount = Nullable(Type.Number({ minimum: 0 }));

@@ -1,4 +1,5 @@
 // A server as the API returns it, PURE: its reported state and the age of each part.
+
 import { type Static, Type } from 'typebox';
 import type { Brick } from '../../../shared/model/brick.ts';
 import { Filesystem, isSilent, SilentFilesystem } from '../../../shared/model/filesystem.ts';
@@ -14,6 +15,7 @@ import { roles } from '../../core/cluster/role.ts';
 import { spaceOn } from '../../core/cluster/server-space.ts';
 import { noTrouble, type Trouble } from '../../core/health/trouble-by-server.ts';
 import type { Snapshot } from '../../loop/coordination.ts';
+import { countStates } from './brick-view.ts';
 import { Amount, Count } from './page.ts';
 import { SlotView, viewSlots } from './slot-view.ts';
 
@@ -125,7 +127,6 @@ export function summarizeServer(
   };
 }
 
-/** Returns all data about one server. */
 export function viewServer(server: ClusterServer, snapshot: Snapshot, trouble?: Trouble): ServerView {
   const { sections } = server.state.report;
   const slots = indexOf(snapshot.cluster).slots.get(server.name) ?? [];
@@ -151,11 +152,8 @@ function isFailed(section: Section<unknown> | undefined): boolean {
 
 /** Counts the `bricks` that are up and down. The state of the others is unknown. */
 export function countBricks(bricks: readonly Brick[]): Static<typeof BrickCounts> {
-  return {
-    total: bricks.length,
-    up: bricks.filter((brick) => brick.isUp === true).length,
-    down: bricks.filter((brick) => brick.isUp === false).length,
-  };
+  const { up, down } = countStates(bricks);
+  return { total: bricks.length, up, down };
 }
 
 /** For agents that do not support the section yet. */

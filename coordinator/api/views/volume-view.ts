@@ -5,12 +5,12 @@ import { ServerName, VolumeName } from '../../../shared/model/names.ts';
 import { Policy } from '../../../shared/model/policy.ts';
 import { Nullable, OneOf } from '../../../shared/model/schema.ts';
 import { Volume } from '../../../shared/model/volume.ts';
-import type { ClusterVolume, Subvolume } from '../../core/cluster/cluster.ts';
+import { bricksOf, type ClusterVolume, type Subvolume } from '../../core/cluster/cluster.ts';
 import { decideGrowth } from '../../core/decisions/decide-growth.ts';
 import { conditionOf, conditions } from '../../core/health/volume-condition.ts';
 import { policyOf } from '../../core/plans/policy-of.ts';
 import type { Snapshot } from '../../loop/coordination.ts';
-import { BrickView, viewBricksOf } from './brick-view.ts';
+import { BrickView, countStates, viewBricksOf } from './brick-view.ts';
 import { FullAt, firstFullAt } from './forecast-view.ts';
 import { Amount, Count } from './page.ts';
 import { ReplicaView, viewReplicas } from './replica-view.ts';
@@ -99,10 +99,8 @@ export const VolumeView = Type.Object({
 });
 export type VolumeView = Static<typeof VolumeView>;
 
-/** Returns one entry of the list of volumes. */
 export function summarizeVolume(snapshot: Snapshot, cluster: ClusterVolume): VolumeSummary {
   const { volume, subvolumes, mounted, quota, fullest } = cluster;
-  const bricks = subvolumes.flatMap((subvolume) => subvolume.bricks);
   const decision = decisionOn(snapshot, volume.name);
   return {
     id: volume.id,
@@ -124,11 +122,7 @@ export function summarizeVolume(snapshot: Snapshot, cluster: ClusterVolume): Vol
       .slice(0, mostBars)
       .map(({ freePercent }) => (freePercent === null ? null : Math.round(1_000 - 10 * freePercent) / 10)),
     fullAt: firstFullAt(snapshot, cluster),
-    bricksUp: {
-      up: bricks.filter((brick) => brick.isUp === true).length,
-      down: bricks.filter((brick) => brick.isUp === false).length,
-      unknown: bricks.filter((brick) => brick.isUp === null).length,
-    },
+    bricksUp: countStates(bricksOf(cluster)),
     condition: conditionOf(cluster),
     isConsistent: cluster.isConsistent,
     mode: viewPolicy(snapshot, volume.name).policy.mode,
@@ -142,7 +136,6 @@ export function summarizeVolume(snapshot: Snapshot, cluster: ClusterVolume): Vol
   };
 }
 
-/** Returns all data about one volume. */
 export function viewVolume(snapshot: Snapshot, cluster: ClusterVolume): VolumeView {
   const { policy, isDefault } = viewPolicy(snapshot, cluster.volume.name);
   return {
