@@ -2,14 +2,14 @@
 // is read again before each connection, so joining and renewing need no restart.
 import { join } from 'node:path';
 import { type Static, Type } from 'typebox';
-import { errorCodeOf, MortarError } from '../../shared/lib/errors.ts';
+import { MortarError } from '../../shared/lib/errors.ts';
 import { Compile } from '../../shared/model/compile.ts';
 import { ServerName } from '../../shared/model/names.ts';
 import type { AgentConfig } from '../../shared/protocol/agent-config.ts';
 import { Admission } from '../../shared/protocol/joining.ts';
 import type { BusAccess } from '../../shared/runtime/bus-access.ts';
 import { delay } from '../../shared/runtime/delay.ts';
-import { readTextFile, writeFileDurably } from '../../shared/runtime/files.ts';
+import { readTextOrNull, writeFileDurably } from '../../shared/runtime/files.ts';
 import { systemFilesystem } from '../../shared/runtime/filesystem.ts';
 import type { Log } from '../../shared/runtime/log.ts';
 import type { FindAccess } from '../../shared/runtime/nats-dialler.ts';
@@ -43,13 +43,8 @@ export function identityPathOf({ stateDirectory }: Pick<AgentConfig, 'stateDirec
 
 /** Reads the identity at `path`; null before the server has joined. Throws MortarError('bad-config') if the file is invalid. */
 export async function readIdentity(path: string): Promise<Identity | null> {
-  let text: string;
-  try {
-    text = await readTextFile(systemFilesystem, path, { maxBytes });
-  } catch (error) {
-    if (errorCodeOf(error) === 'not-found') return null;
-    throw error;
-  }
+  const text = await readTextOrNull(systemFilesystem, path, maxBytes);
+  if (text === null) return null;
   const identity: unknown = parseJson(text);
   if (validIdentity.Check(identity)) return identity;
   throw new MortarError(

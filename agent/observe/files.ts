@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { opendir, readFile, stat, statfs } from 'node:fs/promises';
 import { systemCodeOf } from '../../shared/lib/errors.ts';
+import { unlessMissing } from '../../shared/runtime/files.ts';
 
 export interface Space {
   sizeBytes: number;
@@ -59,27 +60,15 @@ export const systemFiles: Files = {
     };
   },
   async stat(path) {
-    try {
-      const status = await stat(path);
-      return { isDirectory: status.isDirectory(), device: status.dev, modifiedAt: status.mtimeMs };
-    } catch (error) {
-      if (systemCodeOf(error) === 'ENOENT') return null;
-      throw error;
-    }
+    const status = await unlessMissing(stat(path));
+    return status && { isDirectory: status.isDirectory(), device: status.dev, modifiedAt: status.mtimeMs };
   },
   async list(path, limit) {
     const names: string[] = [];
-    const directory = await opendir(path);
-    try {
-      for (
-        let entry = await directory.read();
-        entry && names.length < limit;
-        entry = await directory.read()
-      ) {
-        names.push(entry.name);
-      }
-    } finally {
-      await directory.close();
+    // Leaving the loop closes the directory.
+    for await (const { name } of await opendir(path)) {
+      if (names.length >= limit) break;
+      names.push(name);
     }
     return names.sort();
   },

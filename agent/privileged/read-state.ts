@@ -4,7 +4,7 @@
 import { join } from 'node:path';
 import { AssertionError } from '../../shared/lib/assert.ts';
 import { describeError, errorCodeOf, MortarError } from '../../shared/lib/errors.ts';
-import { readTextFile } from '../../shared/runtime/files.ts';
+import { readTextFile, readTextOrNull } from '../../shared/runtime/files.ts';
 import type { Filesystem } from '../../shared/runtime/filesystem.ts';
 import type { CommandResult } from '../../shared/runtime/run-command.ts';
 import { classifyError } from './gluster/classify-error.ts';
@@ -75,16 +75,11 @@ async function dumpState(edges: StateEdges): Promise<{ text: string; problem: st
     const words = edges.wordsOf(result);
     if (result.code !== 0 && classifyError(words) === 'daemon-down')
       throw new MortarError('command-failed', `get-state: ${words}`);
-    const text = await readTextFile(filesystem, join(directory, 'state'), { maxBytes }).catch(emptyIfMissing);
+    const text = (await readTextOrNull(filesystem, join(directory, 'state'), maxBytes)) ?? '';
     return { text, problem: result.code === 0 ? null : words };
   } finally {
     await filesystem.rm(directory, { recursive: true, force: true });
   }
-}
-
-function emptyIfMissing(error: unknown): string {
-  if (errorCodeOf(error) === 'not-found') return '';
-  throw error;
 }
 
 /** Returns the reason of a read error on one line; rethrows bugs. */
@@ -115,7 +110,7 @@ async function readVolumes(edges: StateEdges): Promise<Entries<StateVolume>> {
   const { read, unread } = parseVolumeInfo(stdout);
   // The options of a volume include those of the whole pool, which glusterd stores in a separate file.
   const path = join(edges.storeDirectory, 'options');
-  const ofPool = await readTextFile(edges.filesystem, path, { maxBytes }).catch(emptyIfMissing);
+  const ofPool = (await readTextOrNull(edges.filesystem, path, maxBytes)) ?? '';
   const isOfPool = new Set(ofPool.split('\n').map((line) => line.split('=', 1)[0]));
   const volumes: StateVolume[] = [];
   for (const volume of read) {

@@ -3,11 +3,11 @@
 // keys are returned.
 import { join } from 'node:path';
 import { AssertionError } from '../../shared/lib/assert.ts';
-import { describeError, errorCodeOf, MortarError, systemCodeOf } from '../../shared/lib/errors.ts';
+import { describeError, MortarError } from '../../shared/lib/errors.ts';
 import type { VolumeName } from '../../shared/model/names.ts';
 import type { UnsupportedPart } from '../../shared/model/volume.ts';
 import { type Clock, wait } from '../../shared/runtime/clock.ts';
-import { readTextFile } from '../../shared/runtime/files.ts';
+import { readTextOrNull, unlessMissing } from '../../shared/runtime/files.ts';
 import type { Filesystem } from '../../shared/runtime/filesystem.ts';
 import { parseCksum, parseVolumeStore } from './gluster/parse-cksum.ts';
 import { parseSessions, type Session } from './gluster/parse-sessions.ts';
@@ -185,24 +185,12 @@ function valueIn(key: string, text: string): string | undefined {
 }
 
 /** Null if the file is gone, because a volume may be deleted between two reads. */
-export async function readOrNull(
-  { filesystem }: Pick<StoreEdges, 'filesystem'>,
-  path: string,
-  maxBytes = maxFileBytes,
-): Promise<string | null> {
-  try {
-    return await readTextFile(filesystem, path, { maxBytes });
-  } catch (error) {
-    if (errorCodeOf(error) === 'not-found') return null;
-    throw error;
-  }
+function readOrNull({ filesystem }: Pick<StoreEdges, 'filesystem'>, path: string): Promise<string | null> {
+  return readTextOrNull(filesystem, path, maxFileBytes);
 }
 
 async function namesIn({ filesystem }: StoreEdges, directory: string): Promise<string[]> {
-  const names = await filesystem.readdir(directory).catch((error: unknown): string[] => {
-    if (systemCodeOf(error) === 'ENOENT') return [];
-    throw error;
-  });
+  const names = (await unlessMissing(filesystem.readdir(directory))) ?? [];
   // glusterd writes a new file next to the old one and renames it.
   return names.filter((name) => !name.endsWith('.tmp')).sort();
 }

@@ -2,7 +2,7 @@
 import { basename, dirname, join } from 'node:path';
 import { formatBytes } from '../lib/bytes.ts';
 import { decodeText } from '../lib/decode-text.ts';
-import { MortarError, systemCodeOf } from '../lib/errors.ts';
+import { errorCodeOf, MortarError, systemCodeOf } from '../lib/errors.ts';
 import type { Filesystem, OpenFile } from './filesystem.ts';
 
 /**
@@ -64,6 +64,25 @@ export async function readTextFile(
   options: { maxBytes: number },
 ): Promise<string> {
   return (await readFileBytes(filesystem, path, options)).toString('utf8');
+}
+
+/** As readTextFile, but returns null if the file is missing. */
+export function readTextOrNull(
+  filesystem: Filesystem,
+  path: string,
+  maxBytes: number,
+): Promise<string | null> {
+  return unlessMissing(readTextFile(filesystem, path, { maxBytes }));
+}
+
+/** Returns the result of `access`, or null if its file or directory does not exist. Other errors are thrown. */
+export async function unlessMissing<T>(access: Promise<T>): Promise<T | null> {
+  try {
+    return await access;
+  } catch (error) {
+    if (errorCodeOf(error) === 'not-found' || systemCodeOf(error) === 'ENOENT') return null;
+    throw error;
+  }
 }
 
 /**

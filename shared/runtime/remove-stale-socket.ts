@@ -2,17 +2,15 @@
 // directory would write conflicting journals.
 import { lstat, unlink } from 'node:fs/promises';
 import { connect } from 'node:net';
-import { MortarError, systemCodeOf } from '../lib/errors.ts';
+import { MortarError } from '../lib/errors.ts';
+import { unlessMissing } from './files.ts';
 
 /**
  * Removes the socket at `path` if it is left over from a killed process. Throws MortarError('conflict') if a process responds on it, or if
  * it is not a socket.
  */
 export async function removeStaleSocket(path: string): Promise<void> {
-  const found = await lstat(path).catch((error: unknown) => {
-    if (systemCodeOf(error) === 'ENOENT') return null;
-    throw error;
-  });
+  const found = await unlessMissing(lstat(path));
   if (!found) return;
   if (!found.isSocket()) throw new MortarError('conflict', `${path} is there and is not a socket`);
   if (await isAnswered(path)) throw new MortarError('conflict', `another process listens on ${path}`);

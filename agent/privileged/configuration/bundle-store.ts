@@ -1,11 +1,11 @@
 // Stores the newest accepted bundle, and which of its parts were written to the machine. The bundle is stored before it is applied. After a
 // crash, a reboot or without a coordinator, the machine still knows its configuration and which generations are outdated.
 import { join } from 'node:path';
-import { errorCodeOf, MortarError } from '../../../shared/lib/errors.ts';
+import { MortarError } from '../../../shared/lib/errors.ts';
 import type { Bundle } from '../../../shared/model/bundle.ts';
 import { type PartKind, partKinds } from '../../../shared/model/part-kinds.ts';
 import { maxSignedChars } from '../../../shared/protocol/messages.ts';
-import { readTextFile, writeFileDurably } from '../../../shared/runtime/files.ts';
+import { readTextOrNull, writeFileDurably } from '../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
 import { readBundle } from './admit-bundle.ts';
 
@@ -38,14 +38,9 @@ export async function openBundleStore(filesystem: Filesystem, directory: string)
 }
 
 async function readTaken(filesystem: Filesystem, path: string): Promise<TakenBundle | null> {
-  let text: string;
-  try {
-    // A character has at most four bytes in UTF-8.
-    text = await readTextFile(filesystem, path, { maxBytes: 4 * maxSignedChars });
-  } catch (error) {
-    if (errorCodeOf(error) === 'not-found') return null;
-    throw error;
-  }
+  // A character has at most four bytes in UTF-8.
+  const text = await readTextOrNull(filesystem, path, 4 * maxSignedChars);
+  if (text === null) return null;
   const [payload = '', ...rest] = text.split(/(?<=\n)/);
   const read = readBundle(payload);
   if (!read.ok) {

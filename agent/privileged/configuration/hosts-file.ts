@@ -2,11 +2,16 @@
 // link means that another tool manages the target, and a rename would replace the link.
 
 import { basename, dirname } from 'node:path';
-import { describeError, errorCodeOf, MortarError, systemCodeOf } from '../../../shared/lib/errors.ts';
+import { describeError, MortarError, systemCodeOf } from '../../../shared/lib/errors.ts';
 import { normalizeAddress } from '../../../shared/lib/ip-address.ts';
 import type { HostsEntry } from '../../../shared/model/bundle.ts';
 import { type HostsConflict, mostConflicts } from '../../../shared/model/configuration-state.ts';
-import { readFileBytes, sweepUnfinished, writeFileDurably } from '../../../shared/runtime/files.ts';
+import {
+  readFileBytes,
+  sweepUnfinished,
+  unlessMissing,
+  writeFileDurably,
+} from '../../../shared/runtime/files.ts';
 import type { FileStats, Filesystem } from '../../../shared/runtime/filesystem.ts';
 import { type HostsTable, isAsDeclared, joinHosts, renderBlock, splitHosts } from './hosts-block.ts';
 import { describeDifference } from './hosts-difference.ts';
@@ -45,7 +50,7 @@ export function createHostsFile(filesystem: Filesystem, path: string): Part<'hos
 }
 
 type ReadTable =
-  | { kind: 'read'; bytes: Buffer; mode: number; table: Parameters<typeof joinHosts>[0] }
+  | { kind: 'read'; bytes: Buffer; mode: number; table: HostsTable }
   | { kind: 'refused'; sentence: string };
 
 async function readTable(filesystem: Filesystem, path: string): Promise<ReadTable> {
@@ -82,12 +87,7 @@ function whyNotOurs(stats: FileStats, path: string): string | null {
 }
 
 async function readBytes(filesystem: Filesystem, path: string): Promise<Buffer> {
-  try {
-    return await readFileBytes(filesystem, path, { maxBytes });
-  } catch (error) {
-    if (errorCodeOf(error) === 'not-found') return Buffer.alloc(0);
-    throw error;
-  }
+  return (await unlessMissing(readFileBytes(filesystem, path, { maxBytes }))) ?? Buffer.alloc(0);
 }
 
 /**

@@ -1,7 +1,7 @@
 // Describes a block device from /sys: number, size, serial number, partitions and holders. The device itself is not read.
 import { basename, join } from 'node:path';
 import { systemCodeOf } from '../../../shared/lib/errors.ts';
-import { readTextFile } from '../../../shared/runtime/files.ts';
+import { readTextFile, unlessMissing } from '../../../shared/runtime/files.ts';
 import type { DiskEdges } from './disk-edges.ts';
 
 type DeviceEdges = Pick<DiskEdges, 'devices' | 'filesystem' | 'sysDirectory' | 'udevDirectory'>;
@@ -37,7 +37,9 @@ export async function findBlockDevice(path: string, edges: DeviceEdges): Promise
   const number = await edges.devices.numberAt(path);
   if (number === 'missing') return { ok: false, sentence: `there is no ${path}` };
   if (number === 'no-device') return { ok: false, sentence: `${path} is not a block device` };
-  const directory = await realpathOf(join(edges.sysDirectory, 'dev/block', number), edges);
+  const directory = await unlessMissing(
+    edges.filesystem.realpath(join(edges.sysDirectory, 'dev/block', number)),
+  );
   if (directory === null)
     return { ok: false, sentence: `the kernel knows no disk ${number}, which ${path} is` };
   const isPartition = (await textAt(join(directory, 'partition'), edges)) !== '';
@@ -87,15 +89,6 @@ async function partitionsOf(directory: string, edges: DeviceEdges): Promise<Bloc
     partitions.push({ name, number, index, holders: await namesIn(join(directory, name, 'holders'), edges) });
   }
   return partitions.sort((one, other) => one.index - other.index);
-}
-
-async function realpathOf(path: string, { filesystem }: DeviceEdges): Promise<string | null> {
-  try {
-    return await filesystem.realpath(path);
-  } catch (error) {
-    if (systemCodeOf(error) === 'ENOENT') return null;
-    throw error;
-  }
 }
 
 async function namesIn(directory: string, edges: DeviceEdges): Promise<string[]> {

@@ -3,7 +3,7 @@
 // by Mortar is recognised by the UUID in its .mount unit. Any other disk is refused with the reason.
 
 import { formatBytes, formatSizes } from '../../../shared/lib/bytes.ts';
-import { systemCodeOf } from '../../../shared/lib/errors.ts';
+import { unlessMissing } from '../../../shared/runtime/files.ts';
 import { whyNotUnsigned } from './check-unsigned.ts';
 import type { Devices } from './devices.ts';
 import type { DeclaredDisk, DiskEdges } from './disk-edges.ts';
@@ -78,13 +78,8 @@ function whyNotDeclared(declared: DeclaredDisk, device: BlockDevice): string | n
 
 /** Files in the directory would be hidden by the mount. */
 async function whyHiding(mountPoint: string, { filesystem }: DiskEdges): Promise<string | null> {
-  try {
-    const names = await filesystem.readdir(mountPoint);
-    return names.length === 0 ? null : `${mountPoint} is not empty, and a mount would hide its content`;
-  } catch (error) {
-    if (systemCodeOf(error) === 'ENOENT') return null;
-    throw error;
-  }
+  const names = (await unlessMissing(filesystem.readdir(mountPoint))) ?? [];
+  return names.length === 0 ? null : `${mountPoint} is not empty, and a mount would hide its content`;
 }
 
 async function judgeContent(

@@ -3,9 +3,8 @@
 // expand or unescape anything.
 
 import { join } from 'node:path';
-import { MortarError } from '../../../shared/lib/errors.ts';
 import { mountUnitName } from '../../../shared/lib/mount-unit-name.ts';
-import { isThere, readTextFile, writeFileDurably } from '../../../shared/runtime/files.ts';
+import { isThere, readTextOrNull, writeFileDurably } from '../../../shared/runtime/files.ts';
 import type { DiskEdges } from './disk-edges.ts';
 
 export type MountUnit =
@@ -22,13 +21,8 @@ const maxUnitBytes = 64 * 1024;
 /** Returns the current unit for `mountPoint`. Throws MortarError if it cannot be read. */
 export async function readMountUnit(mountPoint: string, edges: UnitEdges): Promise<MountUnit> {
   const path = join(edges.unitDirectory, mountUnitName(mountPoint));
-  let text: string;
-  try {
-    text = await readTextFile(edges.filesystem, path, { maxBytes: maxUnitBytes });
-  } catch (error) {
-    if (error instanceof MortarError && error.code === 'not-found') return { kind: 'none' };
-    throw error;
-  }
+  const text = await readTextOrNull(edges.filesystem, path, maxUnitBytes);
+  if (text === null) return { kind: 'none' };
   const uuid = /^What=UUID=([0-9a-f-]{36})$/m.exec(text)?.[1];
   if (!text.startsWith(`${mark}\n`) || uuid === undefined) return { kind: 'foreign', path };
   return { kind: 'own', path, uuid, isEnabled: await isEnabled(mountPoint, edges) };

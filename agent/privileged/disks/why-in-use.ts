@@ -1,9 +1,8 @@
 // Finds out what uses a disk: a device built on it, a loop device, a mount, swap or fstab. The kernel's exclusive claim is checked last; it
 // also covers mounts in other namespaces, which no table here lists.
 import { join } from 'node:path';
-import { MortarError } from '../../../shared/lib/errors.ts';
 import type { MountTable } from '../../../shared/lib/mount-table.ts';
-import { readTextFile } from '../../../shared/runtime/files.ts';
+import { readTextOrNull } from '../../../shared/runtime/files.ts';
 import { type FstabLine, parseFstab, unescaped } from '../parse-fstab.ts';
 import type { DiskEdges } from './disk-edges.ts';
 import type { BlockDevice } from './find-block-device.ts';
@@ -99,10 +98,5 @@ async function numberAt(path: string, { devices }: DiskEdges): Promise<string> {
 
 /** Returns '' if the file does not exist: no fstab has no lines, and a detached loop device has no backing file. */
 async function textAt(path: string, { filesystem }: DiskEdges): Promise<string> {
-  try {
-    return await readTextFile(filesystem, path, { maxBytes: maxTextBytes });
-  } catch (error) {
-    if (error instanceof MortarError && error.code === 'not-found') return '';
-    throw error;
-  }
+  return (await readTextOrNull(filesystem, path, maxTextBytes)) ?? '';
 }

@@ -2,7 +2,7 @@
 // whose random gfid starts with ABCD. A part of the store therefore indicates the total. The same part has the same entries on all bricks
 // of a subvolume, whatever else is on their disks.
 import { join } from 'node:path';
-import { systemCodeOf } from '../../../shared/lib/errors.ts';
+import { unlessMissing } from '../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
 
 /** The number of first bytes to count, step by step. */
@@ -70,19 +70,9 @@ export async function countHeld(path: string, filesystem: Filesystem): Promise<n
 }
 
 async function countUnder(first: string, filesystem: Filesystem): Promise<number> {
+  // A directory may have been removed with its last file.
+  const namesIn = async (path: string) => (await unlessMissing(filesystem.readdir(path))) ?? [];
   let count = 0;
-  for (const second of await namesIn(first, filesystem)) {
-    count += (await namesIn(join(first, second), filesystem)).length;
-  }
+  for (const second of await namesIn(first)) count += (await namesIn(join(first, second))).length;
   return count;
-}
-
-/** The directory may have been removed with its last file. */
-async function namesIn(path: string, filesystem: Filesystem): Promise<string[]> {
-  try {
-    return await filesystem.readdir(path);
-  } catch (error) {
-    if (systemCodeOf(error) === 'ENOENT') return [];
-    throw error;
-  }
 }

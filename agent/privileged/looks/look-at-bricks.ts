@@ -3,14 +3,14 @@
 // hangs is abandoned, and the brick is not accessed again until it ends.
 import { join } from 'node:path';
 import { AssertionError } from '../../../shared/lib/assert.ts';
-import { errorCodeOf, systemCodeOf } from '../../../shared/lib/errors.ts';
+import { systemCodeOf } from '../../../shared/lib/errors.ts';
 import type { MountTable } from '../../../shared/lib/mount-table.ts';
 import { Brick, mostBricks } from '../../../shared/model/brick.ts';
 import type { BrickWalk } from '../../../shared/model/brick-walk.ts';
 import { Compile } from '../../../shared/model/compile.ts';
 import type { AbsolutePath, VolumeId, VolumeName } from '../../../shared/model/names.ts';
 import type { Clock } from '../../../shared/runtime/clock.ts';
-import { readTextFile } from '../../../shared/runtime/files.ts';
+import { readTextOrNull } from '../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
 import type { OneAtATime } from '../../../shared/runtime/one-at-a-time.ts';
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';
@@ -152,15 +152,8 @@ async function answered<T>(
 
 /** glusterd stores the options of the whole pool in a separate file. */
 async function hasMultiplexing({ filesystem, storeDirectory }: BrickEdges): Promise<boolean> {
-  try {
-    const options = await readTextFile(filesystem, join(storeDirectory, 'options'), {
-      maxBytes: maxOptionsBytes,
-    });
-    return /^cluster\.brick-multiplex=(on|enable|true|yes|1)$/im.test(options);
-  } catch (error) {
-    if (errorCodeOf(error) === 'not-found') return false;
-    throw error;
-  }
+  const options = await readTextOrNull(filesystem, join(storeDirectory, 'options'), maxOptionsBytes);
+  return /^cluster\.brick-multiplex=(on|enable|true|yes|1)$/im.test(options ?? '');
 }
 
 async function touch(path: string, mounts: MountTable, { filesystem, countHeld }: BrickEdges) {

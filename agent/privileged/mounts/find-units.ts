@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { errorCodeOf, systemCodeOf } from '../../../shared/lib/errors.ts';
 import { mountPointOf, mountUnitName } from '../../../shared/lib/mount-unit-name.ts';
-import { isThere, readTextFile } from '../../../shared/runtime/files.ts';
+import { isThere, readTextFile, unlessMissing } from '../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
 import { isOwnUnit, volumeOfUnit } from './mount-unit-text.ts';
 
@@ -49,15 +49,10 @@ export async function findUnit(at: string, edges: UnitEdges): Promise<FoundUnit>
 
 /** Returns all units that Mortar wrote for volumes, by name. */
 export async function findOwnUnits(edges: UnitEdges): Promise<OwnUnit[]> {
-  const names = await edges.filesystem.readdir(edges.unitDirectory).catch((error: unknown) => {
-    if (systemCodeOf(error) === 'ENOENT') return [];
-    throw error;
-  });
+  const files = (await unlessMissing(edges.filesystem.readdir(edges.unitDirectory))) ?? [];
+  const names = files.filter((each) => each.endsWith('.mount')).sort();
   const units: OwnUnit[] = [];
-  for (const name of names
-    .filter((each) => each.endsWith('.mount'))
-    .sort()
-    .slice(0, mostUnits)) {
+  for (const name of names.slice(0, mostUnits)) {
     const unit = await readOwn(name, edges);
     if (unit !== null) units.push(unit);
   }

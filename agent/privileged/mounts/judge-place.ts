@@ -1,8 +1,7 @@
 // Checks a directory before a volume is mounted on it the first time. Problems are a line in fstab, a symbolic link in the path, and files
 // that the mount would hide.
 import { dirname } from 'node:path';
-import { errorCodeOf, systemCodeOf } from '../../../shared/lib/errors.ts';
-import { readTextFile } from '../../../shared/runtime/files.ts';
+import { readTextOrNull, unlessMissing } from '../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
 import type { OneAtATime } from '../../../shared/runtime/one-at-a-time.ts';
 import { parseFstab } from '../parse-fstab.ts';
@@ -19,13 +18,8 @@ export interface PlaceEdges {
 
 /** Returns one sentence about the line for `at` in fstab; null if there is none. */
 export async function whyInFstab(at: string, { filesystem, fstabPath }: PlaceEdges): Promise<string | null> {
-  let text: string;
-  try {
-    text = await readTextFile(filesystem, fstabPath, { maxBytes: maxFstabBytes });
-  } catch (error) {
-    if (errorCodeOf(error) === 'not-found') return null;
-    throw error;
-  }
+  const text = await readTextOrNull(filesystem, fstabPath, maxFstabBytes);
+  if (text === null) return null;
   const line = parseFstab(text).find(({ where }) => where === at);
   return line === undefined ? null : `${fstabPath} has a line for ${at} (${line.spec}): remove it first`;
 }
@@ -45,15 +39,6 @@ export async function whyNoPlace(at: string, { filesystem, oneAtATime }: PlaceEd
 
 /** Returns `path`, or its nearest existing parent directory. */
 async function nearest(path: string, filesystem: Filesystem): Promise<string> {
-  let current = path;
-  while (current !== '/') {
-    try {
-      await filesystem.lstat(current);
-      return current;
-    } catch (error) {
-      if (systemCodeOf(error) !== 'ENOENT') throw error;
-      current = dirname(current);
-    }
-  }
-  return current;
+  if (path === '/' || (await unlessMissing(filesystem.lstat(path))) !== null) return path;
+  return nearest(dirname(path), filesystem);
 }

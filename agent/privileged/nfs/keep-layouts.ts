@@ -1,9 +1,9 @@
 // Restarts NFS-Ganesha when it has incomplete layouts of directories, which say in which subvolume a name belongs. If it looks up a directory
 // while a subvolume is down, as when all servers start together, it keeps that layout even after the subvolume is back, and clients get I/O
 // errors for a part of all names. Only the log of its GlusterFS client shows this.
-import { systemCodeOf } from '../../../shared/lib/errors.ts';
 import type { NfsExport } from '../../../shared/model/nfs-content.ts';
 import type { Clock } from '../../../shared/runtime/clock.ts';
+import { unlessMissing } from '../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
 import type { Log } from '../../../shared/runtime/log.ts';
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';
@@ -93,10 +93,7 @@ export function createLayoutKeeper(edges: LayoutEdges): LayoutKeeper {
 
   return {
     async keep(exports) {
-      const stats = await filesystem.lstat(clientLogPath).catch((error: unknown) => {
-        if (systemCodeOf(error) === 'ENOENT') return null;
-        throw error;
-      });
+      const stats = await unlessMissing(filesystem.lstat(clientLogPath));
       if (stats === null || stats.ctimeMs === readVersion) return;
       if (await restartIfOutdated(exports)) readVersion = stats.ctimeMs;
     },

@@ -1,7 +1,7 @@
 // The files with Mortar's NFS configuration: their current texts, and those that a bundle wants.
-import { errorCodeOf, systemCodeOf } from '../../../shared/lib/errors.ts';
+import { systemCodeOf } from '../../../shared/lib/errors.ts';
 import type { NfsContent } from '../../../shared/model/nfs-content.ts';
-import { isThere, readFileBytes } from '../../../shared/runtime/files.ts';
+import { isThere, readFileBytes, unlessMissing } from '../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
 import { describeDifference } from '../configuration/hosts-difference.ts';
 import { excludeExports, exportsPath, hidesPaths, includeExports, renderExports } from './ganesha-config.ts';
@@ -31,12 +31,7 @@ export async function readNfsFiles(filesystem: Filesystem): Promise<NfsFiles> {
 
 /** Returns the bytes of a file as characters, which preserves the comments of operators in any encoding; null if it is missing. */
 export async function readLatin1(filesystem: Filesystem, path: string): Promise<string | null> {
-  try {
-    return (await readFileBytes(filesystem, path, { maxBytes })).toString('latin1');
-  } catch (error) {
-    if (errorCodeOf(error) === 'not-found') return null;
-    throw error;
-  }
+  return (await unlessMissing(readFileBytes(filesystem, path, { maxBytes })))?.toString('latin1') ?? null;
 }
 
 /** Returns the files of NFS-Ganesha that `content` wants, given the current one. */

@@ -1,8 +1,8 @@
 // Stores the highest epoch obeyed so far. It is written before the order is obeyed, so a replaced coordinator is still refused after a
 // crash. If the file does not contain a number, the process stops instead of assuming 0.
 import { join } from 'node:path';
-import { errorCodeOf, MortarError } from '../../../shared/lib/errors.ts';
-import { readTextFile, writeFileDurably } from '../../../shared/runtime/files.ts';
+import { MortarError } from '../../../shared/lib/errors.ts';
+import { readTextOrNull, writeFileDurably } from '../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
 
 export interface EpochStore {
@@ -37,13 +37,8 @@ export async function openEpochStore(filesystem: Filesystem, directory: string):
 }
 
 async function readEpoch(filesystem: Filesystem, path: string): Promise<number> {
-  let text: string;
-  try {
-    text = await readTextFile(filesystem, path, { maxBytes: 64 });
-  } catch (error) {
-    if (errorCodeOf(error) === 'not-found') return 0;
-    throw error;
-  }
+  const text = await readTextOrNull(filesystem, path, 64);
+  if (text === null) return 0;
   if (!/^[0-9]{1,15}\n$/.test(text)) {
     throw new MortarError(
       'bad-input',

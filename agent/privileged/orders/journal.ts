@@ -3,10 +3,10 @@
 // incomplete last line is dropped.
 import { dirname, join } from 'node:path';
 import { type Static, Type } from 'typebox';
-import { errorCodeOf, MortarError } from '../../../shared/lib/errors.ts';
+import { MortarError } from '../../../shared/lib/errors.ts';
 import { Compile } from '../../../shared/model/compile.ts';
 import { Outcome } from '../../../shared/model/order.ts';
-import { readTextFile, writeFileDurably } from '../../../shared/runtime/files.ts';
+import { readTextOrNull, writeFileDurably } from '../../../shared/runtime/files.ts';
 import type { Filesystem, OpenFile } from '../../../shared/runtime/filesystem.ts';
 
 /** Outcomes kept for repeated orders. A coordinator repeats an order within minutes; the largest plan has 2,000 steps on many servers. */
@@ -98,13 +98,8 @@ type Begin = Line & { kind: 'begin' };
 type End = Line & { kind: 'end' };
 
 async function readLines(filesystem: Filesystem, path: string): Promise<{ lines: Line[]; dropped: number }> {
-  let text: string;
-  try {
-    text = await readTextFile(filesystem, path, { maxBytes });
-  } catch (error) {
-    if (errorCodeOf(error) === 'not-found') return { lines: [], dropped: 0 };
-    throw error;
-  }
+  const text = await readTextOrNull(filesystem, path, maxBytes);
+  if (text === null) return { lines: [], dropped: 0 };
   const lines: Line[] = [];
   let dropped = 0;
   for (const written of text.split('\n')) {

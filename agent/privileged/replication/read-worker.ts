@@ -1,12 +1,11 @@
 // Reads the state of a geo-replication worker from the files that it writes, because `gluster volume geo-replication status` takes a lock on
 // all servers. Without a session, nothing is read.
 import { join } from 'node:path';
-import { systemCodeOf } from '../../../shared/lib/errors.ts';
 import { dayMs } from '../../../shared/lib/time.ts';
 import type { WorkerState } from '../../../shared/model/replication.ts';
+import { readTextOrNull, unlessMissing } from '../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
 import type { Session } from '../gluster/parse-sessions.ts';
-import { readOrNull } from '../read-store.ts';
 
 const maxBytes = 64 * 1024;
 /** A session that has not copied anything for longer is found by its state. */
@@ -36,7 +35,7 @@ export async function readWorker(
   const session = await readSession(volume, other, edges);
   if (session === null) return { state: 'missing', syncedAt: null };
   const file = join(directoryOf(volume, other, edges), `brick_${quotePlus(path)}.status`);
-  const status = parseStatus(await readOrNull(edges, file, maxBytes));
+  const status = parseStatus(await readTextOrNull(edges.filesystem, file, maxBytes));
   const pidFile = join(edges.runDirectory, `gsyncd-${volume}-${other.host}-${other.volume}.pid`);
   const isRunning = ['Started', 'Paused'].includes(session) && (await isAlive(pidFile, edges));
   if (!isRunning) return { ...status, state: 'stopped' };
@@ -48,10 +47,8 @@ type StoreEdges = Pick<WorkerEdges, 'filesystem' | 'storeDirectory'>;
 
 /** Returns gsyncd's word for the session on this server, `Created` before its first start. Null if this server does not take part. */
 export async function readSession(volume: string, other: Other, edges: StoreEdges): Promise<string | null> {
-  return (
-    (await readOrNull(edges, join(directoryOf(volume, other, edges), 'monitor.status'), maxBytes))?.trim() ??
-    null
-  );
+  const path = join(directoryOf(volume, other, edges), 'monitor.status');
+  return (await readTextOrNull(edges.filesystem, path, maxBytes))?.trim() ?? null;
 }
 
 function directoryOf(volume: string, other: Other, { storeDirectory }: StoreEdges): string {
@@ -73,12 +70,10 @@ function parseStatus(text: string | null): Worker {
 
 /** Whether the process in `pidFile` runs. Its file may be left over, and its number may be that of another process. */
 async function isAlive(pidFile: string, edges: WorkerEdges): Promise<boolean> {
-  const pid = /^\d+/.exec((await readOrNull(edges, pidFile, maxBytes)) ?? '')?.[0];
+  const pid = /^\d+/.exec((await readTextOrNull(edges.filesystem, pidFile, maxBytes)) ?? '')?.[0];
   if (pid === undefined) return false;
-  return (
-    (await readOrNull(edges, join(edges.procDirectory, pid, 'cmdline'), maxBytes))?.includes('gsyncd') ===
-    true
-  );
+  const cmdline = await readTextOrNull(edges.filesystem, join(edges.procDirectory, pid, 'cmdline'), maxBytes);
+  return cmdline?.includes('gsyncd') === true;
 }
 
 /** As Python's quote_plus, which names the file of a brick. */
@@ -99,12 +94,7 @@ export async function findFirstChange(
 ): Promise<number | null> {
   for (let day = Math.max(syncedAt, now - mostDays * dayMs); day < now + dayMs; day += dayMs) {
     const date = new Date(day).toISOString().slice(0, 10).replaceAll('-', '/');
-    const names = await filesystem
-      .readdir(join(path, '.glusterfs/changelogs', date))
-      .catch((error: unknown): string[] => {
-        if (systemCodeOf(error) === 'ENOENT') return [];
-        throw error;
-      });
+    const names = (await unlessMissing(filesystem.readdir(join(path, '.glusterfs/changelogs', date)))) ?? [];
     // A worker notes the second before the name of the last file.
     const times = names.map((name) => 1_000 * Number(/^CHANGELOG\.(\d{1,12})$/.exec(name)?.[1] ?? 0));
     const later = times.filter((time) => time > syncedAt + 1_000);

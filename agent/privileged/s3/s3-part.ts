@@ -1,11 +1,11 @@
 // The S3 gateway as a part of the configuration. This process only writes one file with the shares and their keys, which the service reads
 // again after each change, and keeps the service running. On a server that is no gateway, the file is looked for once.
 import { AssertionError } from '../../../shared/lib/assert.ts';
-import { describeError, errorCodeOf, MortarError } from '../../../shared/lib/errors.ts';
+import { describeError, MortarError } from '../../../shared/lib/errors.ts';
 import { mostMissingExports, type PartFacts } from '../../../shared/model/configuration-state.ts';
 import type { S3Content } from '../../../shared/model/s3-content.ts';
 import type { Clock } from '../../../shared/runtime/clock.ts';
-import { isThere, readTextFile, writeFileDurably } from '../../../shared/runtime/files.ts';
+import { isThere, readTextOrNull, writeFileDurably } from '../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
 import type { Log } from '../../../shared/runtime/log.ts';
 import { createPeriodic } from '../../../shared/runtime/periodic.ts';
@@ -60,21 +60,15 @@ export function createS3Part({ filesystem, systemctl, clock, log }: S3Edges): S3
     if (failedChecks > 0) await systemctl.run('start', '--no-block', unit);
   }
 
-  async function read(path: string): Promise<string | null> {
-    try {
-      return await readTextFile(filesystem, path, { maxBytes });
-    } catch (error) {
-      if (errorCodeOf(error) === 'not-found') return null;
-      throw error;
-    }
-  }
-
   async function factsOf(content: S3Content | undefined): Promise<PartFacts<'s3'>> {
     if (content === undefined) return { missing: [], certificate: null };
     const missing = content.shares.flatMap(({ share, waits }) =>
       waits === null ? [] : [{ share, isWaiting: true, reason: waits }],
     );
-    const pem = content.certificate === null ? await read(certificatePath(content)) : null;
+    const pem =
+      content.certificate === null
+        ? await readTextOrNull(filesystem, certificatePath(content), maxBytes)
+        : null;
     const [certificate = null] =
       /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----\n/.exec(pem ?? '') ?? [];
     return { missing: missing.slice(0, mostMissingExports), certificate };
@@ -91,7 +85,7 @@ export function createS3Part({ filesystem, systemctl, clock, log }: S3Edges): S3
     const facts = await factsOf(content);
     const refusal = content === undefined ? null : await whyNotInstalled();
     if (refusal !== null) return { kind: 'refused', sentence: refusal, facts };
-    const found = await read(settingsPath);
+    const found = await readTextOrNull(filesystem, settingsPath, maxBytes);
     // The file has secrets, so its lines are not compared.
     if (found !== (content === undefined ? null : renderSettings(content)))
       return { kind: 'differs', difference: [`${found === null ? '-' : '+'} ${settingsPath}`], facts };
@@ -113,7 +107,7 @@ export function createS3Part({ filesystem, systemctl, clock, log }: S3Edges): S3
       if (problem === null) await filesystem.rm(settingsDirectory, { recursive: true, force: true });
       return problem;
     }
-    const before = await read(settingsPath);
+    const before = await readTextOrNull(filesystem, settingsPath, maxBytes);
     const after = renderSettings(content);
     await filesystem.mkdir(settingsDirectory, { recursive: true, mode: 0o750 });
     // The service may read it, because the directory has its group.

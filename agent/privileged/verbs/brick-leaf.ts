@@ -2,7 +2,7 @@
 // directories on every server that accepted the request before another one refused it. The next attempt then fails with "already part of a
 // volume", even for the same volume.
 import { join } from 'node:path';
-import { systemCodeOf } from '../../../shared/lib/errors.ts';
+import { unlessMissing } from '../../../shared/runtime/files.ts';
 import type { InfoBrick } from '../gluster/parse-volume-info.ts';
 import { requireRead } from '../gluster/read-each.ts';
 import { nullUuid } from '../gluster/strict-text.ts';
@@ -18,7 +18,7 @@ export type LeafState =
 
 /** Returns the state of `path`. Throws MortarError if glusterd must be asked for its owner and does not respond. */
 export async function lookAtLeaf(path: string, edges: StepEdges): Promise<LeafState> {
-  const names = await namesIn(path, edges);
+  const names = await unlessMissing(edges.filesystem.readdir(path));
   if (names === null) return { kind: 'missing' };
   const isMarked =
     names.length === 0 ? await hasVolumeId(path, edges) : await hasEmptyStore(path, names, edges);
@@ -33,9 +33,7 @@ export async function lookAtLeaf(path: string, edges: StepEdges): Promise<LeafSt
 
 /** Removes a marked directory. Only empty directories are deleted, so this throws if files were created in the meantime. */
 export async function removeMarked(path: string, { filesystem }: StepEdges): Promise<void> {
-  await filesystem.rmdir(join(path, '.glusterfs')).catch((error: unknown) => {
-    if (systemCodeOf(error) !== 'ENOENT') throw error;
-  });
+  await unlessMissing(filesystem.rmdir(join(path, '.glusterfs')));
   await filesystem.rmdir(path);
 }
 
@@ -46,7 +44,8 @@ async function hasVolumeId(path: string, { runCommand }: StepEdges): Promise<boo
 
 /** A brick that was ever started has directories in its `.glusterfs`. */
 async function hasEmptyStore(path: string, names: readonly string[], edges: StepEdges): Promise<boolean> {
-  return names.length === 1 && (await namesIn(join(path, '.glusterfs'), edges))?.length === 0;
+  if (names.length !== 1) return false;
+  return (await unlessMissing(edges.filesystem.readdir(join(path, '.glusterfs'))))?.length === 0;
 }
 
 /** A volume that was created but not started looks the same, so glusterd is asked. */
@@ -62,14 +61,4 @@ async function whoseMark(path: string, { gluster }: StepEdges): Promise<LeafStat
       return { kind: 'in-use', sentence: `${path} is a brick of ${name}` };
   }
   return { kind: 'marked' };
-}
-
-/** Null if the directory does not exist. */
-async function namesIn(path: string, { filesystem }: StepEdges): Promise<string[] | null> {
-  try {
-    return await filesystem.readdir(path);
-  } catch (error) {
-    if (systemCodeOf(error) === 'ENOENT') return null;
-    throw error;
-  }
 }

@@ -2,10 +2,9 @@
 // filling the root filesystem. Other users may have changed the path, so every part of it must be a real directory that only root can
 // change.
 import { dirname } from 'node:path';
-import { systemCodeOf } from '../../../shared/lib/errors.ts';
 import { isReadOnly, isWithin, type MountTable } from '../../../shared/lib/mount-table.ts';
 import type { StepOf } from '../../../shared/model/step.ts';
-import { syncPath } from '../../../shared/runtime/files.ts';
+import { syncPath, unlessMissing } from '../../../shared/runtime/files.ts';
 import type { FileStats, Filesystem } from '../../../shared/runtime/filesystem.ts';
 import { lookAtLeaf, removeMarked } from './brick-leaf.ts';
 import type { Applied, StepEdges, Verb } from './verb.ts';
@@ -74,7 +73,7 @@ async function walkFrom(step: MakeBrickDirectory, filesystem: Filesystem): Promi
     };
   }
   for (const path of partsBetween(step.mountPoint, step.path)) {
-    const found = missing.length > 0 ? null : await statOrNull(path, filesystem);
+    const found = missing.length > 0 ? null : await unlessMissing(filesystem.lstat(path));
     if (!found) {
       missing.push(path);
       continue;
@@ -103,7 +102,7 @@ function whyNotTrusted(path: string, found: FileStats, device: number): string |
 
 /** Whether a directory above the leaf is itself a brick; only Gluster may write into a brick. */
 async function whyPartOfBrick(path: string, leaf: string, filesystem: Filesystem): Promise<string | null> {
-  if (path === leaf || !(await statOrNull(`${path}/.glusterfs`, filesystem))) return null;
+  if (path === leaf || !(await unlessMissing(filesystem.lstat(`${path}/.glusterfs`)))) return null;
   return `${path} is a brick; a brick cannot be inside another one`;
 }
 
@@ -115,13 +114,4 @@ async function makeDirectory(path: string, filesystem: Filesystem): Promise<void
   await filesystem.mkdir(path, { mode: 0o755 });
   // The directory's entry is in its parent. Without this sync, a power failure could remove it after success was reported.
   await syncPath(filesystem, dirname(path));
-}
-
-async function statOrNull(path: string, filesystem: Filesystem): Promise<FileStats | null> {
-  try {
-    return await filesystem.lstat(path);
-  } catch (error) {
-    if (systemCodeOf(error) === 'ENOENT') return null;
-    throw error;
-  }
 }

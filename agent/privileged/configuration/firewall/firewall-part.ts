@@ -6,7 +6,7 @@ import { sha256Hex } from '../../../../shared/lib/hash.ts';
 import type { BundleContent } from '../../../../shared/model/bundle.ts';
 import type { FirewallState, PartFacts } from '../../../../shared/model/configuration-state.ts';
 import type { Clock, Timer } from '../../../../shared/runtime/clock.ts';
-import { readTextFile } from '../../../../shared/runtime/files.ts';
+import { readTextOrNull } from '../../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../../shared/runtime/filesystem.ts';
 import type { Log } from '../../../../shared/runtime/log.ts';
 import type { RunCommand } from '../../../../shared/runtime/run-command.ts';
@@ -62,7 +62,8 @@ export function createFirewallPart(edges: FirewallEdges): FirewallPart {
   /** Null if Mortar should have no table. */
   async function textOf(content: BundleContent['firewall']): Promise<string | null> {
     if (content === undefined) return null;
-    const rules = rulesOf(content, readGlusterdPorts(await readVolfile(edges)));
+    const volfile = await readTextOrNull(edges.filesystem, edges.glusterdVolfile, maxVolfileBytes);
+    const rules = rulesOf(content, readGlusterdPorts(volfile ?? ''));
     return rules.ports.length === 0 ? null : renderRules(rules);
   }
 
@@ -236,13 +237,4 @@ function factsOf({ trial, reverted }: FirewallRecord, text: string | null): Part
   }
   const { hash: _, ...told } = reverted;
   return { unconfirmed, reverted: told };
-}
-
-async function readVolfile({ filesystem, glusterdVolfile }: FirewallEdges): Promise<string> {
-  try {
-    return await readTextFile(filesystem, glusterdVolfile, { maxBytes: maxVolfileBytes });
-  } catch (error) {
-    if (errorCodeOf(error) === 'not-found') return '';
-    throw error;
-  }
 }

@@ -2,12 +2,12 @@
 // next process knows what to revert.
 import { join } from 'node:path';
 import { type Static, Type } from 'typebox';
-import { errorCodeOf, MortarError } from '../../../../shared/lib/errors.ts';
+import { MortarError } from '../../../../shared/lib/errors.ts';
 import { Generation } from '../../../../shared/model/bundle.ts';
 import { Compile } from '../../../../shared/model/compile.ts';
 import { Reverted } from '../../../../shared/model/configuration-state.ts';
 import { Nullable } from '../../../../shared/model/schema.ts';
-import { readTextFile, writeFileDurably } from '../../../../shared/runtime/files.ts';
+import { readTextOrNull, writeFileDurably } from '../../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../../shared/runtime/filesystem.ts';
 
 const InForce = Type.Object({
@@ -62,13 +62,8 @@ export function createFirewallStore(filesystem: Filesystem, directory: string): 
 }
 
 async function readRecord(filesystem: Filesystem, path: string): Promise<FirewallRecord> {
-  let text: string;
-  try {
-    text = await readTextFile(filesystem, path, { maxBytes });
-  } catch (error) {
-    if (errorCodeOf(error) === 'not-found') return nothingKept;
-    throw error;
-  }
+  const text = await readTextOrNull(filesystem, path, maxBytes);
+  if (text === null) return nothingKept;
   try {
     const record: unknown = JSON.parse(text);
     if (validRecord.Check(record)) return record;
