@@ -3,7 +3,7 @@
 import { createConnection, type Socket } from 'node:net';
 import type { TSchema } from 'typebox';
 import { type ErrorCode, errorCodes, MortarError } from '../shared/lib/errors.ts';
-import { type Checker, Compile } from '../shared/model/compile.ts';
+import { Compile } from '../shared/model/compile.ts';
 import type { Outcome } from '../shared/model/order.ts';
 import type { SignedBundle, SignedOrder } from '../shared/protocol/messages.ts';
 import {
@@ -13,6 +13,7 @@ import {
   type PrivilegedRequest,
   PrivilegedResponse,
 } from '../shared/protocol/privileged.ts';
+import { describeMismatch, parseIfValid } from '../shared/protocol/valid-json.ts';
 import type { Clock, Timer } from '../shared/runtime/clock.ts';
 
 export interface PrivilegedClient {
@@ -42,6 +43,8 @@ const orderLimitMs = 660_000;
 const maxInFlight = 20;
 /** In characters; larger than any section that fits in a report. */
 const maxLineLength = 4 * 1024 * 1024;
+
+const validResponse = Compile(PrivilegedResponse);
 
 type Answer = Exclude<PrivilegedResponse, { kind: 'error' }>;
 
@@ -100,7 +103,7 @@ export function createPrivilegedClient(
   }
 
   function receive(line: string): void {
-    const response = parseResponse(line);
+    const response = parseIfValid(validResponse, line);
     if (response?.kind === 'seen') ticket = response.ticket;
     const asker = response && waiting.get(response.id);
     // The caller may have stopped waiting. An invalid line has no caller.
@@ -180,27 +183,12 @@ function openSocket(path: string): Promise<Socket> {
   });
 }
 
-const responseValidator: Checker = Compile(PrivilegedResponse as TSchema);
-
-function parseResponse(line: string): PrivilegedResponse | null {
-  try {
-    const response: unknown = JSON.parse(line);
-    return responseValidator.Check(response) ? (response as PrivilegedResponse) : null;
-  } catch {
-    // Invalid JSON is handled like any other invalid line.
-    return null;
-  }
-}
-
 function checkLook<K extends LookName>(name: K, answer: Answer): LookValue<K> {
   const validator = Compile(lookValues[name] as TSchema);
   if (answer.kind === 'seen' && validator.Check(answer.value)) return answer.value as LookValue<K>;
   const value = answer.kind === 'seen' ? answer.value : answer;
-  const [first] = validator.Errors(value);
-  throw new MortarError(
-    'bad-output',
-    `what the privileged process saw as ${name}${first?.instancePath ?? ''} ${first?.message ?? 'does not fit'}`,
-  );
+  const sentence = describeMismatch(`what the privileged process saw as ${name}`, validator, value);
+  throw new MortarError('bad-output', sentence);
 }
 
 function codeOf(code: string): ErrorCode {

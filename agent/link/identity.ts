@@ -7,6 +7,7 @@ import { Compile } from '../../shared/model/compile.ts';
 import { ServerName } from '../../shared/model/names.ts';
 import type { AgentConfig } from '../../shared/protocol/agent-config.ts';
 import { Admission } from '../../shared/protocol/joining.ts';
+import { parseIfValid } from '../../shared/protocol/valid-json.ts';
 import type { BusAccess } from '../../shared/runtime/bus-access.ts';
 import { delay } from '../../shared/runtime/delay.ts';
 import { readTextOrNull, writeFileDurably } from '../../shared/runtime/files.ts';
@@ -45,8 +46,8 @@ export function identityPathOf({ stateDirectory }: Pick<AgentConfig, 'stateDirec
 export async function readIdentity(path: string): Promise<Identity | null> {
   const text = await readTextOrNull(systemFilesystem, path, maxBytes);
   if (text === null) return null;
-  const identity: unknown = parseJson(text);
-  if (validIdentity.Check(identity)) return identity;
+  const identity = parseIfValid(validIdentity, text);
+  if (identity !== null) return identity;
   throw new MortarError(
     'bad-config',
     `${path} does not contain a valid identity; join again: mortar-agent join TOKEN`,
@@ -123,13 +124,4 @@ export function accessOf(identity: Identity | null, { natsServers }: AgentConfig
     ...(certificate === null ? {} : { certificate }),
     user: { jwt, seed },
   };
-}
-
-function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    // Truncated or invalid; the caller reports the path.
-    return null;
-  }
 }

@@ -7,6 +7,7 @@ import type { ServerName } from '../../shared/model/names.ts';
 import { Order, type Outcome } from '../../shared/model/order.ts';
 import { decodeMessage, encodeMessage, type SignedOrder } from '../../shared/protocol/messages.ts';
 import { subjects } from '../../shared/protocol/subjects.ts';
+import { parseIfValid } from '../../shared/protocol/valid-json.ts';
 import type { Bus, BusMessage } from '../../shared/runtime/bus.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';
 import type { DroppedMessages } from '../../shared/runtime/dropped-messages.ts';
@@ -35,7 +36,8 @@ export function takeOrders(edges: OrderEdges): () => void {
     const beganAt = edges.clock.now();
     const decoded = decodeMessage('order', data);
     if (!decoded.ok) return edges.dropped.drop(subject, decoded.problem);
-    const order = readOrder(decoded.body);
+    // The signature is not verified here, where only the IDs of the order are used.
+    const order = parseIfValid(validOrder, decoded.body.payload);
     if (order === null) return edges.dropped.drop(subject, 'the signed text is not an order');
     // A withdrawal does not wait for its order, which may still be queued.
     const name = order.isWithdrawn === true ? `${order.id}, withdrawn` : order.id;
@@ -58,17 +60,6 @@ export function takeOrders(edges: OrderEdges): () => void {
   }
 
   return edges.bus.subscribe(subjects.order(edges.server), (message) => void take(message));
-}
-
-/** Reads the order without verifying its signature; only its IDs are used here. */
-function readOrder({ payload }: SignedOrder): Order | null {
-  try {
-    const order: unknown = JSON.parse(payload);
-    return validOrder.Check(order) ? order : null;
-  } catch {
-    // Not valid JSON.
-    return null;
-  }
 }
 
 /**

@@ -3,10 +3,11 @@
 // slowly, the observer pauses.
 import type { TSchema } from 'typebox';
 import { AssertionError } from '../../shared/lib/assert.ts';
-import { describeError, errorCodeOf, MortarError } from '../../shared/lib/errors.ts';
+import { describeError, errorCodeOf } from '../../shared/lib/errors.ts';
 import { Compile } from '../../shared/model/compile.ts';
 import { type SectionName, type Sections, sectionValues } from '../../shared/model/report.ts';
 import type { Section } from '../../shared/model/section.ts';
+import { describeMismatch } from '../../shared/protocol/valid-json.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';
 import type { Observer, Observers } from './observer.ts';
 
@@ -116,11 +117,7 @@ async function attempt(name: SectionName, observer: Observer<SectionName>): Prom
     const value = await observer.look();
     const validator = Compile(sectionValues[name] as TSchema);
     if (validator.Check(value)) return { kind: 'seen', value };
-    const [first] = validator.Errors(value);
-    throw new MortarError(
-      'bad-output',
-      `${name}${first?.instancePath ?? ''} ${first?.message ?? 'does not fit'}`,
-    );
+    return { kind: 'failed', code: 'bad-output', message: describeMismatch(name, validator, value) };
   } catch (error) {
     if (error instanceof AssertionError) throw error;
     return { kind: 'failed', code: errorCodeOf(error), message: describeError(error) };

@@ -6,6 +6,7 @@ import { Order } from '../../shared/model/order.ts';
 import { describeStep } from '../../shared/model/step.ts';
 import type { SignedOrder } from '../../shared/protocol/messages.ts';
 import { isSignedBy } from '../../shared/protocol/signing.ts';
+import { parseOrExplain } from '../../shared/protocol/valid-json.ts';
 
 const validOrder = Compile(Order);
 
@@ -20,22 +21,9 @@ export function verifyOrder(signed: SignedOrder, publicPem: string, server: Serv
   if (!isSignedBy(signed, publicPem)) {
     return { ok: false, sentence: 'the signature is not of the pinned coordinator key' };
   }
-  let order: unknown;
-  try {
-    order = JSON.parse(signed.payload);
-  } catch (error) {
-    return {
-      ok: false,
-      sentence: `the order is not JSON: ${error instanceof Error ? error.message : error}`,
-    };
-  }
-  if (!validOrder.Check(order)) {
-    const [first] = validOrder.Errors(order);
-    return {
-      ok: false,
-      sentence: `the order${first?.instancePath ?? ''} ${first?.message ?? 'does not fit'}`,
-    };
-  }
+  const parsed = parseOrExplain('the order', validOrder, signed.payload);
+  if (!parsed.ok) return parsed;
+  const order = parsed.value;
   if (order.server !== server || order.step.server !== server) {
     return {
       ok: false,

@@ -10,6 +10,7 @@ import type { ServerName } from '../../../shared/model/names.ts';
 import { whyNotPushed } from '../../../shared/model/offered-slot.ts';
 import type { SignedBundle } from '../../../shared/protocol/messages.ts';
 import { isSignedBy } from '../../../shared/protocol/signing.ts';
+import { parseOrExplain } from '../../../shared/protocol/valid-json.ts';
 
 const validBundle = Compile(Bundle);
 
@@ -21,47 +22,39 @@ export function verifyBundle(signed: SignedBundle, publicPem: string, server: Se
     return { ok: false, sentence: 'the signature is not of the pinned coordinator key' };
   }
   const read = readBundle(signed.payload);
-  if (!read.ok) return read;
-  const { bundle } = read;
-  if (bundle.server !== server) {
-    return { ok: false, sentence: `the bundle is for ${bundle.server}, but this server is ${server}` };
-  }
-  for (const { address, names } of bundle.content.hosts) {
+  const sentence = read.ok ? whyInvalid(read.bundle, server) : null;
+  return sentence === null ? read : { ok: false, sentence };
+}
+
+function whyInvalid({ server: addressee, content }: Bundle, server: ServerName): string | null {
+  if (addressee !== server) return `the bundle is for ${addressee}, but this server is ${server}`;
+  for (const { address, names } of content.hosts) {
     const problem = names.some((name) => name.startsWith('localhost'))
       ? 'localhost is the name of every host for itself'
       : whyUnreachable(address);
-    if (problem !== null) return { ok: false, sentence: `in the hosts of the bundle: ${problem}` };
+    if (problem !== null) return `in the hosts of the bundle: ${problem}`;
   }
-  const { firewall, nfs, s3 } = bundle.content;
+  const { firewall, nfs, s3 } = content;
   const allowed = [firewall?.allow, firewall?.nfs, firewall?.s3?.allow].flatMap((texts) => texts ?? []);
-  const stranger = allowed.find((text) => !isCanonical(text));
-  if (stranger !== undefined) {
-    return {
-      ok: false,
-      sentence: `in the firewall of the bundle: ${stranger} is not a network in canonical form`,
-    };
-  }
-  const noSlot = whyNotPushed(bundle.content.slots ?? []);
-  if (noSlot !== null) return { ok: false, sentence: `in the slots of the bundle: ${noSlot}` };
-  for (const mount of bundle.content.mounts ?? []) {
+  const noNetwork = whyNotCanonical(allowed);
+  if (noNetwork !== null) return `in the firewall of the bundle: ${noNetwork}`;
+  const noSlot = whyNotPushed(content.slots ?? []);
+  if (noSlot !== null) return `in the slots of the bundle: ${noSlot}`;
+  for (const mount of content.mounts ?? []) {
     const problem = whyNoMount(mount);
-    if (problem !== null) return { ok: false, sentence: `in the mounts of the bundle: ${problem}` };
+    if (problem !== null) return `in the mounts of the bundle: ${problem}`;
   }
   const shares = [...(nfs?.exports ?? []), ...(s3?.shares ?? [])];
-  const hosts = [...shares.flatMap(({ allow }) => allow), ...(nfs?.floating?.peers ?? [])];
-  const host = hosts.find((text) => !isCanonical(text));
-  if (host !== undefined) {
-    return {
-      ok: false,
-      sentence: `in the shares of the bundle: ${host} is not a network in canonical form`,
-    };
-  }
-  return { ok: true, bundle };
+  const noHost = whyNotCanonical([...shares.flatMap(({ allow }) => allow), ...(nfs?.floating?.peers ?? [])]);
+  return noHost === null ? null : `in the shares of the bundle: ${noHost}`;
 }
 
-function isCanonical(text: string): boolean {
-  const network = parseNetwork(text);
-  return network !== null && formatNetwork(network) === text;
+function whyNotCanonical(networks: readonly string[]): string | null {
+  const wrong = networks.find((text) => {
+    const network = parseNetwork(text);
+    return network === null || formatNetwork(network) !== text;
+  });
+  return wrong === undefined ? null : `${wrong} is not a network in canonical form`;
 }
 
 /** Values that go into a systemd unit are also checked by the code that writes the unit. */
@@ -77,21 +70,8 @@ function whyNoMount({ at, options, servers, waits }: BundleMount): string | null
 
 /** Parses `payload` as a bundle, or returns why it is invalid. */
 export function readBundle(payload: string): VerifiedBundle {
-  let bundle: unknown;
-  try {
-    bundle = JSON.parse(payload);
-  } catch (error) {
-    return {
-      ok: false,
-      sentence: `the bundle is not JSON: ${error instanceof Error ? error.message : error}`,
-    };
-  }
-  if (validBundle.Check(bundle)) return { ok: true, bundle };
-  const [first] = validBundle.Errors(bundle);
-  return {
-    ok: false,
-    sentence: `the bundle${first?.instancePath ?? ''} ${first?.message ?? 'does not fit'}`,
-  };
+  const parsed = parseOrExplain('the bundle', validBundle, payload);
+  return parsed.ok ? { ok: true, bundle: parsed.value } : parsed;
 }
 
 /** Returns why `bundle` may not replace `known` when `highestEpoch` has been obeyed; null if it may. */

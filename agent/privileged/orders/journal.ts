@@ -6,6 +6,7 @@ import { type Static, Type } from 'typebox';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { Compile } from '../../../shared/model/compile.ts';
 import { Outcome } from '../../../shared/model/order.ts';
+import { parseIfValid } from '../../../shared/protocol/valid-json.ts';
 import { readTextOrNull, writeFileDurably } from '../../../shared/runtime/files.ts';
 import type { Filesystem, OpenFile } from '../../../shared/runtime/filesystem.ts';
 
@@ -98,27 +99,10 @@ type Begin = Line & { kind: 'begin' };
 type End = Line & { kind: 'end' };
 
 async function readLines(filesystem: Filesystem, path: string): Promise<{ lines: Line[]; dropped: number }> {
-  const text = await readTextOrNull(filesystem, path, maxBytes);
-  if (text === null) return { lines: [], dropped: 0 };
-  const lines: Line[] = [];
-  let dropped = 0;
-  for (const written of text.split('\n')) {
-    if (written === '') continue;
-    const line = parseLine(written);
-    if (line) lines.push(line);
-    else dropped += 1;
-  }
-  return { lines, dropped };
-}
-
-function parseLine(written: string): Line | null {
-  let line: unknown;
-  try {
-    line = JSON.parse(written);
-  } catch {
-    return null;
-  }
-  return validLine.Check(line) ? line : null;
+  const text = (await readTextOrNull(filesystem, path, maxBytes)) ?? '';
+  const written = text.split('\n').filter((line) => line !== '');
+  const lines = written.flatMap((line) => parseIfValid(validLine, line) ?? []);
+  return { lines, dropped: written.length - lines.length };
 }
 
 function remember(begun: Map<string, Begin>, ended: Map<string, End>, line: Line): void {

@@ -11,6 +11,7 @@ import {
   PrivilegedRequest,
   type PrivilegedResponse,
 } from '../../../shared/protocol/privileged.ts';
+import { parseIfValid } from '../../../shared/protocol/valid-json.ts';
 
 const validRequest = Compile(PrivilegedRequest);
 
@@ -27,13 +28,7 @@ export interface Answers {
 
 /** Parses the request in `line`; null if it is invalid. */
 export function parseRequest(line: string): PrivilegedRequest | null {
-  let request: unknown;
-  try {
-    request = JSON.parse(line);
-  } catch {
-    return null;
-  }
-  return validRequest.Check(request) ? request : null;
+  return parseIfValid(validRequest, line);
 }
 
 /** Returns the response to `request`. An error other than MortarError is returned as `internal`; only bugs are thrown. */

@@ -7,6 +7,7 @@ import { Generation } from '../../../../shared/model/bundle.ts';
 import { Compile } from '../../../../shared/model/compile.ts';
 import { Reverted } from '../../../../shared/model/configuration-state.ts';
 import { Nullable } from '../../../../shared/model/schema.ts';
+import { parseIfValid } from '../../../../shared/protocol/valid-json.ts';
 import { readTextOrNull, writeFileDurably } from '../../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../../shared/runtime/filesystem.ts';
 
@@ -64,12 +65,8 @@ export function createFirewallStore(filesystem: Filesystem, directory: string): 
 async function readRecord(filesystem: Filesystem, path: string): Promise<FirewallRecord> {
   const text = await readTextOrNull(filesystem, path, maxBytes);
   if (text === null) return nothingKept;
-  try {
-    const record: unknown = JSON.parse(text);
-    if (validRecord.Check(record)) return record;
-  } catch (cause) {
-    if (!(cause instanceof SyntaxError)) throw cause;
-  }
+  const record = parseIfValid(validRecord, text);
+  if (record !== null) return record;
   throw new MortarError(
     'bad-input',
     `${path} does not contain a valid record of rules; check the active rules with "nft list table inet mortar", and remove the file`,
