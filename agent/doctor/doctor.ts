@@ -15,6 +15,7 @@ import { describeError, errorCodeOf, MortarError } from '../../shared/lib/errors
 import { hostFromUrl } from '../../shared/lib/ip-address.ts';
 import { agentConfigPath } from '../../shared/protocol/agent-config.ts';
 import { defaultJoinPort, type JoinEndpoint, parseJoinToken } from '../../shared/protocol/joining.ts';
+import { tryOrNull } from '../../shared/runtime/failures.ts';
 import { readAgentConfig } from '../config.ts';
 import { readToken } from '../link/read-token.ts';
 import { checks } from './checks.ts';
@@ -64,7 +65,7 @@ async function readArguments(
     coordinator: { type: 'string' },
     json: { type: 'boolean', default: false },
   } as const;
-  const parsed = parseOrNull(() => parseArgs({ args, allowPositionals: true, options }));
+  const parsed = tryOrNull(() => parseArgs({ args, allowPositionals: true, options }));
   if (parsed === null || parsed.positionals.length > 1) throw new MortarError('bad-input', usage);
   const { config, coordinator, json } = parsed.values;
   const [token] = parsed.positionals;
@@ -83,15 +84,6 @@ function placeOf(coordinator: string | undefined): KnownDoor | null {
       `invalid --coordinator "${coordinator}": expected a name or an address; ${usage}`,
     );
   return { host: hostFromUrl(url.hostname), port: Number(url.port || defaultJoinPort) };
-}
-
-function parseOrNull<T>(parse: () => T): T | null {
-  try {
-    return parse();
-  } catch {
-    // The usage text is the whole error message.
-    return null;
-  }
 }
 
 /** Colours are used only on terminals. */

@@ -7,6 +7,7 @@ import type { AbsolutePath } from '../../shared/model/names.ts';
 import type { Beat, Sections } from '../../shared/model/report.ts';
 import { seen } from '../../shared/model/section.ts';
 import type { AgentConfig } from '../../shared/protocol/agent-config.ts';
+import { tryOrNull } from '../../shared/runtime/failures.ts';
 import type { OneAtATime } from '../../shared/runtime/one-at-a-time.ts';
 import type { Files, Space } from '../observe/files.ts';
 import { holdersOf } from '../observe/holders.ts';
@@ -32,13 +33,16 @@ const restingBeats = 4;
 /** Returns a function that takes the next beat. Values that cannot be read are omitted, because unknown is neither zero nor down. */
 export function createBeats(edges: BeatEdges): () => Promise<Beat> {
   const { slots, files, mounts, oneAtATime, sections, origin } = edges;
+  // The observers report errors in their sections; the beat only omits the number.
+  const answered = <T>(key: string, call: () => Promise<T>): Promise<T | null> =>
+    oneAtATime.run(key, answerLimitMs, call).catch(() => null);
   const watchBricks = createBrickWatch(files, answered);
   /** By mount point and device, with the number of beats for which the last numbers are repeated. */
   let known = new Map<string, { readonly space: Space; readonly beats: number }>();
 
   async function measureFilesystems(): Promise<Beat['filesystems']> {
     // The table from the last beat is recent enough; one read per second suffices.
-    const table = mounts.newest() ?? readMounts(mounts);
+    const table = mounts.newest() ?? tryOrNull(() => mounts.read());
     const holders = table
       ? [...holdersOf(table, slots(), seen(sections().bricks))].slice(0, mostFilesystems)
       : [];
@@ -48,7 +52,7 @@ export function createBeats(edges: BeatEdges): () => Promise<Beat> {
       holders.map((mountPoint) => measure(mountPoint, last, `${deviceAt(table, mountPoint)} ${mountPoint}`)),
     );
     // If a disk was unmounted in the meantime, the numbers are those of the filesystem below it.
-    const after = readMounts(mounts);
+    const after = tryOrNull(() => mounts.read());
     const isSame = (mountPoint: string) => deviceAt(table, mountPoint) === deviceAt(after, mountPoint);
     return holders.flatMap((mountPoint, index) => {
       const space = measured[index];
@@ -70,15 +74,6 @@ export function createBeats(edges: BeatEdges): () => Promise<Beat> {
     return space;
   }
 
-  async function answered<T>(key: string, call: () => Promise<T>): Promise<T | null> {
-    try {
-      return await oneAtATime.run(key, answerLimitMs, call);
-    } catch {
-      // The observers report the error in their sections; the beat only omits the number.
-      return null;
-    }
-  }
-
   return async () => {
     const [filesystems, bricks] = await Promise.all([
       measureFilesystems(),
@@ -86,15 +81,6 @@ export function createBeats(edges: BeatEdges): () => Promise<Beat> {
     ]);
     return { ...origin(), filesystems, bricks };
   };
-}
-
-/** Null if the mounts cannot be read; the observers report the error. */
-function readMounts(mounts: Mounts): MountTable | null {
-  try {
-    return mounts.read();
-  } catch {
-    return null;
-  }
 }
 
 function deviceAt(table: MountTable | null, mountPoint: string): string | undefined {

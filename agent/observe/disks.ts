@@ -1,11 +1,10 @@
 // Reads the disks that are declared as slots. Only the privileged process can read a disk, and it reads the configuration itself. If its
 // view of a disk does not match this process's configuration, the data is not used.
-import { AssertionError } from '../../shared/lib/assert.ts';
-import { describeError } from '../../shared/lib/errors.ts';
 import type { SlotDisk } from '../../shared/model/disk.ts';
 import type { Slot } from '../../shared/model/slot.ts';
 import type { AgentConfig } from '../../shared/protocol/agent-config.ts';
 import type { LookValue } from '../../shared/protocol/privileged.ts';
+import { describeFailure } from '../../shared/runtime/failures.ts';
 import type { OneAtATime } from '../../shared/runtime/one-at-a-time.ts';
 
 type SlotConfig = AgentConfig['slots'][number];
@@ -28,8 +27,7 @@ export async function askForDisks(
     const disks = await oneAtATime.run('the look at the disks', diskLimitMs, look);
     return (slot) => findDisk(slot, disks);
   } catch (error) {
-    if (error instanceof AssertionError) throw error;
-    const sentence = `cannot check its disk: ${describeError(error)}`;
+    const sentence = `cannot check its disk: ${describeFailure(error)}`;
     return () => ({ disk: null, sentence });
   }
 }

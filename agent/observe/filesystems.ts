@@ -1,14 +1,13 @@
 // Reports mounted filesystems that can hold bricks, and filesystems of any type that hold a slot, a brick or glusterd's store. If a
 // filesystem is mounted at several places, only the first is listed, unless a slot or a brick is on another.
 
-import { AssertionError } from '../../shared/lib/assert.ts';
 import { sortedByText } from '../../shared/lib/compare-text.ts';
-import { describeError } from '../../shared/lib/errors.ts';
 import { isReadOnly, type MountTable } from '../../shared/lib/mount-table.ts';
 import type { Mount } from '../../shared/lib/parse-mountinfo.ts';
 import { type Filesystem, mostFilesystems, type SilentFilesystem } from '../../shared/model/filesystem.ts';
 import { glusterdStore } from '../../shared/model/gluster.ts';
 import type { AbsolutePath } from '../../shared/model/names.ts';
+import { describeFailure } from '../../shared/runtime/failures.ts';
 import type { OneAtATime } from '../../shared/runtime/one-at-a-time.ts';
 import type { Files } from './files.ts';
 import type { Mounts } from './mounts.ts';
@@ -43,9 +42,8 @@ export function observeFilesystems(
             const isRoot = mount.deviceNumber === root.deviceNumber;
             return { ...describeMount(mount), isRoot, ...space, deviceBytes: deviceBytesOf(files, mount) };
           } catch (error) {
-            if (error instanceof AssertionError) throw error;
             const { mountPoint, device, type } = describeMount(mount);
-            return { mountPoint, device, type, error: describeError(error).slice(0, 1024) };
+            return { mountPoint, device, type, error: describeFailure(error).slice(0, 1024) };
           }
         }),
       );

@@ -10,6 +10,7 @@ import type { Gluster } from '../../shared/model/gluster.ts';
 import type { ServerName } from '../../shared/model/names.ts';
 import type { NameResolution } from '../../shared/model/network.ts';
 import { mostNames } from '../../shared/model/report.ts';
+import { tryOrNull } from '../../shared/runtime/failures.ts';
 import type { OneAtATime } from '../../shared/runtime/one-at-a-time.ts';
 import type { Observer } from './observer.ts';
 
@@ -140,9 +141,5 @@ function normalize(address: string): string {
 }
 
 function read(path: string): string {
-  try {
-    return readFileSync(path, 'utf8');
-  } catch {
-    return '';
-  }
+  return tryOrNull(() => readFileSync(path, 'utf8')) ?? '';
 }

@@ -2,13 +2,13 @@
 // requested during another runs after it, because the running one may have missed the change. After a look that exceeds its limit or fails
 // slowly, the observer pauses.
 import type { TSchema } from 'typebox';
-import { AssertionError } from '../../shared/lib/assert.ts';
-import { describeError, errorCodeOf } from '../../shared/lib/errors.ts';
+import { errorCodeOf } from '../../shared/lib/errors.ts';
 import { Compile } from '../../shared/model/compile.ts';
 import { type SectionName, type Sections, sectionValues } from '../../shared/model/report.ts';
 import type { Section } from '../../shared/model/section.ts';
 import { describeMismatch } from '../../shared/protocol/valid-json.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';
+import { describeFailure } from '../../shared/runtime/failures.ts';
 import type { Observer, Observers } from './observer.ts';
 
 export interface Observation {
@@ -119,8 +119,7 @@ async function attempt(name: SectionName, observer: Observer<SectionName>): Prom
     if (validator.Check(value)) return { kind: 'seen', value };
     return { kind: 'failed', code: 'bad-output', message: describeMismatch(name, validator, value) };
   } catch (error) {
-    if (error instanceof AssertionError) throw error;
-    return { kind: 'failed', code: errorCodeOf(error), message: describeError(error) };
+    return { kind: 'failed', code: errorCodeOf(error), message: describeFailure(error) };
   }
 }
 

@@ -2,8 +2,8 @@
 // brick was replaced or reset. get-state then fails for all volumes on every server until a volume is rebalanced again. `volume info`,
 // `peer status` and glusterd's files contain the same data, and need no lock either.
 import { join } from 'node:path';
-import { AssertionError } from '../../shared/lib/assert.ts';
-import { describeError, errorCodeOf, MortarError } from '../../shared/lib/errors.ts';
+import { errorCodeOf, MortarError } from '../../shared/lib/errors.ts';
+import { describeFailure } from '../../shared/runtime/failures.ts';
 import { readTextFile, readTextOrNull } from '../../shared/runtime/files.ts';
 import type { Filesystem } from '../../shared/runtime/filesystem.ts';
 import type { CommandResult } from '../../shared/runtime/run-command.ts';
@@ -47,7 +47,7 @@ export async function readState(edges: StateEdges): Promise<GlusterdState> {
   try {
     if (problem === null) whole = parseGetState(text);
   } catch (error) {
-    why = problemIn(error);
+    why = describeFailure(error);
   }
   if (whole?.unread.every(({ kind }) => kind === 'peer')) return { ...whole, problem: null };
   try {
@@ -56,7 +56,7 @@ export async function readState(edges: StateEdges): Promise<GlusterdState> {
   } catch (error) {
     if (whole !== null) return { ...whole, problem: null };
     const code = problem === null ? errorCodeOf(error) : 'command-failed';
-    throw new MortarError(code, `get-state: ${why}; ${problemIn(error)}`);
+    throw new MortarError(code, `get-state: ${why}; ${describeFailure(error)}`);
   }
 }
 
@@ -68,7 +68,7 @@ async function dumpState(edges: StateEdges): Promise<{ text: string; problem: st
     // On a full disk only get-state fails; the other sources still work.
     await filesystem.mkdir(directory, { mode: 0o700 });
   } catch (error) {
-    return { text: '', problem: problemIn(error) };
+    return { text: '', problem: describeFailure(error) };
   }
   try {
     const result = await edges.read('get-state', ['get-state', 'odir', directory, 'file', 'state']);
@@ -80,12 +80,6 @@ async function dumpState(edges: StateEdges): Promise<{ text: string; problem: st
   } finally {
     await filesystem.rm(directory, { recursive: true, force: true });
   }
-}
-
-/** Returns the reason of a read error on one line; rethrows bugs. */
-function problemIn(error: unknown): string {
-  if (error instanceof AssertionError) throw error;
-  return describeError(error);
 }
 
 /** Returns glusterd's own data and its peers, from the output of get-state if possible, else from separate commands. */

@@ -2,11 +2,11 @@
 // command returns this data, and the files are available while glusterd is down. The `info` files also contain passwords, so only the named
 // keys are returned.
 import { join } from 'node:path';
-import { AssertionError } from '../../shared/lib/assert.ts';
-import { describeError, MortarError } from '../../shared/lib/errors.ts';
+import { MortarError } from '../../shared/lib/errors.ts';
 import type { VolumeName } from '../../shared/model/names.ts';
 import type { UnsupportedPart } from '../../shared/model/volume.ts';
 import { type Clock, wait } from '../../shared/runtime/clock.ts';
+import { describeFailure } from '../../shared/runtime/failures.ts';
 import { readTextOrNull, unlessMissing } from '../../shared/runtime/files.ts';
 import type { Filesystem } from '../../shared/runtime/filesystem.ts';
 import { parseCksum, parseVolumeStore } from './gluster/parse-cksum.ts';
@@ -79,8 +79,7 @@ export async function readStore(edges: StoreEdges, directory: string): Promise<S
         const volume = await readChanged(edges, join(directory, 'vols', name), name);
         if (volume) volumes.push(volume);
       } catch (error) {
-        if (error instanceof AssertionError) throw error;
-        unread.set(name, describeError(error));
+        unread.set(name, describeFailure(error));
       }
     }
     return { uuid, volumes, unread };

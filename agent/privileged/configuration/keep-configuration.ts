@@ -1,9 +1,8 @@
 // Keeps the machine in the state that the newest bundle describes. A bundle is verified, stored, written to the machine, and marked as
 // written, in this order, so the next start can continue after a crash. Each part is checked regularly. Manual edits are reverted, or kept
 // and reported, as the bundle says.
-import { AssertionError } from '../../../shared/lib/assert.ts';
 import { canonicalJson } from '../../../shared/lib/canonical-json.ts';
-import { describeError, MortarError } from '../../../shared/lib/errors.ts';
+import { MortarError } from '../../../shared/lib/errors.ts';
 import { type Bundle, hashOfContent } from '../../../shared/model/bundle.ts';
 import type { ConfigurationState } from '../../../shared/model/configuration-state.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
@@ -13,6 +12,7 @@ import type { SignedBundle } from '../../../shared/protocol/messages.ts';
 import { type LookValue, mostNames } from '../../../shared/protocol/privileged.ts';
 import { isNotice } from '../../../shared/protocol/signing.ts';
 import type { Clock } from '../../../shared/runtime/clock.ts';
+import { warnOfFailure } from '../../../shared/runtime/failures.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
 import type { Log } from '../../../shared/runtime/log.ts';
 import { createPeriodic } from '../../../shared/runtime/periodic.ts';
@@ -69,10 +69,7 @@ export async function startConfigurationKeeper(edges: KeeperEdges): Promise<Conf
     clock,
     periodMs: () => (isAsWanted ? keepEveryMs : retryEveryMs),
     task: () => turns.take(keep),
-    onError: (error) => {
-      if (error instanceof AssertionError) throw error;
-      log.warn({ error: describeError(error) }, 'cannot apply the configuration');
-    },
+    onError: warnOfFailure(log, 'cannot apply the configuration'),
   });
   let isKeeping = false;
   /** Whether the last check found or restored each part. */

@@ -1,11 +1,10 @@
 // Keeps one part of the machine as the bundle says. It writes the part the first time. Later manual edits are reverted, or kept and
 // reported.
-import { AssertionError } from '../../../shared/lib/assert.ts';
-import { describeError } from '../../../shared/lib/errors.ts';
 import type { PartRepair, PartState, StateOf } from '../../../shared/model/configuration-state.ts';
 import type { DriftPolicy } from '../../../shared/model/declared-cluster.ts';
 import type { PartKind } from '../../../shared/model/part-kinds.ts';
 import type { Clock } from '../../../shared/runtime/clock.ts';
+import { describeFailure } from '../../../shared/runtime/failures.ts';
 import type { Log } from '../../../shared/runtime/log.ts';
 import type { Part, Wanted } from './part.ts';
 
@@ -42,16 +41,6 @@ export function createPartKeeper<K extends PartKind>(
     return state(wasApplied ? 'drifted' : 'pending', { difference });
   }
 
-  /** An error, such as a full disk, is returned so that the other parts continue. */
-  async function write(wanted: Wanted<K>): Promise<string | null> {
-    try {
-      return await part.write(wanted);
-    } catch (error) {
-      if (error instanceof AssertionError) throw error;
-      return describeError(error);
-    }
-  }
-
   return {
     async keep(wanted, { wasApplied, drift }) {
       const found = await part.look(wanted);
@@ -59,7 +48,8 @@ export function createPartKeeper<K extends PartKind>(
       if (found.kind === 'pending') return false;
       const isEdited = found.kind === 'differs' && wasApplied;
       if (found.kind !== 'differs' || (isEdited && drift === 'report')) return problem === null;
-      problem = await write(wanted);
+      // An error, such as a full disk, must not stop the other parts.
+      problem = await part.write(wanted).catch(describeFailure);
       if (problem === null && isEdited) {
         const { difference } = found;
         repaired = { at: Math.round(clock.now()), difference };

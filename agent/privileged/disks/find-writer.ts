@@ -2,15 +2,17 @@
 // The files of /proc are read synchronously, because they are in memory and thousands of thread pool calls would cost ten times as much.
 import { lstatSync, readdirSync, readFileSync, readlinkSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { tryOrNull } from '../../../shared/runtime/failures.ts';
 
 /** Returns the first program that writes to the device file with the number `rdev`, as `badblocks (PID 812)`; null if there is none. */
 export function findWriter(rdev: number, procDirectory = '/proc'): string | null {
   for (const pid of readdirSync(procDirectory)) {
     if (!/^[0-9]+$/.test(pid)) continue;
     const directory = join(procDirectory, pid);
-    const files = ifThere(() => readdirSync(join(directory, 'fd'))) ?? [];
+    // A process may end or close a file between any two reads.
+    const files = tryOrNull(() => readdirSync(join(directory, 'fd'))) ?? [];
     if (files.some((file) => isWriting(join(directory, 'fd', file), rdev))) {
-      return `${ifThere(() => readFileSync(join(directory, 'comm'), 'utf8'))?.trim()} (PID ${pid})`;
+      return `${tryOrNull(() => readFileSync(join(directory, 'comm'), 'utf8'))?.trim()} (PID ${pid})`;
     }
   }
   return null;
@@ -19,17 +21,8 @@ export function findWriter(rdev: number, procDirectory = '/proc'): string | null
 /** The link's mode shows how the file was opened (proc_pid_fd(5)). Only device files are followed, because others may be on a hanging disk. */
 function isWriting(link: string, rdev: number): boolean {
   return (
-    ifThere(() => readlinkSync(link))?.startsWith('/dev/') === true &&
-    ifThere(() => statSync(link))?.rdev === rdev &&
-    ((ifThere(() => lstatSync(link))?.mode ?? 0) & 0o200) !== 0
+    tryOrNull(() => readlinkSync(link))?.startsWith('/dev/') === true &&
+    tryOrNull(() => statSync(link))?.rdev === rdev &&
+    ((tryOrNull(() => lstatSync(link))?.mode ?? 0) & 0o200) !== 0
   );
-}
-
-/** Null if the process has ended or closed the file between two reads. */
-function ifThere<T>(read: () => T): T | null {
-  try {
-    return read();
-  } catch {
-    return null;
-  }
 }

@@ -3,6 +3,7 @@
 // later looks only read the link that was found before.
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { join } from 'node:path';
+import { tryOrNull } from '../../../shared/runtime/failures.ts';
 
 export interface SocketOwner {
   pid: number;
@@ -25,7 +26,7 @@ export function createSocketOwners(procDirectory: string): FindSocketOwners {
     if (places.size < inodes.size) search(procDirectory, inodes, places);
     return new Map(
       [...places].map(([inode, { pid }]) => {
-        const name = orNothing(() => readFileSync(join(procDirectory, `${pid}`, 'comm'), 'utf8'), '');
+        const name = tryOrNull(() => readFileSync(join(procDirectory, `${pid}`, 'comm'), 'utf8')) ?? '';
         return [inode, { pid, name: name.trim() }];
       }),
     );
@@ -38,7 +39,8 @@ function search(procDirectory: string, inodes: ReadonlySet<number>, places: Map<
     if (!/^[0-9]+$/.test(entry)) continue;
     if (places.size === inodes.size) break;
     const directory = join(procDirectory, entry, 'fd');
-    for (const descriptor of orNothing(() => readdirSync(directory), [])) {
+    // A process may end or close a file between any two reads.
+    for (const descriptor of tryOrNull(() => readdirSync(directory)) ?? []) {
       const link = join(directory, descriptor);
       const inode = inodeAt(link);
       if (inode !== null && inodes.has(inode) && !places.has(inode))
@@ -49,15 +51,6 @@ function search(procDirectory: string, inodes: ReadonlySet<number>, places: Map<
 
 /** Null if the open file is not a socket, or is closed. */
 function inodeAt(link: string): number | null {
-  const inode = /^socket:\[([0-9]+)\]$/.exec(orNothing(() => readlinkSync(link), ''))?.[1];
+  const inode = /^socket:\[([0-9]+)\]$/.exec(tryOrNull(() => readlinkSync(link)) ?? '')?.[1];
   return inode === undefined ? null : Number(inode);
-}
-
-/** Returns `nothing` if a process ends or closes a file between two reads. */
-function orNothing<T>(read: () => T, nothing: T): T {
-  try {
-    return read();
-  } catch {
-    return nothing;
-  }
 }

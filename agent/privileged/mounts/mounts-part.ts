@@ -1,6 +1,5 @@
 // The volume mounts as a part of the configuration. The keeper writes and enables the units. In addition, the mounts are probed every few
 // seconds and repaired.
-import { AssertionError } from '../../../shared/lib/assert.ts';
 import { describeError, MortarError } from '../../../shared/lib/errors.ts';
 import type { BundleMount } from '../../../shared/model/bundle.ts';
 import {
@@ -10,6 +9,7 @@ import {
 } from '../../../shared/model/configuration-state.ts';
 import type { GlusterMount } from '../../../shared/model/gluster-mount.ts';
 import type { Clock } from '../../../shared/runtime/clock.ts';
+import { describeFailure, warnOfFailure } from '../../../shared/runtime/failures.ts';
 import type { Log } from '../../../shared/runtime/log.ts';
 import { createPeriodic } from '../../../shared/runtime/periodic.ts';
 import type { Part, PartLook } from '../configuration/part.ts';
@@ -52,10 +52,7 @@ export function createMountsPart(edges: MountsEdges): MountsPart {
     clock,
     periodMs: mendEveryMs,
     task: tend,
-    onError(error) {
-      if (error instanceof AssertionError) throw error;
-      log.warn({ error: describeError(error) }, 'cannot maintain the mounts');
-    },
+    onError: warnOfFailure(log, 'cannot maintain the mounts'),
   });
 
   /** Skipped if too many calls are waiting; the next one follows soon. */
@@ -82,13 +79,14 @@ export function createMountsPart(edges: MountsEdges): MountsPart {
 
   async function write(wanted: Wanted): Promise<string | null> {
     const { declared, leaving } = await surveyMounts(note(wanted), edges);
+    // An error is the problem of one mount, so the others are still processed.
     const problems: (string | null)[] = [];
-    for (const each of leaving) problems.push(await problemOf(() => remove(each)));
+    for (const each of leaving) problems.push(await remove(each).catch(describeFailure));
     for (const each of declared) {
       problems.push(
         each.judgement.state === 'refused'
           ? each.judgement.reason
-          : await problemOf(() => writeMount(each, edges)),
+          : await writeMount(each, edges).catch(describeFailure),
       );
     }
     periodic.start();
@@ -165,16 +163,6 @@ export function createMountsPart(edges: MountsEdges): MountsPart {
       await turns.idle();
     },
   };
-}
-
-/** Returns an error as the problem of one mount, so the others are still processed. */
-async function problemOf(change: () => Promise<string | null>): Promise<string | null> {
-  try {
-    return await change();
-  } catch (error) {
-    if (error instanceof AssertionError) throw error;
-    return describeError(error);
-  }
 }
 
 function factsOf(

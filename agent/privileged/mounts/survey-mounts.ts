@@ -1,9 +1,8 @@
 // Collects the state of the mounts declared for this machine, and of Mortar's mounts that are no longer declared.
-import { AssertionError } from '../../../shared/lib/assert.ts';
-import { describeError } from '../../../shared/lib/errors.ts';
 import type { MountTable } from '../../../shared/lib/mount-table.ts';
 import type { Mount } from '../../../shared/lib/parse-mountinfo.ts';
 import type { BundleMount } from '../../../shared/model/bundle.ts';
+import { describeFailure } from '../../../shared/runtime/failures.ts';
 import { type FoundUnit, findOwnUnits, findUnit, type OwnUnit, type UnitEdges } from './find-units.ts';
 import { isGlusterMount, volumeOfSource } from './gluster-source.ts';
 import { type Judgement, judgeMount, type MountFacts } from './judge-mount.ts';
@@ -58,9 +57,8 @@ async function factsOf({ at }: BundleMount, table: MountTable, edges: SurveyEdge
     const unitState = isAsked ? await edges.systemctl.show(unit.name) : null;
     return { unit, mounted, unitState, placeProblem: await placeProblemOf(at, unit, mounted, edges) };
   } catch (error) {
-    if (error instanceof AssertionError) throw error;
     const unit: FoundUnit = { kind: 'none' };
-    return { unit, mounted, unitState: null, placeProblem: describeError(error) };
+    return { unit, mounted, unitState: null, placeProblem: describeFailure(error) };
   }
 }
 

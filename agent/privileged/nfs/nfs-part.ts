@@ -1,9 +1,9 @@
 // The NFS exports as a part of the configuration. The keeper compares and writes the files. In addition, the running services are checked
 // every few seconds. On a server that is no gateway, the files are looked for once, and nothing else is done.
-import { AssertionError } from '../../../shared/lib/assert.ts';
 import { describeError, MortarError } from '../../../shared/lib/errors.ts';
 import type { NfsContent } from '../../../shared/model/nfs-content.ts';
 import type { Clock } from '../../../shared/runtime/clock.ts';
+import { warnOfFailure } from '../../../shared/runtime/failures.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
 import type { Log } from '../../../shared/runtime/log.ts';
 import { createPeriodic } from '../../../shared/runtime/periodic.ts';
@@ -61,10 +61,7 @@ export function createNfsPart(edges: NfsEdges): NfsPart {
     clock,
     periodMs: checkEveryMs,
     task: check,
-    onError(error) {
-      if (error instanceof AssertionError) throw error;
-      log.warn({ error: describeError(error) }, 'cannot check the NFS exports');
-    },
+    onError: warnOfFailure(log, 'cannot check the NFS exports'),
   });
 
   /** Skipped if too many calls are waiting; the next one follows soon. */

@@ -1,10 +1,9 @@
 // Repeats the comparison of files with their copies in the background, one brick at a time. It is driven by the looks at bricks with an
 // active worker, so other servers do nothing.
-import { AssertionError } from '../../../shared/lib/assert.ts';
-import { describeError } from '../../../shared/lib/errors.ts';
 import { hourMs, minuteMs } from '../../../shared/lib/time.ts';
 import { type ReplicaCheck, targetSpec } from '../../../shared/model/replication.ts';
 import type { Clock } from '../../../shared/runtime/clock.ts';
+import { describeFailure } from '../../../shared/runtime/failures.ts';
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';
 import type { Session } from '../gluster/parse-sessions.ts';
 import { type CopiedBrick, compareFiles } from './compare-files.ts';
@@ -52,10 +51,7 @@ export function createComparer(edges: { clock: Clock; runCommand: RunCommand }):
     const again = known.get(key)?.gfids ?? [];
     const newestAt = interrupted.get(key) ?? brick.syncedAt;
     const { gfids, ...result } = await compareFiles(brick, newestAt, other, again, runStoppable).catch(
-      (error) => {
-        if (error instanceof AssertionError) throw error;
-        return { files: 0, differing: [], gfids: again, problem: describeError(error).slice(0, 500) };
-      },
+      (error) => ({ files: 0, differing: [], gfids: again, problem: describeFailure(error).slice(0, 500) }),
     );
     if (result.problem === null) interrupted.delete(key);
     const isFine = result.problem === null && result.files > 0 && gfids.length === 0;

@@ -1,10 +1,10 @@
 // The S3 gateway as a part of the configuration. This process only writes one file with the shares and their keys, which the service reads
 // again after each change, and keeps the service running. On a server that is no gateway, the file is looked for once.
-import { AssertionError } from '../../../shared/lib/assert.ts';
 import { describeError, MortarError } from '../../../shared/lib/errors.ts';
 import { mostMissingExports, type PartFacts } from '../../../shared/model/configuration-state.ts';
 import type { S3Content } from '../../../shared/model/s3-content.ts';
 import type { Clock } from '../../../shared/runtime/clock.ts';
+import { warnOfFailure } from '../../../shared/runtime/failures.ts';
 import { isThere, readTextOrNull, writeFileDurably } from '../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
 import type { Log } from '../../../shared/runtime/log.ts';
@@ -48,10 +48,7 @@ export function createS3Part({ filesystem, systemctl, clock, log }: S3Edges): S3
     clock,
     periodMs: checkEveryMs,
     task: check,
-    onError(error) {
-      if (error instanceof AssertionError) throw error;
-      log.warn({ error: describeError(error) }, 'cannot check the S3 gateway');
-    },
+    onError: warnOfFailure(log, 'cannot check the S3 gateway'),
   });
 
   async function check(): Promise<void> {

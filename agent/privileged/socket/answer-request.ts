@@ -1,7 +1,7 @@
 // Turns a request line from the socket into a response line. Errors of valid requests are responses too; an invalid line returns null.
 
-import { AssertionError, unreachable } from '../../../shared/lib/assert.ts';
-import { describeError, errorCodeOf } from '../../../shared/lib/errors.ts';
+import { unreachable } from '../../../shared/lib/assert.ts';
+import { errorCodeOf } from '../../../shared/lib/errors.ts';
 import { Compile } from '../../../shared/model/compile.ts';
 import type { Outcome } from '../../../shared/model/order.ts';
 import type { SignedBundle, SignedOrder } from '../../../shared/protocol/messages.ts';
@@ -12,6 +12,7 @@ import {
   type PrivilegedResponse,
 } from '../../../shared/protocol/privileged.ts';
 import { parseIfValid } from '../../../shared/protocol/valid-json.ts';
+import { describeFailure } from '../../../shared/runtime/failures.ts';
 
 const validRequest = Compile(PrivilegedRequest);
 
@@ -53,7 +54,6 @@ export async function answerRequest(
         return unreachable(request);
     }
   } catch (error) {
-    if (error instanceof AssertionError) throw error;
-    return { id, kind: 'error', code: errorCodeOf(error), message: describeError(error).slice(0, 2048) };
+    return { id, kind: 'error', code: errorCodeOf(error), message: describeFailure(error).slice(0, 2048) };
   }
 }
