@@ -3,14 +3,13 @@
 
 import { resolve } from 'node:path';
 import { errorCodeOf, MortarError } from '../../shared/lib/errors.ts';
-import type { Filesystem } from '../../shared/runtime/filesystem.ts';
 import type { CommandResult, RunCommand } from '../../shared/runtime/run-command.ts';
 import type { RefusalKind } from './gluster/classify-error.ts';
 import { parseOutcome } from './gluster/parse-outcome.ts';
 import { parseTaskStatus, type TaskReport } from './gluster/parse-task-status.ts';
 import { parseVolumeInfo, type VolumeInfo } from './gluster/parse-volume-info.ts';
 import { badOutput, maxOutputCharacters, quote, requireSize } from './gluster/strict-text.ts';
-import { type GlusterdState, readState } from './read-state.ts';
+import { type GlusterdState, readState, type StateEdges } from './read-state.ts';
 
 /** glusterd may not respond for 10 s while it starts a rebalance. The agent waits 30 s, so it still receives this error. */
 const readTimeoutMs = 25_000;
@@ -44,15 +43,10 @@ export interface GlusterCli {
   change(args: readonly string[]): Promise<ChangeAnswer>;
 }
 
-export interface GlusterCliEdges {
+export interface GlusterCliEdges extends Omit<StateEdges, 'read' | 'wordsOf'> {
   runCommand: RunCommand;
-  filesystem: Filesystem;
   /** A name in the PATH, or an absolute path. */
   command: string;
-  /** For the files that get-state writes. glusterd must see it at the same path, and only root may write to it. */
-  workDirectory: string;
-  /** The directory of glusterd's store. */
-  storeDirectory: string;
 }
 
 export function createGlusterCli(edges: GlusterCliEdges): GlusterCli {

@@ -3,17 +3,15 @@
 import { join } from 'node:path';
 import type { ListeningPort } from '../../shared/model/network.ts';
 import { withDeclared } from '../../shared/model/offered-slot.ts';
-import type { Clock } from '../../shared/runtime/clock.ts';
-import type { Filesystem } from '../../shared/runtime/filesystem.ts';
-import type { Log } from '../../shared/runtime/log.ts';
 import { createOneAtATime } from '../../shared/runtime/one-at-a-time.ts';
 import type { ReleaseStack } from '../../shared/runtime/release-stack.ts';
-import type { RunCommand } from '../../shared/runtime/run-command.ts';
 import type { PrivilegedConfig } from './config.ts';
+import { createFirewallPart } from './configuration/firewall/firewall-part.ts';
+import { createHostsFile } from './configuration/hosts-file.ts';
 import { startConfigurationKeeper } from './configuration/keep-configuration.ts';
-import { createParts } from './configuration/parts.ts';
 import { type DiskEdges, disksOf } from './disks/disk-edges.ts';
 import { createGlusterCli } from './gluster-cli.ts';
+import type { HostEdges } from './host-edges.ts';
 import { createKeyring } from './keyring.ts';
 import { type CountInodes, createHeldCounter } from './looks/count-held.ts';
 import { createHealMarks } from './looks/heal-marks.ts';
@@ -26,7 +24,6 @@ import { shareLook } from './looks/share-look.ts';
 import { createBrickSync } from './looks/sync-new-bricks.ts';
 import { createMountsPart } from './mounts/mounts-part.ts';
 import type { ProbeMount } from './mounts/probe-mount.ts';
-import { createSystemctl } from './mounts/systemctl.ts';
 import { createMountWatch } from './mounts/watch-mounts.ts';
 import { createNfsPart } from './nfs/nfs-part.ts';
 import { openStateDirectory } from './open-state-directory.ts';
@@ -38,6 +35,7 @@ import { readMounts } from './read-mounts.ts';
 import { createComparer } from './replication/comparer.ts';
 import { createS3Part } from './s3/s3-part.ts';
 import type { Entrance } from './socket/unix-socket.ts';
+import { createSystemctl } from './systemctl.ts';
 import { startWalker } from './walk/start-walker.ts';
 
 /** The unit allows 16 threads, and a hanging read blocks one forever. Four remain for orders. */
@@ -47,20 +45,16 @@ const lastOrderLimitMs = 30_000;
 /** Time limit for stopping the whole process; the unit's TimeoutStopSec is longer. */
 export const releaseLimitMs = 35_000;
 
-export interface PrivilegedEdges {
+export interface PrivilegedEdges
+  extends Pick<
+    HostEdges,
+    'log' | 'clock' | 'runCommand' | 'filesystem' | 'storeDirectory' | 'runDirectory' | 'procDirectory'
+  > {
   config: PrivilegedConfig;
-  log: Log;
-  clock: Clock;
-  runCommand: RunCommand;
-  filesystem: Filesystem;
   entrance: Entrance;
   lookAtPorts: () => Promise<ListeningPort[]>;
   /** The gluster program, by name or absolute path. */
   glusterCommand: string;
-  /** Directories of glusterd's store and of the pid files of glusterd and its bricks. */
-  storeDirectory: string;
-  runDirectory: string;
-  procDirectory: string;
   /** The hosts file in which Mortar manages a block. */
   hostsPath: string;
   /** glusterd's configuration file, which defines its ports. */
@@ -68,7 +62,7 @@ export interface PrivilegedEdges {
   probeMount: ProbeMount;
   countInodes: CountInodes;
   /** Directories of the kernel, udev and systemd with data about disks. */
-  disks: Omit<DiskEdges, 'declared' | 'runCommand' | 'filesystem' | 'readMounts' | 'procDirectory'>;
+  disks: Omit<DiskEdges, 'declared' | keyof HostEdges> & Pick<HostEdges, 'unitDirectory' | 'fstabPath'>;
 }
 
 export interface Privileged {
@@ -78,99 +72,75 @@ export interface Privileged {
 
 /** Creates the privileged process from `edges`; does no I/O before `start`. */
 export function createPrivileged(edges: PrivilegedEdges): Privileged {
-  const { config, log, clock, runCommand, filesystem, storeDirectory, runDirectory, procDirectory } = edges;
-  const readMachineMounts = () => readMounts(filesystem, join(procDirectory, 'self/mountinfo'));
+  const { config, log, clock, runCommand, filesystem } = edges;
+  const { server, stateDirectory } = config;
+  const host: HostEdges = {
+    ...edges,
+    systemctl: createSystemctl(runCommand),
+    oneAtATime: createOneAtATime(clock, maxHungReads),
+    readMounts: () => readMounts(filesystem, join(edges.procDirectory, 'self/mountinfo')),
+    stateDirectory,
+    unitDirectory: edges.disks.unitDirectory,
+    fstabPath: edges.disks.fstabPath,
+  };
 
   async function start(stack: ReleaseStack): Promise<void> {
     await edges.entrance.clear();
-    const scratch = await openStateDirectory(filesystem, config.stateDirectory);
-    const epochs = await openEpochStore(filesystem, config.stateDirectory);
-    const journal = await openJournal(filesystem, config.stateDirectory);
+    const scratch = await openStateDirectory(filesystem, stateDirectory);
+    const epochs = await openEpochStore(filesystem, stateDirectory);
+    const journal = await openJournal(filesystem, stateDirectory);
     stack.defer('the journal', () => journal.close());
     if (journal.dropped > 0) log.warn({ lines: journal.dropped }, 'skipped invalid lines of the journal');
 
-    const gluster = createGlusterCli({
-      runCommand,
-      filesystem,
-      command: edges.glusterCommand,
-      workDirectory: scratch,
-      storeDirectory,
-    });
-    const disks = {
-      ...{ ...edges.disks, runCommand, filesystem, procDirectory },
-      declared: () => disksOf(withDeclared(config.slots, keeper.slots())),
-      readMounts: readMachineMounts,
-    };
-    const step = { gluster, readMounts: readMachineMounts, runCommand, filesystem, storeDirectory, disks };
-    const oneAtATime = createOneAtATime(clock, maxHungReads);
-    const { unitDirectory, fstabPath } = edges.disks;
-    const systemctl = createSystemctl(runCommand);
-    const mounts = createMountsPart({
-      ...{ filesystem, runCommand, clock, log, oneAtATime, unitDirectory, fstabPath },
-      readMounts: readMachineMounts,
-      systemctl,
-      watch: createMountWatch({ clock, readMounts: readMachineMounts, probeMount: edges.probeMount }),
-    });
-    const readPublicKey = createKeyring(filesystem, config.publicKeyPath, config.stateDirectory);
+    const gluster = createGlusterCli({ ...host, command: edges.glusterCommand, workDirectory: scratch });
+    const declared = () => disksOf(withDeclared(config.slots, keeper.slots()));
+    const disks = { ...host, ...edges.disks, declared };
+    const readPublicKey = createKeyring(filesystem, config.publicKeyPath, stateDirectory);
     const tickets = createTickets(clock, filesystem.randomName);
-    const obeyer = createObeyer({
-      ...{ server: config.server, readPublicKey, epochs, journal, tickets, clock, log, step },
-    });
+    const step = { ...host, gluster, disks };
+    const obeyer = createObeyer({ server, readPublicKey, epochs, journal, tickets, clock, log, step });
     stack.defer('the order under way', () => obeyer.idle(), lastOrderLimitMs);
 
-    const parts = createParts({
-      ...{ filesystem, runCommand, clock, log, stateDirectory: config.stateDirectory },
-      ...{ hostsPath: edges.hostsPath, glusterdVolfile: edges.glusterdVolfile, mounts },
-      nfs: createNfsPart({ filesystem, runCommand, systemctl, clock, log }),
-      s3: createS3Part({ filesystem, systemctl, clock, log }),
-    });
-    const keeper = await startConfigurationKeeper({
-      ...{ server: config.server, stateDirectory: config.stateDirectory },
-      ...{ readPublicKey, epochs, filesystem, clock, log },
-      parts,
-    });
+    const watch = createMountWatch({ ...host, probeMount: edges.probeMount });
+    const parts = {
+      hosts: createHostsFile(filesystem, edges.hostsPath),
+      firewall: createFirewallPart({ ...host, glusterdVolfile: edges.glusterdVolfile }),
+      mounts: createMountsPart({ ...host, watch }),
+      nfs: createNfsPart(host),
+      s3: createS3Part(host),
+    };
+    const keeper = await startConfigurationKeeper({ ...host, server, readPublicKey, epochs, parts });
     stack.defer('the configuration', () => keeper.stop());
 
-    const walker = await startWalker({
-      ...{ config: config.brickWalk, stateDirectory: config.stateDirectory, storeDirectory },
-      ...{ clock, log, filesystem, runCommand, oneAtATime },
-    });
+    const walker = await startWalker({ ...host, config: config.brickWalk });
     stack.defer('the walk of the bricks', () => walker.stop());
-    const comparer = createComparer({ clock, runCommand });
+    const comparer = createComparer(host);
     stack.defer('the comparison of replicas', () => comparer.stop());
     const brickEdges = {
-      clock,
-      filesystem,
-      runCommand,
-      oneAtATime,
+      ...host,
       walkOf: walker.told,
       comparer,
-      readMounts: readMachineMounts,
-      storeDirectory,
-      runDirectory,
-      procDirectory,
       healMarks: createHealMarks(),
       countHeld: createHeldCounter(filesystem, edges.countInodes),
     };
-    const syncNewBricks = createBrickSync({ filesystem, oneAtATime });
+    const syncNewBricks = createBrickSync(host);
     const looks = {
-      gluster: shareLook(
-        'gluster',
-        () => lookAtGluster({ gluster, clock, filesystem, storeDirectory }),
-        clock,
-      ),
+      gluster: shareLook('gluster', () => lookAtGluster({ ...host, gluster }), clock),
       bricks: shareLook('bricks', async () => syncNewBricks(await lookAtBricks(brickEdges)), clock),
       ports: shareLook('ports', () => edges.lookAtPorts(), clock),
-      inventory: shareLook('inventory', createInventory(disks, oneAtATime), clock),
-      disks: shareLook('disks', () => lookAtDisks(disks, oneAtATime), clock),
+      inventory: shareLook('inventory', createInventory(disks, host.oneAtATime), clock),
+      disks: shareLook('disks', () => lookAtDisks(disks, host.oneAtATime), clock),
       epoch: async () => epochs.highest(),
-      mounts: shareLook('mounts', () => mounts.watched(), clock),
+      mounts: shareLook('mounts', () => parts.mounts.watched(), clock),
       configuration: shareLook('configuration', () => keeper.look(), clock),
       firewall: shareLook('firewall', () => lookAtFirewall(runCommand), clock),
     };
     const answers = {
-      ...{ looks, ticket: tickets.current, obey: obeyer.obey },
-      ...{ configure: keeper.take, confirm: parts.firewall.confirm },
+      looks,
+      ticket: tickets.current,
+      obey: obeyer.obey,
+      configure: keeper.take,
+      confirm: parts.firewall.confirm,
     };
     stack.defer('the entrance', await edges.entrance.serve(answers));
   }

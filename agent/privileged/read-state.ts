@@ -5,7 +5,6 @@ import { join } from 'node:path';
 import { errorCodeOf, MortarError } from '../../shared/lib/errors.ts';
 import { describeFailure } from '../../shared/runtime/failures.ts';
 import { readTextFile, readTextOrNull } from '../../shared/runtime/files.ts';
-import type { Filesystem } from '../../shared/runtime/filesystem.ts';
 import type { CommandResult } from '../../shared/runtime/run-command.ts';
 import { classifyError } from './gluster/classify-error.ts';
 import {
@@ -20,17 +19,16 @@ import { parsePeerStatus } from './gluster/parse-peer-status.ts';
 import { parseVolumeInfo, type VolumeInfo } from './gluster/parse-volume-info.ts';
 import type { Entries } from './gluster/read-each.ts';
 import { maxOutputCharacters } from './gluster/strict-text.ts';
+import type { HostEdges } from './host-edges.ts';
 
 export type GlusterdState = GetState & {
   /** Why get-state failed; null if it succeeded. */
   problem: string | null;
 };
 
-export interface StateEdges {
-  filesystem: Filesystem;
+export interface StateEdges extends Pick<HostEdges, 'filesystem' | 'storeDirectory'> {
   /** For the files that get-state writes. glusterd must see it at the same path, and only root may write to it. */
   workDirectory: string;
-  storeDirectory: string;
   /** Runs `gluster ARGS`; throws MortarError('command-timed-out'). */
   read(what: string, args: readonly string[]): Promise<CommandResult>;
   /** Returns the output of a program on one line. */

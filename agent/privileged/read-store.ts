@@ -5,13 +5,14 @@ import { join } from 'node:path';
 import { MortarError } from '../../shared/lib/errors.ts';
 import type { VolumeName } from '../../shared/model/names.ts';
 import type { UnsupportedPart } from '../../shared/model/volume.ts';
-import { type Clock, wait } from '../../shared/runtime/clock.ts';
+import { wait } from '../../shared/runtime/clock.ts';
 import { describeFailure } from '../../shared/runtime/failures.ts';
 import { readTextOrNull, unlessMissing } from '../../shared/runtime/files.ts';
 import type { Filesystem } from '../../shared/runtime/filesystem.ts';
 import { parseCksum, parseVolumeStore } from './gluster/parse-cksum.ts';
 import { parseSessions, type Session } from './gluster/parse-sessions.ts';
 import { unsupportedParts } from './gluster/unsupported-parts.ts';
+import type { HostEdges } from './host-edges.ts';
 
 /** The info of a volume with 1,000 bricks is about 60 KiB. */
 const maxFileBytes = 4 * 1024 * 1024;
@@ -27,10 +28,7 @@ const mostVolumes = 1_000;
 const emptyTurns = 5;
 const emptyDelayMs = 200;
 
-export interface StoreEdges {
-  filesystem: Filesystem;
-  clock: Clock;
-}
+export type StoreEdges = Pick<HostEdges, 'filesystem' | 'clock'>;
 
 export interface StoredBrick {
   host: string;

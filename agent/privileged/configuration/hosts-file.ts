@@ -13,8 +13,8 @@ import {
   writeFileDurably,
 } from '../../../shared/runtime/files.ts';
 import type { FileStats, Filesystem } from '../../../shared/runtime/filesystem.ts';
+import { describeDifference } from './describe-difference.ts';
 import { type HostsTable, isAsDeclared, joinHosts, renderBlock, splitHosts } from './hosts-block.ts';
-import { describeDifference } from './hosts-difference.ts';
 import type { Part } from './part.ts';
 
 /** Blocklists with a million hosts have about this size. */

@@ -11,18 +11,15 @@ import { type PartKind, partKinds } from '../../../shared/model/part-kinds.ts';
 import type { SignedBundle } from '../../../shared/protocol/messages.ts';
 import { type LookValue, mostNames } from '../../../shared/protocol/privileged.ts';
 import { isNotice } from '../../../shared/protocol/signing.ts';
-import type { Clock } from '../../../shared/runtime/clock.ts';
 import { warnOfFailure } from '../../../shared/runtime/failures.ts';
-import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
-import type { Log } from '../../../shared/runtime/log.ts';
 import { createPeriodic } from '../../../shared/runtime/periodic.ts';
+import type { HostEdges } from '../host-edges.ts';
 import type { EpochStore } from '../orders/epoch-store.ts';
 import { createTurns } from '../orders/turns.ts';
 import { verifyBundle, whyNotTaken } from './admit-bundle.ts';
 import { openBundleStore, type TakenBundle } from './bundle-store.ts';
 import { createPartKeeper, type PartKeeper } from './keep-part.ts';
-import type { Wanted } from './part.ts';
-import type { Parts } from './parts.ts';
+import type { Part, Wanted } from './part.ts';
 
 /** The agent's looks find most manual edits earlier. */
 const keepEveryMs = 30_000;
@@ -31,15 +28,12 @@ const retryEveryMs = 5_000;
 /** The coordinator sends one at a time, and repeats it after some seconds. */
 const maxWaiting = 4;
 
-export interface KeeperEdges {
+export interface KeeperEdges extends Pick<HostEdges, 'filesystem' | 'stateDirectory' | 'clock' | 'log'> {
   server: ServerName;
   readPublicKey(signed: SignedBundle): Promise<string>;
   epochs: EpochStore;
-  filesystem: Filesystem;
-  stateDirectory: string;
-  parts: Parts;
-  clock: Clock;
-  log: Log;
+  /** They are written in the order of `partKinds`. */
+  parts: { readonly [K in PartKind]: Part<K> };
 }
 
 type Keepers = { readonly [K in PartKind]: PartKeeper<K> };
@@ -60,10 +54,9 @@ export interface ConfigurationKeeper {
 
 /** Creates the keeper for the state directory and starts its checks. */
 export async function startConfigurationKeeper(edges: KeeperEdges): Promise<ConfigurationKeeper> {
-  const { clock, log } = edges;
+  const { clock, log, parts } = edges;
   const store = await openBundleStore(edges.filesystem, edges.stateDirectory);
-  const { parts } = edges;
-  const keepers = createKeepers(parts, edges);
+  const keepers = createKeepers(edges);
   const turns = createTurns(maxWaiting);
   const periodic = createPeriodic({
     clock,
@@ -71,9 +64,9 @@ export async function startConfigurationKeeper(edges: KeeperEdges): Promise<Conf
     task: () => turns.take(keep),
     onError: warnOfFailure(log, 'cannot apply the configuration'),
   });
-  let isKeeping = false;
   /** Whether the last check found or restored each part. */
   let isAsWanted = false;
+  let isStopped = false;
 
   async function take(signed: SignedBundle): Promise<void> {
     const publicPem = await edges.readPublicKey(signed);
@@ -91,7 +84,7 @@ export async function startConfigurationKeeper(edges: KeeperEdges): Promise<Conf
       log.info({ generation: bundle.generation }, 'accepted a configuration');
     }
     await keep();
-    beginKeeping();
+    if (!isStopped) periodic.start();
     // The timer may still have the interval of the last configuration.
     if (!isAsWanted) periodic.trigger();
   }
@@ -127,15 +120,9 @@ export async function startConfigurationKeeper(edges: KeeperEdges): Promise<Conf
     return { state: { generation, hash: hashOfContent(content), parts }, names, slots: content.slots ?? [] };
   }
 
-  function beginKeeping(): void {
-    if (isKeeping) return;
-    isKeeping = true;
-    periodic.start();
-  }
-
   if (store.newest() !== null) {
     for (const kind of partKinds) await parts[kind].begin();
-    beginKeeping();
+    periodic.start();
   }
   return {
     async take(signed) {
@@ -147,6 +134,7 @@ export async function startConfigurationKeeper(edges: KeeperEdges): Promise<Conf
     look,
     slots: () => store.newest()?.bundle.content.slots ?? [],
     async stop() {
+      isStopped = true;
       await periodic.stop();
       await turns.idle();
       for (const kind of partKinds) await parts[kind].stop();
@@ -154,7 +142,7 @@ export async function startConfigurationKeeper(edges: KeeperEdges): Promise<Conf
   };
 }
 
-function createKeepers(parts: Parts, edges: { clock: Clock; log: Log }): Keepers {
+function createKeepers({ parts, ...edges }: KeeperEdges): Keepers {
   return {
     hosts: createPartKeeper(parts.hosts, edges),
     firewall: createPartKeeper(parts.firewall, edges),

@@ -3,9 +3,8 @@
 import type { PartRepair, PartState, StateOf } from '../../../shared/model/configuration-state.ts';
 import type { DriftPolicy } from '../../../shared/model/declared-cluster.ts';
 import type { PartKind } from '../../../shared/model/part-kinds.ts';
-import type { Clock } from '../../../shared/runtime/clock.ts';
 import { describeFailure } from '../../../shared/runtime/failures.ts';
-import type { Log } from '../../../shared/runtime/log.ts';
+import type { HostEdges } from '../host-edges.ts';
 import type { Part, Wanted } from './part.ts';
 
 /** How long a reverted edit stays in the report. */
@@ -20,7 +19,7 @@ export interface PartKeeper<K extends PartKind> {
 
 export function createPartKeeper<K extends PartKind>(
   part: Part<K>,
-  { clock, log }: { clock: Clock; log: Log },
+  { clock, log }: Pick<HostEdges, 'clock' | 'log'>,
 ): PartKeeper<K> {
   let problem: string | null = null;
   let repaired: PartRepair | null = null;

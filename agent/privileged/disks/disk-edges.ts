@@ -1,13 +1,11 @@
 // Connects the disk code to the machine: the kernel's device files, and the files that define mounts at boot. Tests use other directories,
 // and real or fake programs through runCommand.
 import { randomUUID } from 'node:crypto';
-import type { MountTable } from '../../../shared/lib/mount-table.ts';
 import type { DiskDeclaration } from '../../../shared/model/disk.ts';
 import { whyNoBrickPath } from '../../../shared/model/mount-rules.ts';
 import type { AbsolutePath } from '../../../shared/model/names.ts';
 import type { OfferedSlot } from '../../../shared/model/offered-slot.ts';
-import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
-import type { RunCommand } from '../../../shared/runtime/run-command.ts';
+import type { HostEdges } from '../host-edges.ts';
 import { type Devices, systemDevices } from './devices.ts';
 
 /** A disk declared in agent.toml or the signed bundle, both read by the privileged process. Only these disks may be formatted. */
@@ -15,19 +13,17 @@ export interface DeclaredDisk extends DiskDeclaration {
   mountPoint: AbsolutePath;
 }
 
-export interface DiskEdges {
+export interface DiskEdges
+  extends Pick<
+    HostEdges,
+    'runCommand' | 'filesystem' | 'readMounts' | 'procDirectory' | 'fstabPath' | 'unitDirectory'
+  > {
   /** Returns all disks that are currently declared. */
   declared(): readonly DeclaredDisk[];
-  runCommand: RunCommand;
-  filesystem: Filesystem;
   devices: Devices;
-  readMounts(): Promise<MountTable>;
   sysDirectory: string;
-  procDirectory: string;
   /** Directory with udev's data about each device. */
   udevDirectory: string;
-  fstabPath: string;
-  unitDirectory: string;
   byUuidDirectory: string;
   byIdDirectory: string;
   newUuid(): string;

@@ -2,9 +2,10 @@
 // the PID may belong to another process. With brick multiplexing one process serves many bricks but names only the first, so any glusterfsd
 // is accepted.
 import { join } from 'node:path';
-import { errorCodeOf, MortarError, systemCodeOf } from '../../../shared/lib/errors.ts';
-import { readTextFile } from '../../../shared/runtime/files.ts';
+import { MortarError, systemCodeOf } from '../../../shared/lib/errors.ts';
+import { readTextOrNull } from '../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
+import type { HostEdges } from '../host-edges.ts';
 
 /** The kernel limits a command line to 6 MiB, and the process may be any program. */
 const maxBytes = 8 * 1024 * 1024;
@@ -22,16 +23,19 @@ export interface BrickPlace {
 
 /** Returns the running process of `brick`, or null if there is none. Throws MortarError if that is unknown. */
 export async function findBrickProcess(
-  filesystem: Filesystem,
   brick: BrickPlace,
   isMultiplexed: boolean,
-  directories: { run: string; proc: string },
+  {
+    filesystem,
+    runDirectory,
+    procDirectory,
+  }: Pick<HostEdges, 'filesystem' | 'runDirectory' | 'procDirectory'>,
 ): Promise<BrickProcess | null> {
   const pidFile = `${brick.host}${brick.path.replaceAll('/', '-')}.pid`;
-  const text = await readOrEmpty(filesystem, join(directories.run, 'vols', brick.volume, pidFile));
+  const text = await readOrEmpty(filesystem, join(runDirectory, 'vols', brick.volume, pidFile));
   if (!/^[1-9][0-9]{0,9}\s*$/.test(text)) return null;
   const pid = Number(text);
-  const words = (await readOrEmpty(filesystem, join(directories.proc, `${pid}`, 'cmdline'))).split('\0');
+  const words = (await readOrEmpty(filesystem, join(procDirectory, `${pid}`, 'cmdline'))).split('\0');
   if (!(words[0] ?? '').endsWith('glusterfsd')) return null;
   if (!isMultiplexed && wordAfter(words, '--brick-name') !== brick.path) return null;
   const port = Number(wordAfter(words, '--brick-port') ?? Number.NaN);
@@ -46,13 +50,9 @@ function wordAfter(words: readonly string[], option: string): string | undefined
 /** Returns '' if the file does not exist or its process ended between two reads. Other errors are thrown. */
 async function readOrEmpty(filesystem: Filesystem, path: string): Promise<string> {
   try {
-    return await readTextFile(filesystem, path, { maxBytes });
+    return (await readTextOrNull(filesystem, path, maxBytes)) ?? '';
   } catch (error) {
-    if (errorCodeOf(error) === 'not-found' || hasEnded(error)) return '';
+    if (error instanceof MortarError && systemCodeOf(error.cause) === 'ESRCH') return '';
     throw error;
   }
-}
-
-function hasEnded(error: unknown): boolean {
-  return error instanceof MortarError && systemCodeOf(error.cause) === 'ESRCH';
 }

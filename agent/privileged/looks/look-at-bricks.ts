@@ -9,14 +9,11 @@ import { Brick, mostBricks } from '../../../shared/model/brick.ts';
 import type { BrickWalk } from '../../../shared/model/brick-walk.ts';
 import { Compile } from '../../../shared/model/compile.ts';
 import type { AbsolutePath, VolumeId, VolumeName } from '../../../shared/model/names.ts';
-import type { Clock } from '../../../shared/runtime/clock.ts';
 import { readTextOrNull } from '../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
-import type { OneAtATime } from '../../../shared/runtime/one-at-a-time.ts';
-import type { RunCommand } from '../../../shared/runtime/run-command.ts';
+import type { HostEdges } from '../host-edges.ts';
 import { readStore, type StoredBrick, type StoredVolume } from '../read-store.ts';
-import type { Comparer } from '../replication/comparer.ts';
-import { readReplicas } from '../replication/read-replicas.ts';
+import { type ReplicaEdges, readReplicas } from '../replication/read-replicas.ts';
 import { expectGlusterd } from './expect-glusterd.ts';
 import { findBrickProcess } from './find-brick-process.ts';
 import type { HealMarks } from './heal-marks.ts';
@@ -39,24 +36,15 @@ const rootGfid = '00000000-0000-0000-0000-000000000001';
 /** The global options are a few lines. */
 const maxOptionsBytes = 64 * 1024;
 
-export interface BrickEdges {
-  clock: Clock;
-  filesystem: Filesystem;
-  runCommand: RunCommand;
-  /** Runs all reads that may block a thread. */
-  oneAtATime: OneAtATime;
-  readMounts(): Promise<MountTable>;
-  storeDirectory: string;
-  runDirectory: string;
-  procDirectory: string;
+export interface BrickEdges
+  extends ReplicaEdges,
+    Pick<HostEdges, 'runCommand' | 'oneAtATime' | 'readMounts'> {
   /** Entries of the heal indices at earlier looks. */
   healMarks: HealMarks;
   /** Estimates the number of files on the brick at a path (`count-held.ts`). */
   countHeld(path: string): Promise<number[] | null>;
   /** The current result of the slow walk of a brick; null before it has started. */
   walkOf(brick: { volumeId: string; path: string }): BrickWalk | null;
-  /** Compares files with their geo-replicated copies. */
-  comparer: Omit<Comparer, 'stop'>;
 }
 
 const validBrick = Compile(Brick);
@@ -92,10 +80,9 @@ async function lookAtBrick(
 ): Promise<Brick> {
   const { isMultiplexed, mounts } = known;
   const { path } = brick;
-  const directories = { run: edges.runDirectory, proc: edges.procDirectory };
   const [process, attributes] = await Promise.all([
     answered(edges, `the process of ${path}`, () =>
-      findBrickProcess(edges.filesystem, { ...brick, volume: volume.name }, isMultiplexed, directories),
+      findBrickProcess({ ...brick, volume: volume.name }, isMultiplexed, edges),
     ),
     known.attributes ?? readBrickAttributes(path, edges.runCommand),
   ]);

@@ -3,16 +3,12 @@
 import { AssertionError } from '../../../shared/lib/assert.ts';
 import type { Brick } from '../../../shared/model/brick.ts';
 import { syncPath } from '../../../shared/runtime/files.ts';
-import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
-import type { OneAtATime } from '../../../shared/runtime/one-at-a-time.ts';
+import type { HostEdges } from '../host-edges.ts';
 
 /** A disk that is busy for longer is synced by the kernel, as are all disks. */
 const limitMs = 5_000;
 
-export interface SyncEdges {
-  readonly filesystem: Filesystem;
-  readonly oneAtATime: OneAtATime;
-}
+export type SyncEdges = Pick<HostEdges, 'filesystem' | 'oneAtATime'>;
 
 /** Returns a function that syncs the bricks that are new since its first call, and returns all of them. */
 export function createBrickSync({

@@ -5,6 +5,7 @@ import { errorCodeOf, systemCodeOf } from '../../../shared/lib/errors.ts';
 import { mountPointOf, mountUnitName } from '../../../shared/lib/mount-unit-name.ts';
 import { isThere, readTextFile, unlessMissing } from '../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
+import type { HostEdges } from '../host-edges.ts';
 import { isOwnUnit, volumeOfUnit } from './mount-unit-text.ts';
 
 /** Mortar's units have some hundred bytes. */
@@ -29,11 +30,7 @@ export type FoundUnit =
   | { readonly kind: 'foreign'; readonly path: string }
   | ({ readonly kind: 'own' } & OwnUnit);
 
-export interface UnitEdges {
-  filesystem: Filesystem;
-  /** /etc/systemd/system */
-  unitDirectory: string;
-}
+export type UnitEdges = Pick<HostEdges, 'filesystem' | 'unitDirectory'>;
 
 /** Returns the unit for a mount on `at`. Throws MortarError if it cannot be read. */
 export async function findUnit(at: string, edges: UnitEdges): Promise<FoundUnit> {

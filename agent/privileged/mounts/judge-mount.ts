@@ -4,11 +4,11 @@
 import type { Mount } from '../../../shared/lib/parse-mountinfo.ts';
 import type { BundleMount } from '../../../shared/model/bundle.ts';
 import type { MountState } from '../../../shared/model/configuration-state.ts';
-import { describeDifference } from '../configuration/hosts-difference.ts';
+import { describeDifference } from '../configuration/describe-difference.ts';
+import type { UnitState } from '../systemctl.ts';
 import type { FoundUnit } from './find-units.ts';
 import { isGlusterMount, volumeOfSource } from './gluster-source.ts';
 import { renderMountUnit } from './mount-unit-text.ts';
-import type { UnitState } from './systemctl.ts';
 
 export interface MountFacts {
   readonly unit: FoundUnit;

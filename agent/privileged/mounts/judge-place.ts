@@ -3,18 +3,14 @@
 import { dirname } from 'node:path';
 import { readTextOrNull, unlessMissing } from '../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
-import type { OneAtATime } from '../../../shared/runtime/one-at-a-time.ts';
+import type { HostEdges } from '../host-edges.ts';
 import { parseFstab } from '../parse-fstab.ts';
 
 const maxFstabBytes = 1024 * 1024;
 /** Listing a directory takes milliseconds on a healthy disk. */
 const placeLimitMs = 5_000;
 
-export interface PlaceEdges {
-  filesystem: Filesystem;
-  oneAtATime: OneAtATime;
-  fstabPath: string;
-}
+export type PlaceEdges = Pick<HostEdges, 'filesystem' | 'oneAtATime' | 'fstabPath'>;
 
 /** Returns one sentence about the line for `at` in fstab; null if there is none. */
 export async function whyInFstab(at: string, { filesystem, fstabPath }: PlaceEdges): Promise<string | null> {

@@ -1,11 +1,9 @@
 // Remounts Mortar's mounts that failed or no longer respond. The delay grows with each attempt, and a hanging client is only replaced a few
 // times per hour. Mounts of others are never touched.
 import type { GlusterMount } from '../../../shared/model/gluster-mount.ts';
-import type { Clock } from '../../../shared/runtime/clock.ts';
-import type { Log } from '../../../shared/runtime/log.ts';
+import type { HostEdges } from '../host-edges.ts';
 import { type Attempts, decideMending, noAttempts, type Trouble } from './decide-mending.ts';
 import type { SurveyedMount } from './survey-mounts.ts';
-import type { Systemctl } from './systemctl.ts';
 import type { WatchedMount } from './watch-mounts.ts';
 
 /** How long a repair stays in the report. */
@@ -20,7 +18,7 @@ export interface Mender {
   forget(): void;
 }
 
-export function createMender(edges: { clock: Clock; log: Log; systemctl: Systemctl }): Mender {
+export function createMender(edges: Pick<HostEdges, 'clock' | 'log' | 'systemctl'>): Mender {
   const { clock, log, systemctl } = edges;
   let attempts = new Map<string, Attempts>();
   const mended = new Map<string, NonNullable<GlusterMount['mended']>>();

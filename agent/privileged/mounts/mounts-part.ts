@@ -8,11 +8,10 @@ import {
   mostLineChars,
 } from '../../../shared/model/configuration-state.ts';
 import type { GlusterMount } from '../../../shared/model/gluster-mount.ts';
-import type { Clock } from '../../../shared/runtime/clock.ts';
 import { describeFailure, warnOfFailure } from '../../../shared/runtime/failures.ts';
-import type { Log } from '../../../shared/runtime/log.ts';
 import { createPeriodic } from '../../../shared/runtime/periodic.ts';
 import type { Part, PartLook } from '../configuration/part.ts';
+import type { HostEdges } from '../host-edges.ts';
 import { createTurns } from '../orders/turns.ts';
 import { delayBefore } from './decide-mending.ts';
 import { findOwnUnits } from './find-units.ts';
@@ -26,10 +25,8 @@ const mendEveryMs = 5_000;
 /** The keeper's write, a repair, and requests in the meantime. */
 const maxWaiting = 4;
 
-export interface MountsEdges extends WriteEdges {
+export interface MountsEdges extends WriteEdges, Pick<HostEdges, 'clock' | 'log'> {
   watch: MountWatch;
-  clock: Clock;
-  log: Log;
 }
 
 export interface MountsPart extends Part<'mounts'> {

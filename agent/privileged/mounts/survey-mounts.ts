@@ -3,16 +3,13 @@ import type { MountTable } from '../../../shared/lib/mount-table.ts';
 import type { Mount } from '../../../shared/lib/parse-mountinfo.ts';
 import type { BundleMount } from '../../../shared/model/bundle.ts';
 import { describeFailure } from '../../../shared/runtime/failures.ts';
+import type { HostEdges } from '../host-edges.ts';
 import { type FoundUnit, findOwnUnits, findUnit, type OwnUnit, type UnitEdges } from './find-units.ts';
 import { isGlusterMount, volumeOfSource } from './gluster-source.ts';
 import { type Judgement, judgeMount, type MountFacts } from './judge-mount.ts';
 import { type PlaceEdges, whyInFstab, whyNoPlace } from './judge-place.ts';
-import type { Systemctl } from './systemctl.ts';
 
-export interface SurveyEdges extends UnitEdges, PlaceEdges {
-  readMounts(): Promise<MountTable>;
-  systemctl: Systemctl;
-}
+export type SurveyEdges = UnitEdges & PlaceEdges & Pick<HostEdges, 'readMounts' | 'systemctl'>;
 
 export interface SurveyedMount {
   readonly mount: BundleMount;

@@ -2,11 +2,11 @@
 // at a time, with a limit on hanging processes. Calls in quick succession share a result.
 import { AssertionError } from '../../../shared/lib/assert.ts';
 import { describeError } from '../../../shared/lib/errors.ts';
-import { isReadOnly, type MountTable } from '../../../shared/lib/mount-table.ts';
+import { isReadOnly } from '../../../shared/lib/mount-table.ts';
 import type { Mount } from '../../../shared/lib/parse-mountinfo.ts';
 import { type GlusterMount, mostGlusterMounts } from '../../../shared/model/gluster-mount.ts';
-import type { Clock } from '../../../shared/runtime/clock.ts';
 import { createOneAtATime } from '../../../shared/runtime/one-at-a-time.ts';
+import type { HostEdges } from '../host-edges.ts';
 import { isGlusterMount, volumeOfSource } from './gluster-source.ts';
 import type { ProbeMount } from './probe-mount.ts';
 
@@ -21,9 +21,7 @@ const mostHanging = 32;
 
 export type WatchedMount = Omit<GlusterMount, 'isOwn' | 'mended'>;
 
-export interface WatchEdges {
-  clock: Clock;
-  readMounts(): Promise<MountTable>;
+export interface WatchEdges extends Pick<HostEdges, 'clock' | 'readMounts'> {
   probeMount: ProbeMount;
 }
 

@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { mountUnitName } from '../../../shared/lib/mount-unit-name.ts';
 import { writeFileDurably } from '../../../shared/runtime/files.ts';
-import type { RunCommand } from '../../../shared/runtime/run-command.ts';
+import type { HostEdges } from '../host-edges.ts';
 import { volumeOfSource } from './gluster-source.ts';
 import { renderMountUnit } from './mount-unit-text.ts';
 import type { LeavingMount, SurveyEdges, SurveyedMount } from './survey-mounts.ts';
@@ -11,9 +11,7 @@ import type { LeavingMount, SurveyEdges, SurveyedMount } from './survey-mounts.t
 /** The kernel responds at once, except for a filesystem that is being written to. */
 const unmountLimits = { timeoutMs: 15_000, maxOutputBytes: 64 * 1024 };
 
-export interface WriteEdges extends SurveyEdges {
-  runCommand: RunCommand;
-}
+export type WriteEdges = SurveyEdges & Pick<HostEdges, 'runCommand'>;
 
 /** Writes and enables the unit and starts mounting, as far as `surveyed` lacks it. Returns null on success, else the reason. */
 export async function writeMount(

@@ -1,5 +1,5 @@
 // Keeps keepalived running with its current file, which gives the common address to one of the gateways.
-import type { Systemctl } from '../mounts/systemctl.ts';
+import type { Systemctl } from '../systemctl.ts';
 
 const unit = 'keepalived.service';
 

@@ -3,9 +3,8 @@
 import { mostMissingExports, type NfsState } from '../../../shared/model/configuration-state.ts';
 import type { NfsExport } from '../../../shared/model/nfs-content.ts';
 import { pathOfShare } from '../../../shared/model/share.ts';
-import type { Clock } from '../../../shared/runtime/clock.ts';
+import type { HostEdges } from '../host-edges.ts';
 import { delayBefore } from '../mounts/decide-mending.ts';
-import type { Systemctl } from '../mounts/systemctl.ts';
 import type { ExportManager } from './export-manager.ts';
 import { isOwnExport, pathOfExport, renderExport } from './ganesha-config.ts';
 
@@ -18,10 +17,8 @@ const closeAttempts = 6;
 /** An export whose volume does not respond takes three seconds, and other parts of the configuration wait. The next check goes on. */
 const longestMs = 10_000;
 
-export interface ExportEdges {
+export interface ExportEdges extends Pick<HostEdges, 'systemctl' | 'clock'> {
   manager: ExportManager;
-  systemctl: Systemctl;
-  clock: Clock;
 }
 
 export interface ExportKeeper {

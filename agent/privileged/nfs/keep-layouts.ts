@@ -2,13 +2,9 @@
 // while a subvolume is down, as when all servers start together, it keeps that layout even after the subvolume is back, and clients get I/O
 // errors for a part of all names. Only the log of its GlusterFS client shows this.
 import type { NfsExport } from '../../../shared/model/nfs-content.ts';
-import type { Clock } from '../../../shared/runtime/clock.ts';
 import { unlessMissing } from '../../../shared/runtime/files.ts';
-import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
-import type { Log } from '../../../shared/runtime/log.ts';
-import type { RunCommand } from '../../../shared/runtime/run-command.ts';
+import type { HostEdges } from '../host-edges.ts';
 import { calmMs, delayBefore } from '../mounts/decide-mending.ts';
-import type { Systemctl } from '../mounts/systemctl.ts';
 import { ganeshaUnit } from './keep-exports.ts';
 
 const clientLogPath = '/var/log/ganesha/ganesha-gfapi.log';
@@ -19,13 +15,7 @@ const limits = { timeoutMs: 5_000, maxOutputBytes: 2 * tailBytes };
 const event =
   /^\[(\S+ \S+) \+0000\] . \[MSGID: \d+\] \[\S+\] \d+-(\S+)-(?:(dht: .*\{subvol-down=)|client-\d+: Connected)/gm;
 
-export interface LayoutEdges {
-  filesystem: Filesystem;
-  runCommand: RunCommand;
-  systemctl: Systemctl;
-  clock: Clock;
-  log: Log;
-}
+export type LayoutEdges = Pick<HostEdges, 'filesystem' | 'runCommand' | 'systemctl' | 'clock' | 'log'>;
 
 export interface LayoutKeeper {
   /** Restarts the service if a brick of `exports` has returned since it missed a subvolume. Before that, a restart would not help. */

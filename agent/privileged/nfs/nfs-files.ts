@@ -3,7 +3,7 @@ import { systemCodeOf } from '../../../shared/lib/errors.ts';
 import type { NfsContent } from '../../../shared/model/nfs-content.ts';
 import { isThere, readFileBytes, unlessMissing } from '../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
-import { describeDifference } from '../configuration/hosts-difference.ts';
+import { describeDifference } from '../configuration/describe-difference.ts';
 import { excludeExports, exportsPath, hidesPaths, includeExports, renderExports } from './ganesha-config.ts';
 import { isOwnKeepalived } from './keepalived-config.ts';
 

@@ -2,14 +2,10 @@
 // every few seconds. On a server that is no gateway, the files are looked for once, and nothing else is done.
 import { describeError, MortarError } from '../../../shared/lib/errors.ts';
 import type { NfsContent } from '../../../shared/model/nfs-content.ts';
-import type { Clock } from '../../../shared/runtime/clock.ts';
 import { warnOfFailure } from '../../../shared/runtime/failures.ts';
-import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
-import type { Log } from '../../../shared/runtime/log.ts';
 import { createPeriodic } from '../../../shared/runtime/periodic.ts';
-import type { RunCommand } from '../../../shared/runtime/run-command.ts';
 import type { Part, PartLook, Wanted } from '../configuration/part.ts';
-import type { Systemctl } from '../mounts/systemctl.ts';
+import type { HostEdges } from '../host-edges.ts';
 import { createTurns } from '../orders/turns.ts';
 import { createExportManager } from './export-manager.ts';
 import { createAddressKeeper } from './keep-address.ts';
@@ -32,13 +28,7 @@ const checkEveryMs = 5_000;
 /** The keeper's write, and a check. */
 const maxWaiting = 4;
 
-export interface NfsEdges {
-  filesystem: Filesystem;
-  runCommand: RunCommand;
-  systemctl: Systemctl;
-  clock: Clock;
-  log: Log;
-}
+export type NfsEdges = Pick<HostEdges, 'filesystem' | 'runCommand' | 'systemctl' | 'clock' | 'log'>;
 
 export interface NfsPart extends Part<'nfs'> {
   /** Compares the exports of the running service with the files once; runs every few seconds. */

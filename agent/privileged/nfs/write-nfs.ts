@@ -2,17 +2,14 @@
 // with the exports is written first and removed last. If this is interrupted, the files still differ, and it is repeated.
 import { basename, dirname } from 'node:path';
 import { sweepUnfinished, writeFileDurably } from '../../../shared/runtime/files.ts';
-import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
-import type { Systemctl } from '../mounts/systemctl.ts';
+import type { HostEdges } from '../host-edges.ts';
 import type { ExportManager } from './export-manager.ts';
 import { exportsPath, isOwnExport, unreadMark } from './ganesha-config.ts';
 import type { AddressKeeper } from './keep-address.ts';
 import { ganeshaUnit } from './keep-exports.ts';
 import { ganeshaPath, keepalivedPath, type NfsFiles, readLatin1 } from './nfs-files.ts';
 
-export interface WriteEdges {
-  filesystem: Filesystem;
-  systemctl: Systemctl;
+export interface WriteEdges extends Pick<HostEdges, 'filesystem' | 'systemctl'> {
   manager: ExportManager;
   address: AddressKeeper;
 }

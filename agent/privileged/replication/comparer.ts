@@ -2,10 +2,10 @@
 // active worker, so other servers do nothing.
 import { hourMs, minuteMs } from '../../../shared/lib/time.ts';
 import { type ReplicaCheck, targetSpec } from '../../../shared/model/replication.ts';
-import type { Clock } from '../../../shared/runtime/clock.ts';
 import { describeFailure } from '../../../shared/runtime/failures.ts';
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';
 import type { Session } from '../gluster/parse-sessions.ts';
+import type { HostEdges } from '../host-edges.ts';
 import { type CopiedBrick, compareFiles } from './compare-files.ts';
 
 /** A comparison mounts two volumes, which takes some seconds. */
@@ -37,7 +37,7 @@ interface Known {
   readonly nextAt: number;
 }
 
-export function createComparer(edges: { clock: Clock; runCommand: RunCommand }): Comparer {
+export function createComparer(edges: Pick<HostEdges, 'clock' | 'runCommand'>): Comparer {
   const { clock } = edges;
   const known = new Map<string, Known>();
   /** Until when the interrupted workers had copied. */

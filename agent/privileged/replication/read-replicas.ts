@@ -9,6 +9,7 @@ import { findFirstChange, readWorker, type WorkerEdges } from './read-worker.ts'
 
 export interface ReplicaEdges extends WorkerEdges {
   clock: Clock;
+  /** Compares files with their geo-replicated copies. */
   comparer: Omit<Comparer, 'stop'>;
 }
 

@@ -6,18 +6,13 @@ import type { WorkerState } from '../../../shared/model/replication.ts';
 import { readTextOrNull, unlessMissing } from '../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
 import type { Session } from '../gluster/parse-sessions.ts';
+import type { HostEdges } from '../host-edges.ts';
 
 const maxBytes = 64 * 1024;
 /** A session that has not copied anything for longer is found by its state. */
 const mostDays = 31;
 
-export interface WorkerEdges {
-  filesystem: Filesystem;
-  /** Directories of glusterd's store and of its pid files. */
-  storeDirectory: string;
-  runDirectory: string;
-  procDirectory: string;
-}
+export type WorkerEdges = Pick<HostEdges, 'filesystem' | 'storeDirectory' | 'runDirectory' | 'procDirectory'>;
 
 export interface Worker {
   readonly state: WorkerState;

@@ -3,14 +3,11 @@
 import { describeError, MortarError } from '../../../shared/lib/errors.ts';
 import { mostMissingExports, type PartFacts } from '../../../shared/model/configuration-state.ts';
 import type { S3Content } from '../../../shared/model/s3-content.ts';
-import type { Clock } from '../../../shared/runtime/clock.ts';
 import { warnOfFailure } from '../../../shared/runtime/failures.ts';
 import { isThere, readTextOrNull, writeFileDurably } from '../../../shared/runtime/files.ts';
-import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
-import type { Log } from '../../../shared/runtime/log.ts';
 import { createPeriodic } from '../../../shared/runtime/periodic.ts';
 import type { Part, PartLook, Wanted } from '../configuration/part.ts';
-import type { Systemctl } from '../mounts/systemctl.ts';
+import type { HostEdges } from '../host-edges.ts';
 import {
   certificatePath,
   renderSettings,
@@ -27,12 +24,7 @@ const checkEveryMs = 5_000;
 /** Python needs some seconds to start on a busy server. */
 const patientChecks = 6;
 
-export interface S3Edges {
-  filesystem: Filesystem;
-  systemctl: Systemctl;
-  clock: Clock;
-  log: Log;
-}
+export type S3Edges = Pick<HostEdges, 'filesystem' | 'systemctl' | 'clock' | 'log'>;
 
 export interface S3Part extends Part<'s3'> {
   /** Starts the service if it is not running; runs every few seconds. */

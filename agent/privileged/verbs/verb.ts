@@ -1,22 +1,14 @@
 // A verb implements one kind of step with a check and an action. The check runs before and after the action, so an interrupted verb can
 // simply run again.
-import type { MountTable } from '../../../shared/lib/mount-table.ts';
 import type { StepKind, StepOf } from '../../../shared/model/step.ts';
-import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
-import type { RunCommand } from '../../../shared/runtime/run-command.ts';
 import type { DiskEdges } from '../disks/disk-edges.ts';
 import type { GlusterCli } from '../gluster-cli.ts';
+import type { HostEdges } from '../host-edges.ts';
 
 /** The verbs' access to the machine; main.ts creates the real edges. */
-export interface StepEdges {
+export interface StepEdges
+  extends Pick<HostEdges, 'readMounts' | 'filesystem' | 'storeDirectory' | 'runCommand'> {
   gluster: GlusterCli;
-  /** The mounts of this process, which are those of the machine because the unit has no mount namespace. */
-  readMounts(): Promise<MountTable>;
-  filesystem: Filesystem;
-  /** Directory of glusterd's store. */
-  storeDirectory: string;
-  /** Runs the filesystem programs. */
-  runCommand: RunCommand;
   /** The disks that may be formatted, and access to the machine's disks. */
   disks: DiskEdges;
 }

@@ -5,11 +5,9 @@ import { AssertionError } from '../../../shared/lib/assert.ts';
 import { describeError, MortarError } from '../../../shared/lib/errors.ts';
 import type { BrickWalk } from '../../../shared/model/brick-walk.ts';
 import type { BrickWalkConfig } from '../../../shared/protocol/agent-config.ts';
-import type { Clock, Timer } from '../../../shared/runtime/clock.ts';
-import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
-import type { Log } from '../../../shared/runtime/log.ts';
-import type { OneAtATime } from '../../../shared/runtime/one-at-a-time.ts';
+import type { Timer } from '../../../shared/runtime/clock.ts';
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';
+import type { HostEdges } from '../host-edges.ts';
 import { readBrickAttributes } from '../looks/read-brick-attributes.ts';
 import { readStore } from '../read-store.ts';
 import { lookAtEntries, mostEntries } from './look-at-entries.ts';
@@ -29,17 +27,12 @@ const thereMs = 30_000;
 /** Pause after an error of a brick. */
 const retryMs = 600_000;
 
-export interface WalkerEdges {
+export interface WalkerEdges
+  extends Pick<
+    HostEdges,
+    'clock' | 'log' | 'filesystem' | 'runCommand' | 'oneAtATime' | 'storeDirectory' | 'stateDirectory'
+  > {
   config: BrickWalkConfig;
-  clock: Clock;
-  log: Log;
-  filesystem: Filesystem;
-  runCommand: RunCommand;
-  oneAtATime: OneAtATime;
-  /** Directory of glusterd's store. */
-  storeDirectory: string;
-  /** State directory of this process. */
-  stateDirectory: string;
 }
 
 export interface Walker {

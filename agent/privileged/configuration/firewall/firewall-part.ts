@@ -5,13 +5,11 @@ import { describeError, errorCodeOf, MortarError } from '../../../../shared/lib/
 import { sha256Hex } from '../../../../shared/lib/hash.ts';
 import type { BundleContent } from '../../../../shared/model/bundle.ts';
 import type { FirewallState, PartFacts } from '../../../../shared/model/configuration-state.ts';
-import type { Clock, Timer } from '../../../../shared/runtime/clock.ts';
+import type { Timer } from '../../../../shared/runtime/clock.ts';
 import { readTextOrNull } from '../../../../shared/runtime/files.ts';
-import type { Filesystem } from '../../../../shared/runtime/filesystem.ts';
-import type { Log } from '../../../../shared/runtime/log.ts';
-import type { RunCommand } from '../../../../shared/runtime/run-command.ts';
+import type { HostEdges } from '../../host-edges.ts';
 import { createTurns } from '../../orders/turns.ts';
-import { describeDifference } from '../hosts-difference.ts';
+import { describeDifference } from '../describe-difference.ts';
 import type { Part, PartLook } from '../part.ts';
 import { renderRules, rulesOf, tableName } from './firewall-rules.ts';
 import { createFirewallStore, type FirewallRecord, nothingKept } from './firewall-store.ts';
@@ -26,15 +24,10 @@ const againMs = 5_000;
 const maxWaiting = 8;
 const maxVolfileBytes = 64 * 1024;
 
-export interface FirewallEdges {
-  filesystem: Filesystem;
-  /** Only this process uses it. */
-  stateDirectory: string;
-  runCommand: RunCommand;
+export interface FirewallEdges
+  extends Pick<HostEdges, 'filesystem' | 'stateDirectory' | 'runCommand' | 'clock' | 'log'> {
   /** /etc/glusterfs/glusterd.vol */
   glusterdVolfile: string;
-  clock: Clock;
-  log: Log;
 }
 
 export interface FirewallPart extends Part<'firewall'> {

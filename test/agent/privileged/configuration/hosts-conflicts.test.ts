@@ -1,7 +1,7 @@
 // Lines outside of the block that would give a declared name another address, and the difference that people are shown.
 import { expect, test } from 'vitest';
+import { describeDifference } from '../../../../agent/privileged/configuration/describe-difference.ts';
 import { splitHosts } from '../../../../agent/privileged/configuration/hosts-block.ts';
-import { describeDifference } from '../../../../agent/privileged/configuration/hosts-difference.ts';
 import { findConflicts } from '../../../../agent/privileged/configuration/hosts-file.ts';
 import { entries, two } from './make-bundle.ts';
 

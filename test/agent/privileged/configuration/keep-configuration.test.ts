@@ -3,12 +3,13 @@ import { chmod, mkdir, mkdtemp, readdir, readFile, rm, stat, symlink, writeFile 
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { createFirewallPart } from '../../../../agent/privileged/configuration/firewall/firewall-part.ts';
 import { renderBlock } from '../../../../agent/privileged/configuration/hosts-block.ts';
+import { createHostsFile } from '../../../../agent/privileged/configuration/hosts-file.ts';
 import {
   type ConfigurationKeeper,
   startConfigurationKeeper,
 } from '../../../../agent/privileged/configuration/keep-configuration.ts';
-import { createParts } from '../../../../agent/privileged/configuration/parts.ts';
 import { openEpochStore } from '../../../../agent/privileged/orders/epoch-store.ts';
 import { type Bundle, hashOfContent } from '../../../../shared/model/bundle.ts';
 import type { AbsolutePath } from '../../../../shared/model/names.ts';
@@ -44,11 +45,14 @@ afterEach(async () => {
 /** A new process, after the one before has ended. */
 async function start(): Promise<ConfigurationKeeper> {
   await Promise.all(keepers.splice(0).map((keeper) => keeper.stop()));
-  const parts = createParts({
-    ...{ filesystem: systemFilesystem, stateDirectory: directory, hostsPath: hosts, clock, log },
-    ...{ runCommand: nft.runCommand, glusterdVolfile: join(directory, 'glusterd.vol') },
+  const parts = {
+    hosts: createHostsFile(systemFilesystem, hosts),
+    firewall: createFirewallPart({
+      ...{ filesystem: systemFilesystem, stateDirectory: directory, clock, log },
+      ...{ runCommand: nft.runCommand, glusterdVolfile: join(directory, 'glusterd.vol') },
+    }),
     ...idleParts,
-  });
+  };
   confirm = parts.firewall.confirm;
   const keeper = await startConfigurationKeeper({
     server: self,

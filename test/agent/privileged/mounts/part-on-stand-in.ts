@@ -1,8 +1,8 @@
 // The mounts of a machine on a systemd that is stood in for, with a clock that is moved by hand.
 import { createMountsPart, type MountsPart } from '../../../../agent/privileged/mounts/mounts-part.ts';
 import type { ProbeAnswer } from '../../../../agent/privileged/mounts/probe-mount.ts';
-import { createSystemctl } from '../../../../agent/privileged/mounts/systemctl.ts';
 import { createMountWatch } from '../../../../agent/privileged/mounts/watch-mounts.ts';
+import { createSystemctl } from '../../../../agent/privileged/systemctl.ts';
 import type { BundleMount } from '../../../../shared/model/bundle.ts';
 import { type Filesystem, systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { createOneAtATime } from '../../../../shared/runtime/one-at-a-time.ts';

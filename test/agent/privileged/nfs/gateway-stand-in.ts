@@ -3,8 +3,8 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
-import { createSystemctl } from '../../../../agent/privileged/mounts/systemctl.ts';
 import { createNfsPart, type NfsPart } from '../../../../agent/privileged/nfs/nfs-part.ts';
+import { createSystemctl } from '../../../../agent/privileged/systemctl.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
 import type { NfsContent, NfsExport } from '../../../../shared/model/nfs-content.ts';
 import type { ShareName } from '../../../../shared/model/share.ts';

@@ -1,7 +1,7 @@
 // When NFS-Ganesha is restarted because it looked up directories while a subvolume was down. The lines are those of GlusterFS 11.1.
 import { expect, test } from 'vitest';
-import { createSystemctl } from '../../../../agent/privileged/mounts/systemctl.ts';
 import { createLayoutKeeper } from '../../../../agent/privileged/nfs/keep-layouts.ts';
+import { createSystemctl } from '../../../../agent/privileged/systemctl.ts';
 import { type FileStats, systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import type { RunCommand } from '../../../../shared/runtime/run-command.ts';
 import { recordLog } from '../../../support/log-recorder.ts';

@@ -1,6 +1,6 @@
-// The systemctl commands that Mortar uses for its mounts. PID 1 must do the mounting, because a mount created in a unit's sandbox is not
+// The systemctl commands for mounts and gateways. PID 1 must do the mounting, because a mount created in a unit's sandbox is not
 // visible outside. No command here waits for a mount; the state is checked later.
-import type { RunCommand } from '../../../shared/runtime/run-command.ts';
+import type { RunCommand } from '../../shared/runtime/run-command.ts';
 
 /** PID 1 responds in milliseconds; a reload on a slow machine takes seconds. */
 const limits = { timeoutMs: 15_000, maxOutputBytes: 64 * 1024 };

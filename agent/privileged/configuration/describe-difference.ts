@@ -1,4 +1,4 @@
-// Describes the difference between the expected and the actual block for operators. PURE.
+// Describes the difference between the expected and the actual text for operators. PURE.
 import { mostDifferenceLines, mostLineChars } from '../../../shared/model/configuration-state.ts';
 
 /** Returns `- ` lines of `wanted` that are missing from `found`, and `+ ` lines that are only in `found`; empty if the texts are equal. */
