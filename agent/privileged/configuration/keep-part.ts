@@ -9,6 +9,7 @@ import type { Part, Wanted } from './part.ts';
 
 /** How long a reverted edit stays in the report. */
 const toldMs = 3_600_000;
+const maxProblemChars = 2048;
 
 export interface PartKeeper<K extends PartKind> {
   /** Checks the part once and fixes it if needed. Returns whether the wanted content is present, including tolerated edits. */
@@ -32,11 +33,12 @@ export function createPartKeeper<K extends PartKind>(
       ...more,
       ...found.facts,
     });
-    if (found.kind === 'refused') return state('refused', { problem: shortened(found.sentence) });
+    if (found.kind === 'refused')
+      return state('refused', { problem: found.sentence.slice(0, maxProblemChars) });
     if (found.kind === 'as-wanted') return state('applied');
     if (found.kind === 'pending') return state('pending');
     const { difference } = found;
-    if (problem !== null) return state('refused', { problem: shortened(problem), difference });
+    if (problem !== null) return state('refused', { problem: problem.slice(0, maxProblemChars), difference });
     return state(wasApplied ? 'drifted' : 'pending', { difference });
   }
 
@@ -59,8 +61,4 @@ export function createPartKeeper<K extends PartKind>(
     // For a generic K, the compiler cannot see that the facts are those of the part's own state.
     look: (wanted, wasApplied) => stateOf(wanted, wasApplied) as Promise<unknown> as Promise<StateOf<K>>,
   };
-}
-
-function shortened(sentence: string): string {
-  return sentence.slice(0, 2048);
 }

@@ -1,5 +1,6 @@
 // The interface of a part of the configuration: it compares the machine with the bundle, and writes the difference. The keeper handles
 // manual edits, in the same way for all parts.
+import { describeError, MortarError } from '../../../shared/lib/errors.ts';
 import type { BundleContent } from '../../../shared/model/bundle.ts';
 import type { PartFacts } from '../../../shared/model/configuration-state.ts';
 import type { PartKind } from '../../../shared/model/part-kinds.ts';
@@ -35,4 +36,10 @@ export interface Part<K extends PartKind> {
   write(wanted: Wanted<K>): Promise<string | null>;
   /** Starts no more work; resolves when nothing is in progress. */
   stop(): Promise<void>;
+}
+
+/** Returns an operating error of a look as its result. Other errors are thrown again. */
+export function refusedBy<F>(error: unknown, facts: F): { kind: 'refused'; sentence: string; facts: F } {
+  if (!(error instanceof MortarError)) throw error;
+  return { kind: 'refused', sentence: describeError(error), facts };
 }

@@ -1,6 +1,5 @@
 // The volume mounts as a part of the configuration. The keeper writes and enables the units. In addition, the mounts are probed every few
 // seconds and repaired.
-import { describeError, MortarError } from '../../../shared/lib/errors.ts';
 import type { BundleMount } from '../../../shared/model/bundle.ts';
 import {
   type MountsState,
@@ -10,7 +9,7 @@ import {
 import type { GlusterMount } from '../../../shared/model/gluster-mount.ts';
 import { describeFailure, warnOfFailure } from '../../../shared/runtime/failures.ts';
 import { createPeriodic } from '../../../shared/runtime/periodic.ts';
-import type { Part, PartLook } from '../configuration/part.ts';
+import { type Part, type PartLook, refusedBy, type Wanted } from '../configuration/part.ts';
 import type { HostEdges } from '../host-edges.ts';
 import { createTurns } from '../orders/turns.ts';
 import { delayBefore } from './decide-mending.ts';
@@ -35,8 +34,6 @@ export interface MountsPart extends Part<'mounts'> {
   /** Probes and repairs the mounts once; runs every few seconds. */
   tend(): Promise<void>;
 }
-
-type Wanted = Parameters<Part<'mounts'>['look']>[0];
 
 export function createMountsPart(edges: MountsEdges): MountsPart {
   const { clock, log, systemctl, watch } = edges;
@@ -64,7 +61,7 @@ export function createMountsPart(edges: MountsEdges): MountsPart {
     await mender.mend(declared, watched);
   }
 
-  function note({ content, generation }: Wanted): readonly BundleMount[] {
+  function note({ content, generation }: Wanted<'mounts'>): readonly BundleMount[] {
     const mounts = content ?? [];
     if (wantedNow !== null && wantedNow.generation !== generation) {
       mender.forget();
@@ -74,7 +71,7 @@ export function createMountsPart(edges: MountsEdges): MountsPart {
     return mounts;
   }
 
-  async function write(wanted: Wanted): Promise<string | null> {
+  async function write(wanted: Wanted<'mounts'>): Promise<string | null> {
     const { declared, leaving } = await surveyMounts(note(wanted), edges);
     // An error is the problem of one mount, so the others are still processed.
     const problems: (string | null)[] = [];
@@ -114,7 +111,7 @@ export function createMountsPart(edges: MountsEdges): MountsPart {
       ...declared.flatMap(({ judgement }) => judgement.difference),
       ...leaving
         .filter(({ unit }) => !waiting(unit.name))
-        .flatMap(({ unit }) => [`+ ${unit.volume ?? unit.name} on ${unit.at}`]),
+        .map(({ unit }) => `+ ${unit.volume ?? unit.name} on ${unit.at}`),
     ];
     if (difference.length > 0) return { kind: 'differs', difference: shortened(difference), facts };
     const problems = facts.mounts.flatMap(({ state, reason }) =>
@@ -131,18 +128,10 @@ export function createMountsPart(edges: MountsEdges): MountsPart {
       await systemctl.run('daemon-reload');
       periodic.start();
     },
-    async look(wanted) {
-      try {
-        return judge(await surveyMounts(note(wanted), edges));
-      } catch (error) {
-        if (!(error instanceof MortarError)) throw error;
-        return { kind: 'refused', sentence: describeError(error), facts: { mounts: [] } };
-      }
-    },
-    async write(wanted) {
-      const turn = turns.take(() => write(wanted));
-      return turn ?? 'another change of the mounts on this host is in progress';
-    },
+    look: (wanted) =>
+      surveyMounts(note(wanted), edges).then(judge, (error) => refusedBy(error, { mounts: [] })),
+    write: async (wanted) =>
+      turns.take(() => write(wanted)) ?? 'another change of the mounts on this host is in progress',
     async watched() {
       const watched = await watch.look();
       // The repairs use the same probes, each of which costs a process.

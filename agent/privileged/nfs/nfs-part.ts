@@ -1,10 +1,9 @@
 // The NFS exports as a part of the configuration. The keeper compares and writes the files. In addition, the running services are checked
 // every few seconds. On a server that is no gateway, the files are looked for once, and nothing else is done.
-import { describeError, MortarError } from '../../../shared/lib/errors.ts';
 import type { NfsContent } from '../../../shared/model/nfs-content.ts';
 import { warnOfFailure } from '../../../shared/runtime/failures.ts';
 import { createPeriodic } from '../../../shared/runtime/periodic.ts';
-import type { Part, PartLook, Wanted } from '../configuration/part.ts';
+import { type Part, type PartLook, refusedBy, type Wanted } from '../configuration/part.ts';
 import type { HostEdges } from '../host-edges.ts';
 import { createTurns } from '../orders/turns.ts';
 import { createExportManager } from './export-manager.ts';
@@ -121,17 +120,10 @@ export function createNfsPart(edges: NfsEdges): NfsPart {
     begin: async () => undefined,
     async look(wanted) {
       if (wanted.content === undefined && isAbsent) return { kind: 'as-wanted', facts: { missing: [] } };
-      try {
-        return await compare(wanted);
-      } catch (error) {
-        if (!(error instanceof MortarError)) throw error;
-        return { kind: 'refused', sentence: describeError(error), facts: { missing: [] } };
-      }
+      return compare(wanted).catch((error) => refusedBy(error, { missing: [] }));
     },
-    async write(wanted) {
-      const turn = turns.take(() => write(wanted));
-      return turn ?? 'another change of the NFS exports is in progress';
-    },
+    write: async (wanted) =>
+      turns.take(() => write(wanted)) ?? 'another change of the NFS exports is in progress',
     check,
     async stop() {
       await periodic.stop();

@@ -1,12 +1,11 @@
 // The S3 gateway as a part of the configuration. This process only writes one file with the shares and their keys, which the service reads
 // again after each change, and keeps the service running. On a server that is no gateway, the file is looked for once.
-import { describeError, MortarError } from '../../../shared/lib/errors.ts';
 import { mostMissingExports, type PartFacts } from '../../../shared/model/configuration-state.ts';
 import type { S3Content } from '../../../shared/model/s3-content.ts';
 import { warnOfFailure } from '../../../shared/runtime/failures.ts';
 import { isThere, readTextOrNull, writeFileDurably } from '../../../shared/runtime/files.ts';
 import { createPeriodic } from '../../../shared/runtime/periodic.ts';
-import type { Part, PartLook, Wanted } from '../configuration/part.ts';
+import { type Part, type PartLook, refusedBy, type Wanted } from '../configuration/part.ts';
 import type { HostEdges } from '../host-edges.ts';
 import {
   certificatePath,
@@ -114,12 +113,7 @@ export function createS3Part({ filesystem, systemctl, clock, log }: S3Edges): S3
     async look(wanted) {
       const facts = { missing: [], certificate: null };
       if (wanted.content === undefined && isAbsent) return { kind: 'as-wanted', facts };
-      try {
-        return await compare(wanted);
-      } catch (error) {
-        if (!(error instanceof MortarError)) throw error;
-        return { kind: 'refused', sentence: describeError(error), facts };
-      }
+      return compare(wanted).catch((error) => refusedBy(error, facts));
     },
     write,
     check,

@@ -10,7 +10,7 @@ import { readTextOrNull } from '../../../../shared/runtime/files.ts';
 import type { HostEdges } from '../../host-edges.ts';
 import { createTurns } from '../../orders/turns.ts';
 import { describeDifference } from '../describe-difference.ts';
-import type { Part, PartLook } from '../part.ts';
+import { type Part, type PartLook, refusedBy } from '../part.ts';
 import { renderRules, rulesOf, tableName } from './firewall-rules.ts';
 import { createFirewallStore, type FirewallRecord, nothingKept } from './firewall-store.ts';
 import { readGlusterdPorts } from './glusterd-ports.ts';
@@ -176,8 +176,7 @@ export function createFirewallPart(edges: FirewallEdges): FirewallPart {
         facts = factsOf(record, text);
         return await compare(text, record, facts);
       } catch (error) {
-        if (!(error instanceof MortarError)) throw error;
-        return { kind: 'refused', sentence: describeError(error), facts };
+        return refusedBy(error, facts);
       }
     },
     async write({ content, generation }) {
