@@ -3,10 +3,10 @@
 import type { StepOf } from '../../../shared/model/step.ts';
 import { subvolumeSize } from '../../../shared/model/volume.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
-import { nameOf, whyNoSets } from './brick-sets.ts';
+import { nameOf, specOf, whyNoSets } from './brick-sets.ts';
 import { lacksMarks, markDirectories } from './mark-directories.ts';
-import type { Applied, StepEdges, Verb } from './verb.ts';
-import { volumeToRearrange } from './volume-of-step.ts';
+import { type Applied, refused, type StepEdges, type Verb } from './verb.ts';
+import { type FoundVolume, volumeToRearrange } from './volume-of-step.ts';
 
 type AddBrick = StepOf<'add-brick'>;
 
@@ -28,15 +28,15 @@ export const addBrick: Verb<'add-brick'> = {
       // The volume may have been changed meanwhile.
       found = await volumeToExpand(step, edges);
     }
-    if (!found.ok) return { kind: 'refused', message: found.sentence };
-    const bricks = step.bricks.map(({ host, path }) => `${host}:${path}`);
+    if (!found.ok) return refused(found.sentence);
+    const bricks = step.bricks.map(specOf);
     const answer = await edges.gluster.change(['volume', 'add-brick', step.volume, ...bricks]);
     if (answer.kind !== 'accepted') return { kind: answer.kind, message: answer.message + risk };
     return { kind: 'applied', message: `added ${bricks.length} bricks to ${step.volume}${risk}` };
   },
 };
 
-async function volumeToExpand(step: AddBrick, edges: StepEdges): ReturnType<typeof volumeToRearrange> {
+async function volumeToExpand(step: AddBrick, edges: StepEdges): Promise<FoundVolume> {
   const found = await volumeToRearrange(step, edges);
   const sentence = found.ok ? whyNotAdd(step, found.volume) : null;
   return sentence === null ? found : { ok: false, sentence };

@@ -4,6 +4,11 @@ interface Brick {
   readonly path: string;
 }
 
+/** Returns the brick as Gluster's commands take it. */
+export function specOf({ host, path }: Brick): string {
+  return `${host}:${path}`;
+}
+
 export function nameOf({ host, path }: Brick): string {
   return `${host.toLowerCase()}:${path}`;
 }

@@ -3,7 +3,7 @@
 import { isWithin } from '../../../shared/lib/mount-table.ts';
 import type { StepOf } from '../../../shared/model/step.ts';
 import { readBrickAttributes } from '../looks/read-brick-attributes.ts';
-import type { Applied, StepEdges, Verb } from './verb.ts';
+import { type Applied, refused, type StepEdges, type Verb } from './verb.ts';
 
 /** An idle disk allows about 100,000 directories per second. A timeout is reported, and the search is retried. */
 const limits = { timeoutMs: 600_000, maxOutputBytes: 64 * 1024 };
@@ -13,7 +13,7 @@ export const checkEmptied: Verb<'check-emptied'> = {
 
   async apply(step, edges): Promise<Applied> {
     const why = await whyNotLook(step, edges);
-    if (why !== null) return { kind: 'refused', message: why };
+    if (why !== null) return refused(why);
     const store = `${step.path}/.glusterfs`;
     const isFile = ['(', '-type', 'd', '-o', '-type', 'f', '-perm', '1000', '-size', '0', ')'];
     const args = [step.path, '-path', store, '-prune', '-o', '!', ...isFile, '-print', '-quit'];

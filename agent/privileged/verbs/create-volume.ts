@@ -4,8 +4,8 @@
 import type { StepOf } from '../../../shared/model/step.ts';
 import { subvolumeSize } from '../../../shared/model/volume.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
-import { nameOf, whyNoSets } from './brick-sets.ts';
-import type { Applied, Verb } from './verb.ts';
+import { nameOf, specOf, whyNoSets } from './brick-sets.ts';
+import { type Applied, applyChange, refused, type Verb } from './verb.ts';
 
 type CreateVolume = StepOf<'create-volume'>;
 
@@ -15,17 +15,16 @@ export const createVolume: Verb<'create-volume'> = {
     return volume !== null && isAsWanted(step, volume);
   },
 
-  async apply(step, { gluster }): Promise<Applied> {
-    const volume = await gluster.readVolume(step.volume);
+  async apply(step, edges): Promise<Applied> {
+    const volume = await edges.gluster.readVolume(step.volume);
     const sentence =
       volume === null
         ? whyNoSets(step.bricks, subvolumeSize(step))
         : `the volume ${step.volume} already exists, with other bricks or another type`;
-    if (sentence !== null) return { kind: 'refused', message: sentence };
-    const bricks = step.bricks.map(({ host, path }) => `${host}:${path}`);
-    const answer = await gluster.change(['volume', 'create', step.volume, ...shapeWords(step), ...bricks]);
-    if (answer.kind !== 'accepted') return { kind: answer.kind, message: answer.message };
-    return { kind: 'applied', message: `created ${step.volume} with ${bricks.length} bricks` };
+    if (sentence !== null) return refused(sentence);
+    const bricks = step.bricks.map(specOf);
+    const words = ['volume', 'create', step.volume, ...shapeWords(step), ...bricks];
+    return applyChange(words, `created ${step.volume} with ${bricks.length} bricks`, edges);
   },
 };
 

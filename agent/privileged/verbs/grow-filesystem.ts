@@ -5,7 +5,7 @@ import { MortarError } from '../../../shared/lib/errors.ts';
 import { isReadOnly } from '../../../shared/lib/mount-table.ts';
 import type { StepOf } from '../../../shared/model/step.ts';
 import type { CommandResult } from '../../../shared/runtime/run-command.ts';
-import type { Applied, StepEdges, Verb } from './verb.ts';
+import { type Applied, refused, type StepEdges, type Verb } from './verb.ts';
 
 type GrowFilesystem = StepOf<'grow-filesystem'>;
 
@@ -15,14 +15,14 @@ const limits = { timeoutMs: 100_000, maxOutputBytes: 64 * 1024 };
 
 export const growFilesystem: Verb<'grow-filesystem'> = {
   async isDone(step, edges) {
-    if (!(await judgeMount(step, edges)).ok) return false;
+    if ((await whyNotGrow(step, edges)) !== null) return false;
     const deviceBytes = await readDeviceBytes(step, edges);
     return (await readFilesystemBytes(step, edges)) + leastGainBytes > deviceBytes;
   },
 
   async apply(step, edges): Promise<Applied> {
-    const found = await judgeMount(step, edges);
-    if (!found.ok) return { kind: 'refused', message: found.sentence };
+    const why = await whyNotGrow(step, edges);
+    if (why !== null) return refused(why);
     const [file, ...args] =
       step.type === 'xfs'
         ? ['/usr/sbin/xfs_growfs', '-d', step.mountPoint]
@@ -36,24 +36,20 @@ export const growFilesystem: Verb<'grow-filesystem'> = {
   },
 };
 
-async function judgeMount(
-  step: GrowFilesystem,
+async function whyNotGrow(
+  { mountPoint, device, type }: GrowFilesystem,
   edges: StepEdges,
-): Promise<{ ok: true } | { ok: false; sentence: string }> {
-  const { mountPoint, device, type } = step;
+): Promise<string | null> {
   const table = await edges.readMounts();
   const mount = table.mountAt(mountPoint);
-  const no = (sentence: string) => ({ ok: false as const, sentence });
-  if (!mount) return no(`nothing is mounted on ${mountPoint}`);
+  if (!mount) return `nothing is mounted on ${mountPoint}`;
   if (mount.deviceNumber === table.mountAt('/')?.deviceNumber) {
-    return no(`${mountPoint} is on the root filesystem, which never holds bricks`);
+    return `${mountPoint} is on the root filesystem, which never holds bricks`;
   }
   if (mount.source !== device || mount.type !== type) {
-    return no(
-      `${mountPoint} is ${mount.type} on ${mount.source}, and the step was written for ${type} on ${device}`,
-    );
+    return `${mountPoint} is ${mount.type} on ${mount.source}, and the step was written for ${type} on ${device}`;
   }
-  return isReadOnly(mount) ? no(`${mountPoint} is mounted read-only`) : { ok: true };
+  return isReadOnly(mount) ? `${mountPoint} is mounted read-only` : null;
 }
 
 async function readDeviceBytes({ device }: GrowFilesystem, edges: StepEdges): Promise<number> {

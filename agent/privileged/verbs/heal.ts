@@ -3,8 +3,8 @@
 // be repeated safely. Their progress is only visible in the reports of all servers.
 import type { StepOf } from '../../../shared/model/step.ts';
 import { readBrickAttributes } from '../looks/read-brick-attributes.ts';
-import { positionOf } from './brick-sets.ts';
-import type { Applied, StepEdges, Verb } from './verb.ts';
+import { positionOf, specOf } from './brick-sets.ts';
+import { type Applied, changeGluster, refused, type StepEdges, type Verb } from './verb.ts';
 import { volumeToRearrange } from './volume-of-step.ts';
 
 export const heal: Verb<'heal'> = {
@@ -12,17 +12,12 @@ export const heal: Verb<'heal'> = {
 
   async apply(step, edges): Promise<Applied> {
     const found = await volumeToRearrange(step, edges);
-    if (!found.ok) return { kind: 'refused', message: found.sentence };
+    if (!found.ok) return refused(found.sentence);
     const { volume } = found;
-    if (volume.status !== 'started') {
-      return {
-        kind: 'refused',
-        message: `${volume.name} is ${volume.status}, and only a started volume heals`,
-      };
-    }
-    const { host, path } = step.brick;
-    if (positionOf(volume, step.brick) < 0)
-      return { kind: 'refused', message: `${host}:${path} is not a brick of ${volume.name}` };
+    if (volume.status !== 'started')
+      return refused(`${volume.name} is ${volume.status}, and only a started volume heals`);
+    const spec = specOf(step.brick);
+    if (positionOf(volume, step.brick) < 0) return refused(`${spec} is not a brick of ${volume.name}`);
     // Neither heal helps a brick that the self-heal daemons missed. A replacement marks the root directory on the other bricks. A daemon
     // that still knows the old brick finds nothing to do there and clears the mark. Entries that are missing in the root of the new brick
     // are then never healed, not even by the full heal, which may only crawl the new brick. `reset-brick` sets the mark again, and takes
@@ -30,8 +25,7 @@ export const heal: Verb<'heal'> = {
     // have no such mark.
     const isAnew = step.beginsAnew === true && volume.disperseCount === 0;
     const why = isAnew ? await whyNotThere(step, edges) : null;
-    if (why !== null) return { kind: 'refused', message: why };
-    const spec = `${host}:${path}`;
+    if (why !== null) return refused(why);
     // The second command needs the brick down and starts it again. The first one may find it down already.
     const restart = [
       ['reset-brick', step.volume, spec, 'start'],
@@ -42,14 +36,11 @@ export const heal: Verb<'heal'> = {
       ['heal', step.volume, 'full'],
     ];
     for (const words of isAnew ? [...restart, ...asked] : asked) {
-      const answer = await edges.gluster.change(['volume', ...words]);
-      if (answer.kind !== 'accepted') return { kind: answer.kind, message: answer.message };
+      const problem = await changeGluster(['volume', ...words], edges);
+      if (problem !== null) return problem;
     }
     const begun = isAnew ? `restarted the heal of ${spec}, and ` : '';
-    return {
-      kind: 'begun',
-      message: `${begun}started an index heal and a full heal of ${step.volume}`,
-    };
+    return { kind: 'begun', message: `${begun}started an index heal and a full heal of ${step.volume}` };
   },
 };
 

@@ -7,7 +7,7 @@ import type { StepOf } from '../../../shared/model/step.ts';
 import { syncPath, unlessMissing } from '../../../shared/runtime/files.ts';
 import type { FileStats, Filesystem } from '../../../shared/runtime/filesystem.ts';
 import { lookAtLeaf, removeMarked } from './brick-leaf.ts';
-import type { Applied, StepEdges, Verb } from './verb.ts';
+import { type Applied, refused, type StepEdges, type Verb } from './verb.ts';
 
 type MakeBrickDirectory = StepOf<'make-brick-directory'>;
 
@@ -19,9 +19,9 @@ export const makeBrickDirectory: Verb<'make-brick-directory'> = {
 
   async apply(step, edges): Promise<Applied> {
     const walk = await walkTo(step, edges);
-    if (walk.reason !== null) return { kind: 'refused', message: walk.reason };
+    if (walk.reason !== null) return refused(walk.reason);
     const leaf = await lookAtLeaf(step.path, edges);
-    if (leaf.kind === 'in-use') return { kind: 'refused', message: leaf.sentence };
+    if (leaf.kind === 'in-use') return refused(leaf.sentence);
     try {
       if (leaf.kind === 'marked') await removeMarked(step.path, edges);
       const missing = leaf.kind === 'marked' ? [step.path] : walk.missing;

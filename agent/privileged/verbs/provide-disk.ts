@@ -3,7 +3,7 @@
 import { MortarError } from '../../../shared/lib/errors.ts';
 import type { StepOf } from '../../../shared/model/step.ts';
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';
-import type { Applied, StepEdges, Verb } from './verb.ts';
+import { type Applied, refused, type StepEdges, type Verb } from './verb.ts';
 
 type ProvideDisk = StepOf<'provide-disk'>;
 
@@ -19,7 +19,7 @@ export const provideDisk: Verb<'provide-disk'> = {
 
   async apply(step, edges): Promise<Applied> {
     const { name, volumeGroup, sizeBytes } = step;
-    if (volumeGroup === null) return { kind: 'refused', message: `${name} is not a logical volume` };
+    if (volumeGroup === null) return refused(`${name} is not a logical volume`);
     const target = `${volumeGroup}/${name}`;
     if (sizeBytes === null) return run('lvremove', ['--yes', target], edges);
     // LVM only accepts whole sectors, and rounds up to whole extents.

@@ -1,12 +1,12 @@
-// Starts a rebalance of a volume, of its layout only or of its data too. The step is done when it has started, which a new task ID shows.
-// The end is visible in the reports, because each server has its own part of the task.
+// Starts and stops a rebalance of a volume, of its layout only or of its data too. A start is done when there is a new task ID. The end is
+// visible in the reports, because each server has its own part of the task.
 import { losesDataInRebalance } from '../../../shared/model/gluster.ts';
 import type { StepOf } from '../../../shared/model/step.ts';
-import type { RebalanceStatus } from '../../../shared/model/volume.ts';
+import { isTaskActive, type RebalanceStatus } from '../../../shared/model/volume.ts';
 import type { StateRebalance } from '../gluster/parse-get-state.ts';
 import { requireRead } from '../gluster/read-each.ts';
-import type { Applied, StepEdges, Verb } from './verb.ts';
-import { volumeOfStep } from './volume-of-step.ts';
+import { type Applied, applyChange, refused, type StepEdges, type Verb } from './verb.ts';
+import { changeVolume, volumeOfStep } from './volume-of-step.ts';
 
 type RebalanceTask = StepOf<'fix-layout' | 'rebalance'>;
 
@@ -21,11 +21,22 @@ export const rebalance: Verb<'rebalance'> = {
   isDone: hasStarted,
   async apply(step, edges) {
     const version = await edges.gluster.readVersion();
-    if (losesDataInRebalance(version)) {
-      const message = `Gluster ${version} can delete files in a full rebalance; update to 11.1 first`;
-      return { kind: 'refused', message };
-    }
+    if (losesDataInRebalance(version))
+      return refused(`Gluster ${version} can delete files in a full rebalance; update to 11.1 first`);
     return start(step, ['start'], edges);
+  },
+};
+
+/** Stops either task on all servers. Gluster forgets a stopped task, so the step is done when there is no task. */
+export const rebalanceStop: Verb<'rebalance-stop'> = {
+  async isDone(step, edges) {
+    const task = await edges.gluster.readTask(step.volume, null);
+    return task.kind === 'none' || !task.nodes.some(({ status }) => isTaskActive(status));
+  },
+
+  apply(step, edges) {
+    const words = ['volume', 'rebalance', step.volume, 'stop'];
+    return changeVolume(step, words, `stopped the rebalance of ${step.volume}`, edges);
   },
 };
 
@@ -37,16 +48,11 @@ async function hasStarted(step: RebalanceTask, edges: StepEdges): Promise<boolea
 
 async function start(step: RebalanceTask, words: readonly string[], edges: StepEdges): Promise<Applied> {
   const found = await volumeOfStep(step, edges);
-  if (!found.ok) return { kind: 'refused', message: found.sentence };
-  if (found.volume.status !== 'started') {
-    return {
-      kind: 'refused',
-      message: `${step.volume} is ${found.volume.status}, and only a started volume has a layout to fix`,
-    };
-  }
-  const answer = await edges.gluster.change(['volume', 'rebalance', step.volume, ...words]);
-  if (answer.kind !== 'accepted') return { kind: answer.kind, message: answer.message };
-  return { kind: 'applied', message: `started the ${step.kind} of ${step.volume}` };
+  if (!found.ok) return refused(found.sentence);
+  if (found.volume.status !== 'started')
+    return refused(`${step.volume} is ${found.volume.status}, and only a started volume has a layout to fix`);
+  const message = `started the ${step.kind} of ${step.volume}`;
+  return applyChange(['volume', 'rebalance', step.volume, ...words], message, edges);
 }
 
 /** A task with one of these results did not reach every directory; starting another one is safe. */

@@ -5,8 +5,8 @@ import type { StepOf } from '../../../shared/model/step.ts';
 import { subvolumeSize } from '../../../shared/model/volume.ts';
 import type { TaskReport } from '../gluster/parse-task-status.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
-import { positionOf } from './brick-sets.ts';
-import type { Applied, StepEdges, Verb } from './verb.ts';
+import { positionOf, specOf } from './brick-sets.ts';
+import { type Applied, applyChange, refused, type StepEdges, type Verb } from './verb.ts';
 import { volumeOfStep, volumeToRearrange } from './volume-of-step.ts';
 
 type Removal = StepOf<'remove-brick-start' | 'remove-brick-commit' | 'remove-brick-stop'>;
@@ -20,10 +20,8 @@ export const removeBrickStart: Verb<'remove-brick-start'> = {
 
   async apply(step, edges): Promise<Applied> {
     const version = await edges.gluster.readVersion();
-    if (losesDataInRebalance(version)) {
-      const message = `Gluster ${version} can delete files that it moves; update to 11.1 first`;
-      return { kind: 'refused', message };
-    }
+    if (losesDataInRebalance(version))
+      return refused(`Gluster ${version} can delete files that it moves; update to 11.1 first`);
     return change(step, 'start', `started to move the files of ${specsOf(step).join(', ')}`, edges);
   },
 };
@@ -50,13 +48,11 @@ export const removeBrickStop: Verb<'remove-brick-stop'> = {
 async function change(step: Removal, word: string, done: string, edges: StepEdges): Promise<Applied> {
   // A removal that has started may always be stopped.
   const found = await (word === 'stop' ? volumeOfStep : volumeToRearrange)(step, edges);
-  if (!found.ok) return { kind: 'refused', message: found.sentence };
+  if (!found.ok) return refused(found.sentence);
   const sentence = whyNotTouch(step, found.volume);
-  if (sentence !== null) return { kind: 'refused', message: sentence };
+  if (sentence !== null) return refused(sentence);
   const words = ['volume', 'remove-brick', step.volume, ...specsOf(step), word];
-  const answer = await edges.gluster.change(words);
-  if (answer.kind !== 'accepted') return { kind: answer.kind, message: answer.message };
-  return { kind: 'applied', message: done };
+  return applyChange(words, done, edges);
 }
 
 /** Returns whether the bricks have left the volume, and otherwise the task that moves their files. */
@@ -81,7 +77,7 @@ function whyNotTouch(step: Removal, volume: VolumeInfo): string | null {
   const size = subvolumeSize(volume);
   const positions = step.bricks.map((brick) => positionOf(volume, brick));
   const missing = step.bricks.find((_, index) => positions[index] === -1);
-  if (missing !== undefined) return `${missing.host}:${missing.path} is not a brick of ${name}`;
+  if (missing !== undefined) return `${specOf(missing)} is not a brick of ${name}`;
   const sets = new Set(positions.map((position) => Math.floor(position / size)));
   if (new Set(positions).size !== sets.size * size) return `the bricks are not whole subvolumes of ${size}`;
   return sets.size * size < bricks.length ? null : `${name} would have no bricks left`;
@@ -106,5 +102,5 @@ function whyNotCommit(task: TaskReport): string | null {
 }
 
 function specsOf({ bricks }: Removal): string[] {
-  return bricks.map(({ host, path }) => `${host}:${path}`);
+  return bricks.map(specOf);
 }

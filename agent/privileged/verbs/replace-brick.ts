@@ -3,9 +3,9 @@
 import type { StepOf } from '../../../shared/model/step.ts';
 import { subvolumeSize } from '../../../shared/model/volume.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
-import { positionOf } from './brick-sets.ts';
+import { positionOf, specOf } from './brick-sets.ts';
 import { makeBrickDirectory } from './make-brick-directory.ts';
-import type { Applied, Verb } from './verb.ts';
+import { type Applied, applyChange, refused, type Verb } from './verb.ts';
 import { volumeToRearrange } from './volume-of-step.ts';
 
 type ReplaceBrick = StepOf<'replace-brick'>;
@@ -19,22 +19,16 @@ export const replaceBrick: Verb<'replace-brick'> = {
 
   async apply(step, edges): Promise<Applied> {
     const found = await volumeToRearrange(step, edges);
-    if (!found.ok) return { kind: 'refused', message: found.sentence };
+    if (!found.ok) return refused(found.sentence);
     const sentence = whyNotReplace(step, found.volume);
-    if (sentence) return { kind: 'refused', message: sentence };
+    if (sentence) return refused(sentence);
     const { server, mountPoint } = step;
     const directory = { kind: 'make-brick-directory', server, mountPoint, path: step.new.path } as const;
-    if (!(await makeBrickDirectory.isDone(directory, edges))) {
-      return {
-        kind: 'refused',
-        message: `${step.new.path} is not an empty directory below the mount point ${mountPoint}`,
-      };
-    }
-    const specs = [step.old, step.new].map(({ host, path }) => `${host}:${path}`);
+    if (!(await makeBrickDirectory.isDone(directory, edges)))
+      return refused(`${step.new.path} is not an empty directory below the mount point ${mountPoint}`);
+    const specs = [step.old, step.new].map(specOf);
     const words = ['volume', 'replace-brick', step.volume, ...specs, 'commit', 'force'];
-    const answer = await edges.gluster.change(words);
-    if (answer.kind !== 'accepted') return { kind: answer.kind, message: answer.message };
-    return { kind: 'applied', message: `replaced ${specs[0]} by ${specs[1]}` };
+    return applyChange(words, `replaced ${specs[0]} by ${specs[1]}`, edges);
   },
 };
 
@@ -54,8 +48,4 @@ function whyNotReplace(step: ReplaceBrick, volume: VolumeInfo): string | null {
   const beside = others.find(({ host }) => host.toLowerCase() === step.new.host.toLowerCase());
   if (beside === undefined) return null;
   return `${specOf(step.new)} would be on the server of ${specOf(beside)}, of the same subvolume`;
-}
-
-function specOf({ host, path }: { host: string; path: string }): string {
-  return `${host}:${path}`;
 }

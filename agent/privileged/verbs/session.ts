@@ -4,7 +4,7 @@ import { targetSpec } from '../../../shared/model/replication.ts';
 import type { CreateSession, StartSession } from '../../../shared/model/session-steps.ts';
 import { readSessions } from '../read-store.ts';
 import { readSession } from '../replication/read-worker.ts';
-import type { Applied, StepEdges, Verb } from './verb.ts';
+import { type Applied, refused, type StepEdges, type Verb } from './verb.ts';
 import { volumeOfStep } from './volume-of-step.ts';
 
 export const createSession: Verb<'create-session'> = {
@@ -12,7 +12,7 @@ export const createSession: Verb<'create-session'> = {
 
   async apply(step, edges): Promise<Applied> {
     const found = await volumeOfStep(step, edges);
-    if (!found.ok) return { kind: 'refused', message: found.sentence };
+    if (!found.ok) return refused(found.sentence);
     const isNew = !(await hasSession(step, edges));
     // For an existing session, `force` is the form that adds servers. A new one is created without it, so that GlusterFS refuses a volume that
     // is too small or has files.
@@ -29,7 +29,7 @@ export const startSession: Verb<'start-session'> = {
 
   async apply(step, edges): Promise<Applied> {
     const found = await volumeOfStep(step, edges);
-    if (!found.ok) return { kind: 'refused', message: found.sentence };
+    if (!found.ok) return refused(found.sentence);
     const problem = await session(step, ['start', 'force'], edges);
     return problem ?? { kind: 'begun', message: `started the session with ${targetSpec(step.target)}` };
   },

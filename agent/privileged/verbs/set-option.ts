@@ -1,7 +1,8 @@
 // Sets an option of a volume unless it has the value already. Gluster validates the name and value.
+import type { StepOf } from '../../../shared/model/step.ts';
 import { isSameValue } from '../../../shared/model/volume-options.ts';
-import type { Applied, Verb } from './verb.ts';
-import { volumeOfStep } from './volume-of-step.ts';
+import type { Verb } from './verb.ts';
+import { changeVolume } from './volume-of-step.ts';
 
 export const setOption: Verb<'set-option'> = {
   async isDone({ volume, volumeId, option, value }, { gluster }) {
@@ -9,11 +10,19 @@ export const setOption: Verb<'set-option'> = {
     return found?.id === volumeId && isSameValue(option, found.options[option] ?? '', value);
   },
 
-  async apply(step, edges): Promise<Applied> {
-    const found = await volumeOfStep(step, edges);
-    if (!found.ok) return { kind: 'refused', message: found.sentence };
-    const answer = await edges.gluster.change(['volume', 'set', step.volume, step.option, step.value]);
-    if (answer.kind !== 'accepted') return { kind: answer.kind, message: answer.message };
-    return { kind: 'applied', message: `set ${step.option} of ${step.volume} to ${step.value}` };
+  apply(step, edges) {
+    const { volume, option, value } = step;
+    const message = `set ${option} of ${volume} to ${value}`;
+    return changeVolume(step, ['volume', 'set', volume, option, value], message, edges);
   },
 };
+
+/** Sets how many files a rebalance or removal moves at a time. This is a persistent option of the volume. */
+export const setThrottle: Verb<'set-throttle'> = {
+  isDone: (step, edges) => setOption.isDone(asOption(step), edges),
+  apply: (step, edges) => setOption.apply(asOption(step), edges),
+};
+
+function asOption({ throttle, ...step }: StepOf<'set-throttle'>): StepOf<'set-option'> {
+  return { ...step, kind: 'set-option', option: 'cluster.rebal-throttle', value: throttle };
+}

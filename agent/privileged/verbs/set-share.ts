@@ -9,7 +9,7 @@ import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
 import { readBrickAttributes } from '../looks/read-brick-attributes.ts';
 import { changeShareDirectory } from './share-directory.ts';
-import type { Applied, StepEdges, Verb } from './verb.ts';
+import { type Applied, changeGluster, refused, type StepEdges, type Verb } from './verb.ts';
 import { volumeOfStep } from './volume-of-step.ts';
 
 export const setShare: Verb<'set-share'> = {
@@ -24,11 +24,10 @@ export const setShare: Verb<'set-share'> = {
 
   async apply(step, edges): Promise<Applied> {
     const found = await volumeOfStep(step, edges);
-    if (!found.ok) return { kind: 'refused', message: found.sentence };
+    if (!found.ok) return refused(found.sentence);
     const { volume } = found;
-    if (volume.status !== 'started') {
-      return { kind: 'refused', message: `${volume.name} is ${volume.status}, and must be started` };
-    }
+    if (volume.status !== 'started')
+      return refused(`${volume.name} is ${volume.status}, and must be started`);
     const path = pathOfShare({ name: step.share });
     if (step.sizeBytes === null) {
       const { limitBytes } = await lookAtShare(volume, step.share, edges);
@@ -69,13 +68,8 @@ function hasQuota(volume: VolumeInfo): boolean {
 }
 
 /** Null if the change was accepted. */
-async function quota(
-  { name }: VolumeInfo,
-  [verb = '', ...words]: readonly string[],
-  { gluster }: StepEdges,
-): Promise<Applied | null> {
-  const { kind, message } = await gluster.change(['volume', 'quota', name, verb, ...words]);
-  return kind === 'accepted' ? null : { kind, message };
+function quota({ name }: VolumeInfo, words: readonly string[], edges: StepEdges): Promise<Applied | null> {
+  return changeGluster(['volume', 'quota', name, ...words], edges);
 }
 
 /** The share on the first brick of this server that can be read. Limits of a disabled quota have no effect. */

@@ -28,3 +28,26 @@ export interface Verb<K extends StepKind> {
   /** Creates the effect after checking that it is allowed. Only throws if nothing was changed. */
   apply(step: StepOf<K>, edges: StepEdges): Promise<Applied>;
 }
+
+/** The result of a step that is not allowed; nothing was changed. */
+export function refused(message: string): Applied {
+  return { kind: 'refused', message };
+}
+
+/** Runs `gluster WORDS`. Returns null if the change was accepted, else the result of the step. */
+export async function changeGluster(
+  words: readonly string[],
+  { gluster }: StepEdges,
+): Promise<Applied | null> {
+  const { kind, message } = await gluster.change(words);
+  return kind === 'accepted' ? null : { kind, message };
+}
+
+/** Runs `gluster WORDS` as the last action of a step. `message` describes its success. */
+export async function applyChange(
+  words: readonly string[],
+  message: string,
+  edges: StepEdges,
+): Promise<Applied> {
+  return (await changeGluster(words, edges)) ?? { kind: 'applied', message };
+}

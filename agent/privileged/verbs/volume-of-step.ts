@@ -2,38 +2,43 @@
 import type { VolumeId, VolumeName } from '../../../shared/model/names.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
 import { readUnsupported } from '../read-store.ts';
-import type { StepEdges } from './verb.ts';
+import { type Applied, applyChange, refused, type StepEdges } from './verb.ts';
 
 interface OfVolume {
   volume: VolumeName;
   volumeId: VolumeId | null;
 }
-type Found = { ok: true; volume: VolumeInfo } | { ok: false; sentence: string };
+export type FoundVolume = { ok: true; volume: VolumeInfo } | { ok: false; sentence: string };
 
 /** Returns the current volume from glusterd, or one sentence that says why it is not the one in the step. */
-export async function volumeOfStep(step: OfVolume, edges: StepEdges): Promise<Found> {
+export async function volumeOfStep(step: OfVolume, edges: StepEdges): Promise<FoundVolume> {
   const volume = await edges.gluster.readVolume(step.volume);
   if (!volume) return { ok: false, sentence: `there is no volume ${step.volume}` };
-  if (volume.id !== step.volumeId) {
-    return {
-      ok: false,
-      sentence: `${step.volume} is another volume now (${volume.id}) than the step was written for (${step.volumeId})`,
-    };
-  }
-  return { ok: true, volume };
+  if (volume.id === step.volumeId) return { ok: true, volume };
+  const sentence = `${step.volume} is another volume now (${volume.id}) than the step was written for (${step.volumeId})`;
+  return { ok: false, sentence };
 }
 
 /**
  * The same for a step that changes bricks, which fails on volumes with unsupported features. Coordinators of earlier versions do not know
  * about these.
  */
-export async function volumeToRearrange(step: OfVolume, edges: StepEdges): Promise<Found> {
+export async function volumeToRearrange(step: OfVolume, edges: StepEdges): Promise<FoundVolume> {
   const found = await volumeOfStep(step, edges);
   if (!found.ok) return found;
   const [part] = await readUnsupported(edges.filesystem, edges.storeDirectory, step.volume);
   if (part === undefined) return found;
-  return {
-    ok: false,
-    sentence: `${step.volume} has ${part.what}, and Mortar changes no bricks of such a volume`,
-  };
+  const sentence = `${step.volume} has ${part.what}, and Mortar changes no bricks of such a volume`;
+  return { ok: false, sentence };
+}
+
+/** Runs `gluster WORDS` unless the volume of `step` is gone or was replaced. `message` describes its success. */
+export async function changeVolume(
+  step: OfVolume,
+  words: readonly string[],
+  message: string,
+  edges: StepEdges,
+): Promise<Applied> {
+  const found = await volumeOfStep(step, edges);
+  return found.ok ? applyChange(words, message, edges) : refused(found.sentence);
 }
