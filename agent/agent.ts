@@ -5,16 +5,12 @@ import { version } from '../shared/lib/version.ts';
 import type { ConfigurationState, FirewallState } from '../shared/model/configuration-state.ts';
 import type { Report, SectionName, SectionValue } from '../shared/model/report.ts';
 import { hasFailed, type Section } from '../shared/model/section.ts';
-import type { AgentConfig } from '../shared/protocol/agent-config.ts';
 import { encodeMessage } from '../shared/protocol/messages.ts';
 import { subjects } from '../shared/protocol/subjects.ts';
 import type { Bus } from '../shared/runtime/bus.ts';
-import type { Clock } from '../shared/runtime/clock.ts';
 import type { DroppedMessages } from '../shared/runtime/dropped-messages.ts';
 import type { Log } from '../shared/runtime/log.ts';
-import { createOneAtATime } from '../shared/runtime/one-at-a-time.ts';
 import { createPeriodic } from '../shared/runtime/periodic.ts';
-import { answerAsks } from './link/ask.ts';
 import { createBeats } from './link/beat.ts';
 import { takeBundles } from './link/bundles.ts';
 import { createRulesConfirmer } from './link/confirm-rules.ts';
@@ -24,26 +20,19 @@ import { createOrigins } from './link/origin.ts';
 import { writeReport } from './link/report-writer.ts';
 import { createReporter } from './link/reporter.ts';
 import { steadyContent } from './link/steady-content.ts';
+import { subscribeTo } from './link/subscribe.ts';
 import { type RunningMesh, runMesh } from './mesh/run-mesh.ts';
 import { createTcpProbe, type TcpConnect } from './mesh/tcp-probe.ts';
-import type { Files } from './observe/files.ts';
-import { createMounts } from './observe/mounts.ts';
-import type { Resolver } from './observe/names.ts';
-import { createObservation, type Observation, sectionNames } from './observe/observation.ts';
-import { createObservers } from './observe/observers.ts';
-import { createOfferedSlots } from './observe/offered-slots.ts';
-import { createWatch } from './observe/watch.ts';
+import { sectionNames } from './observe/observation.ts';
+import { type ObserverEdges, observeServer } from './observe/observers.ts';
+import { createWatch, dependentSections, lookForRules, sectionsOfOutcome } from './observe/watch.ts';
 import type { PrivilegedClient } from './privileged-client.ts';
 
-export interface AgentEdges {
-  config: AgentConfig;
-  clock: Clock;
+export interface AgentEdges extends ObserverEdges {
   log: Log;
   bus: Bus;
   /** Messages dropped by this process; the bus counts its drops here too. */
   dropped: DroppedMessages;
-  files: Files;
-  resolver: Resolver;
   /** Connects to other servers; null disables the mesh. */
   connectTcp: TcpConnect | null;
   privileged: PrivilegedClient;
@@ -56,9 +45,9 @@ export interface AgentEdges {
   /** A random name of this run of the agent. */
   run: string;
   /** Shows a one-line status of the agent to operators. */
-  tell: (status: string) => void;
+  setStatus: (status: string) => void;
   /** Called after each beat. */
-  alive: () => void;
+  notifyWatchdog: () => void;
 }
 
 export interface Agent {
@@ -68,81 +57,40 @@ export interface Agent {
 }
 
 const beatPeriodMs = 1_000;
-/** All agents report when the bus comes back, so the reports are spread over this time. */
-const reconnectSpreadMs = 500;
+/** All agents report when the bus comes back or the coordinator asks. It can process a thousand reports within this time. */
+const spreadMs = 500;
 /** Limits how long units ordered after the agent wait for an unavailable bus. */
 const firstReportLimitMs = 10_000;
 /** The limit of the report schema. */
 const droppedShown = 16;
-/** A failing probe repeats every second, and printing the rules of a large firewall takes 100 ms. */
-const rulesRestMs = 5_000;
-/** Sections that an order may change. */
-const sectionsOfOutcome: SectionName[] = ['gluster', 'slots', 'bricks', 'filesystems', 'ports'];
-/**
- * Sections that depend on another section, and are read again when it changes. Ports are read after bricks because a new brick may have
- * opened its port between the two looks.
- */
-const lookNext: { [K in SectionName]?: SectionName[] } = {
-  gluster: ['names'],
-  bricks: ['filesystems', 'ports'],
-  configuration: ['names', 'slots', 'filesystems'],
-  names: ['firewall'],
-  ports: ['firewall'],
-};
 
 /** Creates the agent of one server. Does no I/O. */
 export function createAgent(edges: AgentEdges): Agent {
-  const { config, clock, log, bus, dropped, files, resolver, connectTcp, privileged } = edges;
-  const { random, run, tell, alive, following, overdueRenewal } = edges;
+  const { config, clock, log, bus, dropped, resolver, connectTcp, privileged, random, run, following } =
+    edges;
+  const link = { server: config.name, bus, clock, dropped, random };
   const origin = createOrigins(config.name, run, clock);
-  const oneAtATime = createOneAtATime(clock);
-  const mounts = createMounts(files);
-  const sections = () => observation.sections();
   let epoch: number | null = null;
 
-  const offered = createOfferedSlots(config.slots);
-  const observers = createObservers({
-    config,
-    offered,
-    files,
-    mounts,
-    oneAtATime,
-    resolver,
-    look: privileged.look,
-    sections,
-  });
-  const observation: Observation = createObservation(observers, clock, onSection);
-  const reporter = createReporter({ clock, random, lookAtAll, publish, onError });
-  const takeBeat = createBeats({ slots: offered.now, files, mounts, oneAtATime, sections, origin });
-  const lookedAt = (name: SectionName) => observation.lookedAt(name);
-  const takeSigns = createWatch({
-    slots: offered.now,
-    files,
-    mounts,
-    resolver,
-    oneAtATime,
-    clock,
-    sections,
-    lookedAt,
-  });
+  const observation = observeServer(edges, privileged.look, onSection);
+  const reporter = createReporter({ clock, random, lookAtAll: () => lookAt(sectionNames), publish, onError });
+  const takeBeat = createBeats({ ...observation, origin });
+  const takeSigns = createWatch({ ...observation, resolver, clock });
   const everySecond = createPeriodic({ clock, periodMs: beatPeriodMs, task: beatAndWatch, onError });
   const mesh: RunningMesh | null =
     connectTcp &&
     runMesh({
-      server: config.name,
-      bus,
-      clock,
-      dropped,
-      random,
+      ...link,
       origin: createOrigins(config.name, run, clock),
       probe: createTcpProbe(resolver, connectTcp, clock),
-      onTrouble: lookForRules,
+      onTrouble: () => lookForRules(observation, clock),
       onError,
     });
   const confirmer = createRulesConfirmer({
-    ...{ server: config.name, bus, clock, random, confirm: privileged.confirm },
+    ...link,
+    confirm: privileged.confirm,
     neighbours: () => mesh?.neighbours() ?? [],
-    onEnd: () => void lookAfterBundle(),
+    onEnd: () => lookAndReport(['configuration']),
   });
   const unsubscribe: Array<() => void> = [];
   const firstReport = Promise.withResolvers<void>();
@@ -157,12 +105,16 @@ export function createAgent(edges: AgentEdges): Agent {
       if (epoch === null) void askEpoch().then(reporter.reportSoon);
     }
     reporter.reportSoon();
-    tellStatus();
-    void observation.look(lookNext[name] ?? []);
+    updateStatus();
+    void observation.look(dependentSections[name] ?? []);
   }
 
-  async function lookAtAll(): Promise<void> {
-    await Promise.all([observation.look(sectionNames), askEpoch()]);
+  async function lookAt(names: readonly SectionName[]): Promise<void> {
+    await Promise.all([observation.look(names), askEpoch()]);
+  }
+
+  function lookAndReport(names: readonly SectionName[]): void {
+    void lookAt(names).then(reporter.reportSoon);
   }
 
   async function askEpoch(): Promise<void> {
@@ -173,7 +125,7 @@ export function createAgent(edges: AgentEdges): Agent {
   function publish(): void {
     const ticket = privileged.ticket();
     const coordinator = following.place();
-    const renewal = overdueRenewal();
+    const renewal = edges.overdueRenewal();
     const contested = mesh?.contestedEpoch() ?? null;
     const report: Report = {
       ...origin(),
@@ -188,7 +140,7 @@ export function createAgent(edges: AgentEdges): Agent {
         .lately()
         .slice(0, droppedShown)
         .map(({ droppedAt: _, ...rest }) => rest),
-      sections: sections(),
+      sections: observation.sections(),
     };
     bus.publish(subjects.report(config.name), writeReport(report));
     if (bus.isConnected()) firstReport.resolve();
@@ -198,38 +150,24 @@ export function createAgent(edges: AgentEdges): Agent {
     const beat = await takeBeat();
     bus.publish(subjects.beat(config.name), encodeMessage('beat', beat));
     void observation.look([...(await takeSigns(beat))]);
-    alive();
+    edges.notifyWatchdog();
   }
 
-  async function lookAfterOutcome(): Promise<void> {
-    await Promise.all([observation.look(sectionsOfOutcome), askEpoch()]);
-    reporter.reportSoon();
-  }
-
-  /** Finds firewall rules that may cause the connection problem. */
-  function lookForRules(): void {
-    const before = observation.lookedAt('firewall');
-    if (before !== null && Math.abs(clock.now() - before) < rulesRestMs) return;
-    void observation.look(['firewall']);
-  }
-
-  async function lookAfterBundle(): Promise<void> {
-    await Promise.all([observation.look(['configuration']), askEpoch()]);
-    reporter.reportSoon();
+  /** A coordinator that has just started makes no changes until it knows the connectivity of the servers too. */
+  function reportAgain(): void {
+    reporter.reportWithin(spreadMs);
+    mesh?.sayAll();
   }
 
   function onBusStatus(isConnected: boolean): void {
-    if (isConnected) {
-      reporter.reportWithin(reconnectSpreadMs);
-      mesh?.sayAll();
-    }
-    tellStatus();
+    if (isConnected) reportAgain();
+    updateStatus();
   }
 
-  function tellStatus(): void {
-    const unseen = sectionNames.filter((name) => hasFailed(sections()[name]));
+  function updateStatus(): void {
+    const unseen = sectionNames.filter((name) => hasFailed(observation.sections()[name]));
     const heart = bus.isConnected() ? 'beating' : 'beating, but not connected to the bus';
-    tell(unseen.length === 0 ? heart : `${heart}; cannot collect ${unseen.join(', ')}`);
+    edges.setStatus(unseen.length === 0 ? heart : `${heart}; cannot collect ${unseen.join(', ')}`);
   }
 
   function onError(error: unknown): void {
@@ -240,29 +178,17 @@ export function createAgent(edges: AgentEdges): Agent {
   return {
     async start() {
       unsubscribe.push(
-        takeOrders({
-          server: config.name,
-          bus,
-          clock,
-          dropped,
-          obey: privileged.order,
-          onOutcome: () => void lookAfterOutcome(),
-        }),
+        takeOrders({ ...link, obey: privileged.order, onOutcome: () => lookAndReport(sectionsOfOutcome) }),
         takeBundles({
-          server: config.name,
-          ...{ bus, dropped, configure: privileged.configure },
-          onTaken: () => void lookAfterBundle(),
+          ...link,
+          configure: privileged.configure,
+          onTaken: () => lookAndReport(['configuration']),
         }),
-        answerAsks(
-          bus,
-          dropped,
-          (spreadMs) => {
-            reporter.reportWithin(spreadMs);
-            // The coordinator has just started and makes no changes until it knows the connectivity of the servers.
-            mesh?.sayAll();
-          },
-          following.follow,
-        ),
+        subscribeTo(link, 'ask', subjects.ask(), ({ place }) => {
+          // The request of a coordinator that is moving includes its new address.
+          if (place === undefined) reportAgain();
+          else void following.follow(place).then(reportAgain);
+        }),
       );
       bus.onStatus(onBusStatus);
       everySecond.start();

@@ -85,8 +85,8 @@ void runDaemon({
       connectTcp: connectByTcp,
       random: Math.random,
       run: randomUUID(),
-      tell: systemd.notifyStatus,
-      alive: systemd.notifyAlive,
+      setStatus: systemd.notifyStatus,
+      notifyWatchdog: systemd.notifyAlive,
     });
     stack.defer('the agent', () => agent.stop());
     await agent.start();

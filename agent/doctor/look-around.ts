@@ -9,18 +9,15 @@ import type { ProbeResult } from '../../shared/model/view.ts';
 import type { AgentConfig } from '../../shared/protocol/agent-config.ts';
 import type { JoinEndpoint } from '../../shared/protocol/joining.ts';
 import { systemClock } from '../../shared/runtime/clock.ts';
-import { createOneAtATime } from '../../shared/runtime/one-at-a-time.ts';
 import { runCommand } from '../../shared/runtime/run-command.ts';
 import { readUnitState, type UnitState } from '../../shared/runtime/unit-state.ts';
 import { type Identity, identityPathOf, readIdentity } from '../link/identity.ts';
 import { connectByTcp, createTcpProbe } from '../mesh/tcp-probe.ts';
 import { systemFiles } from '../observe/files.ts';
-import { createMounts } from '../observe/mounts.ts';
 import { systemResolver } from '../observe/names.ts';
-import { createObservation, sectionNames } from '../observe/observation.ts';
-import type { Look } from '../observe/observe-as-root.ts';
-import { createObservers } from '../observe/observers.ts';
-import { createOfferedSlots } from '../observe/offered-slots.ts';
+import { sectionNames } from '../observe/observation.ts';
+import type { Look } from '../observe/observer.ts';
+import { observeServer } from '../observe/observers.ts';
 import { createPrivilegedClient } from '../privileged-client.ts';
 import { type BusCall, callOverBus } from './call-over-bus.ts';
 import { type DoorVisit, visitDoor } from './visit-door.ts';
@@ -77,17 +74,8 @@ export async function lookAround(
 
 async function observe(config: AgentConfig): Promise<Sections> {
   const privileged = createPrivilegedClient(config.socket, systemClock);
-  const observers = createObservers({
-    config,
-    offered: createOfferedSlots(config.slots),
-    files: systemFiles,
-    mounts: createMounts(systemFiles),
-    oneAtATime: createOneAtATime(systemClock),
-    resolver: systemResolver,
-    look: oneAfterAnother(privileged.look),
-    sections: () => observation.sections(),
-  });
-  const observation = createObservation(observers, systemClock, () => {});
+  const edges = { config, clock: systemClock, files: systemFiles, resolver: systemResolver };
+  const observation = observeServer(edges, oneAfterAnother(privileged.look), () => {});
   try {
     for (const round of [1, 2, 3])
       await observation.look(sectionNames.filter((name) => rounds[name] === round));

@@ -4,24 +4,16 @@
 import type { MountTable } from '../../shared/lib/mount-table.ts';
 import { mostFilesystems } from '../../shared/model/filesystem.ts';
 import type { AbsolutePath } from '../../shared/model/names.ts';
-import type { Beat, Sections } from '../../shared/model/report.ts';
+import type { Beat } from '../../shared/model/report.ts';
 import { seen } from '../../shared/model/section.ts';
-import type { AgentConfig } from '../../shared/protocol/agent-config.ts';
 import { tryOrNull } from '../../shared/runtime/failures.ts';
-import type { OneAtATime } from '../../shared/runtime/one-at-a-time.ts';
-import type { Files, Space } from '../observe/files.ts';
+import type { Space } from '../observe/files.ts';
 import { holdersOf } from '../observe/holders.ts';
-import type { Mounts } from '../observe/mounts.ts';
+import type { Sources } from '../observe/observer.ts';
 import { createBrickWatch } from './brick-watch.ts';
 import type { Origin } from './origin.ts';
 
-export interface BeatEdges {
-  /** All slots currently offered for bricks. */
-  slots: () => AgentConfig['slots'];
-  files: Files;
-  mounts: Mounts;
-  oneAtATime: OneAtATime;
-  sections: () => Sections;
+export interface BeatEdges extends Sources {
   origin: () => Origin;
 }
 

@@ -1,16 +1,11 @@
 // Passes configuration bundles from the bus to the privileged process, which checks signature, epoch and generation itself. The next report
 // shows the applied bundle. If several arrive while one is being written, only the newest is kept.
 import { describeError, errorCodeOf } from '../../shared/lib/errors.ts';
-import type { ServerName } from '../../shared/model/names.ts';
-import { decodeMessage, type SignedBundle } from '../../shared/protocol/messages.ts';
+import type { SignedBundle } from '../../shared/protocol/messages.ts';
 import { subjects } from '../../shared/protocol/subjects.ts';
-import type { Bus } from '../../shared/runtime/bus.ts';
-import type { DroppedMessages } from '../../shared/runtime/dropped-messages.ts';
+import { type LinkEdges, subscribeTo } from './subscribe.ts';
 
-export interface BundleEdges {
-  server: ServerName;
-  bus: Bus;
-  dropped: DroppedMessages;
+export interface BundleEdges extends Pick<LinkEdges, 'server' | 'bus' | 'dropped'> {
   /** Passes a bundle on; throws if it was not accepted. */
   configure: (bundle: SignedBundle) => Promise<void>;
   /** Called after a bundle was accepted, to check its effect. */
@@ -40,10 +35,8 @@ export function takeBundles(edges: BundleEdges): () => void {
     isBusy = false;
   }
 
-  return edges.bus.subscribe(subject, ({ data }) => {
-    const decoded = decodeMessage('bundle', data);
-    if (!decoded.ok) return edges.dropped.drop(subject, decoded.problem);
-    next = decoded.body;
+  return subscribeTo(edges, 'bundle', subject, (bundle) => {
+    next = bundle;
     if (!isBusy) void passOn();
   });
 }

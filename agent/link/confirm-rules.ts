@@ -5,9 +5,10 @@ import type { ServerName } from '../../shared/model/names.ts';
 import { hasAnswered } from '../../shared/model/view.ts';
 import { decodeMessage, encodeMessage } from '../../shared/protocol/messages.ts';
 import { fromEverybody, isFrom, subjects } from '../../shared/protocol/subjects.ts';
-import type { Bus, BusMessage } from '../../shared/runtime/bus.ts';
-import type { Clock, Timer } from '../../shared/runtime/clock.ts';
+import type { BusMessage } from '../../shared/runtime/bus.ts';
+import type { Timer } from '../../shared/runtime/clock.ts';
 import { sample } from '../mesh/sample.ts';
+import type { LinkEdges } from './subscribe.ts';
 
 /** Probes that started before the rules were applied have ended by the first try. */
 const firstTryMs = 1_500;
@@ -17,12 +18,7 @@ const askedAtOnce = 5;
 /** By then the privileged process has reverted the rules, and the report shows it. */
 const afterEndMs = 1_000;
 
-export interface ConfirmEdges {
-  server: ServerName;
-  bus: Bus;
-  clock: Clock;
-  /** 0 to 1. */
-  random: () => number;
+export interface ConfirmEdges extends Omit<LinkEdges, 'dropped'> {
   neighbours: () => readonly ServerName[];
   /** Makes the privileged process keep the rules of a generation. Throws if they are not on trial or the process is unavailable. */
   confirm: (generation: number) => Promise<void>;
@@ -45,7 +41,7 @@ export function createRulesConfirmer(edges: ConfirmEdges): RulesConfirmer {
   const ends: Array<() => void> = [];
   /** Both times are those of `clock.elapsed`, because the clock may be set during the trial. */
   let trial: { rules: Unconfirmed; since: number; until: number; nonce: string } | null = null;
-  let isHailed = false;
+  let hasPong = false;
   let answers = new Map<ServerName, boolean>();
   let timer: Timer | null = null;
   let isConfirming = false;
@@ -77,7 +73,7 @@ export function createRulesConfirmer(edges: ConfirmEdges): RulesConfirmer {
     const notReachedBy = answers.size - reachedBy;
     const neighbours = edges.neighbours().length;
     const sinceMs = clock.elapsed() - since;
-    if (!isReached({ isHailed, reachedBy, notReachedBy, neighbours, sinceMs })) return;
+    if (!isReached({ hasPong, reachedBy, notReachedBy, neighbours, sinceMs })) return;
     isConfirming = true;
     // The privileged process is briefly unavailable or has just reverted the rules. The next try or look shows which.
     const isKept = await edges.confirm(rules.generation).then(
@@ -90,14 +86,14 @@ export function createRulesConfirmer(edges: ConfirmEdges): RulesConfirmer {
     edges.onEnd();
   }
 
-  function hearHailed({ data }: BusMessage): void {
+  function onPong({ data }: BusMessage): void {
     const decoded = decodeMessage('hailed', data);
     if (!decoded.ok || decoded.body.nonce !== trial?.nonce) return;
-    isHailed = true;
+    hasPong = true;
     void judge();
   }
 
-  function hearProbed({ subject, data }: BusMessage): void {
+  function onProbed({ subject, data }: BusMessage): void {
     const decoded = decodeMessage('probed', data);
     if (!decoded.ok || trial === null || decoded.body.target !== server) return;
     // Messages with a false sender are ignored here; the mesh receives them too and counts them.
@@ -117,14 +113,14 @@ export function createRulesConfirmer(edges: ConfirmEdges): RulesConfirmer {
         .padStart(14, '0');
       const since = clock.elapsed();
       trial = { rules: unconfirmed, since, until: since + unconfirmed.until - clock.now(), nonce };
-      isHailed = false;
+      hasPong = false;
       answers = new Map();
       timer = clock.after(firstTryMs, tryAgain);
     },
     start() {
       ends.push(
-        bus.subscribe(subjects.hailed(server), hearHailed),
-        bus.subscribe(fromEverybody.probed(server), hearProbed),
+        bus.subscribe(subjects.hailed(server), onPong),
+        bus.subscribe(fromEverybody.probed(server), onProbed),
       );
     },
     stop() {
@@ -141,7 +137,7 @@ const patienceMs = 10_000;
 
 interface Answers {
   /** Whether the coordinator has responded. */
-  readonly isHailed: boolean;
+  readonly hasPong: boolean;
   /** Number of neighbours whose last try reached this server. */
   readonly reachedBy: number;
   readonly notReachedBy: number;
@@ -154,8 +150,8 @@ interface Answers {
  * Whether the answers are sufficient to keep the rules. Offline peers have no vote. If no neighbour is online or known, a response from the
  * coordinator is enough, after a wait that gives others time to respond.
  */
-export function isReached({ isHailed, reachedBy, notReachedBy, neighbours, sinceMs }: Answers): boolean {
-  if (!isHailed) return false;
+export function isReached({ hasPong, reachedBy, notReachedBy, neighbours, sinceMs }: Answers): boolean {
+  if (!hasPong) return false;
   if (neighbours > 0 && reachedBy >= Math.min(witnessesWanted, neighbours)) return true;
   return sinceMs >= patienceMs && notReachedBy === 0;
 }

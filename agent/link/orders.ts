@@ -3,20 +3,13 @@
 
 import { describeError, errorCodeOf } from '../../shared/lib/errors.ts';
 import { Compile } from '../../shared/model/compile.ts';
-import type { ServerName } from '../../shared/model/names.ts';
 import { Order, type Outcome } from '../../shared/model/order.ts';
-import { decodeMessage, encodeMessage, type SignedOrder } from '../../shared/protocol/messages.ts';
+import { encodeMessage, type SignedOrder } from '../../shared/protocol/messages.ts';
 import { subjects } from '../../shared/protocol/subjects.ts';
 import { parseIfValid } from '../../shared/protocol/valid-json.ts';
-import type { Bus, BusMessage } from '../../shared/runtime/bus.ts';
-import type { Clock } from '../../shared/runtime/clock.ts';
-import type { DroppedMessages } from '../../shared/runtime/dropped-messages.ts';
+import { type LinkEdges, subscribeTo } from './subscribe.ts';
 
-export interface OrderEdges {
-  server: ServerName;
-  bus: Bus;
-  clock: Clock;
-  dropped: DroppedMessages;
+export interface OrderEdges extends Omit<LinkEdges, 'random'> {
   /** Passes an order on; throws if its result is unknown. */
   obey: (order: SignedOrder) => Promise<Outcome>;
   /** Called after an outcome was published, to check its effect. */
@@ -32,26 +25,22 @@ const validOrder = Compile(Order);
 export function takeOrders(edges: OrderEdges): () => void {
   const underWay = new Set<string>();
 
-  async function take({ subject, data }: BusMessage): Promise<void> {
+  async function take(signed: SignedOrder, subject: string): Promise<void> {
     const beganAt = edges.clock.now();
-    const decoded = decodeMessage('order', data);
-    if (!decoded.ok) return edges.dropped.drop(subject, decoded.problem);
     // The signature is not verified here, where only the IDs of the order are used.
-    const order = parseIfValid(validOrder, decoded.body.payload);
+    const order = parseIfValid(validOrder, signed.payload);
     if (order === null) return edges.dropped.drop(subject, 'the signed text is not an order');
     // A withdrawal does not wait for its order, which may still be queued.
     const name = order.isWithdrawn === true ? `${order.id}, withdrawn` : order.id;
     if (underWay.has(name)) return;
-    if (underWay.size >= maxUnderWay)
-      return edges.dropped.drop(
-        subject,
-        `the limit of ${maxUnderWay} orders in progress is reached`,
-        'limit',
-      );
+    if (underWay.size >= maxUnderWay) {
+      const problem = `the limit of ${maxUnderWay} orders in progress is reached`;
+      return edges.dropped.drop(subject, problem, 'limit');
+    }
 
     underWay.add(name);
     const outcome = await edges
-      .obey(decoded.body)
+      .obey(signed)
       .catch((error: unknown) => outcomeOfError(order, error, beganAt, edges));
     underWay.delete(name);
     if (outcome === null) return;
@@ -59,7 +48,7 @@ export function takeOrders(edges: OrderEdges): () => void {
     edges.onOutcome(outcome);
   }
 
-  return edges.bus.subscribe(subjects.order(edges.server), (message) => void take(message));
+  return subscribeTo(edges, 'order', subjects.order(edges.server), take);
 }
 
 /**

@@ -2,28 +2,16 @@
 // the last roster while the coordinator is offline.
 import type { ServerName } from '../../shared/model/names.ts';
 import type { View } from '../../shared/model/view.ts';
-import {
-  decodeMessage,
-  encodeMessage,
-  type Message,
-  type MessageKind,
-} from '../../shared/protocol/messages.ts';
+import { encodeMessage, type Message, type MessageKind } from '../../shared/protocol/messages.ts';
 import { fromEverybody, isFrom, subjects } from '../../shared/protocol/subjects.ts';
-import type { Bus } from '../../shared/runtime/bus.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';
-import type { DroppedMessages } from '../../shared/runtime/dropped-messages.ts';
 import { createPeriodic } from '../../shared/runtime/periodic.ts';
 import type { Origin } from '../link/origin.ts';
+import { type LinkEdges, subscribeTo } from '../link/subscribe.ts';
 import { createMesh, type MeshAction, tickMs } from './mesh.ts';
 import type { TcpProbe } from './tcp-probe.ts';
 
-export interface MeshEdges {
-  server: ServerName;
-  bus: Bus;
-  clock: Clock;
-  dropped: DroppedMessages;
-  /** 0 to 1. */
-  random: () => number;
+export interface MeshEdges extends LinkEdges {
   origin: () => Origin;
   probe: TcpProbe;
   /** Called on any connection problem between this server and another, including problems that another server reports. */
@@ -90,29 +78,15 @@ export function runMesh(edges: MeshEdges): RunningMesh {
     bus.publish(subject, encodeMessage(kind, body));
   }
 
-  function hear<K extends MessageKind>(
-    kind: K,
-    subject: string,
-    handle: (body: Message<K>) => void,
-  ): () => void {
-    return bus.subscribe(subject, (message) => {
-      const decoded = decodeMessage(kind, message.data);
-      if (decoded.ok) handle(decoded.body);
-      else dropped.drop(message.subject, decoded.problem);
-    });
-  }
-
-  /** As `hear`, for messages from other agents. The sender must match the subject, which the bus has checked. */
+  /** Subscribes to messages from other agents. The sender must match the subject, which the bus has checked. */
   function hearFrom<K extends 'probe' | 'probed' | 'rumour'>(
     kind: K,
     about: ServerName,
     handle: (body: Message<K>) => void,
   ): () => void {
-    return bus.subscribe(fromEverybody[kind](about), (message) => {
-      const decoded = decodeMessage(kind, message.data);
-      if (!decoded.ok) dropped.drop(message.subject, decoded.problem);
-      else if (isFrom(message.subject, decoded.body.server)) handle(decoded.body);
-      else dropped.drop(message.subject, `names ${decoded.body.server}, which did not send it`);
+    return subscribeTo(edges, kind, fromEverybody[kind](about), (body, subject) => {
+      if (isFrom(subject, body.server)) handle(body);
+      else dropped.drop(subject, `names ${body.server}, which did not send it`);
     });
   }
 
@@ -146,8 +120,8 @@ export function runMesh(edges: MeshEdges): RunningMesh {
     start() {
       isRunning = true;
       ends.push(
-        hear('roster', subjects.roster(), takeRoster),
-        hear('roster', subjects.rosterOf(server), takeRoster),
+        subscribeTo(edges, 'roster', subjects.roster(), takeRoster),
+        subscribeTo(edges, 'roster', subjects.rosterOf(server), takeRoster),
         hearFrom('rumour', server, edges.onTrouble),
         hearFrom('probe', server, (ask) => act(mesh.asked(ask.server, ask.target, now()))),
         hearFrom('probed', server, (answer) =>

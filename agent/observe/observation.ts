@@ -7,7 +7,7 @@ import { Compile } from '../../shared/model/compile.ts';
 import { type SectionName, type Sections, sectionValues } from '../../shared/model/report.ts';
 import type { Section } from '../../shared/model/section.ts';
 import { describeMismatch } from '../../shared/protocol/valid-json.ts';
-import type { Clock } from '../../shared/runtime/clock.ts';
+import { type Clock, wait } from '../../shared/runtime/clock.ts';
 import { describeFailure } from '../../shared/runtime/failures.ts';
 import type { Observer, Observers } from './observer.ts';
 
@@ -27,12 +27,10 @@ const restAfterFailureMs = 10_000;
 
 export const sectionNames = Object.keys(sectionValues) as SectionName[];
 
-/** Calls `onSection` after each look with the new and the previous section. */
-export function createObservation(
-  observers: Observers,
-  clock: Clock,
-  onSection: (name: SectionName, now: Section<unknown>, before: Section<unknown>) => void,
-): Observation {
+/** Called after each look with the new and the previous section. */
+export type OnSection = (name: SectionName, now: Section<unknown>, before: Section<unknown>) => void;
+
+export function createObservation(observers: Observers, clock: Clock, onSection: OnSection): Observation {
   const sections = Object.fromEntries(
     sectionNames.map((name) => [name, failed(clock.now(), 'not-yet-seen', 'not collected yet', null)]),
   ) as Record<SectionName, Section<unknown>>;
@@ -83,7 +81,7 @@ export function createObservation(
       }
       if (pauseMs > 0) {
         told.resolve();
-        await new Promise<void>((resolve) => clock.after(pauseMs, resolve));
+        await wait(clock, pauseMs);
       }
       running.delete(name);
       return again.delete(name) ? begin(name) : undefined;

@@ -1,62 +1,65 @@
 // The table of observers, one for each section of a report. The compiler reports missing ones.
-
-import type { Sections } from '../../shared/model/report.ts';
+import { withDeclared } from '../../shared/model/offered-slot.ts';
 import { seen } from '../../shared/model/section.ts';
 import type { AgentConfig } from '../../shared/protocol/agent-config.ts';
-import type { OneAtATime } from '../../shared/runtime/one-at-a-time.ts';
+import type { Clock } from '../../shared/runtime/clock.ts';
+import { createOneAtATime } from '../../shared/runtime/one-at-a-time.ts';
 import { observeAccounts } from './accounts.ts';
 import { observeAddresses } from './addresses.ts';
-import { observeConfiguration } from './configuration.ts';
 import type { Files } from './files.ts';
 import { observeFilesystems } from './filesystems.ts';
 import { observeFirewall } from './firewall/firewall.ts';
 import { holdersOf } from './holders.ts';
-import type { Mounts } from './mounts.ts';
+import { createMounts } from './mounts.ts';
 import { namesOfPool, observeNames, type Resolver } from './names.ts';
 import { observeNfsMounts } from './nfs-mounts.ts';
-import { type Look, observeAsRoot } from './observe-as-root.ts';
-import type { Observers } from './observer.ts';
-import type { OfferedSlots } from './offered-slots.ts';
+import { createObservation, type Observation, type OnSection } from './observation.ts';
+import { type Look, type Observers, rootLimitMs, type Sources } from './observer.ts';
 import { observeSlots } from './slots.ts';
 
 export interface ObserverEdges {
   config: AgentConfig;
-  offered: OfferedSlots;
+  clock: Clock;
   files: Files;
-  mounts: Mounts;
-  oneAtATime: OneAtATime;
   resolver: Resolver;
-  look: Look;
-  /** The newest sections, which some observers depend on. */
-  sections: () => Sections;
 }
 
-/** Creates all observers; they read nothing yet. */
-export function createObservers(edges: ObserverEdges): Observers {
-  const { config, offered, files, mounts, oneAtATime, resolver, look, sections } = edges;
-  let declared: readonly string[] = [];
-  return {
+/** Creates the observation of this server with all observers; they read nothing yet. `look` queries the privileged process. */
+export function observeServer(edges: ObserverEdges, look: Look, onSection: OnSection): Observation & Sources {
+  const { config, clock, files, resolver } = edges;
+  const mounts = createMounts(files);
+  const oneAtATime = createOneAtATime(clock);
+  /** Until the privileged process has reported the pushed configuration, only agent.toml is known. */
+  let declared = { names: [] as readonly string[], slots: config.slots };
+  const slots = () => declared.slots;
+  const sections = () => observation.sections();
+  const poolNames = () => namesOfPool(config.name, seen(sections().gluster), declared.names);
+
+  const observers: Observers = {
     filesystems: observeFilesystems(files, mounts, oneAtATime, (table) =>
-      holdersOf(table, offered.now(), seen(sections().bricks)),
+      holdersOf(table, slots(), seen(sections().bricks)),
     ),
-    slots: observeSlots(offered.now, files, mounts, oneAtATime, () => look('disks')),
-    gluster: observeAsRoot('gluster', look),
-    bricks: observeAsRoot('bricks', look),
-    ports: observeAsRoot('ports', look),
-    inventory: observeAsRoot('inventory', look),
-    names: observeNames(
-      () => namesOfPool(config.name, seen(sections().gluster), declared),
-      resolver,
-      oneAtATime,
-    ),
+    slots: observeSlots(slots, files, mounts, oneAtATime, () => look('disks')),
+    gluster: { limitMs: rootLimitMs, look: () => look('gluster') },
+    bricks: { limitMs: rootLimitMs, look: () => look('bricks') },
+    ports: { limitMs: rootLimitMs, look: () => look('ports') },
+    inventory: { limitMs: rootLimitMs, look: () => look('inventory') },
+    mounts: { limitMs: rootLimitMs, look: () => look('mounts') },
+    names: observeNames(poolNames, resolver, oneAtATime),
     addresses: observeAddresses(resolver),
-    mounts: observeAsRoot('mounts', look),
     nfsMounts: observeNfsMounts(mounts),
     accounts: observeAccounts(files, sections),
-    configuration: observeConfiguration(look, ({ names, slots }) => {
-      declared = names;
-      offered.learn(slots);
-    }),
+    configuration: {
+      limitMs: rootLimitMs,
+      async look() {
+        const pushed = await look('configuration');
+        const untagged = pushed.slots.map((slot) => ({ ...slot, tags: [] }));
+        declared = { names: pushed.names, slots: withDeclared(config.slots, untagged) };
+        return pushed.state;
+      },
+    },
     firewall: observeFirewall(look, sections),
   };
+  const observation: Observation = createObservation(observers, clock, onSection);
+  return { ...observation, files, mounts, oneAtATime, slots };
 }

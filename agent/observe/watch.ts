@@ -9,26 +9,18 @@ import { isSilent } from '../../shared/model/filesystem.ts';
 import type { Beat, SectionName, Sections } from '../../shared/model/report.ts';
 import { hasFailed, seen } from '../../shared/model/section.ts';
 import { isTaskActive } from '../../shared/model/volume.ts';
-import type { AgentConfig } from '../../shared/protocol/agent-config.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';
-import type { OneAtATime } from '../../shared/runtime/one-at-a-time.ts';
 import type { Files } from './files.ts';
 import { chooseMounts } from './filesystems.ts';
 import { createStoreReader } from './gluster-store.ts';
 import { holdersOf } from './holders.ts';
-import type { Mounts } from './mounts.ts';
 import type { Resolver } from './names.ts';
-import { sectionNames } from './observation.ts';
+import { type Observation, sectionNames } from './observation.ts';
+import type { Sources } from './observer.ts';
 
-export interface WatchEdges {
-  /** All slots currently offered for bricks. */
-  slots: () => AgentConfig['slots'];
-  files: Files;
-  mounts: Mounts;
+export interface WatchEdges extends Sources {
   resolver: Pick<Resolver, 'localAddresses'>;
-  oneAtATime: OneAtATime;
   clock: Clock;
-  sections: () => Sections;
   /** End time of the last look at a section, so that a slow look is not followed by the next one at once; null before the first one. */
   lookedAt: (name: SectionName) => number | null;
 }
@@ -45,8 +37,38 @@ const mountPeriodMs = 4_500;
 const failedPeriodMs = 10_000;
 /** The store is on the root disk. If that disk blocks for this long, the sign is skipped until the next second. */
 const storeLimitMs = 1_000;
+/** A failing probe repeats every second, and printing the rules of a large firewall takes 100 ms. */
+const rulesRestMs = 5_000;
 
 const hostsPath = '/etc/hosts';
+
+/** Sections that an order may change. */
+export const sectionsOfOutcome: readonly SectionName[] = [
+  'gluster',
+  'slots',
+  'bricks',
+  'filesystems',
+  'ports',
+];
+
+/**
+ * Sections that depend on another section, and are read again when it changes. Ports are read after bricks because a new brick may have
+ * opened its port between the two looks.
+ */
+export const dependentSections: { readonly [K in SectionName]?: readonly SectionName[] } = {
+  gluster: ['names'],
+  bricks: ['filesystems', 'ports'],
+  configuration: ['names', 'slots', 'filesystems'],
+  names: ['firewall'],
+  ports: ['firewall'],
+};
+
+/** Looks for firewall rules that may cause a connection problem, unless that was just done. */
+export function lookForRules(observation: Observation, clock: Clock): void {
+  const before = observation.lookedAt('firewall');
+  if (before !== null && Math.abs(clock.now() - before) < rulesRestMs) return;
+  void observation.look(['firewall']);
+}
 
 /** Returns the sections to look at, given the newest beat. The first call only stores the current state. */
 export function createWatch(edges: WatchEdges): (beat: Beat) => Promise<Set<SectionName>> {

@@ -92,8 +92,8 @@ function run(options: { isBusAway?: boolean } = {}) {
     ...{ privileged, following: staying, overdueRenewal: () => undefined },
     random: () => 0.5,
     run: 'a-random-name',
-    tell: (status) => statuses.push(status),
-    alive: () => works.push(clock.now()),
+    setStatus: (status) => statuses.push(status),
+    notifyWatchdog: () => works.push(clock.now()),
   });
   return {
     agent,

@@ -45,8 +45,8 @@ export function runAgent(process: SimulatedProcess, edges: AgentEdges): Promise<
       /[^\w-]/g,
       '-',
     ),
-    tell: () => {},
-    alive: () => {},
+    setStatus: () => {},
+    notifyWatchdog: () => {},
   });
   return agent.start();
 }

@@ -4,12 +4,8 @@ import { keepLast } from '../../../shared/lib/memoize.ts';
 import type { Firewall } from '../../../shared/model/firewall.ts';
 import type { Sections } from '../../../shared/model/report.ts';
 import { hasFailed, seen } from '../../../shared/model/section.ts';
-import type { Look } from '../observe-as-root.ts';
-import type { Observer } from '../observer.ts';
+import { type Look, type Observer, rootLimitMs } from '../observer.ts';
 import { findBlocks, type Needs } from './find-blocks.ts';
-
-/** Slightly longer than the client's timeout, so the client's error message is reported. */
-const limitMs = 35_000;
 
 /** Creates the observer. The required connections depend on the other `sections`. */
 export function observeFirewall(look: Look, sections: () => Sections): Observer<'firewall'> {
@@ -19,7 +15,7 @@ export function observeFirewall(look: Look, sections: () => Sections): Observer<
   );
 
   return {
-    limitMs,
+    limitMs: rootLimitMs,
     async look(): Promise<Firewall> {
       const { gluster } = sections();
       // glusterd is not installed, so no connections are needed.

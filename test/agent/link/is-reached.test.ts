@@ -2,11 +2,11 @@
 import { expect, test } from 'vitest';
 import { isReached } from '../../../agent/link/confirm-rules.ts';
 
-const usual = { isHailed: true, reachedBy: 0, notReachedBy: 0, neighbours: 5, sinceMs: 3_000 };
+const usual = { hasPong: true, reachedBy: 0, notReachedBy: 0, neighbours: 5, sinceMs: 3_000 };
 
 test.each([
   ['two neighbours and the coordinator', { reachedBy: 2 }, true],
-  ['two neighbours without the coordinator', { isHailed: false, reachedBy: 5, sinceMs: 29_000 }, false],
+  ['two neighbours without the coordinator', { hasPong: false, reachedBy: 5, sinceMs: 29_000 }, false],
   ['one of many neighbours', { reachedBy: 1 }, false],
   ['one of many, whose others are away', { reachedBy: 1, sinceMs: 10_000 }, true],
   ['one of many, and another one does not', { reachedBy: 1, notReachedBy: 1, sinceMs: 29_000 }, false],

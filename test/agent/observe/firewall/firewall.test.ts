@@ -1,7 +1,7 @@
 // What the observer of the firewall needs to know, and what it says when it does not.
 import { expect, test } from 'vitest';
 import { observeFirewall } from '../../../../agent/observe/firewall/firewall.ts';
-import type { Look } from '../../../../agent/observe/observe-as-root.ts';
+import type { Look } from '../../../../agent/observe/observer.ts';
 import type { NameResolution } from '../../../../shared/model/network.ts';
 import type { Sections } from '../../../../shared/model/report.ts';
 import { sampleGluster, sampleSections } from '../../../support/sample-sections.ts';
