@@ -14,10 +14,11 @@ import {
 import { describeError, errorCodeOf, MortarError } from '../../shared/lib/errors.ts';
 import { hostFromUrl } from '../../shared/lib/ip-address.ts';
 import { agentConfigPath } from '../../shared/protocol/agent-config.ts';
-import { defaultJoinPort, type JoinEndpoint, parseJoinToken } from '../../shared/protocol/joining.ts';
+import { defaultJoinPort, parseJoinToken } from '../../shared/protocol/joining.ts';
 import { tryOrNull } from '../../shared/runtime/failures.ts';
 import { readAgentConfig } from '../config.ts';
-import { readToken } from '../link/read-token.ts';
+import { readToken } from '../link/join.ts';
+import type { KnownEndpoint } from './call-coordinator.ts';
 import { checks } from './checks.ts';
 import { lookAround } from './look-around.ts';
 
@@ -44,9 +45,7 @@ interface Terminal {
   stderr: { write(text: string): unknown };
 }
 
-type KnownDoor = Omit<JoinEndpoint, 'fingerprint'> | JoinEndpoint;
-
-async function examineServer(path: string, door: KnownDoor | null): Promise<Examined[]> {
+async function examineServer(path: string, door: KnownEndpoint | null): Promise<Examined[]> {
   try {
     return examine(await lookAround(await readAgentConfig(path), door), checks);
   } catch (error) {
@@ -59,7 +58,7 @@ async function examineServer(path: string, door: KnownDoor | null): Promise<Exam
 
 async function readArguments(
   args: string[],
-): Promise<{ door: KnownDoor | null; config: string; isJson: boolean }> {
+): Promise<{ door: KnownEndpoint | null; config: string; isJson: boolean }> {
   const options = {
     config: { type: 'string', default: agentConfigPath },
     coordinator: { type: 'string' },
@@ -75,7 +74,7 @@ async function readArguments(
   return { door, config, isJson: json };
 }
 
-function placeOf(coordinator: string | undefined): KnownDoor | null {
+function placeOf(coordinator: string | undefined): KnownEndpoint | null {
   if (coordinator === undefined) return null;
   const url = URL.parse(`tcp://${coordinator}`);
   if (!url?.hostname)

@@ -7,7 +7,6 @@ import { glusterdPort } from '../../shared/model/roster.ts';
 import { seen } from '../../shared/model/section.ts';
 import type { ProbeResult } from '../../shared/model/view.ts';
 import type { AgentConfig } from '../../shared/protocol/agent-config.ts';
-import type { JoinEndpoint } from '../../shared/protocol/joining.ts';
 import { systemClock } from '../../shared/runtime/clock.ts';
 import { runCommand } from '../../shared/runtime/run-command.ts';
 import { readUnitState, type UnitState } from '../../shared/runtime/unit-state.ts';
@@ -19,8 +18,13 @@ import { sectionNames } from '../observe/observation.ts';
 import type { Look } from '../observe/observer.ts';
 import { observeServer } from '../observe/observers.ts';
 import { createPrivilegedClient } from '../privileged-client.ts';
-import { type BusCall, callOverBus } from './call-over-bus.ts';
-import { type DoorVisit, visitDoor } from './visit-door.ts';
+import {
+  type BusCall,
+  callJoinPort,
+  callOverBus,
+  type JoinPortCall,
+  type KnownEndpoint,
+} from './call-coordinator.ts';
 
 export interface Facts {
   readonly config: AgentConfig;
@@ -34,7 +38,7 @@ export interface Facts {
   /** Whether the key that verifies orders is present. */
   readonly hasOrderKey: boolean;
   /** Null if the address of the coordinator is unknown. */
-  readonly door: DoorVisit | null;
+  readonly door: JoinPortCall | null;
   /** Null if this server has no access to the bus. */
   readonly bus: BusCall | null;
 }
@@ -51,10 +55,7 @@ const rounds: { readonly [K in SectionName]: 1 | 2 | 3 } = {
 };
 
 /** Collects all facts once. `door` is the coordinator's address for a server that has not joined; its fingerprint may be unknown. */
-export async function lookAround(
-  config: AgentConfig,
-  door: Omit<JoinEndpoint, 'fingerprint'> | JoinEndpoint | null,
-): Promise<Facts> {
+export async function lookAround(config: AgentConfig, door: KnownEndpoint | null): Promise<Facts> {
   const identity = await sightOf(() => readIdentity(identityPathOf(config)));
   const known = 'value' in identity ? identity.value : null;
   const way = known?.door ?? door;
@@ -65,7 +66,7 @@ export async function lookAround(
       () => true,
       () => false,
     ),
-    way && visitDoor(way),
+    way && callJoinPort(way),
     known && callOverBus(known, config),
   ]);
   const ownPorts = await knock(config, sections);

@@ -8,7 +8,7 @@ import type { Beat } from '../../shared/model/report.ts';
 import { seen } from '../../shared/model/section.ts';
 import { tryOrNull } from '../../shared/runtime/failures.ts';
 import type { Space } from '../observe/files.ts';
-import { holdersOf } from '../observe/holders.ts';
+import { holdersOf } from '../observe/filesystems.ts';
 import type { Sources } from '../observe/observer.ts';
 import { createBrickWatch } from './brick-watch.ts';
 import type { Origin } from './origin.ts';

@@ -1,12 +1,14 @@
 // Reports mounted filesystems that can hold bricks, and filesystems of any type that hold a slot, a brick or glusterd's store. If a
 // filesystem is mounted at several places, only the first is listed, unless a slot or a brick is on another.
-
 import { sortedByText } from '../../shared/lib/compare-text.ts';
+import { memoizeLast } from '../../shared/lib/memoize.ts';
 import { isReadOnly, type MountTable } from '../../shared/lib/mount-table.ts';
 import type { Mount } from '../../shared/lib/parse-mountinfo.ts';
+import type { Brick } from '../../shared/model/brick.ts';
 import { type Filesystem, mostFilesystems, type SilentFilesystem } from '../../shared/model/filesystem.ts';
 import { glusterdStore } from '../../shared/model/gluster.ts';
 import type { AbsolutePath } from '../../shared/model/names.ts';
+import type { AgentConfig } from '../../shared/protocol/agent-config.ts';
 import { describeFailure } from '../../shared/runtime/failures.ts';
 import type { OneAtATime } from '../../shared/runtime/one-at-a-time.ts';
 import type { Files } from './files.ts';
@@ -97,4 +99,22 @@ function describeMount(mount: Mount) {
     options: options.slice(0, 128).map((option) => option.slice(0, 256)),
     isReadOnly: isReadOnly(mount),
   };
+}
+
+/**
+ * Returns the mount points in `table` that hold one of `slots` or `bricks`, which are null if unknown. A slot whose disk is not mounted is left
+ * out, because its path would return the numbers of the root filesystem.
+ */
+export const holdersOf = memoizeLast(findHolders);
+
+function findHolders(
+  table: MountTable,
+  slots: AgentConfig['slots'],
+  bricks: readonly Brick[] | null,
+): ReadonlySet<string> {
+  const mountPoints = new Set<string>();
+  for (const slot of slots) mountPoints.add(slot.mountPoint);
+  for (const brick of bricks ?? []) if (brick.mountPoint) mountPoints.add(brick.mountPoint);
+  for (const mountPoint of mountPoints) if (!table.mountAt(mountPoint)) mountPoints.delete(mountPoint);
+  return mountPoints;
 }

@@ -3,7 +3,7 @@
 import { glusterdStore } from '../../shared/model/gluster.ts';
 import type { Files } from './files.ts';
 
-export interface GlusterDirectories {
+interface GlusterDirectories {
   store: string;
   /** Directory of the PID files of started bricks. */
   run: string;

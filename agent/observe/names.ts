@@ -1,10 +1,9 @@
-// Resolves the names of the pool on this server with getaddrinfo, as glusterd does. A single server with a different hosts file makes
-// Gluster commands fail on all servers.
-
+// Reads this server's own addresses, and resolves the names of the pool with getaddrinfo, as glusterd does. A single server with a different
+// hosts file makes Gluster commands fail on all servers.
 import { promises as dns, type LookupAddress } from 'node:dns';
 import { readFileSync } from 'node:fs';
 import { describeError, systemCodeOf } from '../../shared/lib/errors.ts';
-import { isLoopbackAddress, normalizeAddress } from '../../shared/lib/ip-address.ts';
+import { isLoopbackAddress, normalizeAddress, whyUnreachable } from '../../shared/lib/ip-address.ts';
 import { keepLast } from '../../shared/lib/memoize.ts';
 import type { Gluster } from '../../shared/model/gluster.ts';
 import type { ServerName } from '../../shared/model/names.ts';
@@ -142,4 +141,21 @@ function normalize(address: string): string {
 
 function read(path: string): string {
   return tryOrNull(() => readFileSync(path, 'utf8')) ?? '';
+}
+
+/** The limit of the section; a host with containers has one address per container network. */
+const maxAddresses = 256;
+
+/** Observes the addresses at which other servers could reach this one. If a declared address is missing, two hosts were confused. */
+export function observeAddresses({
+  localAddresses,
+}: Pick<Resolver, 'localAddresses'>): Observer<'addresses'> {
+  return {
+    limitMs: 5_000,
+    look: async () =>
+      [...localAddresses()]
+        .filter((address) => whyUnreachable(address) === null)
+        .sort()
+        .slice(0, maxAddresses),
+  };
 }

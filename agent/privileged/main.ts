@@ -18,7 +18,7 @@ import { probeMount } from './mounts/probe-mount.ts';
 import { createPrivileged, releaseLimitMs } from './privileged.ts';
 import { createProofOfLife } from './prove-alive.ts';
 import { readMounts } from './read-mounts.ts';
-import { createUnixSocket } from './socket/unix-socket.ts';
+import { createUnixSocket } from './socket/server.ts';
 
 const name = 'mortar-privileged';
 const usage = `usage: mortar-privileged [--config FILE] | --help | --version

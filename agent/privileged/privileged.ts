@@ -34,7 +34,7 @@ import { createTickets } from './orders/tickets.ts';
 import { readMounts } from './read-mounts.ts';
 import { createComparer } from './replication/comparer.ts';
 import { createS3Part } from './s3/s3-part.ts';
-import type { Entrance } from './socket/unix-socket.ts';
+import type { Entrance } from './socket/server.ts';
 import { createSystemctl } from './systemctl.ts';
 import { startWalker } from './walk/start-walker.ts';
 

@@ -14,8 +14,8 @@ import {
   type StateRebalance,
   type StateVolume,
 } from './gluster/parse-get-state.ts';
-import { parseGlusterdInfo, parseNodeState } from './gluster/parse-node-state.ts';
 import { parsePeerStatus } from './gluster/parse-peer-status.ts';
+import { parseGlusterdInfo, parseNodeState } from './gluster/parse-store.ts';
 import { parseVolumeInfo, type VolumeInfo } from './gluster/parse-volume-info.ts';
 import type { Entries } from './gluster/read-each.ts';
 import { maxOutputCharacters } from './gluster/strict-text.ts';

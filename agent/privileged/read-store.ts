@@ -7,10 +7,9 @@ import type { VolumeName } from '../../shared/model/names.ts';
 import type { UnsupportedPart } from '../../shared/model/volume.ts';
 import { wait } from '../../shared/runtime/clock.ts';
 import { describeFailure } from '../../shared/runtime/failures.ts';
-import { readTextOrNull, unlessMissing } from '../../shared/runtime/files.ts';
+import { isThere, readTextOrNull, unlessMissing } from '../../shared/runtime/files.ts';
 import type { Filesystem } from '../../shared/runtime/filesystem.ts';
-import { parseCksum, parseVolumeStore } from './gluster/parse-cksum.ts';
-import { parseSessions, type Session } from './gluster/parse-sessions.ts';
+import { parseCksum, parseSessions, parseVolumeStore, type Session } from './gluster/parse-store.ts';
 import { unsupportedParts } from './gluster/unsupported-parts.ts';
 import type { HostEdges } from './host-edges.ts';
 
@@ -190,4 +189,14 @@ async function namesIn({ filesystem }: StoreEdges, directory: string): Promise<s
   const names = (await unlessMissing(filesystem.readdir(directory))) ?? [];
   // glusterd writes a new file next to the old one and renames it.
   return names.filter((name) => !name.endsWith('.tmp')).sort();
+}
+
+/**
+ * Throws MortarError('not-installed') if there is no glusterd and never was, as on a host that only mounts volumes. The store is checked too,
+ * because a server still has its bricks after the program was uninstalled.
+ */
+export async function expectGlusterd(filesystem: Filesystem, storeDirectory: string): Promise<void> {
+  if (await isThere(filesystem, join(storeDirectory, 'glusterd.info'))) return;
+  if (await isThere(filesystem, '/usr/sbin/glusterd')) return;
+  throw new MortarError('not-installed', 'glusterd is not installed on this host');
 }

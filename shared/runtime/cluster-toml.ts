@@ -1,4 +1,5 @@
 // cluster.toml: parses it, with the position of each error, and writes one for an existing cluster.
+import { stringify } from 'smol-toml';
 import { describeError } from '../lib/errors.ts';
 import { isRecord } from '../lib/merge-patch.ts';
 import { looksLikeJson, parseJson } from '../lib/parse-json.ts';
@@ -14,7 +15,6 @@ import {
   withKey,
 } from './config-file.ts';
 import { describePlainSizes } from './plain-sizes.ts';
-import { writeToml } from './write-toml.ts';
 
 export interface ClusterToml {
   readonly cluster: DeclaredCluster;
@@ -98,5 +98,5 @@ function table(head: string, value: object, telling: readonly string[] = []): st
   const said = Object.entries(value).filter(
     ([key, each]) => !Array.isArray(each) || each.length > 0 || telling.includes(key),
   );
-  return `${head}\n${writeToml(Object.fromEntries(said))}`;
+  return `${head}\n${stringify(Object.fromEntries(said)).trimEnd()}\n`;
 }

@@ -1,9 +1,10 @@
 // Reads block devices, for data that only the kernel has. Nothing here writes.
-import { constants, existsSync } from 'node:fs';
+import { constants, existsSync, lstatSync, readdirSync, readFileSync, readlinkSync, statSync } from 'node:fs';
 import { open, stat } from 'node:fs/promises';
+import { join } from 'node:path';
 import { systemCodeOf } from '../../../shared/lib/errors.ts';
 import { delay } from '../../../shared/runtime/delay.ts';
-import { findWriter } from './find-writer.ts';
+import { tryOrNull } from '../../../shared/runtime/failures.ts';
 
 /** The device usually exists at the second look. */
 const lookEveryMs = 20;
@@ -81,4 +82,30 @@ async function tryClaim(path: string): Promise<'free' | 'claimed' | 'no-medium'>
     if (code === 'ENOMEDIUM') return 'no-medium';
     throw error;
   }
+}
+
+/**
+ * Returns the first program that writes to the device file with the number `rdev`, as `badblocks (PID 812)`; null if there is none. /proc is
+ * read synchronously, because it is in memory and thousands of thread pool calls would cost ten times as much.
+ */
+function findWriter(rdev: number): string | null {
+  for (const pid of readdirSync('/proc')) {
+    if (!/^[0-9]+$/.test(pid)) continue;
+    const directory = join('/proc', pid);
+    // A process may end or close a file between any two reads.
+    const files = tryOrNull(() => readdirSync(join(directory, 'fd'))) ?? [];
+    if (files.some((file) => isWriting(join(directory, 'fd', file), rdev))) {
+      return `${tryOrNull(() => readFileSync(join(directory, 'comm'), 'utf8'))?.trim()} (PID ${pid})`;
+    }
+  }
+  return null;
+}
+
+/** The link's mode shows how the file was opened (proc_pid_fd(5)). Only device files are followed, because others may be on a hanging disk. */
+function isWriting(link: string, rdev: number): boolean {
+  return (
+    tryOrNull(() => readlinkSync(link))?.startsWith('/dev/') === true &&
+    tryOrNull(() => statSync(link))?.rdev === rdev &&
+    ((tryOrNull(() => lstatSync(link))?.mode ?? 0) & 0o200) !== 0
+  );
 }

@@ -1,5 +1,6 @@
 // Describes a block device from /sys: number, size, serial number, partitions and holders. The device itself is not read.
 import { basename, join } from 'node:path';
+import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import { systemCodeOf } from '../../../shared/lib/errors.ts';
 import { readTextFile, unlessMissing } from '../../../shared/runtime/files.ts';
 import type { DiskEdges } from './disk-edges.ts';
@@ -103,4 +104,15 @@ async function namesIn(directory: string, edges: DeviceEdges): Promise<string[]>
 /** Returns the content of a small file, or '' if it does not exist. Values unknown to the kernel cannot match a declaration. */
 async function textAt(path: string, { filesystem }: DeviceEdges): Promise<string> {
   return (await readTextFile(filesystem, path, { maxBytes: maxTextBytes }).catch(() => '')).trim();
+}
+
+/** Returns the disks that have a node in /dev and a medium, sorted by path. */
+export async function wholeDisks(edges: DeviceEdges): Promise<BlockDevice[]> {
+  const disks: BlockDevice[] = [];
+  for (const name of await edges.filesystem.readdir(`${edges.sysDirectory}/block`)) {
+    // The kernel writes slashes in names such as cciss/c0d0 as "!".
+    const found = await findBlockDevice(`/dev/${name.replaceAll('!', '/')}`, edges);
+    if (found.ok && found.device.sizeBytes > 0) disks.push(found.device);
+  }
+  return sortedByText(disks, ({ path }) => path);
 }

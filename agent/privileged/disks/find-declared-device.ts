@@ -3,8 +3,7 @@
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { type DiskDeclaration, hasMarksOf } from '../../../shared/model/disk.ts';
 import type { DeclaredDisk, DiskEdges } from './disk-edges.ts';
-import { type BlockDevice, type Found, findBlockDevice } from './find-block-device.ts';
-import { wholeDisks } from './whole-disks.ts';
+import { type BlockDevice, type Found, findBlockDevice, wholeDisks } from './find-block-device.ts';
 
 /** Returns the device that `declared` means, or one sentence that says why there is none. */
 export async function findDeclaredDevice(declared: DeclaredDisk, edges: DiskEdges): Promise<Found> {

@@ -2,12 +2,14 @@
 // Only fields in use are required, because an entry that lacks a required field is rejected.
 import type { Unread } from '../../../shared/model/gluster.ts';
 import type { RebalanceStatus } from '../../../shared/model/volume.ts';
-import { parseStateBricks, type StateBrick } from './parse-state-bricks.ts';
+import type { InfoBrick, VolumeInfo } from './parse-volume-info.ts';
 import { type EntryNames, readEach } from './read-each.ts';
 import {
   fieldsUnder,
   firstOf,
+  has,
   need,
+  numbered,
   numberedOrEmpty,
   readSections,
   type StateFields,
@@ -15,14 +17,17 @@ import {
 import {
   badOutput,
   nullUuid,
+  parseBrickName,
   parseCount,
+  parseFlag,
   parseHost,
   parseUuid,
   parseWord,
   pickWord,
+  quote,
   requireSize,
 } from './strict-text.ts';
-import { type VolumeStatus, volumeStatuses } from './volume-words.ts';
+import { volumeStatuses } from './volume-words.ts';
 
 export type GetState = {
   uuid: string;
@@ -44,20 +49,9 @@ export type StatePeer = {
   connected: boolean;
 };
 
-export type StateVolume = {
-  name: string;
-  id: string;
-  status: VolumeStatus;
-  /** 1 for distribute and disperse. */
-  replicaCount: number;
-  arbiterCount: number;
-  /** 0 if the volume is not dispersed. */
-  disperseCount: number;
-  redundancyCount: number;
-  rebalance: StateRebalance;
-  options: Record<string, string>;
-  bricks: StateBrick[];
-};
+export type StateBrick = Omit<InfoBrick, 'hostUuid'>;
+
+export type StateVolume = Omit<VolumeInfo, 'bricks'> & { rebalance: StateRebalance; bricks: StateBrick[] };
 
 /**
  * This server's part of the volume's task. `id` is the task ID returned at the start; null before the first start and after a stop. A
@@ -196,3 +190,33 @@ const rebalanceStatuses: Readonly<Record<string, RebalanceStatus>> = {
   layout_fix_complete: 'fix-layout-completed',
   layout_fix_failed: 'fix-layout-failed',
 };
+
+/** Returns the bricks in Gluster's order. Their numbers must match the volume's own counts, so a damaged line cannot hide a brick. */
+function parseStateBricks(
+  volume: StateFields,
+  counts: { replicaCount: number; arbiterCount: number },
+): StateBrick[] {
+  const bricks = numbered(volume, 'Brick').map(parseBrick);
+  const brickCount = need(volume, 'brickcount', parseCount);
+  if (bricks.length !== brickCount) {
+    throw badOutput(
+      `get-state has ${bricks.length} bricks for ${volume.where}, but a brickcount of ${brickCount}`,
+    );
+  }
+  const arbiters = bricks.filter((brick) => brick.isArbiter).length;
+  if (arbiters * counts.replicaCount !== bricks.length * counts.arbiterCount) {
+    throw badOutput(`get-state has ${arbiters} arbiters for ${volume.where}, which its counts do not allow`);
+  }
+  return bricks;
+}
+
+function parseBrick(fields: StateFields): StateBrick {
+  const { host, path } = need(fields, 'path', parseBrickName);
+  const named = need(fields, 'hostname', parseHost);
+  if (named !== host) throw badOutput(`get-state has the host ${quote(named)} for a brick of ${quote(host)}`);
+  return {
+    host,
+    path,
+    isArbiter: has(fields, 'is_arbiter') && need(fields, 'is_arbiter', parseFlag),
+  };
+}

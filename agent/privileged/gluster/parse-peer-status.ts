@@ -2,8 +2,8 @@
 // server is being probed.
 import type { StatePeer } from './parse-get-state.ts';
 import { type Entries, type EntryNames, readEach } from './read-each.ts';
-import { readReply } from './read-reply.ts';
-import { parseHost, parseUuid, pickWord } from './strict-text.ts';
+import { parseFlag, parseHost, parseUuid } from './strict-text.ts';
+import { readReply } from './xml.ts';
 import { childrenOf, childText, firstText, onlyChild, type XmlElement } from './xml-element.ts';
 
 /** Returns the peers in the output. Throws what `readReply` throws. */
@@ -26,8 +26,6 @@ function parsePeer(element: XmlElement): StatePeer {
     hostname,
     otherNames: names.filter((name) => name !== hostname),
     state: childText(element, 'stateStr', (text) => text),
-    connected: childText(element, 'connected', (text, where) => pickWord(text, connections, where)),
+    connected: childText(element, 'connected', parseFlag),
   };
 }
-
-const connections = { '0': false, '1': true };

@@ -2,10 +2,9 @@
 // get-state lacks. The commands take the volume's lock, so they run rarely and on one server. `nodeCount` includes servers without a part
 // in the task, which have no `<node>`, so it cannot be used to check completeness.
 import type { RebalanceStatus } from '../../../shared/model/volume.ts';
-import { readReply } from './read-reply.ts';
 import { badOutput, parseCount, parseUuid, quote } from './strict-text.ts';
 import { rebalanceTexts } from './volume-words.ts';
-import { parseXml } from './xml.ts';
+import { parseXml, readReply } from './xml.ts';
 import { childrenOf, childText, onlyChild, type XmlElement } from './xml-element.ts';
 
 export type TaskReport =

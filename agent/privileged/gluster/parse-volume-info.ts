@@ -3,17 +3,27 @@
 // has changed; the size of a subvolume follows from the other counts.
 
 import { type Entries, type EntryNames, readEach } from './read-each.ts';
-import { readReply } from './read-reply.ts';
-import { badOutput, parseBrickName, parseCount, parseUuid, parseWord, pickWord } from './strict-text.ts';
+import {
+  badOutput,
+  parseBrickName,
+  parseCount,
+  parseFlag,
+  parseUuid,
+  parseWord,
+  pickWord,
+} from './strict-text.ts';
 import { type VolumeStatus, volumeStatuses } from './volume-words.ts';
+import { readReply } from './xml.ts';
 import { childrenOf, childText, firstText, onlyChild, type XmlElement } from './xml-element.ts';
 
 export type VolumeInfo = {
   name: string;
   id: string;
   status: VolumeStatus;
+  /** 1 for distribute and disperse. */
   replicaCount: number;
   arbiterCount: number;
+  /** 0 if the volume is not dispersed. */
   disperseCount: number;
   redundancyCount: number;
   /** In Gluster's order: consecutive bricks form a subvolume. */
@@ -69,11 +79,9 @@ function parseBrick(element: XmlElement): InfoBrick {
   return {
     ...childText(element, 'name', parseBrickName),
     hostUuid: childText(element, 'hostUuid', parseUuid),
-    isArbiter: childText(element, 'isArbiter', (text, where) => pickWord(text, flags, where)),
+    isArbiter: childText(element, 'isArbiter', parseFlag),
   };
 }
-
-const flags = { '0': false, '1': true };
 
 function parseOptions(element: XmlElement): Record<string, string> {
   const options = childrenOf(onlyChild(element, 'options'), 'option');

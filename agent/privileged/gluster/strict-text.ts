@@ -74,6 +74,11 @@ export function pickWord<T>(text: string, words: Readonly<Record<string, T>>, wh
   throw badOutput(`${where} is ${quote(text)}, expected one of ${Object.keys(words).join(', ')}`);
 }
 
+/** Parses `0` or `1`. */
+export function parseFlag(text: string, where: string): boolean {
+  return pickWord(text, { '0': false, '1': true }, where);
+}
+
 /** Returns `text` in quotes for a message, truncated to 80 characters. */
 export function quote(text: string): string {
   return JSON.stringify(text.length > 80 ? `${text.slice(0, 80)}…` : text);

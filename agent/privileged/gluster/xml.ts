@@ -1,6 +1,8 @@
 // Parses the output of `gluster --xml` as a tree of elements with its envelope. Gluster never writes comments, CDATA, a DOCTYPE or its own
 // entities, so these are rejected before parsing. Some errors are printed as plain text ("Connection failed. …") and are returned as text.
 import { XMLParser, XMLValidator } from 'fast-xml-parser';
+import { type ErrorCode, MortarError } from '../../../shared/lib/errors.ts';
+import { classifyError, type RefusalKind } from './classify-error.ts';
 import { badOutput, parseCount, quote, requireSize } from './strict-text.ts';
 import { childText, onlyChild, type XmlElement } from './xml-element.ts';
 
@@ -85,4 +87,22 @@ function readNodes(nodes: readonly Node[], what: string, depth: number): Omit<Xm
     }
   }
   return { text, children };
+}
+
+const codes: Readonly<Partial<Record<RefusalKind, ErrorCode>>> = {
+  busy: 'gluster-busy',
+  'daemon-down': 'command-failed',
+  'unknown-volume': 'not-found',
+};
+
+/**
+ * Returns the `<cliOutput>` of a successful read. `what` names the command. Throws `gluster-busy`, `not-found` or `gluster-refused` if
+ * Gluster refused, `command-failed` if the CLI could not reach glusterd or printed plain text, and `bad-output` if the output is invalid.
+ */
+export function readReply(text: string, what: string): XmlElement {
+  const reply = parseXml(text, what);
+  if (reply.kind === 'text') throw new MortarError('command-failed', `${what} printed no XML: ${reply.text}`);
+  if (reply.opRet === 0) return reply.root;
+  const code = codes[classifyError(reply.opErrstr)] ?? 'gluster-refused';
+  throw new MortarError(code, `${what} was refused: ${reply.opErrstr || `opErrno ${reply.opErrno}`}`);
 }

@@ -12,9 +12,8 @@ import type { AbsolutePath, VolumeId, VolumeName } from '../../../shared/model/n
 import { readTextOrNull } from '../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
 import type { HostEdges } from '../host-edges.ts';
-import { readStore, type StoredBrick, type StoredVolume } from '../read-store.ts';
-import { type ReplicaEdges, readReplicas } from '../replication/read-replicas.ts';
-import { expectGlusterd } from './expect-glusterd.ts';
+import { expectGlusterd, readStore, type StoredBrick, type StoredVolume } from '../read-store.ts';
+import { type ReplicaEdges, readReplicas } from '../replication/read-worker.ts';
 import { findBrickProcess } from './find-brick-process.ts';
 import type { HealMarks } from './heal-marks.ts';
 import { mapAtMost } from './map-at-most.ts';
@@ -22,8 +21,8 @@ import {
   type BrickAttributes,
   readAllBrickAttributes,
   readBrickAttributes,
+  readBrickShares,
 } from './read-brick-attributes.ts';
-import { readBrickShares } from './read-brick-shares.ts';
 
 /** Pending heals are counted up to this limit; a higher number adds no information. */
 const maxPendingHeals = 100_000;

@@ -8,20 +8,19 @@ import { Compile } from '../../../shared/model/compile.ts';
 import { Gluster, mostEntries, Peer } from '../../../shared/model/gluster.ts';
 import { Volume, type VolumeKind } from '../../../shared/model/volume.ts';
 import { wait } from '../../../shared/runtime/clock.ts';
-import type { StatePeer, StateVolume } from '../gluster/parse-get-state.ts';
-import type { StateBrick } from '../gluster/parse-state-bricks.ts';
+import type { StateBrick, StatePeer, StateVolume } from '../gluster/parse-get-state.ts';
 import { type EntryNames, keepAtMost, readEach } from '../gluster/read-each.ts';
 import { nullUuid } from '../gluster/strict-text.ts';
 import type { GlusterCli } from '../gluster-cli.ts';
 import type { GlusterdState } from '../read-state.ts';
 import {
+  expectGlusterd,
   readStore,
   type Store,
   type StoredBrick,
   type StoredVolume,
   type StoreEdges,
 } from '../read-store.ts';
-import { expectGlusterd } from './expect-glusterd.ts';
 
 export interface GlusterEdges extends StoreEdges {
   gluster: Pick<GlusterCli, 'readState' | 'knownVersion'>;
@@ -74,7 +73,7 @@ function glusterIn(version: string, state: GlusterdState, store: Store): unknown
     name,
     id: uuid,
   }));
-  const volumes = keepAtMost(mostEntries, 'volume', allVolumes, ({ name, id }) => ({ name, id }));
+  const volumes = keepAtMost(mostEntries, 'volume', allVolumes, namesOfVolume);
   const unread = [...state.unread, ...peers.unread, ...volumes.unread];
   return {
     // A glusterd without contact to a peer since its start reports no UUID, although its store has it.
@@ -99,12 +98,12 @@ function fitting<T>(schema: Pick<Validator<TProperties, TSchema, T>, 'Check' | '
   );
 }
 
-function namesOfPeer({ hostname, uuid }: StatePeer): EntryNames {
-  return { name: hostname, id: uuid };
+function namesOfVolume({ name, id }: EntryNames): EntryNames {
+  return { name, id };
 }
 
-function namesOfVolume({ name, id }: StateVolume): EntryNames {
-  return { name, id };
+function namesOfPeer({ hostname, uuid }: StatePeer): EntryNames {
+  return { name: hostname, id: uuid };
 }
 
 function peerIn(peer: StatePeer): unknown {

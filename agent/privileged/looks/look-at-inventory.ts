@@ -7,9 +7,8 @@ import { readTextFile } from '../../../shared/runtime/files.ts';
 import type { OneAtATime } from '../../../shared/runtime/one-at-a-time.ts';
 import { whyNotUnsigned } from '../disks/check-unsigned.ts';
 import type { DiskEdges } from '../disks/disk-edges.ts';
-import type { BlockDevice } from '../disks/find-block-device.ts';
+import { type BlockDevice, wholeDisks } from '../disks/find-block-device.ts';
 import { describeSignatures, readSignatures } from '../disks/read-signatures.ts';
-import { wholeDisks } from '../disks/whole-disks.ts';
 import { readUses, type Uses, whySeenInUse } from '../disks/why-in-use.ts';
 import { mapAtMost } from './map-at-most.ts';
 

@@ -1,8 +1,12 @@
 // Reads the extended attributes of a brick's root directory: the volume ID, which Gluster checks before it starts a brick, whether the
 // brick still needs data from the others, and the quota usage. Node cannot read extended attributes, so getfattr is used. Its time limit
 // also detects a hanging disk.
-import { MortarError } from '../../../shared/lib/errors.ts';
-import type { BrickQuota } from '../../../shared/model/brick.ts';
+import { join } from 'node:path';
+import { Value } from 'typebox/value';
+import { MortarError, systemCodeOf } from '../../../shared/lib/errors.ts';
+import type { BrickQuota, BrickShare } from '../../../shared/model/brick.ts';
+import { mostShares, ShareName } from '../../../shared/model/share.ts';
+import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';
 import { splitByPath } from '../walk/parse-entries.ts';
 
@@ -108,4 +112,30 @@ function hexOf(text: string, name: string): string | null {
 
 function uuidOf(hex: string): string {
   return [hex.slice(0, 8), hex.slice(8, 12), hex.slice(12, 16), hex.slice(16, 20), hex.slice(20)].join('-');
+}
+
+/** Returns the limit and the use of each share of the brick at `path`, sorted by name. Null if they cannot be read. */
+export async function readBrickShares(
+  path: string,
+  filesystem: Filesystem,
+  runCommand: RunCommand,
+): Promise<BrickShare[] | null> {
+  const directory = join(path, 'shares');
+  let names: string[];
+  try {
+    // Clients can create files with any name there.
+    const all = (await filesystem.readdir(directory)).filter((name) => Value.Check(ShareName, name));
+    names = all.sort().slice(0, mostShares);
+  } catch (error) {
+    return systemCodeOf(error) === 'ENOENT' ? [] : null;
+  }
+  if (names.length === 0) return [];
+  const paths = names.map((name) => join(directory, name));
+  // The brick itself always has attributes, so its absence means that nothing could be read.
+  const found = await readAllBrickAttributes([path, ...paths], runCommand);
+  if (!found.has(path)) return null;
+  return names.flatMap((name) => {
+    const attributes = found.get(join(directory, name));
+    return attributes?.kind === 'read' ? [{ name, ...attributes.quota }] : [];
+  });
 }

@@ -1,15 +1,23 @@
 // Collects the state of the mounts declared for this machine, and of Mortar's mounts that are no longer declared.
+import { dirname } from 'node:path';
 import type { MountTable } from '../../../shared/lib/mount-table.ts';
 import type { Mount } from '../../../shared/lib/parse-mountinfo.ts';
 import type { BundleMount } from '../../../shared/model/bundle.ts';
 import { describeFailure } from '../../../shared/runtime/failures.ts';
+import { readTextOrNull, unlessMissing } from '../../../shared/runtime/files.ts';
+import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
 import type { HostEdges } from '../host-edges.ts';
+import { parseFstab } from '../parse-fstab.ts';
 import { type FoundUnit, findOwnUnits, findUnit, type OwnUnit, type UnitEdges } from './find-units.ts';
 import { isGlusterMount, volumeOfSource } from './gluster-source.ts';
 import { type Judgement, judgeMount, type MountFacts } from './judge-mount.ts';
-import { type PlaceEdges, whyInFstab, whyNoPlace } from './judge-place.ts';
 
-export type SurveyEdges = UnitEdges & PlaceEdges & Pick<HostEdges, 'readMounts' | 'systemctl'>;
+const maxFstabBytes = 1024 * 1024;
+/** Listing a directory takes milliseconds on a healthy disk. */
+const placeLimitMs = 5_000;
+
+export type SurveyEdges = UnitEdges &
+  Pick<HostEdges, 'oneAtATime' | 'fstabPath' | 'readMounts' | 'systemctl'>;
 
 export interface SurveyedMount {
   readonly mount: BundleMount;
@@ -74,4 +82,31 @@ function whoseMountAt({ at, volume }: OwnUnit, table: MountTable): LeavingMount[
   const mounted = table.mountAt(at);
   if (mounted === null) return 'nothing';
   return isGlusterMount(mounted) && volumeOfSource(mounted.source) === volume ? 'own' : 'foreign';
+}
+
+/** Returns one sentence about the line for `at` in fstab; null if there is none. */
+async function whyInFstab(at: string, { filesystem, fstabPath }: SurveyEdges): Promise<string | null> {
+  const text = await readTextOrNull(filesystem, fstabPath, maxFstabBytes);
+  if (text === null) return null;
+  const line = parseFstab(text).find(({ where }) => where === at);
+  return line === undefined ? null : `${fstabPath} has a line for ${at} (${line.spec}): remove it first`;
+}
+
+/** Returns one sentence with the problem of the unmounted directory `at`; null if a volume may be mounted there. */
+async function whyNoPlace(at: string, { filesystem, oneAtATime }: SurveyEdges): Promise<string | null> {
+  return oneAtATime.run(`the directory ${at}`, placeLimitMs, async () => {
+    const there = await nearest(at, filesystem);
+    const real = await filesystem.realpath(there);
+    if (real !== there) return `${there} is a symbolic link to ${real}: use that path for at`;
+    if (!(await filesystem.lstat(there)).isDirectory()) return `${there} is not a directory`;
+    if (there !== at) return null;
+    const names = await filesystem.readdir(at);
+    return names.length === 0 ? null : `${at} is not empty, and a mount would hide its content`;
+  });
+}
+
+/** Returns `path`, or its nearest existing parent directory. */
+async function nearest(path: string, filesystem: Filesystem): Promise<string> {
+  if (path === '/' || (await unlessMissing(filesystem.lstat(path))) !== null) return path;
+  return nearest(dirname(path), filesystem);
 }

@@ -2,7 +2,7 @@
 // A file has the same GFID in both volumes.
 import { mostDiffering, type ReplicaCheck } from '../../../shared/model/replication.ts';
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';
-import type { Session } from '../gluster/parse-sessions.ts';
+import type { Session } from '../gluster/parse-store.ts';
 import { runInUnit } from '../run-in-unit.ts';
 
 /** The number of files in one comparison. */

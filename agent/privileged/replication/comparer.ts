@@ -4,7 +4,7 @@ import { hourMs, minuteMs } from '../../../shared/lib/time.ts';
 import { type ReplicaCheck, targetSpec } from '../../../shared/model/replication.ts';
 import { describeFailure } from '../../../shared/runtime/failures.ts';
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';
-import type { Session } from '../gluster/parse-sessions.ts';
+import type { Session } from '../gluster/parse-store.ts';
 import type { HostEdges } from '../host-edges.ts';
 import { type CopiedBrick, compareFiles } from './compare-files.ts';
 

@@ -1,12 +1,16 @@
-// Reads the state of a geo-replication worker from the files that it writes, because `gluster volume geo-replication status` takes a lock on
-// all servers. Without a session, nothing is read.
+// Reads the geo-replication workers of a brick from the files that they write, because `gluster volume geo-replication status` takes a lock
+// on all servers. Without a session, nothing is read.
 import { join } from 'node:path';
 import { dayMs } from '../../../shared/lib/time.ts';
-import type { WorkerState } from '../../../shared/model/replication.ts';
+import type { PeerUuid } from '../../../shared/model/names.ts';
+import { type BrickReplica, targetSpec, type WorkerState } from '../../../shared/model/replication.ts';
+import type { Clock } from '../../../shared/runtime/clock.ts';
 import { readTextOrNull, unlessMissing } from '../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
-import type { Session } from '../gluster/parse-sessions.ts';
+import type { Session } from '../gluster/parse-store.ts';
 import type { HostEdges } from '../host-edges.ts';
+import type { StoredVolume } from '../read-store.ts';
+import type { Comparer } from './comparer.ts';
 
 const maxBytes = 64 * 1024;
 /** A session that has not copied anything for longer is found by its state. */
@@ -96,4 +100,36 @@ export async function findFirstChange(
     if (later.length > 0) return Math.min(...later);
   }
   return null;
+}
+
+export interface ReplicaEdges extends WorkerEdges {
+  clock: Clock;
+  /** Compares files with their geo-replicated copies. */
+  comparer: Omit<Comparer, 'stop'>;
+}
+
+/** Returns the workers of the brick at `path`, one for each session of its volume, with what they have not copied yet. */
+export function readReplicas(
+  { name: volume, sessions }: StoredVolume,
+  path: string,
+  edges: ReplicaEdges,
+): Promise<BrickReplica[]> {
+  return Promise.all(
+    sessions.map(async (session): Promise<BrickReplica> => {
+      const { state, syncedAt } = await readWorker(volume, path, session, edges);
+      const isCopying = state !== 'passive' && syncedAt !== null;
+      if (isCopying && state !== 'active')
+        edges.comparer.noteInterruption({ volume, path, syncedAt }, session);
+      return {
+        ...{ target: targetSpec(session), creator: session.creator as PeerUuid, state, syncedAt },
+        behindSince: isCopying
+          ? await findFirstChange(path, syncedAt, edges.clock.now(), edges.filesystem)
+          : null,
+        check:
+          state === 'active' && syncedAt !== null
+            ? edges.comparer.checkOf({ volume, path, syncedAt }, session)
+            : null,
+      };
+    }),
+  );
 }

@@ -6,7 +6,7 @@ import { MortarError } from '../../../shared/lib/errors.ts';
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';
 import type { Entry, LinkState } from './judge-entry.ts';
 import { attributePattern, parseAttributes, parseStat, type StatLine, statFormat } from './parse-entries.ts';
-import { isLinkPath } from './places.ts';
+import { isLinkPath } from './walk-tree.ts';
 
 /** Entries per look. Starting the programs costs as much as reading this many. */
 export const mostEntries = 1_024;

@@ -2,7 +2,6 @@
 // between steps, which would prevent unmounting, and the stored position is small for any number of files. Entries that move during the
 // walk may be missed or seen twice until the next walk.
 import { type Static, Type } from 'typebox';
-import { placeOf } from './places.ts';
 
 /** Number of names read from a directory at a time. Each further window must skip all names before it. */
 export const windowNames = 4_096;
@@ -99,4 +98,37 @@ function passOver(parent: Frame, directory: string): void {
   parent.paths.splice(0);
   const at = parent.directories.indexOf(directory);
   if (at >= 0) parent.directories.splice(0, at + 1);
+}
+
+export type Place =
+  /** A file or directory visible to clients: checked and walked. */
+  | 'entry'
+  /** Walked, but not checked itself. */
+  | 'passage'
+  /** A gfid link: checked. */
+  | 'link'
+  | 'ignored';
+
+/** Created by Gluster's translators or by mkfs. Their content was not written by clients, or has no gfid by design. */
+const ignoredAtTop = /^(\.trashcan|lost\+found|\.glusterfs-anonymous-inode-.*)$/;
+const storeName = /^[0-9a-f]{2}$/;
+
+/**
+ * Returns the kind of the entry `name` in `directory`, which is a path relative to the brick ('' for the brick itself). Of Gluster's internal
+ * files only the gfid links are checked.
+ */
+export function placeOf(directory: string, name: string): Place {
+  if (directory === '') {
+    if (ignoredAtTop.test(name)) return 'ignored';
+    return name === '.glusterfs' ? 'passage' : 'entry';
+  }
+  const [top, ...below] = directory.split('/');
+  if (top !== '.glusterfs') return 'entry';
+  if (below.length >= 2) return below.length === 2 ? 'link' : 'ignored';
+  return storeName.test(name) ? 'passage' : 'ignored';
+}
+
+/** Whether `path`, which was walked, is a gfid link. */
+export function isLinkPath(path: string): boolean {
+  return path.startsWith('.glusterfs/');
 }

@@ -1,9 +1,8 @@
 // What the doctor of a server says: nothing of one that is well, and of each trouble exactly that one, with what helps.
 import { expect, test } from 'vitest';
-import type { BusCall } from '../../../agent/doctor/call-over-bus.ts';
+import type { BusCall, JoinPortCall } from '../../../agent/doctor/call-coordinator.ts';
 import { checks } from '../../../agent/doctor/checks.ts';
 import type { Facts } from '../../../agent/doctor/look-around.ts';
-import type { DoorVisit } from '../../../agent/doctor/visit-door.ts';
 import type { Identity } from '../../../agent/link/identity.ts';
 import { examine } from '../../../shared/lib/diagnosis.ts';
 import { dayMs } from '../../../shared/lib/time.ts';
@@ -34,7 +33,7 @@ const name: NameResolution = {
   isLocal: true,
   isLoopback: false,
 };
-const door: DoorVisit = { host: '10.0.0.9', port: 7481, result: 'open', problem: null, clockAheadMs: 0 };
+const door: JoinPortCall = { host: '10.0.0.9', port: 7481, result: 'open', problem: null, clockAheadMs: 0 };
 const bus: BusCall = {
   place: 'tls://10.0.0.9:7482',
   result: 'open',

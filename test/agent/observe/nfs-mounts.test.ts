@@ -1,6 +1,6 @@
 // Which NFS mounts an agent reports, from lines of the kernel's mount table.
 import { expect, test } from 'vitest';
-import { observeNfsMounts } from '../../../agent/observe/nfs-mounts.ts';
+import { observeNfsMounts } from '../../../agent/observe/mounts.ts';
 import { createMountTable } from '../../../shared/lib/mount-table.ts';
 
 const options =

@@ -1,6 +1,6 @@
 // The store files of real volumes, and damaged ones. The captured `info` files have a made-up password.
 import { describe, expect, it, test } from 'vitest';
-import { parseCksum, parseVolumeStore } from '../../../../agent/privileged/gluster/parse-cksum.ts';
+import { parseCksum, parseVolumeStore } from '../../../../agent/privileged/gluster/parse-store.ts';
 import { readFixture, versions } from './fixtures.ts';
 
 describe.each(versions)("glusterd's store of GlusterFS %s", (version) => {

@@ -1,6 +1,6 @@
 // The geo-replication sessions in the `info` file of a volume.
 import { expect, test } from 'vitest';
-import { parseSessions } from '../../../../agent/privileged/gluster/parse-sessions.ts';
+import { parseSessions } from '../../../../agent/privileged/gluster/parse-store.ts';
 
 const uuid = '3f76bd6e-ae3c-4db1-93c9-e52c9f4b0cc4';
 

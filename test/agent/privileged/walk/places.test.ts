@@ -1,6 +1,6 @@
 // What of a brick is walked, and what is Gluster's own.
 import { expect, test } from 'vitest';
-import { isLinkPath, placeOf } from '../../../../agent/privileged/walk/places.ts';
+import { isLinkPath, placeOf } from '../../../../agent/privileged/walk/walk-tree.ts';
 
 test.each([
   ['', 'films', 'entry'],

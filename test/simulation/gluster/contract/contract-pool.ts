@@ -1,9 +1,9 @@
 // The pool interface of the contract, implemented by the simulated and the real Gluster. It has three servers that run glusterd, do not
 // know each other yet, and have filesystems on /b/b and /b/c.
 import { expect } from 'vitest';
-import { parseCksum, parseVolumeStore } from '../../../../agent/privileged/gluster/parse-cksum.ts';
 import { type GetState, parseGetState } from '../../../../agent/privileged/gluster/parse-get-state.ts';
 import { type GlusterOutcome, parseOutcome } from '../../../../agent/privileged/gluster/parse-outcome.ts';
+import { parseCksum, parseVolumeStore } from '../../../../agent/privileged/gluster/parse-store.ts';
 import { parseVolumeInfo, type VolumeInfo } from '../../../../agent/privileged/gluster/parse-volume-info.ts';
 import { present } from '../../../../shared/lib/assert.ts';
 import type { CommandResult } from '../../../../shared/runtime/run-command.ts';

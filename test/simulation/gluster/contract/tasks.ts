@@ -1,7 +1,7 @@
 // The contract: fix-layout, rebalance, remove-brick, and the status that each server reports.
 import { expect } from 'vitest';
 import { parseCutState } from '../../../../agent/privileged/gluster/parse-get-state.ts';
-import { parseNodeState } from '../../../../agent/privileged/gluster/parse-node-state.ts';
+import { parseNodeState } from '../../../../agent/privileged/gluster/parse-store.ts';
 import {
   bricks,
   type ContractCase,

@@ -1,9 +1,11 @@
-// Logs on to the bus as this server and sends the coordinator a request. This tests the path in both directions, and whether the
-// coordinator has reports from this server.
+// Tests both ways to the coordinator: its join port, with certificate and clock, and the bus. A ping over the bus tests the path in both
+// directions, and whether the coordinator has reports from this server.
 import { randomUUID } from 'node:crypto';
+import { describeError } from '../../shared/lib/errors.ts';
 import { hostFromUrl } from '../../shared/lib/ip-address.ts';
 import type { ProbeResult } from '../../shared/model/view.ts';
 import type { AgentConfig } from '../../shared/protocol/agent-config.ts';
+import type { JoinEndpoint } from '../../shared/protocol/joining.ts';
 import { decodeMessage, encodeMessage } from '../../shared/protocol/messages.ts';
 import { subjects } from '../../shared/protocol/subjects.ts';
 import type { Bus } from '../../shared/runtime/bus.ts';
@@ -11,8 +13,9 @@ import { withoutCredentials } from '../../shared/runtime/bus-access.ts';
 import { systemClock } from '../../shared/runtime/clock.ts';
 import { settlesWithin } from '../../shared/runtime/delay.ts';
 import { connectNatsBus } from '../../shared/runtime/nats-bus.ts';
+import { greetCoordinator } from '../link/ask-coordinator.ts';
 import { accessOf, type Identity } from '../link/identity.ts';
-import { connectByTcp, createTcpProbe } from '../mesh/tcp-probe.ts';
+import { connectByTcp, createTcpProbe, type ProbeOutcome } from '../mesh/tcp-probe.ts';
 import { systemResolver } from '../observe/names.ts';
 
 export interface BusCall {
@@ -32,6 +35,10 @@ export interface BusCall {
 const connectLimitMs = 5_000;
 const answerLimitMs = 5_000;
 
+function probePort(host: string, port: number): Promise<ProbeOutcome> {
+  return createTcpProbe(systemResolver, connectByTcp, systemClock)(host, port, connectLimitMs);
+}
+
 /** Connects as the server of `identity`. */
 export async function callOverBus(identity: Identity, config: AgentConfig): Promise<BusCall> {
   const access = accessOf(identity, config);
@@ -49,7 +56,7 @@ export async function callOverBus(identity: Identity, config: AgentConfig): Prom
   try {
     const isIn = await settlesWithin(whenIn(bus), connectLimitMs);
     if (isIn === undefined) return { ...call, refusal: reason };
-    return { ...call, answer: (await settlesWithin(hail(bus, identity), answerLimitMs)) ?? null };
+    return { ...call, answer: (await settlesWithin(ping(bus, identity), answerLimitMs)) ?? null };
   } finally {
     await bus.close();
   }
@@ -57,9 +64,7 @@ export async function callOverBus(identity: Identity, config: AgentConfig): Prom
 
 async function tryPort(server: string): Promise<{ place: string; result: ProbeResult }> {
   const { hostname, port } = new URL(server.includes('://') ? server : `nats://${server}`);
-  const probe = createTcpProbe(systemResolver, connectByTcp, systemClock);
-  const host = hostFromUrl(hostname);
-  const { result } = await probe(host, Number(port || 4222), connectLimitMs);
+  const { result } = await probePort(hostFromUrl(hostname), Number(port || 4222));
   return { place: withoutCredentials(server), result };
 }
 
@@ -70,7 +75,7 @@ function whenIn(bus: Bus): Promise<true> {
   });
 }
 
-function hail(bus: Bus, { server }: Identity): Promise<NonNullable<BusCall['answer']>> {
+function ping(bus: Bus, { server }: Identity): Promise<NonNullable<BusCall['answer']>> {
   const nonce = randomUUID();
   return new Promise((resolve) => {
     bus.subscribe(subjects.hailed(server), ({ data }) => {
@@ -79,4 +84,33 @@ function hail(bus: Bus, { server }: Identity): Promise<NonNullable<BusCall['answ
     });
     bus.publish(subjects.hail(server), encodeMessage('hail', { server, nonce }));
   });
+}
+
+/** The coordinator's join port. Its fingerprint is unknown without a token. */
+export type KnownEndpoint = Omit<JoinEndpoint, 'fingerprint'> | JoinEndpoint;
+
+export interface JoinPortCall {
+  readonly host: string;
+  readonly port: number;
+  readonly result: ProbeResult;
+  /** Why the connection failed or the server is not the coordinator. Null on success, or if the certificate is unknown. */
+  readonly problem: string | null;
+  /** Minimum lead of this machine's clock over the coordinator's, in ms (negative if it is behind); null if unknown. */
+  readonly clockAheadMs: number | null;
+}
+
+/** Connects to `door`. If its certificate is unknown, only the port is tried and no data is sent. */
+export async function callJoinPort(door: KnownEndpoint): Promise<JoinPortCall> {
+  const { host, port } = door;
+  const { result } = await probePort(host, port);
+  const visit = { host, port, result, problem: null, clockAheadMs: null };
+  if (result !== 'open' || !('fingerprint' in door)) return visit;
+  try {
+    const askedAt = Date.now();
+    const { at } = await greetCoordinator(door);
+    // The response was written between request and receipt, so a clock within that interval may be right.
+    return { ...visit, clockAheadMs: Math.max(0, askedAt - at) || Math.min(0, Date.now() - at) };
+  } catch (error) {
+    return { ...visit, problem: describeError(error) };
+  }
 }
