@@ -10,6 +10,7 @@ import type { ServerName } from '../../shared/model/names.ts';
 import type { NameResolution } from '../../shared/model/network.ts';
 import { mostNames } from '../../shared/model/report.ts';
 import { tryOrNull } from '../../shared/runtime/failures.ts';
+import { mapAtMost } from '../../shared/runtime/map-at-most.ts';
 import type { OneAtATime } from '../../shared/runtime/one-at-a-time.ts';
 import type { Observer } from './observer.ts';
 
@@ -68,34 +69,17 @@ async function resolveAll(
   oneAtATime: OneAtATime,
 ): Promise<NameResolution[]> {
   const local = resolver.localAddresses();
-  const resolutions: NameResolution[] = new Array(names.length);
-  let next = 0;
   let hasHung = false;
-  const worker = async () => {
-    for (let index = next++; index < names.length; index = next++) {
-      const name = names[index]!;
-      if (hasHung) {
-        resolutions[index] = unresolved(name, 'not looked up, because the resolver does not respond');
-        continue;
-      }
-      try {
-        const call = () => resolver.lookup(name);
-        resolutions[index] = resolved(
-          name,
-          await oneAtATime.run(`the resolver for ${name}`, lookupLimitMs, call),
-          local,
-        );
-      } catch (error) {
-        if (oneAtATime.isOutstanding(`the resolver for ${name}`)) hasHung = true;
-        resolutions[index] = unresolved(
-          name,
-          systemCodeOf(error) === 'ENOTFOUND' ? null : describeError(error),
-        );
-      }
+  return mapAtMost(maxLookups, names, async (name) => {
+    if (hasHung) return unresolved(name, 'not looked up, because the resolver does not respond');
+    const key = `the resolver for ${name}`;
+    try {
+      return resolved(name, await oneAtATime.run(key, lookupLimitMs, () => resolver.lookup(name)), local);
+    } catch (error) {
+      if (oneAtATime.isOutstanding(key)) hasHung = true;
+      return unresolved(name, systemCodeOf(error) === 'ENOTFOUND' ? null : describeError(error));
     }
-  };
-  await Promise.all(Array.from({ length: maxLookups }, worker));
-  return resolutions;
+  });
 }
 
 function resolved(name: string, addresses: readonly string[], local: ReadonlySet<string>): NameResolution {

@@ -18,6 +18,21 @@ export function wait(clock: Clock, delayMs: number): Promise<void> {
   return new Promise((resolve) => void clock.after(delayMs, resolve));
 }
 
+/** Returns the result of `work`, or throws the error of `tooLate` after `limitMs`. The work continues then. */
+export function withinLimit<T>(
+  clock: Clock,
+  limitMs: number,
+  work: () => Promise<T>,
+  tooLate: () => Error,
+): Promise<T> {
+  return new Promise((resolve, reject) => {
+    const timer = clock.after(limitMs, () => reject(tooLate()));
+    work()
+      .finally(() => timer.cancel())
+      .then(resolve, reject);
+  });
+}
+
 export const systemClock: Clock = {
   now: () => Date.now(),
   elapsed: () => performance.now(),

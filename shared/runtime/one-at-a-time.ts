@@ -1,7 +1,7 @@
 // Prevents a pile-up of calls that may hang for ever, such as a statfs on a failed disk, which cannot be cancelled. Each call has a time
 // limit for its caller, and a key. No second call with the same key starts until the first has really ended.
 import { MortarError } from '../lib/errors.ts';
-import type { Clock } from './clock.ts';
+import { type Clock, withinLimit } from './clock.ts';
 
 export interface OneAtATime {
   /**
@@ -26,23 +26,8 @@ export function createOneAtATime(clock: Clock, maxOutstanding = Number.POSITIVE_
       if (earlier !== undefined) return Promise.reject(notAnswered(key, clock.now() - earlier));
       if (beganAt.size >= maxOutstanding) return Promise.reject(notAsked(key, beganAt.size));
       beganAt.set(key, clock.now());
-      return new Promise((resolve, reject) => {
-        const timer = clock.after(limitMs, () => reject(notAnswered(key, limitMs)));
-        const end = () => {
-          timer.cancel();
-          beganAt.delete(key);
-        };
-        call().then(
-          (value) => {
-            end();
-            resolve(value);
-          },
-          (error: unknown) => {
-            end();
-            reject(error);
-          },
-        );
-      });
+      const work = () => call().finally(() => beganAt.delete(key));
+      return withinLimit(clock, limitMs, work, () => notAnswered(key, limitMs));
     },
   };
 }

@@ -1,19 +1,24 @@
 // The resources that a daemon has to release, in reverse order. A resource that is deferred after the release has begun is released at
 // once, so a start interrupted by SIGTERM leaves nothing behind.
 import { describeError, MortarError } from '../lib/errors.ts';
+import { systemClock, withinLimit } from './clock.ts';
 
 /** Half of the 10 s for the whole daemon, so one hanging part leaves time for the others. */
 const defaultLimitMs = 5_000;
 
-type Release = () => unknown;
+interface Entry {
+  name: string;
+  release: () => unknown;
+  limitMs: number;
+}
 
 export class ReleaseStack {
-  readonly #entries: Array<{ name: string; release: Release; limitMs: number }> = [];
+  readonly #entries: Entry[] = [];
   #isReleased = false;
   readonly #lateErrors: MortarError[] = [];
 
   /** Registers the release of `name`. `release` may be asynchronous, and has a time limit of `limitMs`. */
-  defer(name: string, release: Release, limitMs: number = defaultLimitMs): void {
+  defer(name: string, release: Entry['release'], limitMs: number = defaultLimitMs): void {
     const entry = { name, release, limitMs };
     if (!this.#isReleased) this.#entries.push(entry);
     else void releaseOne(entry).then((error) => error && this.#lateErrors.push(error));
@@ -34,24 +39,12 @@ export class ReleaseStack {
   }
 }
 
-async function releaseOne(entry: {
-  name: string;
-  release: Release;
-  limitMs: number;
-}): Promise<MortarError | null> {
-  let timer: NodeJS.Timeout | undefined;
-  const limit = new Promise<never>((_, reject) => {
-    timer = setTimeout(
-      () => reject(new MortarError('internal', `took longer than ${entry.limitMs}ms`)),
-      entry.limitMs,
-    );
-  });
+async function releaseOne({ name, release, limitMs }: Entry): Promise<MortarError | null> {
+  const tooLate = () => new MortarError('internal', `took longer than ${limitMs}ms`);
   try {
-    await Promise.race([Promise.resolve().then(entry.release), limit]);
+    await withinLimit(systemClock, limitMs, () => Promise.resolve().then(release), tooLate);
     return null;
   } catch (error) {
-    return new MortarError('internal', `${entry.name} was not released: ${describeError(error)}`);
-  } finally {
-    clearTimeout(timer);
+    return new MortarError('internal', `${name} was not released: ${describeError(error)}`);
   }
 }

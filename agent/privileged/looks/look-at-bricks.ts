@@ -11,12 +11,12 @@ import { Compile } from '../../../shared/model/compile.ts';
 import type { AbsolutePath, VolumeId, VolumeName } from '../../../shared/model/names.ts';
 import { readTextOrNull } from '../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
+import { mapAtMost } from '../../../shared/runtime/map-at-most.ts';
 import type { HostEdges } from '../host-edges.ts';
 import { expectGlusterd, readStore, type StoredBrick, type StoredVolume } from '../read-store.ts';
 import { type ReplicaEdges, readReplicas } from '../replication/read-worker.ts';
 import { findBrickProcess } from './find-brick-process.ts';
 import type { HealMarks } from './heal-marks.ts';
-import { mapAtMost } from './map-at-most.ts';
 import {
   type BrickAttributes,
   readAllBrickAttributes,

@@ -4,10 +4,10 @@ import { describeError, MortarError } from '../../../shared/lib/errors.ts';
 import { mountUnitName } from '../../../shared/lib/mount-unit-name.ts';
 import type { AbsolutePath } from '../../../shared/model/names.ts';
 import type { LookValue } from '../../../shared/protocol/privileged.ts';
+import { mapAtMost } from '../../../shared/runtime/map-at-most.ts';
 import type { OneAtATime } from '../../../shared/runtime/one-at-a-time.ts';
 import type { DeclaredDisk, DiskEdges } from '../disks/disk-edges.ts';
 import { type DiskJudgement, judgeDisk } from '../disks/judge-disk.ts';
-import { mapAtMost } from './map-at-most.ts';
 
 type SeenDisk = LookValue<'disks'>[number];
 

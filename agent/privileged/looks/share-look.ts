@@ -1,7 +1,7 @@
 // Runs only one look of a kind at a time and shares its result. A look that hangs on a failed disk cannot be cancelled, and more of them
 // would use up the threads that orders need.
 import { MortarError } from '../../../shared/lib/errors.ts';
-import type { Clock } from '../../../shared/runtime/clock.ts';
+import { type Clock, withinLimit } from '../../../shared/runtime/clock.ts';
 
 /** Slightly shorter than the agent's timeout, so the agent receives the reason. */
 const lookLimitMs = 28_000;
@@ -12,27 +12,14 @@ const lookLimitMs = 28_000;
  */
 export function shareLook<T>(name: string, look: () => Promise<T>, clock: Clock): () => Promise<T> {
   let underWay: Promise<T> | null = null;
-  return () => {
-    underWay ??= withinLimit(name, look(), clock, () => {
+  const work = () =>
+    look().finally(() => {
       underWay = null;
     });
+  const tooLate = () =>
+    new MortarError('command-timed-out', `collecting ${name} took longer than ${lookLimitMs / 1000}s`);
+  return () => {
+    underWay ??= withinLimit(clock, lookLimitMs, work, tooLate);
     return underWay;
   };
-}
-
-/** Calls `onEnd` when `look` has ended, which may be long after the limit. */
-function withinLimit<T>(name: string, look: Promise<T>, clock: Clock, onEnd: () => void): Promise<T> {
-  return new Promise((resolve, reject) => {
-    const timer = clock.after(lookLimitMs, () =>
-      reject(
-        new MortarError('command-timed-out', `collecting ${name} took longer than ${lookLimitMs / 1000}s`),
-      ),
-    );
-    look
-      .finally(() => {
-        timer.cancel();
-        onEnd();
-      })
-      .then(resolve, reject);
-  });
 }

@@ -1,6 +1,6 @@
 // A few at a time, all of them, in order.
 import { expect, test } from 'vitest';
-import { mapAtMost } from '../../../../agent/privileged/looks/map-at-most.ts';
+import { mapAtMost } from '../../../shared/runtime/map-at-most.ts';
 
 test('no more than the limit are under way, and the results come in the order of the items', async () => {
   const gates = Array.from({ length: 6 }, () => Promise.withResolvers<void>());
