@@ -1,5 +1,6 @@
 // Client of the privileged process: one JSON object per line over a unix socket. It connects on the first request and stays connected.
 // After a disconnect the next request reconnects.
+import { once } from 'node:events';
 import { createConnection, type Socket } from 'node:net';
 import type { TSchema } from 'typebox';
 import { type ErrorCode, errorCodes, MortarError } from '../shared/lib/errors.ts';
@@ -112,7 +113,7 @@ export function createPrivilegedClient(
     else asker.resolve(response);
   }
 
-  async function ask(request: Question, limitMs: number): Promise<Answer> {
+  async function ask(request: WithoutId<PrivilegedRequest>, limitMs: number): Promise<Answer> {
     if (waiting.size >= maxInFlight)
       throw unavailable(`the limit of ${maxInFlight} pending requests is reached`);
     const id = nextId++;
@@ -143,44 +144,27 @@ export function createPrivilegedClient(
     ticket: () => ticket,
     async order(order) {
       const answer = await ask({ kind: 'order', order }, orderLimitMs);
-      if (answer.kind === 'outcome') return answer.outcome;
-      throw new MortarError(
-        'bad-output',
-        `unexpected response "${answer.kind}" of the privileged process to an order`,
-      );
+      if (answer.kind !== 'outcome') throw unexpected(answer, ' to an order');
+      return answer.outcome;
     },
     async configure(bundle) {
       const answer = await ask({ kind: 'bundle', bundle }, lookLimitMs);
-      if (answer.kind === 'taken') return;
-      throw new MortarError(
-        'bad-output',
-        `unexpected response "${answer.kind}" of the privileged process to a bundle`,
-      );
+      if (answer.kind !== 'taken') throw unexpected(answer, ' to a bundle');
     },
     async confirm(generation) {
       const answer = await ask({ kind: 'confirm', generation }, lookLimitMs);
-      if (answer.kind === 'taken') return;
-      throw new MortarError('bad-output', `unexpected response "${answer.kind}" of the privileged process`);
+      if (answer.kind !== 'taken') throw unexpected(answer, '');
     },
     close: () => connected?.destroy(),
   };
 }
 
-type Question = PrivilegedRequest extends infer R
-  ? R extends { id: number }
-    ? Omit<R, 'id'>
-    : never
-  : never;
+type WithoutId<R> = R extends unknown ? Omit<R, 'id'> : never;
 
-function openSocket(path: string): Promise<Socket> {
-  return new Promise((resolve, reject) => {
-    const socket = createConnection(path);
-    socket.once('error', reject);
-    socket.once('connect', () => {
-      socket.off('error', reject);
-      resolve(socket);
-    });
-  });
+async function openSocket(path: string): Promise<Socket> {
+  const socket = createConnection(path);
+  await once(socket, 'connect');
+  return socket;
 }
 
 function checkLook<K extends LookName>(name: K, answer: Answer): LookValue<K> {
@@ -189,6 +173,10 @@ function checkLook<K extends LookName>(name: K, answer: Answer): LookValue<K> {
   const value = answer.kind === 'seen' ? answer.value : answer;
   const sentence = describeMismatch(`what the privileged process saw as ${name}`, validator, value);
   throw new MortarError('bad-output', sentence);
+}
+
+function unexpected({ kind }: Answer, toRequest: string): MortarError {
+  return new MortarError('bad-output', `unexpected response "${kind}" of the privileged process${toRequest}`);
 }
 
 function codeOf(code: string): ErrorCode {

@@ -8,35 +8,24 @@ export interface LineReader {
 /** Reads lines of UTF-8 with at most `maxBytes`, without the newline. */
 export function createLineReader(maxBytes: number): LineReader {
   let parts: Uint8Array[] = [];
-  let partsBytes = 0;
-  let isOver = false;
-
-  function take(last: Uint8Array): string {
-    const line = Buffer.concat([...parts, last]).toString('utf8');
-    parts = [];
-    partsBytes = 0;
-    return line;
-  }
-
+  /** The length of the current line so far. It stays above the limit once it has exceeded it. */
+  let lineBytes = 0;
   return {
     push(chunk) {
       const lines: string[] = [];
       let rest = chunk;
-      while (!isOver) {
+      for (;;) {
         const end = rest.indexOf(0x0a);
         const piece = end < 0 ? rest : rest.subarray(0, end);
-        isOver = partsBytes + piece.length > maxBytes;
-        if (isOver || end < 0) {
-          if (!isOver && piece.length > 0) {
-            parts.push(piece);
-            partsBytes += piece.length;
-          }
-          break;
-        }
-        lines.push(take(piece));
+        lineBytes += piece.length;
+        if (lineBytes > maxBytes) break;
+        if (piece.length > 0) parts.push(piece);
+        if (end < 0) return lines;
+        lines.push(Buffer.concat(parts).toString('utf8'));
+        parts = [];
+        lineBytes = 0;
         rest = rest.subarray(end + 1);
       }
-      if (!isOver) return lines;
       parts = [];
       return null;
     },

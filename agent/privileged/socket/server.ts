@@ -1,7 +1,8 @@
 // The unix socket, the only way to reach this process. The kernel restricts access to root and one group (mode 0660). Size and number of
 // requests are limited, so a faulty agent cannot exhaust the machine.
+import { once } from 'node:events';
 import { chmod, chown, readFile, stat } from 'node:fs/promises';
-import { createServer, type Server, type Socket } from 'node:net';
+import { createServer, type Socket } from 'node:net';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import type { PrivilegedResponse } from '../../../shared/protocol/privileged.ts';
 import type { Log } from '../../../shared/runtime/log.ts';
@@ -77,8 +78,10 @@ export async function serveSocket(edges: SocketEdges): Promise<() => Promise<voi
     });
   }
 
-  const server = createServer(accept);
-  await listen(server, edges.path);
+  const server = createServer(accept).listen(edges.path);
+  await once(server, 'listening').catch((cause: unknown) => {
+    throw new MortarError('conflict', `cannot listen on ${edges.path}`, { cause });
+  });
   // Until here only the owner can connect, because the umask removes write access for others. In a normal installation the directory passes
   // its group on to new files, and this process is not allowed to change the group.
   if ((await stat(edges.path)).gid !== edges.groupId) {
@@ -113,19 +116,6 @@ function refuse(log: Log, socket: Socket, code: string, message: string): void {
   socket.end(`${JSON.stringify(response)}\n`, () => socket.destroy());
 }
 
-function listen(server: Server, path: string): Promise<void> {
-  return new Promise((resolve, reject) => {
-    server.once('error', (error) =>
-      reject(new MortarError('conflict', `cannot listen on ${path}`, { cause: error })),
-    );
-    server.listen(path, () => {
-      server.removeAllListeners('error');
-      resolve();
-    });
-  });
-}
-
-/** Receives requests. */
 export interface Entrance {
   /** Checks that no other process listens there. Throws MortarError('conflict') if one does. */
   clear(): Promise<void>;
