@@ -16,7 +16,7 @@ import { hostFromUrl } from '../../shared/lib/ip-address.ts';
 import { agentConfigPath } from '../../shared/protocol/agent-config.ts';
 import { defaultJoinPort, parseJoinToken } from '../../shared/protocol/joining.ts';
 import { tryOrNull } from '../../shared/runtime/failures.ts';
-import { readAgentConfig } from '../config.ts';
+import { readAgentConfig } from '../../shared/runtime/read-agent-config.ts';
 import { readToken } from '../link/join.ts';
 import type { KnownEndpoint } from './call-coordinator.ts';
 import { checks } from './checks.ts';

@@ -10,7 +10,7 @@ import { mostTokenChars, parseJoinToken } from '../../shared/protocol/joining.ts
 import { writeFileDurably } from '../../shared/runtime/files.ts';
 import { systemFilesystem } from '../../shared/runtime/filesystem.ts';
 import { createNkey } from '../../shared/runtime/nkey.ts';
-import { readAgentConfig } from '../config.ts';
+import { readAgentConfig } from '../../shared/runtime/read-agent-config.ts';
 import { type AskCoordinator, askCoordinator } from './ask-coordinator.ts';
 import { identityOf, identityPathOf, writeIdentity } from './identity.ts';
 

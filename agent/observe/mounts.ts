@@ -1,5 +1,7 @@
 // Reads the server's mounts every second and parses them only if the text has changed. It reads the table of PID 1, which glusterd and its
 // bricks use. The agent's own mount namespace, created by systemd, shows everything as read-only.
+
+import { keepLast } from '../../shared/lib/memoize.ts';
 import { createMountTable, type MountTable } from '../../shared/lib/mount-table.ts';
 import type { Mount } from '../../shared/lib/parse-mountinfo.ts';
 import { mostNfsMounts, type NfsMount } from '../../shared/model/nfs-mount.ts';
@@ -16,20 +18,15 @@ export interface Mounts {
 }
 
 export function createMounts(files: Files): Mounts {
-  let text: string | null = null;
+  const tableIn = keepLast(createMountTable);
   let table: MountTable | null = null;
   return {
     newest: () => table,
     read() {
-      try {
-        const now = files.readKernelText(mountinfoPath) ?? '';
-        if (table === null || now !== text) table = createMountTable(now);
-        text = now;
-        return table;
-      } catch (error) {
-        table = null;
-        throw error;
-      }
+      // It stays null if the read throws.
+      table = null;
+      table = tableIn(files.readKernelText(mountinfoPath) ?? '');
+      return table;
     },
   };
 }

@@ -1,39 +1,25 @@
-// The parts of /etc/mortar/agent.toml that the privileged process needs. The whole file is validated, so both processes accept or reject
-// the same configuration.
+// The parts of /etc/mortar/agent.toml that the privileged process needs.
 import { lstat, realpath } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import { dirname, join } from 'node:path';
 import { MortarError } from '../../shared/lib/errors.ts';
 import type { ServerName } from '../../shared/model/names.ts';
 import type { OfferedSlot } from '../../shared/model/offered-slot.ts';
-import {
-  type AgentConfig,
-  AgentConfigFile,
-  type BrickWalkConfig,
-  findAgentProblems,
-  resolveAgentConfig,
-} from '../../shared/protocol/agent-config.ts';
-import { readConfigFile } from '../../shared/runtime/config-file.ts';
+import type { AgentConfig } from '../../shared/protocol/agent-config.ts';
+import { readAgentConfig } from '../../shared/runtime/read-agent-config.ts';
 
-export interface PrivilegedConfig {
+export interface PrivilegedConfig extends Pick<AgentConfig, 'socket' | 'brickWalk' | 'logLevel'> {
   server: ServerName;
   publicKeyPath: string;
-  socket: string;
   /** Only this process may write here; otherwise the stored epoch could be deleted. */
   stateDirectory: string;
   /** The slots offered for bricks; disks among them may be formatted. */
   slots: OfferedSlot[];
-  brickWalk: BrickWalkConfig;
-  logLevel: AgentConfig['logLevel'];
 }
 
 /** Reads the configuration at `path`. Throws MortarError('bad-config') with the line and key of the error. */
 export async function readPrivilegedConfig(path: string, hostName = hostname()): Promise<PrivilegedConfig> {
-  const file = await readConfigFile(path, AgentConfigFile, {
-    name: 'mortar-privileged',
-    findProblems: (written) => findAgentProblems(resolveAgentConfig(written, hostName)),
-  });
-  const config = resolveAgentConfig(file, hostName);
+  const config = await readAgentConfig(path, hostName, 'mortar-privileged');
   const hasDisks = config.slots.some(({ disk }) => disk !== undefined);
   const whoElse = hasDisks ? await whoElseMayWrite(path) : null;
   if (whoElse !== null) {

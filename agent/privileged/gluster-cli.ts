@@ -3,7 +3,7 @@
 
 import { resolve } from 'node:path';
 import { errorCodeOf, MortarError } from '../../shared/lib/errors.ts';
-import type { CommandResult, RunCommand } from '../../shared/runtime/run-command.ts';
+import { type CommandResult, onOneLine, type RunCommand } from '../../shared/runtime/run-command.ts';
 import type { RefusalKind } from './gluster/classify-error.ts';
 import { parseOutcome } from './gluster/parse-outcome.ts';
 import { parseTaskStatus, type TaskReport } from './gluster/parse-task-status.ts';
@@ -16,6 +16,8 @@ const readTimeoutMs = 25_000;
 /** The CLI gives up after 120 s, and its own error message is more useful than a kill. */
 const changeTimeoutMs = 150_000;
 const maxOutputBytes = 2 * maxOutputCharacters;
+/** There is one line per failing server, and the first lines are sufficient. */
+const maxMessageChars = 1_000;
 /**
  * The CLI begins each command by asking a Python program whether geo-replication is installed, which takes five times as long as
  * `get-state`. Only the commands for geo-replication need the answer.
@@ -142,7 +144,10 @@ function answerIn(result: CommandResult): ChangeAnswer {
     const hint = /\brebalance is in progress|^Rebalance on \S+ is already started/i.test(outcome.text)
       ? missedEnd
       : '';
-    return { kind: answerKinds[outcome.kind], message: `Gluster: ${onOneLine(outcome.text)}${hint}` };
+    return {
+      kind: answerKinds[outcome.kind],
+      message: `Gluster: ${onOneLine(outcome.text, maxMessageChars)}${hint}`,
+    };
   } catch {
     // Unreadable output does not show whether the change was made; the caller checks the actual state.
     return { kind: 'unknown', message: `unexpected output of gluster: ${wordsOf(result)}` };
@@ -166,15 +171,9 @@ const answerKinds: Readonly<Record<RefusalKind, ChangeAnswer['kind']>> = {
 };
 
 function wordsOf({ stdout, stderr, code, signal }: CommandResult): string {
-  return onOneLine(stderr) || onOneLine(stdout) || `it ended with ${signal ?? code} without a message`;
-}
-
-/** At most 1,000 characters: there is one line per failing server, and the first lines are sufficient. */
-function onOneLine(text: string): string {
-  return text
-    .trim()
-    .replaceAll(/\s*\n\s*/g, '; ')
-    .slice(0, 1_000);
+  return (
+    onOneLine(stderr.trim() || stdout, maxMessageChars) || `it ended with ${signal ?? code} without a message`
+  );
 }
 
 /** Returns the version on the first line ("glusterfs 10.3" → "10.3", also "11.1" or "10.3rc1"). Throws `bad-output`. */

@@ -18,7 +18,7 @@ export function parseFstab(text: string): FstabLine[] {
   });
 }
 
-/** Decodes the escapes of fstab(5) and /proc/swaps, which write a space as \040. */
+/** Decodes the escapes of fstab(5), /proc/swaps and getfattr: three octal digits, such as \040 for a space. */
 export function unescaped(text: string): string {
   return text.replaceAll(/\\([0-7]{3})/g, (_, digits: string) =>
     String.fromCharCode(Number.parseInt(digits, 8)),

@@ -1,6 +1,6 @@
 // Reads the files in which glusterd stores its volumes: the generation and checksum of each, and the server of every brick. No lock-free
-// command returns this data, and the files are available while glusterd is down. The `info` files also contain passwords, so only the named
-// keys are returned.
+// command returns this data, and the files are available while glusterd is down. The `info` files also contain passwords, so a store only has
+// the named keys.
 import { join } from 'node:path';
 import { MortarError } from '../../shared/lib/errors.ts';
 import type { VolumeName } from '../../shared/model/names.ts';
@@ -85,22 +85,12 @@ export async function readStore(edges: StoreEdges, directory: string): Promise<S
   }
 }
 
-/** Returns the unsupported features of the volume with that name; empty if it is not in the store in `directory`. */
-export async function readUnsupported(
-  filesystem: Filesystem,
-  directory: string,
+/** Returns the `info` file of a volume, which contains secrets; empty if the volume is not in the store. */
+export async function readInfoFile(
   volume: VolumeName,
-): Promise<UnsupportedPart[]> {
-  return unsupportedParts((await readOrNull({ filesystem }, join(directory, 'vols', volume, 'info'))) ?? '');
-}
-
-/** Returns the geo-replication sessions of the volume with that name; empty if it is not in the store in `directory`. */
-export async function readSessions(
-  filesystem: Filesystem,
-  directory: string,
-  volume: VolumeName,
-): Promise<Session[]> {
-  return parseSessions((await readOrNull({ filesystem }, join(directory, 'vols', volume, 'info'))) ?? '');
+  edges: Pick<HostEdges, 'filesystem' | 'storeDirectory'>,
+): Promise<string> {
+  return (await readOrNull(edges, join(edges.storeDirectory, 'vols', volume, 'info'))) ?? '';
 }
 
 type KnownVolumes = Map<string, { readonly sign: string; readonly volume: StoredVolume | null }>;

@@ -1,6 +1,6 @@
 // Has PID 1 run a shell script in a unit with mounts of its own. Unlike this process, the script can use the network and so mount a volume,
 // and its mounts end with it, even if this process is killed.
-import type { CommandResult, RunCommand } from '../../shared/runtime/run-command.ts';
+import { type CommandResult, onOneLine, type RunCommand } from '../../shared/runtime/run-command.ts';
 
 export interface UnitScript {
   /** A fixed text: values are only passed as `args`. */
@@ -35,6 +35,5 @@ export async function runInUnit(
     timeoutMs: timeoutMs + 10_000,
     maxOutputBytes,
   });
-  const said = stderr.trim().replaceAll(/\s*\n\s*/g, '; ');
-  return { ok: code === 0 && !isTimedOut, stdout, said: said.slice(0, 500), durationMs };
+  return { ok: code === 0 && !isTimedOut, stdout, said: onOneLine(stderr, 500), durationMs };
 }

@@ -1,6 +1,6 @@
 // The systemctl commands for mounts and gateways. PID 1 must do the mounting, because a mount created in a unit's sandbox is not
 // visible outside. No command here waits for a mount; the state is checked later.
-import type { RunCommand } from '../../shared/runtime/run-command.ts';
+import { onOneLine, type RunCommand } from '../../shared/runtime/run-command.ts';
 
 /** PID 1 responds in milliseconds; a reload on a slow machine takes seconds. */
 const limits = { timeoutMs: 15_000, maxOutputBytes: 64 * 1024 };
@@ -33,7 +33,7 @@ export function createSystemctl(runCommand: RunCommand): Systemctl {
       const said = isTimedOut
         ? 'it did not end in time'
         : stderr.trim() || stdout.trim() || `it ended with ${code}`;
-      return `systemctl ${words.join(' ')}: ${said.replaceAll(/\s*\n\s*/g, '; ').slice(0, 500)}`;
+      return `systemctl ${words.join(' ')}: ${onOneLine(said, 500)}`;
     },
     async show(unit) {
       const properties = 'ActiveState,Job,Result,TasksCurrent';

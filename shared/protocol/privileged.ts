@@ -11,11 +11,9 @@ import { AbsolutePath } from '../model/names.ts';
 import { ListeningPort } from '../model/network.ts';
 import { mostSlots, OfferedSlot } from '../model/offered-slot.ts';
 import { Epoch, Outcome, Ticket } from '../model/order.ts';
+import { mostNames } from '../model/report.ts';
 import { OneOf } from '../model/schema.ts';
 import { SignedBundle, SignedOrder } from './messages.ts';
-
-/** The maximum number of names that an agent resolves. */
-export const mostNames = 2_000;
 
 /** Read operations that need root, by name, with the schema of their result. */
 export const lookValues = {

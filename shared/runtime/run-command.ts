@@ -85,6 +85,14 @@ export async function runCommand(command: Command): Promise<CommandResult> {
   };
 }
 
+/** Returns the output of a program on one line, with at most `maxChars`. */
+export function onOneLine(text: string, maxChars: number): string {
+  return text
+    .trim()
+    .replaceAll(/\s*\n\s*/g, '; ')
+    .slice(0, maxChars);
+}
+
 function waitForExit(child: ChildProcessWithoutNullStreams, command: Command) {
   return new Promise<{ code: number | null; signal: NodeJS.Signals | null }>((resolve, reject) => {
     child.once('error', (cause) =>

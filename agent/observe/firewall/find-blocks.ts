@@ -29,7 +29,7 @@ const mostPeers = 64;
 export function findBlocks(json: string, listing: string, needs: Needs): FirewallBlock[] | null {
   const ruleset = parseRuleset(json);
   if (ruleset === null) return null;
-  const texts = readRuleTexts(listing);
+  const textOf = readRuleTexts(listing);
   /** The dropped ports by rule, direction and peer. */
   const dropped = new Map<string, { drop: Drop; way: Way; peer: string | null; ports: number[] }>();
   for (const { way, peer, port, packets } of connections(needs)) {
@@ -51,17 +51,14 @@ export function findBlocks(json: string, listing: string, needs: Needs): Firewal
     if (first === undefined) return [];
     const { drop, way, ports } = first;
     const where = { table: drop.table.slice(0, 128), chain: drop.chain.slice(0, 128) };
-    const rule = texts.textOf(drop.table, drop.chain, drop.handle).slice(0, 300);
+    const rule = textOf(drop).slice(0, 300);
     const peers = group.flatMap(({ peer }) => peer ?? []).slice(0, mostBlockedPeers);
     return [
       { ...where, rule, isCertain: drop.isCertain, way, ports: ports.slice(0, mostBlockedPorts), peers },
     ];
   });
   // Certain blocks come first; within each group the order of the rules is kept.
-  return [
-    ...blocks.filter(({ isCertain }) => isCertain),
-    ...blocks.filter(({ isCertain }) => !isCertain),
-  ].slice(0, mostBlocks);
+  return blocks.sort((a, b) => Number(b.isCertain) - Number(a.isCertain)).slice(0, mostBlocks);
 }
 
 function ruleKey(way: Way, { table, chain, handle, isCertain }: Drop): string {
@@ -81,50 +78,33 @@ function connections({ own, peers, brickPorts }: Needs): Connection[] {
   const ports = [glusterdPort, ...brickPorts.slice(0, mostBlockedPorts - 1)];
   const ownNetworks = own.flatMap((address) => parseNetwork(address) ?? []);
   const loopback = ownNetworks.flatMap((network) =>
-    ports.map((port): Connection => {
-      const packet = { source: network, target: network, port, isLoopback: true };
-      return {
-        ...{ way: 'loopback', peer: null, port },
-        packets: [
-          { ...packet, direction: 'out' },
-          { ...packet, direction: 'in' },
-        ],
-      };
-    }),
+    ports.map((port) => connection('loopback', null, network, network, port)),
   );
-  const outside = peers.slice(0, mostPeers).flatMap((peer): Connection[] => {
+  const outside = peers.slice(0, mostPeers).flatMap((peer) => {
     const other = parseNetwork(peer);
     const self = ownNetworks.find(({ family }) => family === other?.family);
     if (other === null || self === undefined) return [];
-    const packet = (source: Network, target: Network, port: number) => ({
-      source,
-      target,
-      port,
-      isLoopback: false,
-    });
-    return [
-      ...ports.map(
-        (port): Connection => ({
-          ...{ way: 'in', peer, port },
-          packets: [{ ...packet(other, self, port), direction: 'in' }],
-        }),
-      ),
-      {
-        ...{ way: 'out', peer, port: glusterdPort },
-        packets: [{ ...packet(self, other, glusterdPort), direction: 'out' }],
-      },
-    ];
+    const incoming = ports.map((port) => connection('in', peer, other, self, port));
+    return [...incoming, connection('out', peer, self, other, glusterdPort)];
   });
   return [...loopback, ...outside];
 }
 
-interface RuleTexts {
-  /** Returns the rule with `handle` in `chain` of `table`, or for a null handle the chain's line with its policy. */
-  textOf(table: string, chain: string, handle: number | null): string;
+function connection(
+  way: Way,
+  peer: string | null,
+  source: Network,
+  target: Network,
+  port: number,
+): Connection {
+  const isLoopback = way === 'loopback';
+  const directions: Packet['direction'][] = isLoopback ? ['out', 'in'] : [way];
+  const packets = directions.map((direction) => ({ source, target, port, isLoopback, direction }));
+  return { way, peer, port, packets };
 }
 
-/** Parses `listing`, the output of `nft -a list ruleset`. */
-function readRuleTexts(listing: string): RuleTexts {
+/** Parses `listing`, the output of `nft -a list ruleset`. The result returns the rule of a drop, or the chain's line with its policy. */
+function readRuleTexts(listing: string): (drop: Drop) => string {
   const texts = new Map<string, string>();
   let table = '';
   let chain = '';
@@ -138,11 +118,9 @@ function readRuleTexts(listing: string): RuleTexts {
     if (rule !== undefined) texts.set(`${key} ${handle}`, rule);
     else if (/^\t\ttype .* hook /.test(line)) texts.set(key, line.trim());
   }
-  return {
-    textOf(ofTable, ofChain, handle) {
-      const key = chainKey(ofTable, ofChain);
-      const text = texts.get(handle === null ? key : `${key} ${handle}`);
-      return text ?? (handle === null ? 'policy drop' : `handle ${handle}`);
-    },
+  return (drop) => {
+    const key = chainKey(drop.table, drop.chain);
+    if (drop.handle === null) return texts.get(key) ?? 'policy drop';
+    return texts.get(`${key} ${drop.handle}`) ?? `handle ${drop.handle}`;
   };
 }

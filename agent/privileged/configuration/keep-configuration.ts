@@ -8,8 +8,9 @@ import type { ConfigurationState } from '../../../shared/model/configuration-sta
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { OfferedSlot } from '../../../shared/model/offered-slot.ts';
 import { type PartKind, partKinds } from '../../../shared/model/part-kinds.ts';
+import { mostNames } from '../../../shared/model/report.ts';
 import type { SignedBundle } from '../../../shared/protocol/messages.ts';
-import { type LookValue, mostNames } from '../../../shared/protocol/privileged.ts';
+import type { LookValue } from '../../../shared/protocol/privileged.ts';
 import { isNotice } from '../../../shared/protocol/signing.ts';
 import { warnOfFailure } from '../../../shared/runtime/failures.ts';
 import { createPeriodic } from '../../../shared/runtime/periodic.ts';

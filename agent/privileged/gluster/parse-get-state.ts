@@ -217,6 +217,6 @@ function parseBrick(fields: StateFields): StateBrick {
   return {
     host,
     path,
-    isArbiter: has(fields, 'is_arbiter') && need(fields, 'is_arbiter', parseFlag),
+    isArbiter: fields.values.has('is_arbiter') && need(fields, 'is_arbiter', parseFlag),
   };
 }

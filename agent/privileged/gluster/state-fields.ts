@@ -35,13 +35,11 @@ function addLine(section: StateFields | undefined, line: string): void {
   const colon = line.indexOf(': ');
   if (colon < 1) return;
   if (!section) throw badOutput('get-state has lines before its first section');
-  add(section, line.slice(0, colon), line.slice(colon + 2));
-}
-
-function add(fields: StateFields, key: string, value: string): void {
-  const values = fields.values.get(key);
+  const key = line.slice(0, colon);
+  const value = line.slice(colon + 2);
+  const values = section.values.get(key);
   if (values) values.push(value);
-  else fields.values.set(key, [value]);
+  else section.values.set(key, [value]);
 }
 
 /** Returns the value of `key`, parsed by `parse`, whose errors name the location. A missing or duplicate key is an error. */
@@ -55,10 +53,6 @@ export function need<T>(fields: StateFields, key: string, parse: (text: string, 
 /** Returns the first value of `key` without validation; undefined if there is none. */
 export function firstOf(fields: StateFields, key: string): string | undefined {
   return fields.values.get(key)?.[0];
-}
-
-export function has(fields: StateFields, key: string): boolean {
-  return fields.values.has(key);
 }
 
 /**

@@ -6,7 +6,11 @@ import type { UnsupportedPart } from '../../../shared/model/volume.ts';
 /** No redundancy, replica, disperse. */
 const knownTypes: ReadonlySet<string> = new Set(['0', '2', '4']);
 const knownCounts: ReadonlySet<string> = new Set([
-  ...['sub_count', 'replica_count', 'arbiter_count', 'disperse_count', 'redundancy_count'],
+  'sub_count',
+  'replica_count',
+  'arbiter_count',
+  'disperse_count',
+  'redundancy_count',
 ]);
 const mostParts = 16;
 

@@ -40,14 +40,8 @@ const maxOutputBytes = 16 * 1024;
 const allTimeoutMs = 2_000;
 
 export async function readBrickAttributes(path: string, runCommand: RunCommand): Promise<BrickAttributes> {
-  const args = [...options, path];
-  let result: Awaited<ReturnType<RunCommand>>;
-  try {
-    result = await runCommand({ file: 'getfattr', args, timeoutMs, maxOutputBytes });
-  } catch (error) {
-    if (error instanceof MortarError) return { kind: 'unknown' };
-    throw error;
-  }
+  const result = await runGetfattr([path], timeoutMs, runCommand);
+  if (result === null) return { kind: 'unknown' };
   if (result.isTimedOut) return { kind: 'hanging' };
   if (result.code !== 0) return { kind: 'unknown' };
   return attributesIn(result.stdout);
@@ -63,17 +57,22 @@ export async function readAllBrickAttributes(
 ): Promise<ReadonlyMap<string, BrickAttributes>> {
   const found = new Map<string, BrickAttributes>();
   if (paths.length < 2) return found;
-  const limits = { timeoutMs: allTimeoutMs, maxOutputBytes: maxOutputBytes * paths.length };
-  const result = await runCommand({ file: 'getfattr', args: [...options, ...paths], ...limits }).catch(
-    (error: unknown) => {
-      if (error instanceof MortarError) return null;
-      throw error;
-    },
-  );
+  const result = await runGetfattr(paths, allTimeoutMs, runCommand);
   // With exit code 1, one of the paths could not be read. The others were. Without a code, the program was killed and its output is cut off.
   if (result === null || result.isTimedOut || result.code === null) return found;
   for (const [path, text] of splitByPath(result.stdout)) found.set(path, attributesIn(text));
   return found;
+}
+
+/** Null if the program cannot be run, or prints too much. */
+async function runGetfattr(paths: readonly string[], timeoutMs: number, runCommand: RunCommand) {
+  const limits = { timeoutMs, maxOutputBytes: maxOutputBytes * paths.length };
+  try {
+    return await runCommand({ file: 'getfattr', args: [...options, ...paths], ...limits });
+  } catch (error) {
+    if (error instanceof MortarError) return null;
+    throw error;
+  }
 }
 
 function attributesIn(text: string): BrickAttributes {

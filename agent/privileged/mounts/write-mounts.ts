@@ -3,6 +3,7 @@
 import { join } from 'node:path';
 import { mountUnitName } from '../../../shared/lib/mount-unit-name.ts';
 import { writeFileDurably } from '../../../shared/runtime/files.ts';
+import { onOneLine } from '../../../shared/runtime/run-command.ts';
 import type { HostEdges } from '../host-edges.ts';
 import { volumeOfSource } from './gluster-source.ts';
 import { renderMountUnit } from './mount-unit-text.ts';
@@ -71,11 +72,6 @@ async function unmount(at: string, { runCommand }: WriteEdges): Promise<string |
     ...unmountLimits,
   });
   if (code === 0 && !isTimedOut) return null;
-  const said = isTimedOut
-    ? 'it does not end'
-    : stderr
-        .trim()
-        .replaceAll(/\s*\n\s*/g, '; ')
-        .slice(0, 300);
+  const said = isTimedOut ? 'it does not end' : onOneLine(stderr, 300);
   return `${at} cannot be unmounted (${said}): to list the processes that use it: fuser -vm ${at}`;
 }

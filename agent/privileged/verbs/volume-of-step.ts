@@ -1,7 +1,8 @@
 // Finds the volume of a step by name and ID, because a deleted volume may have been created again with the same name.
 import type { VolumeId, VolumeName } from '../../../shared/model/names.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
-import { readUnsupported } from '../read-store.ts';
+import { unsupportedParts } from '../gluster/unsupported-parts.ts';
+import { readInfoFile } from '../read-store.ts';
 import { type Applied, applyChange, refused, type StepEdges } from './verb.ts';
 
 interface OfVolume {
@@ -26,7 +27,7 @@ export async function volumeOfStep(step: OfVolume, edges: StepEdges): Promise<Fo
 export async function volumeToRearrange(step: OfVolume, edges: StepEdges): Promise<FoundVolume> {
   const found = await volumeOfStep(step, edges);
   if (!found.ok) return found;
-  const [part] = await readUnsupported(edges.filesystem, edges.storeDirectory, step.volume);
+  const [part] = unsupportedParts(await readInfoFile(step.volume, edges));
   if (part === undefined) return found;
   const sentence = `${step.volume} has ${part.what}, and Mortar changes no bricks of such a volume`;
   return { ok: false, sentence };

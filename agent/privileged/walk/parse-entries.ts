@@ -1,12 +1,9 @@
 // Parses the output of `stat` and `getfattr` for many paths, PURE. The output omits missing paths.
+import { unescaped } from '../parse-fstab.ts';
+import type { Entry, Identity } from './judge-entry.ts';
 
 /** The inode data of one path. */
-export interface StatLine {
-  type: 'file' | 'directory' | 'other';
-  inode: number;
-  links: number;
-  modifiedAt: number;
-}
+export type StatLine = Pick<Entry, 'type' | 'inode' | 'links' | 'modifiedAt'>;
 
 /** Format for `stat`. NUL ends each path, because names may contain any other character. */
 export const statFormat = '%f %i %h %.9Y %n\\0';
@@ -35,11 +32,7 @@ function typeOf(mode: number): StatLine['type'] {
 }
 
 /** Gluster's extended attributes of a path. */
-export interface Attributes {
-  gfid: string;
-  notedAt: number | null;
-  isPointer: boolean;
-}
+export type Attributes = Omit<Identity, 'link'>;
 
 /** The attributes to read, for `getfattr -m`. */
 export const attributePattern = '^trusted\\.(gfid|glusterfs\\.mdata|glusterfs\\.dht\\.linkto)$';
@@ -65,16 +58,9 @@ export function splitByPath(text: string): Map<string, string> {
   const found = new Map<string, string>();
   for (const block of text.split('\n\n')) {
     const [, name, lines = ''] = /^# file: ([^\n]*)\n(.*)$/s.exec(block.trim()) ?? [];
-    if (name !== undefined) found.set(plainName(name), lines);
+    if (name !== undefined) found.set(unescaped(name), lines);
   }
   return found;
-}
-
-/** getfattr writes newlines and backslashes in names as three octal digits. */
-function plainName(name: string): string {
-  return name.replace(/\\([0-7]{3})/g, (_, digits: string) =>
-    String.fromCharCode(Number.parseInt(digits, 8)),
-  );
 }
 
 /**

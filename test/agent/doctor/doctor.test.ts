@@ -3,9 +3,9 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { readAgentConfig } from '../../../agent/config.ts';
 import { runDoctor } from '../../../agent/doctor/doctor.ts';
 import { joinCluster } from '../../../agent/link/join.ts';
+import { readAgentConfig } from '../../../shared/runtime/read-agent-config.ts';
 import { type CoordinatorProcess, createCoordinatorProcess } from '../../support/coordinator-process.ts';
 import { freePort } from '../../support/nats-server-process.ts';
 

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { readAgentConfig } from '../../agent/config.ts';
+import { readAgentConfig } from '../../../shared/runtime/read-agent-config.ts';
 
 const bus = '[nats]\nservers = ["nats://127.0.0.1:4222"]\n';
 let directory: string;
