@@ -39,7 +39,6 @@ function probePort(host: string, port: number): Promise<ProbeOutcome> {
   return createTcpProbe(systemResolver, connectByTcp, systemClock)(host, port, connectLimitMs);
 }
 
-/** Connects as the server of `identity`. */
 export async function callOverBus(identity: Identity, config: AgentConfig): Promise<BusCall> {
   const access = accessOf(identity, config);
   const tried = await Promise.all(access.servers.map(tryPort));

@@ -4,7 +4,6 @@ import type { Report, SectionName } from '../../shared/model/report.ts';
 import { forEarlierCoordinators } from '../../shared/protocol/earlier-coordinators.ts';
 import { encodeMessage, maxMessageBytes } from '../../shared/protocol/messages.ts';
 
-/** Encodes `report` in at most `maxBytes`. */
 export function writeReport(report: Report, maxBytes = maxMessageBytes): Uint8Array {
   const encode = (whole: Report) => encodeMessage('report', forEarlierCoordinators(whole));
   let bytes = encode(report);

@@ -15,7 +15,6 @@ export interface LocalHealth {
   succeeded(): void;
 }
 
-/** Starts as healthy. */
 export function createLocalHealth(): LocalHealth {
   let slowness = 0;
   let answers = 0;

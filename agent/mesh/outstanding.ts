@@ -36,7 +36,6 @@ export interface Outstanding {
   doubtAll(): void;
 }
 
-/** Starts without probes. */
 export function createOutstanding(): Outstanding {
   const probes = new Map<number, Probe>();
   let lastId = 0;

@@ -14,7 +14,6 @@ export interface Rounds {
   next(extra: readonly ServerName[]): ServerName | null;
 }
 
-/** Starts without servers. */
 export function createRounds(): Rounds {
   let neighbours: readonly ServerName[] = [];
   let others: readonly ServerName[] = [];

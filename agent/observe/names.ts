@@ -38,7 +38,6 @@ const lookupLimitMs = 5_000;
 /** A lookup uses a thread of the pool that disk reads need as well. */
 const maxLookups = 4;
 
-/** Creates the observer of the names in `poolNames()`. */
 export function observeNames(
   poolNames: () => readonly string[],
   resolver: Resolver,

@@ -9,7 +9,6 @@ export interface BusPermissions {
   readonly subscribe: readonly string[];
 }
 
-/** Returns the permissions for the agent of `server`. */
 export function permissionsOfAgent(server: ServerName): BusPermissions {
   return {
     publish: [

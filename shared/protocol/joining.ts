@@ -60,7 +60,6 @@ export const Refusal = Type.Object({ problem: Type.String({ maxLength: 1024 }) }
 export const Greeting = Type.Object({ at: Type.Integer({ minimum: 0 }) });
 export type Greeting = Static<typeof Greeting>;
 
-/** The default join port. */
 export const defaultJoinPort = 7481;
 
 const tokenForm =

@@ -84,7 +84,6 @@ export type Message<K extends MessageKind> = Static<(typeof messageSchemas)[K]>;
 
 const utf8 = new TextDecoder('utf-8', { fatal: true });
 
-/** Encodes a message. */
 export function encodeMessage<K extends MessageKind>(kind: K, body: Message<K>): Uint8Array {
   const envelope = { protocol: protocolVersion, oldest: oldestProtocol, kind, body };
   return pack(new TextEncoder().encode(JSON.stringify(envelope)), mostUnpackedBytes(kind));

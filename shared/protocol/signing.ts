@@ -3,7 +3,7 @@
 import { createPrivateKey, createPublicKey, generateKeyPairSync, sign, verify } from 'node:crypto';
 import type { Bundle } from '../model/bundle.ts';
 import type { Order } from '../model/order.ts';
-import { mostSuccessions, type SignedBundle, type SignedOrder, type Succession } from './messages.ts';
+import type { SignedBundle, SignedOrder, Succession } from './messages.ts';
 
 export interface SigningKeys {
   /** PKCS #8 PEM. It never leaves the coordinator. */
@@ -14,7 +14,6 @@ export interface SigningKeys {
   successions?: Succession[];
 }
 
-/** Generates a new key pair. */
 export function generateSigningKeys(): SigningKeys {
   const pair = generateKeyPairSync('ed25519');
   return {

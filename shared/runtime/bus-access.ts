@@ -12,7 +12,6 @@ export interface BusAccess {
   readonly user?: { readonly jwt: string; readonly seed: string };
 }
 
-/** Returns the options of the library for `access`. */
 export function connectionOptionsOf({ servers, certificate, user }: BusAccess): ConnectionOptions {
   return {
     servers: [...servers],

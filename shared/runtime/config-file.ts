@@ -63,7 +63,6 @@ export class ConfigError extends MortarError {
   }
 }
 
-/** A parsed file. */
 export interface ParsedFile {
   /** Only used in errors. */
   readonly path: string;

@@ -4,13 +4,18 @@
 
 import { formatBytes, formatSizes } from '../../../shared/lib/bytes.ts';
 import { unlessMissing } from '../../../shared/runtime/files.ts';
-import { whyNotUnsigned } from './check-unsigned.ts';
 import type { Devices } from './devices.ts';
 import type { DeclaredDisk, DiskEdges } from './disk-edges.ts';
 import { type BlockDevice, findBlockDevice } from './find-block-device.ts';
 import { findDeclaredDevice, whyDeclaredTwice } from './find-declared-device.ts';
 import { type MountUnit, readMountUnit } from './mount-unit.ts';
-import { describeSignatures, readSignatures, readTableId, type Signature } from './read-signatures.ts';
+import {
+  describeSignatures,
+  readSignatures,
+  readTableId,
+  type Signature,
+  whyNotUnsigned,
+} from './read-signatures.ts';
 import { whyInUse } from './why-in-use.ts';
 
 type OwnUnit = Extract<MountUnit, { kind: 'own' }>;

@@ -2,6 +2,8 @@
 // here. A failed read is an error, never an empty result.
 import { MortarError } from '../../../shared/lib/errors.ts';
 import type { CommandResult, RunCommand } from '../../../shared/runtime/run-command.ts';
+import type { Devices } from './devices.ts';
+import type { BlockDevice } from './find-block-device.ts';
 
 export interface Signature {
   /** The name used by libblkid: xfs, gpt, LVM2_member, swap, … */
@@ -66,4 +68,45 @@ function textOf(value: unknown): string | null {
 function unreadable(path: string, { isTimedOut, stderr }: CommandResult): MortarError {
   const why = isTimedOut ? `no response within ${limits.timeoutMs / 1000}s` : stderr.trim().slice(0, 500);
   return new MortarError('command-failed', `cannot read the signatures on ${path}: ${why}`);
+}
+
+const pieceBytes = 1024 ** 2;
+/** wipefs looks for signatures in these pieces from the start, where the last one is that of VMFS at 2 MiB, and in the piece at the end. */
+const firstPieces = [0, 1, 2, 3];
+const sectorBytes = 512;
+/** Random data has each byte value twice per sector, and 17 times in one of 10⁸ sectors. A wiped boot sector has far more zeros. */
+const mostOfOneValue = 16;
+
+/**
+ * Returns why a disk without signatures is not blank, as a part of a sentence; null if it is. Encrypted data without a header has none. Throws
+ * MortarError if it cannot be read: wipefs also finds none on a failed disk, or on the passive path to a storage system.
+ */
+export async function whyNotUnsigned(
+  { path, sizeBytes }: BlockDevice,
+  devices: Devices,
+): Promise<string | null> {
+  const places = [...firstPieces.map((piece) => piece * pieceBytes), Math.max(0, sizeBytes - pieceBytes)];
+  for (const from of places.filter((each) => each < sizeBytes)) {
+    await readWhole(path, from, Math.min(pieceBytes, sizeBytes - from), devices);
+  }
+  return isRandom(await readWhole(path, 0, sectorBytes, devices))
+    ? `it begins with random data, as encrypted disks do; if its data is no longer needed: dd if=/dev/zero of=${path} bs=1M count=1`
+    : null;
+}
+
+async function readWhole(path: string, from: number, length: number, devices: Devices): Promise<Buffer> {
+  let cause: unknown;
+  try {
+    const bytes = await devices.read(path, from, length);
+    if (bytes.length === length) return bytes;
+  } catch (error) {
+    cause = error;
+  }
+  throw new MortarError('internal', `cannot read ${path}`, { cause });
+}
+
+function isRandom(sector: Buffer): boolean {
+  const counts = new Uint16Array(256);
+  for (const byte of sector) counts[byte] = (counts[byte] ?? 0) + 1;
+  return Math.max(...counts) <= mostOfOneValue;
 }

@@ -74,7 +74,6 @@ export function pickWord<T>(text: string, words: Readonly<Record<string, T>>, wh
   throw badOutput(`${where} is ${quote(text)}, expected one of ${Object.keys(words).join(', ')}`);
 }
 
-/** Parses `0` or `1`. */
 export function parseFlag(text: string, where: string): boolean {
   return pickWord(text, { '0': false, '1': true }, where);
 }

@@ -6,10 +6,9 @@ import type { AbsolutePath } from '../../../shared/model/names.ts';
 import { readTextFile } from '../../../shared/runtime/files.ts';
 import { mapAtMost } from '../../../shared/runtime/map-at-most.ts';
 import type { OneAtATime } from '../../../shared/runtime/one-at-a-time.ts';
-import { whyNotUnsigned } from '../disks/check-unsigned.ts';
 import type { DiskEdges } from '../disks/disk-edges.ts';
 import { type BlockDevice, wholeDisks } from '../disks/find-block-device.ts';
-import { describeSignatures, readSignatures } from '../disks/read-signatures.ts';
+import { describeSignatures, readSignatures, whyNotUnsigned } from '../disks/read-signatures.ts';
 import { readUses, type Uses, whySeenInUse } from '../disks/why-in-use.ts';
 
 /** wipefs has a limit of 10 s. */

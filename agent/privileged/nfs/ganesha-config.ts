@@ -20,7 +20,6 @@ NFSv4 { Minor_Versions = 0, 1, 2; Lease_Lifetime = 10; Grace_Period = 10; Only_N
 /** The last line of the file until the service was restarted to read the parameters. */
 export const unreadMark = '# NFS-Ganesha has to be restarted to read this\n';
 
-/** Returns the file with the exports of `content`. */
 export function renderExports({ exports }: NfsContent): string {
   return `${parameters}${exports.map(renderExport).join('')}`;
 }
@@ -54,7 +53,6 @@ export function hidesPaths(text: string): boolean {
   return /^[^#\n]*\bmount_path_pseudo\s*=\s*(true|yes|on|1)\b/im.test(text);
 }
 
-/** Returns ganesha.conf with the exports included. */
 export function includeExports(text: string): string {
   return inclusion + excludeExports(text);
 }

@@ -8,7 +8,6 @@ export interface Nft {
   list(): Promise<string | null>;
   /** Replaces the table with that of `text` in one transaction. Throws as `list` does; after 'command-failed' the old table remains. */
   replace(text: string): Promise<void>;
-  /** Deletes the table. */
   remove(): Promise<void>;
 }
 
