@@ -63,7 +63,10 @@ void runDaemon({
       write: (next: Identity) => writeIdentity(identityPath, next),
     };
     const renewal = createRenewal({
-      ...{ clock: systemClock, log, ask: askCoordinator, isConnected: () => bus.isConnected() },
+      clock: systemClock,
+      log,
+      ask: askCoordinator,
+      isConnected: () => bus.isConnected(),
       ...identity,
     });
     stack.defer('the renewal', () => renewal.stop());

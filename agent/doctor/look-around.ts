@@ -49,9 +49,19 @@ export type UnitName = (typeof unitNames)[number];
 const knockLimitMs = 2_000;
 /** The rounds in which the sections are collected: each section after those that it depends on. */
 const rounds: { readonly [K in SectionName]: 1 | 2 | 3 } = {
-  ...{ gluster: 1, configuration: 1, ports: 1, bricks: 1 },
-  ...{ names: 2, slots: 2, filesystems: 2, mounts: 2, nfsMounts: 2, addresses: 2, inventory: 2 },
-  ...{ firewall: 3, accounts: 3 },
+  gluster: 1,
+  configuration: 1,
+  ports: 1,
+  bricks: 1,
+  names: 2,
+  slots: 2,
+  filesystems: 2,
+  mounts: 2,
+  nfsMounts: 2,
+  addresses: 2,
+  inventory: 2,
+  firewall: 3,
+  accounts: 3,
 };
 
 /** Collects all facts once. `door` is the coordinator's address for a server that has not joined; its fingerprint may be unknown. */

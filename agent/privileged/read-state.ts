@@ -116,7 +116,13 @@ async function readVolumes(edges: StateEdges): Promise<Entries<StateVolume>> {
 /** If the task cannot be read, it is unknown whether it is running. */
 async function readTask({ name }: VolumeInfo, { filesystem, storeDirectory }: StateEdges) {
   const unknown: StateRebalance = {
-    ...{ id: null, status: 'unknown', failures: 0, skipped: 0, files: null, bytes: null, isReset: false },
+    id: null,
+    status: 'unknown',
+    failures: 0,
+    skipped: 0,
+    files: null,
+    bytes: null,
+    isReset: false,
   };
   try {
     const path = join(storeDirectory, 'vols', name, 'node_state.info');

@@ -87,7 +87,11 @@ function openKernelFile(path: string): OpenFile {
       position += bytesRead;
       return { bytesRead, buffer };
     },
-    ...{ writeFile: refuse, appendFile: refuse, chmod: refuse, sync: refuse, datasync: refuse },
+    writeFile: refuse,
+    appendFile: refuse,
+    chmod: refuse,
+    sync: refuse,
+    datasync: refuse,
     close: async () => {},
   };
 }

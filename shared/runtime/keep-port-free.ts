@@ -33,7 +33,8 @@ export function keepPortFree(server: Server, most: number): void {
 
   function cutOffUnread(): void {
     const unread = [...connections.values()].map(({ socket, response }) => ({
-      ...{ socket, bytes: response === null || response.closed ? 0 : response.writableLength },
+      socket,
+      bytes: response === null || response.closed ? 0 : response.writableLength,
     }));
     let all = unread.reduce((sum, { bytes }) => sum + bytes, 0);
     for (const { socket, bytes } of unread.sort((a, b) => b.bytes - a.bytes)) {

@@ -44,7 +44,10 @@ export function parseRuleset(text: string): Ruleset | null {
     const ofTable = `${family} ${table}`;
     if (kind === 'chain') {
       chains.set(chainKey(ofTable, `${name}`), {
-        ...{ table: ofTable, family: `${family}`, name: `${name}`, rules: [] },
+        table: ofTable,
+        family: `${family}`,
+        name: `${name}`,
+        rules: [],
         hook: typeof value.hook === 'string' ? value.hook : null,
         type: typeof value.type === 'string' ? value.type : null,
         dropsByPolicy: value.policy === 'drop',

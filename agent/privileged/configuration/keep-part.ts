@@ -29,7 +29,10 @@ export function createPartKeeper<K extends PartKind>(
     const found = await part.look(wanted);
     const told = repaired !== null && clock.now() - repaired.at <= toldMs ? repaired : null;
     const state = (state: PartState['state'], more: Partial<PartState> = {}) => ({
-      ...{ state, problem: null, difference: [], repaired: told },
+      state,
+      problem: null,
+      difference: [],
+      repaired: told,
       ...more,
       ...found.facts,
     });

@@ -61,7 +61,8 @@ export function createInventory(edges: DiskEdges, oneAtATime: OneAtATime): () =>
         links: (links.get(device.number) ?? []).slice(0, mostNames),
         sizeBytes: device.sizeBytes,
         serials: device.serials.slice(0, mostNames),
-        ...{ isBlank, sentence: sentence.slice(0, 1024) },
+        isBlank,
+        sentence: sentence.slice(0, 1024),
         mountPoints: uses.mounts
           .filter(({ deviceNumber }) => own.has(deviceNumber))
           .map(({ mountPoint }) => mountPoint as AbsolutePath)

@@ -163,7 +163,9 @@ function factsOf(
     reason: problemOf(unit.name)?.slice(0, 1024) ?? null,
   }));
   const there = declared.map(({ mount: { at, volume }, judgement: { state, reason } }) => ({
-    ...{ at, volume, state },
+    at,
+    volume,
+    state,
     reason: reason?.slice(0, 1024) ?? null,
   }));
   return [...there, ...gone].sort((a, b) => (a.at < b.at ? -1 : 1)) as MountsState['mounts'];

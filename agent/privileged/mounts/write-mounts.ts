@@ -68,7 +68,8 @@ export async function removeMount(
 async function unmount(at: string, { runCommand }: WriteEdges): Promise<string | null> {
   const args = ['--quiet', '--collect', '--pipe', '--wait', '/usr/bin/umount', '--no-canonicalize', at];
   const { code, stderr, isTimedOut } = await runCommand({
-    ...{ file: '/usr/bin/systemd-run', args },
+    file: '/usr/bin/systemd-run',
+    args,
     ...unmountLimits,
   });
   if (code === 0 && !isTimedOut) return null;

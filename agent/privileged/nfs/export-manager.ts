@@ -26,7 +26,8 @@ export interface ExportManager {
 export function createExportManager(runCommand: RunCommand): ExportManager {
   const call = (method: string, ...args: string[]): Promise<CommandResult> =>
     runCommand({
-      ...{ file: '/usr/bin/busctl', args: ['--json=short', 'call', ...target, method, ...args] },
+      file: '/usr/bin/busctl',
+      args: ['--json=short', 'call', ...target, method, ...args],
       ...limits,
     });
   const change = async (method: string, ...args: string[]): Promise<string | null> => {

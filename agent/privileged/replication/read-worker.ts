@@ -121,7 +121,10 @@ export function readReplicas(
       if (isCopying && state !== 'active')
         edges.comparer.noteInterruption({ volume, path, syncedAt }, session);
       return {
-        ...{ target: targetSpec(session), creator: session.creator as PeerUuid, state, syncedAt },
+        target: targetSpec(session),
+        creator: session.creator as PeerUuid,
+        state,
+        syncedAt,
         behindSince: isCopying
           ? await findFirstChange(path, syncedAt, edges.clock.now(), edges.filesystem)
           : null,

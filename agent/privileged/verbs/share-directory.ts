@@ -64,7 +64,8 @@ export async function changeShareDirectory(
   if (ok) return { ok, output: stdout.trim() };
   const isFinal = /is a symbolic link: delete it$|: File exists|: Not a directory/.test(said);
   return {
-    ...{ ok: false, kind: isFinal ? 'failed' : 'busy' },
+    ok: false,
+    kind: isFinal ? 'failed' : 'busy',
     message: said || `${volume} could not be mounted on this server`,
   };
 }

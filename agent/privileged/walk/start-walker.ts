@@ -97,7 +97,9 @@ export async function startWalker(edges: WalkerEdges): Promise<Walker> {
     const known = bricks.flatMap((brick) => found.filter((each) => isSameBrick(each, brick)));
     const fresh = found.filter((brick) => knownOf(brick) === undefined);
     bricks = [...known, ...fresh].map((brick) => ({
-      ...{ walk: null, retryAt: 0, thereAt: 0 },
+      walk: null,
+      retryAt: 0,
+      thereAt: 0,
       ...knownOf(brick),
       ...brick,
     }));
@@ -111,7 +113,11 @@ export async function startWalker(edges: WalkerEdges): Promise<Walker> {
   async function turn(brick: Turner): Promise<number> {
     if (clock.elapsed() < brick.retryAt) return 0;
     brick.walk ??= await walkBrick(brick, {
-      ...{ clock, store, restMs: config.restMs, lookAgainMs: config.lookAgainMs, count: mostEntries },
+      clock,
+      store,
+      restMs: config.restMs,
+      lookAgainMs: config.lookAgainMs,
+      count: mostEntries,
       mustBeThere: () => mustBeThere(brick),
       readWindow: readWindowsBelow(brick.path, edges.oneAtATime),
       look: (paths) => lookAtEntries(brick.path, paths, runStoppable),

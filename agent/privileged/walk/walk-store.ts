@@ -29,8 +29,13 @@ export type WalkState = Static<typeof WalkState>;
 
 const validator = Compile(WalkState);
 const nothingYet: WalkState = {
-  ...{ passed: null, beganAt: 0, entries: 0, cursor: null, watched: [] },
-  ...{ hadMore: false, hasMore: false },
+  passed: null,
+  beganAt: 0,
+  entries: 0,
+  cursor: null,
+  watched: [],
+  hadMore: false,
+  hasMore: false,
 };
 /** Enough for hundreds of paths of 4 KiB, with up to six bytes for each byte in JSON. */
 const maxBytes = 16 * 1024 * 1024;
