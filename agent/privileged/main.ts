@@ -12,12 +12,12 @@ import { createReload } from '../../shared/runtime/reload.ts';
 import { runCommand } from '../../shared/runtime/run-command.ts';
 import { readPrivilegedConfig } from './config.ts';
 import { systemDisks } from './disks/disk-edges.ts';
-import { createSocketOwners } from './looks/find-socket-owners.ts';
-import { lookAtPorts } from './looks/look-at-ports.ts';
 import { probeMount } from './mounts/probe-mount.ts';
 import { createPrivileged, releaseLimitMs } from './privileged.ts';
 import { createProofOfLife } from './prove-alive.ts';
 import { readMounts } from './read-mounts.ts';
+import { createSocketOwners } from './root-observers/find-socket-owners.ts';
+import { lookAtPorts } from './root-observers/look-at-ports.ts';
 import { createUnixSocket } from './socket/server.ts';
 
 const name = 'mortar-privileged';
@@ -66,7 +66,7 @@ void runDaemon({
       clock: systemClock,
       log,
       readMounts: () => readMounts(systemFilesystem, '/proc/self/mountinfo'),
-      alive: systemd.notifyAlive,
+      notifyWatchdog: systemd.notifyAlive,
     });
     proof.start();
     stack.defer('the proof of life', () => proof.stop());

@@ -8,19 +8,11 @@ import type { ReleaseStack } from '../../shared/runtime/release-stack.ts';
 import type { PrivilegedConfig } from './config.ts';
 import { createFirewallPart } from './configuration/firewall/firewall-part.ts';
 import { createHostsFile } from './configuration/hosts-file.ts';
-import { startConfigurationKeeper } from './configuration/keep-configuration.ts';
+import { startConfigurationReconciler } from './configuration/reconciler.ts';
 import { type DiskEdges, disksOf } from './disks/disk-edges.ts';
 import { createGlusterCli } from './gluster-cli.ts';
 import type { HostEdges } from './host-edges.ts';
 import { createKeyring } from './keyring.ts';
-import { type CountInodes, createHeldCounter } from './looks/count-held.ts';
-import { createHealMarks } from './looks/heal-marks.ts';
-import { createBrickSync, lookAtBricks } from './looks/look-at-bricks.ts';
-import { lookAtDisks } from './looks/look-at-disks.ts';
-import { lookAtFirewall } from './looks/look-at-firewall.ts';
-import { lookAtGluster } from './looks/look-at-gluster.ts';
-import { createInventory } from './looks/look-at-inventory.ts';
-import { shareLook } from './looks/share-look.ts';
 import { createMountsPart } from './mounts/mounts-part.ts';
 import type { ProbeMount } from './mounts/probe-mount.ts';
 import { createMountWatch } from './mounts/watch-mounts.ts';
@@ -32,6 +24,14 @@ import { createObeyer } from './orders/obey-order.ts';
 import { createTickets } from './orders/tickets.ts';
 import { readMounts } from './read-mounts.ts';
 import { createComparer } from './replication/comparer.ts';
+import { type CountInodes, createHeldCounter } from './root-observers/count-held.ts';
+import { createHealMarks } from './root-observers/heal-marks.ts';
+import { createBrickSync, lookAtBricks } from './root-observers/look-at-bricks.ts';
+import { lookAtDisks } from './root-observers/look-at-disks.ts';
+import { lookAtFirewall } from './root-observers/look-at-firewall.ts';
+import { lookAtGluster } from './root-observers/look-at-gluster.ts';
+import { createInventory } from './root-observers/look-at-inventory.ts';
+import { shareLook } from './root-observers/share-look.ts';
 import { createS3Part } from './s3/s3-part.ts';
 import type { Entrance } from './socket/server.ts';
 import { createSystemctl } from './systemctl.ts';
@@ -92,7 +92,7 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
     if (journal.dropped > 0) log.warn({ lines: journal.dropped }, 'skipped invalid lines of the journal');
 
     const gluster = createGlusterCli({ ...host, command: edges.glusterCommand, workDirectory: scratch });
-    const declared = () => disksOf(withDeclared(config.slots, keeper.slots()));
+    const declared = () => disksOf(withDeclared(config.slots, reconciler.slots()));
     const disks = { ...host, ...edges.disks, declared };
     const readPublicKey = createKeyring(filesystem, config.publicKeyPath, stateDirectory);
     const tickets = createTickets(clock, filesystem.randomName);
@@ -108,8 +108,8 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
       nfs: createNfsPart(host),
       s3: createS3Part(host),
     };
-    const keeper = await startConfigurationKeeper({ ...host, server, readPublicKey, epochs, parts });
-    stack.defer('the configuration', () => keeper.stop());
+    const reconciler = await startConfigurationReconciler({ ...host, server, readPublicKey, epochs, parts });
+    stack.defer('the configuration', () => reconciler.stop());
 
     const walker = await startWalker({ ...host, config: config.brickWalk });
     stack.defer('the walk of the bricks', () => walker.stop());
@@ -131,14 +131,14 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
       disks: shareLook('disks', () => lookAtDisks(disks, host.oneAtATime), clock),
       epoch: async () => epochs.highest(),
       mounts: shareLook('mounts', () => parts.mounts.watched(), clock),
-      configuration: shareLook('configuration', () => keeper.look(), clock),
+      configuration: shareLook('configuration', () => reconciler.look(), clock),
       firewall: shareLook('firewall', () => lookAtFirewall(runCommand), clock),
     };
     const answers = {
       looks,
       ticket: tickets.current,
       obey: obeyer.obey,
-      configure: keeper.take,
+      configure: reconciler.take,
       confirm: parts.firewall.confirm,
     };
     stack.defer('the entrance', await edges.entrance.serve(answers));

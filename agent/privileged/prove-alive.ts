@@ -9,18 +9,18 @@ import { createPeriodic, type Periodic } from '../../shared/runtime/periodic.ts'
 /** systemd is notified three times within the limit of two minutes, and the last proof must not be much older. */
 const everyMs = 10_000;
 
-/** Calls `alive` after each successful read, once `start` was called. */
+/** Calls `notifyWatchdog` after each successful read, once `start` was called. */
 export function createProofOfLife(edges: {
   clock: Clock;
   log: Log;
   readMounts: () => Promise<unknown>;
-  alive: () => void;
+  notifyWatchdog: () => void;
 }): Periodic {
-  const { clock, log, readMounts, alive } = edges;
+  const { clock, log, readMounts, notifyWatchdog } = edges;
   return createPeriodic({
     clock,
     periodMs: everyMs,
-    task: () => readMounts().then(alive),
+    task: () => readMounts().then(notifyWatchdog),
     onError: (error) => log.warn({ error: describeError(error) }, 'cannot read the mounts of this host'),
   });
 }

@@ -26,7 +26,7 @@ export const subjects = {
   /** `sender` cannot reach `server`. The message is for the other watchers. Null is the coordinator, which misses its beats. */
   rumour: (server: ServerName, sender: ServerName | null) =>
     `mortar.v1.rumour.${token(server)}.${senderToken(sender)}`,
-  /** An agent requests an immediate response from the coordinator. */
+  /** An agent's ping to the coordinator, and the pong. Released versions know them as `hail` and `hailed`. */
   hail: (server: ServerName) => `mortar.v1.hail.${token(server)}`,
   hailed: (server: ServerName) => `mortar.v1.hailed.${token(server)}`,
 } as const;

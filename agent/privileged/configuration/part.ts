@@ -1,4 +1,4 @@
-// The interface of a part of the configuration: it compares the machine with the bundle, and writes the difference. The keeper handles
+// The interface of a part of the configuration: it compares the machine with the bundle, and writes the difference. The reconciler handles
 // manual edits, in the same way for all parts.
 import { describeError, MortarError } from '../../../shared/lib/errors.ts';
 import type { BundleContent } from '../../../shared/model/bundle.ts';
@@ -17,7 +17,7 @@ export type PartLook<K extends PartKind> = {
   readonly facts: PartFacts<K>;
 } & (
   | { readonly kind: 'as-wanted' }
-  /** Written but not confirmed yet; the keeper does nothing. */
+  /** Written but not confirmed yet; the reconciler does nothing. */
   | { readonly kind: 'pending' }
   /** `- ` lines are missing, `+ ` lines are present instead. */
   | { readonly kind: 'differs'; readonly difference: string[] }

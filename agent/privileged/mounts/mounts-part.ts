@@ -1,4 +1,4 @@
-// The volume mounts as a part of the configuration. The keeper writes and enables the units. In addition, the mounts are probed every few
+// The volume mounts as a part of the configuration. The reconciler writes and enables the units. In addition, the mounts are probed every few
 // seconds and repaired.
 import type { BundleMount } from '../../../shared/model/bundle.ts';
 import {
@@ -21,7 +21,7 @@ import { removeMount, type WriteEdges, writeMount } from './write-mounts.ts';
 
 /** Limits the time until an ended client process is found; a probe costs one process per mount. */
 const mendEveryMs = 5_000;
-/** The keeper's write, a repair, and requests in the meantime. */
+/** The reconciler's write, a repair, and requests in the meantime. */
 const maxWaiting = 4;
 
 export interface MountsEdges extends WriteEdges, Pick<HostEdges, 'clock' | 'log'> {

@@ -1,4 +1,4 @@
-// The NFS exports as a part of the configuration. The keeper compares and writes the files. In addition, the running services are checked
+// The NFS exports as a part of the configuration. The reconciler compares and writes the files. In addition, the running services are checked
 // every few seconds. On a server that is no gateway, the files are looked for once, and nothing else is done.
 import type { NfsContent } from '../../../shared/model/nfs-content.ts';
 import { warnOfFailure } from '../../../shared/runtime/failures.ts';
@@ -6,11 +6,11 @@ import { createPeriodic } from '../../../shared/runtime/periodic.ts';
 import { type Part, type PartLook, refusedBy, type Wanted } from '../configuration/part.ts';
 import type { HostEdges } from '../host-edges.ts';
 import { createTurns } from '../orders/turns.ts';
+import { createAddressReconciler } from './address-reconciler.ts';
 import { createExportManager } from './export-manager.ts';
-import { createAddressKeeper } from './keep-address.ts';
-import { createExportKeeper } from './keep-exports.ts';
-import { createLayoutKeeper } from './keep-layouts.ts';
+import { createExportReconciler } from './export-reconciler.ts';
 import { type OwnAddress, parseAddresses, renderKeepalived } from './keepalived-config.ts';
+import { createLayoutReconciler } from './layout-reconciler.ts';
 import {
   describeFiles,
   type NfsFiles,
@@ -24,7 +24,7 @@ import { writeNfs } from './write-nfs.ts';
 
 /** Limits the time until a missing export is restored. Each check costs one process. */
 const checkEveryMs = 5_000;
-/** The keeper's write, and a check. */
+/** The reconciler's write, and a check. */
 const maxWaiting = 4;
 
 export type NfsEdges = Pick<HostEdges, 'filesystem' | 'runCommand' | 'systemctl' | 'clock' | 'log'>;
@@ -37,9 +37,9 @@ export interface NfsPart extends Part<'nfs'> {
 export function createNfsPart(edges: NfsEdges): NfsPart {
   const { filesystem, runCommand, systemctl, clock, log } = edges;
   const manager = createExportManager(runCommand);
-  const exportKeeper = createExportKeeper({ manager, systemctl, clock });
-  const layouts = createLayoutKeeper(edges);
-  const address = createAddressKeeper(systemctl);
+  const exportReconciler = createExportReconciler({ manager, systemctl, clock });
+  const layouts = createLayoutReconciler(edges);
+  const address = createAddressReconciler(systemctl);
   const turns = createTurns(maxWaiting);
   /** Whether no gateway is wanted, and nothing of one was found. */
   let isAbsent = false;
@@ -57,9 +57,9 @@ export function createNfsPart(edges: NfsEdges): NfsPart {
   async function check(): Promise<void> {
     await turns.take(async () => {
       if (written === undefined) return;
-      await exportKeeper.keep(written.exports);
-      if (written.floating !== null) await address.keep();
-      await layouts.keep(written.exports);
+      await exportReconciler.reconcile(written.exports);
+      if (written.floating !== null) await address.reconcile();
+      await layouts.reconcile(written.exports);
     });
   }
 
@@ -81,7 +81,7 @@ export function createNfsPart(edges: NfsEdges): NfsPart {
     const refusal = content === undefined ? null : await whyNoGanesha(found, filesystem);
     if (refusal !== null) return { kind: 'refused', sentence: refusal, facts: { missing: [] } };
     const { files, problem } = await want(content, found);
-    const missing = exportKeeper.missing();
+    const missing = exportReconciler.missing();
     const version = content === undefined ? null : await readGaneshaVersion(filesystem);
     const facts = { missing, ...(version !== null && { version }) };
     const difference = describeFiles(files, found);
@@ -90,7 +90,7 @@ export function createNfsPart(edges: NfsEdges): NfsPart {
     written = content && problem !== null ? { ...content, floating: null } : content;
     if (written !== undefined) periodic.start();
     const failed = missing.filter(({ isWaiting }) => !isWaiting).map(({ reason }) => reason);
-    const others = [problem, written?.floating ? address.problem() : null, exportKeeper.stillOpen()];
+    const others = [problem, written?.floating ? address.problem() : null, exportReconciler.stillOpen()];
     failed.push(...others.filter((each) => each !== null));
     if (failed.length === 0) return { kind: 'as-wanted', facts };
     return { kind: 'refused', sentence: [...new Set(failed)].join('; '), facts };
@@ -107,12 +107,12 @@ export function createNfsPart(edges: NfsEdges): NfsPart {
     const { files } = await want(content, found);
     isAbsent = false;
     written = undefined;
-    const keepExports = async () => {
-      exportKeeper.forget();
-      await exportKeeper.keep(content?.exports ?? []);
-      return exportKeeper.stillOpen();
+    const reconcileExports = async () => {
+      exportReconciler.forget();
+      await exportReconciler.reconcile(content?.exports ?? []);
+      return exportReconciler.stillOpen();
     };
-    return writeNfs(files, found, keepExports, { filesystem, systemctl, manager, address });
+    return writeNfs(files, found, reconcileExports, { filesystem, systemctl, manager, address });
   }
 
   return {

@@ -3,25 +3,25 @@
 import { basename, dirname } from 'node:path';
 import { sweepUnfinished, writeFileDurably } from '../../../shared/runtime/files.ts';
 import type { HostEdges } from '../host-edges.ts';
+import type { AddressReconciler } from './address-reconciler.ts';
 import type { ExportManager } from './export-manager.ts';
+import { ganeshaUnit } from './export-reconciler.ts';
 import { exportsPath, isOwnExport, unreadMark } from './ganesha-config.ts';
-import type { AddressKeeper } from './keep-address.ts';
-import { ganeshaUnit } from './keep-exports.ts';
 import { ganeshaPath, keepalivedPath, type NfsFiles, readLatin1 } from './nfs-files.ts';
 
 export interface WriteEdges extends Pick<HostEdges, 'filesystem' | 'systemctl'> {
   manager: ExportManager;
-  address: AddressKeeper;
+  address: AddressReconciler;
 }
 
 /**
- * Replaces the files `found` with `wanted`. `keepExports` then changes the exports of the running service, and returns why one of them is
+ * Replaces the files `found` with `wanted`. `reconcileExports` then changes the exports of the running service, and returns why one of them is
  * still open. Returns null on success, else the reason.
  */
 export async function writeNfs(
   wanted: NfsFiles,
   found: NfsFiles,
-  keepExports: () => Promise<string | null>,
+  reconcileExports: () => Promise<string | null>,
   edges: WriteEdges,
 ): Promise<string | null> {
   const { exports } = wanted;
@@ -33,13 +33,13 @@ export async function writeNfs(
     if (problem !== null) return problem;
     await replace(exportsPath, exports, first, edges);
     // The regular check repeats what failed, and reports it.
-    await keepExports();
+    await reconcileExports();
     return writeAddress(wanted, found, edges);
   }
   const problem =
     (await writeAddress(wanted, found, edges)) ??
     (await writeInclusion(wanted, found, edges)) ??
-    (await keepExports());
+    (await reconcileExports());
   if (problem === null) await edges.filesystem.rm(exportsPath, { force: true });
   return problem;
 }
@@ -75,7 +75,7 @@ async function writeAddress(
   if (keepalived !== null) {
     await replace(keepalivedPath, keepalived, found.keepalived, edges);
     edges.address.noteChange();
-    await edges.address.keep();
+    await edges.address.reconcile();
     return edges.address.problem();
   }
   const problem = await edges.address.stop();

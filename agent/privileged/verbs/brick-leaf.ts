@@ -6,7 +6,7 @@ import { unlessMissing } from '../../../shared/runtime/files.ts';
 import type { InfoBrick } from '../gluster/parse-volume-info.ts';
 import { requireRead } from '../gluster/read-each.ts';
 import { nullUuid } from '../gluster/strict-text.ts';
-import { readBrickAttributes } from '../looks/read-brick-attributes.ts';
+import { readBrickAttributes } from '../root-observers/read-brick-attributes.ts';
 import type { StepEdges } from './verb.ts';
 
 export type LeafState =

@@ -2,7 +2,7 @@
 // brick. DHT link files (mode ---------T, no content) do not count. Changes nothing.
 import { isWithin } from '../../../shared/lib/mount-table.ts';
 import type { StepOf } from '../../../shared/model/step.ts';
-import { readBrickAttributes } from '../looks/read-brick-attributes.ts';
+import { readBrickAttributes } from '../root-observers/read-brick-attributes.ts';
 import { type Applied, refused, type StepEdges, type Verb } from './verb.ts';
 
 /** An idle disk allows about 100,000 directories per second. A timeout is reported, and the search is retried. */

@@ -2,7 +2,7 @@
 // only read every ten minutes. The full heal is needed because a brick replacement does not fill the index for all volume types. Both can
 // be repeated safely. Their progress is only visible in the reports of all servers.
 import type { StepOf } from '../../../shared/model/step.ts';
-import { readBrickAttributes } from '../looks/read-brick-attributes.ts';
+import { readBrickAttributes } from '../root-observers/read-brick-attributes.ts';
 import { positionOf, specOf } from './brick-sets.ts';
 import { type Applied, changeGluster, refused, type StepEdges, type Verb } from './verb.ts';
 import { volumeToRearrange } from './volume-of-step.ts';

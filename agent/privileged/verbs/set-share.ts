@@ -7,7 +7,7 @@ import { isOptionOn } from '../../../shared/model/volume.ts';
 import { isThere } from '../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
-import { readBrickAttributes } from '../looks/read-brick-attributes.ts';
+import { readBrickAttributes } from '../root-observers/read-brick-attributes.ts';
 import { changeShareDirectory } from './share-directory.ts';
 import { type Applied, changeGluster, refused, type StepEdges, type Verb } from './verb.ts';
 import { volumeOfStep } from './volume-of-step.ts';

@@ -14,7 +14,7 @@ test.each(cases)('a process that %s', async (_, readMounts, proofs, warnings) =>
   const clock = createManualClock();
   const { log, records } = recordLog();
   const said: string[] = [];
-  const proof = createProofOfLife({ clock, log, readMounts, alive: () => said.push('alive') });
+  const proof = createProofOfLife({ clock, log, readMounts, notifyWatchdog: () => said.push('alive') });
   proof.start();
   await clock.advance(30_000);
   expect([said.length, records.length]).toEqual([proofs, warnings]);

@@ -2,7 +2,7 @@
 // runs.
 import { describe, expect, test } from 'vitest';
 import { parseOutcome } from '../../../agent/privileged/gluster/parse-outcome.ts';
-import { readBrickShares } from '../../../agent/privileged/looks/read-brick-attributes.ts';
+import { readBrickShares } from '../../../agent/privileged/root-observers/read-brick-attributes.ts';
 import { readTextFile, writeFileDurably } from '../../../shared/runtime/files.ts';
 import { createManualClock } from '../../support/manual-clock.ts';
 import { isBrickUp } from './bricks.ts';

@@ -19,7 +19,7 @@ import { createNft } from './nft.ts';
 export const trialMs = 30_000;
 /** Delay before the next attempt if nft could not revert the rules. */
 const againMs = 5_000;
-/** The keeper, a confirmation and the timer each use one turn. */
+/** The reconciler, a confirmation and the timer each use one turn. */
 const maxWaiting = 8;
 const maxVolfileBytes = 64 * 1024;
 
@@ -143,7 +143,7 @@ export function createFirewallPart(edges: FirewallEdges): FirewallPart {
     if (confirmed === null && trial === null) return;
     const listing = await nft.list();
     if (trial === null) {
-      // A reboot removes the table. If it was edited in the meantime, the keeper decides what to do.
+      // A reboot removes the table. If it was edited in the meantime, the reconciler decides what to do.
       if (listing === null) await store.keep({ ...record, confirmed: await restore(record) });
       return;
     }

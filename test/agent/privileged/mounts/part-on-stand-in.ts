@@ -74,7 +74,7 @@ export function wanted(...content: BundleMount[]) {
   return { content, generation: generations };
 }
 
-/** What the keeper does with a bundle that was just taken; answers with the last look. */
+/** What the reconciler does with a bundle that was just taken; answers with the last look. */
 export async function keep(part: MountsPart, wish: ReturnType<typeof wanted>) {
   for (let turn = 0; turn < 3; turn += 1) {
     if ((await part.look(wish)).kind === 'differs') await part.write(wish);

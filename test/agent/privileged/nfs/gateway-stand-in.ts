@@ -204,7 +204,7 @@ export const floating: NonNullable<NfsContent['floating']> = {
   ...{ address: '10.0.5.100/24', own: '10.0.0.1', peers: ['10.0.0.2'], priority: 200 },
 };
 
-/** Does what the keeper does with a new bundle, and returns the last look. */
+/** Does what the reconciler does with a new bundle, and returns the last look. */
 export async function keep(part: NfsPart, content: NfsContent | undefined) {
   const wanted = { content, generation: 1 };
   for (let turn = 0; turn < 3; turn += 1)

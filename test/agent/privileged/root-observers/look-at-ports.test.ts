@@ -4,9 +4,12 @@ import { createServer, type Server } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';
-import { createSocketOwners } from '../../../../agent/privileged/looks/find-socket-owners.ts';
-import { lookAtPorts } from '../../../../agent/privileged/looks/look-at-ports.ts';
-import { parseConnections, parseListeningSockets } from '../../../../agent/privileged/looks/parse-sockets.ts';
+import { createSocketOwners } from '../../../../agent/privileged/root-observers/find-socket-owners.ts';
+import { lookAtPorts } from '../../../../agent/privileged/root-observers/look-at-ports.ts';
+import {
+  parseConnections,
+  parseListeningSockets,
+} from '../../../../agent/privileged/root-observers/parse-sockets.ts';
 
 let cleanups: (() => unknown)[] = [];
 afterEach(async () => {

@@ -19,17 +19,17 @@ import type { EpochStore } from '../orders/epoch-store.ts';
 import { createTurns } from '../orders/turns.ts';
 import { verifyBundle, whyNotTaken } from './admit-bundle.ts';
 import { openBundleStore, type TakenBundle } from './bundle-store.ts';
-import { createPartKeeper, type PartKeeper } from './keep-part.ts';
 import type { Part, Wanted } from './part.ts';
+import { createPartReconciler, type PartReconciler } from './part-reconciler.ts';
 
 /** The agent's looks find most manual edits earlier. */
-const keepEveryMs = 30_000;
+const checkEveryMs = 30_000;
 /** The interval while a part could not be applied or is on trial. */
 const retryEveryMs = 5_000;
 /** The coordinator sends one at a time, and repeats it after some seconds. */
 const maxWaiting = 4;
 
-export interface KeeperEdges extends Pick<HostEdges, 'filesystem' | 'stateDirectory' | 'clock' | 'log'> {
+export interface ReconcilerEdges extends Pick<HostEdges, 'filesystem' | 'stateDirectory' | 'clock' | 'log'> {
   server: ServerName;
   readPublicKey(signed: SignedBundle): Promise<string>;
   epochs: EpochStore;
@@ -37,9 +37,9 @@ export interface KeeperEdges extends Pick<HostEdges, 'filesystem' | 'stateDirect
   parts: { readonly [K in PartKind]: Part<K> };
 }
 
-type Keepers = { readonly [K in PartKind]: PartKeeper<K> };
+type Reconcilers = { readonly [K in PartKind]: PartReconciler<K> };
 
-export interface ConfigurationKeeper {
+export interface ConfigurationReconciler {
   /**
    * Accepts a bundle and writes it to the machine. Also accepts the notice of a new key, which changes nothing on the machine. Throws
    * MortarError('order-refused') if the bundle is not valid for this server now.
@@ -53,16 +53,16 @@ export interface ConfigurationKeeper {
   stop(): Promise<void>;
 }
 
-/** Creates the keeper for the state directory and starts its checks. */
-export async function startConfigurationKeeper(edges: KeeperEdges): Promise<ConfigurationKeeper> {
+/** Creates the reconciler for the state directory and starts its checks. */
+export async function startConfigurationReconciler(edges: ReconcilerEdges): Promise<ConfigurationReconciler> {
   const { clock, log, parts } = edges;
   const store = await openBundleStore(edges.filesystem, edges.stateDirectory);
-  const keepers = createKeepers(edges);
+  const reconcilers = createReconcilers(edges);
   const turns = createTurns(maxWaiting);
   const periodic = createPeriodic({
     clock,
-    periodMs: () => (isAsWanted ? keepEveryMs : retryEveryMs),
-    task: () => turns.take(keep),
+    periodMs: () => (isAsWanted ? checkEveryMs : retryEveryMs),
+    task: () => turns.take(reconcile),
     onError: warnOfFailure(log, 'cannot apply the configuration'),
   });
   /** Whether the last check found or restored each part. */
@@ -84,26 +84,26 @@ export async function startConfigurationKeeper(edges: KeeperEdges): Promise<Conf
       await store.keep({ bundle, applied: stillApplied(bundle, known) });
       log.info({ generation: bundle.generation }, 'accepted a configuration');
     }
-    await keep();
+    await reconcile();
     if (!isStopped) periodic.start();
     // The timer may still have the interval of the last configuration.
     if (!isAsWanted) periodic.trigger();
   }
 
   /** Checks and fixes each part once. */
-  async function keep(): Promise<void> {
+  async function reconcile(): Promise<void> {
     isAsWanted = false;
     const kept: boolean[] = [];
-    for (const kind of partKinds) kept.push(await keepOne(kind));
+    for (const kind of partKinds) kept.push(await reconcileOne(kind));
     isAsWanted = kept.every(Boolean);
   }
 
-  async function keepOne<K extends PartKind>(kind: K): Promise<boolean> {
+  async function reconcileOne<K extends PartKind>(kind: K): Promise<boolean> {
     const taken = store.newest();
     if (taken === null) return true;
     const { drift } = taken.bundle.content;
     const wasApplied = taken.applied.has(kind);
-    const isThere = await keepers[kind].keep(wantedOf(kind, taken.bundle), { wasApplied, drift });
+    const isThere = await reconcilers[kind].reconcile(wantedOf(kind, taken.bundle), { wasApplied, drift });
     // Marked after the write. A crash in between repeats the write, which has no effect.
     if (isThere && !wasApplied) await store.keep({ ...taken, applied: new Set([...taken.applied, kind]) });
     return isThere;
@@ -114,7 +114,7 @@ export async function startConfigurationKeeper(edges: KeeperEdges): Promise<Conf
     if (taken === null) return { state: { generation: 0, hash: null, parts: {} }, names: [], slots: [] };
     const { generation, content } = taken.bundle;
     const lookAt = async <K extends PartKind>(kind: K) =>
-      [kind, await keepers[kind].look(wantedOf(kind, taken.bundle), taken.applied.has(kind))] as const;
+      [kind, await reconcilers[kind].look(wantedOf(kind, taken.bundle), taken.applied.has(kind))] as const;
     const parts: ConfigurationState['parts'] = Object.fromEntries(await Promise.all(partKinds.map(lookAt)));
     if (Object.values(parts).some(({ state }) => state === 'drifted')) periodic.trigger();
     const names = content.hosts.flatMap((entry) => entry.names).slice(0, mostNames);
@@ -143,13 +143,13 @@ export async function startConfigurationKeeper(edges: KeeperEdges): Promise<Conf
   };
 }
 
-function createKeepers({ parts, ...edges }: KeeperEdges): Keepers {
+function createReconcilers({ parts, ...edges }: ReconcilerEdges): Reconcilers {
   return {
-    hosts: createPartKeeper(parts.hosts, edges),
-    firewall: createPartKeeper(parts.firewall, edges),
-    mounts: createPartKeeper(parts.mounts, edges),
-    nfs: createPartKeeper(parts.nfs, edges),
-    s3: createPartKeeper(parts.s3, edges),
+    hosts: createPartReconciler(parts.hosts, edges),
+    firewall: createPartReconciler(parts.firewall, edges),
+    mounts: createPartReconciler(parts.mounts, edges),
+    nfs: createPartReconciler(parts.nfs, edges),
+    s3: createPartReconciler(parts.s3, edges),
   };
 }
 

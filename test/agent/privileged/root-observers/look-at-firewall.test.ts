@@ -1,6 +1,6 @@
 // The output of nft in both forms, or the reason why it is missing.
 import { expect, test } from 'vitest';
-import { lookAtFirewall } from '../../../../agent/privileged/looks/look-at-firewall.ts';
+import { lookAtFirewall } from '../../../../agent/privileged/root-observers/look-at-firewall.ts';
 import { MortarError } from '../../../../shared/lib/errors.ts';
 import type { RunCommand } from '../../../../shared/runtime/run-command.ts';
 

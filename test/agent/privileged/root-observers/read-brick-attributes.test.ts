@@ -1,6 +1,6 @@
 // Reading many bricks with one program: what it cannot answer is left for one program per brick.
 import { expect, test } from 'vitest';
-import { readAllBrickAttributes } from '../../../../agent/privileged/looks/read-brick-attributes.ts';
+import { readAllBrickAttributes } from '../../../../agent/privileged/root-observers/read-brick-attributes.ts';
 import { MortarError } from '../../../../shared/lib/errors.ts';
 import type { CommandResult } from '../../../../shared/runtime/run-command.ts';
 

@@ -21,18 +21,18 @@ export interface ExportEdges extends Pick<HostEdges, 'systemctl' | 'clock'> {
   manager: ExportManager;
 }
 
-export interface ExportKeeper {
+export interface ExportReconciler {
   /** Adds, updates and removes exports of the running service until they are as `wanted`. Starts the service if it is not running. */
-  keep(wanted: readonly NfsExport[]): Promise<void>;
-  /** Why an export that is not wanted is still open, as of the last `keep`; null if there is none. */
+  reconcile(wanted: readonly NfsExport[]): Promise<void>;
+  /** Why an export that is not wanted is still open, as of the last `reconcile`; null if there is none. */
   stillOpen(): string | null;
   /** Forgets failed attempts, because the configuration has changed. */
   forget(): void;
-  /** Returns the shares that are not exported, as of the last `keep`. */
+  /** Returns the shares that are not exported, as of the last `reconcile`. */
   missing(): NfsState['missing'];
 }
 
-export function createExportKeeper({ manager, systemctl, clock }: ExportEdges): ExportKeeper {
+export function createExportReconciler({ manager, systemctl, clock }: ExportEdges): ExportReconciler {
   /** The exports that this run of the service has read since they were changed last. */
   let read = new Map<number, string>();
   let startedAt: string | null = null;
@@ -72,7 +72,7 @@ export function createExportKeeper({ manager, systemctl, clock }: ExportEdges): 
     return paths;
   }
 
-  async function keepOne(one: NfsExport, path: string | undefined): Promise<void> {
+  async function reconcileOne(one: NfsExport, path: string | undefined): Promise<void> {
     const text = renderExport(one);
     if (path !== undefined && path !== pathOfExport(one)) {
       await attempt(
@@ -104,7 +104,7 @@ export function createExportKeeper({ manager, systemctl, clock }: ExportEdges): 
   }
 
   return {
-    async keep(wanted) {
+    async reconcile(wanted) {
       const running = await manager.list();
       stillOpen = null;
       if (running === null && wanted.length > 0) {
@@ -120,7 +120,7 @@ export function createExportKeeper({ manager, systemctl, clock }: ExportEdges): 
         const until = clock.elapsed() + longestMs;
         // Existing exports come first, because their clients may have lost access.
         for (const one of wanted.toSorted((a, b) => Number(paths.has(b.id)) - Number(paths.has(a.id))))
-          if (clock.elapsed() < until) await keepOne(one, paths.get(one.id));
+          if (clock.elapsed() < until) await reconcileOne(one, paths.get(one.id));
       }
       for (const id of failures.keys())
         if (id !== 0 && !wanted.some((one) => one.id === id)) failures.delete(id);

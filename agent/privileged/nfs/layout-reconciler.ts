@@ -5,7 +5,7 @@ import type { NfsExport } from '../../../shared/model/nfs-content.ts';
 import { unlessMissing } from '../../../shared/runtime/files.ts';
 import type { HostEdges } from '../host-edges.ts';
 import { calmMs, delayBefore } from '../mounts/decide-mending.ts';
-import { ganeshaUnit } from './keep-exports.ts';
+import { ganeshaUnit } from './export-reconciler.ts';
 
 const clientLogPath = '/var/log/ganesha/ganesha-gfapi.log';
 /** More than the client logs between two checks. */
@@ -17,12 +17,12 @@ const event =
 
 export type LayoutEdges = Pick<HostEdges, 'filesystem' | 'runCommand' | 'systemctl' | 'clock' | 'log'>;
 
-export interface LayoutKeeper {
+export interface LayoutReconciler {
   /** Restarts the service if a brick of `exports` has returned since it missed a subvolume. Before that, a restart would not help. */
-  keep(exports: readonly NfsExport[]): Promise<void>;
+  reconcile(exports: readonly NfsExport[]): Promise<void>;
 }
 
-export function createLayoutKeeper(edges: LayoutEdges): LayoutKeeper {
+export function createLayoutReconciler(edges: LayoutEdges): LayoutReconciler {
   const { filesystem, runCommand, systemctl, clock, log } = edges;
   /** The last lookup without a subvolume, by volume. After a long failure, it is no longer at the end of the log. */
   const missedAt = new Map<string, number>();
@@ -82,7 +82,7 @@ export function createLayoutKeeper(edges: LayoutEdges): LayoutKeeper {
   }
 
   return {
-    async keep(exports) {
+    async reconcile(exports) {
       const stats = await unlessMissing(filesystem.lstat(clientLogPath));
       if (stats === null || stats.ctimeMs === readVersion) return;
       if (await restartIfOutdated(exports)) readVersion = stats.ctimeMs;

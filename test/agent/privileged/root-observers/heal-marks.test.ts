@@ -1,6 +1,6 @@
 // Marks that linger, among those that come and go with every write.
 import { expect, test } from 'vitest';
-import { createHealMarks } from '../../../../agent/privileged/looks/heal-marks.ts';
+import { createHealMarks } from '../../../../agent/privileged/root-observers/heal-marks.ts';
 
 const brick = '/bricks/b1/vol1';
 type Look = readonly [seconds: number, marks: string, pid?: number | null];

@@ -1,6 +1,6 @@
 // The shares on a brick: one program reads all of them, and what cannot be read is unknown.
 import { expect, test } from 'vitest';
-import { readBrickShares } from '../../../../agent/privileged/looks/read-brick-attributes.ts';
+import { readBrickShares } from '../../../../agent/privileged/root-observers/read-brick-attributes.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import type { RunCommand } from '../../../../shared/runtime/run-command.ts';
 

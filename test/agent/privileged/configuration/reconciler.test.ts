@@ -7,9 +7,9 @@ import { createFirewallPart } from '../../../../agent/privileged/configuration/f
 import { renderBlock } from '../../../../agent/privileged/configuration/hosts-block.ts';
 import { createHostsFile } from '../../../../agent/privileged/configuration/hosts-file.ts';
 import {
-  type ConfigurationKeeper,
-  startConfigurationKeeper,
-} from '../../../../agent/privileged/configuration/keep-configuration.ts';
+  type ConfigurationReconciler,
+  startConfigurationReconciler,
+} from '../../../../agent/privileged/configuration/reconciler.ts';
 import { openEpochStore } from '../../../../agent/privileged/orders/epoch-store.ts';
 import { type Bundle, hashOfContent } from '../../../../shared/model/bundle.ts';
 import type { AbsolutePath } from '../../../../shared/model/names.ts';
@@ -28,7 +28,7 @@ let hosts: string;
 let nft: FakeNft;
 let confirm: (generation: number) => Promise<void>;
 let clock: ReturnType<typeof createManualClock>;
-const keepers: ConfigurationKeeper[] = [];
+const reconcilers: ConfigurationReconciler[] = [];
 beforeEach(async () => {
   directory = await mkdtemp(join(tmpdir(), 'mortar-configuration-'));
   hosts = join(directory, 'etc/hosts');
@@ -38,13 +38,13 @@ beforeEach(async () => {
   clock = createManualClock(1_000_000);
 });
 afterEach(async () => {
-  await Promise.all(keepers.splice(0).map((keeper) => keeper.stop()));
+  await Promise.all(reconcilers.splice(0).map((reconciler) => reconciler.stop()));
   await rm(directory, { recursive: true });
 });
 
 /** A new process, after the one before has ended. */
-async function start(): Promise<ConfigurationKeeper> {
-  await Promise.all(keepers.splice(0).map((keeper) => keeper.stop()));
+async function start(): Promise<ConfigurationReconciler> {
+  await Promise.all(reconcilers.splice(0).map((reconciler) => reconciler.stop()));
   const parts = {
     hosts: createHostsFile(systemFilesystem, hosts),
     firewall: createFirewallPart({
@@ -54,7 +54,7 @@ async function start(): Promise<ConfigurationKeeper> {
     ...idleParts,
   };
   confirm = parts.firewall.confirm;
-  const keeper = await startConfigurationKeeper({
+  const reconciler = await startConfigurationReconciler({
     server: self,
     readPublicKey: async () => keys.publicPem,
     epochs: await openEpochStore(systemFilesystem, directory),
@@ -64,29 +64,29 @@ async function start(): Promise<ConfigurationKeeper> {
     clock,
     log,
   });
-  keepers.push(keeper);
-  return keeper;
+  reconcilers.push(reconciler);
+  return reconciler;
 }
 
 /** A process that took `bundle`, and has ended. */
 async function taken(bundle: Bundle): Promise<void> {
-  const keeper = await start();
-  await keeper.take(signed(bundle));
-  await keeper.stop();
+  const reconciler = await start();
+  await reconciler.take(signed(bundle));
+  await reconciler.stop();
 }
 
-/** What the next periodic looks of the keeper do. */
-async function tenSeconds(keeper: ConfigurationKeeper): Promise<void> {
+/** What the next periodic looks of the reconciler do. */
+async function tenSeconds(reconciler: ConfigurationReconciler): Promise<void> {
   await clock.advance(10_000);
-  await keeper.stop();
+  await reconciler.stop();
 }
 
-const stateOf = async (keeper: ConfigurationKeeper) => (await keeper.look()).state;
+const stateOf = async (reconciler: ConfigurationReconciler) => (await reconciler.look()).state;
 const file = () => readFile(hosts);
 
 test('nothing is there before the first bundle, and the file is not touched', async () => {
-  const keeper = await start();
-  expect(await keeper.look()).toEqual({
+  const reconciler = await start();
+  expect(await reconciler.look()).toEqual({
     state: { generation: 0, hash: null, parts: {} },
     names: [],
     slots: [],
@@ -96,13 +96,13 @@ test('nothing is there before the first bundle, and the file is not touched', as
 
 test('a bundle is written into the file, whose other bytes and mode stay, and its names are known', async () => {
   await chmod(hosts, 0o640);
-  const keeper = await start();
-  await keeper.take(signed(makeBundle()));
+  const reconciler = await start();
+  await reconciler.take(signed(makeBundle()));
   expect(await file()).toEqual(Buffer.concat([block, usual]));
   expect((await stat(hosts)).mode & 0o777).toBe(0o640);
   expect(await readdir(join(directory, 'etc'))).toEqual(['hosts']);
   const applied = { state: 'applied', problem: null, difference: [], repaired: null };
-  expect(await keeper.look()).toEqual({
+  expect(await reconciler.look()).toEqual({
     state: {
       generation: 1,
       hash: hashOfContent(makeBundle().content),
@@ -121,9 +121,9 @@ test('a bundle is written into the file, whose other bytes and mode stay, and it
 
 test('what is offered for bricks by a bundle is known, also after a restart, and not any more by the next bundle', async () => {
   const slots = [{ path: '/bricks/b1' as AbsolutePath, mountPoint: '/bricks/b1' as AbsolutePath }];
-  const keeper = await start();
-  await keeper.take(signed(makeBundle({}, { slots })));
-  expect(keeper.slots()).toEqual(slots);
+  const reconciler = await start();
+  await reconciler.take(signed(makeBundle({}, { slots })));
+  expect(reconciler.slots()).toEqual(slots);
   const next = await start();
   expect(next.slots()).toEqual(slots);
   expect(await next.look()).toMatchObject({ slots });
@@ -132,8 +132,8 @@ test('what is offered for bricks by a bundle is known, also after a restart, and
 });
 
 test('what was taken is known after a restart, an older one is refused then, and the epoch as well', async () => {
-  const keeper = await start();
-  await keeper.take(signed(makeBundle({ generation: 5, epoch: 3 })));
+  const reconciler = await start();
+  await reconciler.take(signed(makeBundle({ generation: 5, epoch: 3 })));
   const next = await start();
   expect(await stateOf(next)).toMatchObject({ generation: 5, parts: { hosts: { state: 'applied' } } });
   for (const late of [makeBundle({ generation: 4, epoch: 3 }), makeBundle({ generation: 6, epoch: 2 })]) {
@@ -144,11 +144,11 @@ test('what was taken is known after a restart, an older one is refused then, and
 });
 
 test('a bundle that is not of the coordinator changes nothing', async () => {
-  const keeper = await start();
+  const reconciler = await start();
   const forged = { ...signed(makeBundle()), payload: JSON.stringify(makeBundle({ generation: 2 })) };
-  await expect(keeper.take(forged)).rejects.toThrow(/signature/);
+  await expect(reconciler.take(forged)).rejects.toThrow(/signature/);
   expect(await file()).toEqual(usual);
-  expect(await stateOf(keeper)).toMatchObject({ generation: 0 });
+  expect(await stateOf(reconciler)).toMatchObject({ generation: 0 });
 });
 
 describe('an edit by hand', () => {
@@ -159,48 +159,54 @@ describe('an edit by hand', () => {
   test('is seen, put back, and told for an hour', async () => {
     await taken(makeBundle());
     await edited();
-    const keeper = await start();
-    await tenSeconds(keeper);
+    const reconciler = await start();
+    await tenSeconds(reconciler);
     expect((await file()).toString()).toBe(`${renderBlock(two)}127.0.0.1 localhost\n`);
     const repaired = { at: expect.any(Number), difference };
-    expect(await stateOf(keeper)).toMatchObject({
+    expect(await stateOf(reconciler)).toMatchObject({
       parts: { hosts: { state: 'applied', difference: [], repaired } },
     });
     await clock.advance(3_600_001);
-    expect(await stateOf(keeper)).toMatchObject({ parts: { hosts: { repaired: null } } });
+    expect(await stateOf(reconciler)).toMatchObject({ parts: { hosts: { repaired: null } } });
   });
 
   test('is left and told where the declaration says so, until another block is pushed', async () => {
     await taken(makeBundle({}, { drift: 'report' }));
     await edited();
-    const keeper = await start();
-    await tenSeconds(keeper);
+    const reconciler = await start();
+    await tenSeconds(reconciler);
     expect((await file()).toString()).toContain('10.9.9.9');
-    expect(await stateOf(keeper)).toMatchObject({
+    expect(await stateOf(reconciler)).toMatchObject({
       parts: { hosts: { state: 'drifted', difference, repaired: null } },
     });
     const slots = [{ path: '/bricks/b1' as AbsolutePath, mountPoint: '/bricks/b1' as AbsolutePath }];
-    await keeper.take(signed(makeBundle({ generation: 2 }, { drift: 'report', slots })));
+    await reconciler.take(signed(makeBundle({ generation: 2 }, { drift: 'report', slots })));
     expect((await file()).toString()).toContain('10.9.9.9');
-    expect(await stateOf(keeper)).toMatchObject({ generation: 2, parts: { hosts: { state: 'drifted' } } });
-    await keeper.take(signed(makeBundle({ generation: 3 }, { drift: 'report', hosts: two.slice(0, 1) })));
-    expect(await stateOf(keeper)).toMatchObject({ generation: 3, parts: { hosts: { state: 'applied' } } });
+    expect(await stateOf(reconciler)).toMatchObject({
+      generation: 2,
+      parts: { hosts: { state: 'drifted' } },
+    });
+    await reconciler.take(signed(makeBundle({ generation: 3 }, { drift: 'report', hosts: two.slice(0, 1) })));
+    expect(await stateOf(reconciler)).toMatchObject({
+      generation: 3,
+      parts: { hosts: { state: 'applied' } },
+    });
   });
 
   test('of a file that was taken away is put back as well', async () => {
     await taken(makeBundle());
     await rm(hosts);
-    const keeper = await start();
-    await tenSeconds(keeper);
+    const reconciler = await start();
+    await tenSeconds(reconciler);
     expect(await file()).toEqual(block);
     expect((await stat(hosts)).mode & 0o777).toBe(0o644);
   });
 
   test('is put back at once if the agent sees it, and otherwise by the next check', async () => {
-    const keeper = await start();
-    await keeper.take(signed(makeBundle()));
+    const reconciler = await start();
+    await reconciler.take(signed(makeBundle()));
     await rm(hosts);
-    expect(await stateOf(keeper)).toMatchObject({ parts: { hosts: { state: 'drifted' } } });
+    expect(await stateOf(reconciler)).toMatchObject({ parts: { hosts: { state: 'drifted' } } });
     await vi.waitFor(async () => expect(await file()).toEqual(block));
     await rm(hosts);
     await clock.advance(40_000);
@@ -210,11 +216,11 @@ describe('an edit by hand', () => {
 
 test('a conflict outside of the block is told and left alone', async () => {
   await writeFile(hosts, '127.0.0.1 localhost\n127.0.1.1 alpha\n');
-  const keeper = await start();
-  await keeper.take(signed(makeBundle()));
+  const reconciler = await start();
+  await reconciler.take(signed(makeBundle()));
   // Below the four lines of the block.
   const conflict = { line: 6, name: 'alpha', address: '127.0.1.1', declared: '10.0.0.1' };
-  expect(await stateOf(keeper)).toMatchObject({
+  expect(await stateOf(reconciler)).toMatchObject({
     parts: { hosts: { state: 'applied', conflicts: [conflict] } },
   });
   expect((await file()).toString()).toContain('127.0.1.1 alpha\n');
@@ -244,9 +250,9 @@ describe('a file that is not ours to write is refused and left as it is', () => 
   ])('%s', async (_, prepare, sentence) => {
     await prepare();
     const before = await readFile(hosts).catch(() => null);
-    const keeper = await start();
-    await keeper.take(signed(makeBundle()));
-    expect(await stateOf(keeper)).toMatchObject({
+    const reconciler = await start();
+    await reconciler.take(signed(makeBundle()));
+    expect(await stateOf(reconciler)).toMatchObject({
       generation: 1,
       parts: { hosts: { state: 'refused', problem: expect.stringMatching(sentence) } },
     });
@@ -257,9 +263,9 @@ describe('a file that is not ours to write is refused and left as it is', () => 
     await writeFile(hosts, '# END mortar\n127.0.0.1 localhost\n');
     await taken(makeBundle({}, { drift: 'report' }));
     await writeFile(hosts, usual);
-    const keeper = await start();
-    await tenSeconds(keeper);
-    expect(await stateOf(keeper)).toMatchObject({
+    const reconciler = await start();
+    await tenSeconds(reconciler);
+    expect(await stateOf(reconciler)).toMatchObject({
       parts: { hosts: { state: 'applied', problem: null, repaired: null } },
     });
     expect(await file()).toEqual(Buffer.concat([block, usual]));
@@ -275,13 +281,13 @@ test('a state file that holds no bundle stops the process, which says what to do
 
 test('an edit of the firewall is put back or left as the declaration says, and told like any other', async () => {
   const firewall = { allow: ['10.0.0.1'], gluster: true, natsPort: null };
-  const keeper = await start();
-  await keeper.take(signed(makeBundle({}, { firewall })));
-  expect(await stateOf(keeper)).toMatchObject({
+  const reconciler = await start();
+  await reconciler.take(signed(makeBundle({}, { firewall })));
+  expect(await stateOf(reconciler)).toMatchObject({
     parts: { firewall: { state: 'pending', unconfirmed: { generation: 1 } } },
   });
   await confirm(1);
-  expect(await stateOf(keeper)).toMatchObject({ parts: { firewall: { state: 'applied' } } });
+  expect(await stateOf(reconciler)).toMatchObject({ parts: { firewall: { state: 'applied' } } });
   nft.edit(null);
   const next = await start();
   expect(nft.listing()).not.toBeNull();

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { countHeld, createHeldCounter } from '../../../../agent/privileged/looks/count-held.ts';
+import { countHeld, createHeldCounter } from '../../../../agent/privileged/root-observers/count-held.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 
 let brick: string;

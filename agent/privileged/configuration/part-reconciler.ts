@@ -11,17 +11,17 @@ import type { Part, Wanted } from './part.ts';
 const toldMs = 3_600_000;
 const maxProblemChars = 2048;
 
-export interface PartKeeper<K extends PartKind> {
+export interface PartReconciler<K extends PartKind> {
   /** Checks the part once and fixes it if needed. Returns whether the wanted content is present, including tolerated edits. */
-  keep(wanted: Wanted<K>, policy: { wasApplied: boolean; drift: DriftPolicy }): Promise<boolean>;
+  reconcile(wanted: Wanted<K>, policy: { wasApplied: boolean; drift: DriftPolicy }): Promise<boolean>;
   /** Returns its state; changes nothing. */
   look(wanted: Wanted<K>, wasApplied: boolean): Promise<StateOf<K>>;
 }
 
-export function createPartKeeper<K extends PartKind>(
+export function createPartReconciler<K extends PartKind>(
   part: Part<K>,
   { clock, log }: Pick<HostEdges, 'clock' | 'log'>,
-): PartKeeper<K> {
+): PartReconciler<K> {
   let problem: string | null = null;
   let repaired: PartRepair | null = null;
 
@@ -46,7 +46,7 @@ export function createPartKeeper<K extends PartKind>(
   }
 
   return {
-    async keep(wanted, { wasApplied, drift }) {
+    async reconcile(wanted, { wasApplied, drift }) {
       const found = await part.look(wanted);
       problem = found.kind === 'refused' ? found.sentence : null;
       if (found.kind === 'pending') return false;

@@ -5,10 +5,10 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { countHeld } from '../../../../agent/privileged/looks/count-held.ts';
-import { createHealMarks } from '../../../../agent/privileged/looks/heal-marks.ts';
-import { type BrickEdges, lookAtBricks } from '../../../../agent/privileged/looks/look-at-bricks.ts';
 import { readMounts } from '../../../../agent/privileged/read-mounts.ts';
+import { countHeld } from '../../../../agent/privileged/root-observers/count-held.ts';
+import { createHealMarks } from '../../../../agent/privileged/root-observers/heal-marks.ts';
+import { type BrickEdges, lookAtBricks } from '../../../../agent/privileged/root-observers/look-at-bricks.ts';
 import { type Brick, mostBricks } from '../../../../shared/model/brick.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { createOneAtATime } from '../../../../shared/runtime/one-at-a-time.ts';

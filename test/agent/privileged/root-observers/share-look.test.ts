@@ -1,6 +1,6 @@
 // One look for all who ask, and none beside one that hangs.
 import { expect, test } from 'vitest';
-import { shareLook } from '../../../../agent/privileged/looks/share-look.ts';
+import { shareLook } from '../../../../agent/privileged/root-observers/share-look.ts';
 import { createManualClock } from '../../../support/manual-clock.ts';
 
 function hangable() {

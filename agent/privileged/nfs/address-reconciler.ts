@@ -3,23 +3,23 @@ import type { Systemctl } from '../systemctl.ts';
 
 const unit = 'keepalived.service';
 
-export interface AddressKeeper {
+export interface AddressReconciler {
   /** Starts keepalived if it is not running, and makes it read a changed file. */
-  keep(): Promise<void>;
+  reconcile(): Promise<void>;
   /** To be called after a change of the file. */
   noteChange(): void;
   /** Stops it. Returns null on success, else the reason. */
   stop(): Promise<string | null>;
-  /** Why keepalived does not run with the current file, as of the last `keep`; null if it does. */
+  /** Why keepalived does not run with the current file, as of the last `reconcile`; null if it does. */
   problem(): string | null;
 }
 
-export function createAddressKeeper(systemctl: Systemctl): AddressKeeper {
+export function createAddressReconciler(systemctl: Systemctl): AddressReconciler {
   // An earlier process may have been killed between the change and the reload.
   let isChanged = true;
   let problem: string | null = null;
   return {
-    async keep() {
+    async reconcile() {
       problem = await systemctl.run(isChanged ? 'reload-or-restart' : 'start', unit);
       if (problem === null) isChanged = false;
     },

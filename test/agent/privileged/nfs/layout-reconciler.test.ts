@@ -1,6 +1,6 @@
 // When NFS-Ganesha is restarted because it looked up directories while a subvolume was down. The lines are those of GlusterFS 11.1.
 import { expect, test } from 'vitest';
-import { createLayoutKeeper } from '../../../../agent/privileged/nfs/keep-layouts.ts';
+import { createLayoutReconciler } from '../../../../agent/privileged/nfs/layout-reconciler.ts';
 import { createSystemctl } from '../../../../agent/privileged/systemctl.ts';
 import { type FileStats, systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import type { RunCommand } from '../../../../shared/runtime/run-command.ts';
@@ -26,7 +26,7 @@ function createService() {
     };
   };
   const clock = createManualClock(Date.parse('2026-12-25T19:00:00Z'));
-  const keeper = createLayoutKeeper({
+  const reconciler = createLayoutReconciler({
     filesystem: { ...systemFilesystem, lstat: async () => ({ ctimeMs: service.version }) as FileStats },
     ...{ runCommand, systemctl: createSystemctl(runCommand), log: recordLog().log },
     clock,
@@ -34,7 +34,7 @@ function createService() {
   async function check(text: string): Promise<string[]> {
     if (text !== service.text) service.version += 1;
     service.text = text;
-    await keeper.keep([exportOf('photos')]);
+    await reconciler.reconcile([exportOf('photos')]);
     return service.commands.splice(0);
   }
   return { service, clock, check };
