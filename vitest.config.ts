@@ -40,7 +40,7 @@ function findRandomTests(): string[] {
 /** More than half of the time of all unit tests: they start and kill programs, fill disks, or go through many cases. `npm run check` leaves them out. */
 const slowTests = [
   'test/agent/{main,doctor/doctor}.test.ts',
-  'test/agent/privileged/{looks/look-at-inventory,orders/obey-order,walk/start-walker}.test.ts',
+  'test/agent/privileged/{root-observers/look-at-inventory,orders/obey-order,walk/start-walker}.test.ts',
   'test/agent/privileged/{mounts,verbs}/**',
   'test/coordinator/{bus-away,coordinator,full-disk,remedies}.test.ts',
   'test/coordinator/api/{fairness,fuzz}.test.ts',

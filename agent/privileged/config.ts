@@ -8,9 +8,10 @@ import type { OfferedSlot } from '../../shared/model/offered-slot.ts';
 import type { AgentConfig } from '../../shared/protocol/agent-config.ts';
 import { readAgentConfig } from '../../shared/runtime/read-agent-config.ts';
 
-export interface PrivilegedConfig extends Pick<AgentConfig, 'socket' | 'brickWalk' | 'logLevel'> {
+export interface PrivilegedConfig extends Pick<AgentConfig, 'brickWalk' | 'logLevel'> {
   server: ServerName;
   publicKeyPath: string;
+  socket: string;
   /** Only this process may write here; otherwise the stored epoch could be deleted. */
   stateDirectory: string;
   /** The slots offered for bricks; disks among them may be formatted. */

@@ -3,7 +3,7 @@
 import { createPrivateKey, createPublicKey, generateKeyPairSync, sign, verify } from 'node:crypto';
 import type { Bundle } from '../model/bundle.ts';
 import type { Order } from '../model/order.ts';
-import type { SignedBundle, SignedOrder, Succession } from './messages.ts';
+import { mostSuccessions, type SignedBundle, type SignedOrder, type Succession } from './messages.ts';
 
 export interface SigningKeys {
   /** PKCS #8 PEM. It never leaves the coordinator. */

@@ -7,7 +7,6 @@ import { type EntryNames, readEach } from './read-each.ts';
 import {
   fieldsUnder,
   firstOf,
-  has,
   need,
   numbered,
   numberedOrEmpty,

@@ -13,7 +13,7 @@ const lookLimitMs = 28_000;
 export function shareLook<T>(name: string, look: () => Promise<T>, clock: Clock): () => Promise<T> {
   let underWay: Promise<T> | null = null;
   const work = () =>
-    look().finally(() => {
+    Promise.try(look).finally(() => {
       underWay = null;
     });
   const tooLate = () =>

@@ -1,4 +1,4 @@
-// The table of hosts while another program writes it, too: no line is lost. The rest is in keep-configuration.test.ts.
+// The table of hosts while another program writes it, too: no line is lost. The rest is in reconciler.test.ts.
 import { appendFile, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
