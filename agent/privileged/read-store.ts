@@ -9,8 +9,13 @@ import { wait } from '../../shared/runtime/clock.ts';
 import { describeFailure } from '../../shared/runtime/failures.ts';
 import { isThere, readTextOrNull, unlessMissing } from '../../shared/runtime/files.ts';
 import type { Filesystem } from '../../shared/runtime/filesystem.ts';
-import { parseCksum, parseSessions, parseVolumeStore, type Session } from './gluster/parse-store.ts';
-import { unsupportedParts } from './gluster/unsupported-parts.ts';
+import {
+  parseCksum,
+  parseSessions,
+  parseVolumeStore,
+  type Session,
+  unsupportedParts,
+} from './gluster/parse-store.ts';
 import type { HostEdges } from './host-edges.ts';
 
 /** The info of a volume with 1,000 bricks is about 60 KiB. */

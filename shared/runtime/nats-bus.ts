@@ -47,9 +47,7 @@ export async function connectNatsBus(options: NatsBusOptions): Promise<Bus> {
     assert(options.access.servers.length > 0, 'a bus needs an address');
     for (const server of options.access.servers) checkNatsAddress(server);
   }
-  const bus = new NatsBus(options);
-  bus.start();
-  return bus;
+  return new NatsBus(options);
 }
 
 class NatsBus implements Bus {
@@ -59,7 +57,7 @@ class NatsBus implements Bus {
   readonly #statusHandlers: Array<(isConnected: boolean) => void> = [];
   readonly #closing = new AbortController();
   readonly #dialler: NatsDialler;
-  #ended: Promise<void> = Promise.resolve();
+  readonly #ended: Promise<void>;
   #connection: NatsConnection | null = null;
   #connectionEnd = new AbortController();
   /** Both only grow. Their difference is the amount of data without a confirmation by the bus. */
@@ -74,9 +72,6 @@ class NatsBus implements Bus {
     const { access, name, log } = options;
     const findAccess = typeof access === 'object' ? async () => access : access;
     this.#dialler = new NatsDialler({ findAccess, name, log, closing: this.#closing.signal });
-  }
-
-  start(): void {
     this.#ended = this.#run();
   }
 

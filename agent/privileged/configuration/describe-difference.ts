@@ -8,8 +8,13 @@ export function describeDifference(wanted: string, found: string): string[] {
   const extra = without(linesOf(found), linesOf(wanted)).map((line) => `+ ${line}`);
   const all = [...missing, ...extra];
   if (all.length === 0) return ['the same lines in another order'];
-  const shown = all.slice(0, mostDifferenceLines).map(printable);
-  return all.length > shown.length ? [...shown, `and ${all.length - shown.length} more lines`] : shown;
+  return shortenDifference(all).map(printable);
+}
+
+/** Returns `lines` within the limits of a report. */
+export function shortenDifference(lines: readonly string[]): string[] {
+  const shown = lines.slice(0, mostDifferenceLines).map((line) => line.slice(0, mostLineChars));
+  return lines.length > shown.length ? [...shown, `and ${lines.length - shown.length} more lines`] : shown;
 }
 
 function linesOf(text: string): string[] {
@@ -28,8 +33,7 @@ function without(lines: readonly string[], others: readonly string[]): string[] 
 }
 
 function printable(line: string): string {
-  const letters = [...line.slice(0, mostLineChars)];
-  return letters.map((letter) => (letter === '\t' ? ' ' : isControl(letter) ? '?' : letter)).join('');
+  return [...line].map((letter) => (letter === '\t' ? ' ' : isControl(letter) ? '?' : letter)).join('');
 }
 
 /** Control characters could move the cursor or change the settings of the terminal that shows this text. */

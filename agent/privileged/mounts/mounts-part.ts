@@ -1,14 +1,11 @@
 // The volume mounts as a part of the configuration. The reconciler writes and enables the units. In addition, the mounts are probed every few
 // seconds and repaired.
 import type { BundleMount } from '../../../shared/model/bundle.ts';
-import {
-  type MountsState,
-  mostDifferenceLines,
-  mostLineChars,
-} from '../../../shared/model/configuration-state.ts';
+import type { MountsState } from '../../../shared/model/configuration-state.ts';
 import type { GlusterMount } from '../../../shared/model/gluster-mount.ts';
 import { describeFailure, warnOfFailure } from '../../../shared/runtime/failures.ts';
 import { createPeriodic } from '../../../shared/runtime/periodic.ts';
+import { shortenDifference } from '../configuration/describe-difference.ts';
 import { type Part, type PartLook, refusedBy, type Wanted } from '../configuration/part.ts';
 import type { HostEdges } from '../host-edges.ts';
 import { createTurns } from '../orders/turns.ts';
@@ -113,7 +110,7 @@ export function createMountsPart(edges: MountsEdges): MountsPart {
         .filter(({ unit }) => !waiting(unit.name))
         .map(({ unit }) => `+ ${unit.volume ?? unit.name} on ${unit.at}`),
     ];
-    if (difference.length > 0) return { kind: 'differs', difference: shortened(difference), facts };
+    if (difference.length > 0) return { kind: 'differs', difference: shortenDifference(difference), facts };
     const problems = facts.mounts.flatMap(({ state, reason }) =>
       (state === 'refused' || state === 'leaving') && reason !== null ? [reason] : [],
     );
@@ -173,9 +170,4 @@ function factsOf(
 
 function inOneSentence(problems: readonly string[]): string | null {
   return problems.length === 0 ? null : problems.join('; ');
-}
-
-function shortened(lines: readonly string[]): string[] {
-  const shown = lines.slice(0, mostDifferenceLines).map((line) => line.slice(0, mostLineChars));
-  return lines.length > shown.length ? [...shown, `and ${lines.length - shown.length} more lines`] : shown;
 }

@@ -1,7 +1,7 @@
 // Finds the volume of a step by name and ID, because a deleted volume may have been created again with the same name.
 import type { VolumeId, VolumeName } from '../../../shared/model/names.ts';
+import { unsupportedParts } from '../gluster/parse-store.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
-import { unsupportedParts } from '../gluster/unsupported-parts.ts';
 import { readInfoFile } from '../read-store.ts';
 import { type Applied, applyChange, refused, type StepEdges } from './verb.ts';
 

@@ -1,6 +1,6 @@
 // What is found in the `info` of volumes that Mortar leaves alone, and nothing in those that it knows.
 import { expect, test } from 'vitest';
-import { unsupportedParts } from '../../../../agent/privileged/gluster/unsupported-parts.ts';
+import { unsupportedParts } from '../../../../agent/privileged/gluster/parse-store.ts';
 import { readFixture, versions } from './fixtures.ts';
 
 test.each(versions.flatMap((version) => ['rep', 'arb'].map((name) => [version, name] as const)))(
