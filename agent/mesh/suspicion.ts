@@ -13,7 +13,7 @@ export const mostSuspicionMs = 10_000;
  * Minimum number of own failed probes, whatever other agents report and however low the measured loss is. When 20% packet loss begins, one
  * probe in eight loses both its SYNs and fails.
  */
-export const leastFailures = 5;
+const leastFailures = 5;
 /** Used if this many other servers are suspects too, because packet loss alone does not explain that. */
 const leastFailuresOfMany = 2;
 const many = 8;

@@ -57,7 +57,7 @@ export function requireRead(unread: readonly Unread[], kind: Unread['kind'], id:
 }
 
 /** Describes the entry that could not be parsed because of `error`. Rethrows errors that are not a MortarError. */
-export function unreadEntry(kind: Unread['kind'], { name, id }: EntryNames, error: unknown): Unread {
+function unreadEntry(kind: Unread['kind'], { name, id }: EntryNames, error: unknown): Unread {
   if (!(error instanceof MortarError)) throw error;
   return {
     kind,

@@ -48,7 +48,7 @@ export function createExportManager(runCommand: RunCommand): ExportManager {
 }
 
 /** The answer has the start time of the service, then one list for each export that begins with its ID and path. */
-export function parseExports(json: string): RunningExports {
+function parseExports(json: string): RunningExports {
   const { data } = JSON.parse(json) as { data?: [unknown, unknown] };
   const [startedAt, exports] = data ?? [];
   if (!Array.isArray(exports))

@@ -9,6 +9,8 @@ import { createPeriodic } from '../../../shared/runtime/periodic.ts';
 import { type Part, type PartLook, refusedBy, type Wanted } from '../configuration/part.ts';
 import type { HostEdges } from '../host-edges.ts';
 
+const settingsDirectory = '/var/lib/mortar/s3';
+export const settingsPath = `${settingsDirectory}/config.json`;
 const unit = 'mortar-s3.service';
 const installed = ['/usr/lib/python3/dist-packages/swift/__init__.py', '/usr/bin/openssl'];
 const maxBytes = 1024 * 1024;
@@ -115,15 +117,12 @@ export function createS3Part({ filesystem, systemctl, clock, log }: S3Edges): S3
   };
 }
 
-export const settingsDirectory = '/var/lib/mortar/s3';
-export const settingsPath = `${settingsDirectory}/config.json`;
-
 /** Returns the file with the certificate and its key. The service creates it, unless it is the operator's. */
 export function certificatePath({ certificate, host }: S3Content): string {
   return certificate ?? `${settingsDirectory}/${host}.pem`;
 }
 
-export function renderSettings(content: S3Content): string {
+function renderSettings(content: S3Content): string {
   const { address, host, port } = content;
   const shares = content.shares.map(({ share, volume, allow, keys }) => {
     const directory = `${mountPointForS3(volume)}${objectsOfShare({ name: share })}`;
@@ -135,6 +134,6 @@ export function renderSettings(content: S3Content): string {
 }
 
 /** Returns the settings in `text` that need a restart. */
-export function serviceOf(text: string): string {
+function serviceOf(text: string): string {
   return text.slice(0, text.indexOf('"shares"'));
 }

@@ -118,7 +118,10 @@ const answerLimitMs = 30_000;
 /** Number of names read from the kernel at a time. */
 const bufferSize = 1_024;
 
-/** Returns a reader for the directories below `root`, which leaves none of them open. It throws MortarError('command-timed-out') if the disk does not respond. */
+/**
+ * Returns a reader for the directories below `root`, which leaves none of them open. It throws MortarError('command-timed-out') if the disk
+ * does not respond.
+ */
 export function readWindowsBelow(root: string, oneAtATime: OneAtATime): ReadWindow {
   return (directory, from, count) =>
     oneAtATime.run(`the walk of ${root}`, answerLimitMs, () =>
