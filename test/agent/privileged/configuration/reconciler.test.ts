@@ -3,9 +3,7 @@ import { chmod, mkdir, mkdtemp, readdir, readFile, rm, stat, symlink, writeFile 
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { createFirewallPart } from '../../../../agent/privileged/configuration/firewall/firewall-part.ts';
 import { renderBlock } from '../../../../agent/privileged/configuration/hosts-block.ts';
-import { createHostsFile } from '../../../../agent/privileged/configuration/hosts-file.ts';
 import {
   type ConfigurationReconciler,
   startConfigurationReconciler,
@@ -16,7 +14,7 @@ import type { AbsolutePath } from '../../../../shared/model/names.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { createFakeNft, type FakeNft } from '../../../support/fake-nft.ts';
 import { createManualClock } from '../../../support/manual-clock.ts';
-import { idleParts } from './idle-parts.ts';
+import { createParts } from './create-parts.ts';
 import { keys, makeBundle, self, signed, two } from './make-bundle.ts';
 
 const log = { debug() {}, info() {}, warn() {}, error() {} };
@@ -45,14 +43,7 @@ afterEach(async () => {
 /** A new process, after the one before has ended. */
 async function start(): Promise<ConfigurationReconciler> {
   await Promise.all(reconcilers.splice(0).map((reconciler) => reconciler.stop()));
-  const parts = {
-    hosts: createHostsFile(systemFilesystem, hosts),
-    firewall: createFirewallPart({
-      ...{ filesystem: systemFilesystem, stateDirectory: directory, clock, log },
-      ...{ runCommand: nft.runCommand, glusterdVolfile: join(directory, 'glusterd.vol') },
-    }),
-    ...idleParts,
-  };
+  const parts = createParts(directory, hosts, { runCommand: nft.runCommand, clock, log });
   confirm = parts.firewall.confirm;
   const reconciler = await startConfigurationReconciler({
     server: self,
