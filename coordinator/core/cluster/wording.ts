@@ -1,5 +1,6 @@
 // Formats percentages, lists and times for sentences (sizes and durations: shared/lib). The result does not depend on the machine's locale
 // or time zone.
+import { brickSpec, type ClusterBrick } from './cluster.ts';
 import { utcDigits } from './utc-digits.ts';
 
 /** `12.3%`: one decimal, rounded down, so 19.99% does not read as "20.0%, below 20%". */
@@ -14,6 +15,14 @@ export function listed(items: readonly string[], atMost = 5): string {
   const parts = rest > 0 ? [...shown, `${rest} more`] : shown;
   const last = parts.at(-1) ?? '';
   return parts.length < 2 ? last : `${parts.slice(0, -1).join(', ')} and ${last}`;
+}
+
+export function listNames(items: readonly { readonly name: string }[]): string {
+  return listed(items.map(({ name }) => name));
+}
+
+export function listBricks(members: readonly ClusterBrick[]): string {
+  return listed(members.map(({ brick }) => brickSpec(brick)));
 }
 
 /** A time in UTC, to the second: `2026-11-21 10:45:00Z`. `time` is ms since 1970. */

@@ -14,7 +14,6 @@ import { hasLoweredLimit } from '../plans/free-disk-limit.ts';
 import { isOfSession } from '../plans/session-steps.ts';
 import { withAddedBricks } from './added-bricks.ts';
 import { whyAfterOthers } from './concurrent-plans.ts';
-import { filesMoved } from './files-moved.ts';
 import { isForgotten } from './heal-rule.ts';
 import { mayRunUntil, progressNow } from './latest-possible-end.ts';
 import { nextTransition } from './next-transition.ts';
@@ -22,6 +21,7 @@ import { whyPaused } from './pause-plan.ts';
 import { giveOrder, withRedone, withStep } from './step-progress.ts';
 import { beginStop, stepsToStop, waitForNews, withFailedStop, withQuiet } from './stop-plan.ts';
 import { whilePaused, withTimeout } from './transition.ts';
+import { filesMoved } from './volume-task.ts';
 
 export interface Advance {
   /** The same object when nothing has changed. */
@@ -48,12 +48,10 @@ export function advancePlan(state: State, cluster: Cluster, record: PlanRecord, 
     const known = withAddedBricks(stepAsOrdered(planned, progress, cluster), record, state, cluster);
     const step = withAccess(known, record, cluster);
     const hold = paused ?? whyAfterOthers(state, record, index);
+    const isLimitLowered = hasLoweredLimit(current);
     const next =
       waitForNews(state, cluster, current, { step, progress }) ??
-      nextTransition({
-        ...{ state, cluster, step, progress, now, isRemoval },
-        isLimitLowered: hasLoweredLimit(current),
-      });
+      nextTransition({ state, cluster, step, progress, now, isRemoval, isLimitLowered });
     const { transition, stalled } =
       hold === null
         ? withTimeout(next, { state, progress, now })
@@ -70,18 +68,15 @@ export function advancePlan(state: State, cluster: Cluster, record: PlanRecord, 
         });
         continue;
       case 'fail': {
-        const failed = withStep(current, index, {
-          status: 'failed',
-          endedAt: now,
-          message: transition.sentence,
-        });
+        const { sentence } = transition;
+        const failed = withStep(current, index, { status: 'failed', endedAt: now, message: sentence });
         // New bricks are complete without the other cluster. A finding names the servers that its session lacks.
         if (isOfSession(step) && record.plan.goal.kind !== 'geo-replicate')
-          return end(state, current, { ...failed, status: 'done', message: transition.sentence }, now);
-        if (!isStopping) return stopAfterFailure(state, failed, transition.sentence, now);
+          return end(state, current, { ...failed, status: 'done', message: sentence }, now);
+        if (!isStopping) return stopAfterFailure(state, failed, sentence, now);
         const openUntil = mayRunUntil(state, current.steps, now);
         if (openUntil !== null) return { record: current, orders: [], wakeAt: openUntil };
-        current = withFailedStop(failed, step, transition.sentence);
+        current = withFailedStop(failed, step, sentence);
         continue;
       }
       case 'order': {
@@ -103,12 +98,10 @@ export function advancePlan(state: State, cluster: Cluster, record: PlanRecord, 
         const watched = withStep(current, index, { message, ...(hasBegun && { hasBegun }) });
         return { record: watched, orders: [], wakeAt: null };
       }
-      case 'wait':
-        return {
-          record: withStep(current, index, { message: transition.message }),
-          orders: [],
-          wakeAt: transition.until,
-        };
+      case 'wait': {
+        const { message, until } = transition;
+        return { record: withStep(current, index, { message }), orders: [], wakeAt: until };
+      }
     }
   }
   const { stop, message } = current;
@@ -144,7 +137,7 @@ function end(state: State, record: PlanRecord, ended: PlanRecord, now: number): 
  * and whether Gluster has forgotten a heal. `taskIdBefore` is the task that its server shows now, because an operator may have rebalanced the
  * volume since; after the first order it is the one recorded then.
  */
-export function stepAsOrdered(step: Step, progress: StepProgress, cluster: Cluster): Step {
+function stepAsOrdered(step: Step, progress: StepProgress, cluster: Cluster): Step {
   if (step.kind === 'probe-peer' && step.peer === null) {
     return { ...step, peer: serverNamed(cluster, step.name)?.gluster?.uuid ?? null };
   }
@@ -169,12 +162,8 @@ function withAccess(step: Step, { plan }: PlanRecord, cluster: Cluster): Step {
   return volume === undefined ? step : { ...step, value: withPresentAccess(cluster, volume, step.value) };
 }
 
-function taskOn(
-  { server, volumeId }: Extract<Step, { taskIdBefore: unknown }>,
-  cluster: Cluster,
-): string | null {
-  const volume = volumeById(cluster, volumeId);
-  if (volume === undefined) return null;
-  const report = freshReportsOf(cluster.servers, volume.volume).find((each) => each.server.name === server);
-  return report?.volume.rebalance.taskId ?? null;
+function taskOn(step: Extract<Step, { taskIdBefore: unknown }>, cluster: Cluster): string | null {
+  const volume = volumeById(cluster, step.volumeId);
+  const reports = volume === undefined ? [] : freshReportsOf(cluster.servers, volume.volume);
+  return reports.find(({ server }) => server.name === step.server)?.volume.rebalance.taskId ?? null;
 }

@@ -4,7 +4,7 @@ import { assert, present } from '../../../shared/lib/assert.ts';
 import type { Outcome } from '../../../shared/model/order.ts';
 import type { StepProgress } from '../../../shared/model/plan.ts';
 import type { StepKind } from '../../../shared/model/step.ts';
-import { changesSeenAt } from '../cluster/seen-at.ts';
+import { changesSeenAt } from '../cluster/server-clock.ts';
 import { listed } from '../cluster/wording.ts';
 import { latestPossibleEnd, mayRunUntil, onThisClock } from './latest-possible-end.ts';
 import type { ObservedStep } from './next-transition.ts';
@@ -76,7 +76,7 @@ const table: { readonly [R in Result]: readonly [Move, Move, Move, Move, Move, M
 };
 
 /** What follows; `again` repeats the order unless something else prevents it. */
-export type Next = Transition | { readonly kind: 'again' };
+type Next = Transition | { readonly kind: 'again' };
 
 /** What is known of a step that was ordered. */
 interface Flight {
@@ -98,7 +98,8 @@ const moves: { readonly [M in Move]: (flight: Flight) => Next } = {
     return { kind: 'wait', message, until: overAt };
   },
   watch: ({ observed, repeatAfterMs }) => ({
-    ...{ kind: 'watch', message: sentenceOf(observed) },
+    kind: 'watch',
+    message: sentenceOf(observed),
     ...(repeatAfterMs === undefined && { hasBegun: true }),
   }),
   remind: (flight) => (isDueAgain(flight) ? { kind: 'order' } : moves.watch(flight)),
@@ -141,7 +142,6 @@ const moves: { readonly [M in Move]: (flight: Flight) => Next } = {
       : { kind: 'fail', sentence: sentenceOf(flight.observed) },
 };
 
-/** What follows after the step was ordered. */
 export function afterOrder<K extends StepKind>(seen: ObservedStep<K>): Next {
   const { state, rule, progress, observed, now } = seen;
   const outcome = state.outcomes.get(progress.orderId ?? '');

@@ -8,10 +8,10 @@ import { closedGatesOfPoolItself } from '../gates/pool-gates.ts';
 import { closedReplacementGates } from '../gates/replacement-gates.ts';
 import { closedGrowthGates } from '../gates/volume-gates.ts';
 import { findBrick } from '../membership/brick-in-set.ts';
-import { livingMembers, type PoolMember, poolOf, poolWith } from '../membership/pool.ts';
+import { livingMembers, offlineMembers, type PoolMember, poolOf, poolWith } from '../membership/pool.ts';
 import { observeChange } from './observe-change.ts';
 import { whySessionRuns } from './session-rules.ts';
-import { changeByCommand, poolServers, type StepRule } from './step-rule.ts';
+import { changeByCommand, failed, poolServers, type StepRule, unknown } from './step-rule.ts';
 
 const byOthers = 'it was changed by another operator or program';
 
@@ -28,10 +28,10 @@ export const addBrickRule: StepRule<'add-brick'> = {
       },
       lookBefore({ volume }) {
         if (volume.bricks.length === step.brickCountBefore) return { kind: 'absent' };
-        const sentence = `${volume.name} has ${volume.bricks.length} bricks, and the plan was written for ${step.brickCountBefore}: ${byOthers}`;
-        return { kind: 'failed', sentence };
+        return failed(
+          `${volume.name} has ${volume.bricks.length} bricks, and the plan was written for ${step.brickCountBefore}: ${byOthers}`,
+        );
       },
-      awaited: (volume) => poolOf(cluster, volume),
     }),
 
   witnesses: poolServers,
@@ -52,8 +52,9 @@ export const replaceBrickRule: StepRule<'replace-brick'> = {
       isIn: (volume) => hasBrick(volume, step.new),
       lookBefore(_, reports) {
         if (reports.every((report) => hasBrick(report.volume, step.old))) return { kind: 'absent' };
-        const sentence = `${step.volume} has neither ${brickSpec(step.old)} nor ${brickSpec(step.new)}: ${byOthers}`;
-        return { kind: 'failed', sentence };
+        return failed(
+          `${step.volume} has neither ${brickSpec(step.old)} nor ${brickSpec(step.new)}: ${byOthers}`,
+        );
       },
       awaited: (volume) => livingMembers(poolOf(cluster, volume)),
     }),
@@ -79,9 +80,9 @@ export const createVolumeRule: StepRule<'create-volume'> = {
 
   observe(step, cluster) {
     const members = membersBeside(step, cluster);
-    const silent = members.filter(({ server }) => server?.isFresh !== true);
+    const silent = offlineMembers(members);
     if (members.length === 0 || silent.length > 0) {
-      return { kind: 'unknown', sentence: `no recent data from ${silent[0]?.name ?? step.server}` };
+      return unknown(`no recent data from ${silent[0]?.name ?? step.server}`);
     }
     const [found] = members.flatMap(
       ({ server }) => server?.gluster?.volumes.find(({ name }) => name === step.volume) ?? [],
@@ -90,11 +91,10 @@ export const createVolumeRule: StepRule<'create-volume'> = {
     return observeChange({ volume: step.volume, volumeId: found.id }, cluster, {
       what: 'the new volume',
       isIn: (volume) => isAsWanted(volume, step),
-      lookBefore: () => ({
-        kind: 'failed',
-        sentence: `there is a volume ${step.volume} already, of other bricks or of another type: it was created by another operator or program`,
-      }),
-      awaited: (volume) => poolOf(cluster, volume),
+      lookBefore: () =>
+        failed(
+          `there is a volume ${step.volume} already, of other bricks or of another type: it was created by another operator or program`,
+        ),
     });
   },
 

@@ -26,7 +26,6 @@ export function cancelPlan(state: State, id: PlanId, who: string, now: number): 
   });
 }
 
-/** The record of a plan that is cancelled at `now` for the reason `message`. */
 export function endPlan(record: PlanRecord, message: string, now: number): PlanRecord {
   return { ...record, status: 'cancelled', endedAt: now, message };
 }

@@ -3,10 +3,10 @@
 import type { StepOf } from '../../../shared/model/step.ts';
 import { brickSpec, type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
 import { describeUnread, unreadOn } from '../cluster/unread.ts';
-import { listed } from '../cluster/wording.ts';
+import { listed, listNames } from '../cluster/wording.ts';
 import { closedPoolGates, hiddenFrom } from '../gates/pool-gates.ts';
 import { poolWith } from '../membership/pool.ts';
-import { changeByCommand, type StepRule } from './step-rule.ts';
+import { changeByCommand, partial, type StepRule, unknown } from './step-rule.ts';
 
 type DetachPeer = StepOf<'detach-peer'>;
 
@@ -15,17 +15,15 @@ export const detachPeerRule: StepRule<'detach-peer'> = {
 
   observe(step, cluster) {
     const members = staying(step, cluster);
-    if (members.length === 0) return { kind: 'unknown', sentence: `${step.server} is offline` };
-    const silent = members.filter(({ isFresh }) => !isFresh).map(({ name }) => name);
-    if (silent.length > 0) return { kind: 'unknown', sentence: `no recent data from ${listed(silent)}` };
+    if (members.length === 0) return unknown(`${step.server} is offline`);
+    const silent = members.filter(({ isFresh }) => !isFresh);
+    if (silent.length > 0) return unknown(`no recent data from ${listNames(silent)}`);
     const unread = unreadOn(members, 'peer').find(({ entry }) => (entry.id ?? step.peer) === step.peer);
-    if (unread !== undefined)
-      return { kind: 'unknown', sentence: describeUnread(unread.server.name, unread.entry) };
+    if (unread !== undefined) return unknown(describeUnread(unread.server.name, unread.entry));
     const knowing = members.filter(({ gluster }) => gluster?.peers.some(({ uuid }) => uuid === step.peer));
     if (knowing.length === 0) return { kind: 'shown', note: null };
     if (knowing.some(({ name }) => name === step.server)) return { kind: 'absent' };
-    const names = listed(knowing.map(({ name }) => name));
-    return { kind: 'partial', sentence: `${names} still has ${step.name} in its pool` };
+    return partial(`${listNames(knowing)} still has ${step.name} in its pool`);
   },
 
   witnesses: staying,

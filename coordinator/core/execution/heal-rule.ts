@@ -5,19 +5,13 @@
 import { lingeringMs } from '../../../shared/model/brick.ts';
 import type { StepProgress } from '../../../shared/model/plan.ts';
 import type { StepOf } from '../../../shared/model/step.ts';
-import {
-  brickSpec,
-  type Cluster,
-  type ClusterBrick,
-  type ClusterServer,
-  type ClusterVolume,
-  volumeById,
-} from '../cluster/cluster.ts';
-import { ageOf } from '../cluster/seen-at.ts';
-import { listed } from '../cluster/wording.ts';
+import type { VolumeKind } from '../../../shared/model/volume.ts';
+import { brickSpec, type Cluster, type ClusterBrick, volumeById } from '../cluster/cluster.ts';
+import { ageOf } from '../cluster/server-clock.ts';
+import { listBricks } from '../cluster/wording.ts';
 import { unhealed } from '../gates/heal-backlog.ts';
 import { type BrickInSet, findBrick } from '../membership/brick-in-set.ts';
-import type { StepObservation, StepRule, WorkDone } from './step-rule.ts';
+import { running, type StepObservation, type StepRule, unknown, type WorkDone } from './step-rule.ts';
 
 type Heal = StepOf<'heal'>;
 
@@ -29,86 +23,71 @@ const entriesApart = 8;
 const shareOfFew = 0.25;
 const shareApart = 0.02;
 
+/** It does not wait for the maintenance window: a copy is missing until it is done, and Gluster starts the heal automatically anyway. */
 export const healRule: StepRule<'heal'> = {
   /** For the order alone; the heal itself takes hours. */
   limitMs: 150_000,
   outcomeDone: 'starts',
   // The replacement restarts the self-heal daemon, which was seen to lose requests meanwhile.
   repeatAfterMs: 60_000,
-  // It does not wait for the maintenance window: a copy is missing until it is done, and Gluster starts the heal automatically anyway.
-  isUndoneByRefusal: false,
   isWholeAtAnyTime: true,
 
   observe(step, cluster, progress) {
-    const volume = volumeById(cluster, step.volumeId);
-    const found = volume && findBrick(volume, step.brick);
+    const set = findSet(step, cluster);
     const spec = brickSpec(step.brick);
-    if (volume === undefined || found === undefined) {
-      return { kind: 'unknown', sentence: `no server knows ${spec}` };
-    }
+    if (set === undefined) return unknown(`no server knows ${spec}`);
+    const { member, others, bricks } = set;
     // The order that restarts the heal was cut off half-way: the next one starts the brick.
-    if (progress.orderedAt !== null && found.others.every(isSeenUp) && isDown(found.member)) {
-      return { kind: 'absent' };
-    }
-    const blind = [found.member, ...found.others].filter((member) => !isSeenUp(member));
-    if (blind.length > 0) {
-      const names = listed(blind.map((member) => brickSpec(member.brick)));
-      return {
-        kind: 'unknown',
-        sentence: `the state and the pending heals of ${names} are unknown`,
-      };
-    }
+    if (progress.orderedAt !== null && others.every(isSeenUp) && isDown(member)) return { kind: 'absent' };
+    const blind = bricks.filter((each) => !isSeenUp(each));
+    if (blind.length > 0)
+      return unknown(`the state and the pending heals of ${listBricks(blind)} are unknown`);
     // Reports from before the order prove nothing: the replacement itself leaves marks.
     if (progress.orderedAt === null) return { kind: 'absent' };
     const since = progress.firstOrderedAt ?? progress.orderedAt;
     // A repeated order may have restarted the heal and set new marks on the other bricks, so their reports must be newer than that of the
     // new brick.
-    const least = progress.attempts > 1 ? bricksSeenAt(found.member) : 0;
+    const least = progress.attempts > 1 ? bricksSeenAt(member) : 0;
     const isOld = (each: ClusterBrick) => bricksSeenAt(each) <= since || bricksSeenAt(each) < least;
-    if ([found.member, ...found.others].some(isOld)) {
-      return { kind: 'running', sentence: `waiting for new reports about the subvolume of ${spec}` };
-    }
-    return lookAtSet(step, volume, found, since);
+    if (bricks.some(isOld)) return running(`waiting for new reports about the subvolume of ${spec}`);
+    return lookAtSet(spec, set, since);
   },
 
-  witnesses(step, cluster): readonly ClusterServer[] {
-    const volume = volumeById(cluster, step.volumeId);
-    const found = volume && findBrick(volume, step.brick);
-    return found === undefined ? [] : [found.member, ...found.others].flatMap(({ server }) => server ?? []);
-  },
-
+  witnesses: (step, cluster) => findSet(step, cluster)?.bricks.flatMap(({ server }) => server ?? []) ?? [],
   whyNotYet: () => null,
   workDone,
 };
+
+interface HealedSet extends BrickInSet {
+  readonly kind: VolumeKind;
+  /** The healed brick, then the others. */
+  readonly bricks: readonly ClusterBrick[];
+}
+
+function findSet(step: Heal, cluster: Cluster): HealedSet | undefined {
+  const volume = volumeById(cluster, step.volumeId);
+  const found = volume && findBrick(volume, step.brick);
+  return volume && found && { ...found, kind: volume.volume.kind, bricks: [found.member, ...found.others] };
+}
 
 function isSeenUp(member: ClusterBrick): boolean {
   return member.server?.isFresh === true && member.isUp === true && member.seen?.pendingHeals != null;
 }
 
-function lookAtSet(step: Heal, { volume }: ClusterVolume, found: BrickInSet, since: number): StepObservation {
-  const spec = brickSpec(step.brick);
-  const { others } = found;
-  const set = [found.member, ...others];
-  if (unhealed(volume.kind, set).length > 0) {
-    return { kind: 'running', sentence: `${spec} is being healed` };
-  }
+function lookAtSet(
+  spec: string,
+  { kind, member, others, bricks }: HealedSet,
+  since: number,
+): StepObservation {
+  if (unhealed(kind, bricks).length > 0) return running(`${spec} is being healed`);
   // Pending heals and files in flight look the same until `lingeringMs` have passed, so until then no marks may be left at all.
-  const isEarly = set.some((member) => bricksSeenAt(member) <= since + lingeringMs);
-  if (isEarly && set.some(({ seen }) => seen?.pendingHeals !== 0)) {
-    return {
-      kind: 'running',
-      sentence: `waiting until the heal indices of the subvolume of ${spec} are empty`,
-    };
-  }
-  if (found.member.seen?.isRootDirty === true) {
-    return { kind: 'running', sentence: `the root directory of ${spec} is not healed yet` };
-  }
-  const fewer = others.filter((other) => holdsLess(found.member, other));
-  if (fewer.length === 0) return { kind: 'shown', note: null };
-  return {
-    kind: 'running',
-    sentence: `there are no pending heals, but ${spec} has less data than ${listed(fewer.map(({ brick }) => brickSpec(brick)))}`,
-  };
+  const isEarly = bricks.some((each) => bricksSeenAt(each) <= since + lingeringMs);
+  if (isEarly && bricks.some(({ seen }) => seen?.pendingHeals !== 0))
+    return running(`waiting until the heal indices of the subvolume of ${spec} are empty`);
+  if (member.seen?.isRootDirty === true) return running(`the root directory of ${spec} is not healed yet`);
+  const fuller = others.filter((other) => holdsLess(member, other));
+  if (fuller.length === 0) return { kind: 'shown', note: null };
+  return running(`there are no pending heals, but ${spec} has less data than ${listBricks(fuller)}`);
 }
 
 /**
@@ -124,11 +103,10 @@ function holdsLess(member: ClusterBrick, other: ClusterBrick): boolean {
 }
 
 function workDone(step: Heal, cluster: Cluster): WorkDone | null {
-  const volume = volumeById(cluster, step.volumeId);
-  const found = volume && findBrick(volume, step.brick);
-  if (found === undefined) return null;
-  const { member, others } = found;
-  const counts = [member, ...others].map(({ seen }) => seen?.pendingHeals ?? null);
+  const set = findSet(step, cluster);
+  if (set === undefined) return null;
+  const { member, others, bricks } = set;
+  const counts = bricks.map(({ seen }) => seen?.pendingHeals ?? null);
   const pending = counts.includes(null) ? null : Math.max(...counts.map((count) => count ?? 0));
   const shares = others.flatMap((other) => shareHeld(member, other) ?? []);
   return { files: null, bytes: null, pending, share: shares.length === 0 ? null : Math.min(1, ...shares) };
@@ -153,19 +131,16 @@ function lastCounted({ seen: own }: ClusterBrick, { seen: other }: ClusterBrick)
  * Uses only what was reported for the whole set since the heal was ordered; false if a report is missing or something is unknown. Every
  * heal begins with the fix (agent/privileged/verbs/heal.ts), but the order may have been cut off, or the mark lost again.
  */
-export function isForgotten(step: StepOf<'heal'>, cluster: Cluster, { orderedAt }: StepProgress): boolean {
-  const volume = volumeById(cluster, step.volumeId);
-  const found = volume && findBrick(volume, step.brick);
-  if (found === undefined || orderedAt === null) return false;
-  const { member, others } = found;
-  if ([member, ...others].some((each) => bricksSeenAt(each) <= orderedAt)) return false;
+export function isForgotten(step: Heal, cluster: Cluster, { orderedAt }: StepProgress): boolean {
+  const set = findSet(step, cluster);
+  if (set === undefined || orderedAt === null) return false;
+  const { member, others, bricks } = set;
+  if (bricks.some((each) => bricksSeenAt(each) <= orderedAt)) return false;
   if (isDown(member)) return true;
   return member.seen?.isRootDirty === true && others.every(({ seen }) => seen?.isRootMarked === false);
 }
 
-/**
- * Whether the brick is down. A new brick is down between the two commands that restart its heal, and only the next order starts it again.
- */
+/** A new brick is down between the two commands that restart its heal, and only the next order starts it again. */
 function isDown({ server, isUp }: ClusterBrick): boolean {
   return server?.isFresh === true && isUp === false;
 }

@@ -9,14 +9,14 @@ import type { State } from '../cluster/state.ts';
 import { atTime } from '../cluster/wording.ts';
 import { policyOf } from '../plans/policy-of.ts';
 import { afterOrder, sentenceOf } from './after-order.ts';
-import type { StepObservation, StepRule } from './step-rule.ts';
+import { failed, type StepObservation, type StepRule } from './step-rule.ts';
 import { ruleOf, waitsForWindow } from './step-rules.ts';
 import { afterFailure, longestRestMs, type Transition } from './transition.ts';
 
-export interface StepInput<K extends StepKind> {
+interface StepInput<K extends StepKind> {
   readonly state: State;
   readonly cluster: Cluster;
-  /** As it is ordered (step-as-ordered.ts). */
+  /** As it is ordered (`stepAsOrdered` in advance-plan.ts). */
   readonly step: StepOf<K>;
   readonly progress: StepProgress;
   /** ms since 1970. */
@@ -46,11 +46,11 @@ export function nextTransition<K extends StepKind>(
   const seen = { ...input, rule, observed };
   if (progress.status === 'ordered') {
     const next = afterOrder(seen);
-    return next.kind === 'again' ? turnBeforeOrder(seen) : next;
+    return next.kind === 'again' ? beforeOrder(seen) : next;
   }
   if (observed.kind === 'shown') return { kind: 'done', message: observed.note };
   if (observed.kind === 'failed') return afterFailure(observed, progress, now);
-  return turnBeforeOrder(seen);
+  return beforeOrder(seen);
 }
 
 /**
@@ -65,7 +65,7 @@ function observeDeleted(step: Step, cluster: Cluster): StepObservation | null {
   const sentence = `${step.volume} was deleted`;
   return step.kind === 'rebalance-stop' || step.kind === 'remove-brick-stop'
     ? { kind: 'shown', note: sentence }
-    : { kind: 'failed', sentence };
+    : failed(sentence);
 }
 
 /** Steps that agents of the first release do not know. They drop the order without an answer, and report that. */
@@ -88,10 +88,10 @@ function observeMisunderstood(
     ({ sender, reason }) => reason === 'not-understood' && /\.order\.[^.]+$/.test(sender),
   );
   const sentence = `the agent of ${name} is too old for this step: upgrade mortar-agent there, then try again`;
-  return isDropped ? { kind: 'failed', sentence } : null;
+  return isDropped ? failed(sentence) : null;
 }
 
-function turnBeforeOrder<K extends StepKind>(seen: ObservedStep<K>): Transition {
+function beforeOrder<K extends StepKind>(seen: ObservedStep<K>): Transition {
   const { cluster, rule, step, progress, observed, now } = seen;
   const { status, retryAt } = progress;
   if (status !== 'ordered' && retryAt !== null && now < retryAt && retryAt <= now + longestRestMs) {
@@ -117,20 +117,14 @@ function turnBeforeOrder<K extends StepKind>(seen: ObservedStep<K>): Transition 
  * Makes long work wait for the maintenance window of its volume; null if it may begin. In an emergency it does not wait, because new bricks
  * are useless until the layout includes them.
  */
-function waitForWindow<K extends StepKind>({
-  state,
-  step,
-  now,
-  isLimitLowered = false,
-  isRemoval = false,
-}: ObservedStep<K>): Transition | null {
+function waitForWindow<K extends StepKind>(seen: ObservedStep<K>): Transition | null {
+  const { state, step, now, isLimitLowered, isRemoval } = seen;
   if (isLimitLowered || !waitsForWindow(step) || !('volume' in step)) return null;
   const { volume } = step;
   const policy = policyOf(state, volume);
-  const { longWork } = policy;
   const isOfRebalance = step.kind === 'rebalance' || (step.kind === 'set-option' && !isRemoval);
   const window = isOfRebalance ? balanceWindowOf(policy) : policy.window;
-  const isUrgent = longWork.outsideWindow === 'start' || state.emergencySince.has(volume);
+  const isUrgent = policy.longWork.outsideWindow === 'start' || state.emergencySince.has(volume);
   const until = window === null || isUrgent ? null : nextOpening(window, now);
   if (until === null) return null;
   const message = `waiting for the maintenance window of ${volume}, which opens at ${atTime(until)}`;

@@ -6,7 +6,6 @@ import type { State } from '../cluster/state.ts';
 import { describeFreeze, describeMaintenance } from '../gates/pool-gates.ts';
 import { changePlan, type PlanChange } from '../plans/change-plan.ts';
 
-/** Pauses the running plan `id` for `who`. */
 export function pausePlan(state: State, id: PlanId, who: string): PlanChange {
   return changePlan(state, id, (record) =>
     record.status === 'running'
@@ -15,7 +14,6 @@ export function pausePlan(state: State, id: PlanId, who: string): PlanChange {
   );
 }
 
-/** Resumes the paused plan `id`. */
 export function resumePlan(state: State, id: PlanId): PlanChange {
   return changePlan(state, id, (record) =>
     record.status === 'paused'

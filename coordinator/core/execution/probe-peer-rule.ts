@@ -1,12 +1,22 @@
 // The rule of a probe-peer step. It is done when both servers list each other as connected members, and the server that ran it lists the
 // new one by its canonical name.
+import type { Gluster, Peer } from '../../../shared/model/gluster.ts';
 import type { StepOf } from '../../../shared/model/step.ts';
 import { type ClusterServer, serverNamed } from '../cluster/cluster.ts';
 import { describeUnread, unreadOn } from '../cluster/unread.ts';
 import { closedPoolGates } from '../gates/pool-gates.ts';
+import { describePeerState } from '../membership/disconnected.ts';
 import { findClones } from '../membership/find-clones.ts';
 import { knowsAs } from '../membership/peer-names.ts';
-import { changeByCommand, ownServer, type StepObservation, type StepRule } from './step-rule.ts';
+import {
+  changeByCommand,
+  failed,
+  ownServer,
+  partial,
+  type StepObservation,
+  type StepRule,
+  unknown,
+} from './step-rule.ts';
 
 type ProbePeer = StepOf<'probe-peer'>;
 
@@ -15,11 +25,8 @@ export const probePeerRule: StepRule<'probe-peer'> = {
 
   observe(step, cluster) {
     const [told, other] = [serverNamed(cluster, step.server), serverNamed(cluster, step.name)];
-    const silent = [told, other].findIndex((server) => server?.isFresh !== true || server.gluster === null);
-    if (silent >= 0 || told === undefined || other === undefined) {
-      const name = silent === 0 ? step.server : step.name;
-      return { kind: 'unknown', sentence: `no recent data about glusterd on ${name}` };
-    }
+    if (!hasGlusterd(told)) return unknown(`no recent data about glusterd on ${step.server}`);
+    if (!hasGlusterd(other)) return unknown(`no recent data about glusterd on ${step.name}`);
     return lookBetween(step, told, other);
   },
 
@@ -43,36 +50,31 @@ export const probePeerRule: StepRule<'probe-peer'> = {
   },
 };
 
-function lookBetween(step: ProbePeer, told: ClusterServer, other: ClusterServer): StepObservation {
+type GlusterServer = ClusterServer & { readonly gluster: Gluster };
+
+function hasGlusterd(server: ClusterServer | undefined): server is GlusterServer {
+  return server?.isFresh === true && server.gluster !== null;
+}
+
+function lookBetween(step: ProbePeer, told: GlusterServer, other: GlusterServer): StepObservation {
   const [clone] = findClones([told, other]);
-  if (clone !== undefined) return { kind: 'failed', sentence: clone.sentence };
-  const [own, uuid] = [told.gluster?.uuid, other.gluster?.uuid];
-  if (step.peer !== null && uuid !== step.peer) {
-    const sentence = `glusterd on ${other.name} is ${uuid} now, and the step was written for ${step.peer}`;
-    return { kind: 'failed', sentence };
-  }
-  const mine = told.gluster?.peers.find((peer) => peer.uuid === uuid);
-  const theirs = other.gluster?.peers.find((peer) => peer.uuid === own);
+  if (clone !== undefined) return failed(clone.sentence);
+  const { uuid, peers } = other.gluster;
+  if (step.peer !== null && uuid !== step.peer)
+    return failed(`glusterd on ${other.name} is ${uuid} now, and the step was written for ${step.peer}`);
+  const mine = told.gluster.peers.find((peer) => peer.uuid === uuid);
+  const theirs = peers.find((peer) => peer.uuid === told.gluster.uuid);
   if (mine === undefined && theirs === undefined) {
-    const stranger = other.gluster?.peers[0];
+    const [stranger] = peers;
     if (stranger === undefined) return { kind: 'absent' };
-    const sentence = `${other.name} is in another pool already, with ${stranger.hostNames[0]}`;
-    return { kind: 'failed', sentence };
+    return failed(`${other.name} is in another pool already, with ${stranger.hostNames[0]}`);
   }
-  if (mine?.isMember !== true || !mine.isConnected) {
-    return { kind: 'partial', sentence: describePeer(told.name, other.name, mine) };
-  }
-  if (theirs?.isMember !== true || !theirs.isConnected) {
-    return { kind: 'partial', sentence: describePeer(other.name, told.name, theirs) };
-  }
+  if (mine?.isMember !== true || !mine.isConnected) return notJoined(told, other, mine);
+  if (theirs?.isMember !== true || !theirs.isConnected) return notJoined(other, told, theirs);
   return knowsAs(told, other) ? { kind: 'shown', note: null } : { kind: 'absent' };
 }
 
-function describePeer(
-  observer: string,
-  name: string,
-  peer: { readonly state: string; readonly isConnected: boolean } | undefined,
-): string {
-  if (peer === undefined) return `${observer} does not have ${name} in its pool`;
-  return `${observer} sees ${name} as "${peer.state}"${peer.isConnected ? '' : ', disconnected'}`;
+function notJoined(observer: ClusterServer, other: ClusterServer, peer: Peer | undefined): StepObservation {
+  const state = peer === undefined ? null : `"${peer.state}"${peer.isConnected ? '' : ', disconnected'}`;
+  return partial(describePeerState([observer.name], other.name, state));
 }

@@ -7,86 +7,83 @@ import type { StepProgress } from '../../../shared/model/plan.ts';
 import type { Step, StepOf } from '../../../shared/model/step.ts';
 import { isTaskActive, type RebalanceStatus, type Volume } from '../../../shared/model/volume.ts';
 import { brickSpec, bricksOf, type Cluster, type ClusterServer, volumeById } from '../cluster/cluster.ts';
-import { changesSeenAt } from '../cluster/seen-at.ts';
+import { changesSeenAt } from '../cluster/server-clock.ts';
 import { freshReportsOf, type VolumeReport } from '../cluster/volume-reports.ts';
-import { listed } from '../cluster/wording.ts';
+import { listed, listNames } from '../cluster/wording.ts';
 import { whyNoDataMove } from '../gates/rebalance-gates.ts';
 import { serversOf } from '../view/view-volumes.ts';
-import { filesMoved } from './files-moved.ts';
 import { outcomeWayMs } from './latest-possible-end.ts';
-import { startedTask } from './started-task.ts';
-import { type StepObservation, type StepRule, whyVolumeClosed } from './step-rule.ts';
+import { listServers } from './observe-change.ts';
+import {
+  failed,
+  running,
+  type StepObservation,
+  type StepRule,
+  unknown,
+  whyVolumeClosed,
+} from './step-rule.ts';
+import { filesMoved, startedTask } from './volume-task.ts';
 
 type RebalanceTask = StepOf<'fix-layout' | 'rebalance'>;
 
+const common = {
+  /** For the start alone: glusterd sleeps for 10 s in total before it answers, and the command gives up after 120 s. */
+  limitMs: 150_000,
+  outcomeDone: 'starts',
+  isWholeAtAnyTime: true,
+  startsInWindow: true,
+  observe,
+  witnesses(step: RebalanceTask, cluster: Cluster): readonly ClusterServer[] {
+    const volume = volumeById(cluster, step.volumeId);
+    return volume === undefined ? [] : serversOf(volume);
+  },
+  stop(step: RebalanceTask, { taskIdBefore = null }: StepProgress, done: readonly Step[]): Step | null {
+    const { server, volume, volumeId } = step;
+    if (done.includes(step)) return null;
+    return { kind: 'rebalance-stop', server, volume, volumeId, sparedTaskId: taskIdBefore };
+  },
+  workDone: (step: RebalanceTask, cluster: Cluster) => filesMoved(step, cluster, null),
+} as const;
+
 export const fixLayoutRule: StepRule<'fix-layout'> = {
-  ...ruleOfTask(),
+  ...common,
   // Pending heals do not prevent a new layout, and under load there may always be some.
   whyNotYet: (step, cluster) => whyVolumeClosed(step, cluster, ['heals-done']),
 };
 
 export const rebalanceRule: StepRule<'rebalance'> = {
-  ...ruleOfTask(),
+  ...common,
   whyNotYet(step, cluster) {
     const volume = volumeById(cluster, step.volumeId);
     return (volume && whyNoDataMove(volume)) ?? whyVolumeClosed(step, cluster);
   },
 };
 
-function ruleOfTask() {
-  return {
-    /** For the start alone: glusterd sleeps for 10 s in total before it answers, and the command gives up after 120 s. */
-    limitMs: 150_000,
-    outcomeDone: 'starts',
-    isUndoneByRefusal: false,
-    isWholeAtAnyTime: true,
-    startsInWindow: true,
-    observe,
-    witnesses(step: RebalanceTask, cluster: Cluster): readonly ClusterServer[] {
-      const volume = volumeById(cluster, step.volumeId);
-      return volume === undefined ? [] : serversOf(volume);
-    },
-    stop(step: RebalanceTask, { taskIdBefore = null }: StepProgress, done: readonly Step[]): Step | null {
-      const { server, volume, volumeId } = step;
-      if (done.includes(step)) return null;
-      return { kind: 'rebalance-stop', server, volume, volumeId, sparedTaskId: taskIdBefore };
-    },
-    workDone: (step: RebalanceTask, cluster: Cluster) => filesMoved(step, cluster, null),
-  } as const;
-}
-
 function observe(step: RebalanceTask, cluster: Cluster, progress: StepProgress): StepObservation {
   const volume = volumeById(cluster, step.volumeId);
-  if (volume === undefined) return { kind: 'unknown', sentence: `no server knows ${step.volume}` };
+  if (volume === undefined) return unknown(`no server knows ${step.volume}`);
   // A server that cannot query its glusterd has no known UUID, so its bricks would be overlooked.
   const unreported = bricksOf(volume).find((member) => member.server === null);
-  if (unreported !== undefined) {
-    return { kind: 'unknown', sentence: `no data from the server of ${brickSpec(unreported.brick)}` };
-  }
+  if (unreported !== undefined) return unknown(`no data from the server of ${brickSpec(unreported.brick)}`);
   const holders = serversOf(volume);
-  const silent = holders.filter((server) => !server.isFresh).map((server) => server.name);
-  const everyWord = freshReportsOf(cluster.servers, volume.volume);
-  const reports = everyWord.filter(({ server }) => holders.includes(server));
-  const started = startedTask(step, everyWord);
+  const allReports = freshReportsOf(cluster.servers, volume.volume);
+  const reports = allReports.filter(({ server }) => holders.includes(server));
+  const started = startedTask(step, allReports);
   const ours = started ?? null;
-  const failed = reports.filter(({ volume: report }) => hasFailed(report, step, ours));
-  if (failed.length > 0) {
-    const sentence = `the ${step.kind} of ${step.volume} failed or was stopped on ${listed(failed.map(nameOf))}`;
+  const what = `the ${step.kind} of ${step.volume}`;
+  const halted = reports.filter(({ volume: report }) => hasFailed(report, step, ours));
+  if (halted.length > 0) {
+    const sentence = `${what} failed or was stopped on ${listServers(halted)}`;
     // A task that an operator stopped is not restarted.
-    const isByItself = ours !== null && failed.every(({ volume: report }) => isFailedTask(report, ours));
-    return { kind: 'failed', sentence, ...(isByItself ? { endedTask: ours } : {}) };
+    const isByItself = ours !== null && halted.every(({ volume: report }) => isFailedTask(report, ours));
+    return isByItself ? { kind: 'failed', sentence, endedTask: ours } : failed(sentence);
   }
-  if (silent.length > 0) return { kind: 'unknown', sentence: `no recent data from ${listed(silent)}` };
-  if (reports.length < holders.length) {
-    return {
-      kind: 'unknown',
-      sentence: `not every server with a brick of ${step.volume} shows the volume`,
-    };
-  }
+  const silent = holders.filter(({ isFresh }) => !isFresh);
+  if (silent.length > 0) return unknown(`no recent data from ${listNames(silent)}`);
+  if (reports.length < holders.length)
+    return unknown(`not every server with a brick of ${step.volume} shows the volume`);
   if (ours !== null) return lookAtTask(step, reports, ours, progress);
-  return started === null
-    ? { kind: 'absent' }
-    : { kind: 'unknown', sentence: `no data about the ${step.kind} of ${step.volume} from ${step.server}` };
+  return started === null ? { kind: 'absent' } : unknown(`no data about ${what} from ${step.server}`);
 }
 
 function lookAtTask(
@@ -95,15 +92,9 @@ function lookAtTask(
   ours: string,
   progress: StepProgress,
 ): StepObservation {
-  const running = reports.filter(
-    ({ volume }) => isTask(volume, ours) && isTaskActive(volume.rebalance.status),
-  );
-  if (running.length > 0) {
-    return {
-      kind: 'running',
-      sentence: `the ${step.kind} of ${step.volume} runs on ${listed(running.map(nameOf))}`,
-    };
-  }
+  const what = `the ${step.kind} of ${step.volume}`;
+  const busy = reports.filter(({ volume }) => isTask(volume, ours) && isTaskActive(volume.rebalance.status));
+  if (busy.length > 0) return running(`${what} runs on ${listServers(busy)}`);
   const without = reports.filter(
     ({ volume }) => !isTask(volume, ours) || !isCompleted(volume.rebalance.status),
   );
@@ -113,21 +104,13 @@ function lookAtTask(
     const endedAt = (progress.deadline ?? 0) + outcomeWayMs;
     // A repeated order would only report that the task has begun: a server that was offline then needs a new task.
     return reports.every(({ server }) => changesSeenAt(server.state) > endedAt)
-      ? {
-          kind: 'failed',
-          sentence: `the ${step.kind} of ${step.volume} went on without ${listed(without.map(nameOf))}`,
-          endedTask: ours,
-        }
-      : {
-          kind: 'unknown',
-          sentence: `the ${step.kind} of ${step.volume} has not begun on ${listed(without.map(nameOf))}`,
-        };
+      ? { kind: 'failed', sentence: `${what} went on without ${listServers(without)}`, endedTask: ours }
+      : unknown(`${what} has not begun on ${listServers(without)}`);
   }
   // If two servers crawl the same directory, one of them counts a failure. That is worth a note, but does not fail the step.
-  const failures = reports.filter(({ volume }) => volume.rebalance.failures > 0);
-  const notes = failures.map(
-    (report) => `${counted(report.volume.rebalance.failures, 'failure')} on ${nameOf(report)}`,
-  );
+  const notes = reports
+    .filter(({ volume }) => volume.rebalance.failures > 0)
+    .map(({ server, volume }) => `${counted(volume.rebalance.failures, 'failure')} on ${server.name}`);
   return { kind: 'shown', note: notes.length === 0 ? null : `completed with ${listed(notes)}` };
 }
 
@@ -148,8 +131,4 @@ function isFailedTask(report: Volume, taskId: string): boolean {
 
 function isCompleted(status: RebalanceStatus): boolean {
   return status === 'completed' || status === 'fix-layout-completed';
-}
-
-function nameOf(report: VolumeReport): string {
-  return report.server.name;
 }

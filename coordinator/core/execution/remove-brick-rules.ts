@@ -5,34 +5,45 @@ import { isSameJson } from '../../../shared/lib/same-json.ts';
 import { isSameBrick } from '../../../shared/model/goal.ts';
 import type { StepOf } from '../../../shared/model/step.ts';
 import { isTaskActive, type Volume } from '../../../shared/model/volume.ts';
-import { bricksOf, type Cluster, type ClusterVolume, volumeById } from '../cluster/cluster.ts';
-import { freshReportsOf, type VolumeReport } from '../cluster/volume-reports.ts';
-import { listed } from '../cluster/wording.ts';
+import { bricksOf, type ClusterVolume, volumeById } from '../cluster/cluster.ts';
+import type { VolumeReport } from '../cluster/volume-reports.ts';
+import { listed, listNames } from '../cluster/wording.ts';
 import { whyNoDataMove } from '../gates/rebalance-gates.ts';
 import { closedShrinkGates } from '../gates/shrink-gates.ts';
-import { poolOf } from '../membership/pool.ts';
-import { filesMoved } from './files-moved.ts';
+import { offlineMembers, poolOf } from '../membership/pool.ts';
+import { listServers, observeAgreement, observeVolume } from './observe-change.ts';
 import { whySessionRuns } from './session-rules.ts';
-import { startedTask } from './started-task.ts';
-import { poolServers, type StepObservation, type StepRule, whyVolumeClosed } from './step-rule.ts';
+import {
+  failed,
+  partial,
+  poolServers,
+  running,
+  type StepObservation,
+  type StepRule,
+  unknown,
+  whyVolumeClosed,
+} from './step-rule.ts';
+import { filesMoved, startedTask } from './volume-task.ts';
 
 type Removal = StepOf<'remove-brick-start' | 'remove-brick-commit' | 'remove-brick-stop'>;
 
-/** The gluster command gives up after 120 s, and the status of the task is queried before. */
-const limitMs = 180_000;
-const common = { limitMs, isUndoneByRefusal: false, isWholeAtAnyTime: true } as const;
+const common = {
+  /** The gluster command gives up after 120 s, and the status of the task is queried before. */
+  limitMs: 180_000,
+  isWholeAtAnyTime: true,
+  witnesses: poolServers,
+} as const;
 
 export const removeBrickStartRule: StepRule<'remove-brick-start'> = {
   ...common,
   outcomeDone: 'starts',
   startsInWindow: true,
-  observe: (step, cluster) => lookWith(step, cluster, (volume, reports) => lookAtTask(step, volume, reports)),
-  witnesses: poolServers,
+  observe: (step, cluster) =>
+    observePool(step, cluster, (volume, reports) => lookAtTask(step, volume, reports)),
   whyNotYet(step, cluster) {
     const volume = volumeById(cluster, step.volumeId);
     if (volume === undefined) return `no server knows ${step.volume}`;
-    const input = { cluster, volume };
-    return whyNoDataMove(volume) ?? closedShrinkGates(input, step.bricks, {})[0] ?? null;
+    return whyNoDataMove(volume) ?? closedShrinkGates({ cluster, volume }, step.bricks, {})[0] ?? null;
   },
   stop({ server, volume, volumeId, brickCountBefore, bricks }, _, done) {
     const isCommitted = done.some(
@@ -51,24 +62,12 @@ export const removeBrickCommitRule: StepRule<'remove-brick-commit'> = {
   isWholeAtAnyTime: false,
   outcomeDone: 'must-show',
   observe: (step, cluster) =>
-    lookWith(step, cluster, (volume, reports): StepObservation => {
+    observePool(step, cluster, (volume, reports) => {
       const still = reports.filter((report) => !isGone(report.volume, step));
       if (still.length === reports.length) return { kind: 'absent' };
-      if (still.length > 0 || volume.isConsistent === false) {
-        const names = still.map(({ server }) => server.name);
-        return {
-          kind: 'partial',
-          sentence: `${listed(names) || 'not every server'} shows ${step.volume} without the bricks`,
-        };
-      }
-      return volume.isConsistent === true
-        ? { kind: 'shown', note: null }
-        : {
-            kind: 'unknown',
-            sentence: `the configuration of ${step.volume} could not be compared on all servers`,
-          };
+      if (still.length === 0 && volume.isConsistent !== false) return observeAgreement(step, volume);
+      return partial(`${listServers(still) || 'not every server'} shows ${step.volume} without the bricks`);
     }),
-  witnesses: poolServers,
   whyNotYet: (step, cluster) => whyVolumeClosed(step, cluster, ['heals-done', 'no-removal-open']),
   awaitsOperator: (step, cluster) => whySessionRuns(step, cluster, true),
 };
@@ -77,69 +76,44 @@ export const removeBrickStopRule: StepRule<'remove-brick-stop'> = {
   ...common,
   outcomeDone: 'must-show',
   observe: (step, cluster) =>
-    lookWith(step, cluster, (_, reports): StepObservation => {
-      if (reports.some(({ volume }) => isGone(volume, step))) {
-        return { kind: 'failed', sentence: `the bricks are already removed from ${step.volume}` };
-      }
+    observePool(step, cluster, (_, reports) => {
+      if (reports.some(({ volume }) => isGone(volume, step)))
+        return failed(`the bricks are already removed from ${step.volume}`);
       const open = reports.filter(({ volume }) => hasOpenRemoval(volume, step));
       return open.length === 0 ? { kind: 'shown', note: null } : { kind: 'absent' };
     }),
-  witnesses: poolServers,
   whyNotYet: () => null,
 };
 
 export const rebalanceStopRule: StepRule<'rebalance-stop'> = {
   ...common,
   outcomeDone: 'must-show',
-  observe(step, cluster) {
-    const volume = volumeById(cluster, step.volumeId);
-    const reports = volume === undefined ? [] : freshReportsOf(cluster.servers, volume.volume);
-    if (volume === undefined || reports.length === 0) {
-      return { kind: 'unknown', sentence: `no online server knows ${step.volume}` };
-    }
-    const running = reports.filter(
-      ({ volume: report }) => isTaskActive(report.rebalance.status) && !isSpared(report, step),
-    );
-    if (running.length > 0) return { kind: 'absent' };
-    const known = new Set<string>(
-      reports.flatMap(({ server, volume: { rebalance } }) =>
-        rebalance.status === 'unknown' ? [] : server.name,
-      ),
-    );
-    // Nothing runs on a dead server.
-    const silent = bricksOf(volume).flatMap(({ brick, server, isUp }) =>
-      isUp === false || known.has(server?.name ?? '') ? [] : (server?.name ?? brick.host),
-    );
-    if (silent.length === 0) return { kind: 'shown', note: null };
-    const names = listed([...new Set(silent)]);
-    return {
-      kind: 'unknown',
-      sentence: `no recent data about the rebalance of ${step.volume} from ${names}`,
-    };
-  },
-  witnesses: poolServers,
+  observe: (step, cluster) =>
+    observeVolume(step, cluster, (volume, reports) => {
+      const isRunning = (report: Volume) => isTaskActive(report.rebalance.status) && !isSpared(report, step);
+      if (reports.some((report) => isRunning(report.volume))) return { kind: 'absent' };
+      const known = new Set<string>(
+        reports.flatMap(({ server, volume: { rebalance } }) =>
+          rebalance.status === 'unknown' ? [] : server.name,
+        ),
+      );
+      // Nothing runs on a dead server.
+      const silent = bricksOf(volume).flatMap(({ brick, server, isUp }) =>
+        isUp === false || known.has(server?.name ?? '') ? [] : (server?.name ?? brick.host),
+      );
+      if (silent.length === 0) return { kind: 'shown', note: null };
+      const names = listed([...new Set(silent)]);
+      return unknown(`no recent data about the rebalance of ${step.volume} from ${names}`);
+    }),
   whyNotYet: () => null,
 };
 
-function lookWith(
-  step: Removal,
-  cluster: Cluster,
-  judge: (volume: ClusterVolume, reports: readonly VolumeReport[]) => StepObservation,
-): StepObservation {
-  const volume = volumeById(cluster, step.volumeId);
-  const reports = volume === undefined ? [] : freshReportsOf(cluster.servers, volume.volume);
-  if (volume === undefined || reports.length === 0) {
-    return { kind: 'unknown', sentence: `no online server knows ${step.volume}` };
-  }
-  const silent = poolOf(cluster, volume).filter(({ server }) => server?.isFresh !== true);
-  if (silent.length > 0) {
-    return {
-      kind: 'unknown',
-      sentence: `no recent data from ${listed(silent.map(({ name }) => name))}`,
-    };
-  }
-  return judge(volume, reports);
-}
+/** `observeVolume` for steps that need every member of the pool online. */
+const observePool: typeof observeVolume = (step, cluster, judge) =>
+  observeVolume(step, cluster, (volume, reports) => {
+    const silent = offlineMembers(poolOf(cluster, volume));
+    return silent.length > 0 ? unknown(`no recent data from ${listNames(silent)}`) : judge(volume, reports);
+  });
 
 function lookAtTask(
   step: StepOf<'remove-brick-start'>,
@@ -153,7 +127,6 @@ function lookAtTask(
       .filter(({ brick }) => step.bricks.some((leaving) => isSameBrick(leaving, brick)))
       .map(({ server, brick }) => server?.name ?? brick.host),
   );
-  const named = (those: readonly VolumeReport[]): string => listed(those.map(({ server }) => server.name));
   const ours = startedTask(step, reports);
   if (ours === null) return { kind: 'absent' };
   const shares = reports.filter(
@@ -161,30 +134,23 @@ function lookAtTask(
   );
   if (shares.length < holders.size) {
     const without = [...holders].filter((name) => !shares.some(({ server }) => server.name === name));
-    return { kind: 'unknown', sentence: `no data about the removal of bricks from ${listed(without)}` };
+    return unknown(`no data about the removal of bricks from ${listed(without)}`);
   }
-  const failed = shares.filter(({ volume: { rebalance } }) =>
+  const halted = shares.filter(({ volume: { rebalance } }) =>
     ['failed', 'stopped'].includes(rebalance.status),
   );
-  if (failed.length > 0) {
-    return {
-      kind: 'failed',
-      sentence: `the files of ${step.volume} stopped moving on ${named(failed)}`,
-    };
-  }
-  const running = shares.filter(({ volume: report }) => report.rebalance.status !== 'completed');
-  if (running.length > 0) {
-    return { kind: 'running', sentence: `files of ${step.volume} are being moved on ${named(running)}` };
-  }
+  if (halted.length > 0)
+    return failed(`the files of ${step.volume} stopped moving on ${listServers(halted)}`);
+  const busy = shares.filter(({ volume: { rebalance } }) => rebalance.status !== 'completed');
+  if (busy.length > 0) return running(`files of ${step.volume} are being moved on ${listServers(busy)}`);
   const withFailures = shares.filter(({ volume: { rebalance } }) => rebalance.failures > 0);
-  if (withFailures.length > 0) {
-    return {
-      kind: 'failed',
-      sentence: `some files of ${step.volume} could not be moved from ${named(withFailures)}`,
-    };
-  }
+  if (withFailures.length > 0)
+    return failed(`some files of ${step.volume} could not be moved from ${listServers(withFailures)}`);
   const skipped = shares.filter(({ volume: { rebalance } }) => rebalance.skipped > 0);
-  return { kind: 'shown', note: skipped.length === 0 ? null : `files were skipped on ${named(skipped)}` };
+  return {
+    kind: 'shown',
+    note: skipped.length === 0 ? null : `files were skipped on ${listServers(skipped)}`,
+  };
 }
 
 function isGone({ bricks }: Volume, step: Removal): boolean {

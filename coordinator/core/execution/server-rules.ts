@@ -5,7 +5,7 @@ import type { StepKind } from '../../../shared/model/step.ts';
 import { serverNamed } from '../cluster/cluster.ts';
 import { filesystemAt, slotAt } from '../cluster/cluster-index.ts';
 import { whyDiskNeeded } from '../gates/unused-disk.ts';
-import { ownServer, type StepRule } from './step-rule.ts';
+import { failed, ownServer, type StepRule, unknown } from './step-rule.ts';
 
 /** A rule of this kind. `observe` is called only while the server is online; without it, only the outcome shows the effect. */
 function serverRule<K extends StepKind>(
@@ -13,15 +13,12 @@ function serverRule<K extends StepKind>(
 ): StepRule<K> {
   return {
     outcomeDone: 'finishes',
-    isUndoneByRefusal: false,
     isWholeAtAnyTime: true,
     witnesses: ownServer,
     whyNotYet: () => null,
     ...own,
     observe(step, cluster, progress) {
-      if (serverNamed(cluster, step.server)?.isFresh !== true) {
-        return { kind: 'unknown', sentence: `${step.server} is offline` };
-      }
+      if (serverNamed(cluster, step.server)?.isFresh !== true) return unknown(`${step.server} is offline`);
       return own.observe?.(step, cluster, progress) ?? { kind: 'absent' };
     },
   };
@@ -55,13 +52,11 @@ export const makeBrickDirectoryRule = serverRule<'make-brick-directory'>({
   observe(step, cluster) {
     const directory = slotPathOf(step.path);
     const slot = slotAt(cluster, step.server, directory);
-    if (slot === undefined) {
-      return { kind: 'unknown', sentence: `${step.server} no longer offers the slot ${directory}` };
-    }
+    if (slot === undefined) return unknown(`${step.server} no longer offers the slot ${directory}`);
     if (slot.bricks.some((brick) => brick.path === step.path)) return { kind: 'shown', note: null };
     const { problem } = slot.slot;
     if (problem === null) return { kind: 'absent' };
-    return { kind: 'unknown', sentence: `the slot ${step.server}:${directory}: ${problem.sentence}` };
+    return unknown(`the slot ${step.server}:${directory}: ${problem.sentence}`);
   },
 });
 
@@ -77,11 +72,11 @@ export const formatDiskRule = serverRule<'format-disk'>({
     // A disk's slot is its own mount point.
     const slot = slotAt(cluster, step.server, step.mountPoint);
     const where = `${step.server}:${step.mountPoint}`;
-    if (slot === undefined) return { kind: 'unknown', sentence: `${where} is no longer a slot` };
+    if (slot === undefined) return unknown(`${where} is no longer a slot`);
     const disk = slot.slot.disk ?? null;
     if (disk === null || disk.device !== step.device || disk.state === 'refused') {
       const sentence = disk?.sentence ?? slot.slot.problem?.sentence ?? `no disk is declared for ${where}`;
-      return { kind: 'unknown', sentence: `${where}: ${sentence}` };
+      return unknown(`${where}: ${sentence}`);
     }
     return disk.state === 'mounted' ? { kind: 'shown', note: null } : { kind: 'absent' };
   },
@@ -95,12 +90,9 @@ export const growFilesystemRule = serverRule<'grow-filesystem'>({
   observe(step, cluster) {
     const where = `${step.server}:${step.mountPoint}`;
     const filesystem = filesystemAt(cluster, step.server, step.mountPoint);
-    if (filesystem === undefined) return { kind: 'unknown', sentence: `nothing is seen mounted on ${where}` };
+    if (filesystem === undefined) return unknown(`nothing is seen mounted on ${where}`);
     if (filesystem.device !== step.device) {
-      return {
-        kind: 'failed',
-        sentence: `${where} is on ${filesystem.device} now, and the plan was written for ${step.device}`,
-      };
+      return failed(`${where} is on ${filesystem.device} now, and the plan was written for ${step.device}`);
     }
     return filesystem.sizeBytes > step.sizeBytesBefore ? { kind: 'shown', note: null } : { kind: 'absent' };
   },

@@ -8,7 +8,7 @@ import { type ReplicaState, replicasOf, shortDelayMs } from '../cluster/volume-r
 import { atTime, listed } from '../cluster/wording.ts';
 import type { VolumeGateName } from '../gates/volume-gates.ts';
 import { creatorOf } from '../plans/session-steps.ts';
-import { poolServers, type StepRule, whyVolumeClosed } from './step-rule.ts';
+import { poolServers, type StepRule, unknown, whyVolumeClosed } from './step-rule.ts';
 
 type SessionStep = 'create-session' | 'start-session';
 
@@ -28,21 +28,18 @@ function ruleOf<K extends SessionStep>(before: readonly ReplicaState[]): StepRul
     // Several commands of GlusterFS, each of which logs in to the other cluster.
     limitMs: 660_000,
     outcomeDone: 'must-show',
-    isUndoneByRefusal: false,
     isWholeAtAnyTime: true,
     observe({ volume: name, volumeId, target }: StepOf<SessionStep>, cluster: Cluster) {
       const volume = volumeById(cluster, volumeId);
-      if (volume === undefined) return { kind: 'unknown', sentence: `no server knows ${name}` };
+      if (volume === undefined) return unknown(`no server knows ${name}`);
       const replica = replicasOf(volume).find((each) => each.target === targetSpec(target));
       if (replica === undefined) return { kind: 'absent' };
       const { state, silent } = replica;
-      if (silent.length > 0)
-        return { kind: 'unknown', sentence: `no recent data about the session from ${listed(silent)}` };
+      if (silent.length > 0) return unknown(`no recent data about the session from ${listed(silent)}`);
       return before.includes(state) ? { kind: 'absent' } : { kind: 'shown', note: null };
     },
     witnesses: poolServers,
-    whyNotYet: (step: StepOf<SessionStep>, cluster: Cluster) =>
-      whyVolumeClosed(step, cluster, gatesWithoutSession),
+    whyNotYet: (step, cluster) => whyVolumeClosed(step, cluster, gatesWithoutSession),
   };
 }
 

@@ -3,7 +3,7 @@
 import { volumeById } from '../cluster/cluster.ts';
 import { shareUseOf } from '../cluster/share-use.ts';
 import type { VolumeGateName } from '../gates/volume-gates.ts';
-import { poolServers, type StepRule, whyVolumeClosed } from './step-rule.ts';
+import { poolServers, type StepRule, unknown, whyVolumeClosed } from './step-rule.ts';
 
 /** Directories may be created and limited while files move. A full share can leave heals that end only when it is larger. */
 export const gatesWithoutShares = [
@@ -16,12 +16,11 @@ export const setShareRule: StepRule<'set-share'> = {
   /** Deleting many files takes the longest; it is continued by the next order. */
   limitMs: 660_000,
   outcomeDone: 'finishes',
-  isUndoneByRefusal: false,
   isWholeAtAnyTime: true,
   observe(step, cluster) {
     const volume = volumeById(cluster, step.volumeId);
     const use = volume === undefined ? null : shareUseOf(volume, step.share);
-    if (use === null) return { kind: 'unknown', sentence: `no data about the shares of ${step.volume}` };
+    if (use === null) return unknown(`no data about the shares of ${step.volume}`);
     // Without a limit, the reports do not show whether a directory is there.
     const isShown = step.sizeBytes !== null && use.limitBytes === step.sizeBytes;
     return isShown ? { kind: 'shown', note: null } : { kind: 'absent' };

@@ -1,14 +1,12 @@
 // The rules of steps that set an option or the throttle of a volume, or start it. They are done when every server shows the change, with
 // one configuration. Bricks that do not come up are reported as findings. A running task adopts a new throttle at once.
-import type { VolumeId } from '../../../shared/model/names.ts';
 import type { StepOf } from '../../../shared/model/step.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
 import { isSameValue } from '../../../shared/model/volume-options.ts';
-import { type Cluster, type ClusterVolume, volumeById } from '../cluster/cluster.ts';
+import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import { closedGates, gatesWithoutOptions, type VolumeGateName } from '../gates/volume-gates.ts';
-import { poolOf } from '../membership/pool.ts';
 import { observeChange } from './observe-change.ts';
-import { changeByCommand, poolServers, type StepRule } from './step-rule.ts';
+import { changeByCommand, poolServers, type StepRule, volumeOfStep } from './step-rule.ts';
 
 type Setting = 'set-option' | 'set-throttle' | 'start-volume';
 
@@ -38,16 +36,11 @@ function ruleOf<K extends Setting>(
     ...changeByCommand,
     isWholeAtAnyTime: true,
     observe: (step, cluster) =>
-      observeChange(step, cluster, {
-        what: what(step),
-        isIn: (volume) => isIn(volume, step),
-        lookBefore: () => ({ kind: 'absent' }),
-        awaited: (volume) => poolOf(cluster, volume),
-      }),
+      observeChange(step, cluster, { what: what(step), isIn: (volume) => isIn(volume, step) }),
     witnesses: poolServers,
-    whyNotYet({ volume: name, volumeId }: { volume: string; volumeId: VolumeId | null }, cluster) {
-      const volume = volumeId === null ? undefined : volumeById(cluster, volumeId);
-      if (volume === undefined) return `no server knows ${name}`;
+    whyNotYet(step, cluster) {
+      const volume = volumeOfStep(step, cluster);
+      if (volume === undefined) return `no server knows ${step.volume}`;
       return closedGates({ cluster, volume }, except(cluster, volume))[0] ?? null;
     },
   };

@@ -4,7 +4,7 @@ import { type Order, ticketLifeMs } from '../../../shared/model/order.ts';
 import type { PlanRecord, StepProgress } from '../../../shared/model/plan.ts';
 import type { Step } from '../../../shared/model/step.ts';
 import { type Cluster, serverNamed } from '../cluster/cluster.ts';
-import { lateBy } from '../cluster/late-by.ts';
+import { lateBy } from '../cluster/server-clock.ts';
 import { stepRules } from './step-rules.ts';
 
 /** The epoch of the step's newest order; 0 if it was never ordered. */

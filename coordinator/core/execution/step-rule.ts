@@ -1,9 +1,15 @@
 // What each kind of step defines: how its effect is detected, when it may be ordered, what its outcome proves and how it is stopped. All
 // other code asks here, so a new kind needs only one file.
-import type { ServerName, VolumeId } from '../../../shared/model/names.ts';
+import type { VolumeId } from '../../../shared/model/names.ts';
 import type { StepProgress } from '../../../shared/model/plan.ts';
 import type { Step, StepKind, StepOf } from '../../../shared/model/step.ts';
-import { type Cluster, type ClusterServer, serverNamed, volumeById } from '../cluster/cluster.ts';
+import {
+  type Cluster,
+  type ClusterServer,
+  type ClusterVolume,
+  serverNamed,
+  volumeById,
+} from '../cluster/cluster.ts';
 import { closedGates, type VolumeGateName } from '../gates/volume-gates.ts';
 import { poolOf } from '../membership/pool.ts';
 
@@ -21,6 +27,11 @@ export type StepObservation =
   | { readonly kind: 'failed'; readonly sentence: string; readonly endedTask?: string }
   /** A server that would show it is offline. */
   | { readonly kind: 'unknown'; readonly sentence: string };
+
+export const partial = (sentence: string): StepObservation => ({ kind: 'partial', sentence });
+export const running = (sentence: string): StepObservation => ({ kind: 'running', sentence });
+export const failed = (sentence: string): StepObservation => ({ kind: 'failed', sentence });
+export const unknown = (sentence: string): StepObservation => ({ kind: 'unknown', sentence });
 
 /** The progress of long work. */
 export interface WorkDone {
@@ -53,8 +64,8 @@ export interface StepRule<K extends StepKind> {
   readonly outcomeDone: 'finishes' | 'must-show' | 'starts';
   /** If set, an order that has started work is repeated after this time, then after twice that, and so on. */
   readonly repeatAfterMs?: number;
-  /** Whether a refusal of the next step may undo this one. It is then done again before the next attempt. */
-  readonly isUndoneByRefusal: boolean;
+  /** Set if a refusal of the next step may undo this one. It is then done again before the next attempt. */
+  readonly isUndoneByRefusal?: true;
   /**
    * Whether an operator may cancel the plan while the step is running: its volume stays consistent at all times, or the step can be
    * stopped.
@@ -76,35 +87,38 @@ export const changeByCommand = {
   /** The command gives up after 120 s; the rest is for its start and the transport. */
   limitMs: 150_000,
   outcomeDone: 'must-show',
-  isUndoneByRefusal: false,
   isWholeAtAnyTime: false,
 } as const;
 
 /** The server that runs the step, if it has reported. */
-export function ownServer(
-  { server: name }: { readonly server: ServerName },
-  cluster: Cluster,
-): ClusterServer[] {
-  const server = serverNamed(cluster, name);
+export function ownServer(step: Pick<Step, 'server'>, cluster: Cluster): ClusterServer[] {
+  const server = serverNamed(cluster, step.server);
   return server === undefined ? [] : [server];
 }
 
+/** A step that changes a volume. The id is null until a new volume is reported. */
+export interface VolumeStep {
+  readonly volume: string;
+  readonly volumeId: VolumeId | null;
+}
+
+export function volumeOfStep({ volumeId }: VolumeStep, cluster: Cluster): ClusterVolume | undefined {
+  return volumeId === null ? undefined : volumeById(cluster, volumeId);
+}
+
 /** All servers in the pool of the step's volume that have reported. */
-export function poolServers(
-  { volumeId }: { readonly volumeId: VolumeId | null },
-  cluster: Cluster,
-): ClusterServer[] {
-  const volume = volumeId === null ? undefined : volumeById(cluster, volumeId);
+export function poolServers(step: VolumeStep, cluster: Cluster): ClusterServer[] {
+  const volume = volumeOfStep(step, cluster);
   return volume === undefined ? [] : poolOf(cluster, volume).flatMap(({ server }) => server ?? []);
 }
 
 /** The first closed gate of the step's volume, in one sentence; null if the volume may be changed. The gates in `except` are skipped. */
 export function whyVolumeClosed(
-  step: { readonly volume: string; readonly volumeId: VolumeId },
+  step: VolumeStep,
   cluster: Cluster,
   except: readonly VolumeGateName[] = [],
 ): string | null {
-  const volume = volumeById(cluster, step.volumeId);
+  const volume = volumeOfStep(step, cluster);
   if (volume === undefined) return `no server knows ${step.volume}`;
   return closedGates({ cluster, volume }, except)[0] ?? null;
 }

@@ -4,9 +4,9 @@ import { present } from '../../../shared/lib/assert.ts';
 import type { PlanRecord, StepProgress } from '../../../shared/model/plan.ts';
 import type { Step } from '../../../shared/model/step.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import { changesSeenAt } from '../cluster/seen-at.ts';
+import { changesSeenAt } from '../cluster/server-clock.ts';
 import type { State } from '../cluster/state.ts';
-import { listed } from '../cluster/wording.ts';
+import { listNames } from '../cluster/wording.ts';
 import { hasLoweredLimit, restoresLimit } from '../plans/free-disk-limit.ts';
 import { untouchedStep } from '../plans/propose-plan.ts';
 import { onThisClock } from './latest-possible-end.ts';
@@ -36,7 +36,7 @@ function stepsToRestore(record: PlanRecord): Step[] {
 }
 
 /** How a plan that is being stopped will end, why, and since when it is being stopped (ms since 1970). */
-export interface Stop {
+interface Stop {
   readonly ends: 'cancelled' | 'failed';
   readonly message: string;
   readonly beganAt: number;
@@ -83,6 +83,6 @@ export function waitForNews(
     .witnesses(step, cluster)
     .filter(({ isFresh, state }) => isFresh && changesSeenAt(state) <= quietAt);
   if (old.length === 0) return null;
-  const message = `waiting for new reports of ${listed(old.map(({ name }) => name))}, which show what was started`;
+  const message = `waiting for new reports of ${listNames(old)}, which show what was started`;
   return { kind: 'wait', message, until: null };
 }

@@ -1,4 +1,4 @@
-// The possible turns of a plan's current step, the delays before a retry, and how long the step waits for other servers.
+// The possible transitions of a plan's current step, the delays before a retry, and how long the step waits for other servers.
 
 import { sha256Hex } from '../../../shared/lib/hash.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';

@@ -35,10 +35,15 @@ export const describeDisconnected = memoize((pool: readonly PoolMember[]): reado
 
 function describe(pool: readonly PoolMember[], { peer, state }: Gap, observers: readonly number[]): string {
   const nameAt = (at: number): string => pool[at]?.name ?? '';
-  const [names, isOne] = [listed(observers.map(nameAt)), observers.length === 1];
+  return describePeerState(observers.map(nameAt), nameAt(peer), state);
+}
+
+/** `a and b see c as disconnected`. `state` is null if the observers do not list the peer. */
+export function describePeerState(observers: readonly string[], peer: string, state: string | null): string {
+  const [names, isOne] = [listed(observers), observers.length === 1];
   return state === null
-    ? `${names} ${isOne ? 'does' : 'do'} not have ${nameAt(peer)} in ${isOne ? 'its' : 'their'} pool`
-    : `${names} ${isOne ? 'sees' : 'see'} ${nameAt(peer)} as ${state}`;
+    ? `${names} ${isOne ? 'does' : 'do'} not have ${peer} in ${isOne ? 'its' : 'their'} pool`
+    : `${names} ${isOne ? 'sees' : 'see'} ${peer} as ${state}`;
 }
 
 /** One gap for each member that has any, by its index. */

@@ -43,6 +43,10 @@ export function poolWith(cluster: Cluster, uuid: PeerUuid): readonly PoolMember[
   return findPool(cluster, knowers);
 }
 
+export function offlineMembers(pool: readonly PoolMember[]): PoolMember[] {
+  return pool.filter(({ server }) => server?.isFresh !== true);
+}
+
 /** The members without any sign of life: they are offline, and no online member sees their glusterd as connected. */
 export function deadMembers(pool: readonly PoolMember[]): PoolMember[] {
   const heard = pool.filter(({ server }) => server?.isFresh === true);

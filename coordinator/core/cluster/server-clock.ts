@@ -1,4 +1,4 @@
-// When a server saw something, on the coordinator's clock. The sections of a report may be older than the report.
+// Converts the times of servers to the coordinator's clock. The sections of a report may be older than the report.
 import { minuteMs } from '../../../shared/lib/time.ts';
 import type { Section } from '../../../shared/model/section.ts';
 import type { ServerState } from './state.ts';
@@ -12,4 +12,13 @@ export function ageOf(section: Section<unknown>, sentAt: number): number {
 export function changesSeenAt({ report, reportAt }: ServerState): number {
   const { gluster, bricks, slots } = report.sections;
   return reportAt - Math.max(...[gluster, bricks, slots].map((section) => ageOf(section, report.sentAt)));
+}
+
+/**
+ * How far the clock of a server is behind the coordinator's, ms; negative if it is ahead. Transport time only increases the difference, so
+ * the smaller value is more accurate.
+ */
+export function lateBy({ report, reportAt, beat, beatAt }: ServerState): number {
+  const byReport = reportAt - report.sentAt;
+  return beat === null || beatAt === null ? byReport : Math.min(byReport, beatAt - beat.sentAt);
 }

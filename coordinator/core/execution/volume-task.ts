@@ -1,16 +1,31 @@
-// The files and bytes that the running task of a volume has moved, from the reports of its servers.
+// The rebalance or removal that a step has started: its ID, and the files and bytes that it has moved.
 import { type BrickName, isSameBrick } from '../../../shared/model/goal.ts';
 import type { StepOf } from '../../../shared/model/step.ts';
 import { type Cluster, volumeById } from '../cluster/cluster.ts';
-import { freshReportsOf } from '../cluster/volume-reports.ts';
+import { freshReportsOf, type VolumeReport } from '../cluster/volume-reports.ts';
 import type { WorkDone } from './step-rule.ts';
+
+type TaskStep = StepOf<'fix-layout' | 'rebalance' | 'remove-brick-start'>;
+
+/**
+ * The ID of the task that was started on the step's server since its first order, which is the same on all servers. Null if there is none;
+ * undefined if that server reports nothing about it, which must not look like a task that was stopped.
+ */
+export function startedTask(
+  { server, taskIdBefore }: TaskStep,
+  reports: readonly VolumeReport[],
+): string | null | undefined {
+  const shown = reports.find((report) => report.server.name === server)?.volume.rebalance;
+  if (shown === undefined || shown.status === 'unknown') return undefined;
+  return shown.taskId === taskIdBefore ? null : shown.taskId;
+}
 
 /**
  * The progress of a removal is measured by what is left on the bricks in `leaving`. A rebalance has no such measure, because it may move
  * any file.
  */
 export function filesMoved(
-  step: StepOf<'fix-layout' | 'rebalance' | 'remove-brick-start'>,
+  step: TaskStep,
   cluster: Cluster,
   leaving: readonly BrickName[] | null,
 ): WorkDone | null {
