@@ -1,10 +1,9 @@
 // Whether a brick is up. Its own server reports that while it is online. A brick is down if no server can reach its server, or if its
 // glusterd does not know the brick (lost store, new identity, or a change that failed half-way). Agents report a change within seconds of
 // each other, so a brick counts as down only after it has been missing for longer.
-import { memoizeGroups } from '../../../shared/lib/memoize.ts';
 import type { VolumeId } from '../../../shared/model/names.ts';
-import type { Volume } from '../../../shared/model/volume.ts';
-import { brickSpec, type Cluster, type ClusterBrick, type Subvolume } from './cluster.ts';
+import { brickSpec, type Cluster, type ClusterBrick } from './cluster.ts';
+import { searchSubvolumes } from './search-subvolumes.ts';
 
 /** glusterd may take this long to answer an agent after a change. */
 const missingLimitMs = 10_000;
@@ -35,24 +34,16 @@ export function isBrickUp(
 export function followMissing(before: MissingSince, { volumes, now }: Cluster): MissingSince {
   return Object.fromEntries(
     volumes.flatMap((volume) =>
-      missingIn(volume.volume, volume.subvolumes)
-        .flat()
-        .map(({ brick }) => {
-          const key = keyOf(volume.volume.id, brick);
-          // Limits the time to now, in case the clock was set back.
-          return [key, Math.min(before[key] ?? now, now)] as const;
-        }),
+      missingIn(volume).map(({ brick }) => {
+        const key = keyOf(volume.volume.id, brick);
+        // Limits the time to now, in case the clock was set back.
+        return [key, Math.min(before[key] ?? now, now)] as const;
+      }),
     ),
   );
 }
 
-/** Shared by all subvolumes without missing bricks. */
-const none: readonly ClusterBrick[] = [];
-
-const missingIn = memoizeGroups((_: Volume, group: readonly Subvolume[]): readonly ClusterBrick[] => {
-  const missing = group.flatMap(({ bricks }) => bricks.filter(({ isMissing }) => isMissing));
-  return missing.length === 0 ? none : missing;
-});
+const missingIn = searchSubvolumes(({ bricks }) => bricks.filter(({ isMissing }) => isMissing));
 
 function keyOf(id: VolumeId, brick: ClusterBrick['brick']): string {
   return `${id} ${brickSpec(brick)}`;

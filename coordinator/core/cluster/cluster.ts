@@ -133,6 +133,11 @@ export function volumeById(cluster: Cluster, id: VolumeId): ClusterVolume | unde
   return indexOf(cluster).volumes.get(id);
 }
 
+/** The first volume of that name; several pools may have one. */
+export function volumeByName({ volumes }: Cluster, name: string): ClusterVolume | undefined {
+  return volumes.find(({ volume }) => volume.name === name);
+}
+
 /** All bricks of a volume with their state, in Gluster's order. */
 export function bricksOf(volume: ClusterVolume): ClusterBrick[] {
   return volume.subvolumes.flatMap((subvolume) => subvolume.bricks);

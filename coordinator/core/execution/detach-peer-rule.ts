@@ -5,7 +5,7 @@ import { brickSpec, type Cluster, type ClusterServer, serverNamed } from '../clu
 import { describeUnread, unreadOn } from '../cluster/unread.ts';
 import { listed, listNames } from '../cluster/wording.ts';
 import { closedPoolGates, hiddenFrom } from '../gates/pool-gates.ts';
-import { poolWith } from '../membership/pool.ts';
+import { hasPeer, poolWith } from '../membership/pool.ts';
 import { changeByCommand, partial, type StepRule, unknown } from './step-rule.ts';
 
 type DetachPeer = StepOf<'detach-peer'>;
@@ -20,7 +20,7 @@ export const detachPeerRule: StepRule<'detach-peer'> = {
     if (silent.length > 0) return unknown(`no recent data from ${listNames(silent)}`);
     const unread = unreadOn(members, 'peer').find(({ entry }) => (entry.id ?? step.peer) === step.peer);
     if (unread !== undefined) return unknown(describeUnread(unread.server.name, unread.entry));
-    const knowing = members.filter(({ gluster }) => gluster?.peers.some(({ uuid }) => uuid === step.peer));
+    const knowing = members.filter((member) => hasPeer(member, step.peer));
     if (knowing.length === 0) return { kind: 'shown', note: null };
     if (knowing.some(({ name }) => name === step.server)) return { kind: 'absent' };
     return partial(`${listNames(knowing)} still has ${step.name} in its pool`);

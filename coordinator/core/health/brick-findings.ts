@@ -1,35 +1,46 @@
-// Findings about bricks that are down, and about a missing or different disk under a brick.
+// Findings about single bricks: those that are down, those whose disk is missing, replaced or the root filesystem, and those with files that
+// were changed directly, bypassing Gluster.
+import { counted } from '../../../shared/lib/counted.ts';
 import { isWithin } from '../../../shared/lib/mount-table.ts';
 import type { Brick } from '../../../shared/model/brick.ts';
+import type { BrickWalk, TamperKind } from '../../../shared/model/brick-walk.ts';
 import type { Finding } from '../../../shared/model/finding.ts';
 import { seen as seenIn } from '../../../shared/model/section.ts';
 import type { Slot } from '../../../shared/model/slot.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
 import { brickSpec, type ClusterBrick, type ClusterServer, type Subvolume } from '../cluster/cluster.ts';
+import { searchSubvolumes } from '../cluster/search-subvolumes.ts';
 import { makeFinding } from './make-finding.ts';
+import { setFindings } from './redundancy-findings.ts';
 
-/** The findings about the bricks of a subvolume. Findings about disks need an online server. */
-export function brickFindings(volume: Volume, { bricks }: Subvolume): Finding[] {
-  return bricks.flatMap((member) => [...findDown(volume, member), ...findDisk(volume, member)]);
-}
+/** The findings that follow from one subvolume alone. */
+export const subvolumeFindings = searchSubvolumes((subvolume, volume): Finding[] => [
+  ...subvolume.bricks.flatMap((member) => [
+    ...findDown(volume, member),
+    ...findDisk(volume, member),
+    ...findOnRoot(member),
+    ...findTampering(volume, subvolume, member),
+  ]),
+  ...setFindings(volume, subvolume),
+]);
 
 function findDown(volume: Volume, { brick, server, seen, isUp, isMissing }: ClusterBrick): Finding[] {
   // The bricks of a volume that was stopped or never started are down on purpose.
   if (volume.status !== 'started' || isUp === true || server === null) return [];
   const spec = brickSpec(brick);
+  const VOLUME = volume.name;
   if (isUp === null) {
     // Offline servers, and servers that cannot read their bricks or the volume, have their own findings.
     if (!server.isFresh || seen === null) return [];
     const sentence = `the state of the brick ${spec} of ${volume.name} is unknown: its process does not respond`;
-    return [makeFinding('brick-unknown', spec, sentence, volume.name)];
+    return [makeFinding('brick-unknown', spec, sentence, { VOLUME })];
   }
   const sentence = `the brick ${spec} of ${volume.name} is down`;
-  const names = { SERVER: server.name };
   const find = (why: string, as: string) => [
-    makeFinding('brick-down', spec, `${sentence}: ${why}`, volume.name, { as, names }),
+    makeFinding('brick-down', spec, `${sentence}: ${why}`, { as, VOLUME, SERVER: server.name }),
   ];
   if (isMissing) return find(`glusterd on ${server.name} does not know it`, 'missing');
-  if (server.isFresh && seen?.isUp === false) return [makeFinding('brick-down', spec, sentence, volume.name)];
+  if (server.isFresh && seen?.isUp === false) return [makeFinding('brick-down', spec, sentence, { VOLUME })];
   return find(`${server.name} is offline`, 'offline');
 }
 
@@ -46,29 +57,22 @@ function findDisk(volume: Volume, { brick, seen, server }: ClusterBrick): Findin
     seen.isUp === false &&
     (slot?.problem ?? null) === null &&
     (seen.mountPoint === null ? isGoneFrom(slot, brick.path) : isEmpty(seen));
+  const MOUNT = slot?.mountPoint ?? brick.path.slice(0, brick.path.lastIndexOf('/'));
+  const details = { VOLUME: volume.name, SERVER: server.name, BRICK: spec, MOUNT };
+  const findings: Finding[] = [];
+  if (isNew) {
+    const sentence = `the disk of the brick ${spec} of ${volume.name} was replaced by an empty one, mounted on ${mountPoint}`;
+    const as = volume.kind === 'distribute' ? 'without-copies' : undefined;
+    findings.push(makeFinding('disk-replaced', spec, sentence, { ...details, as }));
+  }
   const why = whyNotThere(seen, mounted?.isRoot === true);
-  const names = {
-    ...{ SERVER: server.name, BRICK: spec },
-    MOUNT: slot?.mountPoint ?? brick.path.slice(0, brick.path.lastIndexOf('/')),
-  };
-  const replaced = `the disk of the brick ${spec} of ${volume.name} was replaced by an empty one, mounted on ${mountPoint}`;
-  const as = volume.kind === 'distribute' ? { as: 'without-copies' } : {};
-  return [
-    ...(isNew ? [makeFinding('disk-replaced', spec, replaced, volume.name, { names, ...as })] : []),
-    ...(why === null
-      ? []
-      : [
-          makeFinding(
-            'brick-unmounted',
-            spec,
-            isNew
-              ? `the brick ${spec} of ${volume.name} is not on the disk that is mounted: ${why}`
-              : `the disk of the brick ${spec} of ${volume.name} is not mounted: ${why}`,
-            volume.name,
-            { names },
-          ),
-        ]),
-  ];
+  if (why !== null) {
+    const sentence = isNew
+      ? `the brick ${spec} of ${volume.name} is not on the disk that is mounted: ${why}`
+      : `the disk of the brick ${spec} of ${volume.name} is not mounted: ${why}`;
+    findings.push(makeFinding('brick-unmounted', spec, sentence, details));
+  }
+  return findings;
 }
 
 function whyNotThere({ mountPoint, hasVolumeId }: Brick, isOnRoot: boolean): string | null {
@@ -95,4 +99,43 @@ function isGoneFrom(slot: Slot | undefined, path: string): boolean {
 function slotOf({ state }: ClusterServer, path: string): Slot | undefined {
   const around = (seenIn(state.report.sections.slots) ?? []).filter((slot) => isWithin(path, slot.path));
   return around.sort((a, b) => b.path.length - a.path.length)[0];
+}
+
+/** Without the volume's mark the directory is not a brick but the mount point below one, which has its own finding. */
+function findOnRoot({ brick, seen, server }: ClusterBrick): Finding[] {
+  if (server?.isFresh !== true || seen?.hasVolumeId !== true) return [];
+  if (server.filesystems.find(({ mountPoint }) => mountPoint === seen.mountPoint)?.isRoot !== true) return [];
+  const spec = brickSpec(brick);
+  const sentence = `the brick ${spec} is on the root filesystem of its server`;
+  return [makeFinding('brick-on-root', spec, sentence, { VOLUME: seen.volume, BRICK: spec })];
+}
+
+const tamperWords: Record<TamperKind, string> = {
+  foreign: 'not created by GlusterFS',
+  unlinked: 'without its link in .glusterfs',
+  replaced: 'replaced outside GlusterFS',
+  changed: 'changed outside GlusterFS',
+  removed: 'removed outside GlusterFS, or lost in a crash of the brick',
+};
+
+function findTampering(volume: Volume, subvolume: Subvolume, member: ClusterBrick): Finding[] {
+  const walk = member.server?.isFresh === true ? member.seen?.walk : undefined;
+  if (!walk) return [];
+  const tampered = walk.tampered.filter(({ kind }) => kind !== 'changed' || isHealed(subvolume));
+  if (tampered.length === 0) return [];
+  const spec = brickSpec(member.brick);
+  const files = tampered.map(describeTampered).join('; ');
+  const more = walk.hasMore ? '; and more' : '';
+  const sentence = `the brick ${spec} of ${volume.name} was modified outside GlusterFS: ${files}${more}`;
+  return [makeFinding('brick-tampered', spec, sentence, { VOLUME: volume.name })];
+}
+
+/** The times of a copied file are set only at the end of its heal. */
+function isHealed({ bricks }: Subvolume): boolean {
+  return bricks.every(({ seen }) => (seen?.lingeringHeals ?? 0) === 0);
+}
+
+function describeTampered({ kind, count, examples }: BrickWalk['tampered'][number]): string {
+  const rest = count > examples.length ? ', …' : '';
+  return `${counted(count, 'file')} ${tamperWords[kind]} (${examples.join(', ')}${rest})`;
 }

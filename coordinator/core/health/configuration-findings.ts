@@ -16,6 +16,7 @@ import {
   namesOf,
 } from '../../../shared/model/declared-cluster.ts';
 import type { Finding } from '../../../shared/model/finding.ts';
+import type { ServerName } from '../../../shared/model/names.ts';
 import { type PartKind, partKinds } from '../../../shared/model/part-kinds.ts';
 import { seen } from '../../../shared/model/section.ts';
 import type { Share } from '../../../shared/model/share.ts';
@@ -33,30 +34,35 @@ const behindLimitMs = 30_000;
 /** The maximum number of difference lines in a sentence; the API has all of them. */
 const mostLines = 6;
 
-/** The findings about the configurations of online servers. */
 export function configurationFindings(state: State, cluster: Cluster): Finding[] {
   if (state.declaration === null) return [];
   const declared = state.declaration.cluster;
-  const owners = ownersOf(declared);
-  const isWanted = (kind: PartKind, name: string) => contentFor(declared, name).content[kind] !== undefined;
+  const owners: Owners = new Map(
+    machinesOf(declared).flatMap((machine) => namesOf(machine).map((name) => [name, machine])),
+  );
   const strange = undeclaredAddresses(declared, cluster).map(({ machine, sentence }) =>
     makeFinding('address-not-own', machine, sentence),
   );
   const others = cluster.servers
     .filter((server) => server.isFresh && state.configurations.has(server.name))
     .flatMap((server) => {
+      const { name } = server;
       const said = seen(server.state.report.sections.configuration);
-      const hosts = said?.parts.hosts ?? null;
+      const { hosts, firewall, nfs } = said?.parts ?? {};
+      const { content } = contentFor(declared, name);
+      const isSettled = hosts?.state === 'applied' && !state.behindSince.has(name);
       return [
         ...findBehind(state, server, cluster.now),
         ...partKinds
-          .filter((kind) => isWanted(kind, server.name) || said?.parts[kind]?.state === 'refused')
+          .filter((kind) => content[kind] !== undefined || said?.parts[kind]?.state === 'refused')
           .flatMap((kind) => findDrift(server, said, kind)),
-        ...findReverted(server.name, said?.parts.firewall),
-        ...findUnstableGateway(server.name, said?.parts.nfs?.version),
-        ...findLeftOutShares(state, cluster, server.name),
-        ...(hosts === null ? [] : findConflicts(server, hosts, owners)),
-        ...findMisled(state, server, hosts, owners),
+        ...findReverted(name, firewall),
+        ...findUnstableGateway(name, nfs?.version),
+        ...describeLeftOutShares(declared, state.shares, cluster, name).map((sentence) =>
+          makeFinding('configuration-refused', name, sentence),
+        ),
+        ...(hosts === undefined ? [] : findConflicts(server, hosts, owners)),
+        ...(isSettled ? findMisled(server, hosts, owners) : []),
       ];
     });
   return [...strange, ...others];
@@ -65,21 +71,12 @@ export function configurationFindings(state: State, cluster: Cluster): Finding[]
 /** The machine of each declared name. */
 type Owners = ReadonlyMap<string, Machine>;
 
-function ownersOf(declared: DeclaredCluster): Owners {
-  return new Map(machinesOf(declared).flatMap((machine) => namesOf(machine).map((name) => [name, machine])));
-}
-
 function findBehind(state: State, { name, state: { report } }: ClusterServer, now: number): Finding[] {
   const since = state.behindSince.get(name);
   const wanted = state.configurations.get(name);
   if (since === undefined || wanted === undefined || now - since <= behindLimitMs) return [];
-  const finding = (why: string) => [
-    makeFinding(
-      'configuration-behind',
-      name,
-      `${name} has not applied generation ${wanted.generation} of its configuration: ${why}`,
-    ),
-  ];
+  const behind = `${name} has not applied generation ${wanted.generation} of its configuration`;
+  const finding = (why: string) => [makeFinding('configuration-behind', name, `${behind}: ${why}`)];
   const { configuration } = report.sections;
   if (configuration === undefined)
     return finding(`its agent, ${report.agentVersion}, does not support configuration`);
@@ -89,7 +86,6 @@ function findBehind(state: State, { name, state: { report } }: ClusterServer, no
   return finding(`it has ${generation === 0 ? 'none' : `generation ${generation}`}`);
 }
 
-/** The description of each part on a server. */
 const partWords: { readonly [K in PartKind]: string } = {
   hosts: 'Mortar’s block in /etc/hosts',
   firewall: 'Mortar’s table of nftables',
@@ -113,27 +109,20 @@ function findDrift(
   // Rules that were reverted have their own finding.
   if (part.state === 'refused' && kind === 'firewall' && said.parts.firewall?.reverted) return [];
   if (part.state === 'refused') return refused(part.problem ?? 'unknown reason');
-  if (part.state === 'drifted')
-    return [
-      makeFinding('configuration-drift', name, `${where} was changed by hand (${inWords(part.difference)})`),
-    ];
+  const changed = (difference: readonly string[]) =>
+    `${where} was changed by hand (${listed(difference.map(describeLine), mostLines)})`;
+  if (part.state === 'drifted') return [makeFinding('configuration-drift', name, changed(part.difference))];
   const { repaired } = part;
   if (repaired === null) return [];
-  const sentence = `${where} was changed by hand (${inWords(repaired.difference)}), and restored at ${atTime(repaired.at)}`;
-  return [makeFinding('configuration-drift', name, sentence, null, { as: 'put-back' })];
+  const sentence = `${changed(repaired.difference)}, and restored at ${atTime(repaired.at)}`;
+  return [makeFinding('configuration-drift', name, sentence, { as: 'put-back' })];
 }
 
 function findReverted(name: string, firewall: FirewallState | undefined): Finding[] {
-  const reverted = firewall?.reverted ?? null;
-  if (reverted === null) return [];
-  const { generation, at, sentence } = reverted;
-  return [
-    makeFinding(
-      'firewall-reverted',
-      name,
-      `${name} reverted its new firewall rules (generation ${generation}) at ${atTime(at)}: ${sentence}`,
-    ),
-  ];
+  if (firewall?.reverted == null) return [];
+  const { generation, at, sentence: why } = firewall.reverted;
+  const sentence = `${name} reverted its new firewall rules (generation ${generation}) at ${atTime(at)}: ${why}`;
+  return [makeFinding('firewall-reverted', name, sentence)];
 }
 
 /** These versions release a handle of GlusterFS before they close it: https://github.com/nfs-ganesha/nfs-ganesha/issues/1328 */
@@ -145,41 +134,29 @@ function findUnstableGateway(name: string, version = ''): Finding[] {
   return [makeFinding('nfs-gateway-unstable', name, sentence)];
 }
 
-function findLeftOutShares({ declaration, shares }: State, cluster: Cluster, name: string): Finding[] {
-  if (declaration === null) return [];
-  const { nfs, s3 } = declaration.cluster;
-  if (s3?.gateway !== name && !nfs?.gateways.some((gateway) => gateway === name)) return [];
+function describeLeftOutShares(
+  declared: DeclaredCluster,
+  shares: readonly Share[],
+  cluster: Cluster,
+  name: ServerName,
+): string[] {
+  const { nfs, s3 } = declared;
+  if (s3?.gateway !== name && !nfs?.gateways.includes(name)) return [];
   const volumes = mountableVolumes(cluster);
-  const { content } = contentFor(declaration.cluster, name, volumes, shares);
-  const unserved = s3?.gateway === name ? [...unservedVolumes(declaration.cluster, shares, volumes)] : [];
-  const tell = (what: string, all: readonly Share[], sent: number | undefined) =>
-    sent === undefined || sent === all.length
+  const { content } = contentFor(declared, name, volumes, shares);
+  const unserved = s3?.gateway === name ? [...unservedVolumes(declared, shares, volumes)] : [];
+  const tooLong = (what: string, all: readonly Share[], sent = all.length) =>
+    sent === all.length
       ? []
-      : [
-          makeFinding(
-            'configuration-refused',
-            name,
-            `${name} exports only ${sent} of ${all.length} shares with ${what}, because the list of their clients is too long: allow networks instead of single addresses`,
-          ),
-        ];
+      : `${name} exports only ${sent} of ${all.length} shares with ${what}, because the list of their clients is too long: allow networks instead of single addresses`;
   const withNfs = shares.filter((share) => share.nfs);
   const isServed = (volume: string) => !unserved.some(([name]) => name === volume);
   const withObjects = shares.filter(({ keys, volume }) => keys !== undefined && isServed(volume));
   return [
-    ...tell('NFS', withNfs, content.nfs?.exports.length),
-    ...tell('S3', withObjects, content.s3?.shares.length),
-    ...unserved.map(([volume, reason]) =>
-      makeFinding(
-        'configuration-refused',
-        name,
-        `${name} does not serve the objects of ${volume}: ${reason}`,
-      ),
-    ),
-  ];
-}
-
-function inWords(difference: readonly string[]): string {
-  return listed(difference.map(describeLine), mostLines);
+    tooLong('NFS', withNfs, content.nfs?.exports.length),
+    tooLong('S3', withObjects, content.s3?.shares.length),
+    unserved.map(([volume, reason]) => `${name} does not serve the objects of ${volume}: ${reason}`),
+  ].flat();
 }
 
 /** Returns `removed: 10.0.0.2 gluster2` for `- 10.0.0.2 gluster2`. */
@@ -198,11 +175,8 @@ function findConflicts(server: ClusterServer, hosts: HostsState, owners: Owners)
     const whose = declared === undefined || declared.name === name ? '' : `, an alias of ${declared.name},`;
     const really = seen(server.state.report.sections.names)?.find((each) => each.name === name);
     const answer = really === undefined ? '' : `; it resolves to ${listed(really.addresses) || 'nothing'}`;
-    return makeFinding(
-      'hosts-conflict',
-      `${server.name}/${name}`,
-      `on ${server.name}, the name ${name}${whose} is declared as ${conflicts[0]?.declared}, but ${listed(lines)}${answer}`,
-    );
+    const sentence = `on ${server.name}, the name ${name}${whose} is declared as ${conflicts[0]?.declared}, but ${listed(lines)}${answer}`;
+    return makeFinding('hosts-conflict', `${server.name}/${name}`, sentence);
   });
 }
 
@@ -214,13 +188,7 @@ function describeAddress({ address }: HostsConflict, owners: Owners): string {
 }
 
 /** The block is in place, but a resolver still returns something else, and no line of the file explains it. */
-function findMisled(
-  state: State,
-  server: ClusterServer,
-  hosts: HostsState | null,
-  owners: Owners,
-): Finding[] {
-  if (hosts?.state !== 'applied' || state.behindSince.has(server.name)) return [];
+function findMisled(server: ClusterServer, hosts: HostsState, owners: Owners): Finding[] {
   const explained = new Set(hosts.conflicts.map(({ name }) => name));
   return (seen(server.state.report.sections.names) ?? []).flatMap(({ name, addresses, error }) => {
     const owner = owners.get(name);

@@ -1,7 +1,6 @@
-// Findings about the filesystems of bricks and of glusterd's own files, on online servers.
-
+// Findings about the slots of online servers, and about the filesystems of their bricks and of glusterd's own files.
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
-import { memoize, memoizeGroups } from '../../../shared/lib/memoize.ts';
+import { memoize } from '../../../shared/lib/memoize.ts';
 import { isWithin } from '../../../shared/lib/mount-table.ts';
 import { isSilent } from '../../../shared/model/filesystem.ts';
 import type { Finding } from '../../../shared/model/finding.ts';
@@ -10,36 +9,35 @@ import type { ProvidedDisk } from '../../../shared/model/provided-disk.ts';
 import type { Report } from '../../../shared/model/report.ts';
 import { seen } from '../../../shared/model/section.ts';
 import type { Slot } from '../../../shared/model/slot.ts';
-import type { Volume } from '../../../shared/model/volume.ts';
-import { brickSpec, bricksOf, type Cluster, type ClusterBrick, type Subvolume } from '../cluster/cluster.ts';
-import { listed } from '../cluster/wording.ts';
+import { brickSpec, bricksOf, type Cluster, type ClusterBrick } from '../cluster/cluster.ts';
+import { searchSubvolumes } from '../cluster/search-subvolumes.ts';
+import { listBricks } from '../cluster/wording.ts';
 import { describeFullStores, isStoreFull } from '../gates/glusterd-store.ts';
 import { makeFinding } from './make-finding.ts';
 
-/** One finding for each filesystem, however many bricks are on it. */
-export function diskFindings(cluster: Cluster): Finding[] {
+/** One finding for each filesystem, however many bricks are on it. `provided` disks have their own findings until they are mounted. */
+export function diskFindings(cluster: Cluster, provided: readonly ProvidedDisk[]): Finding[] {
   const fresh = cluster.servers.filter(({ isFresh }) => isFresh);
-  const bricks = cluster.volumes.flatMap(({ volume, subvolumes }) => readOnlyIn(volume, subvolumes).flat());
+  const isAwaited = (server: ServerName, { path, problem }: RefusedSlot): boolean =>
+    problem.code === 'disk-refused' &&
+    provided.some((disk) => disk.server === server && disk.mountPoint === path);
   return [
     ...fresh
       .filter((server) => server.role === 'server' && isStoreFull(server))
       .map(({ name }) => makeFinding('store-full', name, describeFullStores([name]))),
-    ...findReadOnly(bricks),
+    ...findReadOnly(cluster.volumes.flatMap(readOnlyIn)),
+    ...fresh.flatMap(({ name, state }) =>
+      refusedSlots(state.report)
+        .filter((slot) => !isAwaited(name, slot))
+        .map((slot) => describeRefused(cluster, name, slot)),
+    ),
   ];
 }
 
-/** Shared by all subvolumes without such bricks. */
-const none: readonly ClusterBrick[] = [];
+const readOnlyIn = searchSubvolumes(({ bricks }) =>
+  bricks.filter(({ server, filesystem }) => server?.isFresh === true && filesystem?.isReadOnly === true),
+);
 
-/** The bricks of each subvolume that are on a read-only filesystem of an online server. */
-const readOnlyIn = memoizeGroups((_: Volume, group: readonly Subvolume[]): readonly ClusterBrick[] => {
-  const found = group.flatMap(({ bricks }) =>
-    bricks.filter(({ server, filesystem }) => server?.isFresh === true && filesystem?.isReadOnly === true),
-  );
-  return found.length === 0 ? none : found;
-});
-
-/** One finding for each filesystem that does not respond on that server. */
 export function silentDiskFindings({ server, sections }: Report): Finding[] {
   const silent = (seen(sections.filesystems) ?? []).filter(isSilent);
   return silent.map(({ mountPoint, device, error }) => {
@@ -55,44 +53,18 @@ function findReadOnly(readOnly: readonly ClusterBrick[]): Finding[] {
     ({ server, filesystem }) => `${server?.name}:${filesystem?.mountPoint}`,
   );
   return sortedByText(byDisk, ([subject]) => subject).map(([subject, members]) => {
-    const specs = members.map(({ brick }) => brickSpec(brick));
-    const sentence = `the filesystem ${subject} is read-only. Affected bricks: ${listed(specs)}`;
-    const [{ filesystem, seen: word } = { filesystem: null, seen: null }] = members;
-    if (filesystem?.type !== 'xfs') return makeFinding('disk-read-only', subject, sentence);
-    const names = {
-      ...{ SERVER: subject.slice(0, subject.indexOf(':')), BRICK: specs[0] ?? 'BRICK' },
-      ...{ MOUNT: filesystem.mountPoint, DEVICE: filesystem.device },
-    };
-    return makeFinding('disk-read-only', subject, sentence, word?.volume, { as: 'xfs', names });
+    const sentence = `the filesystem ${subject} is read-only. Affected bricks: ${listBricks(members)}`;
+    const [first] = members;
+    if (first?.filesystem?.type !== 'xfs') return makeFinding('disk-read-only', subject, sentence);
+    return makeFinding('disk-read-only', subject, sentence, {
+      as: 'xfs',
+      VOLUME: first.seen?.volume,
+      SERVER: subject.slice(0, subject.indexOf(':')),
+      BRICK: brickSpec(first.brick),
+      MOUNT: first.filesystem.mountPoint,
+      DEVICE: first.filesystem.device,
+    });
   });
-}
-
-/** One finding for each brick of a subvolume on the root filesystem of an online server. */
-export function rootFindings({ bricks }: Subvolume): Finding[] {
-  return bricks.filter(({ server }) => server?.isFresh === true).flatMap(findOnRoot);
-}
-
-/** Without the volume's mark the directory is not a brick but the mount point below one, which has its own finding. */
-function findOnRoot({ brick, seen: word, server }: ClusterBrick): Finding[] {
-  const mounted = server?.filesystems.find(({ mountPoint }) => mountPoint === word?.mountPoint);
-  if (mounted?.isRoot !== true || word?.hasVolumeId !== true) return [];
-  const spec = brickSpec(brick);
-  const sentence = `the brick ${spec} is on the root filesystem of its server`;
-  return [makeFinding('brick-on-root', spec, sentence, word.volume, { names: { BRICK: spec } })];
-}
-
-/** One finding for each unusable slot of online servers. `provided` disks have their own findings until they are mounted. */
-export function slotFindings(cluster: Cluster, provided: readonly ProvidedDisk[] = []): Finding[] {
-  const isAwaited = (server: ServerName, { path, problem }: RefusedSlot): boolean =>
-    problem.code === 'disk-refused' &&
-    provided.some((disk) => disk.server === server && disk.mountPoint === path);
-  return cluster.servers.flatMap(({ name, isFresh, state }) =>
-    isFresh
-      ? refusedSlots(state.report)
-          .filter((slot) => !isAwaited(name, slot))
-          .map((slot) => describeRefused(cluster, name, slot))
-      : [],
-  );
 }
 
 type RefusedSlot = Slot & { readonly problem: NonNullable<Slot['problem']> };
@@ -105,22 +77,14 @@ function describeRefused(cluster: Cluster, server: ServerName, slot: RefusedSlot
   const subject = `${server}:${slot.path}`;
   const sentence = `the slot ${subject} cannot be used: ${slot.problem.sentence}`;
   if (slot.problem.code !== 'unmounted') return makeFinding('slot-refused', subject, sentence);
-  const brick = firstBrickOn(cluster, server, slot);
-  if (brick === null) return makeFinding('slot-unmounted', subject, sentence);
-  const names = { SERVER: server, MOUNT: slot.mountPoint, BRICK: brick.spec };
-  return makeFinding('slot-unmounted', subject, sentence, brick.volume, { as: 'with-bricks', names });
-}
-
-function firstBrickOn(
-  { volumes }: Cluster,
-  name: ServerName,
-  slot: Slot,
-): { volume: string; spec: string } | null {
-  for (const volume of volumes) {
-    const found = bricksOf(volume).find(
-      ({ brick, server }) => server?.name === name && isWithin(brick.path, slot.path),
-    );
-    if (found !== undefined) return { volume: volume.volume.name, spec: brickSpec(found.brick) };
+  const isOnSlot = (each: ClusterBrick) =>
+    each.server?.name === server && isWithin(each.brick.path, slot.path);
+  for (const volume of cluster.volumes) {
+    const found = bricksOf(volume).find(isOnSlot);
+    if (found === undefined) continue;
+    const [VOLUME, BRICK] = [volume.volume.name, brickSpec(found.brick)];
+    const details = { as: 'with-bricks', VOLUME, BRICK, SERVER: server, MOUNT: slot.mountPoint };
+    return makeFinding('slot-unmounted', subject, sentence, details);
   }
-  return null;
+  return makeFinding('slot-unmounted', subject, sentence);
 }

@@ -15,41 +15,38 @@ const unusedMs = dayMs;
 
 export function diskSupplyFindings(state: State, cluster: Cluster): Finding[] {
   const { diskSupply: supply } = state;
-  const failed =
-    supply === undefined || supply.problem === null
-      ? []
-      : [makeFinding('disk-provider-failed', 'disks', `the disk provider failed: ${supply.problem}`)];
-  const excess = supply === undefined ? null : whyTooCostly(state, supply);
   const listed = new Set(supply?.listed?.disks.map(({ name }) => name));
   // No list shows logical volumes.
   const mayExist = ({ name, state, volumeGroup }: ProvidedDisk): boolean =>
     state !== 'requested' || volumeGroup !== null || listed.has(name);
-  return [
-    ...failed,
-    ...(excess === null ? [] : [makeFinding('disk-cost-exceeded', 'disks', excess)]),
-    ...existingDisks(state)
-      .filter(mayExist)
-      .flatMap((disk) => findProblem(disk, cluster)),
-    ...findUnknown(state, cluster),
-  ];
+  const disks = existingDisks(state).filter(mayExist);
+  const findings = [...disks.flatMap((disk) => findProblem(disk, cluster)), ...findUnknown(state, cluster)];
+  if (supply === undefined) return findings;
+  if (supply.problem !== null)
+    findings.push(
+      makeFinding('disk-provider-failed', 'disks', `the disk provider failed: ${supply.problem}`),
+    );
+  const excess = whyTooCostly(state, supply);
+  if (excess !== null) findings.push(makeFinding('disk-cost-exceeded', 'disks', excess));
+  return findings;
 }
 
 function findProblem(disk: ProvidedDisk, cluster: Cluster): Finding[] {
   const { name, server, mountPoint, sizeBytes, state, changedAt } = disk;
   if (serverNamed(cluster, server)?.isFresh !== true) return [];
   const subject = `${server}:${mountPoint}`;
-  const details = { names: { SERVER: server, MOUNT: mountPoint } };
+  const details = { SERVER: server, MOUNT: mountPoint };
   const slot = slotAt(cluster, server, mountPoint);
   const problem = slot === undefined ? 'the server does not report it' : slot.slot.problem?.sentence;
   if (state === 'attached' && problem !== undefined) {
     const sentence = `the disk ${name} was created for ${subject}, but cannot be used: ${problem}`;
-    return [makeFinding('disk-not-there', subject, sentence, null, details)];
+    return [makeFinding('disk-not-there', subject, sentence, details)];
   }
   const isUsed = (slot?.bricks.length ?? 0) > 0;
   if (isUsed || cluster.now < changedAt + unusedMs) return [];
   const deed = state === 'requested' ? 'requested' : 'created';
   const sentence = `the disk ${name} of ${formatBytes(sizeBytes)} was ${deed} for ${subject}, but has no brick`;
-  return [makeFinding('disk-unused', subject, sentence, null, details)];
+  return [makeFinding('disk-unused', subject, sentence, details)];
 }
 
 /** Disks with the names that this cluster gives, which are not in the database. */
@@ -58,6 +55,6 @@ function findUnknown({ diskSupply, providedDisks }: State, { servers }: Cluster)
     const uuid = servers.find((each) => each.name === server)?.gluster?.uuid.slice(0, 8);
     if (uuid === undefined || !name.includes(`-${uuid}-`) || providedDisks?.has(name) === true) return [];
     const sentence = `the disk provider lists the disk ${name} of ${server}, which Mortar does not know`;
-    return [makeFinding('disk-unused', name, sentence, null, { as: 'unknown' })];
+    return [makeFinding('disk-unused', name, sentence, { as: 'unknown' })];
   });
 }

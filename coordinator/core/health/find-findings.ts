@@ -7,26 +7,22 @@ import type { State } from '../cluster/state.ts';
 import type { GrowthConclusion } from '../decisions/decide-growth.ts';
 import type { AppliedDeclaration } from '../declared/apply-declaration.ts';
 import { accountFindings } from './account-findings.ts';
+import { subvolumeFindings } from './brick-findings.ts';
 import { configurationFindings } from './configuration-findings.ts';
-import { diskFindings, slotFindings } from './disk-findings.ts';
+import { diskFindings } from './disk-findings.ts';
 import { diskSupplyFindings } from './disk-supply-findings.ts';
 import { markExpected } from './expected-findings.ts';
-import { firewallFindings } from './firewall-findings.ts';
 import { glusterFindings } from './gluster-findings.ts';
-import { unwatchedFindings } from './limit-findings.ts';
 import { makeFinding, sortFindings } from './make-finding.ts';
-import { nameFindings, withMesh } from './mesh-findings.ts';
-import { notificationFindings, withOwn } from './own-findings.ts';
+import { firewallFindings, nameFindings, withMesh } from './network-findings.ts';
+import { withOwn } from './own-findings.ts';
 import { peerFindings } from './peer-findings.ts';
 import { planFindings } from './plan-findings.ts';
 import { redundancyFindings } from './redundancy-findings.ts';
 import { replicationFindings } from './replication-findings.ts';
 import { reportFindings } from './report-findings.ts';
-import { clockFindings, serverFindings } from './server-findings.ts';
-import { shareFindings } from './share-findings.ts';
-import { subvolumeFindings } from './subvolume-findings.ts';
+import { serverFindings } from './server-findings.ts';
 import { traceCauses } from './trace-causes.ts';
-import { unreadFindings } from './unread-findings.ts';
 import { volumeFindings } from './volume-findings.ts';
 
 /**
@@ -43,24 +39,18 @@ export function findFindings(
     ...reportFindings(cluster),
     ...serverFindings(state, cluster),
     ...peerFindings(cluster),
-    ...slotFindings(cluster, offeredDisks(state)),
-    ...clockFindings(cluster),
     ...glusterFindings(state, cluster),
-    ...unreadFindings(cluster),
-    ...diskFindings(cluster),
+    ...diskFindings(cluster, offeredDisks(state)),
     ...diskSupplyFindings(state, cluster),
-    ...subvolumeFindings(cluster),
+    ...cluster.volumes.flatMap(subvolumeFindings),
     ...redundancyFindings(state, cluster),
     ...volumeFindings(state, cluster, conclusions),
-    ...shareFindings(state, cluster),
     ...replicationFindings(cluster),
     ...accountFindings(state, cluster),
     ...nameFindings(cluster),
     ...configurationFindings(state, cluster),
     ...firewallFindings(state, cluster),
     ...planFindings(state, cluster),
-    ...unwatchedFindings(cluster),
-    ...notificationFindings(state),
     ...waiting.map(({ subject, sentence }) => makeFinding('not-as-declared', subject, sentence)),
   ];
   const traced = traceCauses(withOwn(withMesh(findings, cluster), state, cluster.now), cluster);

@@ -19,7 +19,6 @@ export type KnownFindings = ReadonlyMap<string, KnownFinding>;
 /** A finding that returns within this time was not resolved: a restart of a server takes a few minutes. */
 export const returnMs = 10 * minuteMs;
 
-/** The identity of a finding: two with the same id are the same. */
 export function findingId({ code, subject }: Pick<Finding, 'code' | 'subject'>): string {
   return `${code} ${subject}`;
 }

@@ -1,25 +1,26 @@
-// Findings about GlusterFS itself: incompatible versions, and rebalances that have failed or were started in an unsafe way.
-import { compareText, sortedByText } from '../../../shared/lib/compare-text.ts';
+// Findings about GlusterFS itself: incompatible versions, rebalances that have failed or were started in an unsafe way, and parts of its state
+// that could not be read, or only from the fallback source.
+import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
 import type { Finding } from '../../../shared/model/finding.ts';
 import { losesDataInRebalance } from '../../../shared/model/gluster.ts';
-import { isUnderWay } from '../../../shared/model/plan.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
-import type { Cluster } from '../cluster/cluster.ts';
+import type { Cluster, ClusterServer } from '../cluster/cluster.ts';
 import { type Member, membersAmong } from '../cluster/members.ts';
 import type { State } from '../cluster/state.ts';
-import { listed } from '../cluster/wording.ts';
+import { describeUnread, type UnreadEntry, unreadOn } from '../cluster/unread.ts';
+import { listed, listNames } from '../cluster/wording.ts';
 import { areFilesHidden } from '../gates/rebalance-gates.ts';
-import { plansFor } from '../growth/past-growths.ts';
 import { makeFinding } from './make-finding.ts';
+import { isBeingChanged } from './plan-findings.ts';
 
-/** The findings about the glusterds of online servers. */
 export function glusterFindings(state: State, cluster: Cluster): Finding[] {
   const members = membersAmong(cluster.servers);
   return [
     ...findVersions(members),
     ...findFailedRebalances(state, cluster, members),
     ...findHiddenFiles(cluster, members),
+    ...(isPartlyRead(members) ? findUnreadState(cluster) : []),
   ];
 }
 
@@ -30,34 +31,20 @@ const findVersions = memoize((members: readonly Member[]): readonly Finding[] =>
     ({ gluster }) => `${gluster.version} (op-version ${gluster.opVersion})`,
   );
   const groups = sortedByText(byVersion, ([version]) => version).map(
-    ([version, servers]) => `${version} on ${namesOf(servers)}`,
+    ([version, servers]) => `${version} on ${listNames(servers)}`,
   );
+  const findings: Finding[] = [];
+  if (groups.length > 1) {
+    const sentence = `the servers run different versions of GlusterFS: ${groups.join('; ')}`;
+    findings.push(makeFinding('gluster-versions-differ', 'servers', sentence));
+  }
   const unsafe = known.filter(({ gluster }) => losesDataInRebalance(gluster.version));
-  return [
-    ...(groups.length < 2
-      ? []
-      : [
-          makeFinding(
-            'gluster-versions-differ',
-            'servers',
-            `the servers run different versions of GlusterFS: ${groups.join('; ')}`,
-          ),
-        ]),
-    ...(unsafe.length === 0
-      ? []
-      : [
-          makeFinding(
-            'rebalance-unsafe',
-            'servers',
-            `a rebalance may lose files: GlusterFS 11.0 runs on ${namesOf(unsafe)}`,
-          ),
-        ]),
-  ];
+  if (unsafe.length > 0) {
+    const sentence = `a rebalance may lose files: GlusterFS 11.0 runs on ${listNames(unsafe)}`;
+    findings.push(makeFinding('rebalance-unsafe', 'servers', sentence));
+  }
+  return findings;
 });
-
-function namesOf(servers: readonly { readonly name: string }[]): string {
-  return listed(servers.map(({ name }) => name).sort(compareText));
-}
 
 /** A rebalance that a plan has started is reported by that plan. */
 function findFailedRebalances(state: State, cluster: Cluster, members: readonly Member[]): Finding[] {
@@ -65,7 +52,7 @@ function findFailedRebalances(state: State, cluster: Cluster, members: readonly 
   if (failed.size === 0) return [];
   return cluster.volumes.flatMap(({ volume }) => {
     const own = failed.get(volume.id);
-    if (own === undefined || plansFor(state, volume).some(({ status }) => isUnderWay(status))) return [];
+    if (own === undefined || isBeingChanged(state, volume)) return [];
     const where = listed(own.map(({ name, rebalance }) => `${name} (${rebalance.failures} failures)`));
     const sentence = `the last rebalance of ${volume.name} has failed on ${where}`;
     return [makeFinding('rebalance-failed', volume.name, sentence)];
@@ -74,10 +61,10 @@ function findFailedRebalances(state: State, cluster: Cluster, members: readonly 
 
 /** The failed rebalances by volume, with the server that reports each. */
 const failedRebalances = memoize((members: readonly Member[]) => {
-  const words = members.flatMap(({ name, gluster }) =>
+  const failed = members.flatMap(({ name, gluster }) =>
     gluster.volumes.filter(hasFailed).map(({ id, rebalance }) => ({ name, id, rebalance })),
   );
-  return Map.groupBy(words, ({ id }) => id);
+  return Map.groupBy(failed, ({ id }) => id);
 });
 
 function hasFailed({ rebalance: { status, failures } }: Volume): boolean {
@@ -103,3 +90,67 @@ const withMovedFiles = memoize(
       ),
     ),
 );
+
+function findUnreadState({ servers }: Cluster): Finding[] {
+  return [
+    ...findUnreadEntries('volume-unreadable', unreadOn(servers, 'volume'), servers),
+    ...findUnreadEntries('peer-unreadable', unreadOn(servers, 'peer'), []),
+    ...findFailingGetState(servers.filter(({ isFresh }) => isFresh)),
+  ];
+}
+
+const isPartlyRead = memoize((members: readonly Member[]): boolean =>
+  members.some(({ gluster }) => gluster.unread !== undefined || gluster.stateProblem !== undefined),
+);
+
+/** One finding for each volume or peer, with the reason from the first server that reports it. */
+function findUnreadEntries(
+  code: 'volume-unreadable' | 'peer-unreadable',
+  all: readonly UnreadEntry[],
+  servers: readonly ClusterServer[],
+): Finding[] {
+  const bySubject = Map.groupBy(all, ({ server, entry }) => entry.name ?? entry.id ?? server.name);
+  return [...bySubject].flatMap(([subject, [first, ...others]]) => {
+    if (first === undefined) return [];
+    const names = new Set([first, ...others].map(({ server }) => server.name));
+    const sentence = describeUnread(listed([...names]), first.entry);
+    const isAlone = names.size === 1 && servers.some((server) => isReadOn(server, first));
+    const details = isAlone ? { as: 'on-one', SERVER: first.server.name } : {};
+    return [makeFinding(code, subject, sentence, details)];
+  });
+}
+
+/** Whether a server with the same versions can read that volume. Then the files on the other server are the problem. */
+function isReadOn(server: ClusterServer, { server: other, entry }: UnreadEntry): boolean {
+  const isAlike =
+    server.isFresh &&
+    server.gluster?.version === other.gluster?.version &&
+    server.state.report.agentVersion === other.state.report.agentVersion;
+  return isAlike && server.gluster?.volumes.some(({ name }) => name === entry.name) === true;
+}
+
+/** One finding for each volume that caused the failure; if no volume did, one for each server. */
+function findFailingGetState(fresh: readonly ClusterServer[]): Finding[] {
+  const failing = fresh.flatMap(({ name, gluster }) => {
+    if (gluster?.stateProblem === undefined) return [];
+    const causes = gluster.volumes.filter(({ rebalance }) => rebalance.isReset === true);
+    return [{ server: name, problem: gluster.stateProblem, causes: causes.map((volume) => volume.name) }];
+  });
+  const byVolume = Map.groupBy(
+    failing.flatMap(({ server, causes }) => causes.map((volume) => ({ server, volume }))),
+    ({ volume }) => volume,
+  );
+  return [
+    ...[...byVolume].map(([volume, all]) => {
+      const where = listed(all.map(({ server }) => server));
+      const sentence = `the command gluster get-state fails on ${where} since a brick of ${volume} was replaced or reset`;
+      return makeFinding('get-state-fails', volume, sentence);
+    }),
+    ...failing
+      .filter(({ causes }) => causes.length === 0)
+      .map(({ server, problem }) => {
+        const sentence = `the command gluster get-state fails on ${server}: ${problem}`;
+        return makeFinding('get-state-fails', server, sentence, { as: 'no-reset' });
+      }),
+  ];
+}

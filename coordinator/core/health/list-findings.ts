@@ -5,7 +5,6 @@ import { severities } from '../../../shared/model/severity.ts';
 import { damp, findingId, type KnownFindings } from './follow-findings.ts';
 import { sortFindings } from './make-finding.ts';
 
-/** `findings` at `now` (ms since 1970), combined with the `known` ones and the `mutes`. */
 export function listFindings(
   findings: readonly Finding[],
   known: KnownFindings,

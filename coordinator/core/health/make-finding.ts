@@ -7,7 +7,9 @@ import type { FindingKind } from '../../../shared/model/finding-catalogue/findin
 import { aboutVolumes } from '../../../shared/model/finding-catalogue/volumes.ts';
 import { severities } from '../../../shared/model/severity.ts';
 
-type Name =
+/** The words in capitals in a remedy that stand for a value. */
+type Placeholder =
+  | 'VOLUME'
   | 'BRICK'
   | 'SERVER'
   | 'PEER'
@@ -21,37 +23,27 @@ type Name =
   | 'NUMBER'
   | 'TARGET';
 
-/** Optional details of a finding. */
-interface Details {
-  /** The variant of its code in the catalogue. */
-  readonly as?: string;
-  /** Values for the names in capitals in the remedy. */
-  readonly names?: Readonly<Partial<Record<Name, string>>>;
-}
+/** `as` is the case of the code in the catalogue. The other values fill its remedy, so that commands can be pasted. */
+type Details = { readonly [K in 'as' | Placeholder]?: string | undefined };
 
-/**
- * A finding about `subject` (one word, for searching) in one sentence. Its remedy contains the name of `volume`, so commands can be pasted.
- */
+/** A finding about `subject` (one word, for searching) in one sentence. A subject that names a volume is the default of VOLUME. */
 export function makeFinding(
   code: FindingCode,
   subject: string,
   sentence: string,
-  volume = volumeIn(code, subject),
-  { as, names = {} }: Details = {},
+  { as, VOLUME = volumeIn(code, subject), ...others }: Details = {},
 ): Finding {
   const kind: FindingKind = findingCatalogue[code];
   const advice = as === undefined ? kind : kind.cases?.[as];
   assert(advice !== undefined, `${code} has no case ${as}`);
-  const known: Readonly<Record<string, string>> = { ...names, ...(volume !== null && { VOLUME: volume }) };
-  return {
-    ...{ code, severity: kind.severity, subject, sentence, cause: advice.cause },
-    remedy: advice.remedy.replace(/\b[A-Z]{4,}\b/g, (word) => known[word] ?? word),
-  };
+  const values: Readonly<Record<string, string | undefined>> = { ...others, VOLUME };
+  const remedy = advice.remedy.replace(/\b[A-Z]{4,}\b/g, (word) => values[word] ?? word);
+  return { code, severity: kind.severity, subject, sentence, cause: advice.cause, remedy };
 }
 
-/** The volume that `subject` names; null if it names something else, such as a subvolume (`films/2`). */
-function volumeIn(code: FindingCode, subject: string): string | null {
-  return code in aboutVolumes && /^[\w-]+$/.test(subject) ? subject : null;
+/** The volume that `subject` names; undefined if it names something else, such as a subvolume (`films/2`). */
+function volumeIn(code: FindingCode, subject: string): string | undefined {
+  return code in aboutVolumes && /^[\w-]+$/.test(subject) ? subject : undefined;
 }
 
 /** The most severe first, causes before consequences, then by code, subject and sentence. */

@@ -7,7 +7,6 @@ import { seen } from '../../../shared/model/section.ts';
 import { atTime } from '../cluster/wording.ts';
 import { makeFinding } from './make-finding.ts';
 
-/** The findings about the mounts of the machine that sent the report. */
 export function mountFindings({ server, sections }: Report): Finding[] {
   const mounts = seen(sections.mounts) ?? [];
   const declared = seen(sections.configuration)?.parts.mounts?.mounts ?? [];
@@ -32,8 +31,8 @@ function findSilent(name: string, mount: GlusterMount): Finding[] {
     const why = answer === 'silent' || error === null ? '' : `: ${error}`;
     const sentence = `${what} ${answerWords[answer]} since ${atTime(since)}${whose}${why}`;
     if (isOwn) return [makeFinding('mount-not-answering', subject, sentence)];
-    const names = { SERVER: name, MOUNT: mountPoint, SOURCE: source };
-    return [makeFinding('mount-not-answering', subject, sentence, null, { as: 'by-hand', names })];
+    const details = { as: 'by-hand', SERVER: name, MOUNT: mountPoint, SOURCE: source };
+    return [makeFinding('mount-not-answering', subject, sentence, details)];
   }
   if (mended === null) return [];
   const sentence = `${what} was mounted again at ${atTime(mended.at)}: ${mended.reason}`;
@@ -45,7 +44,7 @@ function findMissing(name: string, { at, volume, state, reason }: MountsState['m
   const what = `${volume} on ${subject}`;
   const because = reason === null ? '' : `: ${reason}`;
   const missing = (sentence: string) => [
-    makeFinding('mount-missing', subject, `${sentence}${because}`, null, { names: { SERVER: name } }),
+    makeFinding('mount-missing', subject, `${sentence}${because}`, { SERVER: name }),
   ];
   switch (state) {
     case 'mounted':

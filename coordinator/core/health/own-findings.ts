@@ -1,5 +1,4 @@
-// Findings about the coordinator itself: its bus, its disk, and database rows that it cannot read.
-
+// Findings about the coordinator itself: its bus, its disk, its notifications, and database rows that it cannot read.
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { formatDuration } from '../../../shared/lib/duration.ts';
 import { dayMs } from '../../../shared/lib/time.ts';
@@ -40,6 +39,7 @@ export function withOwn(findings: readonly Finding[], state: State, now: number)
   return [
     ...(isDeaf ? findings.filter(({ code }) => !silences.includes(code)) : findings),
     ...ownFindings(state, now),
+    ...findStuckTargets(state),
   ];
 }
 
@@ -49,21 +49,29 @@ function ownFindings(state: State, now: number): Finding[] {
   const mutes = held.filter(({ kind }) => kind === 'mute');
   // One finding covers all mutes.
   const told = held.filter((row) => row.kind !== 'mute' || row === mutes[0]);
-  const findings = [...findDiskProblems(disk), ...told.flatMap((row) => findLeftOut(row, state, now))];
+  const findings = told.flatMap((row) => findLeftOut(row, state, now));
+  const add = (code: FindingCode, sentence: string) => findings.push(makeFinding(code, subject, sentence));
+  if (disk !== null && disk.problem === null) {
+    if (disk.freeBytes < fewBytes)
+      add('coordinator-disk-low', `the disk of the coordinator has ${formatBytes(disk.freeBytes)} free`);
+    if (disk.tookMs >= slowMs) {
+      const sentence = `the disk of the coordinator took ${formatDuration(disk.tookMs)} to write 4 KiB`;
+      add('coordinator-disk-slow', sentence);
+    }
+  }
   if (!bus.isThere) {
     const sentence = `the coordinator has not reached the bus since ${atTime(bus.since)}: there is no recent data from any server`;
-    findings.push(makeFinding('bus-away', subject, sentence));
+    add('bus-away', sentence);
   }
   if (cacheProblem !== null) {
     const sentence = `the coordinator runs without its history and stores none: ${cacheProblem}`;
-    findings.push(makeFinding('coordinator-without-cache', subject, sentence));
+    add('coordinator-without-cache', sentence);
   }
   const wrong = whatIsWrongWith(certificate, now);
-  if (wrong !== null)
-    findings.push(makeFinding('api-certificate', subject, `the certificate of the API ${wrong}`));
+  if (wrong !== null) add('api-certificate', `the certificate of the API ${wrong}`);
   if (unsaved !== null) {
     const sentence = `the coordinator has been unable to save anything since ${atTime(unsaved.since)}: ${unsaved.why}`;
-    findings.push(makeFinding('coordinator-cannot-save', subject, sentence));
+    add('coordinator-cannot-save', sentence);
   }
   return findings;
 }
@@ -76,20 +84,6 @@ function whatIsWrongWith(certificate: OwnCondition['certificate'], now: number):
   // Certificates that are valid for only a few days are renewed later.
   if (until - now >= Math.min(soonMs, (until - from) / 4)) return null;
   return `${now < until ? 'expires' : 'expired'} at ${atTime(until)}`;
-}
-
-function findDiskProblems(disk: OwnCondition['disk']): Finding[] {
-  if (disk === null || disk.problem !== null) return [];
-  const findings: Finding[] = [];
-  if (disk.freeBytes < fewBytes) {
-    const sentence = `the disk of the coordinator has ${formatBytes(disk.freeBytes)} free`;
-    findings.push(makeFinding('coordinator-disk-low', subject, sentence));
-  }
-  if (disk.tookMs >= slowMs) {
-    const sentence = `the disk of the coordinator took ${formatDuration(disk.tookMs)} to write 4 KiB`;
-    findings.push(makeFinding('coordinator-disk-slow', subject, sentence));
-  }
-  return findings;
 }
 
 /** Unreadable rows and their effect. Old plans and the numbers of configurations are only logged, because nothing depends on them. */
@@ -129,12 +123,12 @@ function findLeftOut({ kind, name, problem, instead }: LeftOut, state: State, no
   const sentence = `this version of Mortar cannot read ${what} in the coordinator’s database (${problem}): ${effect}${waits}`;
   const about = kind === 'mute' ? 'mute' : name;
   const isKept = kind === 'mute' || kind === 'plan' || kind === 'proposal' || kind === 'provided-disk';
-  const details = isKept ? { as: 'kept-row', names: { NAME: about } } : {};
-  return [makeFinding('stored-row-unknown', about, sentence, null, details)];
+  const details = isKept ? { as: 'kept-row', NAME: about } : {};
+  return [makeFinding('stored-row-unknown', about, sentence, details)];
 }
 
 /** One finding for each target that accepts no notifications. */
-export function notificationFindings({ notified }: State): Finding[] {
+function findStuckTargets({ notified }: State): Finding[] {
   return notified.flatMap(({ name, waiting, failingSince, problem }) => {
     if (failingSince === null) return [];
     const why = problem === null ? '' : `: ${problem}`;

@@ -1,5 +1,5 @@
-// Findings about members of a pool: those that other glusterds do not see as connected, those with a different identity than their peers
-// know, and those without an agent.
+// Findings about members of a pool: those that other glusterds do not see as connected, those with a wrong or copied identity, those that
+// were removed, and those without an agent.
 import { compareText } from '../../../shared/lib/compare-text.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
 import type { Finding } from '../../../shared/model/finding.ts';
@@ -7,12 +7,13 @@ import type { ServerName } from '../../../shared/model/names.ts';
 import type { Cluster, ClusterServer } from '../cluster/cluster.ts';
 import { type Member, membersAmong } from '../cluster/members.ts';
 import { listed } from '../cluster/wording.ts';
-import { doubtsOf, membersListedBy } from '../membership/pool.ts';
+import { describePeerState } from '../membership/disconnected.ts';
+import { findClones } from '../membership/find-clones.ts';
+import { doubtsOf, hasPeer, membersListedBy } from '../membership/pool.ts';
 import { unclaimedPeers } from '../membership/unclaimed-peers.ts';
-import { outsidersAmong } from './find-outsiders.ts';
 import { makeFinding } from './make-finding.ts';
 
-export interface DoubtedPeer {
+interface DoubtedPeer {
   readonly name: string;
   /** Sorted by name. */
   readonly observers: readonly ServerName[];
@@ -22,12 +23,11 @@ export interface DoubtedPeer {
   readonly kind: 'disconnected' | 'rejected' | 'joining';
 }
 
-/** The findings about peers, as online servers see them. */
 export function peerFindings(cluster: Cluster): Finding[] {
   return [
     ...findDisconnectedPeers(cluster),
     ...findChangedIdentities(cluster),
-    ...findLostPeers(membersAmong(cluster.servers)),
+    ...findAmongMembers(membersAmong(cluster.servers)),
     ...findPeersWithoutAgent(cluster),
   ];
 }
@@ -49,16 +49,9 @@ export const findDoubtedPeers = memoize(({ servers }: Cluster): readonly Doubted
   return [...Map.groupBy(doubts, ({ name }) => name)].map(([name, about]) => {
     const states = [...new Set(about.map(({ state }) => state))].sort(compareText);
     const isRejected = states.some((state) => state.includes('Rejected'));
-    return {
-      name,
-      observers: about.map(({ observer }) => observer),
-      states,
-      kind: about.some(({ isConnected }) => !isConnected)
-        ? 'disconnected'
-        : isRejected
-          ? 'rejected'
-          : 'joining',
-    };
+    const connected = isRejected ? 'rejected' : 'joining';
+    const kind = about.every(({ isConnected }) => isConnected) ? connected : 'disconnected';
+    return { name, observers: about.map(({ observer }) => observer), states, kind };
   });
 });
 
@@ -71,14 +64,10 @@ const doubtingMembers = memoize((members: readonly Member[]): readonly Member[] 
 /** One finding for each peer, with all observers. This also shows connections that are blocked in one direction. */
 function findDisconnectedPeers(cluster: Cluster): Finding[] {
   return findDoubtedPeers(cluster).map(({ name, observers, states, kind }) => {
-    const verb = observers.length === 1 ? 'sees' : 'see';
-    const sentence = `${listed(observers)} ${verb} ${name} as ${listed(states)}`;
+    const sentence = describePeerState(observers, name, listed(states));
     if (kind === 'disconnected') return makeFinding('peer-disconnected', name, sentence);
-    const names = { SERVER: name, PEER: listed(observers) };
-    return makeFinding('peer-disconnected', name, `${sentence}, although they are connected`, null, {
-      as: kind,
-      names,
-    });
+    const details = { as: kind, SERVER: name, PEER: listed(observers) };
+    return makeFinding('peer-disconnected', name, `${sentence}, although they are connected`, details);
   });
 }
 
@@ -87,37 +76,43 @@ function findChangedIdentities({ servers }: Cluster): Finding[] {
   return [...unclaimedPeers(servers)].flatMap(([uuid, server]) => {
     if (server?.isFresh !== true || server.gluster === null) return [];
     const { name, gluster } = server;
-    const peers = servers.filter(
-      (other) => other.isFresh && other.gluster?.peers.some((peer) => peer.uuid === uuid),
-    );
+    const peer = servers.find((other) => other.isFresh && hasPeer(other, uuid));
     const sentence = `the bricks on ${name} do not start: its glusterd has the new UUID ${gluster.uuid}, but its peers expect ${uuid}`;
-    const names = {
-      ...{ SERVER: name, IDENTITY: uuid },
-      ...(peers[0] && namesOfPeer(servers, peers[0])),
-    };
-    return [makeFinding('peer-identity-changed', name, sentence, null, { names })];
+    const details = { SERVER: name, IDENTITY: uuid, ...(peer && namesOfPeer(servers, peer)) };
+    return [makeFinding('peer-identity-changed', name, sentence, details)];
   });
 }
 
-/** A server that was removed from its pool is no longer listed by its peers. */
-const findLostPeers = memoize((members: readonly Member[]): readonly Finding[] =>
-  members.flatMap(({ name, gluster }) => {
-    if (gluster.peers.length > 0 || gluster.unread !== undefined) return [];
-    const other = members.find((each) => each.gluster.peers.some(({ uuid }) => uuid === gluster.uuid));
-    if (other === undefined) return [];
-    const sentence = `glusterd on ${name} has lost its peers, although ${other.name} still lists it as one`;
-    const names = { SERVER: name, ...namesOfPeer(members, other) };
-    return [makeFinding('peer-identity-changed', name, sentence, null, { as: 'without-peers', names })];
+/** What follows from the glusterds alone; cached while none of them has news. */
+const findAmongMembers = memoize((members: readonly Member[]): readonly Finding[] => [
+  ...members.flatMap((member) => findLostPeers(member, members)),
+  ...outsidersAmong(members).map(({ name }) => {
+    const sentence = `${name} is not in the pool: no online server lists it as a peer`;
+    return makeFinding('peer-outside', name, sentence, { SERVER: name });
   }),
-);
+  ...findClones(members).map(({ servers, clone, sentence }) => {
+    const details = clone === null ? {} : { as: 'known', SERVER: clone };
+    return makeFinding('cloned-glusterd', servers.join(), sentence, details);
+  }),
+]);
+
+/** A server that was removed from its pool is no longer listed by its peers. */
+function findLostPeers({ name, gluster }: Member, members: readonly Member[]): Finding[] {
+  if (gluster.peers.length > 0 || gluster.unread !== undefined) return [];
+  const other = members.find((each) => hasPeer(each, gluster.uuid));
+  if (other === undefined) return [];
+  const sentence = `glusterd on ${name} has lost its peers, although ${other.name} still lists it as one`;
+  const details = { as: 'without-peers', SERVER: name, ...namesOfPeer(members, other) };
+  return [makeFinding('peer-identity-changed', name, sentence, details)];
+}
 
 /** Only connected peers; others have a different finding. */
 function findPeersWithoutAgent({ servers }: Cluster): Finding[] {
-  const words = membersAmong(servers).map(({ gluster }) => gluster);
+  const glusters = membersAmong(servers).map(({ gluster }) => gluster);
   return [...unclaimedPeers(servers)].flatMap(([uuid, server]) => {
-    if (server !== null || words.some((word) => doubtsOf(word).has(uuid))) return [];
-    const word = words.find((each) => membersListedBy(each).has(uuid));
-    const peer = word?.peers.find((each) => each.uuid === uuid);
+    if (server !== null || glusters.some((each) => doubtsOf(each).has(uuid))) return [];
+    const lister = glusters.find((each) => membersListedBy(each).has(uuid));
+    const peer = lister?.peers.find((each) => each.uuid === uuid);
     const name = peer?.hostNames.toSorted(compareText)[0] ?? uuid;
     const sentence = `${name} is a member of the pool, but no agent reports from it: the state of its bricks is unknown`;
     return [makeFinding('peer-without-agent', name, sentence)];
@@ -131,5 +126,18 @@ function namesOfPeer(servers: readonly Linked[], { name, gluster }: Linked) {
   const known = servers.flatMap(
     (other) => other.gluster?.peers.find(({ uuid }) => uuid === gluster?.uuid)?.hostNames[0] ?? [],
   );
-  return { PEER: known[0] ?? name, OTHER: gluster?.uuid ?? 'OTHER' };
+  return { PEER: known[0] ?? name, OTHER: gluster?.uuid };
 }
+
+/**
+ * The members of a pool that no longer knows them, for example a dead server that was removed and then came back with its old bricks and
+ * volumes. They are connected to none of their peers, although some of these are online, and none of these lists them as a peer.
+ */
+const outsidersAmong = memoize((fresh: readonly Member[]): readonly Member[] =>
+  fresh.filter((member) => {
+    // In a healthy pool this ends at the first peer of each server, even in large pools.
+    if (member.gluster.peers.some(({ isConnected }) => isConnected)) return false;
+    const online = fresh.filter((other) => hasPeer(member, other.gluster.uuid));
+    return online.length > 0 && !online.some((other) => hasPeer(other, member.gluster.uuid));
+  }),
+);

@@ -1,7 +1,8 @@
 // Findings about plans: the last plan of a volume failed recently, a freeze blocks all plans, or too many proposals wait for a decision.
 import { dayMs } from '../../../shared/lib/time.ts';
 import type { Finding } from '../../../shared/model/finding.ts';
-import type { PlanRecord } from '../../../shared/model/plan.ts';
+import { isUnderWay } from '../../../shared/model/plan.ts';
+import type { Volume } from '../../../shared/model/volume.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { describeFreeze } from '../gates/pool-gates.ts';
@@ -9,36 +10,29 @@ import { plansFor } from '../growth/past-growths.ts';
 import { askedProposals, mostAskedProposals } from '../plans/stored-plans.ts';
 import { makeFinding } from './make-finding.ts';
 
-/** The findings about the plans of every existing volume. They end when a later plan succeeds, or after a day. */
 export function planFindings(state: State, cluster: Cluster): Finding[] {
-  const frozen = state.intent.isFrozen
-    ? [makeFinding('changes-frozen', 'cluster', describeFreeze(state.intent))]
-    : [];
-  const failed = cluster.volumes.flatMap(({ volume }) => {
-    const last = newest(
-      plansFor(state, volume).filter(({ status }) => status === 'done' || status === 'failed'),
-    );
-    if (last?.status !== 'failed' || cluster.now - (last.endedAt ?? 0) > dayMs) return [];
-    return [
-      makeFinding(
-        'plan-failed',
-        volume.name,
-        `${last.plan.id} failed: ${last.message ?? 'unknown reason'}`,
-        volume.name,
-        { names: { PLAN: last.plan.id } },
-      ),
-    ];
-  });
-  return [...frozen, ...tooManyProposals(state), ...failed];
-}
-
-function tooManyProposals(state: State): Finding[] {
+  const findings = cluster.volumes.flatMap(({ volume }) => findFailed(state, volume, cluster.now));
+  if (state.intent.isFrozen)
+    findings.push(makeFinding('changes-frozen', 'cluster', describeFreeze(state.intent)));
   const open = askedProposals(state);
-  if (open.length < mostAskedProposals) return [];
-  const sentence = `${open.length} proposals are pending approval, which is the maximum: approve or cancel some first`;
-  return [makeFinding('limit-hit', 'proposals', sentence, null, { as: 'proposals' })];
+  if (open.length >= mostAskedProposals) {
+    const sentence = `${open.length} proposals are pending approval, which is the maximum: approve or cancel some first`;
+    findings.push(makeFinding('limit-hit', 'proposals', sentence, { as: 'proposals' }));
+  }
+  return findings;
 }
 
-function newest(records: readonly PlanRecord[]): PlanRecord | undefined {
-  return [...records].sort((a, b) => (b.endedAt ?? 0) - (a.endedAt ?? 0))[0];
+/** It ends when a later plan succeeds, or after a day. */
+function findFailed(state: State, volume: Volume, now: number): Finding[] {
+  const [last] = plansFor(state, volume)
+    .filter(({ status }) => status === 'done' || status === 'failed')
+    .sort((a, b) => (b.endedAt ?? 0) - (a.endedAt ?? 0));
+  if (last?.status !== 'failed' || now - (last.endedAt ?? 0) > dayMs) return [];
+  const sentence = `${last.plan.id} failed: ${last.message ?? 'unknown reason'}`;
+  return [makeFinding('plan-failed', volume.name, sentence, { PLAN: last.plan.id })];
+}
+
+/** Whether a plan is changing the volume. That plan monitors what would otherwise be a finding. */
+export function isBeingChanged(state: State, volume: Volume): boolean {
+  return plansFor(state, volume).some(({ status }) => isUnderWay(status));
 }

@@ -1,6 +1,6 @@
 // Findings about geo-replication: sessions that do not work, changes that are not copied in time, and copies that differ.
 import { formatDuration } from '../../../shared/lib/duration.ts';
-import type { Finding } from '../../../shared/model/finding.ts';
+import type { Finding, FindingCode } from '../../../shared/model/finding.ts';
 import { parseTarget } from '../../../shared/model/replication.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import {
@@ -37,29 +37,18 @@ function findingsAbout(volume: string, replica: VolumeReplica, now: number): Fin
   const { target, state, servers, behindSince, check } = replica;
   const what = `the geo-replication of ${volume} to ${target}`;
   const other = parseTarget(target);
-  const names = {
-    ...{ TARGET: target, SERVER: servers[0] ?? 'SERVER' },
-    ...(other !== null && { SOURCE: `${other.host}:/${other.volume}` }),
-  };
-  const find = (code: Parameters<typeof makeFinding>[0], sentence: string, as?: string) =>
-    makeFinding(code, replicaSubject(volume, target), sentence, volume, {
-      names,
-      ...(as !== undefined && { as }),
-    });
+  const SOURCE = other === null ? undefined : `${other.host}:/${other.volume}`;
+  const details = { VOLUME: volume, TARGET: target, SERVER: servers[0], SOURCE };
+  const findings: Finding[] = [];
+  const add = (code: FindingCode, sentence: string, as?: string) =>
+    findings.push(makeFinding(code, replicaSubject(volume, target), sentence, { ...details, as }));
   const broken = brokenStates[state];
-  const lateMs = behindSince === null ? 0 : now - behindSince;
-  return [
-    ...(broken === undefined
-      ? []
-      : [find('replication-broken', `${what} ${broken.is} on ${listed(servers)}`, broken.as)]),
-    ...(lateMs < shortDelayMs
-      ? []
-      : [find('replication-behind', `${what} is ${formatDuration(lateMs)} behind`)]),
-    ...((check?.differing.length ?? 0) === 0
-      ? []
-      : [find('replica-differs', `${listed(check?.differing ?? [])} of ${volume} differ in ${target}`)]),
-    ...(check?.problem == null
-      ? []
-      : [find('replica-unchecked', `${volume} cannot be compared with ${target}: ${check.problem}`)]),
-  ];
+  if (broken !== undefined)
+    add('replication-broken', `${what} ${broken.is} on ${listed(servers)}`, broken.as);
+  const lateMs = now - (behindSince ?? now);
+  if (lateMs >= shortDelayMs) add('replication-behind', `${what} is ${formatDuration(lateMs)} behind`);
+  const { differing = [], problem = null } = check ?? {};
+  if (differing.length > 0) add('replica-differs', `${listed(differing)} of ${volume} differ in ${target}`);
+  if (problem !== null) add('replica-unchecked', `${volume} cannot be compared with ${target}: ${problem}`);
+  return findings;
 }

@@ -3,20 +3,18 @@
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import { counted } from '../../../shared/lib/counted.ts';
 import { memoizeLast } from '../../../shared/lib/memoize.ts';
+import type { Dropped } from '../../../shared/model/dropped.ts';
 import type { Finding } from '../../../shared/model/finding.ts';
-import type { Report, SectionName } from '../../../shared/model/report.ts';
-import { isWithoutRoot } from '../../../shared/model/section.ts';
+import { type Report, type SectionName, sectionValues } from '../../../shared/model/report.ts';
+import { isWithoutRoot, seen } from '../../../shared/model/section.ts';
+import { isOptionOn } from '../../../shared/model/volume.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { Role } from '../cluster/role.ts';
-import { atTime } from '../cluster/wording.ts';
+import { atTime, listed } from '../cluster/wording.ts';
 import { silentDiskFindings } from './disk-findings.ts';
-import { droppedFinding } from './dropped-findings.ts';
-import { fullListFindings } from './limit-findings.ts';
 import { makeFinding } from './make-finding.ts';
 import { mountFindings } from './mount-findings.ts';
-import { quotaDaemonFindings } from './quota-daemon-findings.ts';
 
-/** The findings about each online server, from its own report. */
 export function reportFindings({ servers }: Cluster): Finding[] {
   return servers.flatMap(({ isFresh, state, role }) => (isFresh ? findIn(state.report, role) : []));
 }
@@ -25,8 +23,8 @@ const findIn = memoizeLast((report: Report, role: Role): readonly Finding[] => [
   ...findFailedSections(report, role),
   ...silentDiskFindings(report),
   ...mountFindings(report),
-  ...quotaDaemonFindings(report),
-  ...fullListFindings(report),
+  ...findQuotaDaemonDown(report),
+  ...findFullLists(report),
   ...(report.dropped ?? []).map((dropped) => droppedFinding(report.server, dropped)),
   ...findLostParts(report),
   ...findOverdueRenewal(report),
@@ -54,7 +52,6 @@ const failingGetState = /^get-state: Failed to get daemon state/;
 const wayOut =
   'update its mortar-agent, or run gluster volume rebalance VOLUME fix-layout start for the volume whose brick was replaced';
 
-/** The data in each section of a report. */
 const sectionWords: { readonly [K in SectionName]: string } = {
   filesystems: 'its filesystems',
   slots: 'its slots',
@@ -77,19 +74,72 @@ function findFailedSections({ server, sections }: Report, role: Role): Finding[]
     const { code, lastSeenAt, message } = content;
     const isBlind = section === 'gluster' && failingGetState.test(message);
     // The gluster command ran there and could not connect to glusterd.
-    const names = { SERVER: server };
     if (section === 'gluster' && code === 'command-failed' && !isBlind) {
       const sentence = `glusterd on ${server} does not respond: ${message}`;
-      return [makeFinding('glusterd-down', server, sentence, null, { names })];
+      return [makeFinding('glusterd-down', server, sentence, { SERVER: server })];
     }
     const last = lastSeenAt === null ? 'never read' : `last read at ${atTime(lastSeenAt)}`;
     const sentence = `${server} cannot read ${sectionWords[section as SectionName]} (${last}): ${message}${isBlind ? `; ${wayOut}` : ''}`;
-    const details = isWithoutRoot(content) ? { as: 'without-root', names } : {};
-    return [makeFinding('section-failed', `${server}/${section}`, sentence, null, details)];
+    const details = isWithoutRoot(content) ? { as: 'without-root', SERVER: server } : {};
+    return [makeFinding('section-failed', `${server}/${section}`, sentence, details)];
   });
 }
 
 /** A client may have Debian’s glusterd package installed but not running; it does not need it. */
 function isOfServers(section: string): boolean {
   return section === 'gluster' || section === 'bricks';
+}
+
+/** GlusterFS runs one on every server while a volume of the pool has a quota. */
+function findQuotaDaemonDown({ server, sections }: Report): Finding[] {
+  const gluster = seen(sections.gluster);
+  if (gluster?.isQuotaServed !== false) return [];
+  const limited = gluster.volumes
+    .filter((volume) => volume.status === 'started' && isOptionOn(volume, 'features.quota', false))
+    .map(({ name }) => name);
+  const [first] = limited;
+  if (first === undefined) return [];
+  const sentence = `the quota daemon on ${server} is down: the quotas and shares of ${listed(limited)} are not enforced there`;
+  return [makeFinding('quota-daemon-down', server, sentence, { VOLUME: first, SERVER: server })];
+}
+
+/** `by` is the server whose agent dropped them; null for the coordinator. */
+export function droppedFinding(by: string | null, { sender, reason, count, problem }: Dropped): Finding {
+  const code = reason === 'limit' ? 'limit-hit' : 'messages-dropped';
+  const subject = by === null ? sender : `${by}: ${sender}`;
+  const who = by === null ? '' : ` by the agent on ${by}`;
+  const what = `${counted(count, 'message')} from ${sender} ${count === 1 ? 'was' : 'were'} dropped${who}`;
+  return makeFinding(code, subject, `${what}; the last: ${problem}`);
+}
+
+/** Each list of a report, with its maximum length. */
+const mostEntries = Object.entries(sectionValues).flatMap(([section, value]) =>
+  'maxItems' in value && typeof value.maxItems === 'number'
+    ? [[section as SectionName, value.maxItems] as const]
+    : [],
+);
+
+/** A list that is cut off without a notice looks complete. Bricks that are missing in it are found by comparing it with the volumes. */
+function findFullLists({ server, sections }: Report): Finding[] {
+  return mostEntries.flatMap(([section, most]) => {
+    const list = seen<unknown>(sections[section]);
+    if (!Array.isArray(list) || list.length < most) return [];
+    const unread = section === 'bricks' ? findUnreadBricks(sections) : null;
+    if (unread?.length === 0) return [];
+    const sentence =
+      unread !== null
+        ? `${server} has ${most + unread.length} bricks, but can report only ${most}: there is no data about ${listed(unread)}`
+        : `${server} reports ${most} entries in its ${section}, the maximum: any others are not monitored`;
+    return [makeFinding('partly-seen', `${server}/${section}`, sentence)];
+  });
+}
+
+/** The paths of the bricks that volumes have on a server and that are missing in its report; null if its volumes are unknown. */
+function findUnreadBricks({ gluster, bricks }: Report['sections']): string[] | null {
+  const known = seen(gluster);
+  if (known === null) return null;
+  const reported = new Set((seen(bricks) ?? []).map(({ path }) => path));
+  return known.volumes.flatMap((volume) =>
+    volume.bricks.flatMap(({ peer, path }) => (peer === known.uuid && !reported.has(path) ? path : [])),
+  );
 }

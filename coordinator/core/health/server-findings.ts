@@ -1,37 +1,26 @@
-// Findings about servers that are offline, run another version, or are copies of another machine.
+// Findings about servers that are offline, run another version, have a wrong clock, or are copies of another machine.
 import { formatDuration } from '../../../shared/lib/duration.ts';
-import { memoize } from '../../../shared/lib/memoize.ts';
 import { version } from '../../../shared/lib/version.ts';
 import type { Finding } from '../../../shared/model/finding.ts';
+import { mostRosterServers } from '../../../shared/model/roster.ts';
 import type { Cluster, ClusterServer } from '../cluster/cluster.ts';
-import { type Member, membersAmong } from '../cluster/members.ts';
 import { lateBy } from '../cluster/server-clock.ts';
 import { freshBeatMs, freshReportMs, returnWindowMs, type State } from '../cluster/state.ts';
-import { atTime, listed } from '../cluster/wording.ts';
-import { findClones } from '../membership/find-clones.ts';
-import { droppedFinding } from './dropped-findings.ts';
-import { findOutsiders, outsidersAmong } from './find-outsiders.ts';
+import { atTime, listNames } from '../cluster/wording.ts';
 import { makeFinding } from './make-finding.ts';
+import { droppedFinding } from './report-findings.ts';
 
-/** The findings about the servers of `cluster`, which is the view of `state`. */
 export function serverFindings(state: State, cluster: Cluster): Finding[] {
   const fresh = cluster.servers.filter((server) => server.isFresh);
   return [
     ...cluster.servers.flatMap((server) => findSilence(server, cluster.now)),
     ...findOtherVersions(fresh),
-    ...memberFindings(membersAmong(cluster.servers)),
+    ...findWrongClocks(fresh),
+    ...unwatchedFindings(cluster),
     ...findClonedAgents(state, cluster.now),
     ...state.dropped.map((dropped) => droppedFinding(null, dropped)),
   ];
 }
-
-const memberFindings = memoize((members: readonly Member[]): readonly Finding[] => [
-  ...findOutsiders(outsidersAmong(members)),
-  ...findClones(members).map(({ servers, clone, sentence }) => {
-    const details = clone === null ? {} : { as: 'known', names: { SERVER: clone } };
-    return makeFinding('cloned-glusterd', servers.join(), sentence, null, details);
-  }),
-]);
 
 function findSilence(server: ClusterServer, now: number): Finding[] {
   if (server.isFresh) return [];
@@ -40,7 +29,7 @@ function findSilence(server: ClusterServer, now: number): Finding[] {
   const newest = Math.max(state.reportAt, state.beatAt ?? 0);
   // Only a recent report without a beat: the agent has just started, and its first beat is on the way.
   if (state.beat?.run !== state.report.run && now - state.reportAt <= freshBeatMs) return [];
-  const find = (sentence: string) => [makeFinding(code, name, sentence, null, { names: { SERVER: name } })];
+  const find = (sentence: string) => [makeFinding(code, name, sentence, { SERVER: name })];
   if (newest > now)
     return find(`${name} was last seen in the future: the clock of the coordinator was set back`);
   const isBeating = state.beatAt !== null && now - state.beatAt <= freshBeatMs;
@@ -67,8 +56,7 @@ function findOtherVersions(fresh: readonly ClusterServer[]): Finding[] {
   const others = fresh.filter(({ state }) => state.report.agentVersion !== version);
   const byVersion = Map.groupBy(others, ({ state }) => state.report.agentVersion);
   return [...byVersion].map(([other, servers]) => {
-    const names = listed(servers.map(({ name }) => name));
-    const sentence = `Mortar ${other} runs on ${names}, but ${version} on the coordinator host`;
+    const sentence = `Mortar ${other} runs on ${listNames(servers)}, but ${version} on the coordinator host`;
     return makeFinding('versions-differ', other, sentence);
   });
 }
@@ -79,10 +67,8 @@ function findOtherVersions(fresh: readonly ClusterServer[]): Finding[] {
 const wrongMs = 1_000;
 
 /** One finding for each machine whose clock differs from most others. No clock is trusted by default, not even the coordinator's. */
-export function clockFindings({ servers }: Cluster): Finding[] {
-  const heard = servers
-    .filter(({ isFresh }) => isFresh)
-    .map((server) => ({ name: server.name, where: server.name, lateMs: lateBy(server.state) }));
+function findWrongClocks(fresh: readonly ClusterServer[]): Finding[] {
+  const heard = fresh.map(({ name, state }) => ({ name, where: name, lateMs: lateBy(state) }));
   const clocks = [{ name: 'coordinator', where: 'the coordinator host', lateMs: 0 }, ...heard];
   const sorted = clocks.map(({ lateMs }) => lateMs).sort((a, b) => a - b);
   const usualMs = sorted[Math.floor((sorted.length - 1) / 2)] ?? 0;
@@ -92,4 +78,11 @@ export function clockFindings({ servers }: Cluster): Finding[] {
     const sentence = `the clock of ${where} is ${formatDuration(Math.abs(offMs))} ${offMs > 0 ? 'behind' : 'ahead of'} the others`;
     return [makeFinding('clock-differs', name, sentence)];
   });
+}
+
+export function unwatchedFindings({ servers }: Cluster): Finding[] {
+  const { length } = servers.filter(({ role }) => role === 'server');
+  if (length <= mostRosterServers) return [];
+  const sentence = `${length} servers are known, and agents monitor at most ${mostRosterServers} of them`;
+  return [makeFinding('partly-seen', 'servers', sentence)];
 }

@@ -1,22 +1,22 @@
-// Findings about volumes: different configurations on the servers, low space, and expansions that are not possible.
-
+// Findings about volumes: different configurations on the servers, low space in them or their shares, and expansions that are not possible.
+import { formatBytes } from '../../../shared/lib/bytes.ts';
 import type { Finding } from '../../../shared/model/finding.ts';
 import { isUnbalanced } from '../../../shared/model/is-unbalanced.ts';
 import type { PlanId } from '../../../shared/model/names.ts';
-import { isUnderWay } from '../../../shared/model/plan.ts';
+import type { Share } from '../../../shared/model/share.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
-import { brickSpec, type Cluster, type ClusterVolume } from '../cluster/cluster.ts';
+import { brickSpec, type Cluster, type ClusterVolume, volumeByName } from '../cluster/cluster.ts';
+import { shareUseOf } from '../cluster/share-use.ts';
 import type { State } from '../cluster/state.ts';
 import { freshReportsOf } from '../cluster/volume-reports.ts';
 import { freeInodesPercentOf, knownPartOf } from '../cluster/volume-space.ts';
-import { listed } from '../cluster/wording.ts';
+import { inPercent, listed } from '../cluster/wording.ts';
 import type { GrowthConclusion } from '../decisions/decide-growth.ts';
 import { whyNeverMoved } from '../gates/rebalance-gates.ts';
 import { areInodesEven } from '../gates/spread-evenly.ts';
 import { whyUnsupported } from '../gates/unsupported-volume.ts';
 import { whyRemovalOpen } from '../gates/volume-gates.ts';
 import { crossedLevels, describeFullest, type Trigger } from '../growth/level.ts';
-import { plansFor } from '../growth/past-growths.ts';
 import { lastRefusedRebalance, whyUseless } from '../growth/past-rebalances.ts';
 import { describeLowQuota } from '../growth/weigh-quota.ts';
 import {
@@ -28,11 +28,11 @@ import {
 import { poolOf } from '../membership/pool.ts';
 import { policyOf } from '../plans/policy-of.ts';
 import { makeFinding } from './make-finding.ts';
+import { isBeingChanged } from './plan-findings.ts';
 
 /** Below this, some writes fail soon: a fast writer fills the rest within seconds. */
 const fullPercent = 5;
 
-/** The findings about the volumes of `cluster`, which is the view of `state`, including the conclusions for each. */
 export function volumeFindings(
   state: State,
   cluster: Cluster,
@@ -48,17 +48,16 @@ export function volumeFindings(
       ...findAllowLists(cluster, volume),
     ]),
     ...conclusions.flatMap(findObstacle),
+    ...state.shares.flatMap((share) => findFullShare(share, cluster)),
   ];
 }
 
 /** Leaving bricks get no new files, and the volume cannot be changed. A plan that could not be stopped leaves it in this state. */
 function findRemoval(state: State, { volume }: ClusterVolume): Finding[] {
   const sentence = whyRemovalOpen(volume);
-  if (sentence === null || plansFor(state, volume).some((record) => isUnderWay(record.status))) return [];
+  if (sentence === null || isBeingChanged(state, volume)) return [];
   const leaving = volume.bricks.filter(({ isLeaving }) => isLeaving === true).map(brickSpec);
-  return [
-    makeFinding('removal-open', volume.name, sentence, volume.name, { names: { BRICK: leaving.join(' ') } }),
-  ];
+  return [makeFinding('removal-open', volume.name, sentence, { BRICK: leaving.join(' ') })];
 }
 
 function findUnsupported({ volume }: ClusterVolume): Finding[] {
@@ -78,25 +77,23 @@ function findDivergence(state: State, cluster: Cluster, seen: ClusterVolume): Fi
   const { volume, isConsistent } = seen;
   if (isConsistent !== false || differInAllowListAlone(cluster, seen)) return [];
   // While a plan changes the volume, some servers report the change earlier than others; the plan monitors that.
-  const isChanging = plansFor(state, volume).some((record) => isUnderWay(record.status));
-  if (isChanging) return [];
-  const words = freshReportsOf(cluster.servers, volume);
-  if (words.length === 0) return [];
-  const versions = words.map(
-    ({ server, volume: word }) =>
-      `${server.name} has ${word.bricks.length} bricks, version ${word.version ?? 'unknown'}, checksum ${word.checksum ?? 'unknown'}`,
+  if (isBeingChanged(state, volume)) return [];
+  const reports = freshReportsOf(cluster.servers, volume);
+  if (reports.length === 0) return [];
+  const versions = reports.map(
+    ({ server, volume: { bricks, version, checksum } }) =>
+      `${server.name} has ${bricks.length} bricks, version ${version ?? 'unknown'}, checksum ${checksum ?? 'unknown'}`,
   );
   const without = serversWithout(cluster, seen);
   const all = [...versions, ...without.map((name) => `${name} does not have it`)];
   const sentence = `the servers have different configurations of ${volume.name}: ${listed(all, 8)}`;
   const differing = oddOneOf([
-    ...words.map(({ server, volume: word }) => [server.name, generationOf(word)] as const),
+    ...reports.map((report) => [report.server.name, generationOf(report.volume)] as const),
     ...without.map((name) => [name, ''] as const),
   ]);
   if (differing === null) return [makeFinding('volume-diverged', volume.name, sentence)];
   const as = without.some((name) => name === differing) ? 'one-lacks-it' : 'one-differs';
-  const details = { as, names: { SERVER: differing } };
-  return [makeFinding('volume-diverged', volume.name, sentence, volume.name, details)];
+  return [makeFinding('volume-diverged', volume.name, sentence, { as, SERVER: differing })];
 }
 
 /** The online members of the volume's pool whose glusterd does not have the volume. */
@@ -112,8 +109,8 @@ function generationOf({ version, checksum, bricks }: Volume): string {
 }
 
 /** The only server that differs from all others, if these are at least two; null if it is unclear which is right. */
-function oddOneOf(words: readonly (readonly [server: string, word: string])[]): string | null {
-  const groups = [...Map.groupBy(words, ([, word]) => word).values()].sort((a, b) => a.length - b.length);
+function oddOneOf(all: readonly (readonly [server: string, generation: string])[]): string | null {
+  const groups = [...Map.groupBy(all, ([, each]) => each).values()].sort((a, b) => a.length - b.length);
   const [odd, others] = groups;
   return groups.length === 2 && odd?.length === 1 && (others?.length ?? 0) > 1 ? (odd[0]?.[0] ?? null) : null;
 }
@@ -160,7 +157,7 @@ function findFull(
     const details = detailsFor(by);
     const heldBack = obstacle === undefined ? '' : `, and cannot be changed now: ${obstacle}`;
     const staying = details.as === 'unmovable' ? `, and its files cannot be moved: ${whyStaying}` : '';
-    return [makeFinding(code, name, `${name} has ${words}${heldBack}${staying}`, name, details)];
+    return [makeFinding(code, name, `${name} has ${words}${heldBack}${staying}`, details)];
   };
   if (fullest !== null && (fullest.freePercent ?? 0) < fullPercent)
     return found('volume-full', describeFullest(fullest), 'percent');
@@ -177,16 +174,13 @@ function findFull(
 }
 
 /** The advice for a volume whose current plan `id` gives it space, or null. */
-function detailsOfPlan(
-  { plans }: State,
-  id: PlanId | null = null,
-): { as: string; names: { PLAN: PlanId } } | null {
+function detailsOfPlan({ plans }: State, id: PlanId | null = null): { as: string; PLAN: PlanId } | null {
   const record = id === null ? undefined : plans.get(id);
-  if (record === undefined || !['grow', 'add-disks', 'rebalance'].includes(record.plan.goal.kind))
-    return null;
+  if (record === undefined) return null;
   const { status, plan } = record;
   const isOpen = status === 'proposed' || status === 'running' || status === 'paused';
-  return isOpen ? { as: status, names: { PLAN: plan.id } } : null;
+  const givesSpace = ['grow', 'add-disks', 'rebalance'].includes(plan.goal.kind);
+  return isOpen && givesSpace ? { as: status, PLAN: plan.id } : null;
 }
 
 /** A subvolume with this many percentage points more free space could take files of the fullest one. */
@@ -213,11 +207,22 @@ function findObstacle(conclusion: GrowthConclusion): Finding[] {
   if (code === null) return [];
   const { volume, sentence } = conclusion.decision;
   const details = conclusion.isRebalanceUseful ? { as: 'unbalanced' } : {};
-  return [makeFinding(code, volume, sentence, volume, details)];
+  return [makeFinding(code, volume, sentence, details)];
 }
 
 /** The code of the finding about what prevents an expansion; null if there is none. */
 function obstacleOf({ decision, limits }: GrowthConclusion): 'no-room-to-grow' | 'limit-reached' | null {
   if (decision.kind === 'no-room') return 'no-room-to-grow';
   return decision.kind === 'blocked' && limits.length > 0 ? 'limit-reached' : null;
+}
+
+/** The clients of a full share cannot write, however much space the volume has. */
+function findFullShare({ name, volume, size }: Share, cluster: Cluster): Finding[] {
+  const real = volumeByName(cluster, volume);
+  const used = real === undefined ? null : (shareUseOf(real, name)?.usedBytes ?? null);
+  if (used === null) return [];
+  const freePercent = (100 * Math.max(0, size - used)) / size;
+  if (freePercent >= fullPercent) return [];
+  const sentence = `the share ${name} of ${volume} has ${inPercent(freePercent)} free of ${formatBytes(size)}`;
+  return [makeFinding('share-full', name, sentence, { VOLUME: volume, NAME: name })];
 }

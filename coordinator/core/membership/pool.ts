@@ -37,10 +37,14 @@ export function poolOf(cluster: Cluster, { knownBy }: ClusterVolume): readonly P
 /** Every member of the pool that a server is or was in, as online servers see it; sorted by name. */
 export function poolWith(cluster: Cluster, uuid: PeerUuid): readonly PoolMember[] {
   const knowers = cluster.servers.filter(
-    ({ isFresh, gluster }) =>
-      isFresh && (gluster?.uuid === uuid || gluster?.peers.some((peer) => peer.uuid === uuid)),
+    (server) => server.isFresh && (server.gluster?.uuid === uuid || hasPeer(server, uuid)),
   );
   return findPool(cluster, knowers);
+}
+
+/** Whether the glusterd of the server lists that peer. */
+export function hasPeer({ gluster }: Pick<ClusterServer, 'gluster'>, uuid: PeerUuid): boolean {
+  return gluster?.peers.some((peer) => peer.uuid === uuid) === true;
 }
 
 export function offlineMembers(pool: readonly PoolMember[]): PoolMember[] {

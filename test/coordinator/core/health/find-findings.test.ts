@@ -159,7 +159,7 @@ test.each([
   ['copies-together', 'films/2', 'films', 'mortar replace-brick films BRICK'],
   ['brick-on-root', 'gluster1', undefined, 'mortar replace-brick VOLUME BRICK'],
 ] as const)('the remedy of %s of %s (volume: %s) says: %s', (code, subject, volume, command) => {
-  expect(makeFinding(code, subject, 'x', volume).remedy).toContain(command);
+  expect(makeFinding(code, subject, 'x', { VOLUME: volume }).remedy).toContain(command);
 });
 
 test.each<[Finding['severity'][], string]>([

@@ -1,5 +1,5 @@
 // What each finding about a list that is as long as it may be follows from.
-import { unwatchedFindings } from '../../../../coordinator/core/health/limit-findings.ts';
+import { unwatchedFindings } from '../../../../coordinator/core/health/server-findings.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { mostBricks } from '../../../../shared/model/brick.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';

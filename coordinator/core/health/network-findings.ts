@@ -1,24 +1,54 @@
-// Findings about firewall rules that certainly drop traffic that Gluster needs. Rules that only may drop it are left out, as every healthy
-// server with complex rules would get a finding. The mesh findings name such rules if a connection is blocked.
+// Findings about the network: the conclusions of the mesh, names that resolve incorrectly, and firewall rules that drop traffic of Gluster.
+// They only inform: no change depends on them alone.
 import { normalizeAddress } from '../../../shared/lib/ip-address.ts';
 import { machinesOf } from '../../../shared/model/declared-cluster.ts';
 import type { Finding } from '../../../shared/model/finding.ts';
 import type { FirewallBlock } from '../../../shared/model/firewall.ts';
-import type { Report } from '../../../shared/model/report.ts';
 import { seen } from '../../../shared/model/section.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { listed } from '../cluster/wording.ts';
 import { describeBlock } from '../membership/mesh/blocking-rules.ts';
+import { concludeMesh } from '../membership/mesh/conclude-mesh.ts';
+import { findNameProblems } from '../membership/name-problems.ts';
 import { makeFinding } from './make-finding.ts';
+
+/**
+ * Adds the findings of the mesh to `findings`, without those that the mesh explains better: offline servers with a known cause, and names
+ * that resolve to a known wrong machine.
+ */
+export function withMesh(findings: readonly Finding[], cluster: Cluster): Finding[] {
+  const mesh = concludeMesh(cluster);
+  const explained = new Set<string>(
+    mesh
+      .filter(({ code }) => code === 'server-dead' || code === 'server-off-bus' || code === 'network-split')
+      .flatMap(({ servers }) => servers),
+  );
+  const misleading = new Set(mesh.flatMap(({ code, subject }) => (code === 'name-disagrees' ? subject : [])));
+  const isExplained = ({ code, subject }: Finding): boolean =>
+    (code === 'server-silent' && explained.has(subject)) ||
+    (code === 'name-disagrees' && misleading.has(subject));
+  return [
+    ...findings.filter((finding) => !isExplained(finding)),
+    ...mesh.map(({ code, subject, sentence }) => makeFinding(code, subject, sentence, { SERVER: subject })),
+  ];
+}
+
+export function nameFindings(cluster: Cluster): Finding[] {
+  return findNameProblems(cluster).map(({ code, name, sentence }) => makeFinding(code, name, sentence));
+}
 
 /** The maximum number of rules in a sentence; the report has all of them. */
 const mostNamed = 3;
 
-/** One finding for each server with such rules. */
+/**
+ * Only rules that certainly drop traffic, or every healthy server with complex rules would get a finding. The mesh names the others if a
+ * connection is blocked.
+ */
 export function firewallFindings(state: State, cluster: Cluster): Finding[] {
   const dropping = cluster.servers.flatMap(({ name, isFresh, state: { report } }) => {
-    const certain = isFresh ? certainBlocks(report) : [];
+    const blocks = isFresh ? seen(report.sections.firewall)?.blocks : undefined;
+    const certain = blocks?.filter(({ isCertain }) => isCertain) ?? [];
     return certain.length === 0 ? [] : [{ name, certain }];
   });
   if (dropping.length === 0) return [];
@@ -31,10 +61,6 @@ export function firewallFindings(state: State, cluster: Cluster): Finding[] {
     const sentence = `a firewall on ${name} blocks GlusterFS traffic: ${words.join('; ')}${more}`;
     return makeFinding('firewall-drops', name, sentence);
   });
-}
-
-function certainBlocks({ sections }: Report): FirewallBlock[] {
-  return (seen(sections.firewall)?.blocks ?? []).filter(({ isCertain }) => isCertain);
 }
 
 function describeTraffic({ way, ports, peers }: FirewallBlock, names: ReadonlyMap<string, string>): string {
