@@ -15,6 +15,11 @@ export interface BrickSpace {
   readonly reservedBytes: number;
 }
 
+/** The same for a brick or a subvolume whose space may be unknown. */
+export type SpaceIfKnown = { readonly [K in keyof BrickSpace]: number | null };
+
+export const unknownSpace = { sizeBytes: null, freeBytes: null, heldBytes: null, reservedBytes: null };
+
 /** More than any filesystem uses for itself when it is empty. */
 const mostOverheadShare = 0.02;
 
@@ -28,8 +33,6 @@ export function unusedOverhead({ filesystem, bricks }: Pick<ClusterSlot, 'filesy
   return Math.min(sizeBytes - freeBytes - rootFreeBytes, sizeBytes * mostOverheadShare);
 }
 
-type WithOptions = Pick<Volume, 'options'>;
-
 /** Gluster's default, in percent. */
 const defaultReserve = '1';
 
@@ -38,7 +41,7 @@ const defaultReserve = '1';
  * value.
  */
 export function brickSpace(
-  { options }: WithOptions,
+  { options }: Pick<Volume, 'options'>,
   filesystem: Pick<Filesystem, 'sizeBytes' | 'freeBytes' | 'rootFreeBytes'>,
   bricks = 1,
 ): BrickSpace | null {

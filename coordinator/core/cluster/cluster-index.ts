@@ -4,7 +4,7 @@ import type { Filesystem } from '../../../shared/model/filesystem.ts';
 import type { VolumeId } from '../../../shared/model/names.ts';
 import type { Cluster, ClusterServer, ClusterSlot, ClusterVolume } from './cluster.ts';
 
-export interface ClusterIndex {
+interface ClusterIndex {
   readonly servers: ReadonlyMap<string, ClusterServer>;
   readonly volumes: ReadonlyMap<VolumeId, ClusterVolume>;
   /** By server, sorted by path. */
@@ -26,14 +26,12 @@ export const indexOf = memoize((cluster: Cluster): ClusterIndex => {
   };
 });
 
-/** The slot of `server` at exactly `path`, or undefined. */
 export function slotAt(cluster: Cluster, server: string, path: string): ClusterSlot | undefined {
   return indexOf(cluster)
     .slots.get(server)
     ?.find(({ slot }) => slot.path === path);
 }
 
-/** The filesystem of `server` that is mounted at `mountPoint`, or undefined. */
 export function filesystemAt(cluster: Cluster, server: string, mountPoint: string): Filesystem | undefined {
   return indexOf(cluster)
     .servers.get(server)

@@ -3,10 +3,11 @@
 import type { Brick } from '../../../shared/model/brick.ts';
 import type { Filesystem } from '../../../shared/model/filesystem.ts';
 import type { Gluster } from '../../../shared/model/gluster.ts';
-import type { HostName, ServerName, VolumeId, VolumeName, Zone } from '../../../shared/model/names.ts';
+import type { ServerName, VolumeId, VolumeName, Zone } from '../../../shared/model/names.ts';
 import type { Space } from '../../../shared/model/plan.ts';
 import type { Slot } from '../../../shared/model/slot.ts';
 import type { Volume, VolumeBrick } from '../../../shared/model/volume.ts';
+import type { SpaceIfKnown } from './brick-space.ts';
 import { indexOf } from './cluster-index.ts';
 import type { Role } from './role.ts';
 import type { SeenView } from './seen-view.ts';
@@ -44,7 +45,8 @@ export interface ClusterSlot {
   readonly bricks: readonly { volume: VolumeName; path: string }[];
 }
 
-export interface ClusterBrick {
+/** Its space is what it reports to clients (brick-space.ts), which is less than its filesystem has. */
+export interface ClusterBrick extends SpaceIfKnown {
   readonly brick: VolumeBrick;
   /** The server, identified by its report or by the names that its peers use; null if no agent reports from it. */
   readonly server: ClusterServer | null;
@@ -54,11 +56,6 @@ export interface ClusterBrick {
   readonly isMissing: boolean;
   /** Whether it is up; null if unknown, for example on an offline server that may still be alive. */
   readonly isUp: boolean | null;
-  /** The space that the brick reports to clients (brick-space.ts), which is less than its filesystem has. */
-  readonly sizeBytes: number | null;
-  readonly freeBytes: number | null;
-  readonly heldBytes: number | null;
-  readonly reservedBytes: number | null;
   /** How many bricks of the volume share its filesystem, including this one. */
   readonly sharedBy: number;
   readonly inodesFree: number | null;
@@ -66,18 +63,12 @@ export interface ClusterBrick {
   readonly filesystem: Filesystem | null;
 }
 
-export interface Subvolume {
+/** Its space is that for files, ignoring quotas (volume-space.ts); unknown if that of one data member is. */
+export interface Subvolume extends SpaceIfKnown {
   /** From 0, in Gluster's order. */
   readonly index: number;
   readonly bricks: readonly ClusterBrick[];
-  /** Space for files: the smallest data member × data bricks; null if one data member is unknown. */
-  readonly sizeBytes: number | null;
-  /** What clients can still write, ignoring quotas. */
-  readonly freeBytes: number | null;
   readonly freePercent: number | null;
-  /** The written bytes, and the part of the rest that storage.reserve keeps free. */
-  readonly heldBytes: number | null;
-  readonly reservedBytes: number | null;
 }
 
 /** The values that `df` shows for a mount. */
@@ -124,7 +115,7 @@ export interface Cluster {
 }
 
 /** The server of that name; undefined if no agent reports under it. */
-export function serverNamed(cluster: Cluster, name: HostName): ClusterServer | undefined {
+export function serverNamed(cluster: Cluster, name: string): ClusterServer | undefined {
   return indexOf(cluster).servers.get(name);
 }
 

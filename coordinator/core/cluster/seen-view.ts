@@ -25,7 +25,6 @@ export interface SeenView {
 /** The address of each probed server whose name resolves. */
 export type Addresses = ReadonlyMap<ServerName, string>;
 
-/** The addresses in `readings`. */
 export function addressesIn(readings: SeenView['readings']): Addresses {
   const addresses = new Map<ServerName, string>();
   for (const { server, address } of readings.values()) if (address !== null) addresses.set(server, address);

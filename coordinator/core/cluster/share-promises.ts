@@ -3,7 +3,7 @@
 import type { Share } from '../../../shared/model/share.ts';
 import { dataBricksPerSubvolume } from '../../../shared/model/volume.ts';
 import type { ClusterBrick, ClusterVolume, Promises } from './cluster.ts';
-import { promisedIn } from './share-use.ts';
+import { shareUseOf } from './share-use.ts';
 
 /** Returns what `shares` may still take from each of `volumes`. */
 export function promisesAmong(
@@ -50,4 +50,11 @@ function dataPlaces({ bricks }: { readonly bricks: readonly ClusterBrick[] }): s
       ? []
       : [`${server.name} ${filesystem.deviceNumber}`],
   );
+}
+
+/** What the clients of all `shares` of the volume may still write. A share whose use is unknown counts as empty. */
+function promisedIn(volume: ClusterVolume, shares: readonly Share[]): number {
+  return shares
+    .filter((share) => share.volume === volume.volume.name)
+    .reduce((sum, { name, size }) => sum + Math.max(0, size - (shareUseOf(volume, name)?.usedBytes ?? 0)), 0);
 }

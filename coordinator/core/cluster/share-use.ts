@@ -1,7 +1,6 @@
 // The limit and the use of a share, from the quota of its directory on each brick.
 import { memoize } from '../../../shared/lib/memoize.ts';
 import type { BrickShare } from '../../../shared/model/brick.ts';
-import type { Share } from '../../../shared/model/share.ts';
 import { dataBricksPerSubvolume, isOptionOn } from '../../../shared/model/volume.ts';
 import type { ClusterVolume } from './cluster.ts';
 
@@ -39,11 +38,4 @@ export function shareUseOf({ volume, subvolumes }: ClusterVolume, name: string):
 export function isUseKnown(volume: ClusterVolume, name: string): boolean {
   const use = shareUseOf(volume, name);
   return use !== null && (use.limitBytes === null || use.usedBytes !== null);
-}
-
-/** What the clients of all `shares` of the volume may still write. A share whose use is unknown counts as empty. */
-export function promisedIn(volume: ClusterVolume, shares: readonly Share[]): number {
-  return shares
-    .filter((share) => share.volume === volume.volume.name)
-    .reduce((sum, { name, size }) => sum + Math.max(0, size - (shareUseOf(volume, name)?.usedBytes ?? 0)), 0);
 }

@@ -14,7 +14,6 @@ interface Keyed {
   readonly bricks: readonly { readonly brick: { readonly host: string; readonly path: string } }[];
 }
 
-/** The key of a subvolume's history. */
 export function subvolumeKey(volume: VolumeId, { bricks }: Keyed): SubvolumeKey {
   const [first] = bricks;
   return first === undefined ? (`${volume} ` as SubvolumeKey) : keyOf(first.brick, volume);

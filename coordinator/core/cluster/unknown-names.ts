@@ -27,6 +27,6 @@ export function noSuchServer(
   // The same host, with or without its domain.
   const host = name.split('.', 1)[0];
   const same = names.find((other) => other.split('.', 1)[0] === host);
-  if (same !== undefined) return `no server called ${name} has reported; did you mean ${same}?`;
-  return `no server called ${name} has reported${didYouMean(name, names)}`;
+  const hint = same === undefined ? didYouMean(name, names) : `; did you mean ${same}?`;
+  return `no server called ${name} has reported${hint}`;
 }

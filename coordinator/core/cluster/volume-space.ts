@@ -2,6 +2,7 @@
 import { memoizeGroups } from '../../../shared/lib/memoize.ts';
 import type { Space } from '../../../shared/model/plan.ts';
 import { dataBricksPerSubvolume, type Volume } from '../../../shared/model/volume.ts';
+import { unknownSpace } from './brick-space.ts';
 import type { ClusterBrick, ClusterVolume, MountedSpace, Subvolume } from './cluster.ts';
 import type { VolumeQuota } from './volume-quota.ts';
 
@@ -10,14 +11,14 @@ export function viewSubvolume(index: number, bricks: readonly ClusterBrick[], da
   const data = bricks.filter((member) => !member.brick.isArbiter);
   const size = smallest(data.map((member) => member.sizeBytes));
   const free = smallest(data.map((member) => member.freeBytes));
-  if (size === null || free === null) {
-    const unknown = { sizeBytes: null, freeBytes: null, freePercent: null };
-    return { index, bricks, ...unknown, heldBytes: null, reservedBytes: null };
-  }
+  if (size === null || free === null) return { index, bricks, ...unknownSpace, freePercent: null };
   const unused = data.map((member) => (member.sizeBytes ?? 0) - (member.heldBytes ?? 0));
   const reserved = data.map((member) => member.reservedBytes ?? 0);
   return {
-    ...{ index, bricks, sizeBytes: size * dataBricks, freeBytes: free * dataBricks },
+    index,
+    bricks,
+    sizeBytes: size * dataBricks,
+    freeBytes: free * dataBricks,
     freePercent: (100 * free) / size,
     heldBytes: (size - Math.min(...unused)) * dataBricks,
     reservedBytes: Math.max(...reserved) * dataBricks,

@@ -6,7 +6,7 @@ import { isSameValue } from '../../../shared/model/volume-options.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import { closedGates, gatesWithoutOptions, type VolumeGateName } from '../gates/volume-gates.ts';
 import { observeChange } from './observe-change.ts';
-import { changeByCommand, poolServers, type StepRule, volumeOfStep } from './step-rule.ts';
+import { changeByCommand, poolServers, type StepRule, type VolumeStep, volumeOfStep } from './step-rule.ts';
 
 type Setting = 'set-option' | 'set-throttle' | 'start-volume';
 
@@ -38,7 +38,7 @@ function ruleOf<K extends Setting>(
     observe: (step, cluster) =>
       observeChange(step, cluster, { what: what(step), isIn: (volume) => isIn(volume, step) }),
     witnesses: poolServers,
-    whyNotYet(step, cluster) {
+    whyNotYet(step: VolumeStep, cluster) {
       const volume = volumeOfStep(step, cluster);
       if (volume === undefined) return `no server knows ${step.volume}`;
       return closedGates({ cluster, volume }, except(cluster, volume))[0] ?? null;

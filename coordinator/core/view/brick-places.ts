@@ -18,11 +18,8 @@ export interface Inventory {
   readonly filesystems: ReadonlyMap<string, Filesystem>;
 }
 
-export interface Content extends Inventory {
+export interface Owner extends Inventory {
   readonly server: ClusterServer;
-}
-
-export interface Owner extends Content {
   /** Whether it is offline and unreachable. */
   readonly isDead: boolean;
 }
@@ -69,13 +66,12 @@ const placesByUuid = memoizeList((glusters: readonly Gluster[]) => {
 });
 
 const toOwner = memoizeLast(
-  (server: ClusterServer, isDead: boolean): Owner => ({ ...contentOf(server), isDead }),
+  (server: ClusterServer, isDead: boolean): Owner => ({
+    server,
+    isDead,
+    ...inventoryOf(server.bricks, server.filesystems),
+  }),
 );
-
-const contentOf = (server: ClusterServer): Content => ({
-  server,
-  ...inventoryOf(server.bricks, server.filesystems),
-});
 
 /** Cached with these lists, which stay the same while other parts of the server's reports change. */
 export const inventoryOf = memoizeLast(
@@ -97,24 +93,19 @@ const placesOf = memoizeLast((volume: Volume, places: ReadonlyMap<PeerUuid, numb
 
 /** The first one if two have the same mount point. */
 const filesystemsByMountPoint = memoize(
-  (filesystems: readonly Filesystem[]): ReadonlyMap<string, Filesystem> => {
-    const found = new Map<string, Filesystem>();
-    for (const filesystem of filesystems) {
-      if (!found.has(filesystem.mountPoint)) found.set(filesystem.mountPoint, filesystem);
-    }
-    return found;
-  },
+  (filesystems: readonly Filesystem[]): ReadonlyMap<string, Filesystem> =>
+    new Map(filesystems.toReversed().map((filesystem) => [filesystem.mountPoint, filesystem])),
 );
 
 /** What the owner of a brick reports about it. */
 export function placeOf(
   volume: Volume,
   brick: VolumeBrick,
-  content: Content | null,
+  owner: Owner | null,
 ): Pick<ClusterBrick, 'brick' | 'server' | 'seen' | 'isMissing' | 'filesystem'> {
-  const seen = content === null ? null : seenOn(content, volume, brick);
-  const filesystem = content === null ? null : filesystemUnder(seen, content);
-  const server = content?.server ?? null;
+  const seen = owner && seenOn(owner, volume, brick);
+  const filesystem = owner && filesystemUnder(seen, owner);
+  const server = owner?.server ?? null;
   const reported = server?.state.report.sections.bricks;
   const isMissing =
     seen === null &&
@@ -127,18 +118,16 @@ export function placeOf(
 }
 
 /** The filesystem of a brick of `volume` on the server with this inventory; null if it is unknown or not mounted. */
-export function filesystemOf(
-  volume: Volume,
-  brick: VolumeBrick,
-  inventory: Inventory,
-): ClusterBrick['filesystem'] {
+export function filesystemOf(volume: Volume, brick: VolumeBrick, inventory: Inventory): Filesystem | null {
   return filesystemUnder(seenOn(inventory, volume, brick), inventory);
 }
 
 function filesystemUnder(seen: Brick | null, { filesystems }: Inventory): Filesystem | null {
-  const mounted = filesystems.get(seen?.mountPoint ?? '') ?? null;
+  const mounted = filesystems.get(seen?.mountPoint ?? '');
   // A directory on the root filesystem, or without the volume's mark, means that the brick's disk is not mounted.
-  return seen?.hasVolumeId === false || !hasSpace(mounted) ? null : mounted;
+  if (mounted === undefined || mounted.isRoot || seen?.hasVolumeId === false) return null;
+  // A failed statfs leaves a size of zero, which means unknown, not full.
+  return mounted.sizeBytes > 0 ? mounted : null;
 }
 
 /** What the server reports about the brick. The same path may also have a brick of an older volume. */
@@ -146,9 +135,4 @@ function seenOn({ listed, bricks }: Inventory, { id }: Volume, { path }: VolumeB
   const first = bricks.get(path);
   if (first === undefined || first.volumeId === id) return first ?? null;
   return listed.find((brick) => brick.volumeId === id && brick.path === path) ?? null;
-}
-
-/** A failed statfs leaves a size of zero, which means unknown, not full. */
-function hasSpace(filesystem: Filesystem | null): boolean {
-  return filesystem !== null && !filesystem.isRoot && filesystem.sizeBytes > 0;
 }

@@ -35,7 +35,10 @@ export function viewCluster(state: State, now: number): Cluster {
   const owners = ownersAmong(servers, dead);
   const volumes = viewVolumes(servers, owners, { now, missingSince: state.missingSince });
   return {
-    ...{ now, servers, slots: viewSlots(servers, volumes, owners), retiring: retiringServers(state) },
+    now,
+    servers,
+    slots: viewSlots(servers, volumes, owners),
+    retiring: retiringServers(state),
     volumes: state.shares.length === 0 ? volumes : withPromises(volumes, state.shares),
   };
 }
@@ -82,19 +85,19 @@ const viewServer = memoizeLast(
   ): ClusterServer => {
     const { name, report } = state;
     return {
-      ...{ name, state, isFresh, view },
+      name,
+      state,
+      isFresh,
+      view,
       // A declared zone takes precedence over the server's own configuration.
       zone: (declared && zonesOf(declared).get(name)) ?? report.zone ?? null,
-      tags: report.tags ?? noTags,
+      tags: report.tags ?? none,
       role: roleOf(report, declared),
       gluster: seen(report.sections.gluster),
       ...contentsOf(state),
     };
   },
 );
-
-/** One list, so that everything that is cached with it stays valid. */
-const noTags: readonly string[] = [];
 
 const zonesOf = memoize(
   ({ servers }: DeclaredCluster): ReadonlyMap<ServerName, Zone | undefined> =>
@@ -121,6 +124,7 @@ function contentsOf(state: ServerState): Pick<ClusterServer, 'filesystems' | 'br
 /** With those that do not respond. */
 type Reported = Parameters<typeof answering>[0];
 
+/** One list, so that everything that is cached with it stays valid. */
 const none: never[] = [];
 
 /** Cached: without news of them, the lists stay the same while other parts of the reports change. */

@@ -2,7 +2,7 @@
 import { compareText, sortedByText } from '../../../shared/lib/compare-text.ts';
 import { memoize, memoizeLast, memoizeList } from '../../../shared/lib/memoize.ts';
 import type { Filesystem } from '../../../shared/model/filesystem.ts';
-import type { PeerUuid, ServerName, VolumeName } from '../../../shared/model/names.ts';
+import type { ServerName, VolumeName } from '../../../shared/model/names.ts';
 import { seen } from '../../../shared/model/section.ts';
 import type { Slot } from '../../../shared/model/slot.ts';
 import { subvolumesOf, type Volume, type VolumeBrick } from '../../../shared/model/volume.ts';
@@ -38,19 +38,13 @@ export function viewSlots(
 }
 
 /** A list for each volume with bricks on the peer. */
-const bricksByPeer = memoizeList((volumes: readonly Volume[]): ReadonlyMap<PeerUuid, PeerBricks[]> => {
-  const found = new Map<PeerUuid, PeerBricks[]>();
-  for (const [peer, bricks] of volumes.flatMap((volume) => [...bricksIn(volume)])) {
-    const others = found.get(peer);
-    if (others === undefined) found.set(peer, [bricks]);
-    else others.push(bricks);
-  }
-  return found;
-});
+const bricksByPeer = memoizeList((volumes: readonly Volume[]) =>
+  Map.groupBy(volumes.flatMap(bricksIn), ([first]) => first?.brick.peer),
+);
 
-const bricksIn = memoize((volume: Volume): ReadonlyMap<PeerUuid, PeerBricks> => {
+const bricksIn = memoize((volume: Volume): PeerBricks[] => {
   const bricks = subvolumesOf(volume).flatMap((members) => members.map((brick) => ({ volume, brick })));
-  return Map.groupBy(bricks, ({ brick }) => brick.peer);
+  return [...Map.groupBy(bricks, ({ brick }) => brick.peer).values()];
 });
 
 const slotsByPath = memoize((slots: readonly Slot[]) => sortedByText(slots, ({ path }) => path));
