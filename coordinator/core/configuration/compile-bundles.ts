@@ -3,8 +3,8 @@
 // block, which removes Mortar's settings.
 
 import { canonicalJson } from '../../../shared/lib/canonical-json.ts';
-import { sortedByText } from '../../../shared/lib/compare-text.ts';
-import { memoize } from '../../../shared/lib/memoize.ts';
+import { compareText, sortedByText } from '../../../shared/lib/compare-text.ts';
+import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
 import { type BundleContent, hashOfContent } from '../../../shared/model/bundle.ts';
 import type { ConfigurationState } from '../../../shared/model/configuration-state.ts';
 import { type DeclaredCluster, machinesOf, namesOf } from '../../../shared/model/declared-cluster.ts';
@@ -66,7 +66,9 @@ export function contentFor(
 }
 
 const nothingDeclared: DeclaredCluster = {
-  ...{ servers: [], clients: [], volumes: [] },
+  servers: [],
+  clients: [],
+  volumes: [],
   configuration: { drift: 'report' },
 };
 
@@ -91,6 +93,22 @@ export function wantedContent(state: State, server: ServerName, volumes: Mountab
   return withParts(content, { slots: withDeclared(content.content.slots ?? [], disks.map(slotOfDisk)) });
 }
 
+/**
+ * The contents of all declared machines, and of formerly declared ones with an agent, sorted by name. Cached, because an activation needs
+ * them for the generations and for the bundles.
+ */
+export const wantedContents = memoizeLast((view: Cluster, state: State): ReadonlyMap<ServerName, Content> => {
+  if (!isConfigured(state)) return new Map();
+  const volumes = mountableVolumes(view);
+  const names = new Set<ServerName>([
+    ...machinesOf(state.declaration?.cluster ?? nothingDeclared).map(({ name }) => name),
+    ...offeredDisks(state).map(({ server }) => server),
+    // Clients without an agent come and go by the thousand, and nothing can be pushed to them, so they are left out.
+    ...[...state.configurations.keys()].filter((name) => state.servers.has(name)),
+  ]);
+  return new Map([...names].sort(compareText).map((name) => [name, wantedContent(state, name, volumes)]));
+});
+
 /** A few for each machine: for the current and the previous state of its volumes and disks. */
 const mostWithParts = 4_000;
 const withPartsOf = new WeakMap<Content, Map<string, Content>>();
@@ -109,21 +127,11 @@ function withParts(content: Content, parts: Partial<BundleContent>): Content {
 }
 
 /**
- * The current configurations of all declared machines, and of formerly declared ones with an agent. Unchanged ones are the same objects as
- * in `state`. The generation increases with each change. It continues from the one that the server has applied if that is newer, as after
- * the coordinator's database was restored from a backup.
+ * The current configurations. Unchanged ones are the same objects as in `state`. The generation increases with each change. It continues from
+ * the one that the server has applied if that is newer, as after the coordinator's database was restored from a backup.
  */
 export function compileBundles(state: State, view: Cluster): ServerConfiguration[] {
-  if (!isConfigured(state)) return [];
-  const volumes = mountableVolumes(view);
-  const names = new Set<ServerName>([
-    ...machinesOf(state.declaration?.cluster ?? nothingDeclared).map(({ name }) => name),
-    ...offeredDisks(state).map(({ server }) => server),
-    // Clients without an agent come and go by the thousand, and nothing can be pushed to them, so they are left out.
-    ...[...state.configurations.keys()].filter((name) => state.servers.has(name)),
-  ]);
-  return sortedByText(names, (name) => name).map((server) => {
-    const { hash } = wantedContent(state, server, volumes);
+  return [...wantedContents(view, state)].map(([server, { hash }]) => {
     const known = state.configurations.get(server);
     const taken = seen(state.servers.get(server)?.report.sections.configuration);
     const generation = generationOf(hash, known, taken);

@@ -37,9 +37,7 @@ export const unknownVolumes: MountableVolumes = { byName: new Map(), areKnown: f
 /** The volumes of `cluster`, by the last report of each; cached. */
 export const mountableVolumes = memoize((cluster: Cluster): MountableVolumes => {
   const groups = Map.groupBy(cluster.volumes, ({ volume }) => volume.name);
-  const byName = new Map<string, MountableVolume>(
-    [...groups].map(([name, all]) => [name, describe(name, all)]),
-  );
+  const byName = new Map([...groups].map(([name, all]) => [name, describe(name, all)]));
   return { byName, areKnown: cluster.servers.some(({ gluster }) => gluster !== null) };
 });
 
@@ -65,11 +63,8 @@ export function compileMounts(
 ): BundleMount[] | undefined {
   const declared = (cluster.mounts ?? []).filter(({ on }) => on.some((name) => name === machine));
   if (declared.length === 0) return undefined;
-  const own = new Set<string>(
-    machinesOf(cluster)
-      .filter(({ name }) => name === machine)
-      .flatMap(namesOf),
-  );
+  const itself = machinesOf(cluster).filter(({ name }) => name === machine);
+  const own = new Set<string>(itself.flatMap(namesOf));
   return declared
     .map(({ volume, at, options }): BundleMount => {
       const { servers, waits } = volumeNamed(volume, volumes);

@@ -24,17 +24,15 @@ export function compileNfs(
   firewall: BundleContent['firewall'],
 ): Pick<BundleContent, 'nfs' | 'firewall'> {
   if (!cluster.nfs?.gateways.some((name) => name === server)) return {};
-  const exports = exportsOf(
-    shares.filter((share) => share.nfs),
-    volumes,
-  );
+  const exports = exportsOf(shares, volumes);
   const nfs: NfsContent = { exports, floating: floatingOf(cluster, server) };
   if (firewall === undefined) return { nfs };
   return { nfs, firewall: { ...firewall, nfs: outermost(exports.flatMap(({ allow }) => allow)) } };
 }
 
 function exportsOf(shares: readonly Share[], volumes: MountableVolumes): NfsExport[] {
-  const exports = sortedByText(shares, ({ name }) => name).map((share) => {
+  const exported = shares.filter((share) => share.nfs);
+  const exports = sortedByText(exported, ({ name }) => name).map((share) => {
     const { name, volume, allow, keys } = share;
     const { waits } = volumeNamed(volume, volumes);
     const directory = keys === undefined ? {} : { directory: filesOfShare(share) };

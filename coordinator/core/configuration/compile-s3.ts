@@ -6,7 +6,7 @@ import { mostMountsOnOne } from '../../../shared/model/declared-mounts.ts';
 import type { VolumeName } from '../../../shared/model/names.ts';
 import { mountPointForS3, type S3Content, type S3Share } from '../../../shared/model/s3-content.ts';
 import type { Share } from '../../../shared/model/share.ts';
-import { whyUnsafeForObjects } from '../membership/whole-volume.ts';
+import { whyUnsafeForObjects } from '../membership/share-access.ts';
 import { outermost } from './compile-firewall.ts';
 import { charsOfMount, type MountableVolumes, volumeNamed } from './compile-mounts.ts';
 import { fittingIn } from './compile-nfs.ts';
@@ -32,7 +32,9 @@ export function withS3Mounts(
   const { mounted } = volumesOf(cluster, shares);
   if (mounted.length === 0) return cluster;
   const needed = mounted.map((volume) => ({
-    ...{ volume, on: [s3.gateway], options: ['nodev', 'nosuid'] },
+    volume,
+    on: [s3.gateway],
+    options: ['nodev', 'nosuid'],
     at: mountPointForS3(volume) as NonNullable<DeclaredCluster['mounts']>[number]['at'],
   }));
   return { ...cluster, mounts: [...mounts, ...needed] };
@@ -69,10 +71,8 @@ export function compileS3(
   const unserved = unservedVolumes(cluster, shares, volumes);
   const served = shares.filter(({ volume }) => !unserved.has(volume));
   const mostChars = mostS3Chars - charsOfMount * volumesOf(cluster, shares).mounted.length;
-  const content: S3Content = {
-    ...{ address, host, port, certificate },
-    shares: fittingIn(mostChars, sharesOf(served, volumes)),
-  };
+  const fitting = fittingIn(mostChars, sharesOf(served, volumes));
+  const content: S3Content = { address, host, port, certificate, shares: fitting };
   if (firewall === undefined) return { s3: content };
   const allow = outermost(content.shares.flatMap((share) => share.allow));
   return { s3: content, firewall: { ...firewall, s3: { port, allow } } };

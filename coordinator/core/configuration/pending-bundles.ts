@@ -1,13 +1,13 @@
 // Finds the servers that have not applied their configuration yet, and since when. It is sent to them again. An offline server is not
 // counted as behind; its first report after its return shows its state.
+import { present } from '../../../shared/lib/assert.ts';
 import type { Bundle } from '../../../shared/model/bundle.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import { isWithoutRoot, seen } from '../../../shared/model/section.ts';
 import type { ServerConfiguration } from '../../../shared/model/server-configuration.ts';
 import { type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
-import { wantedContent } from './compile-bundles.ts';
-import { mountableVolumes } from './compile-mounts.ts';
+import { wantedContents } from './compile-bundles.ts';
 
 /** Since when (ms since 1970) each online server has been behind without interruption. */
 export function behindSince(
@@ -36,16 +36,12 @@ export function pendingBundles(
   behind: ReadonlyMap<ServerName, number>,
 ): Bundle[] {
   if (state.intent.isFrozen) return [];
-  const volumes = mountableVolumes(view);
-  return configurations
-    .filter(
-      ({ server }) =>
-        behind.has(server) && !isWithoutRoot(serverNamed(view, server)?.state.report.sections.configuration),
-    )
-    .map(({ server, generation }) => ({
-      ...{ kind: 'bundle' as const, server, epoch: state.epoch, generation },
-      content: wantedContent(state, server, volumes).content,
-    }));
+  return configurations.flatMap(({ server, generation }): Bundle[] => {
+    const reported = serverNamed(view, server)?.state.report.sections.configuration;
+    if (!behind.has(server) || isWithoutRoot(reported)) return [];
+    const { content } = present(wantedContents(view, state).get(server), 'the content of a configuration');
+    return [{ kind: 'bundle', server, epoch: state.epoch, generation, content }];
+  });
 }
 
 /**
