@@ -24,8 +24,7 @@ import { isDeclaredVolume, noSuchVolume } from '../cluster/unknown-names.ts';
 import { whyUnsupported } from '../gates/unsupported-volume.ts';
 import { whyTooMuch } from '../growth/promised-space.ts';
 import { allowOption, readAllowList } from '../membership/allow-list.ts';
-import { accessToSet, admits } from '../membership/share-access.ts';
-import { whyUnsafeForObjects } from '../membership/whole-volume.ts';
+import { accessToSet, admits, whyUnsafeForObjects } from '../membership/share-access.ts';
 import { type KeyChange, whyNoKeyChange, withKeyChange } from './change-keys.ts';
 
 export type ShareChange =

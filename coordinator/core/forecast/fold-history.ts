@@ -48,14 +48,8 @@ export function historyFrom(hours: readonly HourOfUse[], samples: readonly Sampl
 }
 
 /** The hours of `samples` (oldest first). */
-export function foldHours(samples: readonly Sample[]): HourOfUse[] {
-  const groups = new Map<number, Sample[]>();
-  for (const sample of samples) {
-    const at = Math.floor(sample.at / hourMs) * hourMs;
-    const group = groups.get(at) ?? [];
-    group.push(sample);
-    groups.set(at, group);
-  }
+function foldHours(samples: readonly Sample[]): HourOfUse[] {
+  const groups = Map.groupBy(samples, ({ at }) => Math.floor(at / hourMs) * hourMs);
   return [...groups].map(([at, group]) => {
     const used = Float64Array.from(group, ({ usedBytes }) => usedBytes);
     return {

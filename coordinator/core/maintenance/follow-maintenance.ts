@@ -26,7 +26,6 @@ export interface Progress {
   readonly reasons: readonly string[];
 }
 
-/** The phase of `maintenance` by the reports in `cluster`. */
 export function progressOf(state: State, cluster: Cluster, maintenance: Maintenance): Progress {
   const server = serverNamed(cluster, maintenance.server);
   if (isOffline(state, cluster, server)) return { phase: 'offline', reasons: [] };
@@ -49,7 +48,6 @@ export interface Followed {
   readonly wakeAt: number | null;
 }
 
-/** Updates the maintenance with the reports in `cluster`. */
 export function followMaintenance(state: State, cluster: Cluster): Followed {
   const { intent } = state;
   const { now } = cluster;

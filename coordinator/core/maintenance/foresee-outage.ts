@@ -1,10 +1,8 @@
 // Predicts the effects of shutting down a server now: inaccessible files, interrupted operations, and clients that mount volumes from it.
 // Unknown state counts as an obstacle.
-import { compareText } from '../../../shared/lib/compare-text.ts';
 import { seen } from '../../../shared/model/section.ts';
 import { isTaskActive } from '../../../shared/model/volume.ts';
 import {
-  brickSpec,
   type Cluster,
   type ClusterBrick,
   type ClusterServer,
@@ -14,7 +12,7 @@ import {
 } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { freshReportsOf } from '../cluster/volume-reports.ts';
-import { listed } from '../cluster/wording.ts';
+import { listBricks, listed, listNames } from '../cluster/wording.ts';
 import { mayRunUntil } from '../execution/latest-possible-end.ts';
 import { healBacklog, unknownBacklog } from '../gates/heal-backlog.ts';
 import { describeUnknownBacklog } from '../gates/volume-gates.ts';
@@ -31,14 +29,13 @@ export interface Outage {
   readonly effects: readonly string[];
 }
 
-/** A subvolume with bricks on the server; `left` are its bricks elsewhere. */
+/** A subvolume with bricks on the server; `up` are its bricks that are up elsewhere. */
 interface SharedSet {
   readonly volume: ClusterVolume;
   readonly set: Subvolume;
-  readonly left: readonly ClusterBrick[];
+  readonly up: readonly ClusterBrick[];
 }
 
-/** The effects if `server` goes down at `cluster.now`. */
 export function foreseeOutage(state: State, cluster: Cluster, server: ClusterServer): Outage {
   const sets = setsOn(cluster, server);
   const volumes = [...new Set(sets.map(({ volume }) => volume))];
@@ -73,9 +70,9 @@ export function pendingHeals(cluster: Cluster, server: ClusterServer): string[] 
     const isSharing = up.length < set.bricks.length;
     const name = `subvolume ${set.index + 1} of ${volume.name}`;
     const waiting = healBacklog(volume.kind, up, isSharing);
-    if (waiting.length > 0) return [`${name} has pending heals on ${specs(waiting)}`];
+    if (waiting.length > 0) return [`${name} has pending heals on ${listBricks(waiting)}`];
     const unseen = set.bricks.filter(({ isUp }) => isUp === null);
-    if (unseen.length > 0) return [`the number of pending heals on ${specs(unseen)} is unknown`];
+    if (unseen.length > 0) return [`the number of pending heals on ${listBricks(unseen)} is unknown`];
     const unknown = unknownBacklog(volume.kind, up, isSharing);
     return unknown.length === 0 ? [] : [describeUnknownBacklog(unknown)];
   });
@@ -87,20 +84,18 @@ function setsOn({ volumes }: Cluster, { name }: ClusterServer): SharedSet[] {
     .flatMap((volume) =>
       volume.subvolumes.flatMap((set) => {
         const left = set.bricks.filter(({ server }) => server?.name !== name);
-        return left.length === set.bricks.length ? [] : [{ volume, set, left }];
+        return left.length === set.bricks.length
+          ? []
+          : [{ volume, set, up: left.filter(({ isUp }) => isUp) }];
       }),
     );
 }
 
-function whyLost({ volume: { volume }, set, left }: SharedSet): string[] {
-  const up = left.filter(({ isUp }) => isUp === true);
+function whyLost({ volume: { volume }, set, up }: SharedSet): string[] {
   const name = `subvolume ${set.index + 1} of ${volume.name}`;
   const others = `${up.length} of ${set.bricks.length} bricks would be up`;
   if (toleratedLosses(volume, up) < 0) return [`the files in ${name} would become unreadable: ${others}`];
-  const needed = neededBricks(
-    volume,
-    up.some((member) => member === set.bricks[0]),
-  );
+  const needed = neededBricks(volume, up[0] === set.bricks[0]);
   return up.length >= needed
     ? []
     : [`${name} would become read-only: ${others}, and writing needs ${needed}`];
@@ -123,7 +118,9 @@ function whyQuorumLost(cluster: Cluster, server: ClusterServer): string[] {
 
 /** The part of a rebalance that runs on the server would fail. */
 function whyRebalancing({ servers }: Cluster, { volume }: ClusterVolume): string[] {
-  const isMoving = freshReportsOf(servers, volume).some((word) => isTaskActive(word.volume.rebalance.status));
+  const isMoving = freshReportsOf(servers, volume).some((report) =>
+    isTaskActive(report.volume.rebalance.status),
+  );
   return isMoving ? [`files of ${volume.name} are being moved between its bricks`] : [];
 }
 
@@ -136,8 +133,7 @@ function whyOrdered(state: State, now: number): string[] {
 
 function describeDegraded(volume: ClusterVolume, sets: readonly SharedSet[], server: string): string[] {
   const own = sets.filter((each) => each.volume === volume && whyLost(each).length === 0);
-  const byState = Map.groupBy(own, ({ set, left }) => {
-    const up = left.filter(({ isUp }) => isUp === true);
+  const byState = Map.groupBy(own, ({ set, up }) => {
     const spares = Math.min(
       toleratedLosses(volume.volume, up),
       up.length - neededBricks(volume.volume, false),
@@ -163,9 +159,8 @@ function mountsFrom(cluster: Cluster, server: ClusterServer): string[] {
       ),
   );
   if (mounting.length === 0) return [];
-  const clients = listed(mounting.map(({ name }) => name).sort(compareText));
   return [
-    `${clients} mounted from ${server.name}: these mounts will continue to work, but while it is offline, new ones will fail unless their option backup-volfile-servers names other servers`,
+    `${listNames(mounting)} mounted from ${server.name}: these mounts will continue to work, but while it is offline, new ones will fail unless their option backup-volfile-servers names other servers`,
   ];
 }
 
@@ -178,7 +173,7 @@ function gatewayClients(
   const { nfs, s3 } = declaration?.cluster ?? {};
   const exported = shares.filter((share) => share.nfs).map((share) => share.name);
   const stored = shares.filter((share) => share.keys !== undefined).map((share) => share.name);
-  const isGateway = nfs?.gateways.some((gateway) => gateway === name) === true;
+  const isGateway = nfs?.gateways.includes(name) === true;
   const other = nfs?.gateways.find(
     (gateway) => gateway !== name && serverNamed(cluster, gateway)?.isFresh === true,
   );
@@ -197,8 +192,4 @@ function gatewayClients(
   if (s3?.gateway === name && stored.length > 0)
     effects.push(`S3 and Swift clients of ${listed(stored)} will have no access ${until}`);
   return effects;
-}
-
-function specs(members: readonly ClusterBrick[]): string {
-  return listed(members.map(({ brick }) => brickSpec(brick)));
 }

@@ -42,8 +42,7 @@ export function whyNotJoined(
     return 'the token is unknown, used up or expired; create a new one: mortar join-token create';
   if (token.server !== null && token.server !== server)
     return `the token is for ${token.server}, and this is ${server}`;
-  const isTaken = [...members].some((member) => member.server === server && member.retiredAt === null);
-  if (token.server !== null || !isTaken) return null;
+  if (token.server !== null || membersOf(server, members).length === 0) return null;
   return `${server} has already joined; to join it again, create a token for it: mortar join-token create --server ${server}`;
 }
 
@@ -54,14 +53,14 @@ export function whyNotJoined(
 export const credentialMs = 14 * dayMs;
 
 /** The newest keys stay banned forever: if the clock is ahead for a moment, every credential seems to have expired. */
-const mostBanishedForEver = 500;
+const mostRevokedForEver = 500;
 
 /** The retired keys among `members` whose last credential might still be accepted at `now`, and the newest of the others. */
 export function revokedAt(members: Iterable<Member>, now: number): Member[] {
   return [...members]
     .filter(({ retiredAt }) => retiredAt !== null)
     .sort((a, b) => (b.retiredAt ?? 0) - (a.retiredAt ?? 0))
-    .filter(({ retiredAt }, at) => at < mostBanishedForEver || now < (retiredAt ?? 0) + 2 * credentialMs);
+    .filter(({ retiredAt }, at) => at < mostRevokedForEver || now < (retiredAt ?? 0) + 2 * credentialMs);
 }
 
 /**

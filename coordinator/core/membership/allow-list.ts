@@ -42,20 +42,22 @@ export function allowListToSet(cluster: Cluster, clusterVolume: ClusterVolume): 
   const { volume } = clusterVolume;
   // Nearly all volumes have no such list.
   if (volume.options[allowOption] === undefined) return null;
-  const words = freshReportsOf(cluster.servers, volume).map((word) => word.volume);
-  const values = new Set(words.flatMap(({ options }) => options[allowOption] ?? []));
-  if (new Set(words.map(({ version }) => version)).size > 1) return null;
+  const reports = freshReportsOf(cluster.servers, volume).map((report) => report.volume);
+  const values = new Set(reports.flatMap(({ options }) => options[allowOption] ?? []));
+  if (new Set(reports.map(({ version }) => version)).size > 1) return null;
   const complete = withPeerNames(cluster, clusterVolume, joinAllowLists([...values]));
-  const isTouched = words.some(({ options }) => options[oldOption] !== undefined);
+  const isTouched = reports.some(({ options }) => options[oldOption] !== undefined);
   return values.size > 1 || (isTouched && !values.has(complete)) ? complete : null;
 }
 
 /** Whether the servers differ only in this option of the volume. Setting it then makes them equal again. */
 export function differInAllowListAlone(cluster: Cluster, { volume, isConsistent }: ClusterVolume): boolean {
   if (isConsistent !== false || volume.options[allowOption] === undefined) return false;
-  const words = freshReportsOf(cluster.servers, volume).map((word) => word.volume);
-  const values = new Set(words.map(({ options }) => options[allowOption]));
-  return values.size > 1 && new Set(words.map((word) => canonicalJson(withoutAllowList(word)))).size === 1;
+  const reports = freshReportsOf(cluster.servers, volume).map((report) => report.volume);
+  const values = new Set(reports.map(({ options }) => options[allowOption]));
+  return (
+    values.size > 1 && new Set(reports.map((report) => canonicalJson(withoutAllowList(report)))).size === 1
+  );
 }
 
 function withoutAllowList({ version, status, bricks, options }: Volume) {
@@ -69,9 +71,9 @@ function withoutAllowList({ version, status, bricks, options }: Volume) {
  */
 export function whyAddDiverges({ servers }: Cluster, { volume }: ClusterVolume): string | null {
   if (volume.options[allowOption] === undefined) return null;
-  const words = freshReportsOf(servers, volume);
-  if (new Set(words.map((word) => word.volume.options[oldOption])).size < 2) return null;
-  const holders = words.filter((word) => word.volume.options[oldOption] !== undefined);
+  const reports = freshReportsOf(servers, volume);
+  if (new Set(reports.map((report) => report.volume.options[oldOption])).size < 2) return null;
+  const holders = reports.filter((report) => report.volume.options[oldOption] !== undefined);
   const names = listed(holders.map(({ server }) => server.name));
   return `glusterd on ${names} has an older ${allowOption} of ${volume.name} in memory, which is not the same on all servers, and adding bricks would bring it back: restart glusterd there first, one server at a time`;
 }

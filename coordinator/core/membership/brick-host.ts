@@ -71,10 +71,8 @@ function rankOf(name: string, others: readonly string[]): number {
 
 /** Whether the names differ in one number at most, as g1.net2.lan and g4.net2.lan do. */
 function isOfSeries(name: string, other: string): boolean {
-  const [parts, others] = [name, other].map((each) => each.toLowerCase().split(/(\d+)/)) as [
-    string[],
-    string[],
-  ];
+  const partsOf = (host: string): string[] => host.toLowerCase().split(/(\d+)/);
+  const [parts, others] = [partsOf(name), partsOf(other)];
   const different = parts.flatMap((part, at) => (part === others[at] ? [] : at));
   // Every second part is a number.
   return parts.length === others.length && different.length <= 1 && different.every((at) => at % 2 === 1);

@@ -1,8 +1,9 @@
 // Finds a brick with the others of its set, and whether it is alive, dead or unknown. A brick is dead only if its own server reports it as
 // down, or if neither the agent nor any peer can reach that server. An offline agent alone proves nothing.
 import { counted } from '../../../shared/lib/counted.ts';
+import type { Peer } from '../../../shared/model/gluster.ts';
 import { type BrickName, isSameBrick } from '../../../shared/model/goal.ts';
-import { dataBricksPerSubvolume, type VolumeKind } from '../../../shared/model/volume.ts';
+import { dataBricksPerSubvolume, type Volume } from '../../../shared/model/volume.ts';
 import { brickSpec, type Cluster, type ClusterBrick, type ClusterVolume } from '../cluster/cluster.ts';
 import { deadMembers, poolOf } from './pool.ts';
 
@@ -15,10 +16,8 @@ export interface BrickInSet {
 
 export type Liveness =
   | { readonly kind: 'alive' }
-  | { readonly kind: 'dead'; readonly sentence: string }
-  | { readonly kind: 'unknown'; readonly sentence: string };
+  | { readonly kind: 'dead' | 'unknown'; readonly sentence: string };
 
-/** The brick of that name in the volume, or undefined. */
 export function findBrick({ subvolumes }: ClusterVolume, wanted: BrickName): BrickInSet | undefined {
   for (const { bricks, index } of subvolumes) {
     const member = bricks.find(({ brick }) => isSameBrick(brick, wanted));
@@ -42,9 +41,8 @@ export function livenessOf(cluster: Cluster, volume: ClusterVolume, member: Clus
 function livenessOfServer(cluster: Cluster, volume: ClusterVolume, { brick }: ClusterBrick): Liveness {
   const pool = poolOf(cluster, volume);
   const name = pool.find(({ uuid }) => uuid === brick.peer)?.name ?? brick.host;
-  const hearers = pool.filter(({ server }) =>
-    server?.isFresh === true ? server.gluster?.peers.some(isConnected(brick.peer)) : false,
-  );
+  const isConnected = (peer: Peer): boolean => peer.uuid === brick.peer && peer.isConnected;
+  const hearers = pool.filter(({ server }) => server?.isFresh && server.gluster?.peers.some(isConnected));
   if (hearers.length > 0) {
     const peers = counted(hearers.length, 'peer');
     return {
@@ -56,11 +54,6 @@ function livenessOfServer(cluster: Cluster, volume: ClusterVolume, { brick }: Cl
     return { kind: 'unknown', sentence: `no recent data from ${name} or any of its peers` };
   }
   return { kind: 'dead', sentence: `${name} is offline, and its glusterd is not connected to any peer` };
-}
-
-function isConnected(uuid: string) {
-  return (peer: { readonly uuid: string; readonly isConnected: boolean }): boolean =>
-    peer.uuid === uuid && peer.isConnected;
 }
 
 /**
@@ -79,10 +72,7 @@ export function isNeededWhileAlive(cluster: Cluster, volume: ClusterVolume, foun
  * How many more of `good`, complete bricks of one set, can be lost before files are lost; negative if files are lost already. An arbiter
  * has no copy: it only knows which copy is right.
  */
-export function toleratedLosses(
-  volume: ClusterVolume['volume'] & { readonly kind: VolumeKind },
-  good: readonly ClusterBrick[],
-): number {
+export function toleratedLosses(volume: Volume, good: readonly ClusterBrick[]): number {
   const copies = good.filter(({ brick }) => !brick.isArbiter).length;
   return copies - dataBricksPerSubvolume(volume);
 }

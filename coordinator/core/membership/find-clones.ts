@@ -1,6 +1,6 @@
 // Finds servers whose glusterds have the same UUID, because one machine was copied from another after glusterd had run there. Gluster
 // treats them as one server, so neither may be changed until one of them has a new identity.
-import { sortedByText } from '../../../shared/lib/compare-text.ts';
+import { compareText, sortedByText } from '../../../shared/lib/compare-text.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { ClusterServer } from '../cluster/cluster.ts';
 import { listed } from '../cluster/wording.ts';
@@ -15,16 +15,10 @@ export interface Clones {
 
 /** The groups of `servers` that share a UUID, by their last reports, sorted by first name. */
 export function findClones(servers: readonly Pick<ClusterServer, 'name' | 'gluster'>[]): Clones[] {
-  const byUuid = Map.groupBy(
-    servers.filter(({ gluster }) => gluster !== null),
-    ({ gluster }) => gluster?.uuid,
-  );
+  const byUuid = Map.groupBy(servers, ({ gluster }) => gluster?.uuid);
   const groups = [...byUuid].flatMap(([uuid, group]) => {
-    if (group.length < 2) return [];
-    const alike = sortedByText(
-      group.map(({ name }) => name),
-      (name) => name,
-    );
+    if (uuid === undefined || group.length < 2) return [];
+    const alike = group.map(({ name }) => name).sort(compareText);
     const sentence = `glusterd has the same UUID ${uuid} on ${listed(alike)}: one is a clone of the other`;
     const known = new Set(
       servers

@@ -1,7 +1,7 @@
 // Finds names that Gluster would resolve to the wrong machine: names with a different address on one server, and names that wrongly point
 // to the loopback address. Findings show all of them; a gate checks those of one pool.
 
-import { compareText } from '../../../shared/lib/compare-text.ts';
+import { compareText, sortedByText } from '../../../shared/lib/compare-text.ts';
 import { memoize, memoizeLast, memoizeList } from '../../../shared/lib/memoize.ts';
 import type { NameResolution } from '../../../shared/model/network.ts';
 import { seen } from '../../../shared/model/section.ts';
@@ -69,21 +69,15 @@ function findDisagreement(name: string, answers: readonly Answer[]): NameProblem
   const given = answers.filter((answer) => !answer.name.isLoopback);
   const [first, ...others] = given;
   if (first === undefined || given.every((answer) => answer.name.addresses.length === 0)) return [];
-  const common = others.reduce(
-    (left, answer) => left.filter((address) => answer.name.addresses.includes(address)),
-    [...first.name.addresses],
+  const isCommon = (address: string) => others.every((answer) => answer.name.addresses.includes(address));
+  if (first.name.addresses.some(isCommon)) return [];
+  const byAddresses = Map.groupBy(
+    given,
+    (answer) => listed(answer.name.addresses.toSorted(compareText)) || 'nothing',
   );
-  if (common.length > 0) return [];
-  const byAddresses = new Map<string, string[]>();
-  for (const { servers, name: answer } of given) {
-    const addresses = [...answer.addresses].sort(compareText);
-    const key = addresses.length === 0 ? 'nothing' : listed(addresses);
-    byAddresses.set(key, [...(byAddresses.get(key) ?? []), ...servers]);
-  }
-  const parts = [...byAddresses]
-    .sort(([a], [b]) => compareText(a, b))
-    .map(([addresses, servers]) => `${addresses} (on ${listed(servers)})`);
-  return [
-    { code: 'name-disagrees', name, servers: [], sentence: `the name ${name} resolves to ${listed(parts)}` },
-  ];
+  const parts = sortedByText(byAddresses, ([addresses]) => addresses).map(
+    ([addresses, alike]) => `${addresses} (on ${listed(alike.flatMap(({ servers }) => servers))})`,
+  );
+  const sentence = `the name ${name} resolves to ${listed(parts)}`;
+  return [{ code: 'name-disagrees', name, servers: [], sentence }];
 }

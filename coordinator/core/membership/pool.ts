@@ -2,7 +2,7 @@
 // even members without a brick of it and those without a reporting agent.
 
 import { compareText } from '../../../shared/lib/compare-text.ts';
-import { memoizeLast } from '../../../shared/lib/memoize.ts';
+import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
 import type { Gluster } from '../../../shared/model/gluster.ts';
 import type { PeerUuid, ServerName } from '../../../shared/model/names.ts';
 import type { Cluster, ClusterServer, ClusterVolume } from '../cluster/cluster.ts';
@@ -14,25 +14,20 @@ export interface PoolMember {
   readonly server: ClusterServer | null;
 }
 
-/** By the list of servers that know a volume, which the volumes of a pool share. */
-type Pools = Map<readonly ServerName[], readonly PoolMember[]>;
-
-const poolsByCluster = new WeakMap<Cluster, Pools>();
-
 /** Every member of the volume's pool, sorted by name: the servers that know the volume, and all their peers. */
 export function poolOf(cluster: Cluster, { knownBy }: ClusterVolume): readonly PoolMember[] {
-  const pools: Pools = poolsByCluster.get(cluster) ?? new Map();
-  poolsByCluster.set(cluster, pools);
+  const pools = poolsIn(cluster);
   const found = pools.get(knownBy);
   if (found !== undefined) return found;
-  const knowers = new Set(knownBy);
-  const pool = findPool(
-    cluster,
-    cluster.servers.filter((server) => server.isFresh && knowers.has(server.name)),
-  );
+  const names = new Set(knownBy);
+  const knowers = cluster.servers.filter(({ isFresh, name }) => isFresh && names.has(name));
+  const pool = findPool(cluster, knowers);
   pools.set(knownBy, pool);
   return pool;
 }
+
+/** The pools found so far, by the list of servers that know a volume, which the volumes of a pool share. */
+const poolsIn = memoize((_: Cluster) => new Map<readonly ServerName[], readonly PoolMember[]>());
 
 /** Every member of the pool that a server is or was in, as online servers see it; sorted by name. */
 export function poolWith(cluster: Cluster, uuid: PeerUuid): readonly PoolMember[] {
@@ -70,11 +65,11 @@ export function livingMembers(pool: readonly PoolMember[]): readonly PoolMember[
 }
 
 function findPool(cluster: Cluster, knowers: readonly ClusterServer[]): PoolMember[] {
-  const words = knowers.flatMap(({ gluster }) => gluster ?? []);
-  const rosters = new Set(words.map((gluster) => rosterOf(gluster).uuids));
+  const glusters = knowers.flatMap(({ gluster }) => gluster ?? []);
+  const rosters = new Set(glusters.map(membersListedBy));
   const uuids = new Set([...rosters].flatMap((listed) => [...listed]));
   const servers = new Map(cluster.servers.map((server) => [server.gluster?.uuid, server]));
-  const names = namesByPeers(new Set([...uuids].filter((uuid) => !servers.has(uuid))), words);
+  const names = namesByPeers(new Set([...uuids].filter((uuid) => !servers.has(uuid))), glusters);
   const members = [...uuids].map((uuid): PoolMember => {
     const server = servers.get(uuid) ?? null;
     return { uuid, name: server?.name ?? names.get(uuid) ?? uuid, server };
@@ -85,11 +80,11 @@ function findPool(cluster: Cluster, knowers: readonly ClusterServer[]): PoolMemb
 /** For each of `strangers` the smallest name that its peers use, which is independent of their order. */
 function namesByPeers(
   strangers: ReadonlySet<PeerUuid>,
-  words: readonly Gluster[],
+  glusters: readonly Gluster[],
 ): ReadonlyMap<PeerUuid, string> {
   const names = new Map<PeerUuid, string>();
   if (strangers.size === 0) return names;
-  for (const { peers } of words) {
+  for (const { peers } of glusters) {
     for (const { uuid, hostNames } of peers) {
       if (!strangers.has(uuid)) continue;
       const name = hostNames[0] ?? uuid;
@@ -110,8 +105,6 @@ interface Roster {
 
 let newest: ReadonlySet<PeerUuid> = new Set();
 
-const rosterOf = ({ uuid, peers }: Gluster): Roster => rosterIn(peers, uuid);
-
 /** Each list is processed once, because a thousand servers each list a thousand peers and report twice a minute. */
 const rosterIn = memoizeLast((peers: Gluster['peers'], own: PeerUuid): Roster => {
   const uuids = new Set([own]);
@@ -126,11 +119,11 @@ const rosterIn = memoizeLast((peers: Gluster['peers'], own: PeerUuid): Roster =>
 });
 
 /** The members of its pool that a glusterd lists, including itself. Most glusterds with the same members share one set. */
-export function membersListedBy(gluster: Gluster): ReadonlySet<PeerUuid> {
-  return rosterOf(gluster).uuids;
+export function membersListedBy({ uuid, peers }: Gluster): ReadonlySet<PeerUuid> {
+  return rosterIn(peers, uuid).uuids;
 }
 
 /** The state of peers that a glusterd does not see as connected members, by their UUID. */
-export function doubtsOf(gluster: Gluster): ReadonlyMap<PeerUuid, string> {
-  return rosterOf(gluster).doubts;
+export function doubtsOf({ uuid, peers }: Gluster): ReadonlyMap<PeerUuid, string> {
+  return rosterIn(peers, uuid).doubts;
 }

@@ -7,17 +7,20 @@ import type { Cluster, ClusterServer } from '../cluster/cluster.ts';
 export function pooled(cluster: Cluster, names: readonly ServerName[]): Cluster {
   const wanted = new Set(names);
   const uuids = new Map<ServerName, PeerUuid>(
-    cluster.servers.map(({ name, gluster }, at) => [name, gluster?.uuid ?? uuidOfNobody(at)]),
+    cluster.servers.map(({ name, gluster }, at) => [name, gluster?.uuid ?? placeholderUuid(at)]),
   );
   const peers = names.map(
     (name): Peer => ({
-      uuid: uuids.get(name) ?? uuidOfNobody(0),
-      ...{ hostNames: [name], isConnected: true, isMember: true, state: 'Peer in Cluster' },
+      uuid: uuids.get(name) ?? placeholderUuid(0),
+      hostNames: [name],
+      isConnected: true,
+      isMember: true,
+      state: 'Peer in Cluster',
     }),
   );
   const join = (server: ClusterServer): ClusterServer => {
     if (!wanted.has(server.name)) return server;
-    const uuid = uuids.get(server.name) ?? uuidOfNobody(0);
+    const uuid = uuids.get(server.name) ?? placeholderUuid(0);
     const own: Gluster = server.gluster ?? { uuid, version: '', opVersion: 1, peers: [], volumes: [] };
     const known = new Set([uuid, ...own.peers.map((peer) => peer.uuid)]);
     return {
@@ -28,6 +31,6 @@ export function pooled(cluster: Cluster, names: readonly ServerName[]): Cluster 
   return { ...cluster, servers: cluster.servers.map(join) };
 }
 
-function uuidOfNobody(at: number): PeerUuid {
+function placeholderUuid(at: number): PeerUuid {
   return `00000000-0000-0000-0000-${(at + 1).toString(16).padStart(12, '0')}` as PeerUuid;
 }

@@ -21,8 +21,8 @@ export const unclaimedPeers = memoize(
     const unclaimed = [...listed].filter((uuid) => !claimed.has(uuid));
     if (unclaimed.length === 0) return new Map();
     const members = servers.filter(({ isFresh, gluster }) => isFresh && gluster !== null);
-    const words = members.flatMap(({ gluster }) => gluster ?? []);
-    const named = serversByName(servers.filter((server) => !isPeer(server, words)));
+    const glusters = members.flatMap(({ gluster }) => gluster ?? []);
+    const named = serversByName(servers.filter((server) => !isPeer(server, glusters)));
     return new Map(
       unclaimed.map((uuid) => {
         const servers = namesFor(uuid, members).flatMap((name) => named.get(name) ?? []);
@@ -40,9 +40,10 @@ const uuidsListedBy = memoize((members: readonly Member[]): ReadonlySet<PeerUuid
 });
 
 /** Whether another glusterd lists this server's UUID as a peer. Then the server is a member under its current UUID. */
-function isPeer({ gluster }: ClusterServer, words: readonly Gluster[]): boolean {
+function isPeer({ gluster }: ClusterServer, glusters: readonly Gluster[]): boolean {
   return (
-    gluster !== null && words.some((word) => word !== gluster && membersListedBy(word).has(gluster.uuid))
+    gluster !== null &&
+    glusters.some((other) => other !== gluster && membersListedBy(other).has(gluster.uuid))
   );
 }
 

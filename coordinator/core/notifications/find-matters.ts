@@ -23,7 +23,6 @@ const waitingMs = minuteMs;
 /** How recently a plan must have ended to be news. This covers a short downtime of the coordinator. */
 const endedLatelyMs = hourMs;
 
-/** The matters in `findings` and `plans` at `now` (ms since 1970). */
 export function findMatters(
   findings: readonly ListedFinding[],
   plans: Iterable<PlanRecord>,
@@ -35,7 +34,6 @@ export function findMatters(
   ];
 }
 
-/** The id of a finding's matter. */
 export function matterId(finding: FindingName): string {
   return `finding ${findingId(finding)}`;
 }
@@ -47,10 +45,16 @@ function matterOfFinding(finding: ListedFinding, now: number): Matter[] {
   if (code === 'plan-failed') return [];
   // A finding may be recent while its consequences have lasted, and they are sent together.
   const isDue = hasLasted(code, now - since) || consequences.some((each) => each.severity !== 'info');
-  const place = `/findings?code=${code}`;
   const following = consequences.slice(0, mostConsequences).map((each) => each.sentence);
   const news: News = {
-    ...{ event: 'finding', severity, code, subject, sentence, remedy, at: since, place },
+    event: 'finding',
+    severity,
+    code,
+    subject,
+    sentence,
+    remedy,
+    at: since,
+    place: `/findings?code=${code}`,
     ...(following.length > 0 && { consequences: following }),
     ...(causedBy !== undefined && { causedBy }),
   };
@@ -58,21 +62,15 @@ function matterOfFinding(finding: ListedFinding, now: number): Matter[] {
 }
 
 function matterOfPlan({ plan, status, endedAt, message }: PlanRecord, now: number): Matter[] {
-  const { id, goal, before, after } = plan;
+  const { id, goal, before, after, writtenAt: at } = plan;
   const about = { code: goal.kind, subject: id, place: `/plans/${id}` };
   const purpose = describeGoal(goal);
   if (status === 'proposed') {
-    if (now - plan.writtenAt < waitingMs) return [];
-    const sentence = `a plan is pending approval: ${purpose}${reasonOf(plan.reasons)}`;
+    if (now - at < waitingMs) return [];
+    const because = plan.reasons.length === 0 ? '' : `, because ${plan.reasons[0]}`;
+    const sentence = `a plan is pending approval: ${purpose}${because}`;
     const remedy = `See it with: mortar plan show ${id}. Then: mortar plan approve ${id}, or mortar plan cancel ${id}.`;
-    const news: News = {
-      event: 'plan-waiting',
-      severity: 'warning',
-      ...about,
-      sentence,
-      remedy,
-      at: plan.writtenAt,
-    };
+    const news: News = { event: 'plan-waiting', severity: 'warning', ...about, sentence, remedy, at };
     // Identified by its goal, so a plan that replaces another one because of changed numbers is not news.
     return [{ id: `waiting ${purpose}`, isDue: true, news }];
   }
@@ -92,8 +90,4 @@ function matterOfPlan({ plan, status, endedAt, message }: PlanRecord, now: numbe
   const sentence = `a plan has completed: ${purpose}${space}`;
   const news: News = { event: 'plan-done', severity: 'info', ...about, sentence, remedy: null, at: endedAt };
   return [{ id: `done ${id}`, isDue: true, news }];
-}
-
-function reasonOf([first]: readonly string[]): string {
-  return first === undefined ? '' : `, because ${first}`;
 }

@@ -1,21 +1,29 @@
 // Adds the firewall rules that explain a blocked connection, as the server's agent has read them. Rules that certainly drop the traffic
 // come first. A rule that may drop it is marked as such, and named only if a connection is really blocked.
+import type { FindingCode } from '../../../../shared/model/finding.ts';
 import type { FirewallBlock, Way } from '../../../../shared/model/firewall.ts';
-import type { ServerName } from '../../../../shared/model/names.ts';
 import { seen } from '../../../../shared/model/section.ts';
-import type { Cluster } from '../../cluster/cluster.ts';
+import { type Cluster, serverNamed } from '../../cluster/cluster.ts';
 import type { MeshConclusion } from './conclude-mesh.ts';
 
 /** The maximum number of rules in a sentence. */
 const mostNamed = 2;
 
+/** The directions in which the affected server, and the others, may drop the traffic. No rule explains other conclusions. */
+const waysByCode: Partial<Record<FindingCode, { own: readonly Way[]; others: readonly Way[] }>> = {
+  'path-blocked': { own: ['in', 'out'], others: ['in', 'out'] },
+  'network-split': { own: ['in', 'out'], others: [] },
+  'brick-port-blocked': { own: ['in', 'loopback'], others: ['out'] },
+  'own-address-blocked': { own: ['loopback'], others: [] },
+};
+
 /** `conclusion` with the rules that explain it at the end of its sentence, if any are known. */
 export function withRules(conclusion: MeshConclusion, cluster: Cluster): MeshConclusion {
-  const ways = waysOf(conclusion);
-  if (ways === null) return conclusion;
+  const ways = waysByCode[conclusion.code];
+  if (ways === undefined) return conclusion;
   const { subject, servers } = conclusion;
   const named = servers.flatMap((server) =>
-    blocksOf(cluster, server)
+    (seen(serverNamed(cluster, server)?.state.report.sections.firewall)?.blocks ?? [])
       .filter(({ way }) => (server === subject ? ways.own : ways.others).includes(way))
       .map((block) => ({ server, block })),
   );
@@ -33,17 +41,4 @@ export function describeBlock({ rule, chain, table, isCertain }: FirewallBlock):
     ? `the policy of chain ${chain}`
     : `the rule "${rule}" in chain ${chain}`;
   return `${what} of table ${table} ${isCertain ? 'drops' : 'may drop'} it`;
-}
-
-/** The directions in which the affected server, and the others, may drop the traffic; null if no rule can explain it. */
-function waysOf({ code }: MeshConclusion): { own: readonly Way[]; others: readonly Way[] } | null {
-  if (code === 'path-blocked') return { own: ['in', 'out'], others: ['in', 'out'] };
-  if (code === 'network-split') return { own: ['in', 'out'], others: [] };
-  if (code === 'brick-port-blocked') return { own: ['in', 'loopback'], others: ['out'] };
-  return code === 'own-address-blocked' ? { own: ['loopback'], others: [] } : null;
-}
-
-function blocksOf(cluster: Cluster, name: ServerName): readonly FirewallBlock[] {
-  const server = cluster.servers.find((each) => each.name === name);
-  return seen(server?.state.report.sections.firewall)?.blocks ?? [];
 }

@@ -1,17 +1,18 @@
 // Draws conclusions from the views of all servers, in sentences. Larger causes come first and include their consequences: a connection is
 // not reported as blocked if a dead server or a split network explains it.
-import { memoize } from '../../../../shared/lib/memoize.ts';
+import { memoize, memoizeList } from '../../../../shared/lib/memoize.ts';
 import type { FindingCode } from '../../../../shared/model/finding.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
+import { type Addresses, addressesIn, type SeenView } from '../../cluster/seen-view.ts';
+import { freshReportMs } from '../../cluster/state.ts';
 import { withRules } from './blocking-rules.ts';
-import { type Evidence, gatherEvidence } from './evidence.ts';
+import { type Evidence, gatherEvidence, isSilent } from './evidence.ts';
 import { findBlocks } from './find-blocks.ts';
 import { findClosedBricks } from './find-closed-bricks.ts';
 import { findGone } from './find-gone.ts';
-import type { Misled } from './find-misled.ts';
+import { isLoopback, type Misled } from './find-misled.ts';
 import { findSplit } from './find-split.ts';
-import { isCalm } from './is-calm.ts';
 
 export interface MeshConclusion {
   readonly code: FindingCode;
@@ -21,7 +22,6 @@ export interface MeshConclusion {
   readonly sentence: string;
 }
 
-/** The conclusions from the views of `cluster`; cached. */
 export const concludeMesh = memoize((cluster: Cluster): readonly MeshConclusion[] =>
   isCalm(cluster) ? [] : conclude(cluster, gatherEvidence(cluster)),
 );
@@ -52,3 +52,41 @@ function describeMisled({ observer, name, address, expected, leadsTo }: Misled):
   const sentence = `on ${observer}, the name ${name} resolves to ${address}${whose} instead of ${expected}`;
   return { code: 'name-disagrees', subject: name, servers: [name, observer], sentence };
 }
+
+/**
+ * Whether no server is offline, no probe has failed, and all servers know the same address of each, as nearly always. Then no conclusion has
+ * to be drawn from thousands of probe results.
+ */
+function isCalm({ servers, now }: Cluster): boolean {
+  if (servers.some((server) => isSilent(server, now))) return false;
+  return isPoolCalm(
+    servers.flatMap(({ view }) => (view === null || now - view.heardAt > freshReportMs ? [] : view)),
+  );
+}
+
+const isPoolCalm = memoizeList(
+  (views: readonly SeenView[]): boolean =>
+    views.every(isViewCalm) &&
+    doAddressesAgree(views.map(({ addresses, readings }) => addresses ?? addressesIn(readings))),
+);
+
+/** Each view is read once. */
+const isViewCalm = memoize(({ readings }: SeenView): boolean => {
+  for (const { reach, closed } of readings.values()) {
+    if (reach === 'unreachable' || closed.length > 0) return false;
+  }
+  return true;
+});
+
+const doAddressesAgree = memoizeList((all: readonly Addresses[]): boolean => {
+  const known = new Map<ServerName, string>();
+  for (const addresses of all) {
+    for (const [server, address] of addresses) {
+      if (isLoopback(address)) continue;
+      const other = known.get(server);
+      if (other === undefined) known.set(server, address);
+      else if (other !== address) return false;
+    }
+  }
+  return true;
+});

@@ -47,11 +47,8 @@ function findBlind(witnesses: readonly Witness[]): Map<ServerName, ServerName[]>
   const blind = new Map<ServerName, ServerName[]>();
   for (const [observer, all] of byObserver) {
     const inVain = all.filter((witness) => isInVain(witness) && reached.has(witness.reading.server));
-    if (inVain.length < manyTargets || inVain.length * 2 < all.length) continue;
-    blind.set(
-      observer,
-      inVain.map(({ reading }) => reading.server),
-    );
+    const targets = inVain.map(({ reading }) => reading.server);
+    if (targets.length >= manyTargets && targets.length * 2 >= all.length) blind.set(observer, targets);
   }
   return new Map(sortedByText(blind, ([observer]) => observer));
 }

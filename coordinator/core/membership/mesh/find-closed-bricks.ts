@@ -1,6 +1,6 @@
 // Finds brick ports that some servers cannot reach although they reach glusterd on the same server. Clients there would silently lose a
 // copy of each file. A port is only checked while the brick listens on it, because it changes at each start.
-import { sortedByText } from '../../../../shared/lib/compare-text.ts';
+import { valuesByKey } from '../../../../shared/lib/compare-text.ts';
 import { counted } from '../../../../shared/lib/counted.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
 import { bricksOf, type Cluster } from '../../cluster/cluster.ts';
@@ -26,36 +26,20 @@ export function findClosedBricks(cluster: Cluster, evidence: Evidence): MeshConc
 
 /** Every port that a brick listens on and that some server cannot reach, by server and port. */
 export function closedPorts(cluster: Cluster, evidence: Evidence): ClosedPort[] {
-  const hosts = hostsWithClosedPorts(evidence);
-  return hosts.size === 0
-    ? []
-    : listeningBricks(cluster, hosts).flatMap((brick) => closedPort(brick, evidence));
-}
-
-/** Few servers have any, and the bricks of all others need no check. */
-function hostsWithClosedPorts({ about, own }: Evidence): Set<ServerName> {
+  // Few servers have any, and the bricks of all others need no check.
   const hosts = new Set<ServerName>();
-  for (const [host, witnesses] of about) {
+  for (const [host, witnesses] of evidence.about) {
     if (witnesses.some(({ reading }) => reading.closed.length > 0)) hosts.add(host);
   }
-  for (const [host, reading] of own) if (reading.closed.length > 0) hosts.add(host);
-  return hosts;
-}
-
-function listeningBricks(
-  cluster: Cluster,
-  hosts: ReadonlySet<ServerName>,
-): { host: ServerName; port: number }[] {
-  const bricks = cluster.volumes.flatMap((volume) =>
-    bricksOf(volume).flatMap(({ server, seen }) => {
-      const port = seen?.port ?? null;
-      const isListening = server !== null && hosts.has(server.name) && port !== null && seen?.isUp === true;
-      return isListening ? [{ host: server.name, port }] : [];
-    }),
-  );
+  for (const [host, reading] of evidence.own) if (reading.closed.length > 0) hosts.add(host);
+  if (hosts.size === 0) return [];
   // Bricks may share a process and its port.
-  const unique = new Map(bricks.map((brick) => [`${brick.host}:${brick.port}`, brick]));
-  return sortedByText(unique, ([key]) => key).map(([, brick]) => brick);
+  const listening = new Map<string, { host: ServerName; port: number }>();
+  for (const { server, seen } of cluster.volumes.flatMap(bricksOf)) {
+    if (server !== null && hosts.has(server.name) && seen?.isUp === true && seen.port !== null)
+      listening.set(`${server.name}:${seen.port}`, { host: server.name, port: seen.port });
+  }
+  return valuesByKey(listening).flatMap((brick) => closedPort(brick, evidence));
 }
 
 function closedPort({ host, port }: { host: ServerName; port: number }, evidence: Evidence): ClosedPort[] {

@@ -14,7 +14,7 @@ const lastBreathMs = 2_500;
 /** Servers that went offline within this time did so together. Agents send a beat each second, but not in step. */
 const togetherMs = 3_000;
 
-export interface Gone {
+interface Gone {
   readonly conclusions: readonly MeshConclusion[];
   /** Servers that are offline and that no server can reach. */
   readonly dead: ReadonlySet<ServerName>;
@@ -26,7 +26,6 @@ export function findDead(servers: readonly ClusterServer[], now: number): Gone['
   return isOnline ? new Set() : findGone(gatherEvidence({ servers, now })).dead;
 }
 
-/** The conclusions about all offline servers. */
 export function findGone(evidence: Evidence): Gone {
   const conclusions: MeshConclusion[] = [];
   const dead: { server: ServerName; since: number }[] = [];

@@ -16,12 +16,8 @@ export interface Misled {
 
 /** Every observer that resolves a server's name to a different address than the others do. */
 export function findMisled(witnesses: readonly Witness[]): Misled[] {
-  const byTarget = new Map(
-    sortedByText(
-      Map.groupBy(witnesses, ({ reading }) => reading.server),
-      ([name]) => name,
-    ),
-  );
+  const groups = Map.groupBy(witnesses, ({ reading }) => reading.server);
+  const byTarget = sortedByText(groups, ([name]) => name);
   const expected = new Map<ServerName, string>();
   for (const [name, about] of byTarget) {
     const address = agreedAddress(name, about);
@@ -29,7 +25,7 @@ export function findMisled(witnesses: readonly Witness[]): Misled[] {
   }
   // If two servers claim one address, the first by name counts.
   const owners = new Map([...expected].reverse().map(([name, address]) => [address, name]));
-  return [...byTarget.values()].flatMap((about) =>
+  return byTarget.flatMap(([, about]) =>
     about.flatMap(({ observer, reading: { server, address } }) => {
       const wanted = expected.get(server);
       if (wanted === undefined || address === null || address === wanted) return [];

@@ -7,7 +7,7 @@ import { listed } from '../../cluster/wording.ts';
 import type { MeshConclusion } from './conclude-mesh.ts';
 import type { Evidence } from './evidence.ts';
 
-export interface Split {
+interface Split {
   readonly conclusions: readonly MeshConclusion[];
   /** The part that each server is in. Failed connections between different parts are explained by the split. */
   readonly partOf: ReadonlyMap<ServerName, number>;
@@ -52,20 +52,15 @@ function partsOf(nodes: ReadonlySet<ServerName>, links: readonly [ServerName, Se
     next.get(one)?.push(other);
     next.get(other)?.push(one);
   }
-  const seen = new Set<ServerName>();
+  const left = new Set(nodes);
   const parts: ServerName[][] = [];
-  for (const node of [...nodes].sort(compareText)) {
-    if (seen.has(node)) continue;
-    const part = [node];
-    seen.add(node);
+  for (const node of left) {
+    const part = new Set([node]);
     for (const each of part) {
-      for (const other of next.get(each) ?? []) {
-        if (seen.has(other)) continue;
-        seen.add(other);
-        part.push(other);
-      }
+      left.delete(each);
+      for (const other of next.get(each) ?? []) part.add(other);
     }
-    parts.push(part.sort(compareText));
+    parts.push([...part].sort(compareText));
   }
   return parts.sort((a, b) => b.length - a.length || compareText(a[0] ?? '', b[0] ?? ''));
 }

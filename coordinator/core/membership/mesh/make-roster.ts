@@ -11,7 +11,7 @@ import {
   type Roster,
   type RosterServer,
 } from '../../../../shared/model/roster.ts';
-import { bricksOf, type Cluster } from '../../cluster/cluster.ts';
+import type { Cluster } from '../../cluster/cluster.ts';
 import { heardAt } from './evidence.ts';
 
 /** A server that was last seen more than a week ago is removed. */
@@ -25,17 +25,14 @@ export function makeRoster(cluster: Cluster, epoch: number): Roster {
   let setsSeen = 0;
   for (const [ordinal, volume] of cluster.volumes.entries()) {
     for (const subvolume of volume.subvolumes) {
-      for (const { server } of subvolume.bricks) {
+      for (const { server, seen } of subvolume.bricks) {
         if (server === null) continue;
         addTo(sets, server.name, setsSeen);
         addTo(volumes, server.name, ordinal);
+        // For an offline server the last known ports are used, because the others should find out whether they respond.
+        if (seen?.isUp === true && seen.port !== null) addTo(ports, server.name, seen.port);
       }
       setsSeen += 1;
-    }
-    // For an offline server the last known ports are used, because the others should find out whether they respond.
-    for (const { server, seen } of bricksOf(volume)) {
-      const port = seen?.port ?? null;
-      if (server !== null && port !== null && seen?.isUp === true) addTo(ports, server.name, port);
     }
   }
   const servers = cluster.servers
@@ -53,9 +50,7 @@ export function makeRoster(cluster: Cluster, epoch: number): Roster {
 }
 
 function addTo(groups: Map<ServerName, Set<number>>, name: ServerName, value: number): void {
-  const group = groups.get(name) ?? new Set();
-  group.add(value);
-  groups.set(name, group);
+  groups.set(name, (groups.get(name) ?? new Set<number>()).add(value));
 }
 
 function numbersOf(groups: ReadonlyMap<ServerName, ReadonlySet<number>>, name: ServerName): number[] {

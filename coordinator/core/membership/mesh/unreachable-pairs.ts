@@ -5,7 +5,7 @@ import { memoize } from '../../../../shared/lib/memoize.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
 import { glusterdPort, mostInFullMesh } from '../../../../shared/model/roster.ts';
 import type { Cluster, ClusterServer } from '../../cluster/cluster.ts';
-import { listed } from '../../cluster/wording.ts';
+import { listNames } from '../../cluster/wording.ts';
 import { freshReadings, gatherEvidence } from './evidence.ts';
 import { closedPorts } from './find-closed-bricks.ts';
 
@@ -46,14 +46,13 @@ export function whyReachUnknown(cluster: Cluster, servers: readonly ClusterServe
   const blind = servers.filter(({ name }) => (reached.get(name)?.size ?? 0) === 0);
   const [first] = blind;
   if (first !== undefined) {
-    const names = listed(blind.map(({ name }) => name));
-    return `${names} ${blind.length === 1 ? 'has' : 'have'} not sent probe results yet; if this persists, update mortar-agent there, or run "mortar-agent doctor" on ${first.name}`;
+    return `${listNames(blind)} ${blind.length === 1 ? 'has' : 'have'} not sent probe results yet; if this persists, update mortar-agent there, or run "mortar-agent doctor" on ${first.name}`;
   }
   const isFull = cluster.servers.filter(({ role }) => role === 'server').length <= mostInFullMesh;
   for (const { name } of isFull ? servers : []) {
     const untried = servers.filter((other) => reached.get(name)?.has(other.name) !== true);
     if (untried.length > 0)
-      return `${name} has not yet probed ${listed(untried.map((other) => other.name))}; if this persists, run "mortar-agent doctor" on ${name}`;
+      return `${name} has not yet probed ${listNames(untried)}; if this persists, run "mortar-agent doctor" on ${name}`;
   }
   return null;
 }
