@@ -33,23 +33,24 @@ export function applyDeclaration(state: State, cluster: Cluster): AppliedDeclara
   const changing = runningPlans(state).map(({ plan }) => volumeOf(plan.goal));
   for (const work of declaredWork(state, cluster)) {
     if (changing.some((volume) => volume === work.subject)) continue;
-    const turn = turnOf(state, cluster, work);
-    if (turn.kind === 'start') return { record: turn.record, waiting, wakeAt };
-    if (turn.until !== undefined) wakeAt = Math.min(wakeAt ?? turn.until, turn.until);
-    if (turn.kind === 'wait') {
-      const why = turn.sentence === null ? '' : `; ${turn.sentence}`;
+    const action = actionFor(state, cluster, work);
+    if (action.kind === 'start') return { record: action.record, waiting, wakeAt };
+    if (action.until !== undefined) wakeAt = Math.min(wakeAt ?? action.until, action.until);
+    if (action.kind === 'wait') {
+      const why = action.sentence === null ? '' : `; ${action.sentence}`;
       waiting.push({ subject: work.subject, sentence: `${work.sentence}${why}` });
     }
   }
   return { record: null, waiting, wakeAt };
 }
 
-type Turn =
+/** What to do about a piece now. A wait without a sentence has no other reason than the difference itself. */
+type Action =
   | { readonly kind: 'start'; readonly record: PlanRecord }
   | { readonly kind: 'wait'; readonly sentence: string | null; readonly until?: number }
   | { readonly kind: 'rest'; readonly until: number };
 
-function turnOf(state: State, cluster: Cluster, { request, subject }: DeclaredWork): Turn {
+function actionFor(state: State, cluster: Cluster, { request, subject }: DeclaredWork): Action {
   if (request === null) return { kind: 'wait', sentence: null };
   const held = whyHeldBack(state, cluster, request, subject);
   if (held !== null) return held;
@@ -58,7 +59,7 @@ function turnOf(state: State, cluster: Cluster, { request, subject }: DeclaredWo
   const consent = consents?.find((each) => each.subject === subject);
   if (request.kind === 'create-volume') {
     if (consent === undefined) return { kind: 'wait', sentence: notShown };
-    if (consent.hash !== null) return turnOfShown(state, request.volume, consent.hash, cluster.now);
+    if (consent.hash !== null) return actionForShown(state, request.volume, consent.hash, cluster.now);
   }
   const preview = previewIn(state, cluster, request);
   if ('notFound' in preview) return { kind: 'wait', sentence: preview.notFound };
@@ -66,7 +67,7 @@ function turnOf(state: State, cluster: Cluster, { request, subject }: DeclaredWo
   if (request.kind === 'create-volume' && decision.kind === 'no-room' && state.diskSupply !== undefined) {
     return consent?.disks === undefined
       ? { kind: 'wait', sentence: `${decision.sentence}; ${noDisksShown}` }
-      : turnOfDisks(state, cluster, request.volume, consent.disks);
+      : actionForDisks(state, cluster, request.volume, consent.disks);
   }
   if (decision.kind !== 'proposed' || plan === null) return { kind: 'wait', sentence: decision.sentence };
   const record = state.plans.get(plan.id) ?? proposePlan(plan);
@@ -82,12 +83,12 @@ const otherDisks =
   'other disks are needed now than the dry run showed; to create them, apply the declaration again';
 
 /** Disks cost money: only the previewed plan may run. If the preview had none yet, its disks may not take more space than was shown. */
-function turnOfDisks(
+function actionForDisks(
   state: State,
   cluster: Cluster,
   volume: VolumeName,
   shown: { readonly bytes: number; readonly hash: string | null },
-): Turn {
+): Action {
   const request = { kind: 'add-disks', volume } as const;
   const held = whyHeldBack(state, cluster, request, volume);
   if (held !== null) return held;
@@ -102,7 +103,7 @@ function turnOfDisks(
 }
 
 /** The placement of a new volume is a choice: only the previewed plan may run, otherwise it must be previewed again. */
-function turnOfShown(state: State, volume: VolumeName, hash: string, now: number): Turn {
+function actionForShown(state: State, volume: VolumeName, hash: string, now: number): Action {
   const again = 'to choose other slots, apply the declaration again';
   const shown = [...state.plans.values()].find(
     ({ plan, status }) => status === 'proposed' && plan.hash === hash && volumeOf(plan.goal) === volume,

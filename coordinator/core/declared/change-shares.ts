@@ -8,15 +8,17 @@ import { withFreeId } from '../../../shared/model/export-ids.ts';
 import {
   filesOfShare,
   mostShareClients,
+  mostShareKeys,
   mostShares,
   pathOfShare,
   type Share,
+  type ShareKey,
   type ShareName,
 } from '../../../shared/model/share.ts';
 import { clientProblems, sortedClients } from '../../../shared/model/share-clients.ts';
 import { noShares, type ShareIntents } from '../../../shared/model/share-intents.ts';
 import { longestOptionValue } from '../../../shared/model/volume-options.ts';
-import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
+import { type Cluster, type ClusterVolume, volumeByName } from '../cluster/cluster.ts';
 import { declaredOptions } from '../cluster/declared-options.ts';
 import { shareUseOf } from '../cluster/share-use.ts';
 import type { State } from '../cluster/state.ts';
@@ -25,7 +27,6 @@ import { whyUnsupported } from '../gates/unsupported-volume.ts';
 import { whyTooMuch } from '../growth/promised-space.ts';
 import { allowOption, readAllowList } from '../membership/allow-list.ts';
 import { accessToSet, admits, whyUnsafeForObjects } from '../membership/share-access.ts';
-import { type KeyChange, whyNoKeyChange, withKeyChange } from './change-keys.ts';
 
 export type ShareChange =
   /**
@@ -46,6 +47,11 @@ export type ShareChange =
     } & Partial<Pick<Share, 'size' | 'allow' | 'nfs'>>)
   | { readonly kind: 'delete'; readonly name: ShareName; readonly deletesFiles: boolean }
   | KeyChange;
+
+/** The keys of S3 and Swift clients. */
+type KeyChange =
+  | { readonly kind: 'add-key'; readonly name: ShareName; readonly key: ShareKey }
+  | { readonly kind: 'revoke-key'; readonly name: ShareName; readonly key: string };
 
 export type ChangedShares =
   | { readonly ok: true; readonly sharing: ShareIntents }
@@ -81,13 +87,13 @@ export function changeShares(state: State, cluster: Cluster, change: ShareChange
     return { ok: true, sharing: { shares: others, changes } };
   }
   if (change.kind === 'add-key' || change.kind === 'revoke-key') {
-    const why = whyNoKeyChange(known, change);
-    if (why !== null) return refuse(why.code, why.sentence);
-    const shares = sortedByText([...others, withKeyChange(known, change)], ({ name }) => name);
+    const keys = keysAfter(known, change);
+    if ('ok' in keys) return keys;
+    const shares = sortedByText([...others, { ...known, keys }], ({ name }) => name);
     return { ok: true, sharing: { shares, changes: { deleted, adopted, changedAt: cluster.now } } };
   }
   const { kind: _, addedClients = [], ...settings } = change;
-  const real = cluster.volumes.find(({ volume }) => volume.name === known.volume);
+  const real = volumeByName(cluster, known.volume);
   const usedBytes = (real && shareUseOf(real, known.name)?.usedBytes) ?? 0;
   const { size = known.size } = settings;
   if (size < known.size && size < usedBytes) {
@@ -100,6 +106,25 @@ export function changeShares(state: State, cluster: Cluster, change: ShareChange
   );
   const share = { ...changed, allow: [...changed.allow, ...added] };
   return replace(state, cluster, others, share, { deleted, adopted }, known.size);
+}
+
+/** The keys of the share after `change`, or its refusal. */
+function keysAfter({ name, keys }: Share, change: KeyChange): ShareKey[] | ChangedShares {
+  if (keys === undefined) {
+    const sentence = `${name} has no objects: create another share with --s3, and a key for that one`;
+    return refuse('conflict', sentence);
+  }
+  const names = keys.map((key) => key.name);
+  if (change.kind === 'revoke-key') {
+    if (names.includes(change.key)) return keys.filter((key) => key.name !== change.key);
+    return refuse('not-found', `${name} has no key ${change.key}${didYouMean(change.key, names)}`);
+  }
+  if (names.includes(change.key.name)) {
+    const sentence = `${name} already has a key ${change.key.name}: choose another name, or revoke it`;
+    return refuse('conflict', sentence);
+  }
+  if (keys.length < mostShareKeys) return [...keys, change.key];
+  return refuse('conflict', `${name} has ${mostShareKeys} keys, which is the maximum: revoke one`);
 }
 
 function create(
@@ -121,12 +146,10 @@ function create(
     return refuse('conflict', `there are ${mostShares} shares, which is the maximum`);
   const before = deleted.find((each) => each.name === name && each.volume === volume);
   if (before?.deletesFiles === true) {
-    return refuse(
-      'conflict',
-      `the files of an earlier share ${name} are still being deleted; try again later`,
-    );
+    const sentence = `the files of an earlier share ${name} are still being deleted; try again later`;
+    return refuse('conflict', sentence);
   }
-  const found = cluster.volumes.find((each) => each.volume.name === volume);
+  const found = volumeByName(cluster, volume);
   const limitBytes = (found && shareUseOf(found, name)?.limitBytes) ?? null;
   if (limitBytes !== null && (before !== undefined || wasLimited(state, share))) {
     const sentence = `an earlier share ${name} is still being deleted: try again in a minute. If its quota remains: gluster volume quota ${volume} remove ${pathOfShare(share)}`;
@@ -143,12 +166,8 @@ function create(
   }
   const exposed = share.keys === undefined ? null : whyExposed(state, found, volume);
   if (exposed !== null) return refuse('conflict', exposed);
-  if (
-    found !== undefined &&
-    !mayHaveFiles &&
-    before === undefined &&
-    isTaken(found, share, limitBytes, isRestored)
-  ) {
+  const mustBeUnused = !mayHaveFiles && before === undefined;
+  if (found !== undefined && mustBeUnused && isTaken(found, share, limitBytes, isRestored)) {
     const sentence = `${pathOfShare(share)} of ${volume} has another quota or other clients already; to replace them and keep its files: ${commandFor(share)} --use-files`;
     return refuse('conflict', sentence);
   }
@@ -171,7 +190,6 @@ function isSamePlace(known: Share | undefined, { volume, keys }: Share): boolean
   return known?.volume === volume && (known.keys === undefined) === (keys === undefined);
 }
 
-/** The command that creates the share. */
 function commandFor({ name, volume, size, allow, nfs, keys }: Share): string {
   const clients = allow.length === 0 ? '' : ` --allow ${allow.join(',')}`;
   const protocols = `${nfs ? ' --nfs' : ''}${keys === undefined ? '' : ' --s3'}`;
@@ -230,18 +248,13 @@ function replace(
     const sentence = `the shares of ${share.volume} have too many clients: ${allowOption}, which lists them, would have ${length} characters, and the maximum is ${longestOptionValue}. Allow fewer clients, or networks such as 10.0.5.0/24`;
     return refuse('conflict', sentence);
   }
-  return {
-    ok: true,
-    sharing: {
-      shares: sortedByText(shares, ({ name }) => name),
-      changes: { ...changes, changedAt: cluster.now },
-    },
-  };
+  const inOrder = sortedByText(shares, ({ name }) => name);
+  return { ok: true, sharing: { shares: inOrder, changes: { ...changes, changedAt: cluster.now } } };
 }
 
 /** The length of auth.allow with the clients of `shares`; 0 if it does not change, or while the volume is unknown. */
 function accessLength(cluster: Cluster, name: Share['volume'], shares: readonly Share[]): number {
-  const real = cluster.volumes.find(({ volume }) => volume.name === name);
+  const real = volumeByName(cluster, name);
   const own = shares.filter(({ volume }) => volume === name);
   return real === undefined ? 0 : (accessToSet(cluster, real, own, [])?.length ?? 0);
 }

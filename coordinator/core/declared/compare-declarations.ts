@@ -1,14 +1,9 @@
 // Compares two declarations for a review before the new one is applied: one sorted entry for each added, changed or removed object.
-import { canonicalJson } from '../../../shared/lib/canonical-json.ts';
+import { present } from '../../../shared/lib/assert.ts';
 import { compareText, sortedByText } from '../../../shared/lib/compare-text.ts';
 import { isSameJson } from '../../../shared/lib/same-json.ts';
 import { type DeclaredCluster, type Machine, machinesOf } from '../../../shared/model/declared-cluster.ts';
-import {
-  type DeclaredDisk,
-  describeDisk,
-  slotsOf,
-  type WithSlots,
-} from '../../../shared/model/declared-disks.ts';
+import { describeDisk, slotsOf, type WithSlots } from '../../../shared/model/declared-disks.ts';
 import type { DeclaredFirewall } from '../../../shared/model/declared-firewall.ts';
 import { type DeclaredVolume, sizeOf } from '../../../shared/model/declared-volumes.ts';
 import { parseVolumeType } from '../../../shared/model/volume-type.ts';
@@ -29,71 +24,82 @@ export function compareDeclarations(
   after: DeclaredCluster,
   existing: ReadonlySet<string> = new Set(),
 ): DeclarationChange[] {
-  const [old, now] = [byName(before), byName(after)];
-  const changes: DeclarationChange[] = [];
-  for (const [name, machine] of now) {
-    const known = old.get(name);
-    if (known === undefined) {
-      const slots = differencesOfSlots({}, machine);
-      const sentence = [`the ${describe(machine)} is declared`, ...slots].join(', ');
-      changes.push({ kind: 'add', subject: name, sentence });
-    } else {
-      const parts = differencesOf(known, machine);
-      const sentence = `the ${machine.role} ${name}: ${parts.join(', ')}`;
-      if (parts.length > 0) changes.push({ kind: 'change', subject: name, sentence });
-    }
-  }
-  for (const [name, machine] of old) {
-    if (now.has(name)) continue;
-    changes.push({ kind: 'remove', subject: name, sentence: `the ${describe(machine)} is removed` });
-  }
-  const [driftBefore, driftAfter] = [before?.configuration.drift ?? 'repair', after.configuration.drift];
-  if (driftBefore !== driftAfter) {
-    const sentence = `configuration.drift: "${driftBefore}" becomes "${driftAfter}"`;
-    changes.push({ kind: 'change', subject: 'configuration', sentence });
-  }
-  changes.push(...volumeChanges(before?.volumes ?? [], after.volumes, existing));
-  const firewall = firewallChange(before?.firewall, after.firewall);
-  if (firewall !== null) changes.push(firewall);
-  for (const change of [compareNfs(before, after), compareS3(before, after)])
-    if (change !== null) changes.push(change);
-  changes.push(...compareMounts(before, after));
-  return changes.sort((a, b) => compareText(a.kind, b.kind) || compareText(a.subject, b.subject));
+  const [oldDrift, drift] = [before?.configuration.drift ?? 'repair', after.configuration.drift];
+  const driftParts = oldDrift === drift ? [] : [`"${oldDrift}" becomes "${drift}"`];
+  return [
+    ...compareMachines(before, after),
+    ...changed('configuration', 'configuration.drift', driftParts),
+    ...compareVolumes(before?.volumes ?? [], after.volumes, existing),
+    ...compareFirewalls(before?.firewall, after.firewall),
+    ...[compareNfs(before, after), compareS3(before, after)].filter((change) => change !== null),
+    ...compareMounts(before, after),
+  ].sort((a, b) => compareText(a.kind, b.kind) || compareText(a.subject, b.subject));
+}
+
+/** What to say about an object that is only in the new declaration, in both, or only in the old one. */
+interface Cases<T, R> {
+  added(now: T): R;
+  kept(old: T, now: T): R[];
+  removed(old: T): R;
+}
+
+function compareByKey<T, R>(before: Map<string, T>, after: Map<string, T>, cases: Cases<T, R>): R[] {
+  const others = [...after].flatMap(([key, now]) => {
+    const old = before.get(key);
+    return old === undefined ? [cases.added(now)] : cases.kept(old, now);
+  });
+  return [...others, ...[...before].flatMap(([key, old]) => (after.has(key) ? [] : [cases.removed(old)]))];
+}
+
+/** The items that only `after` has, and those that only `before` has. */
+function compareLists(before: readonly string[] = [], after: readonly string[] = []) {
+  return {
+    come: after.filter((item) => !before.includes(item)),
+    gone: before.filter((item) => !after.includes(item)),
+  };
+}
+
+const added = (subject: string, sentence: string): DeclarationChange => ({ kind: 'add', subject, sentence });
+const removed = (subject: string, sentence: string): DeclarationChange => ({
+  kind: 'remove',
+  subject,
+  sentence,
+});
+
+function changed(subject: string, what: string, parts: readonly string[]): DeclarationChange[] {
+  return parts.length === 0 ? [] : [{ kind: 'change', subject, sentence: `${what}: ${parts.join(', ')}` }];
+}
+
+function compareMachines(before: DeclaredCluster | null, after: DeclaredCluster): DeclarationChange[] {
+  return compareByKey(byName(before), byName(after), {
+    added: (now) =>
+      added(now.name, [`the ${describe(now)} is declared`, ...differencesOfSlots({}, now)].join(', ')),
+    kept: (old, now) => changed(now.name, `the ${now.role} ${now.name}`, differencesOf(old, now)),
+    removed: (old) => removed(old.name, `the ${describe(old)} is removed`),
+  });
 }
 
 /** A volume that is left out stays as it is, but is no longer managed. */
-function volumeChanges(
+function compareVolumes(
   before: readonly DeclaredVolume[],
   after: readonly DeclaredVolume[],
   existing: ReadonlySet<string>,
 ): DeclarationChange[] {
-  const old = new Map(before.map((volume) => [volume.name, volume]));
-  const changed = after.flatMap((volume): DeclarationChange[] => {
-    const known = old.get(volume.name);
-    const subject = volume.name;
-    if (known === undefined) {
-      const what = existing.has(subject) ? 'existing volume' : 'volume';
-      return [{ kind: 'add', subject, sentence: `the ${what} ${subject} (${volume.type}) is declared` }];
-    }
-    const parts = partsOf(known, volume);
-    if (parts.length === 0) return [];
-    return [{ kind: 'change', subject, sentence: `the volume ${subject}: ${parts.join(', ')}` }];
+  const keyed = (volumes: readonly DeclaredVolume[]) => new Map(volumes.map((each) => [each.name, each]));
+  return compareByKey(keyed(before), keyed(after), {
+    added: ({ name, type }) =>
+      added(name, `the ${existing.has(name) ? 'existing volume' : 'volume'} ${name} (${type}) is declared`),
+    kept: (old, now) => changed(now.name, `the volume ${now.name}`, partsOf(old, now)),
+    removed: ({ name }) =>
+      removed(name, `the volume ${name} is no longer declared; the volume itself is not changed`),
   });
-  const gone = before.filter(({ name }) => !after.some((volume) => volume.name === name));
-  return [
-    ...changed,
-    ...gone.map(({ name }): DeclarationChange => {
-      const sentence = `the volume ${name} is no longer declared; the volume itself is not changed`;
-      return { kind: 'remove', subject: name, sentence };
-    }),
-  ];
 }
 
 function partsOf(before: DeclaredVolume, after: DeclaredVolume): string[] {
   const fields = ['type', 'size', 'subvolumes', 'tags', 'allow'] as const;
   const words = (value: DeclaredVolume[(typeof fields)[number]]): string =>
     value === undefined || `${value}` === '' ? 'none' : `${value}`;
-  const changed = fields
+  const settings = fields
     .filter(
       (field) => words(before[field]) !== words(after[field]) && !isSameInOtherWords(field, before, after),
     )
@@ -106,7 +112,7 @@ function partsOf(before: DeclaredVolume, after: DeclaredVolume): string[] {
       ? `${option} is no longer declared and keeps its value`
       : `${option} ${old ?? 'undeclared'} becomes ${now}`;
   });
-  return [...changed, ...set];
+  return [...settings, ...set];
 }
 
 /** Whether a type or a size is only written in another way: `Replica 3` or `1TiB` for `replica 3` or `1024 GiB`. */
@@ -115,32 +121,22 @@ function isSameInOtherWords(field: string, before: DeclaredVolume, after: Declar
   return field === 'type' && isSameJson(parseVolumeType(before.type), parseVolumeType(after.type));
 }
 
-function firewallChange(
-  before: DeclaredFirewall | undefined,
-  after: DeclaredFirewall | undefined,
-): DeclarationChange | null {
-  const change = (kind: DeclarationChange['kind'], what: string) => ({
-    kind,
-    subject: 'firewall',
-    sentence: what,
-  });
-  const [old, now] = [before?.manage === true ? before : null, after?.manage === true ? after : null];
-  if (now === null) {
-    if (old === null) return null;
-    return change('remove', 'the firewall: Mortar’s rules are removed from all servers');
-  }
+function compareFirewalls(old?: DeclaredFirewall, now?: DeclaredFirewall): DeclarationChange[] {
+  if (!now?.manage)
+    return old?.manage
+      ? [removed('firewall', 'the firewall: Mortar’s rules are removed from all servers')]
+      : [];
   const allowed = now.allow.length === 0 ? '' : ` and ${listed(now.allow)}`;
-  if (old === null)
-    return change('add', `the firewall: Gluster’s ports are open only to the declared hosts${allowed}`);
+  if (!old?.manage)
+    return [added('firewall', `the firewall: Gluster’s ports are open only to the declared hosts${allowed}`)];
   const parts: string[] = [];
-  const gone = old.allow.filter((each) => !now.allow.includes(each));
-  const come = now.allow.filter((each) => !old.allow.includes(each));
+  const { come, gone } = compareLists(old.allow, now.allow);
   if (come.length > 0) parts.push(`${listed(come)} may reach Gluster’s ports`);
   if (gone.length > 0) parts.push(`${listed(gone)} may no longer`);
   const nats = ({ nats_on, nats_port }: DeclaredFirewall) =>
     nats_on.length === 0 ? 'nowhere' : `on port ${nats_port} of ${listed(nats_on)}`;
   if (nats(old) !== nats(now)) parts.push(`NATS is protected ${nats(now)} instead of ${nats(old)}`);
-  return parts.length === 0 ? null : change('change', `the firewall: ${parts.join(', ')}`);
+  return changed('firewall', 'the firewall', parts);
 }
 
 /** The machines of `before` that are missing in `after`, sorted. Removing them needs an explicit confirmation. */
@@ -171,8 +167,7 @@ function differencesOf(before: Described, after: Described): string[] {
   if (before.role !== after.role) parts.push(`becomes a ${after.role}`);
   if (before.address !== after.address) parts.push(`address ${before.address} becomes ${after.address}`);
   if (before.zone !== after.zone) parts.push(`zone ${before.zone ?? 'none'} becomes ${after.zone ?? 'none'}`);
-  const gone = before.aliases.filter((alias) => !after.aliases.includes(alias));
-  const come = after.aliases.filter((alias) => !before.aliases.includes(alias));
+  const { come, gone } = compareLists(before.aliases, after.aliases);
   if (come.length > 0) parts.push(`${listed(come)} becomes an alias`);
   if (gone.length > 0) parts.push(`${listed(gone)} is no longer an alias`);
   const isReordered = before.aliases.join() !== after.aliases.join();
@@ -190,29 +185,29 @@ interface Placed {
 }
 
 /** The changes to mounts: one sentence for each volume and mount point, with the machines that it applies to. */
-export function compareMounts(before: DeclaredCluster | null, after: DeclaredCluster): DeclarationChange[] {
-  const [old, now] = [placedIn(before), placedIn(after)];
-  const found: { kind: DeclarationChange['kind']; machine: string; what: string; then: string }[] = [];
-  const note = (kind: DeclarationChange['kind'], { machine, volume, at }: Placed, then: string) =>
-    found.push({ kind, machine, what: `the mount of ${volume} on ${at}`, then });
-  for (const [key, mount] of now) {
-    const known = old.get(key);
-    if (known === undefined) note('add', mount, `is added${withOptions(mount)}`);
-    else if (known.volume !== mount.volume) note('change', known, `becomes one of ${mount.volume}`);
-    else if (known.options.join() !== mount.options.join())
-      note(
-        'change',
-        mount,
-        `has the options ${listed(mount.options) || 'of Gluster alone'} when it is mounted next`,
-      );
-  }
-  for (const [key, mount] of old) if (!now.has(key)) note('remove', mount, 'is removed, and unmounted');
-  const alike = Map.groupBy(found, ({ kind, what, then }) => JSON.stringify([kind, what, then]));
-  return [...alike.values()].flatMap(([first, ...others]) => {
-    if (first === undefined) return [];
-    const machines = sortedByText([first, ...others], ({ machine }) => machine).map(({ machine }) => machine);
-    const sentence = `${first.what} of ${listed(machines, 8)} ${first.then}`;
-    return [{ kind: first.kind, subject: first.what.replace('the mount of ', ''), sentence }];
+function compareMounts(before: DeclaredCluster | null, after: DeclaredCluster): DeclarationChange[] {
+  const note = (kind: DeclarationChange['kind'], { machine, volume, at }: Placed, what: string) => ({
+    kind,
+    machine,
+    subject: `${volume} on ${at}`,
+    what,
+  });
+  const found = compareByKey(placedIn(before), placedIn(after), {
+    added: (now) =>
+      note('add', now, `is added${now.options.length === 0 ? '' : ` (${now.options.join(',')})`}`),
+    kept(old, now) {
+      if (old.volume !== now.volume) return [note('change', old, `becomes one of ${now.volume}`)];
+      if (old.options.join() === now.options.join()) return [];
+      const options = listed(now.options) || 'of Gluster alone';
+      return [note('change', now, `has the options ${options} when it is mounted next`)];
+    },
+    removed: (old) => note('remove', old, 'is removed, and unmounted'),
+  });
+  const groups = Map.groupBy(found, ({ kind, subject, what }) => JSON.stringify([kind, subject, what]));
+  return [...groups.values()].map((alike) => {
+    const { kind, subject, what } = present(alike[0], 'a change');
+    const machines = alike.map(({ machine }) => machine).sort(compareText);
+    return { kind, subject, sentence: `the mount of ${subject} of ${listed(machines, 8)} ${what}` };
   });
 }
 
@@ -235,33 +230,24 @@ function placedIn(cluster: DeclaredCluster | null): Map<string, Placed> {
   return new Map(all.map((placed) => [`${placed.machine}:${placed.at}`, placed]));
 }
 
-function withOptions({ options }: Placed): string {
-  return options.length === 0 ? '' : ` (${options.join(',')})`;
-}
-
 /**
  * The changes to a server's disks and slots, as parts of one sentence; empty if there are none. A disk that is left out keeps its data: it
  * stays formatted and mounted, but is no longer offered.
  */
 export function differencesOfSlots(before: WithSlots, after: WithSlots): string[] {
-  const [old, now] = [disksOf(before), disksOf(after)];
-  const parts: string[] = [];
-  for (const [mount, disk] of now) {
-    const known = old.get(mount);
-    if (known === undefined) {
+  const byMount = ({ disks = [] }: WithSlots) => new Map(disks.map((disk) => [disk.mount, disk]));
+  const parts = compareByKey(byMount(before), byMount(after), {
+    added(disk) {
       const table = disk.partition === true ? 'gets a partition, ' : '';
-      parts.push(`${describeDisk(disk)} ${table}is formatted and mounted on ${mount} if it is blank`);
-    } else if (canonicalJson(known) !== canonicalJson(disk)) {
-      parts.push(`${mount} is ${describeDisk(disk)}, declared in other words than before`);
-    }
-  }
-  for (const [mount, disk] of old) {
-    if (!now.has(mount))
-      parts.push(`${describeDisk(disk)} stays as it is, and ${mount} is no longer offered`);
-  }
-  const [slotsBefore, slotsAfter] = [before.slots ?? [], after.slots ?? []];
-  const come = slotsAfter.filter((path) => !slotsBefore.includes(path));
-  const gone = slotsBefore.filter((path) => !slotsAfter.includes(path));
+      return `${describeDisk(disk)} ${table}is formatted and mounted on ${disk.mount} if it is blank`;
+    },
+    kept: (old, now) =>
+      isSameJson(old, now)
+        ? []
+        : [`${now.mount} is ${describeDisk(now)}, declared in other words than before`],
+    removed: (disk) => `${describeDisk(disk)} stays as it is, and ${disk.mount} is no longer offered`,
+  });
+  const { come, gone } = compareLists(before.slots, after.slots);
   if (come.length > 0) parts.push(`${listed(come)} ${come.length === 1 ? 'is' : 'are'} offered for bricks`);
   if (gone.length > 0) parts.push(`${listed(gone)} ${gone.length === 1 ? 'is' : 'are'} no longer offered`);
   return parts;
@@ -278,8 +264,4 @@ export function leftOutSlots(before: DeclaredCluster | null, after: DeclaredClus
 /** The declared slots, as named in findings: `alpha:/bricks/b1`. */
 export function placesIn({ servers }: Pick<DeclaredCluster, 'servers'>): string[] {
   return servers.flatMap((server) => slotsOf(server).map(({ path }) => `${server.name}:${path}`));
-}
-
-function disksOf({ disks = [] }: WithSlots): Map<string, DeclaredDisk> {
-  return new Map(disks.map((disk) => [disk.mount, disk]));
 }

@@ -3,15 +3,14 @@
 
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import { memoizeLast } from '../../../shared/lib/memoize.ts';
-import { type DeclaredCluster, machinesOf } from '../../../shared/model/declared-cluster.ts';
+import { type DeclaredCluster, type Machine, machinesOf } from '../../../shared/model/declared-cluster.ts';
 import { slotsOf } from '../../../shared/model/declared-disks.ts';
-import type { DeclaredMount } from '../../../shared/model/declared-mounts.ts';
 import { declaresAnother } from '../../../shared/model/disk.ts';
 import type { Finding, FindingCode } from '../../../shared/model/finding.ts';
 import type { OfferedSlot } from '../../../shared/model/offered-slot.ts';
 import { seen } from '../../../shared/model/section.ts';
 import type { Slot } from '../../../shared/model/slot.ts';
-import type { Cluster, ClusterServer } from '../cluster/cluster.ts';
+import { type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { listed } from '../cluster/wording.ts';
 import { hasTaken } from '../configuration/pending-bundles.ts';
@@ -54,33 +53,9 @@ const compared = memoizeLast((cluster: Cluster, state: State, findings: readonly
   if (state.declaration === null) return [];
   const declared = state.declaration.cluster;
   const slots = new Set(placesIn(declared));
-  const servers = new Map<string, (typeof cluster.servers)[number]>(
-    cluster.servers.map((server) => [server.name, server]),
+  const machines = machinesOf(declared).flatMap((machine) =>
+    compareMachine(declared, machine, state, cluster),
   );
-  const clients = new Set<string>(declared.clients.map(({ name }) => name));
-  const machines = machinesOf(declared).flatMap(({ name, aliases }): RealDifference[] => {
-    const server = servers.get(name);
-    // A client without mounts declared in Mortar needs no agent; it resolves its names by other means.
-    if (server === undefined) {
-      if (clients.has(name)) return withoutAgent(name, state.declaration?.cluster.mounts ?? []);
-      const alias = aliases.find((each) => servers.has(each));
-      const hint =
-        alias === undefined ? '' : `; one calls itself ${alias}: set name = "${name}" in its agent.toml`;
-      return [
-        { subject: name, sentence: `${name} is declared, and no agent has ever reported from it${hint}` },
-      ];
-    }
-    if (!server.isFresh) return [{ subject: name, sentence: `${name} is declared, but is offline` }];
-    const wanted = state.configurations.get(name);
-    if (wanted === undefined) return [];
-    if (hasTaken(server, wanted)) return [...compareOffered(declared, server), ...startingMounts(server)];
-    return [
-      {
-        subject: name,
-        sentence: `${name} has not applied generation ${wanted.generation} of its configuration yet`,
-      },
-    ];
-  });
   // A running plan removes these differences; findings show what blocks it.
   const work = declaredWork(state, cluster).map(({ subject, sentence }) => ({ subject, sentence }));
   const found = findings
@@ -89,11 +64,31 @@ const compared = memoizeLast((cluster: Cluster, state: State, findings: readonly
   return sortedByText([...machines, ...work, ...found], ({ subject, sentence }) => `${subject} ${sentence}`);
 });
 
-function withoutAgent(name: string, mounts: readonly DeclaredMount[]): RealDifference[] {
-  const own = mounts.filter(({ on }) => on.some((machine) => machine === name));
-  if (own.length === 0) return [];
-  const what = listed(own.map(({ volume, at }) => `${volume} on ${at}`));
-  return [{ subject: name, sentence: `${name} is to mount ${what}, and no agent has ever reported from it` }];
+function compareMachine(
+  declared: DeclaredCluster,
+  { name, aliases }: Machine,
+  { configurations }: State,
+  cluster: Cluster,
+): RealDifference[] {
+  const differs = (what: string): RealDifference[] => [{ subject: name, sentence: `${name} ${what}` }];
+  const server = serverNamed(cluster, name);
+  if (server === undefined && declared.clients.some((client) => client.name === name)) {
+    // A client without mounts declared in Mortar needs no agent; it resolves its names by other means.
+    const own = (declared.mounts ?? []).filter(({ on }) => on.includes(name));
+    const what = listed(own.map(({ volume, at }) => `${volume} on ${at}`));
+    return own.length === 0 ? [] : differs(`is to mount ${what}, and no agent has ever reported from it`);
+  }
+  if (server === undefined) {
+    const alias = aliases.find((each) => serverNamed(cluster, each) !== undefined);
+    const hint =
+      alias === undefined ? '' : `; one calls itself ${alias}: set name = "${name}" in its agent.toml`;
+    return differs(`is declared, and no agent has ever reported from it${hint}`);
+  }
+  if (!server.isFresh) return differs('is declared, but is offline');
+  const wanted = configurations.get(name);
+  if (wanted === undefined) return [];
+  if (hasTaken(server, wanted)) return [...compareOffered(declared, server), ...startingMounts(server)];
+  return differs(`has not applied generation ${wanted.generation} of its configuration yet`);
 }
 
 /** Findings show mounts that fail. One that is about to be mounted is no problem, but programs must not write there yet. */
@@ -117,10 +112,8 @@ function compareOffered(declared: DeclaredCluster, server: ClusterServer): RealD
   if (machine === undefined || reported === null) return [];
   return slotsOf(machine).flatMap((slot) => {
     const subject = `${server.name}:${slot.path}`;
-    const what = whatDiffers(
-      slot,
-      reported.find(({ path }) => path === slot.path),
-    );
+    const offered = reported.find(({ path }) => path === slot.path);
+    const what = whatDiffers(slot, offered);
     return what === null ? [] : [{ subject, sentence: `${subject} is declared, ${what}` }];
   });
 }

@@ -32,11 +32,8 @@ export function declaredPolicies(state: State, cluster: DeclaredCluster): Declar
     const parts = changedSettings(before, policy);
     if (parts.length === 0) continue;
     policies.push({ volume, policy });
-    changes.push({
-      kind: 'change',
-      subject: volume,
-      sentence: `the policy of ${volume}: ${parts.join(', ')}`,
-    });
+    const sentence = `the policy of ${volume}: ${parts.join(', ')}`;
+    changes.push({ kind: 'change', subject: volume, sentence });
     const pointer = `/volumes/${index}/policy`;
     const unknown = unknownServers(state, cluster, before, policy);
     problems.push(...[...policyProblems(policy), ...unknown].map((sentence) => ({ pointer, sentence })));

@@ -41,7 +41,8 @@ function poolWork(state: State, cluster: Cluster, { cluster: { servers } }: Decl
   if (differences.length === 0 && obstacles.length === 0) return [];
   return [
     {
-      ...{ subject: 'pool', request: { kind: 'form-pool' } },
+      subject: 'pool',
+      request: { kind: 'form-pool' },
       sentence: differences.join('; ') || (obstacles[0]?.sentence ?? ''),
       obstacles: obstacles.map((obstacle) => ({
         pointer: `/servers/${servers.findIndex(({ name }) => name === obstacle.server)}/name`,
@@ -55,34 +56,27 @@ function volumeWork(cluster: Cluster, { cluster: whole }: Declaration): Declared
   return whole.volumes.flatMap((declared, index): DeclaredWork[] => {
     const { name } = declared;
     const about = { subject: name, obstacles: [] };
+    const piece = (sentence: string, request: PlanRequest | null = null) => ({ ...about, request, sentence });
     const [real, ...others] = cluster.volumes.filter(({ volume }) => volume.name === name);
-    const unread = unreadOn(cluster.servers, 'volume').find(({ entry }) => entry.name === name);
-    if (real === undefined && unread !== undefined) {
-      return [{ ...about, request: null, sentence: describeUnread(unread.server.name, unread.entry) }];
-    }
     if (real === undefined) {
+      const unread = unreadOn(cluster.servers, 'volume').find(({ entry }) => entry.name === name);
+      if (unread !== undefined) return [piece(describeUnread(unread.server.name, unread.entry))];
       const sentence = `there is no volume ${name} yet: ${describeDeclared(creationOf(declared))}`;
-      return [{ ...about, request: { kind: 'create-volume', volume: name }, sentence }];
+      return [piece(sentence, { kind: 'create-volume', volume: name })];
     }
-    if (others.length > 0) {
-      return [{ ...about, request: null, sentence: `more than one pool has a volume ${name}` }];
-    }
+    if (others.length > 0) return [piece(`more than one pool has a volume ${name}`)];
     const { options, needsStart, told, refused } = compareVolume(whole, declared, cluster, real);
     const parts = options.map(({ option, value }) => {
       const now = real.volume.options[option];
-      return `${option} of ${name} is ${now === undefined ? 'not set' : now}, and declared as ${value}`;
+      return `${option} of ${name} is ${now ?? 'not set'}, and declared as ${value}`;
     });
     if (needsStart) parts.push(`${name} was created but never started`);
     return [
-      ...(parts.length === 0
-        ? []
-        : [
-            { ...about, request: { kind: 'set-options' as const, volume: name }, sentence: parts.join('; ') },
-          ]),
-      ...told.map((sentence) => ({ ...about, request: null, sentence })),
+      ...(parts.length === 0 ? [] : [piece(parts.join('; '), { kind: 'set-options', volume: name })]),
+      ...told.map((sentence) => piece(sentence)),
       ...refused.map(({ option, sentence }) => {
         const pointer = `/volumes/${index}/options${pointerOf([option])}`;
-        return { ...about, request: null, sentence, obstacles: [{ pointer, sentence }] };
+        return { ...piece(sentence), obstacles: [{ pointer, sentence }] };
       }),
     ];
   });

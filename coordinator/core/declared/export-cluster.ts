@@ -17,7 +17,7 @@ import { exportMounts } from './export-mounts.ts';
 import { slotsToDeclare } from './export-slots.ts';
 import { exportVolumes } from './export-volumes.ts';
 
-export interface Exported {
+interface Exported {
   readonly cluster: DeclaredCluster;
   /** What was left out, one sentence each. */
   readonly omissions: readonly string[];
@@ -95,10 +95,8 @@ function answersByName(cluster: Cluster): Answers {
 function addressOf(name: string, answers: Answers): { found: string } | { why: string } {
   const given = answers.get(name) ?? [];
   if (given.length === 0) return { why: 'no server resolves its name to an address that others could reach' };
-  const common = given.reduce(
-    (left, { addresses }) => left.filter((address) => addresses.includes(address)),
-    [...(given[0]?.addresses ?? [])],
-  );
+  const isCommon = (address: string) => given.every(({ addresses }) => addresses.includes(address));
+  const common = given[0]?.addresses.filter(isCommon) ?? [];
   const [found, ...more] = common.sort(compareText);
   if (found === undefined) {
     const parts = given.map(({ server, addresses }) => `${listed(addresses) || 'nothing'} on ${server}`);

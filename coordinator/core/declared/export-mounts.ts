@@ -29,7 +29,9 @@ export function exportMounts(
   const found = cluster.servers.flatMap((server) =>
     (seen(server.state.report.sections.mounts) ?? []).flatMap(({ mountPoint, source, volume }) => {
       const { name } = server;
-      if (placesOn(name).includes(mountPoint) || mountPoint === s3Place(volume)) return [];
+      // The S3 gateway has its mounts without a declaration.
+      const isForS3 = volume !== null && mountPoint === mountPointForS3(volume);
+      if (isForS3 || placesOn(name).includes(mountPoint)) return [];
       const mount = { volume: volume as DeclaredMount['volume'], on: [name], at: mountPoint, options: [] };
       const inTheWay = placesOn(name).find((at) => isWithin(at, mountPoint) || isWithin(mountPoint, at));
       const why =
@@ -56,11 +58,6 @@ export function exportMounts(
     mounts: sortedByText([...declared, ...others], ({ volume, at, on }) => `${volume} ${at} ${on.join()}`),
     omissions,
   };
-}
-
-/** The gateway has these mounts without a declaration. */
-function s3Place(volume: string | null): string | null {
-  return volume === null ? null : mountPointForS3(volume as DeclaredMount['volume']);
 }
 
 function whyLeftOut(

@@ -65,7 +65,9 @@ function declarationOf({ volume, subvolumes }: ClusterVolume): DeclaredVolume {
         (whyNoValue(value) ?? whyNeverSet(volume.name, option, value)) === null,
     );
   return {
-    ...{ name: volume.name, type: describeVolumeType(volume), tags: [] },
+    name: volume.name,
+    type: describeVolumeType(volume),
+    tags: [],
     subvolumes: Math.min(subvolumes.length, mostSubvolumes),
     options: Object.fromEntries(sortedByText(options, ([option]) => option)),
   };

@@ -5,23 +5,17 @@ import type { DeclarationProblem } from '../../../shared/model/declaration-probl
 import type { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
 import { slotsOf } from '../../../shared/model/declared-disks.ts';
 import { seen } from '../../../shared/model/section.ts';
-import type { Cluster } from '../cluster/cluster.ts';
+import { type Cluster, serverNamed } from '../cluster/cluster.ts';
 
 /** One problem for each mount and machine with a conflict. */
 export function mountObstacles(declared: DeclaredCluster, cluster: Cluster): DeclarationProblem[] {
-  const servers = new Map<string, Cluster['servers'][number]>(
-    cluster.servers.map((each) => [each.name, each]),
-  );
   return (declared.mounts ?? []).flatMap(({ on, at }, index) =>
     on.flatMap((machine) => {
-      const server = servers.get(machine);
+      const server = serverNamed(cluster, machine);
       const slots = seen(server?.state.report.sections.slots) ?? [];
       const offered = declared.servers.find(({ name }) => name === machine);
       const places = [
-        ...(offered === undefined ? [] : slotsOf(offered)).map(({ path }) => ({
-          path,
-          what: 'a declared slot',
-        })),
+        ...slotsOf(offered ?? {}).map(({ path }) => ({ path, what: 'a declared slot' })),
         ...(server?.bricks ?? []).map(({ path, volume }) => ({ path, what: `a brick of ${volume}` })),
         ...slots.flatMap(({ path, mountPoint }) => [
           { path, what: 'a slot' },

@@ -1,6 +1,5 @@
 // Finds names that Gluster itself uses for peers or bricks. Removing such a name from a declaration would break the volume, so it is
 // refused. It is also refused while no server can tell which names are in use.
-import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import { type DeclaredCluster, machinesOf, namesOf } from '../../../shared/model/declared-cluster.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 
@@ -13,29 +12,29 @@ export function namesStillInUse(
   if (before === null) return [];
   const kept = new Set<string>(machinesOf(after).flatMap(namesOf));
   const users = usersOfNames(cluster);
-  const isAnyoneHeard = cluster.servers.some(({ isFresh }) => isFresh);
+  const isAnyOnline = cluster.servers.some(({ isFresh }) => isFresh);
   return machinesOf(before)
     .flatMap(namesOf)
     .filter((name) => !kept.has(name))
     .flatMap((name) => {
       const use = users.get(name);
-      if (use === undefined && !isAnyoneHeard)
-        return [`${name} cannot be removed: no server is online to check whether GlusterFS uses it`];
-      return use === undefined
+      if (use !== undefined)
+        return `${name} cannot be removed: ${use}; retire the server or replace its bricks first`;
+      return isAnyOnline
         ? []
-        : [`${name} cannot be removed: ${use}; retire the server or replace its bricks first`];
+        : `${name} cannot be removed: no server is online to check whether GlusterFS uses it`;
     });
 }
 
 /** A use of each name, by the last report of each server; one is enough. */
 function usersOfNames(cluster: Cluster): Map<string, string> {
   const users = new Map<string, string>();
-  for (const { gluster } of sortedByText(cluster.servers, ({ name }) => name)) {
+  for (const { gluster } of cluster.servers) {
     for (const peer of gluster?.peers ?? []) {
       for (const name of peer.hostNames) users.set(name, 'a peer of the pool is known by it');
     }
   }
-  for (const { gluster } of sortedByText(cluster.servers, ({ name }) => name)) {
+  for (const { gluster } of cluster.servers) {
     for (const volume of gluster?.volumes ?? []) {
       for (const { host, path } of volume.bricks) {
         users.set(host, `the brick ${host}:${path} of ${volume.name} was made with it`);

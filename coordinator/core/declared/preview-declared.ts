@@ -5,9 +5,8 @@ import { sha256Hex } from '../../../shared/lib/hash.ts';
 import type { DeclarationProblem } from '../../../shared/model/declaration-problems.ts';
 import type { Declaration } from '../../../shared/model/declared-cluster.ts';
 import { slotsOf } from '../../../shared/model/declared-disks.ts';
-import type { Candidate, Plan } from '../../../shared/model/plan.ts';
-import type { Cluster } from '../cluster/cluster.ts';
-import { serverNamed } from '../cluster/cluster.ts';
+import type { Plan } from '../../../shared/model/plan.ts';
+import { type Cluster, serverNamed } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
 import type { State } from '../cluster/state.ts';
 import { declaredVolume } from '../goals/create-volume-goal.ts';
@@ -114,7 +113,9 @@ function pieceOf(
     const disks = declared && planFirstDisks(state, cluster, declared);
     if (disks?.kind === 'chosen') {
       return {
-        ...{ subject, sentence: [sentence, ...disks.reasons].join('; '), plan: disks.plan },
+        subject,
+        sentence: [sentence, ...disks.reasons].join('; '),
+        plan: disks.plan,
         waitsFor: disks.plan === null ? [notOnePool] : [],
         disks: disks.steps,
       };
@@ -124,7 +125,9 @@ function pieceOf(
     const awaited = awaitedSlots(state, cluster);
     if (awaited.length > 0 || disks?.kind === 'waiting')
       return { subject, sentence, plan, waitsFor: [...why, ...awaited] };
-    const because = decision.candidates.filter(({ verdict }) => verdict !== 'chosen').map(describeSlot);
+    const because = decision.candidates
+      .filter(({ verdict }) => verdict !== 'chosen')
+      .map(({ server, slot, reason }) => `${server}:${slot}: ${reason}`);
     const rest = because.length > mostSlots ? [`and ${because.length - mostSlots} more slots`] : [];
     problems.push({
       pointer: pointerOf(state, subject),
@@ -132,10 +135,6 @@ function pieceOf(
     });
   }
   return { subject, sentence, plan, waitsFor: decision.kind === 'proposed' ? [] : decision.reasons };
-}
-
-function describeSlot({ server, slot, reason }: Candidate): string {
-  return `${server}:${slot}: ${reason}`;
 }
 
 /** Declared slots that are not final yet: on an offline server, not offered yet, or on a disk that is to be formatted. */

@@ -1,7 +1,7 @@
 // What is left to do for shares, as pieces of work like those of the declaration, and what remains when it is done.
 import type { DeletedShare, ShareIntents } from '../../../shared/model/share-intents.ts';
 import type { Step } from '../../../shared/model/step.ts';
-import type { Cluster } from '../cluster/cluster.ts';
+import { type Cluster, volumeByName } from '../cluster/cluster.ts';
 import { shareUseOf } from '../cluster/share-use.ts';
 import type { State } from '../cluster/state.ts';
 import { isDeclaredVolume } from '../cluster/unknown-names.ts';
@@ -18,13 +18,12 @@ export function shareWork(state: State, cluster: Cluster): DeclaredWork[] {
     const names = state.shares.filter((share) => share.volume === volume).map(({ name }) => name);
     if (real === undefined || others.length > 0) {
       const what = `the shares of ${volume} (${names.join(', ')})`;
-      const sentence =
-        real !== undefined
-          ? `${what} cannot be created: there are several volumes with this name`
-          : isDeclaredVolume(state, volume)
-            ? `${what} are created after the volume`
-            : `${what} have no volume: there is no ${volume}`;
-      return names.length === 0 ? [] : [{ ...about, request: null, sentence }];
+      const missing = isDeclaredVolume(state, volume)
+        ? 'are created after the volume'
+        : `have no volume: there is no ${volume}`;
+      const why =
+        real === undefined ? missing : 'cannot be created: there are several volumes with this name';
+      return names.length === 0 ? [] : [{ ...about, request: null, sentence: `${what} ${why}` }];
     }
     const steps = shareSteps(state, cluster, real);
     const sentence = `changes to the shares of ${volume} are not applied yet`;
@@ -41,7 +40,7 @@ export function settleShares(state: State, cluster: Cluster): ShareIntents | und
   if (changes === undefined) return undefined;
   const known = new Set(changes.adopted);
   const seen = shares.filter(({ name, volume }) => {
-    const real = known.has(name) ? undefined : cluster.volumes.find((each) => each.volume.name === volume);
+    const real = known.has(name) ? undefined : volumeByName(cluster, volume);
     return real !== undefined && (shareUseOf(real, name)?.limitBytes ?? null) !== null;
   });
   const deleted = changes.deleted
@@ -60,7 +59,7 @@ export function settleShares(state: State, cluster: Cluster): ShareIntents | und
 /** Whether a plan has removed the rest of the share, or its volume is gone. */
 function hasEnded(share: DeletedShare, state: State, cluster: Cluster): boolean {
   const isSeen = cluster.servers.some(({ isFresh, gluster }) => isFresh && gluster !== null);
-  if (isSeen && !cluster.volumes.some((each) => each.volume.name === share.volume)) return true;
+  if (isSeen && volumeByName(cluster, share.volume) === undefined) return true;
   return endingsOf(share, state).some(({ isDone }) => isDone);
 }
 

@@ -4,7 +4,7 @@ import { formatExactBytes } from '../../../shared/lib/bytes.ts';
 import type { VolumeName } from '../../../shared/model/names.ts';
 import type { ShareName } from '../../../shared/model/share.ts';
 import type { Step } from '../../../shared/model/step.ts';
-import type { Cluster } from '../cluster/cluster.ts';
+import { type Cluster, volumeByName } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { atTime } from '../cluster/wording.ts';
 import { dueShareSteps, shareSteps } from '../goals/set-shares-goal.ts';
@@ -30,7 +30,7 @@ const mostNamed = 3;
 export function whySharesWait(state: State, cluster: Cluster, name: VolumeName): Held | null {
   const refused = whyRefused(state, cluster, name);
   if (refused !== null) return { kind: 'wait', sentence: describeFailure(refused) };
-  const volume = cluster.volumes.find((each) => each.volume.name === name);
+  const volume = volumeByName(cluster, name);
   if (volume === undefined || dueShareSteps(state, cluster, volume).length > 0) return null;
   const attemptsAt = shareAttempts(state, name, cluster.now);
   const held = shareSteps(state, cluster, volume).flatMap((step) => {
@@ -57,7 +57,7 @@ export function shareFailures(
   name: VolumeName,
 ): (share: ShareName) => ShareFailure | null {
   const refused = whyRefused(state, cluster, name);
-  const volume = cluster.volumes.find((each) => each.volume.name === name);
+  const volume = volumeByName(cluster, name);
   if (refused !== null || volume === undefined) return () => refused;
   const attemptsAt = shareAttempts(state, name, cluster.now);
   const failures = shareSteps(state, cluster, volume).flatMap((step): [ShareName | null, ShareFailure][] => {
