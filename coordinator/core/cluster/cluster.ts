@@ -114,12 +114,10 @@ export interface Cluster {
   readonly retiring: ReadonlySet<string>;
 }
 
-/** The server of that name; undefined if no agent reports under it. */
 export function serverNamed(cluster: Cluster, name: string): ClusterServer | undefined {
   return indexOf(cluster).servers.get(name);
 }
 
-/** The volume of that id; undefined if no server knows it. */
 export function volumeById(cluster: Cluster, id: VolumeId): ClusterVolume | undefined {
   return indexOf(cluster).volumes.get(id);
 }

@@ -49,7 +49,6 @@ export interface OwnCondition {
   readonly certificate: { readonly from: number; readonly until: number } | 'unusable' | null;
 }
 
-/** A coordinator without problems. */
 export const soundCondition: OwnCondition = {
   bus: { isThere: true, since: 0 },
   disk: null,

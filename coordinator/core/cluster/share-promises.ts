@@ -5,7 +5,6 @@ import { dataBricksPerSubvolume } from '../../../shared/model/volume.ts';
 import type { ClusterBrick, ClusterVolume, Promises } from './cluster.ts';
 import { shareUseOf } from './share-use.ts';
 
-/** Returns what `shares` may still take from each of `volumes`. */
 export function promisesAmong(
   volumes: readonly ClusterVolume[],
   shares: readonly Share[],

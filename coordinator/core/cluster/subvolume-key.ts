@@ -31,12 +31,10 @@ const keyOf = memoizeLast(
     `${volume} ${brickSpec(brick)}` as SubvolumeKey,
 );
 
-/** The key of the history of a volume's quota, stored next to those of its subvolumes. */
 export function quotaKey(volume: VolumeId): SubvolumeKey {
   return `${volume} quota` as SubvolumeKey;
 }
 
-/** The key of the history of a share, stored next to those of the subvolumes. */
 export function shareKey(volume: VolumeId, share: Pick<Share, 'name'>): SubvolumeKey {
   return `${volume} ${pathOfShare(share)}` as SubvolumeKey;
 }

@@ -9,7 +9,6 @@ import type { Volume } from '../../../shared/model/volume.ts';
 import type { ClusterServer, ClusterVolume } from './cluster.ts';
 import { findUnread } from './unread.ts';
 
-/** What one server reports about one volume. */
 export interface VolumeReport {
   readonly server: ClusterServer;
   readonly volume: Volume;
@@ -49,7 +48,6 @@ interface Reports {
 
 export type MergedVolume = Pick<ClusterVolume, 'volume' | 'knownBy' | 'isConsistent'>;
 
-/** The volumes that the glusterds of `servers` know. */
 export function mergeVolumes(servers: readonly ClusterServer[]): MergedVolume[] {
   const views = groupPoolViews(servers);
   // One list for all volumes that every server knows, so that they share what is cached with it.

@@ -36,17 +36,11 @@ const mostGenerationsAhead = 1_000_000;
 /** Slightly less than the limit of a signed text, which leaves room for the rest of the bundle. */
 const mostChars = 260_000;
 
-/** The content of each declared machine. Content that several machines share is built and hashed once. */
-interface Compiled {
-  readonly declared: ReadonlyMap<string, Content>;
-  readonly removed: Content;
-}
 interface Content {
   readonly content: BundleContent;
   readonly hash: string;
 }
 
-/** The configuration of `server`, given these volumes and shares. */
 export function contentFor(
   cluster: DeclaredCluster,
   server: string,
@@ -161,7 +155,8 @@ export function whyTooLarge(cluster: DeclaredCluster): string | null {
   return `the configuration of a host, with the names and addresses of all others, has ${chars} characters, and the maximum is ${mostChars}: leave aliases out`;
 }
 
-const compile = memoize((cluster: DeclaredCluster): Compiled => {
+/** The content of each declared machine. Content that several machines share is built and hashed once. */
+const compile = memoize((cluster: DeclaredCluster): { declared: Map<string, Content>; removed: Content } => {
   const { drift } = cluster.configuration;
   const machines = sortedByText(machinesOf(cluster), ({ name }) => name);
   const hosts = machines.map((machine) => ({ address: machine.address, names: namesOf(machine) }));

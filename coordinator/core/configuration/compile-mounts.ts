@@ -31,7 +31,6 @@ export interface MountableVolumes {
   readonly areKnown: boolean;
 }
 
-/** For a cluster without any reports. */
 export const unknownVolumes: MountableVolumes = { byName: new Map(), areKnown: false };
 
 /** The volumes of `cluster`, by the last report of each; cached. */

@@ -14,6 +14,7 @@ import { proposePlan } from '../plans/propose-plan.ts';
 import { runningPlans } from '../plans/stored-plans.ts';
 import { type DeclaredWork, declaredWork } from './declared-work.ts';
 import { whyHeldBack } from './why-held-back.ts';
+import type { Held } from './why-shares-wait.ts';
 
 export interface AppliedDeclaration {
   /** The plan that starts now; null if none does. */
@@ -44,11 +45,7 @@ export function applyDeclaration(state: State, cluster: Cluster): AppliedDeclara
   return { record: null, waiting, wakeAt };
 }
 
-/** What to do about a piece now. A wait without a sentence has no other reason than the difference itself. */
-type Action =
-  | { readonly kind: 'start'; readonly record: PlanRecord }
-  | { readonly kind: 'wait'; readonly sentence: string | null; readonly until?: number }
-  | { readonly kind: 'rest'; readonly until: number };
+type Action = { readonly kind: 'start'; readonly record: PlanRecord } | Held;
 
 function actionFor(state: State, cluster: Cluster, { request, subject }: DeclaredWork): Action {
   if (request === null) return { kind: 'wait', sentence: null };

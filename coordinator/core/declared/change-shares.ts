@@ -59,7 +59,6 @@ export type ChangedShares =
 
 const refuse = (code: ErrorCode, sentence: string): ChangedShares => ({ ok: false, code, sentence });
 
-/** The shares of `state` after `change`, or why it is refused. */
 export function changeShares(state: State, cluster: Cluster, change: ShareChange): ChangedShares {
   if (state.own.leftOut.some(({ kind }) => kind === 'shares')) {
     return refuse('conflict', 'this version of Mortar cannot read the existing shares: see mortar health');

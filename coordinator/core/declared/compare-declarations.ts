@@ -44,11 +44,12 @@ interface Cases<T, R> {
 }
 
 function compareByKey<T, R>(before: Map<string, T>, after: Map<string, T>, cases: Cases<T, R>): R[] {
-  const others = [...after].flatMap(([key, now]) => {
+  const results = [...after].flatMap(([key, now]) => {
     const old = before.get(key);
     return old === undefined ? [cases.added(now)] : cases.kept(old, now);
   });
-  return [...others, ...[...before].flatMap(([key, old]) => (after.has(key) ? [] : [cases.removed(old)]))];
+  for (const [key, old] of before) if (!after.has(key)) results.push(cases.removed(old));
+  return results;
 }
 
 /** The items that only `after` has, and those that only `before` has. */
@@ -59,12 +60,13 @@ function compareLists(before: readonly string[] = [], after: readonly string[] =
   };
 }
 
-const added = (subject: string, sentence: string): DeclarationChange => ({ kind: 'add', subject, sentence });
-const removed = (subject: string, sentence: string): DeclarationChange => ({
-  kind: 'remove',
-  subject,
-  sentence,
-});
+function added(subject: string, sentence: string): DeclarationChange {
+  return { kind: 'add', subject, sentence };
+}
+
+function removed(subject: string, sentence: string): DeclarationChange {
+  return { kind: 'remove', subject, sentence };
+}
 
 function changed(subject: string, what: string, parts: readonly string[]): DeclarationChange[] {
   return parts.length === 0 ? [] : [{ kind: 'change', subject, sentence: `${what}: ${parts.join(', ')}` }];
@@ -122,10 +124,8 @@ function isSameInOtherWords(field: string, before: DeclaredVolume, after: Declar
 }
 
 function compareFirewalls(old?: DeclaredFirewall, now?: DeclaredFirewall): DeclarationChange[] {
-  if (!now?.manage)
-    return old?.manage
-      ? [removed('firewall', 'the firewall: Mortar’s rules are removed from all servers')]
-      : [];
+  if (!old?.manage && !now?.manage) return [];
+  if (!now?.manage) return [removed('firewall', 'the firewall: Mortar’s rules are removed from all servers')];
   const allowed = now.allow.length === 0 ? '' : ` and ${listed(now.allow)}`;
   if (!old?.manage)
     return [added('firewall', `the firewall: Gluster’s ports are open only to the declared hosts${allowed}`)];
@@ -176,7 +176,6 @@ function differencesOf(before: Described, after: Described): string[] {
   return [...parts, ...differencesOfSlots(before, after)];
 }
 
-/** The volume that a machine mounts on one mount point. */
 interface Placed {
   readonly machine: string;
   readonly at: string;

@@ -2,16 +2,10 @@
 // servers reach them, and their slots. If servers disagree about a value, it is left out and reported, not guessed.
 import { compareText, sortedByText } from '../../../shared/lib/compare-text.ts';
 import { isLoopbackAddress, whyUnreachable } from '../../../shared/lib/ip-address.ts';
-import {
-  type DeclaredCluster,
-  type DeclaredServer,
-  machinesOf,
-  namesOf,
-} from '../../../shared/model/declared-cluster.ts';
+import { type DeclaredCluster, machinesOf, namesOf } from '../../../shared/model/declared-cluster.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import { seen } from '../../../shared/model/section.ts';
 import type { Cluster, ClusterServer } from '../cluster/cluster.ts';
-import type { Role } from '../cluster/role.ts';
 import { listed } from '../cluster/wording.ts';
 import { exportMounts } from './export-mounts.ts';
 import { slotsToDeclare } from './export-slots.ts';
@@ -29,39 +23,36 @@ export function exportCluster(declared: DeclaredCluster | null, cluster: Cluster
   const known = new Set<string>(declared === null ? [] : machinesOf(declared).flatMap(namesOf));
   const answers = answersByName(cluster);
   const peerNames = namesByPeer(cluster);
-  const others = cluster.servers.flatMap((server): { role: Role; machine: DeclaredServer }[] => {
-    if (known.has(server.name)) return [];
-    const address = addressOf(server.name, answers);
+  const servers = [...(declared?.servers ?? [])];
+  const clients = [...(declared?.clients ?? [])];
+  const leftOutSlots: string[] = [];
+  for (const server of cluster.servers) {
+    const { name, role, zone } = server;
+    if (known.has(name)) continue;
+    const address = addressOf(name, answers);
     if ('why' in address) {
-      omissions.push(`${server.name} is left out: ${address.why}`);
-      return [];
+      omissions.push(`${name} is left out: ${address.why}`);
+      continue;
     }
     const aliases = aliasesOf(server, address.found, answers, peerNames).filter((alias) => !known.has(alias));
-    for (const name of [server.name, ...aliases]) known.add(name);
-    const zone = server.zone === null || server.role === 'client' ? {} : { zone: server.zone };
-    return [{ role: server.role, machine: { name: server.name, address: address.found, aliases, ...zone } }];
-  });
-  const reporting = (role: Role) =>
-    others.filter((other) => other.role === role).map(({ machine }) => machine);
-  const offering = reporting('server').map((machine) => {
-    const offered = slotsToDeclare(machine, cluster);
-    omissions.push(...offered.omissions);
-    return offered.machine;
-  });
-  const servers = [...(declared?.servers ?? []), ...offering];
-  const clients = [...(declared?.clients ?? []), ...reporting('client')];
-  const volumes = exportVolumes(declared, cluster);
+    for (const each of [name, ...aliases]) known.add(each);
+    const machine = { name, address: address.found, aliases };
+    if (role === 'client') clients.push(machine);
+    else servers.push(slotsToDeclare(zone === null ? machine : { ...machine, zone }, cluster, leftOutSlots));
+  }
+  omissions.push(...leftOutSlots);
+  const leftOutVolumes: string[] = [];
   const exported: DeclaredCluster = {
     servers: sortedByText(servers, ({ name }) => name),
     clients: sortedByText(clients, ({ name }) => name),
     ...(declared?.firewall === undefined ? {} : { firewall: declared.firewall }),
     ...(declared?.nfs === undefined ? {} : { nfs: declared.nfs }),
     ...(declared?.s3 === undefined ? {} : { s3: declared.s3 }),
-    volumes: volumes.volumes,
+    volumes: exportVolumes(declared?.volumes ?? [], cluster, leftOutVolumes),
     configuration: declared?.configuration ?? { drift: 'repair' },
   };
-  const { mounts, omissions: unmountable } = exportMounts(declared?.mounts ?? [], cluster, exported);
-  omissions.push(...unmountable, ...volumes.omissions);
+  const mounts = exportMounts(declared?.mounts ?? [], cluster, exported, omissions);
+  omissions.push(...leftOutVolumes);
   return { cluster: mounts.length === 0 ? exported : { ...exported, mounts }, omissions };
 }
 

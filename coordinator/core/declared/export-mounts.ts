@@ -15,17 +15,17 @@ const plainPath = /^(\/[A-Za-z0-9._:+@-]+)+$/;
 /** The same limit as for MountPoint. */
 const longestPath = 200;
 
-/** The mounts of the machines that `exported` declares, and a sentence for each one that cannot be declared. */
+/** The mounts of the machines that `exported` declares. Those that cannot be declared are added to `omissions`. */
 export function exportMounts(
   declared: readonly DeclaredMount[],
   cluster: Cluster,
   exported: DeclaredCluster,
-): { readonly mounts: DeclaredMount[]; readonly omissions: string[] } {
+  omissions: string[],
+): DeclaredMount[] {
   const known = new Map<string, string[]>();
   const placesOn = (machine: string) => known.get(machine) ?? [];
   const note = (machine: string, at: string) => known.set(machine, [...placesOn(machine), at]);
   for (const { on, at } of declared) for (const machine of on) note(machine, at);
-  const omissions: string[] = [];
   const found = cluster.servers.flatMap((server) =>
     (seen(server.state.report.sections.mounts) ?? []).flatMap(({ mountPoint, source, volume }) => {
       const { name } = server;
@@ -54,10 +54,7 @@ export function exportMounts(
     const on: ServerName[] = all.map(({ machine }) => machine).sort(compareText);
     return [{ volume: first.volume, on, at: first.at, options: [] }];
   });
-  return {
-    mounts: sortedByText([...declared, ...others], ({ volume, at, on }) => `${volume} ${at} ${on.join()}`),
-    omissions,
-  };
+  return sortedByText([...declared, ...others], ({ volume, at, on }) => `${volume} ${at} ${on.join()}`);
 }
 
 function whyLeftOut(

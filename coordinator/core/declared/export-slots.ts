@@ -9,18 +9,15 @@ import type { AbsolutePath } from '../../../shared/model/names.ts';
 import type { Slot } from '../../../shared/model/slot.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 
-export interface ExportedSlots {
-  readonly machine: DeclaredServer;
-  /** What was left out, one sentence each. */
-  readonly omissions: readonly string[];
-}
-
-/** `machine` with all slots that the server of that name offers. */
-export function slotsToDeclare(machine: DeclaredServer, cluster: Cluster): ExportedSlots {
+/** `machine` with all slots that the server of that name offers. What is left out is added to `omissions`. */
+export function slotsToDeclare(
+  machine: DeclaredServer,
+  cluster: Cluster,
+  omissions: string[],
+): DeclaredServer {
   const reported = cluster.slots.filter(({ server }) => server === machine.name).map(({ slot }) => slot);
   const disks: DeclaredDisk[] = [];
   const slots: AbsolutePath[] = [];
-  const omissions: string[] = [];
   for (const slot of sortedByText(reported, ({ path }) => path)) {
     const why = whyNotDeclared(slot);
     const disk = slot.disk == null ? null : diskOf(slot.path, slot.disk);
@@ -28,14 +25,7 @@ export function slotsToDeclare(machine: DeclaredServer, cluster: Cluster): Expor
     else if (disk === null) slots.push(slot.path);
     else disks.push(disk);
   }
-  return {
-    machine: {
-      ...machine,
-      ...(slots.length === 0 ? {} : { slots }),
-      ...(disks.length === 0 ? {} : { disks }),
-    },
-    omissions,
-  };
+  return { ...machine, ...(slots.length > 0 && { slots }), ...(disks.length > 0 && { disks }) };
 }
 
 function whyNotDeclared({ path, mountPoint, disk, problem }: Slot): string | null {

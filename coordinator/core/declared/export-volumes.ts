@@ -1,7 +1,6 @@
 // Exports the existing volumes as declarations. Declared volumes stay as declared. Others are exported with their type, their number of
 // subvolumes and the options that were set manually.
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
-import type { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
 import { type DeclaredVolume, longestValue, mostSubvolumes } from '../../../shared/model/declared-volumes.ts';
 import { longestNewName } from '../../../shared/model/names.ts';
 import { whyNeverSet } from '../../../shared/model/unsettable-options.ts';
@@ -21,19 +20,14 @@ const ownOptions = new Set([
   'performance.client-io-threads',
 ]);
 
-export interface ExportedVolumes {
-  /** The declared and the other volumes, sorted by name. */
-  readonly volumes: DeclaredVolume[];
-  /** What was left out, one sentence each. */
-  readonly omissions: string[];
-}
-
-/** The volumes of `cluster` as declarations; `declared` is the previous one. */
-export function exportVolumes(declared: DeclaredCluster | null, cluster: Cluster): ExportedVolumes {
-  const known = declared?.volumes ?? [];
+/** The declared and the other volumes of `cluster`, sorted by name. What is left out is added to `omissions`. */
+export function exportVolumes(
+  known: DeclaredVolume[],
+  cluster: Cluster,
+  omissions: string[],
+): DeclaredVolume[] {
   const names = new Set<string>(known.map(({ name }) => name));
   const volumes = [...known];
-  const omissions: string[] = [];
   for (const real of cluster.volumes) {
     const { name } = real.volume;
     if (names.has(name)) continue;
@@ -41,7 +35,7 @@ export function exportVolumes(declared: DeclaredCluster | null, cluster: Cluster
     if (why === null) volumes.push(declarationOf(real));
     else omissions.push(`the volume ${name} is left out: ${why}`);
   }
-  return { volumes: sortedByText(volumes, ({ name }) => name), omissions };
+  return sortedByText(volumes, ({ name }) => name);
 }
 
 function whyNotDeclared({ volume, subvolumes }: ClusterVolume, { volumes }: Cluster): string | null {

@@ -7,7 +7,6 @@ import { slotsOf } from '../../../shared/model/declared-disks.ts';
 import { seen } from '../../../shared/model/section.ts';
 import { type Cluster, serverNamed } from '../cluster/cluster.ts';
 
-/** One problem for each mount and machine with a conflict. */
 export function mountObstacles(declared: DeclaredCluster, cluster: Cluster): DeclarationProblem[] {
   return (declared.mounts ?? []).flatMap(({ on, at }, index) =>
     on.flatMap((machine) => {

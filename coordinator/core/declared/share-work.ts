@@ -8,7 +8,6 @@ import { isDeclaredVolume } from '../cluster/unknown-names.ts';
 import { shareSteps } from '../goals/set-shares-goal.ts';
 import type { DeclaredWork } from './declared-work.ts';
 
-/** One piece for each volume whose shares are not as requested. */
 export function shareWork(state: State, cluster: Cluster): DeclaredWork[] {
   const volumes = new Set(state.shares.map(({ volume }) => volume));
   for (const { volume } of state.shareChanges?.deleted ?? []) volumes.add(volume);

@@ -12,8 +12,8 @@ import { type Attempts, mostAttempts, shareAttempts, sharePlans } from '../goals
 import { allowOption } from '../membership/allow-list.ts';
 
 export type Held =
-  /** `until`: when this may change without a new report. Missing if it cannot. */
-  | { readonly kind: 'wait'; readonly sentence: string; readonly until?: number }
+  /** `sentence` is null if the difference says it all. `until`: when this may change without a new report; missing if it cannot. */
+  | { readonly kind: 'wait'; readonly sentence: string | null; readonly until?: number }
   | { readonly kind: 'rest'; readonly until: number };
 
 export interface ShareFailure {

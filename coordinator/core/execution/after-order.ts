@@ -18,7 +18,6 @@ const mostLostAttempts = 5;
 /** How often an order is repeated that has started work but may not have reached every server. */
 const mostRepeats = 5;
 
-/** The result of an order. */
 export type Result =
   /** Unknown; the order may still begin or run. */
   | 'open'
@@ -37,30 +36,7 @@ export type Result =
 export const observations = ['shown', 'running', 'failed', 'early', 'absent', 'partial', 'unknown'] as const;
 export type ObservationKind = (typeof observations)[number];
 
-type Move =
-  /** The step is done. */
-  | 'done'
-  /** The order may still be running: wait for its end, whatever the reports show. */
-  | 'await'
-  /** Gluster is working on it. `remind` also repeats the order from time to time, for servers that may not have started. */
-  | 'watch'
-  | 'remind'
-  /** Repeat the order: at once, up to a limit, or after a delay. */
-  | 'again'
-  | 'try'
-  | 'rest'
-  /** Wait for newer reports, or for reports that show more. */
-  | 'news'
-  | 'more'
-  /** The step has failed, by its outcome, by what the reports show, or because they show nothing. */
-  | 'fail'
-  | 'split'
-  | 'gone'
-  /** Work that has begun is gone, so it was stopped: the step has failed, unless such orders are repeated from time to time. */
-  | 'halt'
-  /** The step has failed for another reason than the order. `leave`: without waiting for the end of the order. */
-  | 'judge'
-  | 'leave';
+type Move = keyof typeof moves;
 
 // biome-ignore format: its columns are those of `observations`
 const table: { readonly [R in Result]: readonly [Move, Move, Move, Move, Move, Move, Move] } = {
@@ -90,19 +66,22 @@ interface Flight {
   readonly now: number;
 }
 
-const moves: { readonly [M in Move]: (flight: Flight) => Next } = {
+const moves = {
   done: ({ observed }) => ({ kind: 'done', message: observed.kind === 'shown' ? observed.note : null }),
+  /** The order may still be running: wait for its end, whatever the reports show. */
   await({ observed, overAt }) {
     const message =
       observed.kind === 'shown' ? 'all servers show it; waiting for the result of the order' : null;
     return { kind: 'wait', message, until: overAt };
   },
+  /** Gluster is working on it. `remind` also repeats the order from time to time, for servers that may not have started. */
   watch: ({ observed, repeatAfterMs }) => ({
     kind: 'watch',
     message: sentenceOf(observed),
     ...(repeatAfterMs === undefined && { hasBegun: true }),
   }),
-  remind: (flight) => (isDueAgain(flight) ? { kind: 'order' } : moves.watch(flight)),
+  remind: (flight): Next => (isDueAgain(flight) ? { kind: 'order' } : moves.watch(flight)),
+  /** Repeat the order: at once, up to a limit (`try`), or after a delay (`rest`). */
   again: () => ({ kind: 'again' }),
   try({ progress: { attempts }, outcome }) {
     if (attempts < mostLostAttempts) return { kind: 'again' };
@@ -113,6 +92,7 @@ const moves: { readonly [M in Move]: (flight: Flight) => Next } = {
     };
   },
   rest: ({ progress, outcome, now }) => afterRefusal(present(outcome, 'an outcome'), progress, now),
+  /** Wait for newer reports, or for reports that show `more`. */
   news({ outcome, overAt, silent, now }) {
     const unknown = outcome?.kind === 'unknown' ? outcome.message : null;
     const said =
@@ -122,25 +102,28 @@ const moves: { readonly [M in Move]: (flight: Flight) => Next } = {
     return { kind: 'wait', message: `${why}; waiting for a new report from ${listed(silent)}`, until: null };
   },
   more: ({ observed }) => ({ kind: 'wait', message: sentenceOf(observed), until: null }),
+  /** The step has failed: by its outcome, by what the reports show (`split`), or because they show nothing (`gone`). */
   fail: ({ outcome }) => ({ kind: 'fail', sentence: present(outcome, 'an outcome').message }),
   split: ({ observed }) => ({ kind: 'fail', sentence: sentenceOf(observed) }),
   gone: () => ({ kind: 'fail', sentence: 'GlusterFS reported success, but no server shows the change' }),
-  halt: (flight) =>
+  /** Work that has begun is gone, so it was stopped: the step has failed, unless such orders are repeated from time to time. */
+  halt: (flight): Next =>
     flight.repeatAfterMs === undefined
       ? {
           kind: 'fail',
           sentence: 'the task that GlusterFS had started was stopped by an operator or another program',
         }
       : moves.try(flight),
+  /** The step has failed for another reason than the order. `leave` does not wait for the end of the order. */
   judge({ observed, progress, now }) {
     assert(observed.kind === 'failed', 'only what has failed is judged');
     return afterFailure(observed, progress, now);
   },
-  leave: (flight) =>
+  leave: (flight): Next =>
     'endedTask' in flight.observed
       ? moves.await(flight)
       : { kind: 'fail', sentence: sentenceOf(flight.observed) },
-};
+} satisfies Record<string, (flight: Flight) => Next>;
 
 export function afterOrder<K extends StepKind>(seen: ObservedStep<K>): Next {
   const { state, rule, progress, observed, now } = seen;
@@ -208,7 +191,6 @@ function silentSince<K extends StepKind>(
   return silent.map(({ name }) => name);
 }
 
-/** The sentence that describes `observed`; empty if there is none. */
 export function sentenceOf(observed: StepObservation): string {
   return 'sentence' in observed ? observed.sentence : '';
 }

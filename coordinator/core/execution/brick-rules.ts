@@ -109,7 +109,6 @@ export const createVolumeRule: StepRule<'create-volume'> = {
   },
 };
 
-/** The members of the pool of the server that receives the order. */
 function membersBeside({ server }: StepOf<'create-volume'>, cluster: Cluster): readonly PoolMember[] {
   const uuid = serverNamed(cluster, server)?.gluster?.uuid;
   return uuid === undefined ? [] : poolWith(cluster, uuid);

@@ -108,14 +108,11 @@ function workDone(step: Heal, cluster: Cluster): WorkDone | null {
   const { member, others, bricks } = set;
   const counts = bricks.map(({ seen }) => seen?.pendingHeals ?? null);
   const pending = counts.includes(null) ? null : Math.max(...counts.map((count) => count ?? 0));
-  const shares = others.flatMap((other) => shareHeld(member, other) ?? []);
+  const shares = others.flatMap((other) => {
+    const { count, wanted = 0 } = lastCounted(member, other);
+    return count === undefined || wanted === 0 ? [] : count / wanted;
+  });
   return { files: null, bytes: null, pending, share: shares.length === 0 ? null : Math.min(1, ...shares) };
-}
-
-/** The share of the content of `other` that the brick has. */
-function shareHeld(member: ClusterBrick, other: ClusterBrick): number | null {
-  const { count, wanted } = lastCounted(member, other);
-  return count === undefined || wanted === undefined || wanted === 0 ? null : count / wanted;
 }
 
 /** The last part that was counted on both: on the brick, and on `other`. */

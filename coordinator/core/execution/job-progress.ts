@@ -18,7 +18,6 @@ export interface JobProgress extends WorkDone {
   readonly isEstimated: boolean;
 }
 
-/** The long work of `record` that is in progress, or null. */
 export function progressOf(record: PlanRecord, cluster: Cluster): JobProgress | null {
   for (const [stepIndex, step] of stepsOf(record).entries()) {
     const progress = record.steps[stepIndex];

@@ -27,7 +27,6 @@ interface StepInput<K extends StepKind> {
   readonly isRemoval?: boolean;
 }
 
-/** The same, with what the reports show of the step. */
 export interface ObservedStep<K extends StepKind> extends StepInput<K> {
   readonly rule: StepRule<K>;
   readonly observed: StepObservation;

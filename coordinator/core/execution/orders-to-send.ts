@@ -24,7 +24,6 @@ export function ordersToSend(state: State, now: number): Order[] {
   );
 }
 
-/** Whether the plan still wants the step at `index`. */
 function isAtStep({ plan, status, steps }: PlanRecord, index: number): boolean {
   const isOfPlan = index < plan.steps.length;
   return steps[index]?.status === 'ordered' && isOfPlan === (status !== 'stopping');

@@ -26,6 +26,9 @@ import { filesMoved, startedTask } from './volume-task.ts';
 
 type RebalanceTask = StepOf<'fix-layout' | 'rebalance'>;
 
+const completedStates = ['completed', 'fix-layout-completed'] as const;
+const failedStates = ['failed', 'fix-layout-failed'] as const;
+
 const common = {
   /** For the start alone: glusterd sleeps for 10 s in total before it answers, and the command gives up after 120 s. */
   limitMs: 150_000,
@@ -75,7 +78,7 @@ function observe(step: RebalanceTask, cluster: Cluster, progress: StepProgress):
   if (halted.length > 0) {
     const sentence = `${what} failed or was stopped on ${listServers(halted)}`;
     // A task that an operator stopped is not restarted.
-    const isByItself = ours !== null && halted.every(({ volume: report }) => isFailedTask(report, ours));
+    const isByItself = ours !== null && halted.every((report) => showsTask(report, ours, failedStates));
     return isByItself ? { kind: 'failed', sentence, endedTask: ours } : failed(sentence);
   }
   const silent = holders.filter(({ isFresh }) => !isFresh);
@@ -93,11 +96,11 @@ function lookAtTask(
   progress: StepProgress,
 ): StepObservation {
   const what = `the ${step.kind} of ${step.volume}`;
-  const busy = reports.filter(({ volume }) => isTask(volume, ours) && isTaskActive(volume.rebalance.status));
-  if (busy.length > 0) return running(`${what} runs on ${listServers(busy)}`);
-  const without = reports.filter(
-    ({ volume }) => !isTask(volume, ours) || !isCompleted(volume.rebalance.status),
+  const busy = reports.filter(
+    ({ volume: { rebalance } }) => rebalance.taskId === ours && isTaskActive(rebalance.status),
   );
+  if (busy.length > 0) return running(`${what} runs on ${listServers(busy)}`);
+  const without = reports.filter((report) => !showsTask(report, ours, completedStates));
   if (reports.length === 0) return { kind: 'absent' };
   if (without.length > 0) {
     // The task has ended where it was started, and so has its order.
@@ -114,10 +117,6 @@ function lookAtTask(
   return { kind: 'shown', note: notes.length === 0 ? null : `completed with ${listed(notes)}` };
 }
 
-function isTask({ rebalance }: Volume, taskId: string): boolean {
-  return rebalance.taskId === taskId;
-}
-
 /** A stopped task loses its id. That distinguishes it from a task that failed before the plan, unless there was none. */
 function hasFailed({ rebalance }: Volume, { taskIdBefore }: RebalanceTask, ours: string | null): boolean {
   if (rebalance.taskId === taskIdBefore || (rebalance.taskId !== null && rebalance.taskId !== ours))
@@ -125,10 +124,6 @@ function hasFailed({ rebalance }: Volume, { taskIdBefore }: RebalanceTask, ours:
   return ['failed', 'stopped', 'fix-layout-failed', 'fix-layout-stopped'].includes(rebalance.status);
 }
 
-function isFailedTask(report: Volume, taskId: string): boolean {
-  return isTask(report, taskId) && ['failed', 'fix-layout-failed'].includes(report.rebalance.status);
-}
-
-function isCompleted(status: RebalanceStatus): boolean {
-  return status === 'completed' || status === 'fix-layout-completed';
+function showsTask({ volume }: VolumeReport, taskId: string, states: readonly RebalanceStatus[]): boolean {
+  return volume.rebalance.taskId === taskId && states.includes(volume.rebalance.status);
 }

@@ -33,7 +33,6 @@ export const running = (sentence: string): StepObservation => ({ kind: 'running'
 export const failed = (sentence: string): StepObservation => ({ kind: 'failed', sentence });
 export const unknown = (sentence: string): StepObservation => ({ kind: 'unknown', sentence });
 
-/** The progress of long work. */
 export interface WorkDone {
   /** Files and bytes moved so far, on all servers together; null if not counted. */
   readonly files: number | null;
@@ -90,7 +89,6 @@ export const changeByCommand = {
   isWholeAtAnyTime: false,
 } as const;
 
-/** The server that runs the step, if it has reported. */
 export function ownServer(step: Pick<Step, 'server'>, cluster: Cluster): ClusterServer[] {
   const server = serverNamed(cluster, step.server);
   return server === undefined ? [] : [server];

@@ -42,7 +42,6 @@ interface Stop {
   readonly beganAt: number;
 }
 
-/** The record of a plan that ends as described once `steps` have stopped its work. */
 export function beginStop(record: PlanRecord, steps: Step[], { ends, message, beganAt }: Stop): PlanRecord {
   return {
     ...record,

@@ -26,7 +26,6 @@ export const longestRestMs = longestBackOffMs * (1 + jitterShare);
  */
 const mostFailedTasks = 3;
 
-/** What to do about the current step. */
 export type Transition =
   | { readonly kind: 'done'; readonly message: string | null }
   | { readonly kind: 'fail'; readonly sentence: string }

@@ -17,7 +17,6 @@ export interface HourOfUse extends Sample {
   readonly mostUsedBytes: number;
 }
 
-/** The number of hours kept for each subvolume. */
 export const mostHours = usefulHistoryMs / hourMs;
 /** With this many samples in an hour, an earlier clock is taken to have been ahead, rather than the current one to be wrong. */
 const leastAgreeing = 3;
@@ -47,7 +46,6 @@ export function historyFrom(hours: readonly HourOfUse[], samples: readonly Sampl
   return { hours: hours.map(middleOf), recent: samples.filter(({ at }) => at >= end) };
 }
 
-/** The hours of `samples` (oldest first). */
 function foldHours(samples: readonly Sample[]): HourOfUse[] {
   const groups = Map.groupBy(samples, ({ at }) => Math.floor(at / hourMs) * hourMs);
   return [...groups].map(([at, group]) => {

@@ -9,7 +9,6 @@ const weekHours = 7 * dayHours;
 const fastHours = 3 * dayHours;
 /** The window for weekly growths: three weeks. */
 const slowHours = 3 * weekHours;
-/** The length of history that is used. */
 export const usefulHistoryMs = (slowHours + weekHours) * hourMs;
 /** The least number of hours with a value one day (or seven) before; fewer are not significant. */
 const leastPairs = 12;

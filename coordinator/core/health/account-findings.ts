@@ -23,7 +23,6 @@ interface Machine {
   readonly mounted: readonly string[];
 }
 
-/** The account of one user on one machine. */
 interface Holder {
   readonly machine: Machine;
   readonly uid: number;

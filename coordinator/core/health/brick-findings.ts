@@ -13,7 +13,6 @@ import { searchSubvolumes } from '../cluster/search-subvolumes.ts';
 import { makeFinding } from './make-finding.ts';
 import { setFindings } from './redundancy-findings.ts';
 
-/** The findings that follow from one subvolume alone. */
 export const subvolumeFindings = searchSubvolumes((subvolume, volume): Finding[] => [
   ...subvolume.bricks.flatMap((member) => [
     ...findDown(volume, member),

@@ -164,7 +164,6 @@ function describeLine(line: string): string {
   return line.replace(/^- */, 'removed: ').replace(/^\+ */, 'added: ');
 }
 
-/** One finding for each name, with all conflicting lines in its sentence. */
 function findConflicts(server: ClusterServer, hosts: HostsState, owners: Owners): Finding[] {
   const byName = Map.groupBy(hosts.conflicts, ({ name }) => name);
   return sortedByText(byName, ([name]) => name).map(([name, conflicts]) => {

@@ -23,7 +23,6 @@ const ofUpdates: readonly FindingCode[] = ['versions-differ', 'gluster-versions-
 
 const neverExpected: readonly FindingCode[] = ['subvolume-down', 'mount-not-answering', 'network-split'];
 
-/** Adds the end of the maintenance to those `findings` that it explains. */
 export function markExpected(
   findings: readonly Finding[],
   maintenance: Maintenance | undefined,

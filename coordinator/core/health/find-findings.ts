@@ -2,7 +2,6 @@
 // offline servers are not treated as current.
 import type { Finding } from '../../../shared/model/finding.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import { offeredDisks } from '../cluster/disk-supply.ts';
 import type { State } from '../cluster/state.ts';
 import type { GrowthConclusion } from '../decisions/decide-growth.ts';
 import type { AppliedDeclaration } from '../declared/apply-declaration.ts';
@@ -10,7 +9,6 @@ import { accountFindings } from './account-findings.ts';
 import { subvolumeFindings } from './brick-findings.ts';
 import { configurationFindings } from './configuration-findings.ts';
 import { diskFindings } from './disk-findings.ts';
-import { diskSupplyFindings } from './disk-supply-findings.ts';
 import { markExpected } from './expected-findings.ts';
 import { glusterFindings } from './gluster-findings.ts';
 import { makeFinding, sortFindings } from './make-finding.ts';
@@ -40,8 +38,7 @@ export function findFindings(
     ...serverFindings(state, cluster),
     ...peerFindings(cluster),
     ...glusterFindings(state, cluster),
-    ...diskFindings(cluster, offeredDisks(state)),
-    ...diskSupplyFindings(state, cluster),
+    ...diskFindings(state, cluster),
     ...cluster.volumes.flatMap(subvolumeFindings),
     ...redundancyFindings(state, cluster),
     ...volumeFindings(state, cluster, conclusions),

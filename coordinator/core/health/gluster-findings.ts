@@ -59,7 +59,6 @@ function findFailedRebalances(state: State, cluster: Cluster, members: readonly 
   });
 }
 
-/** The failed rebalances by volume, with the server that reports each. */
 const failedRebalances = memoize((members: readonly Member[]) => {
   const failed = members.flatMap(({ name, gluster }) =>
     gluster.volumes.filter(hasFailed).map(({ id, rebalance }) => ({ name, id, rebalance })),

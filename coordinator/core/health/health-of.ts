@@ -3,7 +3,6 @@ import type { Finding } from '../../../shared/model/finding.ts';
 
 export type Health = 'ok' | 'warning' | 'critical';
 
-/** `ok` if no finding is above `info`. */
 export function healthOf(findings: readonly Finding[]): Health {
   if (findings.some((finding) => finding.severity === 'critical')) return 'critical';
   return findings.some((finding) => finding.severity === 'warning') ? 'warning' : 'ok';

@@ -127,7 +127,6 @@ function findLeftOut({ kind, name, problem, instead }: LeftOut, state: State, no
   return [makeFinding('stored-row-unknown', about, sentence, details)];
 }
 
-/** One finding for each target that accepts no notifications. */
 function findStuckTargets({ notified }: State): Finding[] {
   return notified.flatMap(({ name, waiting, failingSince, problem }) => {
     if (failingSince === null) return [];

@@ -55,7 +55,6 @@ export const findDoubtedPeers = memoize(({ servers }: Cluster): readonly Doubted
   });
 });
 
-/** The members that do not see all their peers as connected. */
 const doubtingMembers = memoize((members: readonly Member[]): readonly Member[] => {
   const outsiders = new Set(outsidersAmong(members));
   return members.filter((member) => doubtsOf(member.gluster).size > 0 && !outsiders.has(member));

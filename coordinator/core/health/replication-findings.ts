@@ -20,7 +20,6 @@ const brokenStates: Readonly<Partial<Record<ReplicaState, { as?: string; is: str
   missing: { as: 'missing', is: 'is not set up' },
 };
 
-/** The subject of all findings about a session. */
 export function replicaSubject(volume: string, target: string): string {
   return `${volume}/${target}`;
 }

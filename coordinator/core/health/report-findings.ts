@@ -70,7 +70,9 @@ const sectionWords: { readonly [K in SectionName]: string } = {
 
 function findFailedSections({ server, sections }: Report, role: Role): Finding[] {
   return sortedByText(Object.entries(sections), ([section]) => section).flatMap(([section, content]) => {
-    if (content.kind !== 'failed' || (role === 'client' && isOfServers(section))) return [];
+    // A client may have Debian’s glusterd package installed but not running; it does not need it.
+    if (role === 'client' && (section === 'gluster' || section === 'bricks')) return [];
+    if (content.kind !== 'failed') return [];
     const { code, lastSeenAt, message } = content;
     const isBlind = section === 'gluster' && failingGetState.test(message);
     // The gluster command ran there and could not connect to glusterd.
@@ -83,11 +85,6 @@ function findFailedSections({ server, sections }: Report, role: Role): Finding[]
     const details = isWithoutRoot(content) ? { as: 'without-root', SERVER: server } : {};
     return [makeFinding('section-failed', `${server}/${section}`, sentence, details)];
   });
-}
-
-/** A client may have Debian’s glusterd package installed but not running; it does not need it. */
-function isOfServers(section: string): boolean {
-  return section === 'gluster' || section === 'bricks';
 }
 
 /** GlusterFS runs one on every server while a volume of the pool has a quota. */
@@ -112,7 +109,6 @@ export function droppedFinding(by: string | null, { sender, reason, count, probl
   return makeFinding(code, subject, `${what}; the last: ${problem}`);
 }
 
-/** Each list of a report, with its maximum length. */
 const mostEntries = Object.entries(sectionValues).flatMap(([section, value]) =>
   'maxItems' in value && typeof value.maxItems === 'number'
     ? [[section as SectionName, value.maxItems] as const]

@@ -126,7 +126,6 @@ function isOffline(
   return server === undefined || !isServing(gatherEvidence({ servers, now }), server.name);
 }
 
-/** Why a server that is online again is not fully working yet. */
 function whyNotBack(cluster: Cluster, server: ClusterServer): string[] {
   const { name, gluster, role } = server;
   if (role === 'client') return [];

@@ -56,7 +56,6 @@ export function foreseeOutage(state: State, cluster: Cluster, server: ClusterSer
   };
 }
 
-/** A server in maintenance may go offline at any moment. */
 function otherMaintenance({ intent }: State, server: ClusterServer): string[] {
   const other = intent.maintenance?.server ?? server.name;
   return other === server.name ? [] : [`${other} is in maintenance and may go offline at any moment`];

@@ -83,7 +83,6 @@ export function allowCommand(volume: string, value: string): string {
   return `gluster volume set ${volume} ${allowOption} '${value}'`;
 }
 
-/** The union of `values`. */
 export function joinAllowLists(values: readonly string[]): string {
   return writeAllowList(readAllowList(values.join(',')));
 }

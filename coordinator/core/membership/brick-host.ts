@@ -59,7 +59,6 @@ function formOf(hosts: readonly string[]): Form | null {
   return 2 * full.length > names.length ? 'fully qualified name' : 'short name';
 }
 
-/** The rank of an unsuitable name. */
 const unfit = 9;
 
 /** How well `name` matches `others`, which have the same form; 0 is best. */

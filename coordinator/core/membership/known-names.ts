@@ -46,7 +46,6 @@ function namesInGluster(cluster: Cluster, uuid: PeerUuid): string[] {
   return [...peers, ...namesOfBricks(cluster, uuid)];
 }
 
-/** The names that the bricks of all volumes use for it. */
 export function namesOfBricks({ volumes }: Cluster, uuid: PeerUuid): string[] {
   return volumes.flatMap(({ volume }) =>
     volume.bricks.flatMap(({ host, peer }) => (peer === uuid ? host : [])),

@@ -16,8 +16,7 @@ export interface NameProblem {
   readonly sentence: string;
 }
 
-/** How servers resolve a name. */
-interface Answer {
+interface Resolved {
   readonly servers: readonly string[];
   readonly name: NameResolution;
 }
@@ -36,7 +35,7 @@ const sameLists = memoizeList((lists: readonly Names[]) => lists);
 /** The problems in `lists`, which `observers` have reported in that order. */
 const problemsAmong = memoizeLast(
   (lists: readonly Names[], ...observers: string[]): readonly NameProblem[] => {
-    const answers = new Map<string, Answer[]>();
+    const answers = new Map<string, Resolved[]>();
     // Servers that share one list are processed once.
     const alike = Map.groupBy(observers.keys(), (at) => lists[at] ?? noNames);
     for (const [names, places] of alike) {
@@ -54,7 +53,7 @@ const problemsAmong = memoizeLast(
   },
 );
 
-function findLoopback(name: string, answers: readonly Answer[]): NameProblem[] {
+function findLoopback(name: string, answers: readonly Resolved[]): NameProblem[] {
   const servers = answers.filter((answer) => answer.name.isLoopback).flatMap((answer) => answer.servers);
   if (servers.length === 0) return [];
   const sentence = `on ${listed(servers)}, the name ${name} resolves to a loopback address`;
@@ -65,7 +64,7 @@ function findLoopback(name: string, answers: readonly Answer[]): NameProblem[] {
  * Servers disagree if no address is common to all: a server may know more of its own addresses than others do. Loopback answers are
  * reported as the other problem.
  */
-function findDisagreement(name: string, answers: readonly Answer[]): NameProblem[] {
+function findDisagreement(name: string, answers: readonly Resolved[]): NameProblem[] {
   const given = answers.filter((answer) => !answer.name.isLoopback);
   const [first, ...others] = given;
   if (first === undefined || given.every((answer) => answer.name.addresses.length === 0)) return [];

@@ -37,7 +37,6 @@ export function poolWith(cluster: Cluster, uuid: PeerUuid): readonly PoolMember[
   return findPool(cluster, knowers);
 }
 
-/** Whether the glusterd of the server lists that peer. */
 export function hasPeer({ gluster }: Pick<ClusterServer, 'gluster'>, uuid: PeerUuid): boolean {
   return gluster?.peers.some((peer) => peer.uuid === uuid) === true;
 }

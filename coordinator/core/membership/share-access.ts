@@ -72,7 +72,6 @@ export function withShareAccess(value: string, current: string | undefined): str
   return shares.length === 0 ? others : joinAllowLists([others, writeAllowList(new Map(shares))]);
 }
 
-/** `value` without the directories of shares. */
 export function withoutShareAccess(value: string): string {
   const all = [...readAllowList(value)];
   const others = all.filter(([directory]) => !isOfShare(directory));

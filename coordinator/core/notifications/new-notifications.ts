@@ -23,7 +23,6 @@ export interface Told {
 /** By its id. */
 export type ToldMatters = ReadonlyMap<string, Told>;
 
-/** The current findings and plans. */
 export interface Conclusions {
   readonly findings: readonly ListedFinding[];
   readonly plans: Iterable<PlanRecord>;
@@ -31,7 +30,6 @@ export interface Conclusions {
   readonly silent: readonly Pick<ClusterServer, 'name' | 'role'>[];
 }
 
-/** The conclusions of the last activation, from which news is derived. */
 export function concludedIn(snapshot: {
   readonly findings: readonly ListedFinding[];
   readonly state: Pick<State, 'plans'>;

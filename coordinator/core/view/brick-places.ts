@@ -10,7 +10,6 @@ import type { ClusterBrick, ClusterServer } from '../cluster/cluster.ts';
 import { findUnread } from '../cluster/unread.ts';
 import { unclaimedPeers } from '../membership/unclaimed-peers.ts';
 
-/** The bricks and filesystems of a server. */
 export interface Inventory {
   readonly listed: readonly Brick[];
   /** By path; the first one if two have the same path. */
@@ -32,7 +31,6 @@ export interface Owners {
   readonly contents: readonly (Owner | null)[];
 }
 
-/** The owners of bricks among `servers`, of which `dead` are unreachable. */
 export function ownersAmong(servers: readonly ClusterServer[], dead: ReadonlySet<ServerName>): Owners {
   const ownerOf = (server: ClusterServer): Owner => toOwner(server, dead.has(server.name));
   const glusters: Gluster[] = [];

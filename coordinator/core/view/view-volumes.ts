@@ -5,7 +5,7 @@
 import { compareText, sortedByText } from '../../../shared/lib/compare-text.ts';
 import { memoize, memoizeGroups } from '../../../shared/lib/memoize.ts';
 import type { Filesystem } from '../../../shared/model/filesystem.ts';
-import type { PeerUuid, ServerName } from '../../../shared/model/names.ts';
+import type { PeerUuid } from '../../../shared/model/names.ts';
 import {
   dataBricksPerSubvolume,
   subvolumeSize,
@@ -109,9 +109,6 @@ const bricksByPeer = memoize(
 
 /** The servers of the volume's bricks, each once, sorted by name, without bricks on unknown servers. */
 export function serversOf(volume: ClusterVolume): ClusterServer[] {
-  const servers = new Map<ServerName, ClusterServer>();
-  for (const { server } of bricksOf(volume)) {
-    if (server !== null) servers.set(server.name, server);
-  }
-  return sortedByText(servers.values(), (server) => server.name);
+  const servers = new Set(bricksOf(volume).flatMap(({ server }) => server ?? []));
+  return sortedByText(servers, ({ name }) => name);
 }

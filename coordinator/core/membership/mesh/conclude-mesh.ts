@@ -7,11 +7,10 @@ import type { Cluster } from '../../cluster/cluster.ts';
 import { type Addresses, addressesIn, type SeenView } from '../../cluster/seen-view.ts';
 import { freshReportMs } from '../../cluster/state.ts';
 import { withRules } from './blocking-rules.ts';
-import { type Evidence, gatherEvidence, isSilent } from './evidence.ts';
+import { type Evidence, gatherEvidence, isLoopback, isSilent, type Misled } from './evidence.ts';
 import { findBlocks } from './find-blocks.ts';
 import { findClosedBricks } from './find-closed-bricks.ts';
 import { findGone } from './find-gone.ts';
-import { isLoopback, type Misled } from './find-misled.ts';
 import { findSplit } from './find-split.ts';
 
 export interface MeshConclusion {
@@ -70,7 +69,6 @@ const isPoolCalm = memoizeList(
     doAddressesAgree(views.map(({ addresses, readings }) => addresses ?? addressesIn(readings))),
 );
 
-/** Each view is read once. */
 const isViewCalm = memoize(({ readings }: SeenView): boolean => {
   for (const { reach, closed } of readings.values()) {
     if (reach === 'unreachable' || closed.length > 0) return false;

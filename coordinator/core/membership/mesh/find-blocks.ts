@@ -10,7 +10,6 @@ import type { Evidence, Witness } from './evidence.ts';
 /** If a server cannot reach this many others, and half of those it tries, the cause is on that server. */
 const manyTargets = 3;
 
-/** The blocked connections, without those that `isExplained` by a larger cause. */
 export function findBlocks(
   evidence: Evidence,
   isExplained: (observer: ServerName, target: ServerName) => boolean,

@@ -10,23 +10,17 @@ import { type Evidence, gatherEvidence, isSilent, type Witness } from './evidenc
 /** The number of servers that must have failed to reach it, because one or two of them may be faulty themselves. */
 const leastWitnesses = 3;
 /** A dying server may have answered after its last beat, and one beat may be lost. */
-const lastBreathMs = 2_500;
+const lateAnswerMs = 2_500;
 /** Servers that went offline within this time did so together. Agents send a beat each second, but not in step. */
 const togetherMs = 3_000;
 
-interface Gone {
-  readonly conclusions: readonly MeshConclusion[];
-  /** Servers that are offline and that no server can reach. */
-  readonly dead: ReadonlySet<ServerName>;
-}
-
 /** The servers among `servers` that are offline and that no server can reach. */
-export function findDead(servers: readonly ClusterServer[], now: number): Gone['dead'] {
+export function findDead(servers: readonly ClusterServer[], now: number): ReadonlySet<ServerName> {
   const isOnline = !servers.some((server) => isSilent(server, now));
   return isOnline ? new Set() : findGone(gatherEvidence({ servers, now })).dead;
 }
 
-export function findGone(evidence: Evidence): Gone {
+export function findGone(evidence: Evidence): { conclusions: MeshConclusion[]; dead: Set<ServerName> } {
   const conclusions: MeshConclusion[] = [];
   const dead: { server: ServerName; since: number }[] = [];
   for (const [server, since] of evidence.silentSince) {
@@ -38,7 +32,7 @@ export function findGone(evidence: Evidence): Gone {
       ...(isLost ? inVain.map(({ reading }) => reading.answeredAt ?? 0) : []),
     );
     const alive = witnesses.filter(
-      ({ reading }) => reading.reach === 'answers' && (reading.answeredAt ?? 0) > lastAnswerAt + lastBreathMs,
+      ({ reading }) => reading.reach === 'answers' && (reading.answeredAt ?? 0) > lastAnswerAt + lateAnswerMs,
     );
     if (alive.length > 0) conclusions.push(offBus(server, since, alive));
     else if (isLost) dead.push({ server, since });
@@ -52,7 +46,7 @@ export function isServing({ silentSince, about }: Evidence, server: ServerName):
   const since = silentSince.get(server);
   if (since === undefined) return false;
   return (about.get(server) ?? []).some(({ reading }) => {
-    const isLater = (reading.answeredAt ?? 0) > since + lastBreathMs;
+    const isLater = (reading.answeredAt ?? 0) > since + lateAnswerMs;
     return reading.reach === 'answers' && reading.result === 'open' && isLater;
   });
 }

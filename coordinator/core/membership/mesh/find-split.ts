@@ -13,7 +13,6 @@ interface Split {
   readonly partOf: ReadonlyMap<ServerName, number>;
 }
 
-/** The parts of the storage network if there are several. */
 export function findSplit({ heard, about }: Evidence): Split {
   const links = [...about].flatMap(([target, witnesses]) =>
     heard.has(target) ? witnesses.map(({ observer, reading }) => ({ observer, target, reading })) : [],

@@ -14,7 +14,6 @@ import {
 import type { Cluster } from '../../cluster/cluster.ts';
 import { heardAt } from './evidence.ts';
 
-/** A server that was last seen more than a week ago is removed. */
 const forgottenMs = 7 * dayMs;
 
 /** The roster of `cluster`; it has the same generation if servers, ports and shares are the same. */
