@@ -10,14 +10,9 @@ export type Role = (typeof roles)[number];
 /** The role of the machine that sent `report`. An undeclared machine is a client if it offers no slots and has no glusterd. */
 export function roleOf({ server, sections }: Report, declared: DeclaredCluster | null): Role {
   const { gluster } = sections;
-  const holdsNothing = isEmpty(seen(sections.slots)) && isEmpty(seen(sections.bricks));
-  if (!holdsNothing || (seen(gluster)?.peers.length ?? 0) > 0) return 'server';
+  const held = [seen(sections.slots), seen(sections.bricks), seen(gluster)?.peers];
+  if (held.some((list) => (list?.length ?? 0) > 0)) return 'server';
   if (declared?.clients.some(({ name }) => name === server)) return 'client';
   if (declared?.servers.some(({ name }) => name === server)) return 'server';
   return gluster.kind === 'failed' && gluster.code === 'not-installed' ? 'client' : 'server';
-}
-
-/** Unknown content counts as empty. */
-function isEmpty(list: readonly unknown[] | null): boolean {
-  return list === null || list.length === 0;
 }

@@ -23,9 +23,6 @@ export function utcDigits(time: number): string {
   const month = shifted < 10 ? shifted + 3 : shifted - 9;
   const year = yearOfEra + era * 400 + (month <= 2 ? 1 : 0);
   const clock = [Math.floor(rest / 3600), Math.floor((rest % 3600) / 60), rest % 60];
-  return [String(year).padStart(4, '0'), ...[month, dayOfMonth, ...clock].map(inTwoDigits)].join('');
-}
-
-function inTwoDigits(value: number): string {
-  return String(value).padStart(2, '0');
+  const pairs = [month, dayOfMonth, ...clock].map((value) => String(value).padStart(2, '0'));
+  return `${String(year).padStart(4, '0')}${pairs.join('')}`;
 }

@@ -55,6 +55,7 @@ export function replicasOf({ volume, subvolumes }: ClusterVolume): VolumeReplica
       (subvolume, index) => parts[index]?.find((part) => part.target === target) ?? partOf(subvolume, target),
     );
     const state = worstOf(own.map((part) => part.state));
+    const delays = own.flatMap(({ behindSince }) => behindSince ?? []);
     const checks = own.flatMap(({ check }) => check ?? []);
     const isWrong = checks.some(({ differing, problem }) => differing.length > 0 || problem !== null);
     return {
@@ -65,7 +66,7 @@ export function replicasOf({ volume, subvolumes }: ClusterVolume): VolumeReplica
       silent: [...new Set(own.flatMap(({ silent }) => silent))],
       isStopped: own.every(({ isStopped }) => isStopped),
       isFirstCopy: own.some(({ isFirstCopy }) => isFirstCopy),
-      behindSince: firstOf(own.flatMap(({ behindSince }) => behindSince ?? [])),
+      behindSince: delays.length === 0 ? null : Math.min(...delays),
       check: isWrong || checks.length === own.length ? sumOf(checks) : null,
     };
   });
@@ -127,10 +128,6 @@ function worstOf(states: readonly ReplicaState[]): ReplicaState {
 function lastOf(workers: readonly BrickReplica[]): number | null {
   const [newest] = workers.toSorted((a, b) => (b.syncedAt ?? 0) - (a.syncedAt ?? 0));
   return newest?.behindSince ?? null;
-}
-
-function firstOf(times: readonly number[]): number | null {
-  return times.length === 0 ? null : Math.min(...times);
 }
 
 function sumOf(checks: readonly ReplicaCheck[]): ReplicaCheck {

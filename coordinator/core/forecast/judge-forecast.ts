@@ -27,11 +27,8 @@ export function judgeForecast(
   }
   const { early, likely, late } = forecast.fullAt;
   const isDue = likely - now <= leadTimeMs || early - now <= leadTimeMs / 2;
-  const range = `${untilFull(early, now)} to ${late === null ? 'more than 2 years' : untilFull(late, now)}`;
-  const when = `full in ${untilFull(likely, now)} (${range}) at ${formatBytes(Math.round(forecast.bytesPerDay))} a day`;
+  const until = (at: number): string => formatDuration(Math.max(0, at - now));
+  const range = `${until(early)} to ${late === null ? 'more than 2 years' : until(late)}`;
+  const when = `full in ${until(likely)} (${range}) at ${formatBytes(Math.round(forecast.bytesPerDay))} a day`;
   return { isDue, sentence: isDue ? `${when}, within the lead time of ${formatDuration(leadTimeMs)}` : when };
-}
-
-function untilFull(at: number, now: number): string {
-  return formatDuration(Math.max(0, at - now));
 }
