@@ -20,7 +20,6 @@ import { endPlan } from './execution/cancel-plan.ts';
 import { isChangingPool, plansInTurn } from './execution/concurrent-plans.ts';
 import { ordersToSend, unreadOutUntil } from './execution/orders-to-send.ts';
 import { isEmergency, judgeLevel } from './growth/level.ts';
-import { isGrowth } from './growth/past-growths.ts';
 import { findFindings } from './health/find-findings.ts';
 import { followMaintenance } from './maintenance/follow-maintenance.ts';
 import { policyOf } from './plans/policy-of.ts';
@@ -153,7 +152,9 @@ function adoptPlan(
   if (plan === null) {
     return changed === null
       ? []
-      : others.filter(isGrowth).map((record) => endPlan(record, `it is no longer valid: ${changed}`, now));
+      : others
+          .filter((record) => record.plan.goal.kind === 'grow')
+          .map((record) => endPlan(record, `it is no longer valid: ${changed}`, now));
   }
   const replaced = others.map((record) =>
     endPlan(record, `replaced by ${plan.id}${changed === null ? '' : `: ${changed}`}`, now),

@@ -1,15 +1,13 @@
 // Approves a proposed plan. The approval names the hash of the plan that the operator saw, and the plan must still match what would be
 // written now. Otherwise the answer says what has changed, and the newer plan must be reviewed first.
 
-import type { GoalKind } from '../../../shared/model/goal.ts';
 import type { PlanId } from '../../../shared/model/names.ts';
 import type { Plan, PlanRecord } from '../../../shared/model/plan.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { endPlan } from '../execution/cancel-plan.ts';
-import { goalRules, whyNotNow, whyObsolete } from '../goals/goal-rules.ts';
+import { goalRuleOf, whyObsolete } from '../goals/goal-rules.ts';
 import { changePlan, type PlanChange } from '../plans/change-plan.ts';
-import type { GoalRule, PlanFor } from '../plans/goal-rule.ts';
 import { type PolicyOf, policiesOf } from '../plans/policy-of.ts';
 import { describeViolation, type Violation } from '../plans/violation.ts';
 import { viewCluster } from '../view/view-cluster.ts';
@@ -32,7 +30,10 @@ export function approvePlan(
 /** Why the proposal `record` cannot start now, in one sentence; null if it can. `cluster` is the view of `state`. */
 export function whyNotStarted(state: State, cluster: Cluster, record: PlanRecord): string | null {
   const [violation] = checkPlan(record.plan, cluster, policiesOf(state));
-  return whyNotNow(state, cluster, record) ?? (violation === undefined ? null : describeViolation(violation));
+  return (
+    goalRuleOf(record.plan.goal).whyNotNow(state, cluster, record) ??
+    (violation === undefined ? null : describeViolation(violation))
+  );
 }
 
 /** The record of a plan that `who` approves at `now`. */
@@ -44,13 +45,8 @@ export function startPlan(record: PlanRecord, who: string, now: number): PlanRec
  * Every violation of a law by `plan` in `cluster` under the policies; empty if it may run. Each goal has its own check, which shares no code
  * with the planner. The goal's `whyNotNow` checks what depends on other plans or on history (law 2, growths per day).
  */
-export function checkPlan<K extends GoalKind>(
-  plan: Plan & PlanFor<K>,
-  cluster: Cluster,
-  policyOf: PolicyOf,
-): Violation[] {
-  const rule: GoalRule<K> = goalRules[plan.goal.kind as K];
-  return rule.check(plan, cluster, policyOf);
+export function checkPlan(plan: Plan, cluster: Cluster, policyOf: PolicyOf): Violation[] {
+  return goalRuleOf(plan.goal).check(plan, cluster, policyOf);
 }
 
 /**

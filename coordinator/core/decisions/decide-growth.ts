@@ -7,23 +7,41 @@ import type { Plan } from '../../../shared/model/plan.ts';
 import { type Policy, policyObstacles } from '../../../shared/model/policy.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
-import { atTime } from '../cluster/wording.ts';
-import { ongoing } from '../execution/concurrent-plans.ts';
-import { closedGrowthGates } from '../gates/volume-gates.ts';
-import { type Wait, waitAfterLast, waitForNewSizes, waitForWindow } from '../growth/hold-and-cooldown.ts';
+import {
+  type Crossings,
+  type Wait,
+  waitAfterLast,
+  waitForNewSizes,
+  waitForWindow,
+} from '../growth/hold-and-cooldown.ts';
 import { judgeBalance } from '../growth/judge-balance.ts';
 import { crossedLevels } from '../growth/level.ts';
-import { lastRefusal, openProposal, refusalMs } from '../growth/past-growths.ts';
-import { type GrowthPlan, planGrowth, planInPlace } from '../growth/plan-growth.ts';
+import { openProposal, plansOfKind, refusalsAmong } from '../growth/past-growths.ts';
+import {
+  gatesOfGrowth,
+  type NoGrowth,
+  type PlannedGrowth,
+  planGrowth,
+  planInPlace,
+} from '../growth/plan-growth.ts';
+import type { Growth } from '../growth/size-growth.ts';
 import { whyTooEarly } from '../growth/too-early.ts';
 import { whyBricksAddNothing } from '../growth/weigh-quota.ts';
-import { clusterBefore } from './before-plan.ts';
+import { newestOpen } from '../plans/stored-plans.ts';
 import { decideDisks } from './decide-disks.ts';
-import { decideRebalance } from './decide-rebalance.ts';
-import { type Answer, describeCrossing, type Question, type VolumeQuestion, waiting } from './question.ts';
+import { decideRebalance, noDeviceGrown } from './decide-rebalance.ts';
+import {
+  type Answer,
+  blocked,
+  describeCrossing,
+  type Question,
+  type VolumeQuestion,
+  waitAfterCancel,
+  waiting,
+} from './question.ts';
 import { answerAlone, askAbout } from './volume-questions.ts';
 
-export interface GrowthConclusion {
+export interface GrowthConclusion extends Crossings {
   readonly decision: ExplainedDecision;
   /** The plan to propose or run, or null. */
   readonly plan: Plan | null;
@@ -35,10 +53,6 @@ export interface GrowthConclusion {
   readonly limits: readonly string[];
   /** Whether a rebalance that an operator requests would free space, although the decision plans none. */
   readonly isRebalanceUseful: boolean;
-  /** Since when the threshold is crossed, ms since 1970; null if it is not. */
-  readonly crossedSince: number | null;
-  /** The same for the emergency threshold. */
-  readonly emergencySince: number | null;
   /** When the decision may change without a new report; null if it cannot. */
   readonly wakeAt: number | null;
 }
@@ -79,7 +93,7 @@ function conclude({ state, volume, policy, crossings }: VolumeQuestion, answer: 
       sentence: answer.sentence,
       reasons: [...(answer.reasons ?? [])],
       candidates: answer.candidates ?? [],
-      plan: answer.plan?.id ?? answer.record?.plan.id ?? openProposal(state, volume.volume)?.plan.id ?? null,
+      plan: answer.plan?.id ?? answer.runningPlan ?? openProposal(state, volume.volume)?.plan.id ?? null,
     },
     plan: answer.plan ?? null,
     isAuto: policy.mode === 'auto' && answer.needsApproval !== true,
@@ -92,50 +106,32 @@ function conclude({ state, volume, policy, crossings }: VolumeQuestion, answer: 
 }
 
 function whetherAllowed(question: Question): Answer | null {
-  const { state, cluster, volume, policy, whyIncomplete } = question;
-  const crossing = describeCrossing(question);
-  const gates = closedGrowthGates({ cluster, volume, ...ongoing(state, cluster, volume, true) });
+  const { policy, whyIncomplete } = question;
+  const gates = gatesOfGrowth(question);
   // The gates do not ask for a server that its peers have detached, although a brick is still there.
   const reasons = gates.length === 0 && whyIncomplete !== null ? [whyIncomplete] : gates;
   if (reasons.length > 0) {
+    const answer = blocked(question, 'cannot be changed now', reasons);
     const more = reasons.length === 1 ? '' : ` (and ${counted(reasons.length - 1, 'more reason')})`;
-    return {
-      kind: 'blocked',
-      sentence: `${crossing}, but cannot be changed now: ${reasons[0]}${more}`,
-      reasons,
-    };
+    return { ...answer, sentence: `${answer.sentence}${more}` };
   }
   const problems = policyObstacles(policy);
-  if (problems.length > 0) {
-    return {
-      kind: 'blocked',
-      sentence: `${crossing}, but its policy is invalid: ${problems[0]}`,
-      reasons: problems,
-    };
-  }
-  return null;
+  return problems.length === 0 ? null : blocked(question, 'its policy is invalid', problems);
 }
 
 /** The cheapest first: growing a filesystem in place, then a rebalance if that is enough. */
 function whetherRebalanced(question: Question): Answer | null {
-  const { state, cluster, volume, policy, level, whyNot, balancing } = question;
+  const { volume, policy, level, whyNot, balancing } = question;
   const { space } = volume;
   if (space === null || level.kind !== 'below' || balancing.whyNot !== null) return null;
   // The volume may need bricks soon, unless its quota or its history says otherwise.
   const isGrowthWanted =
-    whyNot === null ||
-    (whyBricksAddNothing(volume, policy) ?? whyTooEarly(state, volume, policy, level)) === null;
+    whyNot === null || (whyBricksAddNothing(volume, policy) ?? whyTooEarly(question, level)) === null;
   if (balancing.whyNotEnough !== null && isGrowthWanted) return null;
-  const wanted = { volume, policy, before: space, trigger: describeCrossing(question) };
-  const inPlace = planInPlace(state, cluster, wanted);
+  const inPlace = planInPlace({ ...question, before: space, trigger: describeCrossing(question) });
   if (inPlace !== null) return waiting(question, waitForGrowth(question)) ?? answerGrowth(question, inPlace);
-  return decideRebalance(question, [
-    noDeviceGrown,
-    `no new bricks: ${whyNot ?? 'a rebalance is sufficient'}`,
-  ]);
+  return decideRebalance(question, whyNot ?? 'a rebalance is sufficient');
 }
-
-const noDeviceGrown = 'no filesystem can be expanded in place';
 
 /** New bricks. If none are available, a rebalance at least uses the existing space. */
 function whetherGrown(question: Question): Answer {
@@ -145,9 +141,8 @@ function whetherGrown(question: Question): Answer {
     growth.kind === 'no-room' || growth.kind === 'blocked' || (isUrgent && growth.kind === 'waiting');
   const relief = isHeldBack ? reliefOf(question) : null;
   if (relief === null) return growth;
-  const whyNoBricks = growth.reasons?.[0] ?? growth.sentence;
-  const rebalance = decideRebalance(relief, [noDeviceGrown, `no new bricks: ${whyNoBricks}`]);
-  if (rebalance.plan != null) return { ...growth, ...rebalance };
+  const rebalance = decideRebalance(relief, growth.reasons?.[0] ?? growth.sentence);
+  if (rebalance.plan !== undefined) return { ...growth, ...rebalance };
   const wakeAt = growth.wakeAt ?? rebalance.wakeAt ?? null;
   // What prevents both is said once.
   if (rebalance.isRebalanceUseful !== true) return { ...growth, wakeAt };
@@ -163,85 +158,57 @@ function reliefOf(question: Question): Question | null {
   const { state, volume, policy, balancing } = question;
   if (balancing.whyNot === null) return question;
   const level = crossedLevels(volume, policy).find(({ by }) => by === 'percent' || by === 'bytes');
+  if (level === undefined) return null;
   // An operator may request what the policy does not plan.
   const allowing: Policy = { ...policy, balance: { ...policy.balance, mode: 'plan' } };
-  const relief = level && { ...question, level, balancing: judgeBalance(state, volume, allowing, level) };
-  return relief === undefined || relief.balancing.whyNot !== null ? null : relief;
+  const relief = judgeBalance({ state, volume, policy: allowing }, level);
+  return relief.whyNot === null ? { ...question, level, balancing: relief } : null;
 }
 
-function waitForGrowth({ state, cluster, volume, policy, crossings }: Question): Wait | null {
-  return (
-    waitAfterLast('expansion', state, volume.volume, policy, crossings, cluster.now) ??
-    // The maintenance window applies only to automatic growths. An approving operator decides about the time.
-    (policy.mode === 'auto' ? waitForWindow(policy, cluster.now) : null)
-  );
+function waitForGrowth(question: Question): Wait | null {
+  const { policy, now } = question;
+  // The maintenance window applies only to automatic growths. An approving operator decides about the time.
+  return waitAfterLast('expansion', question) ?? (policy.mode === 'auto' ? waitForWindow(policy, now) : null);
 }
 
 function whetherPlanned(question: Question): Answer {
-  const { state, cluster, volume, policy, isExplained, balancing } = question;
-  const crossing = describeCrossing(question);
-  const { space } = volume;
-  if (space === null) return { kind: 'blocked', sentence: `${crossing}, but its space is unknown` };
+  const { state, cluster, volume, balancing, now } = question;
+  const trigger = describeCrossing(question);
+  if (volume.space === null) return { kind: 'blocked', sentence: `${trigger}, but its space is unknown` };
   // A single subvolume cannot be rebalanced.
   const others =
     volume.subvolumes.length === 1
       ? []
       : [noDeviceGrown, `a rebalance alone is not planned: ${balancing.whyNot ?? balancing.whyNotEnough}`];
-  const wanted = { volume, policy, before: space, trigger: crossing, others };
-  const refused = whetherRefused(question, wanted);
-  if (refused !== null) return refused;
-  const growth = planGrowth(state, cluster, { ...wanted, isExplained });
-  if (growth.kind === 'planned') return answerGrowth(question, growth);
-  const disks = growth.kind === 'no-room' ? decideDisks(question, wanted, growth) : null;
-  if (disks !== null) return disks;
-  const { kind, reasons, candidates, limits, limitEndsAt, changed } = growth;
-  return {
-    kind: kind === 'no-room' ? 'no-room' : 'blocked',
-    sentence: `${crossing}, but ${kind === 'no-room' ? 'there is no room to expand it' : 'it cannot be expanded'}: ${reasons[0]}`,
-    reasons,
-    candidates,
-    limits,
-    changed,
-    wakeAt: limitEndsAt,
-  };
+  const wanted = { ...question, before: volume.space, trigger, others };
+  // An operator's refusal holds as long as the cancelled plan would. A plan that an operator requests is an open proposal instead.
+  const growths = plansOfKind(state, volume.volume, 'grow');
+  const proposal = newestOpen(growths) ?? refusalsAmong(growths, now)[0];
+  const growth = planGrowth(state, cluster, { ...wanted, proposal });
+  if (growth.kind !== 'planned') return answerNoGrowth(wanted, growth);
+  if (proposal?.status !== 'cancelled' || growth.plan !== proposal.plan)
+    return answerGrowth(question, growth);
+  const { id, reasons, candidates } = proposal.plan;
+  const { words, endsAt } = waitAfterCancel(proposal, volume.volume);
+  const sentence = `${trigger}; ${id}, which would expand it, ${words}`;
+  return { kind: 'waiting', sentence, reasons, candidates, wakeAt: endsAt };
 }
 
-function answerGrowth(question: Question, growth: GrowthPlan & { kind: 'planned' }): Answer {
-  const { plan, limits, changed } = growth;
+function answerNoGrowth(wanted: Growth, growth: NoGrowth): Answer {
+  const { kind, reasons, candidates, limits, limitEndsAt: wakeAt, changed } = growth;
+  const common = { reasons, candidates, limits, changed, wakeAt };
+  const what = kind === 'no-room' ? 'there is no room to expand it' : 'it cannot be expanded';
+  const sentence = `${wanted.trigger}, but ${what}: ${reasons[0]}`;
+  if (kind === 'no-room') return decideDisks(wanted, { ...common, kind, sentence });
+  return { ...common, kind: 'blocked', sentence };
+}
+
+function answerGrowth(question: Question, { plan, limits, changed }: PlannedGrowth): Answer {
   const crossing = describeCrossing(question);
   const isAuto = question.policy.mode === 'auto';
-  return {
-    kind: isAuto ? 'growing' : 'proposed',
-    sentence: isAuto
-      ? `${crossing}: ${plan.id} expands it`
-      : `${crossing}; the plan to expand it is pending approval: ${plan.id}`,
-    reasons: plan.reasons,
-    candidates: plan.candidates,
-    plan,
-    limits,
-    changed,
-  };
-}
-
-/**
- * A refusal by an operator holds while the plan would be the same as the cancelled one. A plan that an operator requests is an open
- * proposal instead.
- */
-function whetherRefused(
-  { state, cluster, volume: { volume } }: Question,
-  wanted: Parameters<typeof planGrowth>[2],
-): Answer | null {
-  const refusal = lastRefusal(state, volume, cluster.now, 'grow');
-  if (refusal === undefined || openProposal(state, volume) !== undefined) return null;
-  const before = clusterBefore(refusal.plan, cluster);
-  const growth = planGrowth(state, before, { ...wanted, proposal: refusal });
-  if (growth.kind !== 'planned' || growth.plan.id !== refusal.plan.id) return null;
-  const endsAt = (refusal.endedAt ?? 0) + refusalMs;
-  return {
-    kind: 'waiting',
-    sentence: `${wanted.trigger}; ${refusal.plan.id}, which would expand it, was cancelled by ${refusal.cancelledBy} and is not proposed again until ${atTime(endsAt)}. To propose it now: mortar grow ${volume.name}`,
-    reasons: refusal.plan.reasons,
-    candidates: refusal.plan.candidates,
-    wakeAt: endsAt,
-  };
+  const sentence = isAuto
+    ? `${crossing}: ${plan.id} expands it`
+    : `${crossing}; the plan to expand it is pending approval: ${plan.id}`;
+  const { reasons, candidates } = plan;
+  return { kind: isAuto ? 'growing' : 'proposed', sentence, reasons, candidates, plan, limits, changed };
 }

@@ -3,25 +3,25 @@
 import { balanceWindowOf } from '../../../shared/model/policy.ts';
 import { isRetirement } from '../execution/concurrent-plans.ts';
 import { whyHealing } from '../gates/volume-gates.ts';
-import { planRebalance } from '../goals/plan-rebalance.ts';
-import { checkRebalance } from '../goals/rebalance-goal.ts';
+import { checkRebalance, planRebalance } from '../goals/rebalance-goal.ts';
 import { waitAfterLast, waitAfterRefusal, waitForWindow } from '../growth/hold-and-cooldown.ts';
 import { openRebalance } from '../growth/past-rebalances.ts';
 import { runningPlans } from '../plans/stored-plans.ts';
 import { describeViolation } from '../plans/violation.ts';
-import { type Answer, describeCrossing, type Question, waiting } from './question.ts';
+import { type Answer, blocked, describeCrossing, type Question, waiting } from './question.ts';
 
-/** The decision to rebalance the volume, or to wait; `others` gives the reasons why no other change is made, one sentence each. */
-export function decideRebalance(question: Question, others: readonly string[]): Answer {
-  const { state, cluster, volume, policy, crossings } = question;
-  const { name } = volume.volume;
-  const { now } = cluster;
+export const noDeviceGrown = 'no filesystem can be expanded in place';
+
+/** The decision to rebalance the volume instead of adding bricks, or to wait. */
+export function decideRebalance(question: Question, whyNoBricks: string): Answer {
+  const { state, cluster, volume, policy, crossings, now } = question;
+  const { name, id } = volume.volume;
   const crossing = describeCrossing(question);
   const isAuto = policy.mode === 'auto' && policy.balance.mode === 'auto';
   const open = openRebalance(state, volume.volume)?.plan;
   const wait =
-    waitAfterLast('rebalance', state, volume.volume, policy, crossings, now) ??
-    (open === undefined ? waitAfterRefusal(state, volume.volume, crossings, now) : null) ??
+    waitAfterLast('rebalance', question) ??
+    (open === undefined ? waitAfterRefusal(question) : null) ??
     (isAuto ? waitForWindow({ window: balanceWindowOf(policy) }, now) : null);
   const held: Answer | null =
     policy.balance.mode === 'off'
@@ -32,31 +32,26 @@ export function decideRebalance(question: Question, others: readonly string[]): 
     return { ...held, sentence, isRebalanceUseful: true };
   }
   const healing = whyHealing(cluster, volume);
-  if (healing !== null) {
-    const sentence = `${crossing}, but its files cannot be moved now: ${healing}`;
-    return { kind: 'blocked', sentence, reasons: [healing] };
-  }
+  if (healing !== null) return blocked(question, 'its files cannot be moved now', [healing]);
   // Several volumes at once would load the same disks and networks. A retirement takes days, which a full subvolume cannot wait.
   const other = runningPlans(state).find((record) => !isRetirement(record));
   if (isAuto && crossings.emergencySince === null && other !== undefined) {
     return { kind: 'waiting', sentence: `${crossing}; its rebalance starts when ${other.plan.id} has ended` };
   }
-  const goal = { kind: 'rebalance', volume: name, volumeId: volume.volume.id } as const;
+  const goal = {
+    kind: 'rebalance',
+    volume: name,
+    volumeId: id,
+    isLayoutOnly: false,
+    throttle: null,
+  } as const;
   // A speed that an operator asked for needs an approval.
   const mayKeep = open !== undefined && !(isAuto && open.goal.throttle !== null);
-  const [change] = open === undefined ? [] : checkRebalance(open, cluster, policy);
-  const isKept = mayKeep && change === undefined;
-  const plan = isKept
-    ? open
-    : planRebalance(state, cluster, volume, {
-        goal: { ...goal, isLayoutOnly: false, throttle: null },
-        ...{ policy, reasons: [crossing, ...others] },
-      });
-  const [violation] = checkRebalance(plan, cluster, policy).map(describeViolation);
-  if (violation !== undefined) {
-    const sentence = `${crossing}, but cannot be rebalanced: ${violation}`;
-    return { kind: 'blocked', sentence, reasons: [violation] };
-  }
+  const [change] = open === undefined ? [] : checkRebalance(open, question);
+  const reasons = [crossing, noDeviceGrown, `no new bricks: ${whyNoBricks}`];
+  const plan = mayKeep && change === undefined ? open : planRebalance(question, goal, reasons);
+  const [violation] = checkRebalance(plan, question).map(describeViolation);
+  if (violation !== undefined) return blocked(question, 'cannot be rebalanced', [violation]);
   return {
     kind: isAuto ? 'changing' : 'proposed',
     sentence: isAuto

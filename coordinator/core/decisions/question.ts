@@ -1,22 +1,19 @@
 // The input of the decision about a volume's space, and the answer to each of its questions.
 import type { DecisionKind } from '../../../shared/model/decision.ts';
+import type { PlanId } from '../../../shared/model/names.ts';
 import type { Candidate, Plan, PlanRecord } from '../../../shared/model/plan.ts';
-import type { Policy } from '../../../shared/model/policy.ts';
+import type { Volume } from '../../../shared/model/volume.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
-import type { State } from '../cluster/state.ts';
-import type { Crossings, Wait } from '../growth/hold-and-cooldown.ts';
+import { atTime } from '../cluster/wording.ts';
+import type { CrossedVolume, Wait } from '../growth/hold-and-cooldown.ts';
 import type { Balancing } from '../growth/judge-balance.ts';
 import type { Level } from '../growth/level.ts';
+import { refusalMs } from '../growth/past-growths.ts';
 
 /** What is known of the volume itself. */
-export interface VolumeQuestion {
-  readonly state: State;
-  /** ms since 1970. */
-  readonly now: number;
-  readonly volume: ClusterVolume;
-  /** The same by the bricks that report, if these show its level while others are missing. Only `volume` shows whether it may be changed. */
+export interface VolumeQuestion extends CrossedVolume {
+  /** The volume by the bricks that report, if these show its level while others are missing. Only `volume` shows whether it may be changed. */
   readonly judged: ClusterVolume;
-  readonly policy: Policy;
   readonly level: Level;
   /** Why the level is known from only some of the bricks, or not at all, so that nothing may be changed; null if all of them report. */
   readonly whyIncomplete: string | null;
@@ -24,7 +21,6 @@ export interface VolumeQuestion {
   readonly whyNot: string | null;
   /** The effect of a rebalance on the crossed threshold. */
   readonly balancing: Balancing;
-  readonly crossings: Crossings;
 }
 
 export interface Question extends VolumeQuestion {
@@ -37,8 +33,10 @@ export interface Answer {
   readonly sentence: string;
   readonly reasons?: readonly string[];
   readonly candidates?: Candidate[];
-  readonly record?: PlanRecord | undefined;
-  readonly plan?: Plan | null;
+  /** The plan in progress that the answer is about. */
+  readonly runningPlan?: PlanId;
+  /** The plan to propose or run. */
+  readonly plan?: Plan;
   /** Whether the plan waits for approval although the mode of the policy is `auto`. */
   readonly needsApproval?: boolean;
   readonly changed?: string | null;
@@ -54,10 +52,19 @@ export function describeCrossing({ volume: { volume }, level }: Pick<Question, '
 
 /** The decision to wait; null if there is nothing to wait for. */
 export function waiting(question: VolumeQuestion, wait: Wait | null): Answer | null {
-  if (wait === null) return null;
-  return {
-    kind: 'waiting',
-    sentence: `${describeCrossing(question)}; ${wait.words}`,
-    wakeAt: wait.endsAt,
-  };
+  return (
+    wait && { kind: 'waiting', sentence: `${describeCrossing(question)}; ${wait.words}`, wakeAt: wait.endsAt }
+  );
+}
+
+/** The decision that the volume needs space, but `what` (a clause) because of `reasons`. */
+export function blocked(question: VolumeQuestion, what: string, reasons: readonly string[]): Answer {
+  return { kind: 'blocked', sentence: `${describeCrossing(question)}, but ${what}: ${reasons[0]}`, reasons };
+}
+
+/** The wait after an operator has cancelled a plan for more space, as a clause after its id. */
+export function waitAfterCancel({ endedAt, cancelledBy }: PlanRecord, { name }: Volume): Wait {
+  const endsAt = (endedAt ?? 0) + refusalMs;
+  const words = `was cancelled by ${cancelledBy} and is not proposed again until ${atTime(endsAt)}. To propose it now: mortar grow ${name}`;
+  return { words, endsAt };
 }

@@ -3,13 +3,12 @@
 import { dayMs } from '../../../shared/lib/time.ts';
 import { type PlanRecord, stepsOf } from '../../../shared/model/plan.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
-import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
+import type { Cluster } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
-import { ongoing } from '../execution/concurrent-plans.ts';
-import { closedGates, gatesWithoutOptions } from '../gates/volume-gates.ts';
+import { gatesOfOptions } from '../goals/set-options-goal.ts';
 import { plansFor } from '../growth/past-growths.ts';
-import { isLimitLow, lowersLimit, restoresLimit, stepToRestoreLimit } from '../plans/free-disk-limit.ts';
-import { policiesOf } from '../plans/policy-of.ts';
+import { isLimitLow, lastLimitChange, restoresLimit, stepToRestoreLimit } from '../plans/free-disk-limit.ts';
+import { contextOf, policiesOf, type VolumeContext } from '../plans/policy-of.ts';
 import { proposePlan } from '../plans/propose-plan.ts';
 import { serverFor, spaceNow, writePlan } from '../plans/write-plan.ts';
 import { checkPlan, startPlan } from './approve-plan.ts';
@@ -18,7 +17,7 @@ import { checkPlan, startPlan } from './approve-plan.ts';
 export function restoreLimit(state: State, cluster: Cluster): PlanRecord | null {
   for (const volume of cluster.volumes) {
     const culprit = isLimitLow(volume.volume) ? findCulprit(state, volume.volume, cluster.now) : null;
-    const record = culprit && planRestoring(state, cluster, volume, culprit);
+    const record = culprit && planRestoring(contextOf(state, cluster, volume), culprit);
     if (record !== null) return record;
   }
   return null;
@@ -27,7 +26,7 @@ export function restoreLimit(state: State, cluster: Cluster): PlanRecord | null 
 /** The plan that has left the limit low; null if an operator has set it, or if restoring it has failed within the last day. */
 function findCulprit(state: State, volume: Volume, now: number): PlanRecord | null {
   const last = plansFor(state, volume)
-    .filter((record) => lastChangeIn(record, volume) !== undefined)
+    .filter((record) => lastChangeIn(record, volume) !== null)
     .sort((a, b) => (a.endedAt ?? 0) - (b.endedAt ?? 0))
     .at(-1);
   if (last?.status !== 'failed' || lastChangeIn(last, volume) === 'restored') return null;
@@ -36,31 +35,18 @@ function findCulprit(state: State, volume: Volume, now: number): PlanRecord | nu
   return isResting ? null : last;
 }
 
-/** What the plan last did, or tried, with the limit of the volume; undefined if nothing, or if it was not to be restored. */
-function lastChangeIn(record: PlanRecord, { id }: Volume): 'restored' | 'lowered' | undefined {
-  const changes = stepsOf(record).flatMap((step, index) => {
-    const isChange = lowersLimit(step) || restoresLimit(step);
-    const isOwn = isChange && 'volumeId' in step && step.volumeId === id;
-    return isOwn ? [{ isRestoring: restoresLimit(step), progress: record.steps[index] }] : [];
-  });
-  const last = changes.findLast(({ progress }) => (progress?.attempts ?? 0) > 0);
-  if (last === undefined || !changes.some(({ isRestoring }) => isRestoring)) return undefined;
-  return last.isRestoring && last.progress?.status === 'done' ? 'restored' : 'lowered';
+/** What the plan last did, or tried, with the limit of the volume; null if nothing, or if it was not to be restored. */
+function lastChangeIn(record: PlanRecord, { id }: Volume): 'restored' | 'lowered' | null {
+  const steps = stepsOf(record);
+  const isTemporary = steps.some((step) => restoresLimit(step) && 'volumeId' in step && step.volumeId === id);
+  return isTemporary ? lastLimitChange(steps, record.steps, id) : null;
 }
 
-function planRestoring(
-  state: State,
-  cluster: Cluster,
-  volume: ClusterVolume,
-  culprit: PlanRecord,
-): PlanRecord | null {
+function planRestoring(context: VolumeContext, culprit: PlanRecord): PlanRecord | null {
+  const { state, cluster, volume } = context;
   const { name, id } = volume.volume;
   const server = serverFor(volume);
-  const gates = closedGates(
-    { cluster, volume, ...ongoing(state, cluster, volume) },
-    gatesWithoutOptions(cluster, volume),
-  );
-  if (server === undefined || gates.length > 0) return null;
+  if (server === undefined || gatesOfOptions(context).length > 0) return null;
   const goal = { kind: 'set-options', volume: name, volumeId: id } as const;
   const plan = writePlan(state, cluster, goal, [stepToRestoreLimit(volume.volume, server)], {
     reasons: [`${culprit.plan.id} could not restore cluster.min-free-disk of ${name}`],

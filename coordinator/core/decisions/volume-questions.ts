@@ -1,6 +1,8 @@
 // The first questions of the decision about a volume's space. They need only the volume itself, its history and its plans.
-import { isUnderWay } from '../../../shared/model/plan.ts';
+import { describeGoal } from '../../../shared/model/goal.ts';
+import { isUnderWay, type PlanRecord, stepsOf } from '../../../shared/model/plan.ts';
 import type { Policy } from '../../../shared/model/policy.ts';
+import { describeStep } from '../../../shared/model/step.ts';
 import type { ClusterVolume } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { isRetirement } from '../execution/concurrent-plans.ts';
@@ -12,7 +14,6 @@ import { plansFor } from '../growth/past-growths.ts';
 import { weighLevels } from '../growth/weigh-levels.ts';
 import { describeLowQuota, whyBricksAddNothing } from '../growth/weigh-quota.ts';
 import { policyOf } from '../plans/policy-of.ts';
-import { describeRunning } from './describe-running.ts';
 import { type Answer, type VolumeQuestion, waiting } from './question.ts';
 
 /** Evaluates the thresholds of `volume` at `now` (ms since 1970). */
@@ -22,7 +23,8 @@ export function askAbout(state: State, volume: ClusterVolume, now: number): Volu
   const whole = judgeLevel(volume, policy);
   const isWhole = whole.kind !== 'unknown';
   const judged = isWhole ? volume : reportingPartOf(volume, policy);
-  const { level, ...weighed } = weighLevels(state, judged, policy, now);
+  const facts = { state, volume: judged, policy };
+  const { level, ...weighed } = weighLevels(facts, now);
   const isUrgent = isEmergency(judged, level, policy);
   const track = (since: number | undefined, isCrossed: boolean | null) =>
     trackCrossing(since ?? null, isWhole ? isCrossed : null, now);
@@ -30,7 +32,7 @@ export function askAbout(state: State, volume: ClusterVolume, now: number): Volu
     crossedSince: track(state.crossedSince.get(name), level.kind === 'below'),
     emergencySince: track(state.emergencySince.get(name), isUrgent),
   };
-  const balancing = judgeBalance(state, judged, policy, level);
+  const balancing = judgeBalance(facts, level);
   // Writes fail, and new bricks are all that still moves files off the full subvolume.
   const isStuck = balancing.isUseless && isUrgent === true;
   const whyNot = isStuck ? null : weighed.whyNot;
@@ -45,9 +47,7 @@ export function answerAlone(question: VolumeQuestion): Answer | null {
     whetherSupported(question) ??
     whetherWanted(question) ??
     // The hold time starts when all bricks report.
-    (question.whyIncomplete === null
-      ? waiting(question, waitForHold(question.policy, question.crossings, question.now))
-      : null)
+    (question.whyIncomplete === null ? waiting(question, waitForHold(question)) : null)
   );
 }
 
@@ -67,20 +67,13 @@ function whetherWanted({ judged: volume, policy, level, whyNot, balancing }: Vol
   const { name } = volume.volume;
   if (policy.mode === 'off')
     return { kind: 'off', sentence: `expansion of ${name} is disabled by its policy (mode=off)` };
-  if (level.kind === 'unknown') {
-    return {
-      kind: 'blocked',
-      sentence: level.sentence,
-      reasons: [level.sentence],
-    };
-  }
+  if (level.kind === 'unknown')
+    return { kind: 'blocked', sentence: level.sentence, reasons: [level.sentence] };
   const quota = whetherWithinQuota(volume, policy);
   if (quota !== null) return quota;
   if (level.kind === 'above') {
-    return {
-      kind: 'nothing-to-do',
-      sentence: `${name} has ${describeFullest(level.fullest)}, above the threshold of ${policy.level.freePercent}%`,
-    };
+    const sentence = `${name} has ${describeFullest(level.fullest)}, above the threshold of ${policy.level.freePercent}%`;
+    return { kind: 'nothing-to-do', sentence };
   }
   if (whyNot === null || balancing.whyNot === null) return null;
   const sentence = `${name} has ${level.words}, but ${whyNot}`;
@@ -102,5 +95,34 @@ function whetherWithinQuota(volume: ClusterVolume, policy: Policy): Answer | nul
     kind: 'blocked',
     sentence: `${name} has ${low}, below ${policy.level.freePercent}%: more bricks do not help, a higher quota does: ${raise}`,
     reasons: [`${name} has ${low}`, `to raise it: ${raise}`],
+  };
+}
+
+function describeRunning(record: PlanRecord): Answer {
+  const { goal, id, reasons, candidates } = record.plan;
+  const steps = stepsOf(record);
+  // For a plan that is being stopped, only the steps that stop it count, if it has any.
+  const first = (record.stop?.steps.length ?? 0) > 0 ? record.plan.steps.length : 0;
+  const index = record.steps.findIndex(
+    ({ status }, at) => at >= first && at < steps.length && status !== 'done',
+  );
+  const step = steps[index];
+  const total = record.steps.length;
+  const progress =
+    step === undefined ? `${total} of ${total}` : `${index + 1} of ${total}: ${describeStep(step)}`;
+  const message = record.steps[index]?.message ?? null;
+  const isGrowing = goal.kind === 'grow';
+  const state = record.message ?? record.status;
+  const held =
+    record.status === 'paused' ? `, ${state}` : record.status === 'stopping' ? `, stopping (${state})` : '';
+  const deed = isGrowing
+    ? `${goal.volume} is being expanded by ${id}`
+    : `${id} is in progress (${describeGoal(goal)})`;
+  return {
+    kind: isGrowing ? 'growing' : 'changing',
+    sentence: `${deed}${held}, step ${progress}`,
+    reasons: message === null ? reasons : [...reasons, message],
+    candidates,
+    runningPlan: id,
   };
 }

@@ -6,47 +6,44 @@ import { bricksOf, type Cluster, volumeById } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
 import type { State } from '../cluster/state.ts';
 import { noSuchVolume } from '../cluster/unknown-names.ts';
-import { ongoing } from '../execution/concurrent-plans.ts';
-import { closedPoolGates } from '../gates/pool-gates.ts';
-import { closedGrowthGates } from '../gates/volume-gates.ts';
 import { planDisks } from '../growth/plan-disks.ts';
+import { gatesOfGrowth } from '../growth/plan-growth.ts';
 import { previewGrowth } from '../growth/preview-growth.ts';
 import { poolOf } from '../membership/pool.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
 import { checkSteps } from '../plans/check-steps.ts';
 import type { GoalRule, NotFound, PlanFor, Preview } from '../plans/goal-rule.ts';
-import { policyOf } from '../plans/policy-of.ts';
-import { broken, type Violation } from '../plans/violation.ts';
+import { contextOf } from '../plans/policy-of.ts';
+import { broken, brokenIf, type Violation } from '../plans/violation.ts';
 import { declaredVolume } from './create-volume-goal.ts';
 import { whyUnwanted } from './grow-goal.ts';
 import { notOnePool, planFirstDisks } from './plan-first-disks.ts';
+import { gatesOfDisks, obstacleOfVolume, volumeOfPlan } from './rule-parts.ts';
 
 export const addDisksGoal: GoalRule<'add-disks'> = {
   preview: (state, cluster, { volume }) =>
     previewGrowth(state, cluster, volume) ?? previewFirstDisks(state, cluster, volume),
 
-  whyNotNow(state, cluster, { plan }) {
-    // The disks of a new volume are never proposed: applying the declaration starts their plan.
-    const volume = plan.goal.volumeId === null ? undefined : volumeById(cluster, plan.goal.volumeId);
-    if (volume === undefined) return `no server knows the volume ${plan.goal.volume}`;
-    const [gate] = closedGrowthGates({ cluster, volume, ...ongoing(state, cluster, volume, true) });
+  // The disks of a new volume are never proposed: applying the declaration starts their plan.
+  whyNotNow: obstacleOfVolume((context, { plan }) => {
+    const [gate] = gatesOfGrowth(context);
     if (gate !== undefined) return gate;
-    if (volume.space === null) return `the space of ${plan.goal.volume} is unknown`;
-    const growth = { volume, policy: policyOf(state, plan.goal.volume), before: volume.space, trigger: '' };
-    const found = planDisks(state, cluster, growth, '');
+    const { space } = context.volume;
+    if (space === null) return `the space of ${plan.goal.volume} is unknown`;
+    const found = planDisks({ ...context, before: space, trigger: '' }, '');
     if (found === null) return 'no disk provider is configured';
     if (found.kind !== 'planned') return found.sentence;
     return found.plan.hash === plan.hash
       ? null
       : `other disks are needed now; to propose them: mortar grow ${plan.goal.volume}`;
-  },
+  }),
 
-  check: checkDisks,
+  check: checkProvision,
 
-  whyObsolete(state, cluster, { id, goal }) {
-    const volume = goal.volumeId === null ? undefined : volumeById(cluster, goal.volumeId);
-    if (volume?.space == null || state.plans.get(id)?.askedBy != null) return null;
-    return whyUnwanted(state, volume, volume.space, policyOf(state, goal.volume), cluster.now);
+  whyObsolete(state, cluster, plan) {
+    const volume = volumeOfPlan(cluster, plan);
+    if (volume?.space == null || state.plans.get(plan.id)?.askedBy != null) return null;
+    return whyUnwanted(contextOf(state, cluster, volume), volume.space);
   },
 };
 
@@ -63,32 +60,27 @@ function previewFirstDisks(state: State, cluster: Cluster, name: VolumeName): Pr
   if (plan === null) {
     return answerWithoutPlan({ volume: name, kind: 'blocked', what, reasons: [notOnePool] });
   }
-  // No volume changes, but only one change may run at a time.
-  const question = { cluster, members: [], names: [], ...ongoing(state, cluster, null) };
-  const gates = closedPoolGates(question, ['not-frozen', 'no-plan-running']);
-  return answerWithPlan(plan, `disks can be created for ${name}`, what, gates, checkDisks(plan, cluster));
+  const gates = gatesOfDisks(state, cluster);
+  return answerWithPlan(plan, `disks can be created for ${name}`, what, gates, checkProvision(plan, cluster));
 }
 
 /**
  * Every disk is another one, of a server in the volume's pool if it has one. A new disk is for a place without bricks, and an enlarged one has a
  * brick of the volume.
  */
-function checkDisks(plan: PlanFor<'add-disks'>, cluster: Cluster): Violation[] {
+function checkProvision(plan: PlanFor<'add-disks'>, cluster: Cluster): Violation[] {
   const { volumeId, isEnlarging = false } = plan.goal;
   const volume = volumeId === null ? null : volumeById(cluster, volumeId);
   if (volume === undefined) return [broken(6, `the volume ${plan.goal.volume} is unknown`)];
   const servers = volume === null ? cluster.servers : poolOf(cluster, volume).map(({ server }) => server);
   const members = new Set(servers.map((server) => server?.name));
-  const used = new Set(
-    (volume === null ? [] : bricksOf(volume)).map(
-      (each) => `${each.server?.name}:${each.filesystem?.mountPoint}`,
-    ),
-  );
+  const bricks = volume === null ? [] : bricksOf(volume);
+  const used = new Set(bricks.map(({ server, filesystem }) => `${server?.name}:${filesystem?.mountPoint}`));
   const steps = plan.steps.filter((step) => step.kind === 'provide-disk');
   const names = new Set(steps.map(({ name }) => name));
   return [
     ...checkSteps(plan, cluster),
-    ...(names.size < steps.length ? [broken('form', 'a disk is created twice')] : []),
+    ...brokenIf(names.size < steps.length, 'form', 'a disk is created twice'),
     ...steps.flatMap(({ server, name, mountPoint, sizeBytes }) => {
       if (sizeBytes === null) return [broken('form', `the disk ${name} would be removed`)];
       if (!members.has(server)) return [broken(6, `${server} is not in the pool of ${plan.goal.volume}`)];

@@ -6,10 +6,8 @@ import type { ProvidedDisk } from '../../../shared/model/provided-disk.ts';
 import { type Cluster, serverNamed } from '../cluster/cluster.ts';
 import { existingDisks } from '../cluster/disk-supply.ts';
 import type { State } from '../cluster/state.ts';
-import { ongoing } from '../execution/concurrent-plans.ts';
-import { closedPoolGates } from '../gates/pool-gates.ts';
 import { whyDiskNeeded } from '../gates/unused-disk.ts';
-import { costOf } from '../growth/disk-cost.ts';
+import { type Cost, costOf } from '../growth/disk-cost.ts';
 import { knowsLogicalVolumes } from '../growth/disks-to-be.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
 import { checkSteps } from '../plans/check-steps.ts';
@@ -17,6 +15,7 @@ import type { GoalRule, PlanFor } from '../plans/goal-rule.ts';
 import { proposedBefore } from '../plans/stored-plans.ts';
 import { broken, type Violation } from '../plans/violation.ts';
 import { writePlan } from '../plans/write-plan.ts';
+import { gatesOfDisks } from './rule-parts.ts';
 
 type ChangeDisk = GoalOf<'change-disk'>;
 
@@ -60,35 +59,36 @@ function diskOf(state: State, place: Pick<ChangeDisk, 'server' | 'mountPoint'>):
   );
 }
 
+/** The cost with the enlarged disk; null for a removal, and without a provider. */
+function costAfter(state: State, { sizeBytes }: ChangeDisk, { name }: ProvidedDisk): Cost | null {
+  const { diskSupply } = state;
+  return diskSupply === undefined || sizeBytes === null
+    ? null
+    : costOf(state, diskSupply, [{ name, sizeBytes }]);
+}
+
 function planChange(
   state: State,
   cluster: Cluster,
   goal: ChangeDisk,
-  { name, volumeGroup, sizeBytes }: ProvidedDisk,
+  disk: ProvidedDisk,
 ): PlanFor<'change-disk'> {
   const { server, mountPoint } = goal;
-  const costs =
-    state.diskSupply === undefined || goal.sizeBytes === null
-      ? []
-      : costOf(state, state.diskSupply, [{ name, sizeBytes: goal.sizeBytes }]).notes;
+  const { name, volumeGroup, sizeBytes } = disk;
+  const costs = costAfter(state, goal, disk)?.notes ?? [];
   const reasons = [`Mortar has created the disk ${name} of ${formatBytes(sizeBytes)}`, ...costs];
   const step = { kind: 'provide-disk', server, name, mountPoint, volumeGroup } as const;
   const change = goal.sizeBytes === null ? {} : ({ mustExist: true } as const);
   return writePlan(state, cluster, goal, [{ ...step, sizeBytes: goal.sizeBytes, ...change }], { reasons });
 }
 
-/** No volume changes, but only one change may run at a time. */
 function obstacles(state: State, cluster: Cluster, goal: ChangeDisk): string[] {
-  const question = { cluster, members: [], names: [], ...ongoing(state, cluster, null) };
-  const gates = closedPoolGates(question, ['not-frozen', 'no-plan-running']);
+  const gates = gatesOfDisks(state, cluster);
   const { diskSupply: supply } = state;
   const disk = diskOf(state, goal);
   if (supply === undefined) return [...gates, 'no disk provider is configured'];
   if (disk === undefined) return [...gates, 'the disk no longer exists'];
-  const { excess } =
-    goal.sizeBytes === null
-      ? { excess: null }
-      : costOf(state, supply, [{ name: disk.name, sizeBytes: goal.sizeBytes }]);
+  const excess = costAfter(state, goal, disk)?.excess ?? null;
   const isOutdated = disk.volumeGroup !== null && !knowsLogicalVolumes(serverNamed(cluster, goal.server));
   return [
     ...gates,

@@ -6,8 +6,7 @@ import { brickSpec, type Cluster, serverNamed, volumeById } from '../cluster/clu
 import { slotAt } from '../cluster/cluster-index.ts';
 import { checkDisks } from '../plans/check-disks.ts';
 import {
-  checkFindable,
-  checkLimit,
+  checkRemovalOptions,
   checkThrottle,
   withoutOptionOff,
   withoutThrottle,
@@ -17,7 +16,7 @@ import { checkSteps } from '../plans/check-steps.ts';
 import { exchangesOf } from '../plans/exchanges.ts';
 import type { PlanFor } from '../plans/goal-rule.ts';
 import type { PolicyOf } from '../plans/policy-of.ts';
-import { broken, type Violation } from '../plans/violation.ts';
+import { broken, brokenIf, type Violation } from '../plans/violation.ts';
 import { bytesBrought, checkReplaceStep, wholeReplacement } from './check-replace-step.ts';
 import { checkSuccession, wholeSuccession } from './check-succession.ts';
 
@@ -38,10 +37,7 @@ export function checkRetirement(plan: PlanFor<'retire'>, cluster: Cluster, polic
     ...checkReplacedSpace(plan, `the volumes of ${goal.server}`, exchanges, volumes, cluster),
     ...checkDisks(plan, added, cluster),
     ...checkThrottle(plan, (volume) => policyOf(volume).longWork.throttle),
-    ...volumes.flatMap(({ volume }) => [
-      ...checkFindable(plan.steps, volume),
-      ...checkLimit(plan.steps, volume),
-    ]),
+    ...volumes.flatMap((volume) => checkRemovalOptions(plan, volume)),
   ];
   const moved = new Set<string>();
   const places = new Set<string>();
@@ -59,15 +55,11 @@ export function checkRetirement(plan: PlanFor<'retire'>, cluster: Cluster, polic
     );
     const isBack = own.some((one) => placeOf(one.new).host === goal.server);
     if (volume === undefined || (step ?? succession) === null || !isNeeded || isBack) {
-      return [
-        broken(
-          'form',
-          'a brick gets a directory, takes the place of an old one and is healed, or a new subvolume takes over from an old one, before the next',
-        ),
-      ];
+      const sentence =
+        'a brick gets a directory, takes the place of an old one and is healed, or a new subvolume takes over from an old one, before the next';
+      return [broken('form', sentence)];
     }
     const { name, id } = volume.volume;
-    const policy = policyOf(name);
     const besides = own.map((exchange) => {
       const { host, path } = placeOf(exchange.new);
       const directory = slotPathOf(path);
@@ -81,15 +73,9 @@ export function checkRetirement(plan: PlanFor<'retire'>, cluster: Cluster, polic
       comingBytes.set(place, bytes + bytesBrought(exchange, volume));
       return bytes;
     });
-    const leaving = goal.server;
-    violations.push(
-      ...(step === null
-        ? []
-        : checkReplaceStep(step, volume, cluster, policy, { leaving, besidesBytes: besides[0] ?? 0 })),
-      ...(succession === null
-        ? []
-        : checkSuccession(succession, volume, cluster, policy, { leaving, besides })),
-    );
+    const context = { cluster, volume, policy: policyOf(name), leaving: goal.server, besides };
+    if (step !== null) violations.push(...checkReplaceStep(step, context));
+    if (succession !== null) violations.push(...checkSuccession(succession, context));
   }
   const left = cluster.volumes.flatMap(({ volume }) =>
     volume.bricks.filter(
@@ -112,9 +98,11 @@ function checkLeaving(
   const isOther = uuid !== undefined && uuid !== goal.peer;
   const known = serverNamed(cluster, server)?.gluster?.peers.find((other) => other.uuid === peer);
   return [
-    ...(isOther ? [broken('form', `${goal.server} is another peer than the goal says`)] : []),
-    ...(known?.hostNames.includes(name) === true
-      ? []
-      : [broken(6, `${server} does not know the peer that leaves as ${name}`)]),
+    ...brokenIf(isOther, 'form', `${goal.server} is another peer than the goal says`),
+    ...brokenIf(
+      !known?.hostNames.includes(name),
+      6,
+      `${server} does not know the peer that leaves as ${name}`,
+    ),
   ];
 }

@@ -1,18 +1,15 @@
 // Checks a subvolume that moves to new bricks: the new one is complete before the old one begins to leave, each old brick is checked for
 // remaining files before the commit, and the new places are allowed.
 import { isSameBrick, placeOf } from '../../../shared/model/goal.ts';
-import type { ServerName } from '../../../shared/model/names.ts';
-import type { Policy } from '../../../shared/model/policy.ts';
 import type { Step, StepOf } from '../../../shared/model/step.ts';
-import { brickSpec, type Cluster, type ClusterVolume } from '../cluster/cluster.ts';
-import { whyMisnamed } from '../membership/brick-host.ts';
+import { brickSpec } from '../cluster/cluster.ts';
 import { livingMembers, poolOf } from '../membership/pool.ts';
-import { checkAllowed } from '../plans/check-allowed.ts';
+import { checkAllowed, checkHostNames } from '../plans/check-allowed.ts';
 import { checkSets } from '../plans/check-growth.ts';
-import { setsLimit } from '../plans/check-move.ts';
+import { checksEmptied, setsLimit } from '../plans/check-move.ts';
 import { checkSlot } from '../plans/check-slot.ts';
-import { broken, type Violation } from '../plans/violation.ts';
-import { lookedAt, placesOf } from './check-shrink.ts';
+import { broken, brokenIf, type Violation } from '../plans/violation.ts';
+import { type MoveContext, mostHeld } from './check-replace-step.ts';
 
 export interface Succession {
   readonly add: StepOf<'add-brick'>;
@@ -47,14 +44,12 @@ export function wholeSuccession(steps: readonly Step[]): Succession | null {
   return isWhole ? { add, start, commit, looks, length: first + 4 + looks.length + limits.length } : null;
 }
 
-/** Violations by the succession in `volume` as it is now. `besides` is what earlier steps add to the same filesystems. */
+/** Violations by the succession in the volume as it is now. */
 export function checkSuccession(
   { add, start, commit, looks }: Succession,
-  volume: ClusterVolume,
-  cluster: Cluster,
-  policy: Policy,
-  { leaving, besides }: { leaving: ServerName; besides: readonly number[] },
+  context: MoveContext,
 ): Violation[] {
+  const { cluster, volume, leaving, besides } = context;
   const { name, bricks } = volume.volume;
   const old = volume.subvolumes.find(
     (set) =>
@@ -62,40 +57,31 @@ export function checkSuccession(
       set.bricks.every(({ brick }) => start.bricks.some((other) => isSameBrick(other, brick))),
   );
   if (old === undefined) return [broken(10, `the bricks that go are not one whole subvolume of ${name}`)];
-  const violations: Violation[] = [];
   const count = bricks.length + add.bricks.length;
-  if (
-    add.brickCountBefore !== bricks.length ||
-    start.brickCountBefore !== count ||
-    commit.brickCountBefore !== count
-  )
-    violations.push(broken(6, `${name} has ${bricks.length} bricks and not ${add.brickCountBefore}`));
-  if (add.bricks.length !== old.bricks.length)
-    violations.push(broken(10, `the new subvolume of ${name} has another number of bricks`));
-  if (looks.map(lookedAt).sort().join() !== placesOf(start.bricks, volume).sort().join())
-    violations.push(broken('form', 'each brick that goes is looked through before'));
+  const isCounted =
+    add.brickCountBefore === bricks.length &&
+    start.brickCountBefore === count &&
+    commit.brickCountBefore === count;
+  const isAlike = add.bricks.length === old.bricks.length;
+  const isChecked = checksEmptied(looks, start.bricks, volume);
   const places = add.bricks.map(placeOf);
-  const misnamed = whyMisnamed(cluster, volume.volume, add.bricks);
   const data = old.bricks.filter(({ brick }) => !brick.isArbiter);
-  const pool = livingMembers(poolOf(cluster, volume));
-  const slots = places.flatMap((brick, index) =>
-    checkSlot(
-      {
-        ...{ brick, pool },
-        isArbiter: old.bricks[index]?.brick.isArbiter === true,
-        holdsBytes: Math.max(0, ...data.map(({ heldBytes }) => heldBytes ?? 0)),
-        besidesBytes: besides[index] ?? 0,
-        likeBytes: Math.min(...data.map(({ sizeBytes }) => sizeBytes ?? 0)),
-      },
-      volume,
-      cluster,
-    ),
-  );
+  const wanted = {
+    pool: livingMembers(poolOf(cluster, volume)),
+    holdsBytes: mostHeld(data),
+    likeBytes: Math.min(...data.map(({ sizeBytes }) => sizeBytes ?? 0)),
+  };
+  const slots = places.flatMap((brick, index) => {
+    const isArbiter = old.bricks[index]?.brick.isArbiter === true;
+    return checkSlot({ ...wanted, brick, isArbiter, besidesBytes: besides?.[index] }, context);
+  });
   return [
-    ...violations,
+    ...brokenIf(!isCounted, 6, `${name} has ${bricks.length} bricks and not ${add.brickCountBefore}`),
+    ...brokenIf(!isAlike, 10, `the new subvolume of ${name} has another number of bricks`),
+    ...brokenIf(!isChecked, 'form', 'each brick that goes is looked through before'),
     ...slots,
-    ...(misnamed === null ? [] : [broken('placement', misnamed)]),
-    ...checkAllowed(places, cluster, policy).map((sentence) => broken('placement', sentence)),
-    ...checkSets(places, volume, cluster, policy, leaving),
+    ...checkHostNames(add.bricks, context),
+    ...checkAllowed(places, context),
+    ...checkSets(places, context, leaving),
   ];
 }

@@ -1,28 +1,26 @@
 // Creates a volume that is declared but does not exist yet. Before the servers form a pool, it is placed as if they did, so the result of a
 // declaration can be previewed as a whole.
 import type { DeclaredVolume } from '../../../shared/model/declared-volumes.ts';
+import type { GoalOf } from '../../../shared/model/goal.ts';
 import type { ServerName, VolumeName } from '../../../shared/model/names.ts';
-import { whyNotWithoutQuota } from '../../../shared/model/unsettable-options.ts';
-import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
-import { declaredOptions } from '../cluster/declared-options.ts';
+import type { Cluster } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { unreadOn } from '../cluster/unread.ts';
 import { ongoing } from '../execution/concurrent-plans.ts';
 import { closedGatesOfPoolItself } from '../gates/pool-gates.ts';
-import { allowOption, joinAllowLists } from '../membership/allow-list.ts';
 import { poolOf } from '../membership/pool.ts';
 import { pooled } from '../membership/pooled.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
 import { checkAllowed } from '../plans/check-allowed.ts';
 import type { GoalRule, PlanFor } from '../plans/goal-rule.ts';
 import { policyOf } from '../plans/policy-of.ts';
-import { newestProposal } from '../plans/stored-plans.ts';
+import { validProposal } from '../plans/stored-plans.ts';
 import { checkCreation } from './check-creation.ts';
 import { unsettledSlots } from './disks-to-prepare.ts';
 import {
   creationOf,
   describeDeclared,
-  placeCreation,
+  optionsOf,
   planCreation,
   stepsAfterCreation,
 } from './plan-creation.ts';
@@ -45,8 +43,11 @@ export const createVolumeGoal: GoalRule<'create-volume'> = {
     }
     const isWhole = pool.steps.length === 0 && pool.obstacles.length === 0;
     const whole = isWhole ? cluster : pooled(cluster, names);
-    const volume = volumeToBe(name, creationOf(declared), server, optionsOf(state, declared));
-    const found = keptPlan(state, whole, declared) ?? newCreation(state, whole, server, declared);
+    const goal = creationOf(declared);
+    const check = (plan: PlanFor<'create-volume'>) => checkCreation(plan, whole, policyOf(state, name));
+    const holds = (open: PlanFor<'create-volume'>) =>
+      whyOutdated(state, whole, open) === null && check(open).length === 0;
+    const found = validProposal(state, goal, holds) ?? planCreation(state, whole, server, declared);
     const unsettled = unsettledSlots(state, cluster);
     const isToCome = unsettled.sentences.length > 0 && !('missing' in found && unsettled.areSeen);
     if (isToCome) {
@@ -54,40 +55,32 @@ export const createVolumeGoal: GoalRule<'create-volume'> = {
       return answerWithoutPlan({ volume: name, kind: 'blocked', what, reasons: unsettled.sentences });
     }
     if ('missing' in found) {
-      const what = `there is no room for ${name}, which is declared as ${describeDeclared(creationOf(declared))}`;
+      const what = `there is no room for ${name}, which is declared as ${describeDeclared(goal)}`;
       const { missing, candidates } = found;
       return answerWithoutPlan({ volume: name, kind: 'no-room', what, reasons: [missing], candidates });
     }
     const first = isWhole
       ? []
       : [`the pool comes first: ${pool.differences[0] ?? pool.obstacles[0]?.sentence}`];
-    const gates = [...first, ...gatesNow(state, whole, volume)];
-    const violations = checkCreation(found, whole, policyOf(state, name));
+    const gates = [...first, ...gatesNow(state, whole, goal, server)];
     const may = `${name} can be created`;
-    return answerWithPlan(found, may, `${name} cannot be created now`, gates, violations);
+    return answerWithPlan(found, may, `${name} cannot be created now`, gates, check(found));
   },
 
   whyNotNow(state, cluster, { plan }) {
-    const { volume: name } = plan.goal;
-    const declared = declaredVolume(state, name);
-    if (declared === undefined || !isAsDeclared(state, cluster, plan, declared)) {
-      return `${name} is no longer declared like this`;
-    }
+    const outdated = whyOutdated(state, cluster, plan);
+    if (outdated !== null) return outdated;
     const pool = poolToForm(state, cluster);
     const [server] = pool.servers;
     if (server === undefined || pool.steps.length > 0) return 'the servers are not one pool yet';
-    return gatesNow(state, cluster, volumeToBe(name, plan.goal, server.name))[0] ?? null;
+    return gatesNow(state, cluster, plan.goal, server.name)[0] ?? null;
   },
 
   check: (plan, cluster, policyOf) => checkCreation(plan, cluster, policyOf(plan.goal.volume)),
 
   whyObsolete(state, cluster, plan) {
-    const { goal } = plan;
-    if (exists(cluster, goal.volume)) return `there is a volume ${goal.volume} by now`;
-    const declared = declaredVolume(state, goal.volume);
-    return declared === undefined || !isAsDeclared(state, cluster, plan, declared)
-      ? `${goal.volume} is no longer declared like this`
-      : null;
+    const { volume } = plan.goal;
+    return exists(cluster, volume) ? `there is a volume ${volume} by now` : whyOutdated(state, cluster, plan);
   },
 };
 
@@ -103,69 +96,31 @@ function exists(cluster: Cluster, name: VolumeName): boolean {
   );
 }
 
-/** The open proposal, if it matches the declaration and keeps the laws. */
-function keptPlan(
-  state: State,
-  cluster: Cluster,
-  declared: DeclaredVolume,
-): PlanFor<'create-volume'> | undefined {
-  const kept = newestProposal(state, creationOf(declared))?.plan;
-  if (kept === undefined || !isAsDeclared(state, cluster, kept, declared)) return undefined;
-  return checkCreation(kept, cluster, policyOf(state, declared.name)).length === 0 ? kept : undefined;
-}
-
-/** A new plan that creates `declared` in the pool of `server`, or why it does not fit. */
-export function newCreation(
-  state: State,
-  cluster: Cluster,
-  server: ServerName,
-  declared: DeclaredVolume,
-): PlanFor<'create-volume'> | { missing: string; candidates: PlanFor<'create-volume'>['candidates'] } {
-  const goal = creationOf(declared);
-  const volume = volumeToBe(declared.name, goal, server, optionsOf(state, declared));
-  const policy = policyOf(state, declared.name);
-  const sized = placeCreation(state, cluster, volume, goal, policy, declared.tags);
-  const { missing, candidates } = sized.placement;
-  if (missing !== null) return { missing, candidates };
-  return planCreation(state, cluster, volume, goal, sized, optionsOf(state, declared));
-}
-
-/** Whether the plan gives the volume the declared shape, size and options, on slots with the declared tags. */
-function isAsDeclared(
-  state: State,
-  cluster: Cluster,
-  plan: PlanFor<'create-volume'>,
-  declared: DeclaredVolume,
-): boolean {
+/** Why the plan is outdated; null if it gives the volume the declared shape, size and options, on slots with the declared tags. */
+function whyOutdated(state: State, cluster: Cluster, plan: PlanFor<'create-volume'>): string | null {
+  const sentence = `${plan.goal.volume} is no longer declared like this`;
+  const declared = declaredVolume(state, plan.goal.volume);
   const at = plan.steps.findIndex(({ kind }) => kind === 'create-volume');
   const [step, ...rest] = plan.steps.slice(at);
-  if (step === undefined) return false;
+  if (declared === undefined || step === undefined) return sentence;
   const wanted = stepsAfterCreation(step.server, declared.name, optionsOf(state, declared));
   const policy = policyOf(state, declared.name);
   const placement = { ...policy.placement, allowTags: declared.tags };
   const bricks = step.kind === 'create-volume' && declared.tags.length > 0 ? step.bricks : [];
-  return (
-    checkAllowed(bricks, cluster, { ...policy, placement }).length === 0 &&
+  const isAsDeclared =
+    checkAllowed(bricks, { cluster, policy: { ...policy, placement } }).length === 0 &&
     JSON.stringify(plan.goal) === JSON.stringify(creationOf(declared)) &&
-    JSON.stringify(rest) === JSON.stringify(wanted)
-  );
+    JSON.stringify(rest) === JSON.stringify(wanted);
+  return isAsDeclared ? null : sentence;
 }
 
-/** The declared options that a new volume accepts. */
-function optionsOf({ declaration }: State, declared: DeclaredVolume) {
-  if (declaration === null) return [];
-  const servers = declaration.cluster.servers.map(({ name }) => name);
-  return declaredOptions(declaration.cluster, declared)
-    .filter(({ option }) => whyNotWithoutQuota(declared.name, option) === null)
-    .map(({ option, value }) => ({
-      option,
-      // Otherwise no brick could be replaced.
-      value: option === allowOption ? joinAllowLists([value, ...servers]) : value,
-    }));
-}
-
-function gatesNow(state: State, cluster: Cluster, volume: ClusterVolume): string[] {
-  const members = poolOf(cluster, volume);
+function gatesNow(
+  state: State,
+  cluster: Cluster,
+  goal: GoalOf<'create-volume'>,
+  server: ServerName,
+): string[] {
+  const members = poolOf(cluster, volumeToBe(goal.volume, goal, server));
   const names = members.map(({ name }) => name);
   return closedGatesOfPoolItself({ cluster, members, names, ...ongoing(state, cluster, null) });
 }

@@ -10,8 +10,9 @@ import { closedPoolGates } from '../gates/pool-gates.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
 import type { GoalRule } from '../plans/goal-rule.ts';
 import { proposedBefore } from '../plans/stored-plans.ts';
+import { writePlan } from '../plans/write-plan.ts';
 import { checkPool } from './check-pool.ts';
-import { type PoolToForm, planPool, poolToForm } from './plan-pool.ts';
+import { type PoolToForm, poolToForm } from './plan-pool.ts';
 
 /** The conditions for servers that are not a pool yet. They need not be connected, as this is the purpose of the plan. */
 const gates = [
@@ -34,7 +35,11 @@ export const formPoolGoal: GoalRule<'form-pool'> = {
       const what = 'the declared servers that are online are one pool';
       return answerWithoutPlan({ kind: 'nothing-to-do', what });
     }
-    const plan = proposedBefore(state, planPool(state, cluster, pool));
+    const goal = { kind: 'form-pool' as const, servers: pool.servers.map(({ name }) => name) };
+    const plan = proposedBefore(
+      state,
+      writePlan(state, cluster, goal, pool.steps, { reasons: pool.differences }),
+    );
     const [may, mustNot] = ['the pool can be formed', 'the pool cannot be formed now'];
     return answerWithPlan(plan, may, mustNot, gatesNow(state, cluster, pool), checkPool(plan, cluster));
   },
@@ -47,7 +52,7 @@ export const formPoolGoal: GoalRule<'form-pool'> = {
     return pool.obstacles[0]?.sentence ?? gatesNow(state, cluster, pool)[0] ?? null;
   },
 
-  check: (plan, cluster) => checkPool(plan, cluster),
+  check: checkPool,
 
   whyObsolete: (state, cluster) =>
     poolToForm(state, cluster).steps.length === 0 ? 'the servers are one pool' : null,

@@ -1,13 +1,13 @@
 // The rules of all kinds of goals. The compiler reports a new kind that is missing in this table.
 import { type GoalKind, volumesOf } from '../../../shared/model/goal.ts';
-import type { Plan, PlanRecord } from '../../../shared/model/plan.ts';
+import type { Plan } from '../../../shared/model/plan.ts';
 import type { Step } from '../../../shared/model/step.ts';
 import { brickSpec, type Cluster, type ClusterVolume, volumeById } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { whyUnsupported } from '../gates/unsupported-volume.ts';
 import { answerWithoutPlan } from '../plans/answer-preview.ts';
-import type { GoalRule, NotFound, PlanFor, Preview, RecordFor } from '../plans/goal-rule.ts';
-import type { PlanRequest, PlanRequestOf } from '../plans/plan-request.ts';
+import type { GoalRule, NotFound, Preview } from '../plans/goal-rule.ts';
+import type { PlanRequest } from '../plans/plan-request.ts';
 import { newestProposal } from '../plans/stored-plans.ts';
 import { viewCluster } from '../view/view-cluster.ts';
 import { addDisksGoal } from './add-disks-goal.ts';
@@ -24,7 +24,7 @@ import { setOptionsGoal } from './set-options-goal.ts';
 import { setSharesGoal } from './set-shares-goal.ts';
 import { shrinkGoal } from './shrink-goal.ts';
 
-export const goalRules: { readonly [K in GoalKind]: GoalRule<K> } = {
+const goalRules: { readonly [K in GoalKind]: GoalRule<K> } = {
   grow: growGoal,
   'replace-brick': replaceBrickGoal,
   shrink: shrinkGoal,
@@ -40,64 +40,45 @@ export const goalRules: { readonly [K in GoalKind]: GoalRule<K> } = {
   'geo-replicate': geoReplicateGoal,
 };
 
+/** The rule for a goal or a request. */
+export function goalRuleOf<K extends GoalKind>({ kind }: { readonly kind: K }): GoalRule<K> {
+  return goalRules[kind];
+}
+
 /** The result of `request` at `now` (ms since 1970). Changes nothing; the same state gives the same preview. */
 export function previewRequest(state: State, request: PlanRequest, now: number): Preview | NotFound {
   return previewIn(state, viewCluster(state, now), request);
 }
 
 /** The same for callers that already have the view of `state`. */
-export function previewIn<K extends GoalKind>(
-  state: State,
-  cluster: Cluster,
-  request: PlanRequest & PlanRequestOf<K>,
-): Preview | NotFound {
-  return answerUnsupported(cluster, request) ?? ruleOf<K>(request.kind as K).preview(state, cluster, request);
-}
-
-/** For a volume that Mortar does not support, nothing is placed and no plan is written. */
-function answerUnsupported(cluster: Cluster, request: PlanRequest): Preview | null {
-  if (!('volume' in request)) return null;
-  const found = cluster.volumes.find(({ volume }) => volume.name === request.volume);
-  const sentence = found === undefined ? null : whyUnsupported(found.volume);
-  if (sentence === null) return null;
-  const preview = answerWithoutPlan({ volume: request.volume, kind: 'blocked', what: sentence });
-  return { ...preview, decision: { ...preview.decision, reasons: [sentence] } };
-}
-
-/** Why the proposal must not be approved now, in one sentence; null if it may be. */
-export function whyNotNow<K extends GoalKind>(
-  state: State,
-  cluster: Cluster,
-  record: PlanRecord & RecordFor<K>,
-): string | null {
-  return ruleOf<K>(record.plan.goal.kind as K).whyNotNow(state, cluster, record);
+export function previewIn(state: State, cluster: Cluster, request: PlanRequest): Preview | NotFound {
+  const found =
+    'volume' in request ? cluster.volumes.find(({ volume }) => volume.name === request.volume) : undefined;
+  const unsupported = found === undefined ? null : whyUnsupported(found.volume);
+  if (found === undefined || unsupported === null)
+    return goalRuleOf(request).preview(state, cluster, request);
+  // Nothing is placed and no plan is written.
+  const preview = answerWithoutPlan({ volume: found.volume.name, kind: 'blocked', what: unsupported });
+  return { ...preview, decision: { ...preview.decision, reasons: [unsupported] } };
 }
 
 /**
  * Why the proposal can never run, in one sentence; null if it still may. For all goals: the volume is gone, a newer proposal has the same
  * goal, a brick to be removed is gone, or the number of bricks differs from what the steps expect.
  */
-export function whyObsolete<K extends GoalKind>(
-  state: State,
-  cluster: Cluster,
-  plan: Plan & PlanFor<K>,
-): string | null {
-  const { id, goal, steps }: Plan = plan;
+export function whyObsolete(state: State, cluster: Cluster, plan: Plan): string | null {
+  const { id, goal, steps } = plan;
   const volumes = volumesOf(goal);
   const gone = volumes.find(({ volumeId }) => volumeById(cluster, volumeId) === undefined);
   if (gone !== undefined) return `the volume ${gone.volume} no longer exists`;
   const newest = newestProposal(state, goal);
-  if (newest !== undefined && newest.plan.id !== id) return `replaced by ${newest.plan.id}`;
+  if (newest !== undefined && newest.id !== id) return `replaced by ${newest.id}`;
   const [changed] = volumes.flatMap(({ volumeId }) => {
     const volume = volumeById(cluster, volumeId);
     // While the servers disagree, the reported bricks of the volume may still change.
     return volume?.isConsistent === true ? (whyChanged(steps, volume) ?? []) : [];
   });
-  return changed ?? ruleOf<K>(goal.kind as K).whyObsolete?.(state, cluster, plan) ?? null;
-}
-
-function ruleOf<K extends GoalKind>(kind: K): GoalRule<K> {
-  return goalRules[kind];
+  return changed ?? goalRuleOf(goal).whyObsolete?.(state, cluster, plan) ?? null;
 }
 
 function whyChanged(steps: readonly Step[], { volume }: ClusterVolume): string | null {

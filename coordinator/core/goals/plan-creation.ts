@@ -4,20 +4,27 @@ import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { counted } from '../../../shared/lib/counted.ts';
 import { type DeclaredVolume, sizeOf, typeOf } from '../../../shared/model/declared-volumes.ts';
 import type { GoalOf } from '../../../shared/model/goal.ts';
-import type { ServerName } from '../../../shared/model/names.ts';
-import type { Policy } from '../../../shared/model/policy.ts';
+import type { ServerName, VolumeName } from '../../../shared/model/names.ts';
+import type { Candidate } from '../../../shared/model/plan.ts';
 import type { Step } from '../../../shared/model/step.ts';
+import { whyNotWithoutQuota } from '../../../shared/model/unsettable-options.ts';
 import { describeVolumeType } from '../../../shared/model/volume-type.ts';
-import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
-import type { WantedOption } from '../cluster/declared-options.ts';
+import type { Cluster } from '../cluster/cluster.ts';
+import { declaredOptions, type WantedOption } from '../cluster/declared-options.ts';
 import type { State } from '../cluster/state.ts';
 import { spaceAfter } from '../growth/size-growth.ts';
+import { allowOption, joinAllowLists } from '../membership/allow-list.ts';
 import { poolOf } from '../membership/pool.ts';
 import { type BrickSet, shapeOf } from '../placement/brick-set.ts';
 import { placeLargest, placeVolume, type Sized } from '../placement/place-bricks.ts';
+import { rulesOf } from '../placement/placement-request.ts';
 import { reservationsFor } from '../placement/reservations.ts';
 import type { PlanFor } from '../plans/goal-rule.ts';
-import { placeSteps, writePlan } from '../plans/write-plan.ts';
+import { contextOf, type VolumeContext } from '../plans/policy-of.ts';
+import { noSpace, placeSteps, writePlan } from '../plans/write-plan.ts';
+import { volumeToBe } from './volume-to-be.ts';
+
+type NoRoom = { readonly missing: string; readonly candidates: Candidate[] };
 
 /** The goal of a declared volume. */
 export function creationOf(declared: DeclaredVolume): GoalOf<'create-volume'> {
@@ -29,58 +36,58 @@ export function creationOf(declared: DeclaredVolume): GoalOf<'create-volume'> {
   };
 }
 
-/** Finds places for the bricks of the new `volume` under `policy`; `tags` narrow the choice further. */
-export function placeCreation(
-  state: State,
-  cluster: Cluster,
-  volume: ClusterVolume,
-  { sizeBytes, subvolumes }: GoalOf<'create-volume'>,
-  policy: Policy,
-  tags: readonly string[],
-): Sized {
-  const shape = shapeOf(volume.volume);
-  const { level, placement } = policy;
-  const ground = {
-    cluster,
-    reserved: reservationsFor(volume.volume, state.plans.values(), undefined),
-    minFreePercent: level.freePercent,
-    minFreeInodesPercent: level.freeInodesPercent,
-    minFreeBytes: Math.ceil((level.freeBytes ?? 0) / shape.dataBricks),
-    ...placement,
-    ...(tags.length === 0 ? {} : { allowTags: [...tags] }),
-  };
-  const asked = {
-    ...{ name: volume.volume.name, shape, options: volume.volume.options, pool: poolOf(cluster, volume) },
-    ...(subvolumes === null ? {} : { subvolumes }),
-  };
-  const share = 1 - level.freePercent / 100;
-  const room = cluster.slots.map(({ filesystem }) => Math.floor((filesystem?.sizeBytes ?? 0) * share));
-  const largest = [...new Set(room)].map((bytes) => bytes * (subvolumes ?? 1) * shape.dataBricks);
-  const sizes = [...largest.filter((bytes) => bytes > 1).sort((a, b) => b - a), 1];
-  const [first = 1, ...others] = sizeBytes === null ? sizes : [sizeBytes];
-  return placeLargest((bytes) => placeVolume(ground, { ...asked, sizeBytes: bytes }), [first, ...others]);
-}
-
-/** The plan that creates the volume on these sets and sets `options`, dated `cluster.now`. */
+/** A new plan that creates `declared` in the pool of `server`, or why it does not fit. */
 export function planCreation(
   state: State,
   cluster: Cluster,
-  volume: ClusterVolume,
-  goal: GoalOf<'create-volume'>,
-  { placement, sizeBytes }: Sized,
-  options: readonly WantedOption[],
-): PlanFor<'create-volume'> {
-  const { sets, candidates, copysets, scatterWidth } = placement;
+  server: ServerName,
+  declared: DeclaredVolume,
+): PlanFor<'create-volume'> | NoRoom {
+  const goal = creationOf(declared);
+  const options = optionsOf(state, declared);
+  const volume = volumeToBe(declared.name, goal, server, options);
+  const { placement, sizeBytes } = placeCreation(contextOf(state, cluster, volume), declared);
+  const { sets, missing, candidates } = placement;
+  if (missing !== null) return { missing, candidates };
   const shape = shapeOf(volume.volume);
-  const before = { subvolumes: 0, bricks: 0, sizeBytes: 0, freeBytes: 0 };
-  const after = spaceAfter(before, shape.members, sets);
+  const after = spaceAfter(noSpace, shape.members, sets);
   const expectedBytes = Math.ceil(sizeBytes / sets.length / shape.dataBricks);
   const reasons = [
     `${goal.volume} is declared as ${describeDeclared(goal)}`,
     `${counted(sets.length, 'subvolume')} of ${describeVolumeType(goal)} have ${formatBytes(after.freeBytes)} for files`,
   ];
-  const notes = { reasons, candidates, before, after, copysets, scatterWidth };
-  return writePlan(state, cluster, goal, stepsOf(goal, sets, expectedBytes, options), notes);
+  return writePlan(state, cluster, goal, stepsOf(goal, sets, expectedBytes, options), {
+    reasons,
+    after,
+    placement,
+  });
+}
+
+/** Finds places for the bricks of the new volume under its policy. Its declared tags narrow the choice further. */
+function placeCreation({ state, cluster, volume, policy }: VolumeContext, declared: DeclaredVolume): Sized {
+  const { name, options } = volume.volume;
+  const { tags, subvolumes } = declared;
+  const shape = shapeOf(volume.volume);
+  const ground = {
+    cluster,
+    reserved: reservationsFor(volume.volume, state.plans.values(), undefined),
+    ...rulesOf(policy, volume.volume),
+    ...(tags.length > 0 && { allowTags: [...tags] }),
+  };
+  const asked = {
+    name,
+    shape,
+    options,
+    pool: poolOf(cluster, volume),
+    ...(subvolumes != null && { subvolumes }),
+  };
+  const share = 1 - policy.level.freePercent / 100;
+  const room = cluster.slots.map(({ filesystem }) => Math.floor((filesystem?.sizeBytes ?? 0) * share));
+  const largest = [...new Set(room)].map((bytes) => bytes * (subvolumes ?? 1) * shape.dataBricks);
+  const sizes = [...largest.filter((bytes) => bytes > 1).sort((a, b) => b - a), 1];
+  const sizeBytes = sizeOf(declared);
+  const [first = 1, ...others] = sizeBytes === null ? sizes : [sizeBytes];
+  return placeLargest((bytes) => placeVolume(ground, { ...asked, sizeBytes: bytes }), [first, ...others]);
 }
 
 /** `replica 3, 10 TiB in 2 subvolumes`. */
@@ -94,7 +101,7 @@ export function describeDeclared(goal: GoalOf<'create-volume'>): string {
 /** The steps after the creation: first the options, then the start, so no client mounts the volume before the options are set. */
 export function stepsAfterCreation(
   server: ServerName,
-  volume: GoalOf<'create-volume'>['volume'],
+  volume: VolumeName,
   options: readonly WantedOption[],
 ): Step[] {
   const of = { server, volume, volumeId: null };
@@ -124,4 +131,17 @@ function stepsOf(
     },
     ...stepsAfterCreation(server, volume, options),
   ];
+}
+
+/** The declared options that a new volume accepts. */
+export function optionsOf({ declaration }: State, declared: DeclaredVolume): WantedOption[] {
+  if (declaration === null) return [];
+  const servers = declaration.cluster.servers.map(({ name }) => name);
+  return declaredOptions(declaration.cluster, declared)
+    .filter(({ option }) => whyNotWithoutQuota(declared.name, option) === null)
+    .map(({ option, value }) => ({
+      option,
+      // Otherwise no brick could be replaced.
+      value: option === allowOption ? joinAllowLists([value, ...servers]) : value,
+    }));
 }

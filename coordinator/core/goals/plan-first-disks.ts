@@ -7,9 +7,8 @@ import { type ChosenDisks, chooseDisks, type NoDisks, whyNoSupply } from '../gro
 import { pooled } from '../membership/pooled.ts';
 import type { PlanFor } from '../plans/goal-rule.ts';
 import { writePlan } from '../plans/write-plan.ts';
-import { newCreation } from './create-volume-goal.ts';
 import { unsettledSlots } from './disks-to-prepare.ts';
-import { creationOf, describeDeclared } from './plan-creation.ts';
+import { creationOf, describeDeclared, planCreation } from './plan-creation.ts';
 import { poolToForm } from './plan-pool.ts';
 
 export interface FirstDisks extends ChosenDisks {
@@ -44,7 +43,7 @@ export function planFirstDisks(
   const chosen = chooseDisks(state, whole, supply, {
     servers,
     place(withMore) {
-      const found = newCreation(state, withMore, first.name, declared);
+      const found = planCreation(state, withMore, first.name, declared);
       return 'missing' in found ? found.missing : found;
     },
     deed: 'created',

@@ -8,8 +8,6 @@ import type { State } from '../cluster/state.ts';
 import { listed } from '../cluster/wording.ts';
 import { findClones } from '../membership/find-clones.ts';
 import { knowsAs } from '../membership/peer-names.ts';
-import type { PlanFor } from '../plans/goal-rule.ts';
-import { writePlan } from '../plans/write-plan.ts';
 
 export interface PoolObstacle {
   readonly server: ServerName;
@@ -69,16 +67,6 @@ export function poolToForm(state: State, cluster: Cluster): PoolToForm {
   };
 }
 
-/** The plan with these steps, dated `cluster.now`. */
-export function planPool(
-  state: State,
-  cluster: Cluster,
-  { servers, differences, steps }: PoolToForm,
-): PlanFor<'form-pool'> {
-  const goal = { kind: 'form-pool' as const, servers: namesOf(servers) };
-  return writePlan(state, cluster, goal, steps, { reasons: differences });
-}
-
 function namesOf(servers: readonly Pick<ClusterServer, 'name'>[]): ServerName[] {
   return servers.map(({ name }) => name);
 }
@@ -97,13 +85,10 @@ function membersToBe(
     }),
   );
   const names = namesOf(declaration.cluster.servers).filter((name) => !retired.has(name));
-  const heard = names.filter((name) => serverNamed(cluster, name)?.isFresh === true);
+  const online = names.flatMap((name) => serverNamed(cluster, name) ?? []).filter(({ isFresh }) => isFresh);
   return {
-    servers: sortedByText(
-      heard.flatMap((name) => serverNamed(cluster, name) ?? []),
-      ({ name }) => name,
-    ),
-    silent: names.filter((name) => !heard.includes(name)),
+    servers: sortedByText(online, ({ name }) => name),
+    silent: names.filter((name) => serverNamed(cluster, name)?.isFresh !== true),
   };
 }
 

@@ -9,10 +9,10 @@ import type { Step } from '../../../shared/model/step.ts';
 import { type Cluster, type ClusterVolume, type Subvolume, serverNamed } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { type BrickInSet, isNeededWhileAlive } from '../membership/brick-in-set.ts';
-import { type Reservation, reservationsFor } from '../placement/reservations.ts';
+import type { Reservation } from '../placement/reservations.ts';
 import { lowersLimit, restoresLimit } from '../plans/free-disk-limit.ts';
 import type { PlanFor } from '../plans/goal-rule.ts';
-import { policyOf } from '../plans/policy-of.ts';
+import { contextOf } from '../plans/policy-of.ts';
 import { writePlan } from '../plans/write-plan.ts';
 import { planReplacement, type Replacement } from './plan-replacement.ts';
 import { planSuccession } from './plan-succession.ts';
@@ -27,7 +27,7 @@ export interface PlacedBrick {
 export function placeMoves(
   state: State,
   cluster: Cluster,
-  goal: GoalOf<'retire'>,
+  leaving: ServerName,
   bricks: readonly PlacedBrick[],
 ): Replacement[] {
   const taken: Reservation[] = [];
@@ -36,13 +36,10 @@ export function placeMoves(
     const { name } = volume.volume;
     const set = volume.subvolumes[found.index];
     if (moved.has(set)) return [];
-    const input = {
-      ...{ cluster, volume, found, leaving: goal.server, policy: policyOf(state, name) },
-      reserved: [...reservationsFor(volume.volume, state.plans.values(), undefined), ...taken],
-    };
+    const input = { ...contextOf(state, cluster, volume), found, leaving, taken };
     const isWhole = isNeededWhileAlive(cluster, volume, found);
     if (isWhole) moved.add(set);
-    const replacement = isWhole ? planSuccession(input) : planReplacement({ ...input, onto: null });
+    const replacement = isWhole ? planSuccession(input) : planReplacement(input);
     const bytes = Math.max(0, ...(set?.bricks ?? []).map(({ heldBytes }) => heldBytes ?? 0));
     for (const step of replacement.steps ?? []) {
       if (step.kind !== 'make-brick-directory') continue;
@@ -68,6 +65,7 @@ export function planRetirement(
   const name = (known?.hostNames[0] ?? goal.server) as ServerName;
   const moving = withoutRepeats(moves.flatMap((move) => move.steps ?? []));
   const steps: Step[] = [...moving, { kind: 'detach-peer', server, peer: goal.peer, name }];
+  const last = moves.at(-1);
   return writePlan(state, cluster, goal, steps, {
     reasons: [
       moves.length === 0
@@ -75,11 +73,9 @@ export function planRetirement(
         : `${counted(moves.length, 'brick')} of ${goal.server} ${moves.length === 1 ? 'moves to another slot' : 'move to other slots, each healed before the next'}`,
       ...new Set(moves.flatMap(({ reasons }) => reasons.slice(1))),
     ],
-    candidates: candidatesOf(moves),
     before: spaceWith(cluster, volumes, []),
     after: spaceWith(cluster, volumes, moving),
-    copysets: moves.at(-1)?.copysets,
-    scatterWidth: moves.at(-1)?.scatterWidth,
+    placement: last && { ...last.placement, candidates: candidatesOf(moves) },
   });
 }
 
@@ -97,7 +93,7 @@ function withoutRepeats(steps: readonly Step[]): Step[] {
 /** Each slot once: as chosen for any brick, or else as last considered. */
 export function candidatesOf(moves: readonly Replacement[]): Candidate[] {
   const seen = new Map<string, Candidate>();
-  for (const candidate of moves.flatMap(({ candidates }) => candidates)) {
+  for (const candidate of moves.flatMap(({ placement }) => placement.candidates)) {
     const key = `${candidate.server} ${candidate.slot}`;
     if (seen.get(key)?.verdict !== 'chosen') seen.set(key, candidate);
   }

@@ -5,20 +5,26 @@ import type { Step } from '../../../shared/model/step.ts';
 import { brickSpec, type ClusterVolume, type Subvolume } from '../cluster/cluster.ts';
 import { type Room, whyNoRoom } from '../gates/shrink-gates.ts';
 import type { BrickSet } from '../placement/brick-set.ts';
-import { placeSuccessor } from '../placement/place-bricks.ts';
+import { placeBricks } from '../placement/place-bricks.ts';
+import { requestCopy } from '../placement/placement-request.ts';
 import { noteOnLimit } from '../plans/free-disk-limit.ts';
 import { optionNote, removalSteps } from '../plans/move-steps.ts';
 import { sessionNote } from '../plans/session-steps.ts';
-import { addSteps } from '../plans/write-plan.ts';
+import { addSteps, layoutStep } from '../plans/write-plan.ts';
 import { serversOf } from '../view/view-volumes.ts';
 import { groundOf, type Replacement, type ReplacementInput } from './plan-replacement.ts';
-import { spaceWith } from './space-with.ts';
 
 /** The new subvolume for the one that contains `found`, and the steps that replace it. */
-export function planSuccession(input: Omit<ReplacementInput, 'onto'>): Replacement {
-  const { cluster, volume, found } = input;
-  const placement = placeSuccessor(groundOf({ ...input, onto: null }), found.index);
+export function planSuccession(input: ReplacementInput): Replacement {
+  const { volume, found } = input;
   const old = volume.subvolumes[found.index];
+  const members = old?.bricks ?? [];
+  const bytes = Math.max(
+    0,
+    ...members.map(({ brick, heldBytes }) => (brick.isArbiter ? 0 : (heldBytes ?? 0))),
+  );
+  const ground = groundOf(input);
+  const placement = placeBricks(ground, requestCopy(ground, members, bytes));
   const [set] = placement.sets;
   const missing = set === undefined || old === undefined ? placement.missing : whyFull(volume, old, set);
   const steps = set === undefined || old === undefined || missing !== null ? null : stepsFor(input, old, set);
@@ -36,11 +42,7 @@ export function planSuccession(input: Omit<ReplacementInput, 'onto'>): Replaceme
       steps === null
         ? `${name} needs a new subvolume first: ${missing ?? 'no slot can take it'}${hintOf(volume, old)}`
         : null,
-    candidates: placement.candidates,
-    before: spaceWith(cluster, [volume], []),
-    after: spaceWith(cluster, [volume], steps ?? []),
-    copysets: placement.copysets,
-    scatterWidth: placement.scatterWidth,
+    placement,
   };
 }
 
@@ -60,22 +62,12 @@ function restWith({ subvolumes }: ClusterVolume, old: Subvolume, set: BrickSet):
   return [...subvolumes.filter((one) => one !== old), { index: subvolumes.length, ...set }];
 }
 
-function stepsFor(
-  { cluster, volume, policy, leaving }: Omit<ReplacementInput, 'onto'>,
-  old: Subvolume,
-  set: BrickSet,
-): Step[] {
-  const { bricks } = set;
-  const { name, id, bricks: present } = volume.volume;
+function stepsFor(input: ReplacementInput, old: Subvolume, set: BrickSet): Step[] {
+  const { volume, leaving } = input;
   const server = serversOf(volume).find((each) => each.isFresh && each.name !== leaving)?.name;
   if (server === undefined) return [];
-  const count = present.length + bricks.length;
-  const rest = restWith(volume, old, set);
-  const removal = removalSteps(old, rest, volume.volume, count, policy.longWork.throttle, server);
+  const count = volume.volume.bricks.length + set.bricks.length;
+  const removal = removalSteps(old, restWith(volume, old, set), input, count, server);
   if (removal === null) return [];
-  return [
-    ...addSteps(cluster, volume, bricks, server),
-    { kind: 'fix-layout', server, volume: name, volumeId: id, taskIdBefore: null },
-    ...removal,
-  ];
+  return [...addSteps(input, set.bricks, server), layoutStep(volume.volume, server), ...removal];
 }

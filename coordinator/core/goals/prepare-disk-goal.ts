@@ -4,10 +4,7 @@ import { misspeltFor } from '../../../shared/lib/did-you-mean.ts';
 import type { DiskState } from '../../../shared/model/disk.ts';
 import { type Cluster, serverNamed } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
-import type { State } from '../cluster/state.ts';
 import { noSuchServer } from '../cluster/unknown-names.ts';
-import { ongoing } from '../execution/concurrent-plans.ts';
-import { closedPoolGates } from '../gates/pool-gates.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
 import { checkDisk } from '../plans/check-disks.ts';
 import { checkSteps } from '../plans/check-steps.ts';
@@ -15,6 +12,7 @@ import type { GoalRule, PlanFor } from '../plans/goal-rule.ts';
 import { proposedBefore } from '../plans/stored-plans.ts';
 import { broken, type Violation } from '../plans/violation.ts';
 import { formatStep, writePlan } from '../plans/write-plan.ts';
+import { gatesOfDisks } from './rule-parts.ts';
 
 export const prepareDiskGoal: GoalRule<'prepare-disk'> = {
   preview(state, cluster, { server, mountPoint }) {
@@ -31,10 +29,8 @@ export const prepareDiskGoal: GoalRule<'prepare-disk'> = {
     }
     const { disk } = slot;
     if (disk.state === 'mounted') {
-      return answerWithoutPlan({
-        kind: 'nothing-to-do',
-        what: `the disk of ${where} is formatted and mounted`,
-      });
+      const what = `the disk of ${where} is formatted and mounted`;
+      return answerWithoutPlan({ kind: 'nothing-to-do', what });
     }
     const step = preparable.includes(disk.state) ? formatStep(server, slot) : null;
     if (step === null) {
@@ -46,12 +42,12 @@ export const prepareDiskGoal: GoalRule<'prepare-disk'> = {
     const plan = proposedBefore(state, writePlan(state, cluster, goal, [step], { reasons }));
     const may = `the disk of ${where} can be prepared`;
     const mustNot = `the disk of ${where} cannot be prepared now`;
-    return answerWithPlan(plan, may, mustNot, gatesNow(state, cluster), checkPreparation(plan, cluster));
+    return answerWithPlan(plan, may, mustNot, gatesOfDisks(state, cluster), checkPreparation(plan, cluster));
   },
 
-  whyNotNow: (state, cluster) => gatesNow(state, cluster)[0] ?? null,
+  whyNotNow: (state, cluster) => gatesOfDisks(state, cluster)[0] ?? null,
 
-  check: (plan, cluster) => checkPreparation(plan, cluster),
+  check: checkPreparation,
 
   whyObsolete(_, cluster, { goal }) {
     if (serverNamed(cluster, goal.server)?.isFresh !== true) return null;
@@ -60,22 +56,14 @@ export const prepareDiskGoal: GoalRule<'prepare-disk'> = {
   },
 };
 
-/** No volume and no pool changes, but only one change may run at a time. */
-function gatesNow(state: State, cluster: Cluster): string[] {
-  return closedPoolGates({ cluster, members: [], names: [], ...ongoing(state, cluster, null) }, [
-    'not-frozen',
-    'no-plan-running',
-  ]);
-}
-
 /** The only states in which a disk may be formatted or mounted: blank, or formatted by Mortar according to the UUID in its mount unit. */
-export const preparable: readonly DiskState[] = ['blank', 'begun', 'unmounted'];
+const preparable: readonly DiskState[] = ['blank', 'begun', 'unmounted'];
 
 /**
  * Every violation of a law by `plan`, which is law 4 without a growth: one step for the goal's own disk, which its server reports as blank and
  * unused, or as formatted by Mortar.
  */
-export function checkPreparation(plan: PlanFor<'prepare-disk'>, cluster: Cluster): Violation[] {
+function checkPreparation(plan: PlanFor<'prepare-disk'>, cluster: Cluster): Violation[] {
   const { server, mountPoint } = plan.goal;
   const violations = checkSteps(plan, cluster);
   const [step, ...others] = plan.steps;

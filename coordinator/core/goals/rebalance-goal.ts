@@ -1,16 +1,18 @@
 // Balances a volume whose subvolumes are unequally full, for example after a growth. Either its files are spread over all of them, or only
-// the layout is fixed, so new files go where there is space.
+// the layout is fixed, so new files go where there is space. If it is stopped, all files stay readable and moved files stay where they are.
 
+import { formatBytes } from '../../../shared/lib/bytes.ts';
+import { formatDuration } from '../../../shared/lib/duration.ts';
 import type { GoalOf } from '../../../shared/model/goal.ts';
-import type { Policy } from '../../../shared/model/policy.ts';
+import type { Balance } from '../../../shared/model/plan.ts';
 import type { Step } from '../../../shared/model/step.ts';
-import { type Cluster, type ClusterVolume, volumeById } from '../cluster/cluster.ts';
+import { type ClusterVolume, type Subvolume, volumeById } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
-import { noSuchVolume } from '../cluster/unknown-names.ts';
-import { ongoing } from '../execution/concurrent-plans.ts';
+import { inPercent } from '../cluster/wording.ts';
 import { closedRebalanceGates } from '../gates/rebalance-gates.ts';
 import { areInodesEven, describeFill, isEven, spreadEvenly } from '../gates/spread-evenly.ts';
 import { closedGates } from '../gates/volume-gates.ts';
+import { measuredRate } from '../growth/past-rebalances.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
 import {
   checkLimit,
@@ -21,68 +23,69 @@ import {
 } from '../plans/check-move.ts';
 import { checkSpace } from '../plans/check-space.ts';
 import { checkSteps } from '../plans/check-steps.ts';
+import { isLimitReached, noteOnLimit, withLowerLimit } from '../plans/free-disk-limit.ts';
 import type { GoalRule, PlanFor } from '../plans/goal-rule.ts';
-import { policyOf } from '../plans/policy-of.ts';
-import { newestProposal } from '../plans/stored-plans.ts';
-import { broken, type Violation } from '../plans/violation.ts';
-import { planRebalance } from './plan-rebalance.ts';
+import { moveSteps, optionNote } from '../plans/move-steps.ts';
+import type { VolumeContext } from '../plans/policy-of.ts';
+import { proposedBefore } from '../plans/stored-plans.ts';
+import { brokenIf, type CheckContext, type Violation } from '../plans/violation.ts';
+import { layoutStep, serverFor, spaceNow, writePlan } from '../plans/write-plan.ts';
+import { checkOfVolume, gateInputOf, obstacleOfVolume, previewOfVolume } from './rule-parts.ts';
 
 export const rebalanceGoal: GoalRule<'rebalance'> = {
-  preview(state, cluster, { volume: name, isLayoutOnly, throttle }) {
-    const volume = cluster.volumes.find((candidate) => candidate.volume.name === name);
-    if (volume === undefined) return { notFound: noSuchVolume(cluster, name) };
-    const volumeId = volume.volume.id;
-    const goal = { kind: 'rebalance', volume: name, volumeId, isLayoutOnly, throttle } as const;
+  preview: previewOfVolume((context, { volume: name, isLayoutOnly, throttle }) => {
+    const { volume, subvolumes } = context.volume;
+    const goal = { kind: 'rebalance', volume: name, volumeId: volume.id, isLayoutOnly, throttle } as const;
     const mustNot = `${name} cannot be rebalanced now`;
-    const { never, notYet } = gatesNow(state, cluster, volume, goal);
+    const { never, notYet } = gatesNow(context, goal);
     if (never.length > 0) {
       return answerWithoutPlan({ volume: name, kind: 'blocked', what: mustNot, reasons: never });
     }
-    const spread = spreadEvenly(volume.subvolumes);
-    if (!isLayoutOnly && spread !== null && isEven(spread) && areInodesEven(volume.subvolumes)) {
-      const even = { kind: 'nothing-to-do', what: `${name} is balanced` } as const;
-      return answerWithoutPlan({ volume: name, ...even, reasons: [describeFill(spread)] });
+    const fill = isLayoutOnly ? null : describeEvenFill(subvolumes);
+    if (fill !== null) {
+      return answerWithoutPlan({
+        volume: name,
+        kind: 'nothing-to-do',
+        what: `${name} is balanced`,
+        reasons: [fill],
+      });
     }
-    const policy = policyOf(state, name);
-    const fresh = planRebalance(state, cluster, volume, { goal, policy });
-    const kept = newestProposal(state, goal)?.plan;
+    const fresh = planRebalance(context, goal);
+    const { id, writtenAt } = proposedBefore(context.state, fresh);
     // The fill changes while a proposal waits, so the preview shows the current one.
-    const plan = kept?.hash === fresh.hash ? { ...fresh, id: kept.id, writtenAt: kept.writtenAt } : fresh;
+    const plan = { ...fresh, id, writtenAt };
     const may = isLayoutOnly ? `the layout of ${name} can be fixed` : `${name} can be rebalanced`;
-    return answerWithPlan(plan, may, mustNot, notYet, checkRebalance(plan, cluster, policy));
-  },
+    return answerWithPlan(plan, may, mustNot, notYet, checkRebalance(plan, context));
+  }),
 
-  whyNotNow(state, cluster, { plan: { goal } }) {
+  whyNotNow: obstacleOfVolume((context, { plan }) => {
+    const { never, notYet } = gatesNow(context, plan.goal);
+    return never[0] ?? notYet[0];
+  }),
+
+  check: checkOfVolume(checkRebalance),
+
+  // A manual rebalance or deleted files may have made the plan unnecessary.
+  whyObsolete(_, cluster, { goal }) {
     const volume = volumeById(cluster, goal.volumeId);
-    if (volume === undefined) return `no server knows the volume ${goal.volume}`;
-    const { never, notYet } = gatesNow(state, cluster, volume, goal);
-    return never[0] ?? notYet[0] ?? null;
+    const fill = volume === undefined || goal.isLayoutOnly ? null : describeEvenFill(volume.subvolumes);
+    return fill && `${goal.volume} is balanced by now: ${fill}`;
   },
-
-  check: (plan, cluster, policyOf) => checkRebalance(plan, cluster, policyOf(plan.goal.volume)),
-
-  whyObsolete: (_, cluster, plan) => whyNeedless(cluster, plan),
 };
 
-/** A manual rebalance or deleted files may have made the plan unnecessary. */
-function whyNeedless(cluster: Cluster, { goal }: PlanFor<'rebalance'>): string | null {
-  const volume = volumeById(cluster, goal.volumeId);
-  if (volume === undefined || goal.isLayoutOnly || !areInodesEven(volume.subvolumes)) return null;
-  const spread = spreadEvenly(volume.subvolumes);
-  return spread !== null && isEven(spread)
-    ? `${goal.volume} is balanced by now: ${describeFill(spread)}`
-    : null;
+/** How full the subvolumes are, if they are even in space and in inodes; else null. */
+function describeEvenFill(subvolumes: readonly Subvolume[]): string | null {
+  const spread = spreadEvenly(subvolumes);
+  return spread !== null && isEven(spread) && areInodesEven(subvolumes) ? describeFill(spread) : null;
 }
 
 /** The closed gates: obstacles that do not go away by waiting, and the others. */
 function gatesNow(
-  state: State,
-  cluster: Cluster,
-  volume: ClusterVolume,
+  context: VolumeContext,
   { isLayoutOnly }: GoalOf<'rebalance'>,
-): { readonly never: string[]; readonly notYet: string[] } {
-  const input = { cluster, volume, ...ongoing(state, cluster, volume, true) };
-  const declared = state.declaration?.cluster ?? null;
+): Record<'never' | 'notYet', string[]> {
+  const input = gateInputOf(context, true);
+  const declared = context.state.declaration?.cluster ?? null;
   return {
     never: closedRebalanceGates(input, { declared, isLayoutOnly }),
     // Pending heals do not prevent a fix-layout.
@@ -91,10 +94,11 @@ function gatesNow(
 }
 
 /** Every violation of a law by `plan`; empty if it may run. It shares no code with the planner. */
-export function checkRebalance(plan: PlanFor<'rebalance'>, cluster: Cluster, policy: Policy): Violation[] {
-  const { volumeId, volume: name, isLayoutOnly, throttle } = plan.goal;
-  const volume = volumeById(cluster, volumeId);
-  if (volume === undefined) return [broken(6, `the volume ${name} is unknown`)];
+export function checkRebalance(
+  plan: PlanFor<'rebalance'>,
+  { cluster, volume, policy }: CheckContext,
+): Violation[] {
+  const { volume: name, isLayoutOnly, throttle } = plan.goal;
   return [
     ...checkSteps(plan, cluster),
     ...(isLayoutOnly
@@ -108,5 +112,52 @@ export function checkRebalance(plan: PlanFor<'rebalance'>, cluster: Cluster, pol
 
 function checkLayout(steps: readonly Step[]): Violation[] {
   const isAlone = steps.length === 1 && steps[0]?.kind === 'fix-layout';
-  return isAlone ? [] : [broken('form', 'a rebalance of the layout alone is one fix-layout')];
+  return brokenIf(!isAlone, 'form', 'a rebalance of the layout alone is one fix-layout');
+}
+
+/** The plan for `goal`, dated `cluster.now`; `reasons` precede its own. */
+export function planRebalance(
+  context: VolumeContext,
+  goal: GoalOf<'rebalance'>,
+  reasons: readonly string[] = [],
+): PlanFor<'rebalance'> {
+  const { state, cluster, volume } = context;
+  const balance = goal.isLayoutOnly ? null : balanceOf(state, volume);
+  const steps = stepsFor(context, goal, balance);
+  const own =
+    balance === null
+      ? [whyLayout]
+      : [...describeBalance(balance), ...optionNote(volume.volume), ...noteOnLimit(steps)];
+  const notes = { reasons: [...reasons, ...own], before: spaceNow(volume) };
+  const plan = writePlan(state, cluster, goal, steps, notes);
+  return balance === null ? plan : { ...plan, balance };
+}
+
+const whyLayout = 'existing directories put new files on all subvolumes afterwards; no file moves';
+
+function stepsFor(context: VolumeContext, goal: GoalOf<'rebalance'>, balance: Balance | null): Step[] {
+  const { volume } = context.volume;
+  const server = serverFor(context.volume);
+  if (server === undefined) return [];
+  if (goal.isLayoutOnly) return [layoutStep(volume, server)];
+  const steps = moveSteps(volume, goal.throttle ?? context.policy.longWork.throttle, server);
+  return balance !== null && isLimitReached(volume, balance) ? withLowerLimit(steps, volume, server) : steps;
+}
+
+/** How full each subvolume is and will be, and how long the rebalance takes; null if unknown. */
+function balanceOf(state: State, { volume, subvolumes }: ClusterVolume): Balance | null {
+  const spread = spreadEvenly(subvolumes);
+  const rate = measuredRate(state, volume);
+  return spread && { ...spread, expectedMs: rate === null ? null : Math.round(spread.movingBytes / rate) };
+}
+
+function describeBalance(balance: Balance): string[] {
+  const { subvolumes, movingBytes, expectedMs } = balance;
+  const after = subvolumes.map(({ sizeBytes, freeBytesAfter }) => (100 * freeBytesAfter) / sizeBytes);
+  const time =
+    expectedMs === null ? '' : ` in ${formatDuration(expectedMs)} at the rate measured on this volume`;
+  return [
+    `${describeFill(balance)}, and about ${inPercent(Math.min(...after))} each afterwards`,
+    `about ${formatBytes(movingBytes)} move${time}; a file that fits nowhere else stays where it is`,
+  ];
 }

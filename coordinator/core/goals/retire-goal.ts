@@ -18,9 +18,9 @@ import { knownNames } from '../membership/known-names.ts';
 import { deadMembers, poolWith } from '../membership/pool.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
 import { exchangesOf } from '../plans/exchanges.ts';
-import type { GoalRule } from '../plans/goal-rule.ts';
+import type { GoalRule, PlanFor } from '../plans/goal-rule.ts';
 import { policiesOf } from '../plans/policy-of.ts';
-import { newestProposal } from '../plans/stored-plans.ts';
+import { validProposal } from '../plans/stored-plans.ts';
 import { checkRetirement } from './check-retirement.ts';
 import { candidatesOf, type PlacedBrick, placeMoves, planRetirement } from './plan-retirement.ts';
 
@@ -33,11 +33,11 @@ export const retireGoal: GoalRule<'retire'> = {
     const never = whyNever(cluster, goal);
     const what = `${name} cannot be retired`;
     if (never.length > 0) return answerWithoutPlan({ kind: 'blocked', what, reasons: never });
-    const bricks = bricksOf(cluster, goal);
-    const moves = placeMoves(state, cluster, goal, bricks);
+    const bricks = bricksToMove(cluster, goal);
+    const moves = placeMoves(state, cluster, name, bricks);
     const unplaced = moves.find(({ steps }) => steps === null);
     const remover = memberBeside(cluster, server);
-    const gates = gatesNow(state, cluster, goal, bricks);
+    const gates = gatesNow(state, cluster, goal);
     if (remover === null) gates.unshift(`no other member of the pool of ${name} is online`);
     if (unplaced !== undefined || remover === null) {
       const missing = unplaced === undefined ? [] : [unplaced.missing ?? 'no slot can take a brick'];
@@ -45,21 +45,21 @@ export const retireGoal: GoalRule<'retire'> = {
       const candidates = candidatesOf(unplaced === undefined ? moves : [unplaced]);
       return answerWithoutPlan({ kind, what, reasons: [...missing, ...gates], candidates });
     }
-    const kept = newestProposal(state, goal)?.plan;
-    const isKept = kept !== undefined && checkRetirement(kept, cluster, policiesOf(state)).length === 0;
-    const plan = isKept ? kept : planRetirement(state, cluster, goal, moves, remover);
-    const violations = checkRetirement(plan, cluster, policiesOf(state));
-    return answerWithPlan(plan, `${name} can be retired`, `${what} now`, gates, violations);
+    const check = (plan: PlanFor<'retire'>) => checkRetirement(plan, cluster, policiesOf(state));
+    const plan =
+      validProposal(state, goal, (open) => check(open).length === 0) ??
+      planRetirement(state, cluster, goal, moves, remover);
+    return answerWithPlan(plan, `${name} can be retired`, `${what} now`, gates, check(plan));
   },
 
   whyNotNow(state, cluster, { plan }) {
-    const bricks = bricksOf(cluster, plan.goal);
+    const bricks = bricksToMove(cluster, plan.goal);
     const moved = new Set(exchangesOf(plan.steps).map(({ old }) => brickSpec(old)));
     const added = bricks.filter(({ found }) => !moved.has(brickSpec(found.member.brick)));
     if (added.length > 0) {
       return `${plan.goal.server} has ${counted(added.length, 'brick')} more now than the plan was written for`;
     }
-    return gatesNow(state, cluster, plan.goal, bricks)[0] ?? null;
+    return gatesNow(state, cluster, plan.goal)[0] ?? null;
   },
 
   check: checkRetirement,
@@ -79,7 +79,7 @@ function goalOf({ name }: ClusterServer, peer: GoalOf<'retire'>['peer'], cluster
   return { kind: 'retire', server: name, peer, volumes };
 }
 
-function bricksOf(cluster: Cluster, { peer }: GoalOf<'retire'>): PlacedBrick[] {
+function bricksToMove(cluster: Cluster, { peer }: GoalOf<'retire'>): PlacedBrick[] {
   return cluster.volumes.flatMap((volume) =>
     volume.volume.bricks
       .filter((brick) => brick.peer === peer)
@@ -115,15 +115,11 @@ function whyNever(cluster: Cluster, { server: name, peer }: GoalOf<'retire'>): s
   });
 }
 
-function gatesNow(
-  state: State,
-  cluster: Cluster,
-  goal: GoalOf<'retire'>,
-  bricks: readonly PlacedBrick[],
-): string[] {
+function gatesNow(state: State, cluster: Cluster, goal: GoalOf<'retire'>): string[] {
   const never = whyNever(cluster, goal);
   if (never.length > 0) return never;
   const members = poolWith(cluster, goal.peer);
+  const bricks = bricksToMove(cluster, goal);
   if (bricks.length === 0) {
     // No volume changes, but the pool does. The server itself is not needed for that if it is dead.
     const givenUp = deadMembers(members).find(({ uuid }) => uuid === goal.peer);

@@ -4,11 +4,8 @@ import type { ServerName } from '../../../shared/model/names.ts';
 import type { Share } from '../../../shared/model/share.ts';
 import type { Step } from '../../../shared/model/step.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
-import { volumeById } from '../cluster/cluster.ts';
 import { shareUseOf } from '../cluster/share-use.ts';
 import type { State } from '../cluster/state.ts';
-import { noSuchVolume } from '../cluster/unknown-names.ts';
-import { ongoing } from '../execution/concurrent-plans.ts';
 import { gatesWithoutShares } from '../execution/set-share-rule.ts';
 import { lookupOption } from '../gates/rebalance-gates.ts';
 import { closedGates } from '../gates/volume-gates.ts';
@@ -17,42 +14,39 @@ import { accessToSet } from '../membership/share-access.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
 import { turnsOptionOff } from '../plans/check-move.ts';
 import { checkSteps } from '../plans/check-steps.ts';
-import type { GoalRule, PlanFor } from '../plans/goal-rule.ts';
+import type { GoalRule, PlanFor, Preview } from '../plans/goal-rule.ts';
 import { stepsToFindFiles } from '../plans/move-steps.ts';
+import type { VolumeContext } from '../plans/policy-of.ts';
 import { proposedBefore } from '../plans/stored-plans.ts';
-import { broken, type Violation } from '../plans/violation.ts';
+import { brokenIf, type Violation } from '../plans/violation.ts';
 import { serverFor, spaceNow, writePlan } from '../plans/write-plan.ts';
+import { gateInputOf, obstacleOfVolume, previewOfVolume, whyAmbiguous } from './rule-parts.ts';
 import { shareAttempts } from './share-attempts.ts';
 
 export const setSharesGoal: GoalRule<'set-shares'> = {
-  preview(state, cluster, { volume: name }) {
-    const [volume, ...others] = cluster.volumes.filter((each) => each.volume.name === name);
-    if (volume === undefined) return { notFound: noSuchVolume(cluster, name) };
-    if (others.length > 0) return { notFound: `there are several volumes called ${name}` };
-    const steps = dueShareSteps(state, cluster, volume);
-    if (steps.length === 0) {
-      const what = `the shares of ${name} are up to date`;
-      return answerWithoutPlan({ volume: name, kind: 'nothing-to-do', what });
-    }
-    const goal = { kind: 'set-shares', volume: name, volumeId: volume.volume.id } as const;
-    const notes = {
-      reasons: [`changes to the shares of ${name} are not applied yet`],
-      before: spaceNow(volume),
-    };
-    const plan = proposedBefore(state, writePlan(state, cluster, goal, steps, notes));
-    const may = `the shares of ${name} can be updated`;
-    const mustNot = `the shares of ${name} cannot be updated now`;
-    return answerWithPlan(plan, may, mustNot, gatesNow(state, cluster, volume), checkShares(plan, cluster));
-  },
-
-  whyNotNow(state, cluster, { plan }) {
-    const volume = volumeById(cluster, plan.goal.volumeId);
-    if (volume === undefined) return `no server knows the volume ${plan.goal.volume}`;
-    return gatesNow(state, cluster, volume)[0] ?? null;
-  },
-
-  check: (plan, cluster) => checkShares(plan, cluster),
+  preview: previewOfVolume((context) => whyAmbiguous(context) ?? preview(context)),
+  whyNotNow: obstacleOfVolume((context) => gatesNow(context)[0]),
+  check: checkShares,
 };
+
+function preview(context: VolumeContext): Preview {
+  const { state, cluster, volume } = context;
+  const { name, id } = volume.volume;
+  const steps = dueShareSteps(state, cluster, volume);
+  if (steps.length === 0) {
+    const what = `the shares of ${name} are up to date`;
+    return answerWithoutPlan({ volume: name, kind: 'nothing-to-do', what });
+  }
+  const goal = { kind: 'set-shares', volume: name, volumeId: id } as const;
+  const reasons = [`changes to the shares of ${name} are not applied yet`];
+  const plan = proposedBefore(
+    state,
+    writePlan(state, cluster, goal, steps, { reasons, before: spaceNow(volume) }),
+  );
+  const may = `the shares of ${name} can be updated`;
+  const mustNot = `the shares of ${name} cannot be updated now`;
+  return answerWithPlan(plan, may, mustNot, gatesNow(context), checkShares(plan, cluster));
+}
 
 /** The steps that the shares of the volume need; empty if all is as requested. */
 export function shareSteps(state: State, cluster: Cluster, volume: ClusterVolume): Step[] {
@@ -120,14 +114,11 @@ function checkShares(plan: PlanFor<'set-shares'>, cluster: Cluster): Violation[]
   const options = plan.steps.flatMap((step) =>
     step.kind === 'set-option' && !turnsOptionOff(step) ? [step.option] : [],
   );
-  return [
-    ...checkSteps(plan, cluster),
-    ...(options.some((option) => option !== allowOption) || options.length > 1
-      ? [broken('form', `shares only set ${allowOption} once, and turn ${lookupOption} off`)]
-      : []),
-  ];
+  const isOther = options.some((option) => option !== allowOption) || options.length > 1;
+  const sentence = `shares only set ${allowOption} once, and turn ${lookupOption} off`;
+  return [...checkSteps(plan, cluster), ...brokenIf(isOther, 'form', sentence)];
 }
 
-function gatesNow(state: State, cluster: Cluster, volume: ClusterVolume): string[] {
-  return closedGates({ cluster, volume, ...ongoing(state, cluster, volume) }, gatesWithoutShares);
+function gatesNow(context: VolumeContext): string[] {
+  return closedGates(gateInputOf(context), gatesWithoutShares);
 }

@@ -4,27 +4,23 @@ import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { counted } from '../../../shared/lib/counted.ts';
 import type { BrickName, GoalOf } from '../../../shared/model/goal.ts';
 import type { Space } from '../../../shared/model/plan.ts';
-import type { Policy } from '../../../shared/model/policy.ts';
-import { type Cluster, type ClusterVolume, type Subvolume, volumeById } from '../cluster/cluster.ts';
-import type { State } from '../cluster/state.ts';
-import { noSuchVolume } from '../cluster/unknown-names.ts';
-import { ongoing } from '../execution/concurrent-plans.ts';
+import type { ClusterVolume, Subvolume } from '../cluster/cluster.ts';
 import { closedShrinkGates } from '../gates/shrink-gates.ts';
 import { coversShares, describePromised } from '../growth/promised-space.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
 import { noteOnLimit } from '../plans/free-disk-limit.ts';
 import type { GoalRule, PlanFor } from '../plans/goal-rule.ts';
 import { optionNote, removalSteps } from '../plans/move-steps.ts';
-import { policyOf } from '../plans/policy-of.ts';
+import type { VolumeContext } from '../plans/policy-of.ts';
 import { sessionNote } from '../plans/session-steps.ts';
-import { newestProposal } from '../plans/stored-plans.ts';
+import { validProposal } from '../plans/stored-plans.ts';
 import { serverFor, writePlan } from '../plans/write-plan.ts';
 import { checkShrink } from './check-shrink.ts';
+import { checkOfVolume, gateInputOf, obstacleOfVolume, previewOfVolume } from './rule-parts.ts';
 
 export const shrinkGoal: GoalRule<'shrink'> = {
-  preview(state, cluster, { volume: name, subvolume }) {
-    const volume = cluster.volumes.find((candidate) => candidate.volume.name === name);
-    if (volume === undefined) return { notFound: noSuchVolume(cluster, name) };
+  preview: previewOfVolume((context, { volume: name, subvolume }) => {
+    const { state, volume } = context;
     const leaving = subvolume === null ? emptiest(volume) : volume.subvolumes[subvolume];
     if (leaving === undefined) {
       const all = counted(volume.subvolumes.length, 'subvolume');
@@ -32,52 +28,38 @@ export const shrinkGoal: GoalRule<'shrink'> = {
     }
     const goal = goalOf(volume, leaving);
     const what = `subvolume ${leaving.index + 1} of ${name}`;
-    const gates = gatesNow(state, cluster, volume, goal.bricks);
+    const gates = gatesNow(context, goal.bricks);
     // No steps can empty the only subvolume.
     if (volume.subvolumes.length === 1) {
       const refused = { kind: 'blocked', what: `${what} cannot be removed` } as const;
       return answerWithoutPlan({ volume: name, ...refused, reasons: gates });
     }
-    const policy = policyOf(state, name);
-    const kept = newestProposal(state, goal)?.plan;
-    const isKept = kept !== undefined && checkShrink(kept, cluster, policy).length === 0;
-    const plan = isKept ? kept : planShrink(state, cluster, volume, goal, leaving);
+    const plan =
+      validProposal(state, goal, (open) => checkShrink(open, context).length === 0) ??
+      planShrink(context, goal, leaving);
     const may = `${what} can be removed`;
-    const violations = checkShrink(plan, cluster, policy);
-    return answerWithPlan(plan, may, `${what} cannot be removed now`, gates, violations);
-  },
+    return answerWithPlan(plan, may, `${what} cannot be removed now`, gates, checkShrink(plan, context));
+  }),
 
-  whyNotNow(state, cluster, { plan }) {
-    const volume = volumeById(cluster, plan.goal.volumeId);
-    if (volume === undefined) return `no server knows the volume ${plan.goal.volume}`;
-    return gatesNow(state, cluster, volume, plan.goal.bricks)[0] ?? null;
-  },
+  whyNotNow: obstacleOfVolume((context, { plan }) => gatesNow(context, plan.goal.bricks)[0]),
 
-  check: (plan, cluster, policyOf) => checkShrink(plan, cluster, policyOf(plan.goal.volume)),
+  check: checkOfVolume(checkShrink),
 };
 
 /** The plan that removes the subvolume `leaving` from the volume, dated `cluster.now`. */
-function planShrink(
-  state: State,
-  cluster: Cluster,
-  clusterVolume: ClusterVolume,
-  goal: GoalOf<'shrink'>,
-  leaving: Subvolume,
-): PlanFor<'shrink'> {
-  const { volume, subvolumes } = clusterVolume;
+function planShrink(context: VolumeContext, goal: GoalOf<'shrink'>, leaving: Subvolume): PlanFor<'shrink'> {
+  const { volume, subvolumes } = context.volume;
   const rest = subvolumes.filter((subvolume) => subvolume !== leaving);
   const after = spaceOf(rest);
-  const server = serverFor(clusterVolume);
-  const { throttle } = policyOf(state, volume.name).longWork;
-  const steps =
-    server === undefined ? null : removalSteps(leaving, rest, volume, volume.bricks.length, throttle, server);
-  return writePlan(state, cluster, goal, steps ?? [], {
+  const server = serverFor(context.volume);
+  const steps = (server && removalSteps(leaving, rest, context, volume.bricks.length, server)) ?? [];
+  return writePlan(context.state, context.cluster, goal, steps, {
     reasons: [
       `the files of subvolume ${leaving.index + 1} first move to ${counted(rest.length, 'other subvolume')}`,
       'its bricks are removed only when no file is left on them; their disks are not wiped',
       ...optionNote(volume),
-      ...noteOnLimit(steps ?? []),
-      ...sessionNote(clusterVolume),
+      ...noteOnLimit(steps),
+      ...sessionNote(context.volume),
     ],
     before: spaceOf(subvolumes),
     after: { ...after, freeBytes: Math.max(0, after.freeBytes - Math.max(0, leaving.heldBytes ?? 0)) },
@@ -107,26 +89,15 @@ function goalOf({ volume }: ClusterVolume, { bricks }: Subvolume): GoalOf<'shrin
   return { kind: 'shrink', volume: volume.name, volumeId: volume.id, bricks: names };
 }
 
-function gatesNow(
-  state: State,
-  cluster: Cluster,
-  volume: ClusterVolume,
-  bricks: readonly BrickName[],
-): string[] {
-  const policy = policyOf(state, volume.volume.name);
-  const declared = state.declaration?.cluster ?? null;
-  const promised = whyPromised(volume, bricks, policy);
-  return [
-    ...(promised === null ? [] : [promised]),
-    ...closedShrinkGates({ cluster, volume, ...ongoing(state, cluster, volume) }, bricks, {
-      level: policy.level,
-      declared,
-    }),
-  ];
+function gatesNow(context: VolumeContext, bricks: readonly BrickName[]): string[] {
+  const declared = context.state.declaration?.cluster ?? null;
+  const closed = closedShrinkGates(gateInputOf(context), bricks, { level: context.policy.level, declared });
+  const promised = whyPromised(context, bricks);
+  return promised === null ? closed : [promised, ...closed];
 }
 
 /** Why the shares need the space of the subvolume, in one sentence; null if they do not. Otherwise the volume would grow again at once. */
-function whyPromised(volume: ClusterVolume, bricks: readonly BrickName[], policy: Policy): string | null {
+function whyPromised({ volume, policy }: VolumeContext, bricks: readonly BrickName[]): string | null {
   const { space, subvolumes, promised } = volume;
   const leaving = subvolumes.find((subvolume) =>
     subvolume.bricks.some(({ brick }) => brick.host === bricks[0]?.host && brick.path === bricks[0].path),

@@ -41,8 +41,9 @@ export function chooseDisks(
   state: State,
   cluster: Cluster,
   supply: DiskSupply,
-  { servers, place, deed }: DiskDemand,
+  demand: DiskDemand,
 ): ChosenDisks | NoDisks {
+  const { servers, place, deed } = demand;
   const disks = disksFor(state, cluster, servers, supply);
   // Existing empty slots are used first, so their servers get a disk only if the others are not sufficient.
   const needy = disks.filter(({ server }) => !cluster.slots.some((slot) => isFree(slot, server)));
@@ -55,31 +56,23 @@ export function chooseDisks(
       continue;
     }
     const used = disksUsedBy(found, offered);
-    const steps = deed === 'created' ? withoutSpare(cluster, used, place) : used;
+    const steps = deed === 'created' ? withoutSpare(cluster, used, demand) : used;
     if (steps.length === 0) continue;
     const cost = costOf(state, supply, steps);
     if (cost.excess !== null) return { kind: 'refused', sentence: cost.excess };
     return {
-      ...{ kind: 'chosen', steps: sortedByText(steps, ({ name }) => name) },
+      kind: 'chosen',
+      steps: sortedByText(steps, ({ name }) => name),
       addedBytes: bytesOf(steps),
       reasons: [`with ${describe(steps)}, it can be ${deed}`, ...cost.notes],
     };
   }
-  const isLimited = disks.length > 0 && wouldMoreHelp(state, cluster, supply, { servers, place, deed });
+  // Would a higher limit help? An expansion can begin with one more disk, but a new volume is placed as a whole.
+  const disksPerServer = deed === 'created' ? mostDisksPerServer : supply.disksPerServer + 1;
+  const more = disks.length === 0 ? null : disksFor(state, cluster, servers, { ...supply, disksPerServer });
+  const isLimited = more !== null && typeof place(withDisks(cluster, more)) !== 'string';
   const limit = `more disks of ${formatBytes(supply.sizeBytes)} are needed than the limit disks.per_server allows, which is ${supply.disksPerServer}`;
   return { kind: 'refused', sentence: isLimited ? limit : sentence };
-}
-
-/** Whether a higher disks.per_server would meet `demand`. An expansion can begin with one more disk, but a new volume is placed as a whole. */
-function wouldMoreHelp(
-  state: State,
-  cluster: Cluster,
-  supply: DiskSupply,
-  { servers, place, deed }: DiskDemand,
-): boolean {
-  const disksPerServer = deed === 'created' ? mostDisksPerServer : supply.disksPerServer + 1;
-  const disks = disksFor(state, cluster, servers, { ...supply, disksPerServer });
-  return typeof place(withDisks(cluster, disks)) !== 'string';
 }
 
 /** Why the provider is not asked for anything now; null if it may be. */
@@ -124,7 +117,7 @@ function disksUsedBy(plan: Plan, offered: readonly NewDisk[]): NewDisk[] {
 function withoutSpare(
   cluster: Cluster,
   disks: readonly NewDisk[],
-  place: DiskDemand['place'],
+  { place }: DiskDemand,
 ): readonly NewDisk[] {
   return disks.reduceRight((kept, disk) => {
     const others = kept.filter((each) => each !== disk);

@@ -1,20 +1,20 @@
 // The monthly cost of provided disks, by the price that the provider reports, and its limit.
+import type { ProvidedDisk } from '../../../shared/model/provided-disk.ts';
 import { type DiskSupply, existingDisks, type Listing } from '../cluster/disk-supply.ts';
 import type { State } from '../cluster/state.ts';
 
 type Price = NonNullable<Listing['price']>;
 
-interface SizedDisk {
-  readonly name: string;
-  readonly sizeBytes: number;
+type SizedDisk = Pick<ProvidedDisk, 'name' | 'sizeBytes'>;
+
+export interface Cost {
+  readonly notes: readonly string[];
+  /** Why it is too much; null if it is allowed. */
+  readonly excess: string | null;
 }
 
-/** The monthly cost after `disks` are created or enlarged. `excess` says why that is too much; it is null if it is allowed. */
-export function costOf(
-  state: State,
-  { listed, monthlyCost }: DiskSupply,
-  disks: readonly SizedDisk[],
-): { readonly notes: readonly string[]; readonly excess: string | null } {
+/** The monthly cost after `disks` are created or enlarged. */
+export function costOf(state: State, { listed, monthlyCost }: DiskSupply, disks: readonly SizedDisk[]): Cost {
   const price = listed?.price ?? null;
   if (price === null) {
     const excess = 'disks.monthly_cost is set, but the disk provider reports no price';
@@ -32,10 +32,8 @@ export function costOf(
   if (monthlyCost === null || total <= rounded(monthlyCost)) {
     return { notes: [`this costs ${inWords(costs(disks), price)} a month, and ${all}`], excess: null };
   }
-  return {
-    notes: [],
-    excess: `${all.replace('Mortar', 'Mortar would cost')} a month, and ${limitInWords(monthlyCost, price)}`,
-  };
+  const excess = `all disks created by Mortar would cost ${inWords(total, price)} a month, and ${limitInWords(monthlyCost, price)}`;
+  return { notes: [], excess };
 }
 
 /** Why the disks that the provider lists cost too much already, in one sentence; null if they do not. */

@@ -7,7 +7,7 @@ import { dayMs, minuteMs } from '../../../shared/lib/time.ts';
 import type { Filesystem } from '../../../shared/model/filesystem.ts';
 import { aimPercentOf, type Policy } from '../../../shared/model/policy.ts';
 import type { ProvidedDisk } from '../../../shared/model/provided-disk.ts';
-import { brickSpec, bricksOf, type Cluster, type ClusterVolume } from '../cluster/cluster.ts';
+import { brickSpec, bricksOf, type ClusterVolume } from '../cluster/cluster.ts';
 import { type DiskSupply, offeredDisks } from '../cluster/disk-supply.ts';
 import type { State } from '../cluster/state.ts';
 import type { ChosenDisks, NoDisks } from './choose-disks.ts';
@@ -18,6 +18,7 @@ import { hasGrown, leastGainBytes, withGrownFilesystems } from './grow-in-place.
 import { waitForNewSizes } from './hold-and-cooldown.ts';
 import { crossedLevels } from './level.ts';
 import { lastDiskFailure } from './past-growths.ts';
+import { type Growth, sizeLimit } from './size-growth.ts';
 
 /** A server sees the new size of a disk at once and reports it within a minute, or it needs a rescan by an operator. */
 const appearsWithinMs = 10 * minuteMs;
@@ -33,22 +34,18 @@ interface DiskInUse {
 }
 
 /** The smallest enlargement with which `volume` reaches the target of its policy, within the limits. */
-export function chooseEnlargement(
-  state: State,
-  cluster: Cluster,
-  supply: DiskSupply,
-  { volume, policy }: { readonly volume: ClusterVolume; readonly policy: Policy },
-): ChosenDisks | NoDisks {
+export function chooseEnlargement(growth: Growth, supply: DiskSupply): ChosenDisks | NoDisks {
+  const { state, volume, policy } = growth;
   const disks = disksUnder(state, volume, supply);
   if (typeof disks === 'string') return refused(disks);
   const smallest = Math.min(...disks.map(({ disk }) => disk.sizeBytes));
-  const why = whyNotNow(state, cluster, volume, disks, smallest);
+  const why = whyNotNow(growth, disks, smallest);
   if (why !== null) return why;
   const { maxSizeBytes: most } = supply;
   if (most === null) return refused('disks.max_size is not set');
   if (smallest + leastGainBytes > most) return refused(`the limit disks.max_size is ${formatBytes(most)}`);
   const sizes = factors.map((factor) => Math.min(most, Math.ceil((smallest * factor) / gibibyte) * gibibyte));
-  const bytesPerDay = fillRateOf(state, volume, policy);
+  const bytesPerDay = fillRateOf(growth);
   const sizeBytes = sizes.find((size) => isEnough(enlarged(volume, disks, size), policy, bytesPerDay));
   if (sizeBytes === undefined) {
     return refused(`disks of ${formatBytes(Math.max(...sizes))} would not be sufficient`);
@@ -56,9 +53,7 @@ export function chooseEnlargement(
   const afterBytes = enlarged(volume, disks, sizeBytes).space?.sizeBytes ?? 0;
   const { maxSizeBytes } = policy.limits;
   if (maxSizeBytes !== null && afterBytes > maxSizeBytes) {
-    return refused(
-      `${volume.volume.name} would have ${formatBytes(afterBytes)}, and limits.maxSizeBytes is ${formatBytes(maxSizeBytes)}`,
-    );
+    return refused(sizeLimit(volume.volume.name, afterBytes, policy));
   }
   const small = disks.map(({ disk }) => disk).filter((disk) => disk.sizeBytes < sizeBytes);
   const steps = small.map(({ server, name, mountPoint, volumeGroup }): NewDisk => {
@@ -68,7 +63,8 @@ export function chooseEnlargement(
   if (cost.excess !== null) return refused(cost.excess);
   const what = `with ${counted(steps.length, 'disk')} enlarged to ${formatBytes(sizeBytes)}`;
   return {
-    ...{ kind: 'chosen', steps },
+    kind: 'chosen',
+    steps,
     addedBytes: small.reduce((sum, disk) => sum + sizeBytes - disk.sizeBytes, 0),
     reasons: [
       `${what}, it can be expanded to ${formatBytes(afterBytes)} without moving files`,
@@ -103,13 +99,9 @@ function disksUnder(state: State, volume: ClusterVolume, supply: DiskSupply): Di
 }
 
 /** Why an earlier enlargement prevents the next one; null if none does. `smallest` is the size of the smallest disk. */
-function whyNotNow(
-  state: State,
-  cluster: Cluster,
-  { volume }: ClusterVolume,
-  disks: readonly DiskInUse[],
-  smallest: number,
-): NoDisks | null {
+function whyNotNow(growth: Growth, disks: readonly DiskInUse[], smallest: number): NoDisks | null {
+  const { state, cluster } = growth;
+  const { volume } = growth.volume;
   const { now } = cluster;
   const wait = waitForNewSizes(state, cluster, volume);
   if (wait !== null) return { kind: 'waiting', sentence: wait.words };

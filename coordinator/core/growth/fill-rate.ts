@@ -12,24 +12,21 @@ import { quotaKey, subvolumeKeyAt } from '../cluster/subvolume-key.ts';
 import { type History, noHistory } from '../forecast/fold-history.ts';
 import { type Forecast, forecastFull } from '../forecast/forecast-full.ts';
 import { judgeForecast } from '../forecast/judge-forecast.ts';
+import type { VolumeFacts } from '../plans/policy-of.ts';
 import { type Crossed, describeFullest, judgeLevel, type Level } from './level.ts';
 
 /** The threshold that `volume` has crossed at `now` (ms since 1970); if it has crossed none, its forecast. */
-export function judgeTrigger(state: State, volume: ClusterVolume, policy: Policy, now: number): Level {
-  const level = judgeLevel(volume, policy);
-  return level.kind === 'above' ? (forecastLevel(state, volume, policy, now) ?? level) : level;
+export function judgeTrigger(facts: VolumeFacts, now: number): Level {
+  const level = judgeLevel(facts.volume, facts.policy);
+  return level.kind === 'above' ? (forecastLevel(facts, now) ?? level) : level;
 }
 
 /** The policy's forecast as a threshold that is crossed at `now` (ms since 1970); null if no subvolume will be full that soon. */
-export function forecastLevel(
-  state: State,
-  volume: ClusterVolume,
-  policy: Policy,
-  now: number,
-): Crossed | null {
+export function forecastLevel(facts: VolumeFacts, now: number): Crossed | null {
+  const { policy } = facts;
   if (policy.forecast === null) return null;
   const leadTimeMs = policy.forecast.leadTimeHours * hourMs;
-  const due = forecastsOf(state, volume, policy)
+  const due = forecastsOf(facts)
     .map(({ subvolume, forecast }) => ({
       subvolume,
       fullAt: forecast.fullAt.likely,
@@ -43,20 +40,15 @@ export function forecastLevel(
 }
 
 /** The growth of the volume in bytes per day, all subvolumes together; null if no forecast shows a growth. */
-export function fillRateOf(state: State, volume: ClusterVolume, policy: Policy): number | null {
-  const forecasts = forecastsOf(state, volume, policy);
+export function fillRateOf(facts: VolumeFacts): number | null {
+  const forecasts = forecastsOf(facts);
   if (forecasts.length === 0) return null;
   return forecasts.reduce((sum, { forecast }) => sum + forecast.bytesPerDay, 0);
 }
 
 /** The time until the first subvolume is full, ms; null if no forecast shows one that will be. */
-export function lastsUntilFirstFull(
-  state: State,
-  volume: ClusterVolume,
-  policy: Policy,
-  now: number,
-): number | null {
-  const times = forecastsOf(state, volume, policy).map(({ forecast }) => forecast.fullAt.likely - now);
+export function lastsUntilFirstFull(facts: VolumeFacts, now: number): number | null {
+  const times = forecastsOf(facts).map(({ forecast }) => forecast.fullAt.likely - now);
   return times.length === 0 ? null : Math.max(0, Math.min(...times));
 }
 
@@ -72,11 +64,7 @@ export function lastsForLeadTime(space: Space, policy: Policy, bytesPerDay: numb
   return time === null || policy.forecast === null || time > policy.forecast.leadTimeHours * hourMs;
 }
 
-function forecastsOf(
-  state: State,
-  volume: ClusterVolume,
-  policy: Policy,
-): { subvolume: Subvolume; forecast: Forecast }[] {
+function forecastsOf({ state, volume, policy }: VolumeFacts): { subvolume: Subvolume; forecast: Forecast }[] {
   const minimumHistoryMs = (policy.forecast?.minHistoryHours ?? 24) * hourMs;
   return volume.subvolumes.flatMap((subvolume) => {
     const forecast = forecastSubvolume(state, volume.volume, subvolume, minimumHistoryMs);

@@ -57,7 +57,7 @@ export function forecastPromise(
   }
   // What a share writes is no longer promised, so only the growth of other files reduces what is left.
   const ofShares = forecasts.reduce((sum, forecast) => sum + (forecast?.bytesPerDay ?? 0), 0);
-  const lossPerDay = ((fillRateOf(state, volume, policy) ?? 0) * maxPercent) / 100 - ofShares;
+  const lossPerDay = ((fillRateOf({ state, volume, policy }) ?? 0) * maxPercent) / 100 - ofShares;
   const left = (space.freeBytes * maxPercent) / 100 - promisedBytes;
   const lastsMs = lossPerDay > 0 ? (left / lossPerDay) * dayMs : Number.POSITIVE_INFINITY;
   const isForeseeable = lastsMs <= horizonMs;

@@ -3,34 +3,30 @@
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import type { Filesystem } from '../../../shared/model/filesystem.ts';
 import type { AbsolutePath } from '../../../shared/model/names.ts';
-import type { Space } from '../../../shared/model/plan.ts';
-import type { Policy } from '../../../shared/model/policy.ts';
 import { growableTypes, type StepOf } from '../../../shared/model/step.ts';
 import { dataBricksPerSubvolume } from '../../../shared/model/volume.ts';
 import { xfsOverheadBytes } from '../cluster/blank-disk.ts';
 import { brickSpace } from '../cluster/brick-space.ts';
-import { bricksOf, type Cluster, type ClusterBrick, type ClusterVolume } from '../cluster/cluster.ts';
+import { bricksOf, type ClusterBrick, type ClusterVolume } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { fullestOf, spaceOf, viewSubvolume } from '../cluster/volume-space.ts';
 import type { PlanFor } from '../plans/goal-rule.ts';
 import { writePlan } from '../plans/write-plan.ts';
-import { growthsOf, startsWithinDay } from './past-growths.ts';
+import { plansOfKind } from './past-growths.ts';
+import { type Growth, judgeGrowthsPerDay } from './size-growth.ts';
 
 type GrowFilesystem = StepOf<'grow-filesystem'>;
+type Enlargement = Pick<GrowFilesystem, 'server' | 'mountPoint' | 'type' | 'deviceBytes' | 'sizeBytesBefore'>;
 
 /** A device counts as grown if it exceeds its filesystem and the overhead by this much. */
 export const leastGainBytes = 64 * 1024 ** 2;
 const leastGainShare = 0.01;
 
 /** The plan that grows the filesystems of `volume` whose devices have grown; null if there are none or a limit forbids it. */
-export function growInPlace(
-  state: State,
-  cluster: Cluster,
-  growth: { volume: ClusterVolume; policy: Policy; before: Space; trigger: string },
-): PlanFor<'grow'> | null {
-  const { volume, policy, before, trigger } = growth;
+export function growInPlace(growth: Growth): PlanFor<'grow'> | null {
+  const { state, cluster, volume, policy, before, trigger } = growth;
   const wanted = stepsFor(volume).filter((step) => !wasTried(state, volume, step));
-  if (wanted.length === 0 || isLimited(state, volume, policy, cluster.now)) return null;
+  if (wanted.length === 0 || judgeGrowthsPerDay(growth) !== null) return null;
   const after = withGrownFilesystems(volume, wanted).space ?? before;
   // One larger disk does not enlarge a set of copies. The others may follow within a minute.
   if (after.sizeBytes <= before.sizeBytes) return null;
@@ -97,7 +93,7 @@ export function hasGrown(
  * changes nothing and must not be repeated.
  */
 function wasTried(state: State, { volume }: ClusterVolume, wanted: GrowFilesystem): boolean {
-  return growthsOf(state, volume).some(
+  return plansOfKind(state, volume, 'grow').some(
     ({ status, plan, steps }) =>
       (status === 'done' || status === 'failed') &&
       plan.steps.some(
@@ -111,19 +107,8 @@ function wasTried(state: State, { volume }: ClusterVolume, wanted: GrowFilesyste
   );
 }
 
-function isLimited(state: State, { volume }: ClusterVolume, { limits }: Policy, now: number): boolean {
-  const most = limits.maxGrowthsPerDay;
-  return most !== null && startsWithinDay(state, volume, now).length >= most;
-}
-
 /** `whole` after these filesystems have grown to the size of their devices. */
-export function withGrownFilesystems(
-  whole: ClusterVolume,
-  steps: readonly Pick<
-    GrowFilesystem,
-    'server' | 'mountPoint' | 'type' | 'deviceBytes' | 'sizeBytesBefore'
-  >[],
-): ClusterVolume {
+export function withGrownFilesystems(whole: ClusterVolume, steps: readonly Enlargement[]): ClusterVolume {
   const { volume, subvolumes } = whole;
   const gains = new Map(
     steps.map(({ server, mountPoint, type, deviceBytes, sizeBytesBefore }) => [

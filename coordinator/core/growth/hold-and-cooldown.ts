@@ -10,7 +10,8 @@ import type { Cluster } from '../cluster/cluster.ts';
 import { filesystemAt } from '../cluster/cluster-index.ts';
 import type { State } from '../cluster/state.ts';
 import { atTime } from '../cluster/wording.ts';
-import { endedGrowths, growthsOf, isFromClockAhead, refusalMs } from './past-growths.ts';
+import type { VolumeFacts } from '../plans/policy-of.ts';
+import { endedGrowths, isFromClockAhead, plansOfKind, refusalMs } from './past-growths.ts';
 import { endedRebalances, hasHelped, lastRefusedRebalance } from './past-rebalances.ts';
 
 /** How long an emergency must last: ten beats, so one bad sample of zero bytes does not cause a growth. */
@@ -28,8 +29,14 @@ export interface Crossings {
   readonly emergencySince: number | null;
 }
 
+export interface CrossedVolume extends VolumeFacts {
+  /** ms since 1970. */
+  readonly now: number;
+  readonly crossings: Crossings;
+}
+
 /** The wait until the crossing has lasted for the hold time; null if it has. */
-export function waitForHold(policy: Policy, crossings: Crossings, now: number): Wait | null {
+export function waitForHold({ policy, crossings, now }: CrossedVolume): Wait | null {
   const holdMs = policy.holdSeconds * 1000;
   const ordinary = (crossings.crossedSince ?? now) + holdMs;
   const urgent =
@@ -37,24 +44,17 @@ export function waitForHold(policy: Policy, crossings: Crossings, now: number): 
   const endsAt = Math.min(ordinary, urgent);
   if (endsAt <= now) return null;
   const lasting = formatDuration(urgent < ordinary ? emergencyHoldMs : holdMs);
-  return {
-    words: `Mortar acts if this lasts until ${atTime(endsAt)} (hold time ${lasting})`,
-    endsAt,
-  };
+  return { words: `Mortar acts if this lasts until ${atTime(endsAt)} (hold time ${lasting})`, endsAt };
 }
 
 /**
  * The wait after the last growth, or after the last rebalance, whatever plan that belonged to; null if it is over, or if an emergency skips
  * it. Emergencies skip the one after a growth once, and the other as long as rebalances help, because a full subvolume fails writes.
  */
-export function waitAfterLast(
-  what: 'expansion' | 'rebalance',
-  state: State,
-  volume: Volume,
-  policy: Policy,
-  { emergencySince }: Crossings,
-  now: number,
-): Wait | null {
+export function waitAfterLast(what: 'expansion' | 'rebalance', facts: CrossedVolume): Wait | null {
+  const { state, policy, now } = facts;
+  const { volume } = facts.volume;
+  const { emergencySince } = facts.crossings;
   const isGrowth = what === 'expansion';
   const ended = isGrowth ? endedGrowths(state, volume) : endedRebalances(state, volume);
   const usualMs = 1000 * (isGrowth ? policy.cooldownSeconds : policy.balance.intervalSeconds);
@@ -69,10 +69,8 @@ export function waitAfterLast(
   const words = `the cooldown after its last ${what}, which ended at ${atTime(endedAt)}, lasts until ${atTime(endsAt)}`;
   if (emergencySince === null) return { words, endsAt };
   if (wasDuringRest(past, restMs) && (isGrowth || !hasHelped(last))) {
-    return {
-      words: `${words}: an emergency may skip only one cooldown, and the last ${what} already did`,
-      endsAt,
-    };
+    const why = `an emergency may skip only one cooldown, and the last ${what} already did`;
+    return { words: `${words}: ${why}`, endsAt };
   }
   const passesAt = emergencySince + emergencyHoldMs;
   if (passesAt <= now) return null;
@@ -83,13 +81,9 @@ export function waitAfterLast(
  * The wait after an operator has cancelled a rebalance; null if it is over. In an emergency it is short, because writes soon fail, but long
  * enough that the operator is not overruled at once.
  */
-export function waitAfterRefusal(
-  state: State,
-  volume: Volume,
-  { emergencySince }: Crossings,
-  now: number,
-): Wait | null {
-  const refusal = lastRefusedRebalance(state, volume, now);
+export function waitAfterRefusal({ state, volume, crossings, now }: CrossedVolume): Wait | null {
+  const { emergencySince } = crossings;
+  const refusal = lastRefusedRebalance(state, volume.volume, now);
   if (refusal === undefined) return null;
   const endedAt = refusal.endedAt ?? 0;
   const endsAt =
@@ -97,11 +91,8 @@ export function waitAfterRefusal(
       ? endedAt + refusalMs
       : Math.max(endedAt + hourMs, emergencySince + emergencyHoldMs);
   if (endsAt <= now) return null;
-  const { plan, cancelledBy } = refusal;
-  return {
-    words: `${plan.id} was cancelled by ${cancelledBy}, and no rebalance is planned until ${atTime(endsAt)}`,
-    endsAt,
-  };
+  const words = `${refusal.plan.id} was cancelled by ${refusal.cancelledBy}, and no rebalance is planned until ${atTime(endsAt)}`;
+  return { words, endsAt };
 }
 
 /** A server reports the new size of a filesystem within a minute. After twice that time, the expansion has had no effect. */
@@ -112,7 +103,7 @@ const newSizeWithinMs = 2 * minuteMs;
  * commands, and the old sizes would cause another growth. An emergency does not skip this wait, because it may be over, too.
  */
 export function waitForNewSizes(state: State, cluster: Cluster, volume: Volume): Wait | null {
-  for (const { plan, steps, endedAt } of growthsOf(state, volume)) {
+  for (const { plan, steps, endedAt } of plansOfKind(state, volume, 'grow')) {
     if (endedAt === null || Math.abs(cluster.now - endedAt) >= newSizeWithinMs) continue;
     for (const [index, step] of plan.steps.entries()) {
       if (step.kind !== 'grow-filesystem' || steps[index]?.status !== 'done') continue;

@@ -4,11 +4,11 @@ import { formatDuration } from '../../../shared/lib/duration.ts';
 import { dayMs } from '../../../shared/lib/time.ts';
 import type { Space } from '../../../shared/model/plan.ts';
 import type { Policy } from '../../../shared/model/policy.ts';
-import type { ClusterVolume, Subvolume } from '../cluster/cluster.ts';
-import type { State } from '../cluster/state.ts';
+import type { Subvolume } from '../cluster/cluster.ts';
 import { inPercent } from '../cluster/wording.ts';
 import { whyNeverMoved } from '../gates/rebalance-gates.ts';
 import { areInodesEven, describeFill, isEven, spreadEvenly } from '../gates/spread-evenly.ts';
+import type { VolumeFacts } from '../plans/policy-of.ts';
 import { fillRateOf, lastsForLeadTime } from './fill-rate.ts';
 import type { Level } from './level.ts';
 import { whyUseless } from './past-rebalances.ts';
@@ -27,20 +27,20 @@ export interface Balancing {
 /** In an emergency, a gain of this many percentage points justifies a rebalance, whatever the policy says. */
 const leastGainPercent = 1;
 
-/** The effect of a rebalance on `level`, which `volume` has crossed. */
-export function judgeBalance(state: State, volume: ClusterVolume, policy: Policy, level: Level): Balancing {
-  const notCalledFor = whyNotCalledFor(state, volume, policy, level);
+/** The effect of a rebalance on `level`, which the volume has crossed. */
+export function judgeBalance(facts: VolumeFacts, level: Level): Balancing {
+  const notCalledFor = whyNotCalledFor(facts, level);
   const isForInodes = level.kind === 'below' && level.by === 'inodes';
-  const useless = notCalledFor === null ? whyUseless(state, volume, isForInodes) : null;
+  const useless = notCalledFor === null ? whyUseless(facts.state, facts.volume, isForInodes) : null;
   const whyNot = notCalledFor ?? useless;
   return {
     whyNot,
     isUseless: useless !== null,
-    whyNotEnough: whyNot === null ? whyNotEnough(state, volume, policy, level) : null,
+    whyNotEnough: whyNot === null ? whyNotEnough(facts, level) : null,
   };
 }
 
-function whyNotCalledFor(state: State, volume: ClusterVolume, policy: Policy, level: Level): string | null {
+function whyNotCalledFor({ state, volume, policy }: VolumeFacts, level: Level): string | null {
   const { space, subvolumes } = volume;
   const { name } = volume.volume;
   const { balance } = policy;
@@ -48,12 +48,11 @@ function whyNotCalledFor(state: State, volume: ClusterVolume, policy: Policy, le
   if (balance.mode === 'off') return `the policy of ${name} has balance.mode=off`;
   if (subvolumes.length === 1) return `${name} has no other subvolume`;
   if (level.by === 'promised') return 'a rebalance adds no space for shares';
-  const even = level.by === 'inodes' ? whyInodesEven(subvolumes) : whySpaceEven(subvolumes);
-  return (
-    even ??
-    (level.by === 'inodes' ? null : whyLittleGain(level.fullest, space, policy)) ??
-    whyNeverMoved(volume, state.declaration?.cluster ?? null)
-  );
+  const even =
+    level.by === 'inodes'
+      ? whyInodesEven(subvolumes)
+      : (whySpaceEven(subvolumes) ?? whyLittleGain(level.fullest, space, policy));
+  return even ?? whyNeverMoved(volume, state.declaration?.cluster ?? null);
 }
 
 /** Why moving files would not relieve `fullest` enough in a volume with this space, in one sentence; null if it would. */
@@ -77,7 +76,7 @@ function whyInodesEven(subvolumes: readonly Subvolume[]): string | null {
 }
 
 /** A volume that must grow soon is rebalanced after the growth, or the same files would move twice. */
-function whyNotEnough(state: State, volume: ClusterVolume, policy: Policy, by: Level): string | null {
+function whyNotEnough({ state, volume, policy }: VolumeFacts, by: Level): string | null {
   const { space } = volume;
   const { level, balance } = policy;
   if (space === null) return null;
@@ -87,7 +86,7 @@ function whyNotEnough(state: State, volume: ClusterVolume, policy: Policy, by: L
   const free = `the volume as a whole has ${inPercent(freePercentOf(space))} free`;
   if (freePercentOf(space) < level.freePercent) return `${free}, below ${level.freePercent}%`;
   if (!hasFreeBytes(space, policy)) return `${free}, less than level.freeBytes for each subvolume`;
-  const bytesPerDay = fillRateOf(state, volume, policy);
+  const bytesPerDay = fillRateOf({ state, volume, policy });
   const intervalMs = balance.intervalSeconds * 1000;
   const later = { ...space, freeBytes: space.freeBytes - ((bytesPerDay ?? 0) * intervalMs) / dayMs };
   if (freePercentOf(later) < level.freePercent || !lastsForLeadTime(space, policy, bytesPerDay)) {

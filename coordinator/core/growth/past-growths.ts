@@ -3,7 +3,7 @@
 import { compareText, sortedByText } from '../../../shared/lib/compare-text.ts';
 import { memoizeList } from '../../../shared/lib/memoize.ts';
 import { dayMs } from '../../../shared/lib/time.ts';
-import { volumesOf } from '../../../shared/model/goal.ts';
+import { type GoalKind, volumesOf } from '../../../shared/model/goal.ts';
 import type { PlanRecord } from '../../../shared/model/plan.ts';
 import type { StepKind } from '../../../shared/model/step.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
@@ -28,18 +28,14 @@ const plansByVolume = memoizeList(
   },
 );
 
-/** The growths of a volume, sorted by id. */
-export function growthsOf(state: State, volume: Volume): RecordFor<'grow'>[] {
-  return plansFor(state, volume).filter(isGrowth);
-}
-
-export function isGrowth(record: PlanRecord): record is RecordFor<'grow'> {
-  return record.plan.goal.kind === 'grow';
+/** Those with a goal of that kind. */
+export function plansOfKind<K extends GoalKind>(state: State, volume: Volume, kind: K): RecordFor<K>[] {
+  return plansFor(state, volume).filter((record): record is RecordFor<K> => record.plan.goal.kind === kind);
 }
 
 /** The newest proposed growth that waits for approval, or undefined. An activation ends all others. */
 export function openProposal(state: State, volume: Volume): RecordFor<'grow'> | undefined {
-  return newestOpen(growthsOf(state, volume));
+  return newestOpen(plansOfKind(state, volume, 'grow'));
 }
 
 /**
@@ -57,7 +53,7 @@ function mayHaveGrown({ status, plan, steps }: PlanRecord): boolean {
  * evaluated again as soon as their new sizes are reported.
  */
 export function endedGrowths(state: State, volume: Volume): PlanRecord[] {
-  return growthsOf(state, volume)
+  return plansOfKind(state, volume, 'grow')
     .filter((record) => record.endedAt !== null && mayHaveGrown(record))
     .filter((record) => record.plan.steps.some((step) => step.kind === 'add-brick'))
     .sort((a, b) => (a.endedAt ?? 0) - (b.endedAt ?? 0));
@@ -65,7 +61,7 @@ export function endedGrowths(state: State, volume: Volume): PlanRecord[] {
 
 /** The start times of the growths in the last 24 hours, oldest first. */
 export function startsWithinDay(state: State, volume: Volume, now: number): number[] {
-  return growthsOf(state, volume)
+  return plansOfKind(state, volume, 'grow')
     .filter(mayHaveGrown)
     .map((record) => record.startedAt ?? 0)
     .filter((startedAt) => startedAt > now - dayMs && !isFromClockAhead(startedAt, now, dayMs))
@@ -75,25 +71,13 @@ export function startsWithinDay(state: State, volume: Volume, now: number): numb
 /** How long an operator's refusal of a growth or a rebalance holds. A week matches the working rhythm of operators. */
 export const refusalMs = 7 * dayMs;
 
-/** The plans for the volume that an operator cancelled within `refusalMs` before `now`, the last one first. */
-export function refusalsOf(state: State, volume: Volume, now: number): PlanRecord[] {
-  return plansFor(state, volume)
+/** Those of `records` that an operator cancelled within `refusalMs` before `now`, the last one first. */
+export function refusalsAmong<R extends PlanRecord>(records: readonly R[], now: number): R[] {
+  return records
     .filter(({ status, cancelledBy }) => status === 'cancelled' && cancelledBy != null)
     .filter(({ endedAt }) => (endedAt ?? 0) + refusalMs > now)
     .filter(({ endedAt }) => !isFromClockAhead(endedAt ?? 0, now, refusalMs))
     .sort((a, b) => (b.endedAt ?? 0) - (a.endedAt ?? 0) || compareText(b.plan.id, a.plan.id));
-}
-
-/** The last of these plans with that goal, or undefined. */
-export function lastRefusal<K extends 'grow' | 'add-disks'>(
-  state: State,
-  volume: Volume,
-  now: number,
-  goal: K,
-): RecordFor<K> | undefined {
-  return refusalsOf(state, volume, now).find(
-    (record): record is PlanRecord & RecordFor<K> => record.plan.goal.kind === goal,
-  );
 }
 
 /** A plan that failed to create the volume's disks, or to enlarge them, less than `withinMs` before `now`; undefined if none did. */
@@ -102,8 +86,8 @@ export function lastDiskFailure(
   volume: Volume,
   { now, withinMs, isEnlarging }: { now: number; withinMs: number; isEnlarging: boolean },
 ): PlanRecord | undefined {
-  return plansFor(state, volume)
-    .filter(({ plan: { goal } }) => goal.kind === 'add-disks' && (goal.isEnlarging ?? false) === isEnlarging)
+  return plansOfKind(state, volume, 'add-disks')
+    .filter(({ plan: { goal } }) => (goal.isEnlarging ?? false) === isEnlarging)
     .filter(({ status, endedAt }) => status === 'failed' && (endedAt ?? 0) + withinMs > now)
     .findLast(({ endedAt }) => !isFromClockAhead(endedAt ?? 0, now, withinMs));
 }

@@ -10,7 +10,7 @@ import { spreadEvenly } from '../gates/spread-evenly.ts';
 import { isLimitReached, lowersLimit } from '../plans/free-disk-limit.ts';
 import type { RecordFor } from '../plans/goal-rule.ts';
 import { newestOpen } from '../plans/stored-plans.ts';
-import { plansFor, refusalsOf } from './past-growths.ts';
+import { plansFor, plansOfKind, refusalsAmong } from './past-growths.ts';
 
 /** The done or failed plans that began a rebalance of the volume, including those at the end of a growth; sorted by end time. */
 export function endedRebalances(state: State, volume: Volume): PlanRecord[] {
@@ -28,7 +28,7 @@ function hasBegun({ plan, steps }: PlanRecord): boolean {
  * moving files, whatever its goal. A fix-layout moves none, so its refusal does not count.
  */
 export function lastRefusedRebalance(state: State, volume: Volume, now: number): PlanRecord | undefined {
-  return refusalsOf(state, volume, now).find((record) => {
+  return refusalsAmong(plansFor(state, volume), now).find((record) => {
     const { goal } = record.plan;
     return (goal.kind === 'rebalance' && !goal.isLayoutOnly) || hasBegun(record);
   });
@@ -82,21 +82,12 @@ function movedBytesOf(steps: PlanRecord['steps']): number | undefined {
 
 /** The newest proposal to move files of the volume, or undefined. */
 export function openRebalance(state: State, volume: Volume): RecordFor<'rebalance'> | undefined {
-  const rebalances = plansFor(state, volume).filter(
-    (record): record is RecordFor<'rebalance'> => record.plan.goal.kind === 'rebalance',
-  );
-  return newestOpen(rebalances.filter(({ plan }) => !plan.goal.isLayoutOnly));
-}
-
-interface Move {
-  readonly bytes: number;
-  readonly ms: number;
+  return newestOpen(plansOfKind(state, volume, 'rebalance').filter(({ plan }) => !plan.goal.isLayoutOnly));
 }
 
 /**
  * How fast the files of `volume` move between its subvolumes: the bytes per millisecond of the largest move by an earlier plan; null if none
- * was measured. Small moves spend most of their time searching for
- * files.
+ * was measured. Small moves spend most of their time searching for files.
  */
 export function measuredRate(state: State, volume: Volume): number | null {
   const moves = plansFor(state, volume).flatMap(movesOf);
@@ -104,7 +95,7 @@ export function measuredRate(state: State, volume: Volume): number | null {
   return largest === undefined ? null : largest.bytes / largest.ms;
 }
 
-function movesOf({ steps }: PlanRecord): Move[] {
+function movesOf({ steps }: PlanRecord): { bytes: number; ms: number }[] {
   return steps.flatMap(({ movedBytes = 0, firstOrderedAt, endedAt }) => {
     if (movedBytes === 0 || firstOrderedAt === undefined || endedAt === null) return [];
     const ms = endedAt - firstOrderedAt;

@@ -1,8 +1,6 @@
 // Plans disks for a volume that cannot be expanded because no slot is free: new ones, or more space on those under its bricks, whichever takes
 // less from the provider. The expansion itself follows when the servers report the result.
 import { formatBytes } from '../../../shared/lib/bytes.ts';
-import type { Cluster } from '../cluster/cluster.ts';
-import type { State } from '../cluster/state.ts';
 import { poolOf } from '../membership/pool.ts';
 import type { PlanFor } from '../plans/goal-rule.ts';
 import { proposedBefore } from '../plans/stored-plans.ts';
@@ -10,22 +8,14 @@ import { writePlan } from '../plans/write-plan.ts';
 import { type ChosenDisks, chooseDisks, lateDisks, type NoDisks, whyNoSupply } from './choose-disks.ts';
 import { chooseEnlargement } from './enlarge-disks.ts';
 import { planGrowth } from './plan-growth.ts';
+import type { Growth } from './size-growth.ts';
 
-export type DisksPlan =
-  | {
-      readonly kind: 'planned';
-      /** The open proposal for the same disks, if there is one. */
-      readonly plan: PlanFor<'add-disks'>;
-    }
-  | NoDisks;
+/** The plan is the open proposal for the same disks, if there is one. */
+export type DisksPlan = { readonly kind: 'planned'; readonly plan: PlanFor<'add-disks'> } | NoDisks;
 
 /** Plans the disks for a growth that failed because of `noRoom`; null if no disk provider is configured. */
-export function planDisks(
-  state: State,
-  cluster: Cluster,
-  growth: Parameters<typeof planGrowth>[2],
-  noRoom: string,
-): DisksPlan | null {
+export function planDisks(growth: Growth, noRoom: string): DisksPlan | null {
+  const { state, cluster } = growth;
   const { diskSupply: supply } = state;
   if (supply === undefined) return null;
   const why = whyNoSupply(supply);
@@ -34,7 +24,7 @@ export function planDisks(
   const names = members.map(({ name }) => name);
   const [late] = lateDisks(state, cluster, names);
   if (late !== undefined) return { kind: 'waiting', sentence: late };
-  const larger = chooseEnlargement(state, cluster, supply, growth);
+  const larger = chooseEnlargement(growth, supply);
   if (larger.kind === 'waiting') return larger;
   const more = chooseDisks(state, cluster, supply, {
     servers: members.filter(({ isFresh, role }) => isFresh && role === 'server'),
@@ -46,12 +36,8 @@ export function planDisks(
   });
   const write = ({ steps, reasons }: ChosenDisks, isEnlarging: boolean, comparison: string): DisksPlan => {
     const { name, id } = growth.volume.volume;
-    const goal = {
-      kind: 'add-disks',
-      volume: name,
-      volumeId: id,
-      ...(isEnlarging && { isEnlarging }),
-    } as const;
+    const subject = { volume: name, volumeId: id, ...(isEnlarging && { isEnlarging }) };
+    const goal = { kind: 'add-disks', ...subject } as const;
     const all = [growth.trigger, `no slot is free: ${noRoom}`, ...reasons, comparison];
     const plan = writePlan(state, cluster, goal, steps, { reasons: all, before: growth.before });
     return { kind: 'planned', plan: proposedBefore(state, plan) };

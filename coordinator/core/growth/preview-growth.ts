@@ -2,38 +2,34 @@
 // threshold, hold and cooldown. The plan is shown even if gates are closed.
 import { isUnbalanced } from '../../../shared/model/is-unbalanced.ts';
 import type { VolumeName } from '../../../shared/model/names.ts';
-import { type Policy, policyObstacles } from '../../../shared/model/policy.ts';
-import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
+import { policyObstacles } from '../../../shared/model/policy.ts';
+import type { Cluster } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
-import { ongoing } from '../execution/concurrent-plans.ts';
 import { whyNeverMoved } from '../gates/rebalance-gates.ts';
-import { closedGrowthGates } from '../gates/volume-gates.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
 import type { Preview } from '../plans/goal-rule.ts';
-import { policyOf } from '../plans/policy-of.ts';
+import { contextOf, type VolumeContext } from '../plans/policy-of.ts';
 import { fillRateOf, lasts, lastsUntilFirstFull } from './fill-rate.ts';
 import { crossedLevels, describeFullest, judgeLevel } from './level.ts';
 import { planDisks } from './plan-disks.ts';
-import { planGrowth } from './plan-growth.ts';
+import { gatesOfGrowth, planGrowth } from './plan-growth.ts';
 
 /** The preview for the volume of that name in `cluster`, the view of `state`; null if no server knows it. */
 export function previewGrowth(state: State, cluster: Cluster, name: VolumeName): Preview | null {
-  const { now } = cluster;
   const volume = cluster.volumes.find((candidate) => candidate.volume.name === name);
   if (volume === undefined) return null;
-  const policy = policyOf(state, name);
-  const shown = preview(state, cluster, volume, policy);
-  const rate = fillRateOf(state, volume, policy);
+  const context = contextOf(state, cluster, volume);
+  const { decision, plan } = preview(context);
+  const beforeMs = lastsUntilFirstFull(context, cluster.now);
   return {
-    ...shown,
-    timeToFull: {
-      beforeMs: lastsUntilFirstFull(state, volume, policy, now),
-      afterMs: shown.plan === null ? null : lasts(shown.plan.after, rate),
-    },
+    decision,
+    plan,
+    timeToFull: { beforeMs, afterMs: plan && lasts(plan.after, fillRateOf(context)) },
   };
 }
 
-function preview(state: State, cluster: Cluster, volume: ClusterVolume, policy: Policy): Preview {
+function preview(context: VolumeContext): Preview {
+  const { state, cluster, volume, policy } = context;
   const { name } = volume.volume;
   const level = judgeLevel(volume, policy);
   if (level.kind === 'unknown' || volume.space === null) {
@@ -43,12 +39,9 @@ function preview(state: State, cluster: Cluster, volume: ClusterVolume, policy: 
   }
   const fullest = describeFullest(level.fullest);
   const trigger = `${name} has ${fullest}`;
-  const before = volume.space;
-  const growth = planGrowth(state, cluster, { volume, policy, before, trigger, isExplained: true });
-  const gates = [
-    ...closedGrowthGates({ cluster, volume, ...ongoing(state, cluster, volume, true) }),
-    ...policyObstacles(policy),
-  ];
+  const wanted = { ...context, before: volume.space, trigger, isExplained: true };
+  const growth = planGrowth(state, cluster, wanted);
+  const gates = [...gatesOfGrowth(context), ...policyObstacles(policy)];
   const mustNot = `${name} (${fullest}) cannot be changed now`;
   if (growth.kind === 'planned') {
     const { plan } = growth;
@@ -71,9 +64,7 @@ function preview(state: State, cluster: Cluster, volume: ClusterVolume, policy: 
     const all = [...gates, ...reasons];
     return answerWithoutPlan({ volume: name, kind: 'blocked', what: mustNot, reasons: all, candidates });
   }
-  const noRoom = reasons[0] ?? '';
-  const wanted = { volume, policy, before, trigger };
-  const disks = growth.kind === 'no-room' ? planDisks(state, cluster, wanted, noRoom) : null;
+  const disks = growth.kind === 'no-room' ? planDisks(wanted, reasons[0] ?? '') : null;
   if (disks?.kind === 'planned') {
     const how = disks.plan.goal.isEnlarging ? 'its disks can be enlarged' : 'disks can be created for it';
     const may = `${trigger}, and no slot is free: ${how}`;

@@ -5,18 +5,35 @@ import { counted } from '../../../shared/lib/counted.ts';
 import { dayMs } from '../../../shared/lib/time.ts';
 import type { Space } from '../../../shared/model/plan.ts';
 import { aimPercentOf, type Policy } from '../../../shared/model/policy.ts';
-import type { ClusterSlot, ClusterVolume } from '../cluster/cluster.ts';
+import type { ClusterSlot } from '../cluster/cluster.ts';
 import { atTime } from '../cluster/wording.ts';
-import { shapeOf } from '../placement/brick-set.ts';
+import { type SetSpace, shapeOf } from '../placement/brick-set.ts';
 import { type Placement, placeSubvolumes } from '../placement/place-bricks.ts';
 import type { PlacementInput } from '../placement/placement-request.ts';
-import { lastsForLeadTime } from './fill-rate.ts';
+import type { RecordFor } from '../plans/goal-rule.ts';
+import type { VolumeContext } from '../plans/policy-of.ts';
+import { fillRateOf, lastsForLeadTime } from './fill-rate.ts';
+import { startsWithinDay } from './past-growths.ts';
 import { coversShares } from './promised-space.ts';
 
 /**
  * The maximum number of bricks in one plan. An order with 640 bricks stays well below the limit of 256 KiB; the next plan adds the rest.
  */
 const mostBricks = 640;
+
+/** A volume that is to grow. */
+export interface Growth extends VolumeContext {
+  /** Its space now. */
+  readonly before: Space;
+  /** The first reason of the plan. */
+  readonly trigger: string;
+  /** Why no cheaper change is enough, one sentence each. */
+  readonly others?: readonly string[];
+  /** The plan that is kept if it still holds, by default the volume's open proposal. It may be one that an operator has cancelled. */
+  readonly proposal?: RecordFor<'grow'> | undefined;
+  /** Whether all slots are listed even without a plan. If false, a new plan lists only those that its record keeps. */
+  readonly isExplained?: boolean;
+}
 
 export interface GrowthSize {
   readonly placement: Placement;
@@ -26,42 +43,37 @@ export interface GrowthSize {
   readonly limitEndsAt: number | null;
 }
 
-/**
- * Sizes and places the growth of `input.volume`, whose space is `before`. `starts` are the times of its growths within the last 24 hours,
- * `bytesPerDay` its fill rate. A placement without sets means no growth, because of `limits` or missing slots.
- */
-export function sizeGrowth(
-  input: PlacementInput & {
-    before: Space;
-    policy: Policy;
-    starts: readonly number[];
-    bytesPerDay: number | null;
-  },
-): GrowthSize {
-  const { volume, before, policy, starts, bytesPerDay } = input;
+/** Sizes and places the growth. A placement without sets means no growth, because of `limits` or missing slots. */
+export function sizeGrowth(growth: Growth, input: PlacementInput): GrowthSize {
+  const { volume, before, policy } = growth;
+  const bytesPerDay = fillRateOf(growth);
   const isEnough = (space: Space): boolean =>
     hasTarget(space, policy) &&
     lastsForLeadTime(space, policy, bytesPerDay) &&
     coversShares(volume, space, policy);
-  const daily = judgeGrowthsPerDay(volume, policy, starts);
+  const daily = judgeGrowthsPerDay(growth);
   const { members } = shapeOf(volume.volume);
-  const mostByBricks = daily === null ? countWithinBricks(volume, policy) : 0;
-  const { maxSizeBytes } = policy.limits;
+  const { name, bricks } = volume.volume;
+  const { maxBricks, maxSizeBytes } = policy.limits;
+  const withinBricks =
+    maxBricks === null ? Number.MAX_SAFE_INTEGER : Math.floor((maxBricks - bricks.length) / members);
+  const mostByBricks = daily === null ? Math.max(0, withinBricks) : 0;
   const placement = placeSubvolumes({
     ...input,
     count: Math.min(mostByBricks, Math.max(1, Math.floor(mostBricks / members))),
     mostBytes: maxSizeBytes === null ? Number.POSITIVE_INFINITY : maxSizeBytes - before.sizeBytes,
     isEnough: (sets) => isEnough(spaceAfter(before, members, sets)),
-    whyLeft: (slot) => whyTooLarge(slot, volume, before, policy),
+    whyLeft: (slot) => whyTooLarge(slot, growth),
   });
   const limits = daily === null ? [] : [daily.sentence];
   const after = spaceAfter(before, members, placement.sets);
   const isShort = placement.sets.length === 0 || !isEnough(after);
   if (daily === null && placement.sets.length === mostByBricks && isShort) {
-    limits.push(brickLimit(volume, policy));
+    const has = `${name} has ${counted(bricks.length, 'brick')}`;
+    limits.push(`${has} and is expanded by ${members} at a time, but limits.maxBricks is ${maxBricks}`);
   }
   if (placement.beyond !== null) {
-    limits.push(sizeLimit(volume.volume.name, after.sizeBytes + placement.beyond.sizeBytes, policy));
+    limits.push(sizeLimit(name, after.sizeBytes + placement.beyond.sizeBytes, policy));
   }
   return { placement, limits, limitEndsAt: daily?.endsAt ?? null };
 }
@@ -69,9 +81,7 @@ export function sizeGrowth(
 /** Why the slot was left out if one subvolume of its size already exceeds the limit; else null. */
 function whyTooLarge(
   { filesystem }: ClusterSlot,
-  { volume }: ClusterVolume,
-  before: Space,
-  policy: Policy,
+  { volume: { volume }, before, policy }: Growth,
 ): string | null {
   const bytes = (filesystem?.sizeBytes ?? 0) * shapeOf(volume).dataBricks;
   const sizeBytes = before.sizeBytes + bytes;
@@ -80,11 +90,7 @@ function whyTooLarge(
 }
 
 /** The space of a volume after new subvolumes of `bricksPerSet` bricks are added to `before`. */
-export function spaceAfter(
-  before: Space,
-  bricksPerSet: number,
-  sets: readonly { readonly sizeBytes: number; readonly freeBytes: number }[],
-): Space {
+export function spaceAfter(before: Space, bricksPerSet: number, sets: readonly SetSpace[]): Space {
   return {
     subvolumes: before.subvolumes + sets.length,
     bricks: before.bricks + sets.length * bricksPerSet,
@@ -119,12 +125,11 @@ export function describeTarget(policy: Policy): string {
     : `the target is ${freePercent}%, of which an expansion aims at ${aim}% at most${inBytes}`;
 }
 
-function judgeGrowthsPerDay(
-  { volume }: ClusterVolume,
-  policy: Policy,
-  starts: readonly number[],
-): { sentence: string; endsAt: number | null } | null {
-  const most = policy.limits.maxGrowthsPerDay;
+/** The limit of growths per day, and when it ends, if the volume has reached it. */
+export function judgeGrowthsPerDay(growth: Growth): { sentence: string; endsAt: number | null } | null {
+  const { volume } = growth.volume;
+  const starts = startsWithinDay(growth.state, volume, growth.cluster.now);
+  const most = growth.policy.limits.maxGrowthsPerDay;
   if (most === null || starts.length < most) return null;
   if (most === 0) return { sentence: `limits.maxGrowthsPerDay of ${volume.name} is 0`, endsAt: null };
   const endsAt = (starts.at(-most) ?? 0) + dayMs;
@@ -134,17 +139,6 @@ function judgeGrowthsPerDay(
   };
 }
 
-function countWithinBricks({ volume }: ClusterVolume, policy: Policy): number {
-  const most = policy.limits.maxBricks;
-  if (most === null) return Number.MAX_SAFE_INTEGER;
-  return Math.max(0, Math.floor((most - volume.bricks.length) / shapeOf(volume).members));
-}
-
-function brickLimit({ volume }: ClusterVolume, policy: Policy): string {
-  const members = shapeOf(volume).members;
-  return `${volume.name} has ${counted(volume.bricks.length, 'brick')} and is expanded by ${members} at a time, but limits.maxBricks is ${policy.limits.maxBricks}`;
-}
-
-function sizeLimit(name: string, sizeBytes: number, policy: Policy): string {
+export function sizeLimit(name: string, sizeBytes: number, policy: Policy): string {
   return `${name} would have ${formatBytes(sizeBytes)}, and limits.maxSizeBytes is ${formatBytes(policy.limits.maxSizeBytes ?? 0)}`;
 }

@@ -3,14 +3,12 @@
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { formatDuration } from '../../../shared/lib/duration.ts';
 import { dayMs } from '../../../shared/lib/time.ts';
-import type { Policy } from '../../../shared/model/policy.ts';
-import type { ClusterVolume } from '../cluster/cluster.ts';
-import type { State } from '../cluster/state.ts';
 import { subvolumeKeyAt } from '../cluster/subvolume-key.ts';
 import { inPercent } from '../cluster/wording.ts';
 import { noHistory } from '../forecast/fold-history.ts';
 import { highestUse, historyMsOf } from '../forecast/forecast-full.ts';
 import { trendOf, usefulHistoryMs } from '../forecast/trend.ts';
+import type { VolumeFacts } from '../plans/policy-of.ts';
 import type { Crossed } from './level.ts';
 
 /** Below this, cluster.min-free-disk sends new files elsewhere, so a growth must come before. */
@@ -28,12 +26,7 @@ const leastHistoryMs = 7 * dayMs;
  * unsuitable here, because they ignore steps on purpose. The backtest (`npm run bench -- forecast`) shows the avoided growths, and that no
  * disk fills up because of the wait.
  */
-export function whyTooEarly(
-  state: Pick<State, 'histories'>,
-  volume: ClusterVolume,
-  policy: Policy,
-  level: Crossed,
-): string | null {
+export function whyTooEarly({ state, volume, policy }: VolumeFacts, level: Crossed): string | null {
   // Thresholds in bytes and inodes are set by operators for their own reasons.
   if (policy.forecast === null || level.by !== 'percent') return null;
   let sizeBytes = 0;

@@ -5,9 +5,9 @@ import { formatDuration } from '../../../shared/lib/duration.ts';
 import type { Space } from '../../../shared/model/plan.ts';
 import { aimPercentOf, type Policy } from '../../../shared/model/policy.ts';
 import type { ClusterVolume } from '../cluster/cluster.ts';
-import type { State } from '../cluster/state.ts';
 import { freeInodesPercentOf } from '../cluster/volume-space.ts';
 import { inPercent } from '../cluster/wording.ts';
+import type { VolumeFacts } from '../plans/policy-of.ts';
 import { fillRateOf, forecastLevel, judgeTrigger, lasts, lastsForLeadTime } from './fill-rate.ts';
 import { type Crossed, crossedLevels, type Level } from './level.ts';
 import { freePercentOf, hasFreeBytes } from './size-growth.ts';
@@ -21,39 +21,33 @@ export interface Weighed {
   readonly whyNot: string | null;
 }
 
-/** Evaluates the thresholds of `policy` and its forecast for `volume`, at `now` (ms since 1970). */
-export function weighLevels(state: State, volume: ClusterVolume, policy: Policy, now: number): Weighed {
-  const first = judgeTrigger(state, volume, policy, now);
+/** Evaluates the thresholds of the policy and its forecast at `now` (ms since 1970). */
+export function weighLevels(facts: VolumeFacts, now: number): Weighed {
+  const first = judgeTrigger(facts, now);
   if (first.kind !== 'below') return { level: first, whyNot: null };
-  const forecast = forecastLevel(state, volume, policy, now);
-  const crossed = [...crossedLevels(volume, policy), ...(forecast === null ? [] : [forecast])];
-  const wanted = crossed.find((level) => whyNotWanted(state, volume, policy, level) === null);
+  const forecast = forecastLevel(facts, now);
+  const crossed = [...crossedLevels(facts.volume, facts.policy), ...(forecast === null ? [] : [forecast])];
+  const wanted = crossed.find((level) => whyNotWanted(facts, level) === null);
   if (wanted !== undefined) return { level: wanted, whyNot: null };
-  return { level: first, whyNot: whyNotWanted(state, volume, policy, first) };
+  return { level: first, whyNot: whyNotWanted(facts, first) };
 }
 
 /** New bricks do not empty old ones. Without this check, the volume would grow again after each cooldown. */
-function whyNotWanted(state: State, volume: ClusterVolume, policy: Policy, level: Crossed): string | null {
-  const { space } = volume;
-  const enough =
-    space === null || space.subvolumes === 1
-      ? null
-      : whyEnoughAsWhole(volume, space, policy, level, fillRateOf(state, volume, policy));
-  return enough ?? whyBricksAddNothing(volume, policy) ?? whyTooEarly(state, volume, policy, level);
+function whyNotWanted(facts: VolumeFacts, level: Crossed): string | null {
+  return (
+    whyEnoughAsWhole(facts, level) ??
+    whyBricksAddNothing(facts.volume, facts.policy) ??
+    whyTooEarly(facts, level)
+  );
 }
 
-/**
- * Why the volume, which fills at `bytesPerDay`, has enough space although `level` is crossed, as a clause after "but"; null if it has not.
- */
-function whyEnoughAsWhole(
-  volume: ClusterVolume,
-  space: Space,
-  policy: Policy,
-  level: Crossed,
-  bytesPerDay: number | null,
-): string | null {
-  if (level.by === 'promised') return null;
+/** Why the volume has enough space although `level` is crossed, as a clause after "but"; null if it has not. */
+function whyEnoughAsWhole(facts: VolumeFacts, level: Crossed): string | null {
+  const { volume, policy } = facts;
+  const { space } = volume;
+  if (space === null || space.subvolumes === 1 || level.by === 'promised') return null;
   if (level.by === 'inodes') return whyEnoughInodes(volume, policy);
+  const bytesPerDay = fillRateOf(facts);
   if (!lastsForLeadTime(space, policy, bytesPerDay)) return null;
   if (level.by === 'forecast') {
     const time = lasts(space, bytesPerDay) ?? 0;

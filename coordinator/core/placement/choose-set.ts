@@ -6,21 +6,17 @@ import {
   addMember,
   bestFirst,
   type Choice,
-  checkpoint,
   expectedOn,
-  fillsOf,
-  hasNoPlace,
   isBlocked,
-  isHardlyFuller,
   type PartialSet,
-  type Pick,
-  type Role,
-  standsFree,
   startSet,
-  tolerance,
 } from './partial-set.ts';
 import type { PlacementRequest } from './placement-request.ts';
+import { isUsable, type Role, type UsableSlot } from './slot-eligibility.ts';
 import { fillWith, type TreeNode } from './zone-tree.ts';
+
+/** 2 percentage points: less than the usual distance between thresholds and targets, and enough for sets to be reused. */
+const tolerance = 0.02;
 
 /**
  * How many places for an arbiter are tried before the data, and again after it. Each trial is a full search, and the first one usually
@@ -33,8 +29,8 @@ const mostReuseTrials = 64;
 
 /** The slots of one new subvolume: data members sorted by server, arbiters after them. */
 export interface SlotSet {
-  readonly data: readonly Pick[];
-  readonly arbiters: readonly Pick[];
+  readonly data: readonly UsableSlot[];
+  readonly arbiters: readonly UsableSlot[];
 }
 
 /**
@@ -51,49 +47,44 @@ export interface SlotSet {
  * 5. The exact fill, then the name: server, then path. The result is never random.
  */
 export function chooseSet(choice: Choice): SlotSet | null {
-  const { data, arbiters } = choice.request.missing;
-  if (arbiters > 0) return chooseWithArbiters(choice, data, arbiters);
-  const partial = startSet(choice);
-  if (!pickData(choice, partial, data)) return null;
-  return { data: byServer(reusedSet(choice, partial) ?? partial.picks), arbiters: [] };
+  if (choice.request.missing.arbiters > 0) return chooseWithArbiters(choice);
+  const partial = pickData(choice, []);
+  return partial && { data: byServer(reusedSet(choice, partial) ?? partial.picks), arbiters: [] };
 }
 
 /**
- * Picks the data slots. If the best slots make the set too large, it uses as many small ones as possible, although a single one already
- * limits the size of the set.
+ * A set of `arbiters` and the best data slots. If these make the set too large, it uses as many small ones as possible, although a single one
+ * already limits the size of the set.
  */
-function pickData(choice: Choice, partial: PartialSet, count: number): boolean {
-  const most = choice.mostBrickBytes;
-  const any = new Array<number>(count).fill(Number.POSITIVE_INFINITY);
-  if (most === Number.POSITIVE_INFINITY) return pickWithin(choice, partial, any);
-  const withSmall = any.map((_, large) => any.map((size, at) => (at < count - large ? most : size)));
-  for (const sizes of [any, ...withSmall]) {
-    const goBack = checkpoint(partial);
-    const first = partial.picks.length;
-    if (pickWithin(choice, partial, sizes) && isSmallEnough(choice, partial.picks.slice(first))) return true;
-    goBack();
+function pickData(choice: Choice, arbiters: readonly UsableSlot[]): PartialSet | null {
+  const best = pickWithSmall(choice, arbiters, 0);
+  if (choice.mostBrickBytes === Number.POSITIVE_INFINITY) return best;
+  if (best !== null && isSmallEnough(choice, best.picks.slice(arbiters.length))) return best;
+  for (let small = choice.request.missing.data; small > 0; small -= 1) {
+    const partial = pickWithSmall(choice, arbiters, small);
+    if (partial !== null) return partial;
   }
-  return false;
+  return null;
 }
 
-/** Picks one slot for each of `sizes`, each of at most that many bytes. */
-function pickWithin(choice: Choice, partial: PartialSet, sizes: readonly number[]): boolean {
-  for (const mostBytes of sizes) {
+/** The same with the first `small` data slots within the size limit. */
+function pickWithSmall(choice: Choice, arbiters: readonly UsableSlot[], small: number): PartialSet | null {
+  const partial = startSet(choice, arbiters);
+  for (let at = 0; partial !== null && at < choice.request.missing.data; at += 1) {
+    const mostBytes = at < small ? choice.mostBrickBytes : Number.POSITIVE_INFINITY;
     const pick = descend(choice, partial, choice.tree.root, mostBytes);
-    if (pick === null) return false;
+    if (pick === null) return null;
     addMember(choice, partial, pick);
   }
-  return true;
+  return partial;
 }
 
-function isSmallEnough({ mostBrickBytes }: Choice, data: readonly Pick[]): boolean {
-  return (
-    mostBrickBytes === Number.POSITIVE_INFINITY || data.some(({ leaf }) => leaf.sizeBytes <= mostBrickBytes)
-  );
+function isSmallEnough({ mostBrickBytes }: Choice, data: readonly UsableSlot[]): boolean {
+  return data.some(({ leaf }) => leaf.sizeBytes <= mostBrickBytes);
 }
 
 /** The best slot for data below `node` that keeps law 3. Terminates, because each iteration excludes one child. */
-function descend(choice: Choice, partial: PartialSet, node: TreeNode, mostBytes: number): Pick | null {
+function descend(choice: Choice, partial: PartialSet, node: TreeNode, mostBytes: number): UsableSlot | null {
   if (node.server !== null) return pickOn(choice, node, mostBytes);
   const children = node.children.filter((child) => !isBlocked(choice, partial, child, 'data'));
   const bytes = choice.request.expectedBytes;
@@ -118,10 +109,7 @@ function descend(choice: Choice, partial: PartialSet, node: TreeNode, mostBytes:
 function emptiestSlot(choice: Choice, node: TreeNode, mostBytes: number): number {
   if (node.server === null)
     return Math.min(...node.children.map((child) => emptiestSlot(choice, child, mostBytes)));
-  const fills = dataSlotsOn(choice, node)
-    .filter(({ leaf }) => leaf.sizeBytes <= mostBytes)
-    .map(({ leaf }) => fillWith(leaf, expectedOn(choice.request, 'data', leaf.sizeBytes)));
-  return Math.min(...fills);
+  return Math.min(...dataSlotsOn(choice, node, mostBytes).map((pick) => dataFill(choice.request, pick)));
 }
 
 /** Compares in steps of the tolerance, so for similar slots the surrounding server and zone decide. */
@@ -131,19 +119,24 @@ function compareFills(a: number, b: number): number {
   return step(a) - step(b);
 }
 
-/** The remaining slots of a server that fit data. */
-function dataSlotsOn({ judge, taken }: Choice, server: TreeNode): Pick[] {
-  return judge(server.name).flatMap(({ slot, leaf, fits }) =>
-    leaf === null || taken.has(leaf) || fits !== 'data' ? [] : [{ slot, leaf, fits }],
+/** The remaining slots of a server that fit data and have at most `mostBytes`. */
+function dataSlotsOn({ judge, taken }: Choice, server: TreeNode, mostBytes: number): UsableSlot[] {
+  const usable = judge(server.name).filter(isUsable);
+  return usable.filter(
+    ({ leaf, fits }) => fits === 'data' && !taken.has(leaf) && leaf.sizeBytes <= mostBytes,
   );
 }
 
-function pickOn(choice: Choice, server: TreeNode, mostBytes = Number.POSITIVE_INFINITY): Pick | null {
+function dataFill(request: PlacementRequest, { leaf }: UsableSlot): number {
+  return fillWith(leaf, expectedOn(request, 'data', leaf.sizeBytes));
+}
+
+function pickOn(choice: Choice, server: TreeNode, mostBytes = Number.POSITIVE_INFINITY): UsableSlot | null {
   const { request } = choice;
-  const picks = dataSlotsOn(choice, server).filter(({ leaf }) => leaf.sizeBytes <= mostBytes);
-  const fill = ({ leaf }: Pick): number => fillWith(leaf, expectedOn(request, 'data', leaf.sizeBytes));
+  const picks = dataSlotsOn(choice, server, mostBytes);
+  const fill = (pick: UsableSlot): number => dataFill(request, pick);
   const least = Math.min(...picks.map(fill));
-  const apart = ({ leaf }: Pick): number =>
+  const apart = ({ leaf }: UsableSlot): number =>
     request.likeBytes === null ? 0 : Math.abs(leaf.sizeBytes - request.likeBytes);
   const [best] = picks
     .filter((pick) => fill(pick) <= least + tolerance)
@@ -161,46 +154,39 @@ function pickOn(choice: Choice, server: TreeNode, mostBytes = Number.POSITIVE_IN
  * arbiter must block a zone for data, it uses the fullest zone. Law 3 allows one slot of each zone (or server) in a set, so a later set may
  * lack a zone that an earlier one has used up. `cap` reserves enough of them (choose-sets.ts).
  */
-function chooseWithArbiters(choice: Choice, data: number, arbiters: number): SlotSet | null {
-  if (data === 0) return dataFirst(choice, data, arbiters);
-  return (
-    arbitersFirst(choice, data, arbiters, 'arbiter') ??
-    dataFirst(choice, data, arbiters) ??
-    arbitersFirst(choice, data, arbiters, 'data')
-  );
+function chooseWithArbiters(choice: Choice): SlotSet | null {
+  if (choice.request.missing.data === 0) return dataFirst(choice);
+  return arbitersFirst(choice, 'arbiter') ?? dataFirst(choice) ?? arbitersFirst(choice, 'data');
 }
 
 /** Places arbiters on slots for `fits`, then the data. */
-function arbitersFirst(choice: Choice, data: number, arbiters: number, fits: Role): SlotSet | null {
-  let chosen: Pick[] = [];
-  for (const pick of arbiterPicks(choice, fits, mostArbiterTrials + arbiters - 1)) {
-    chosen = [...chosen, pick].slice(-arbiters);
-    if (chosen.length < arbiters) continue;
-    const partial = startSet(choice);
-    if (!chosen.every((one) => standsFree(choice, partial, one))) continue;
-    if (pickData(choice, partial, data))
-      return { data: byServer(partial.picks.slice(arbiters)), arbiters: chosen };
+function arbitersFirst(choice: Choice, fits: Role): SlotSet | null {
+  const count = choice.request.missing.arbiters;
+  let arbiters: UsableSlot[] = [];
+  for (const pick of arbiterPicks(choice, fits, mostArbiterTrials + count - 1)) {
+    arbiters = [...arbiters, pick].slice(-count);
+    const partial = arbiters.length === count ? pickData(choice, arbiters) : null;
+    if (partial !== null) return { data: byServer(partial.picks.slice(count)), arbiters };
   }
   return null;
 }
 
-function dataFirst(choice: Choice, data: number, arbiters: number): SlotSet | null {
-  const partial = startSet(choice);
-  if (!pickData(choice, partial, data)) return null;
-  const chosen: Pick[] = [];
-  for (let n = 0; n < arbiters; n += 1) {
-    const pick = smallestLeft(choice, (one) => !hasNoPlace(choice, partial, one));
+function dataFirst(choice: Choice): SlotSet | null {
+  const { data, arbiters } = choice.request.missing;
+  const partial = pickData(choice, []);
+  if (partial === null) return null;
+  while (partial.picks.length < data + arbiters) {
+    const pick = smallestLeft(choice, partial);
     if (pick === null) return null;
     addMember(choice, partial, pick);
-    chosen.push(pick);
   }
-  return { data: byServer(partial.picks.slice(0, data)), arbiters: chosen };
+  return { data: byServer(partial.picks.slice(0, data)), arbiters: partial.picks.slice(data) };
 }
 
 /** A set on servers that already share subvolumes and is hardly fuller than `partial`, or null. */
-function reusedSet(choice: Choice, partial: PartialSet): Pick[] | null {
+function reusedSet(choice: Choice, partial: PartialSet): UsableSlot[] | null {
   const { tree, request } = choice;
-  const fixed = new Set(request.fixed.flatMap(({ server }) => tree.servers.get(server?.name ?? '') ?? []));
+  const fixed = new Set(choice.fixed);
   const size = partial.picks.length;
   if (fixed.size + size < 2 || choice.cap !== null) return null;
   const limits = fillsOf(request, partial.picks);
@@ -208,36 +194,32 @@ function reusedSet(choice: Choice, partial: PartialSet): Pick[] | null {
   for (const copyset of tree.copysets.values()) {
     if (copyset.length !== fixed.size + size) continue;
     const servers = fixed.size === 0 ? copyset : copyset.filter((server) => !fixed.has(server));
-    if (servers.length === size && areHardlyFuller(servers, limits[0] ?? [], request))
+    if (servers.length === size && areHardlyFuller(servers, limits[0] ?? [], request.expectedBytes))
       candidates.push(servers);
   }
   const compare = (a: readonly TreeNode[], b: readonly TreeNode[]): number =>
     worstOf(a, request) - worstOf(b, request) || compareNames(a, b);
   for (const servers of bestFirst(candidates, compare, mostReuseTrials)) {
-    const reused = startSet(choice);
-    const isWhole = servers.every((server) => {
-      const pick = pickOn(choice, server);
-      return pick !== null && standsFree(choice, reused, pick);
-    });
-    if (!isWhole || !isSmallEnough(choice, reused.picks) || spreadOf(reused) > spreadOf(partial)) continue;
-    if (isHardlyFuller(fillsOf(request, reused.picks), limits)) return reused.picks;
+    const picks = servers.flatMap((server) => pickOn(choice, server) ?? []);
+    const reused = picks.length === size ? startSet(choice, picks) : null;
+    if (reused === null || !isSmallEnough(choice, picks) || spreadOf(reused) > spreadOf(partial)) continue;
+    const isHardlyFuller = fillsOf(request, picks).every((fills, kind) =>
+      fills.every((fill, at) => fill <= (limits[kind]?.[at] ?? 0) + tolerance),
+    );
+    if (isHardlyFuller) return picks;
   }
   return null;
 }
 
 /**
- * A fast version of `isHardlyFuller` for the servers alone, before any of their slots is judged. Sorted fills are within their limits if,
+ * A fast comparison of the servers alone, before any of their slots is judged. Sorted fills are within their limits if,
  * for each limit, no more fills exceed it than there are larger limits.
  */
-function areHardlyFuller(
-  servers: readonly TreeNode[],
-  limits: readonly number[],
-  { expectedBytes }: PlacementRequest,
-): boolean {
+function areHardlyFuller(servers: readonly TreeNode[], limits: readonly number[], bytes: number): boolean {
   for (let at = 0; at < limits.length; at += 1) {
     const most = (limits[at] ?? 0) + tolerance;
     let above = 0;
-    for (const server of servers) if (fillWith(server, expectedBytes) > most) above += 1;
+    for (const server of servers) if (fillWith(server, bytes) > most) above += 1;
     if (above > limits.length - 1 - at) return false;
   }
   return true;
@@ -261,6 +243,25 @@ function spreadOf({ members }: PartialSet): number {
   return squares;
 }
 
-function byServer(picks: readonly Pick[]): Pick[] {
+function byServer(picks: readonly UsableSlot[]): UsableSlot[] {
   return [...picks].sort((a, b) => compareText(a.slot.server, b.slot.server));
+}
+
+/** The fills of a set's servers, its filesystems, and its zones of each level; each list in ascending order. */
+function fillsOf(request: PlacementRequest, picks: readonly UsableSlot[]): number[][] {
+  const lists: number[][] = [];
+  const see = (kind: number, fill: number): void => {
+    const list = lists[kind] ?? [];
+    list.push(fill);
+    lists[kind] = list;
+  };
+  for (const pick of picks) {
+    const { leaf } = pick;
+    see(0, fillWith(leaf.server, request.expectedBytes));
+    see(1, dataFill(request, pick));
+    for (let node = leaf.server.parent; node !== null; node = node.parent) {
+      see(2 + node.level, fillWith(node, request.expectedBytes));
+    }
+  }
+  return lists.map((list) => list.sort((a, b) => a - b));
 }

@@ -1,29 +1,29 @@
 // Chooses several subvolumes in turn: each takes the best remaining slots, and its expected content counts for the next. If this gives too
 // few sets (for example with two slots on one server and one each on two others), the search is repeated with the maximum possible number
 // as its goal.
-import { spaceOf } from './brick-set.ts';
+import type { SetSpace } from './brick-set.ts';
 import { chooseSet, type SlotSet } from './choose-set.ts';
 import { addCopyset } from './copysets.ts';
-import { type Budget, type Choice, expectedOn, type Pick, type Role } from './partial-set.ts';
-import type { PlacementRequest } from './placement-request.ts';
-import type { SlotJudge } from './slot-eligibility.ts';
-import { placeOf, reserve, rollBack, type TreeLeaf, type TreeNode, type ZoneTree } from './zone-tree.ts';
+import { type Budget, expectedOn, type Search } from './partial-set.ts';
+import { freeFor, type PlacementRequest } from './placement-request.ts';
+import type { Role, UsableSlot } from './slot-eligibility.ts';
+import { placeOf, reserve, rollBack, type TreeLeaf, type TreeNode } from './zone-tree.ts';
 
-export interface Search {
-  readonly request: PlacementRequest;
-  readonly tree: ZoneTree;
-  readonly judge: SlotJudge;
-  readonly partingLevel: number;
+/** How many sets to choose. */
+export interface Wanted {
   readonly count: number;
-  readonly isEnough: (sets: readonly SlotSet[]) => boolean;
-  /** The maximum capacity of all sets together, in bytes of files; ∞ if unlimited. */
-  readonly mostBytes: number;
+  /** The maximum capacity of all sets together, in bytes of files; unlimited by default. */
+  readonly mostBytes?: number;
+  /** Whether the sets so far are enough although they are fewer than `count`. */
+  readonly isEnough?: (sets: readonly SetSpace[]) => boolean;
 }
 
 export interface Chosen {
-  readonly sets: readonly SlotSet[];
-  /** The next set, if it is too large for `mostBytes`; null if that is not what ended the search. */
-  readonly beyond: SlotSet | null;
+  readonly sets: readonly (SlotSet & SetSpace)[];
+  /** The space of the next set, if it is too large for `mostBytes`; null if that is not what ended the search. */
+  readonly beyond: SetSpace | null;
+  /** Whether the slots ran out before there were enough sets. */
+  readonly isShort: boolean;
 }
 
 /** The remaining slots of each place of the parting level: those that fit data, and all. */
@@ -36,21 +36,19 @@ interface Room {
  * At most `count` sets, whose bytes are reserved in the tree; fewer if the slots run out or `isEnough` returns true. A larger `count` never
  * gives fewer sets.
  */
-export function chooseSets(search: Search): Chosen {
-  const { tree, request, count, isEnough } = search;
+export function chooseSets(search: Search, wanted: Wanted): Chosen {
+  const { tree, request } = search;
   const kept = tree.undo.length;
-  const isDone = ({ sets, beyond }: Chosen): boolean =>
-    sets.length >= count || beyond !== null || (sets.length > 0 && isEnough(sets));
-  let best = chooseInTurn(search, null);
-  if (isDone(best)) return best;
+  let best = chooseInTurn(search, wanted, null);
+  if (!best.isShort) return best;
   const room = roomByPlace(search);
   let last = best;
   // Terminates, because each iteration has a smaller goal. The first almost always succeeds; with arbiters it may miss a set that leaves
   // enough slots.
-  for (let most = mostSets(room, request, count); most > best.sets.length && !isDone(best); most -= 1) {
+  for (let most = mostSets(room, request, wanted.count); most > best.sets.length && best.isShort; most -= 1) {
     rollBack(tree, kept);
-    last = chooseInTurn(search, { room: { data: new Map(room.data), all: new Map(room.all) }, most });
-    if (last.sets.length > best.sets.length || isDone(last)) best = last;
+    last = chooseInTurn(search, wanted, { room: { data: new Map(room.data), all: new Map(room.all) }, most });
+    if (last.sets.length > best.sets.length || !last.isShort) best = last;
   }
   if (last === best) return best;
   rollBack(tree, kept);
@@ -59,54 +57,43 @@ export function chooseSets(search: Search): Chosen {
 }
 
 /** With `plan`, slots are reserved to keep `plan.most` sets possible. */
-function chooseInTurn(search: Search, plan: { room: Room; most: number } | null): Chosen {
-  const { request, tree, judge, partingLevel } = search;
-  let mostBytes = search.mostBytes;
+function chooseInTurn(search: Search, wanted: Wanted, plan: { room: Room; most: number } | null): Chosen {
+  const { request, partingLevel } = search;
   const { data, arbiters } = request.missing;
+  let { mostBytes = Number.POSITIVE_INFINITY } = wanted;
   const taken = new Set<TreeLeaf>();
-  const sets: SlotSet[] = [];
-  const wanted = plan?.most ?? search.count;
-  while (sets.length < wanted && !(sets.length > 0 && search.isEnough(sets))) {
-    const left = wanted - sets.length;
+  const sets: (SlotSet & SetSpace)[] = [];
+  for (let left = plan?.most ?? wanted.count; left > 0; left -= 1) {
     const cap = plan && {
       data: budgetFor(plan.room.data, data, left),
       all: budgetFor(plan.room.all, data + arbiters, left),
     };
-    const choice: Choice = {
-      request,
-      tree,
-      judge,
-      taken,
-      partingLevel,
-      cap,
-      mostBrickBytes: mostBytes / request.shape.dataBricks,
-    };
-    const set = chooseSet(choice);
+    const chooseWithin = (bytes: number): SlotSet | null =>
+      chooseSet({ ...search, taken, cap, mostBrickBytes: bytes / request.shape.dataBricks });
+    const set = chooseWithin(mostBytes);
     if (set === null) {
-      const beyond =
-        mostBytes < Number.POSITIVE_INFINITY
-          ? chooseSet({ ...choice, mostBrickBytes: Number.POSITIVE_INFINITY })
-          : null;
-      return { sets, beyond };
+      const beyond = mostBytes < Number.POSITIVE_INFINITY ? chooseWithin(Number.POSITIVE_INFINITY) : null;
+      return { sets, beyond: beyond && spaceOf(beyond, request), isShort: beyond === null };
     }
-    sets.push(set);
-    mostBytes -= spaceOf(set, request).sizeBytes;
+    const space = spaceOf(set, request);
+    sets.push({ ...set, ...space });
+    mostBytes -= space.sizeBytes;
     keep(search, set);
+    if (wanted.isEnough?.(sets) === true) return { sets, beyond: null, isShort: false };
     for (const { leaf, fits } of [...set.data, ...set.arbiters]) {
       taken.add(leaf);
       if (plan !== null) countSlot(plan.room, placeOf(leaf.server, partingLevel), fits, -1);
     }
   }
-  return { sets, beyond: null };
+  return { sets, beyond: null, isShort: sets.length < wanted.count };
 }
 
 /** Reserves the expected content of the set, and counts its servers as a copyset. */
-function keep({ request, tree }: Search, { data, arbiters }: SlotSet): void {
-  const expect = ({ leaf }: Pick, role: Role): void =>
+function keep({ request, tree, fixed }: Search, { data, arbiters }: SlotSet): void {
+  const expect = ({ leaf }: UsableSlot, role: Role): void =>
     reserve(tree, leaf, expectedOn(request, role, leaf.sizeBytes));
   for (const pick of data) expect(pick, 'data');
   for (const pick of arbiters) expect(pick, 'arbiter');
-  const fixed = request.fixed.flatMap(({ server }) => tree.servers.get(server?.name ?? '') ?? []);
   const chosen = [...data, ...arbiters].map(({ leaf }) => leaf.server);
   const key = addCopyset(tree.copysets, [...fixed, ...chosen]);
   if (key !== null) tree.undo.push(() => tree.copysets.delete(key));
@@ -143,18 +130,23 @@ function mostSets({ data, all }: Room, { missing }: PlacementRequest, count: num
 }
 
 /** The slots of each place, without places that already have a remaining member. */
-function roomByPlace({ request, tree, judge, partingLevel }: Search): Room {
-  const fixed = new Set(
-    request.fixed.flatMap(({ server }) => {
-      const node = server === null ? undefined : tree.servers.get(server.name);
-      return node === undefined ? [] : [placeOf(node, partingLevel)];
-    }),
-  );
+function roomByPlace({ tree, judge, partingLevel, fixed }: Search): Room {
+  const occupied = new Set(fixed.map((server) => placeOf(server, partingLevel)));
   const room: Room = { data: new Map(), all: new Map() };
   for (const [name, server] of tree.servers) {
     const place = placeOf(server, partingLevel);
-    if (fixed.has(place)) continue;
+    if (occupied.has(place)) continue;
     for (const { fits } of judge(name)) if (fits !== 'nothing') countSlot(room, place, fits, 1);
   }
   return room;
+}
+
+/** The space that a set will add: that of its smallest data member, times its data bricks. */
+function spaceOf({ data }: SlotSet, request: PlacementRequest): SetSpace {
+  const { dataBricks } = request.shape;
+  if (data.length === 0) return { sizeBytes: 0, freeBytes: 0 };
+  return {
+    sizeBytes: Math.min(...data.map(({ slot }) => slot.filesystem?.sizeBytes ?? 0)) * dataBricks,
+    freeBytes: Math.min(...data.map(({ slot }) => freeFor(request, slot))) * dataBricks,
+  };
 }

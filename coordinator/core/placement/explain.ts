@@ -4,39 +4,43 @@ import type { Candidate } from '../../../shared/model/plan.ts';
 import { isBlankDisk } from '../../../shared/model/slot.ts';
 import type { ClusterSlot } from '../cluster/cluster.ts';
 import { listed } from '../cluster/wording.ts';
-import { freeFor } from './brick-set.ts';
-import type { SlotSet } from './choose-set.ts';
-import { expectedOn } from './partial-set.ts';
-import type { PlacementRequest } from './placement-request.ts';
-import type { SlotJudge, SlotVerdict } from './slot-eligibility.ts';
-import { fillWith, placeOf, type TreeNode, type ZoneTree } from './zone-tree.ts';
+import type { Chosen } from './choose-sets.ts';
+import { expectedOn, type Search } from './partial-set.ts';
+import { freeFor, type PlacementGround, type PlacementRequest } from './placement-request.ts';
+import type { Role, SlotVerdict } from './slot-eligibility.ts';
+import { fillWith, placeOf, type TreeNode } from './zone-tree.ts';
 
-interface Result {
-  readonly tree: ZoneTree;
-  readonly judge: SlotJudge;
-  readonly request: PlacementRequest;
-  readonly chosen: readonly SlotSet[];
+/** A finished search. */
+export interface Found extends Search, Chosen {
+  /** The number of sets that were wanted. */
+  readonly count: number;
 }
 
-/**
- * The chosen slots and the first `mostOthers` of the others, in the cluster's order. `whySpare` returns, as a clause after a comma, why a usable
- * slot was not taken.
- */
-export function listCandidates(
-  result: Result & { whySpare: (slot: ClusterSlot) => string },
-  mostOthers = Number.POSITIVE_INFINITY,
-): Candidate[] {
-  const { request, chosen, whySpare } = result;
-  const roles = rolesOf(chosen, request);
-  return judgeListed(result, roles, mostOthers).map((judged) => {
+/** The number and the role of the brick that a chosen slot gets. */
+interface Assignment {
+  readonly subvolume: number;
+  readonly role: Role;
+}
+
+/** The chosen slots and the first `ground.mostOthers` of the others, in the cluster's order. */
+export function listCandidates(found: Found, ground: PlacementGround): Candidate[] {
+  const { request, sets } = found;
+  const chosen = new Map<ClusterSlot, Assignment>();
+  for (const [index, { data, arbiters }] of sets.entries()) {
+    const subvolume = request.firstNumber + index;
+    for (const { slot } of data) chosen.set(slot, { subvolume, role: 'data' });
+    for (const { slot } of arbiters) chosen.set(slot, { subvolume, role: 'arbiter' });
+  }
+  const whySpare = (slot: ClusterSlot): string => ground.whyLeft?.(slot) ?? whyNotTaken(found);
+  return judgeListed(found, chosen, ground.mostOthers).map((judged) => {
     const { slot } = judged;
-    const role = roles.get(slot);
+    const assignment = chosen.get(slot);
     return {
       server: slot.server,
       slot: slot.slot.path,
-      verdict: judged.fits === 'nothing' ? 'refused' : role === undefined ? 'possible' : 'chosen',
-      reason: reasonFor(judged, role, whySpare),
-      expectedFillPercent: fillOf(judged, role !== undefined, request),
+      verdict: judged.fits === 'nothing' ? 'refused' : assignment === undefined ? 'possible' : 'chosen',
+      reason: reasonFor(judged, assignment, whySpare),
+      expectedFillPercent: fillOf(judged, assignment !== undefined, request),
       freeBytes: slot.filesystem && freeFor(request, slot),
       sizeBytes: slot.filesystem?.sizeBytes ?? null,
     };
@@ -45,17 +49,17 @@ export function listCandidates(
 
 /** Servers without a listed slot are not judged. */
 function judgeListed(
-  { tree, judge }: Result,
-  roles: ReadonlyMap<ClusterSlot, Role>,
-  mostOthers: number,
+  { tree, judge }: Search,
+  chosen: ReadonlyMap<ClusterSlot, Assignment>,
+  mostOthers = Number.POSITIVE_INFINITY,
 ): SlotVerdict[] {
-  const chosenServers = new Set<string>(roles.keys().map(({ server }) => server));
+  const chosenServers = new Set<string>(chosen.keys().map(({ server }) => server));
   const verdicts: SlotVerdict[] = [];
   let others = 0;
   for (const server of tree.slots.keys()) {
     if (others >= mostOthers && !chosenServers.has(server)) continue;
     for (const verdict of judge(server)) {
-      const isChosen = roles.has(verdict.slot);
+      const isChosen = chosen.has(verdict.slot);
       if (isChosen || others < mostOthers) verdicts.push(verdict);
       if (!isChosen) others += 1;
     }
@@ -70,61 +74,34 @@ function fillOf({ leaf, fits }: SlotVerdict, isChosen: boolean, request: Placeme
   return Math.round(1000 * fillWith(leaf, bytes)) / 10;
 }
 
-interface Role {
-  readonly subvolume: number;
-  readonly isArbiter: boolean;
-}
-
-function rolesOf(chosen: readonly SlotSet[], { firstNumber }: PlacementRequest): Map<ClusterSlot, Role> {
-  const roles = new Map<ClusterSlot, Role>();
-  for (const [index, { data, arbiters }] of chosen.entries()) {
-    for (const { slot } of data) roles.set(slot, { subvolume: firstNumber + index, isArbiter: false });
-    for (const { slot } of arbiters) roles.set(slot, { subvolume: firstNumber + index, isArbiter: true });
-  }
-  return roles;
-}
-
 function reasonFor(
   { slot, fits, reason }: SlotVerdict,
-  role: Role | undefined,
+  assignment: Assignment | undefined,
   whySpare: (slot: ClusterSlot) => string,
 ): string {
   if (fits === 'nothing') return reason;
-  if (role?.isArbiter === true) {
-    return `gets the arbiter brick of subvolume ${role.subvolume}, which needs little space`;
+  if (assignment?.role === 'arbiter') {
+    return `gets the arbiter brick of subvolume ${assignment.subvolume}, which needs little space`;
   }
   const formatted = isBlankDisk(slot.slot) ? ' once its blank disk is formatted' : '';
-  if (role !== undefined) return `gets a brick of subvolume ${role.subvolume}${formatted}`;
+  if (assignment !== undefined) return `gets a brick of subvolume ${assignment.subvolume}${formatted}`;
   return fits === 'arbiter'
     ? `only for an arbiter brick: ${reason}`
     : `usable${formatted}, ${whySpare(slot)}`;
 }
 
-/**
- * Why usable slots were not taken, which is the same for all of them. `isShort` is true if there is no room for the wanted number of sets.
- */
-export function whyNotTaken(of: {
-  request: PlacementRequest;
-  chosen: number;
-  isShort: boolean;
-  isLimited: boolean;
-}): string {
-  const { chosen, isShort, isLimited } = of;
-  const { shape, fixed } = of.request;
-  if (isLimited) return `but a limit of the policy allows no ${chosen === 0 ? 'expansion' : 'more'}`;
+/** Why usable slots were not taken, as a clause after a comma. */
+function whyNotTaken({ request: { shape, fixed }, sets, beyond, isShort, count }: Found): string {
+  const isFirst = sets.length === 0;
+  if (count === 0 || beyond !== null)
+    return `but a limit of the policy allows no ${isFirst ? 'expansion' : 'more'}`;
   if (!isShort) return fixed.length > 0 ? 'but another is better' : 'but not needed for this expansion';
-  return `but a ${chosen === 0 ? '' : 'further '}subvolume needs ${counted(shape.members, 'server')} with a usable slot`;
+  return `but a ${isFirst ? '' : 'further '}subvolume needs ${counted(shape.members, 'server')} with a usable slot`;
 }
 
 /** Why there are not more sets, in one sentence: what a set needs, and which servers offer it. */
-export function whatIsMissing({
-  tree,
-  judge,
-  request,
-  chosen,
-  partingLevel,
-}: Result & { partingLevel: number }): string {
-  const taken = new Set(chosen.flatMap((set) => [...set.data, ...set.arbiters]).map(({ slot }) => slot));
+export function whatIsMissing({ tree, judge, request, sets, partingLevel }: Found): string {
+  const taken = new Set(sets.flatMap((set) => [...set.data, ...set.arbiters]).map(({ slot }) => slot));
   const placesWith = (isGood: (judged: SlotVerdict) => boolean): string[] => {
     const servers = [...tree.servers.values()].filter((server) =>
       judge(server.name).some((judged) => isGood(judged) && !taken.has(judged.slot)),
@@ -142,8 +119,8 @@ export function whatIsMissing({
     places.length === 0
       ? `no ${what} has one`
       : `only ${listed(places)} ${places.length === 1 ? 'has' : 'have'} one`;
-  const left = chosen.length === 0 ? '' : ' left';
-  return `${subjectOf(request, chosen.length)} needs ${needsOf(request, what)}, but ${has}${lacksData ? ' for data' : ''}${left}`;
+  const left = sets.length === 0 ? '' : ' left';
+  return `${subjectOf(request, sets.length)} needs ${needsOf(request, what)}, but ${has}${lacksData ? ' for data' : ''}${left}`;
 }
 
 function subjectOf({ volume, fixed, firstNumber }: PlacementRequest, chosen: number): string {

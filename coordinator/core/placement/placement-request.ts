@@ -87,23 +87,47 @@ export interface PlacementRequest {
  * volume next reaches its threshold, and less on a smaller filesystem. This need not fit at once, because new bricks begin empty.
  */
 export function requestGrowth({ cluster, volume, minFreePercent }: PlacementInput): PlacementRequest {
-  const likeBytes = smallestDataBrick(bricksOf(volume));
+  const request = newSubvolumeOf(volume, poolOf(cluster, volume), bricksOf(volume));
+  return { ...request, expectedBytes: Math.round((request.likeBytes ?? 0) * (1 - minFreePercent / 100)) };
+}
+
+/** A further subvolume of `volume` that begins empty. Its data bricks match the smallest one of `like`. */
+function newSubvolumeOf(
+  volume: ClusterVolume,
+  pool: readonly PoolMember[],
+  like: readonly ClusterBrick[],
+): PlacementRequest {
+  const { name, options } = volume.volume;
+  const sizes = like.flatMap(({ brick, sizeBytes }) => (brick.isArbiter ? [] : (sizeBytes ?? [])));
   return {
-    ...newSubvolumeOf(volume),
-    pool: poolOf(cluster, volume),
-    expectedBytes: Math.round((likeBytes ?? 0) * (1 - minFreePercent / 100)),
-    ...{ mustHoldBytes: 0, mustHoldInodes: 0, likeBytes },
+    ...firstSubvolumeOf({ name, options, shape: shapeOf(volume.volume), pool }),
+    bricks: bricksOf(volume),
+    firstNumber: volume.subvolumes.length + 1,
+    likeBytes: sizes.length === 0 ? null : Math.min(...sizes),
   };
 }
 
-/** What any new subvolume of an existing volume has in common. */
-function newSubvolumeOf(volume: ClusterVolume) {
-  const { name, options } = volume.volume;
-  const shape = shapeOf(volume.volume);
+/** A subvolume without any needs beyond its shape. */
+function firstSubvolumeOf({
+  name,
+  options = {},
+  shape,
+  pool,
+}: Omit<NewVolume, 'sizeBytes'>): PlacementRequest {
   return {
-    ...{ volume: name, options, shape, missing: shape, fixed: [], isAnySize: false },
-    bricks: bricksOf(volume),
-    firstNumber: volume.subvolumes.length + 1,
+    volume: name,
+    options,
+    shape,
+    pool,
+    bricks: [],
+    fixed: [],
+    missing: shape,
+    firstNumber: 1,
+    expectedBytes: 0,
+    mustHoldBytes: 0,
+    mustHoldInodes: 0,
+    likeBytes: null,
+    isAnySize: false,
   };
 }
 
@@ -111,18 +135,12 @@ function newSubvolumeOf(volume: ClusterVolume) {
  * The needs of each subvolume of a new volume with `subvolumes` subvolumes. A brick is expected to hold the size of the volume divided by
  * the subvolumes and by the data bricks of each. This must fit.
  */
-export function requestVolume(
-  { name, shape, options = {}, sizeBytes, pool }: NewVolume,
-  subvolumes: number,
-): PlacementRequest {
-  const bytes = Math.ceil(sizeBytes / subvolumes / shape.dataBricks);
-  return {
-    ...{ volume: name, options, shape, pool, bricks: [], fixed: [], missing: shape },
-    ...{ firstNumber: 1, likeBytes: null, mustHoldInodes: 0, isAnySize: false },
-    expectedBytes: bytes,
-    // The size is the one that `df` will show; clients cannot write all of it.
-    mustHoldBytes: brickSpace({ options }, { sizeBytes: bytes, freeBytes: bytes })?.freeBytes ?? bytes,
-  };
+export function requestVolume(volume: NewVolume, subvolumes: number): PlacementRequest {
+  const request = firstSubvolumeOf(volume);
+  const bytes = Math.ceil(volume.sizeBytes / subvolumes / volume.shape.dataBricks);
+  // The size is the one that `df` will show; clients cannot write all of it.
+  const mustHoldBytes = brickSpace(request, { sizeBytes: bytes, freeBytes: bytes })?.freeBytes ?? bytes;
+  return { ...request, expectedBytes: bytes, mustHoldBytes };
 }
 
 /**
@@ -130,63 +148,55 @@ export function requestVolume(
  * must fit, because it will be healed there.
  */
 export function requestReplacement(
-  { cluster, volume }: PlacementInput,
+  input: PlacementInput,
   index: number,
   brick: ClusterBrick,
 ): PlacementRequest {
-  const members = volume.subvolumes[index]?.bricks ?? [];
-  const fixed = members.filter((member) => member !== brick);
-  const isArbiter = brick.brick.isArbiter;
+  const fixed = input.volume.subvolumes[index]?.bricks.filter((member) => member !== brick) ?? [];
+  const { isArbiter } = brick.brick;
   const held = fixed.filter((member) => !member.brick.isArbiter).map(({ heldBytes }) => heldBytes ?? 0);
-  const bytes = held.length > 0 ? Math.max(...held) : (brick.heldBytes ?? 0);
   return {
-    ...newSubvolumeOf(volume),
-    // Peers that miss a dead server can still offer their own slots.
-    pool: livingMembers(poolOf(cluster, volume)),
+    ...requestCopy(input, fixed, held.length > 0 ? Math.max(...held) : (brick.heldBytes ?? 0)),
     // The disk of a dead brick may be reused, as it may be a new one. The filesystem of the brick may also be unknown.
-    bricks: bricksOf(volume).filter(
+    bricks: bricksOf(input.volume).filter(
       (member) => member !== brick || (member.isUp !== false && member.filesystem !== null),
     ),
     fixed,
     missing: { data: isArbiter ? 0 : 1, arbiters: isArbiter ? 1 : 0 },
     firstNumber: index + 1,
-    expectedBytes: bytes,
-    mustHoldBytes: bytes,
-    mustHoldInodes: mostInodesUsed(fixed),
-    likeBytes: smallestDataBrick(fixed),
   };
 }
 
-/**
- * The needs of a subvolume that will take over all data of subvolume `index` of `volume`. The current content of its fullest data member
- * must fit on a brick, because its files will move there.
- */
-export function requestSuccessor({ cluster, volume }: PlacementInput, index: number): PlacementRequest {
-  const members = volume.subvolumes[index]?.bricks ?? [];
-  const bytes = Math.max(
-    0,
-    ...members.map(({ brick, heldBytes }) => (brick.isArbiter ? 0 : (heldBytes ?? 0))),
-  );
+/** The needs of bricks that get the content of `sources` at once, which is `bytes` on each data brick. */
+export function requestCopy(
+  { cluster, volume }: PlacementInput,
+  sources: readonly ClusterBrick[],
+  bytes: number,
+): PlacementRequest {
+  const inodes = sources.map(({ filesystem: fs }) => (fs === null ? 0 : fs.inodes - fs.inodesFree));
   return {
-    ...newSubvolumeOf(volume),
-    pool: livingMembers(poolOf(cluster, volume)),
+    // Peers that miss a dead server can still offer their own slots.
+    ...newSubvolumeOf(volume, livingMembers(poolOf(cluster, volume)), sources),
     expectedBytes: bytes,
     mustHoldBytes: bytes,
-    mustHoldInodes: mostInodesUsed(members),
-    likeBytes: smallestDataBrick(members),
+    mustHoldInodes: Math.max(0, ...inodes),
   };
 }
 
-/** On the filesystem of any of `bricks`, without those that have no fixed number of inodes. */
-function mostInodesUsed(bricks: readonly ClusterBrick[]): number {
-  return Math.max(0, ...bricks.map(({ filesystem: fs }) => (fs === null ? 0 : fs.inodes - fs.inodesFree)));
+/** The slots that `policy` allows for new subvolumes of `volume`, which must begin above its thresholds. */
+export function rulesOf(
+  { level, placement }: Policy,
+  volume: Volume,
+): Omit<PlacementGround, 'cluster' | 'reserved'> {
+  return {
+    minFreePercent: level.freePercent,
+    minFreeInodesPercent: level.freeInodesPercent,
+    minFreeBytes: Math.ceil((level.freeBytes ?? 0) / shapeOf(volume).dataBricks),
+    ...placement,
+  };
 }
 
-/** In bytes; null if no data brick's size is known. */
-function smallestDataBrick(bricks: readonly ClusterBrick[]): number | null {
-  const sizes = bricks
-    .filter((member) => !member.brick.isArbiter)
-    .map((member) => member.sizeBytes)
-    .filter((size) => size !== null);
-  return sizes.length === 0 ? null : Math.min(...sizes);
+/** What clients could write to a brick of the volume on the slot; 0 if unknown. */
+export function freeFor(request: PlacementRequest, { filesystem }: ClusterSlot): number {
+  return (filesystem && brickSpace(request, filesystem)?.freeBytes) ?? 0;
 }

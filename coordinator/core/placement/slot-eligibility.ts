@@ -6,17 +6,17 @@ import { unusedOverhead } from '../cluster/brick-space.ts';
 import { brickSpec, type ClusterBrick, type ClusterSlot } from '../cluster/cluster.ts';
 import { inPercent } from '../cluster/wording.ts';
 import { findDisconnected } from '../membership/disconnected.ts';
-import { freeFor } from './brick-set.ts';
 import {
+  freeFor,
   type PlacementGround,
   type PlacementInput,
   type PlacementRequest,
   type PlacementRule,
   requestGrowth,
 } from './placement-request.ts';
+import type { Reservation } from './reservations.ts';
 import {
   placeOf,
-  reserveAll,
   type TreeLeaf,
   type TreeNode,
   type TreeSlot,
@@ -30,11 +30,22 @@ export const arbiterShare = 0.01;
 /** A report lists at most this many entries of a slot. With that many, a name may be taken without being listed. */
 const mostEntries = 1000;
 
+export type Role = 'data' | 'arbiter';
+
 export interface SlotVerdict extends TreeSlot {
   /** What fits on the slot. A slot for data also fits an arbiter. */
-  readonly fits: 'data' | 'arbiter' | 'nothing';
+  readonly fits: Role | 'nothing';
   /** Why nothing fits, or only an arbiter. */
   readonly reason: string;
+}
+
+export interface UsableSlot extends SlotVerdict {
+  readonly leaf: TreeLeaf;
+  readonly fits: Role;
+}
+
+export function isUsable(verdict: SlotVerdict): verdict is UsableSlot {
+  return verdict.leaf !== null && verdict.fits !== 'nothing';
 }
 
 /** The slots of one server, by path. Each is judged on first use. */
@@ -42,11 +53,7 @@ export type SlotJudge = (server: string) => readonly SlotVerdict[];
 
 /** Every slot of `servers` with what fits on it for the growing volume. */
 export function judgeSlots(input: PlacementInput, servers: ReadonlySet<string>): SlotVerdict[] {
-  return withTree(input.cluster, (tree) => {
-    reserveAll(tree, input.reserved);
-    const judge = createJudge(requestGrowth(input), input, tree);
-    return [...servers].flatMap(judge);
-  });
+  return withTree(input, (tree) => [...servers].flatMap(createJudge(requestGrowth(input), input, tree)));
 }
 
 interface Rules {
@@ -86,17 +93,20 @@ export function createJudge(
     ),
     bricks: Map.groupBy(request.bricks, ({ server }) => server?.name ?? ''),
     tree,
-    members: placesOfMembers(request, tree, partingLevel),
+    members: new Map(
+      request.fixed.flatMap((member) => {
+        const node = tree.servers.get(member.server?.name ?? '');
+        return node === undefined ? [] : [[placeOf(node, partingLevel), member]];
+      }),
+    ),
     partingLevel,
-    rivals: rivalPlaces(request, ground, tree),
+    rivals: new Set(ground.reserved.flatMap((reservation) => blockedBy(reservation, request, tree))),
   };
   const judged = new Map<string, readonly SlotVerdict[]>();
   return (server) => {
-    const known = judged.get(server);
-    if (known !== undefined) return known;
-    const answer = judgeServer(tree.slots.get(server) ?? [], rules);
-    judged.set(server, answer);
-    return answer;
+    const verdicts = judged.get(server) ?? judgeServer(tree.slots.get(server) ?? [], rules);
+    judged.set(server, verdicts);
+    return verdicts;
   };
 }
 
@@ -111,30 +121,23 @@ export function whyNotAllowed({ server, tags }: ClusterSlot, rule: PlacementRule
 }
 
 function judgeServer(slots: readonly TreeSlot[], rules: Rules): SlotVerdict[] {
-  const answers: SlotVerdict[] = [];
+  const verdicts: SlotVerdict[] = [];
   for (const place of slots) {
-    const judged = judgeSlot(place, rules);
-    const other =
-      judged.fits === 'nothing'
-        ? undefined
-        : answers.find(({ leaf, fits }) => leaf === place.leaf && fits !== 'nothing');
-    answers.push(
-      other === undefined
-        ? judged
-        : refused(
-            place,
-            `it is on the same filesystem as the slot ${other.slot.slot.path}, which is used first`,
-          ),
-    );
+    const verdict = judgeSlot(place, rules);
+    const first = verdicts.find(({ leaf, fits }) => leaf === place.leaf && fits !== 'nothing')?.slot.slot;
+    if (verdict.fits === 'nothing' || first === undefined) verdicts.push(verdict);
+    else
+      verdicts.push(
+        refused(place, `it is on the same filesystem as the slot ${first.path}, which is used first`),
+      );
   }
-  return answers;
+  return verdicts;
 }
 
 function judgeSlot(place: TreeSlot, rules: Rules): SlotVerdict {
   const { slot } = place;
   const reason =
     whyUnusable(slot) ??
-    whyRetiring(slot, rules) ??
     whyOutsidePool(slot, rules) ??
     rules.ground.whyUnwanted?.(slot) ??
     whyNotAllowed(slot, rules.ground) ??
@@ -160,11 +163,8 @@ function whyUnusable({ slot, server, filesystem, isFresh, bricks }: ClusterSlot)
   return null;
 }
 
-function whyRetiring({ server }: ClusterSlot, { ground }: Rules): string | null {
-  return ground.cluster.retiring.has(server) ? `${server} is being retired` : null;
-}
-
-function whyOutsidePool({ server }: ClusterSlot, { membership }: Rules): string | null {
+function whyOutsidePool({ server }: ClusterSlot, { ground, membership }: Rules): string | null {
+  if (ground.cluster.retiring.has(server)) return `${server} is being retired`;
   const why = membership.get(server);
   return why === undefined ? `${server} is not in the pool` : why;
 }
@@ -250,36 +250,18 @@ function judgeSize(place: TreeSlot, rules: Rules): SlotVerdict {
   return refused(place, isLarge ? reason : `${sizes}, and a new one needs at least half of that`);
 }
 
-function placesOfMembers(
-  request: PlacementRequest,
+function blockedBy(
+  reservation: Reservation,
+  { volume }: PlacementRequest,
   tree: ZoneTree,
-  level: number,
-): Map<TreeNode, ClusterBrick> {
-  const places = new Map<TreeNode, ClusterBrick>();
-  for (const member of request.fixed) {
-    const node = member.server === null ? undefined : tree.servers.get(member.server.name);
-    if (node !== undefined) places.set(placeOf(node, level), member);
-  }
-  return places;
-}
-
-function rivalPlaces(
-  request: PlacementRequest,
-  { reserved }: PlacementGround,
-  tree: ZoneTree,
-): Set<TreeLeaf | null> {
-  const places = new Set<TreeLeaf | null>();
-  for (const { server, mountPoint, volume, isProposal } of reserved) {
-    if (isProposal) continue;
-    const isOfOther = volume !== request.volume;
-    const slots = tree.slots.get(server) ?? [];
-    for (const { slot, leaf } of slots) {
-      if (slot.slot.mountPoint !== mountPoint) continue;
-      // A whole disk is for one brick, so no other may use it while it is being formatted.
-      if (!isOfOther || isBlankDisk(slot.slot)) places.add(leaf);
-    }
-  }
-  return places;
+): (TreeLeaf | null)[] {
+  if (reservation.isProposal) return [];
+  const slots = tree.slots.get(reservation.server) ?? [];
+  const own = slots.filter(({ slot }) => slot.slot.mountPoint === reservation.mountPoint);
+  // A whole disk is for one brick, so no other may use it while it is being formatted.
+  return own
+    .filter(({ slot }) => reservation.volume === volume || isBlankDisk(slot.slot))
+    .map(({ leaf }) => leaf);
 }
 
 function refused({ slot, leaf }: TreeSlot, reason: string): SlotVerdict {

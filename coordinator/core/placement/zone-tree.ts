@@ -4,7 +4,8 @@ import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
 import type { Cluster, ClusterServer, ClusterSlot } from '../cluster/cluster.ts';
 import { indexOf } from '../cluster/cluster-index.ts';
-import { type Copysets, copysetsOf, scatterWidthOf } from './copysets.ts';
+import { copysetsOf, scatterWidthOf } from './copysets.ts';
+import type { PlacementGround } from './placement-request.ts';
 import type { Reservation } from './reservations.ts';
 
 /** A zone or a server; the root is a zone of level 0. All servers have the same level, one below the innermost zones. */
@@ -44,18 +45,18 @@ export interface ZoneTree {
   readonly slots: ReadonlyMap<string, readonly TreeSlot[]>;
   readonly leaves: readonly TreeLeaf[];
   readonly copysets: Map<string, readonly TreeNode[]>;
-  /** The copysets of the current cluster, which `copysets` starts with. */
-  readonly copysetsBefore: Copysets<TreeNode>;
+  /** Of the current cluster, whose copysets the tree starts with. */
+  readonly copysetsBefore: number;
   readonly scatterWidthBefore: number;
   /** Functions that revert each change since the tree was created, oldest first. */
   readonly undo: (() => void)[];
 }
 
 /** The tree of all servers of `cluster`, without reservations. Root filesystems and those of unknown size are left out. */
-export function growTree(cluster: Cluster): ZoneTree {
+export function buildTree(cluster: Cluster): ZoneTree {
   const root: TreeNode = makeNode('', 0, null, null);
   const holders = cluster.servers.filter(({ role }) => role === 'server');
-  const levels = zoneLevels(holders);
+  const levels = holders.reduce((most, { zone }) => Math.max(most, zone?.split('/').length ?? 0), 0);
   const nodes = new Map<string, TreeNode>();
   const servers = new Map<string, TreeNode>();
   for (const server of sortedByText(holders, ({ zone, name }) => `${zone ?? ''} ${name}`)) {
@@ -69,20 +70,27 @@ export function growTree(cluster: Cluster): ZoneTree {
     if (!servers.has(server.name))
       servers.set(server.name, makeNode(server.name, levels + 1, parent, server));
   }
-  const copysets = treeCopysets(cluster, servers);
+  const copysets = new Map<string, readonly TreeNode[]>();
+  for (const [key, members] of copysetsOf(cluster)) copysets.set(key, nodesOf(servers, members));
   return {
-    ...{ root, serverLevel: levels + 1, servers, ...hangLeaves(cluster, servers) },
-    ...{ copysets: new Map(copysets), copysetsBefore: copysets, undo: [] },
+    root,
+    serverLevel: levels + 1,
+    servers,
+    ...attachLeaves(cluster, servers),
+    copysets,
+    copysetsBefore: copysets.size,
     scatterWidthBefore: scatterWidthOf(copysets),
+    undo: [],
   };
 }
 
-const treeOf = memoize(growTree);
+const treeOf = memoize(buildTree);
 
-/** Returns the result of `use` with the tree of `cluster`, which is cached. All reservations made by `use` are reverted. */
-export function withTree<T>(cluster: Cluster, use: (tree: ZoneTree) => T): T {
+/** Returns the result of `use` with the cached tree of `cluster`, which holds `reserved` meanwhile. All its changes are reverted. */
+export function withTree<T>({ cluster, reserved }: PlacementGround, use: (tree: ZoneTree) => T): T {
   const tree = treeOf(cluster);
   try {
+    reserveAll(tree, reserved);
     return use(tree);
   } finally {
     rollBack(tree, 0);
@@ -122,11 +130,8 @@ export function rollBack(tree: ZoneTree, kept: number): void {
 }
 
 /** The fill of a zone, server or filesystem with `bytes` more on it, from 0 to 1 (or above). */
-export function fillWith(
-  part: { readonly sizeBytes: number; readonly usedBytes: number },
-  bytes: number,
-): number {
-  return part.sizeBytes === 0 ? Number.POSITIVE_INFINITY : (part.usedBytes + bytes) / part.sizeBytes;
+export function fillWith({ sizeBytes, usedBytes }: TreeNode | TreeLeaf, bytes: number): number {
+  return sizeBytes === 0 ? Number.POSITIVE_INFINITY : (usedBytes + bytes) / sizeBytes;
 }
 
 /** The node of `level` that contains `server`; the server itself at its own level. */
@@ -134,6 +139,11 @@ export function placeOf(server: TreeNode, level: number): TreeNode {
   let node = server;
   while (node.level > level && node.parent !== null) node = node.parent;
   return node;
+}
+
+/** The nodes of those `servers` that are in the tree. */
+export function nodesOf(nodes: ZoneTree['servers'], servers: readonly { name: string }[]): TreeNode[] {
+  return servers.flatMap(({ name }) => nodes.get(name) ?? []);
 }
 
 function makeNode(
@@ -147,12 +157,6 @@ function makeNode(
   return node;
 }
 
-function treeCopysets(cluster: Cluster, servers: ReadonlyMap<string, TreeNode>): Copysets<TreeNode> {
-  const nodesOf = (names: readonly { name: string }[]) =>
-    names.flatMap(({ name }) => servers.get(name) ?? []);
-  return new Map([...copysetsOf(cluster)].map(([key, names]) => [key, nodesOf(names)]));
-}
-
 /** A filesystem with the summed-up fill of the volumes that have data bricks on it. */
 interface FilledLeaf extends TreeLeaf {
   fractions: number;
@@ -162,7 +166,7 @@ interface FilledLeaf extends TreeLeaf {
 /** By server, then by device number, which is unique only on its server. */
 type Filesystems = ReadonlyMap<string, ReadonlyMap<string, FilledLeaf>>;
 
-function hangLeaves(
+function attachLeaves(
   cluster: Cluster,
   servers: ReadonlyMap<string, TreeNode>,
 ): Pick<ZoneTree, 'slots' | 'leaves'> {
@@ -232,21 +236,11 @@ function expectVolumes(cluster: Cluster, filesystems: Filesystems): void {
   }
 }
 
-/** The names of a server's zones, outermost first; empty if no zone is set. */
-function zoneNames(server: Pick<ClusterServer, 'zone'>): string[] {
-  return server.zone === null ? [] : server.zone.split('/');
-}
-
-/** The number of zone levels of the deepest of `servers`. */
-function zoneLevels(servers: readonly Pick<ClusterServer, 'zone'>[]): number {
-  return servers.reduce((most, server) => Math.max(most, zoneNames(server).length), 0);
-}
-
 /**
  * The zone of a server at `level` (1 is the outermost), as the path down to it. Servers without a name at a level count as being in one
  * zone there, because they may not be separate.
  */
-function zoneAt(server: Pick<ClusterServer, 'zone'>, level: number): string {
-  const names = zoneNames(server);
+function zoneAt({ zone }: ClusterServer, level: number): string {
+  const names = zone?.split('/') ?? [];
   return Array.from({ length: level }, (_, index) => names[index] ?? '').join('/');
 }

@@ -14,23 +14,17 @@ export interface Refusal {
   readonly what: string;
   readonly reasons?: readonly string[];
   /** The slots that were considered. */
-  readonly candidates?: readonly Candidate[];
+  readonly candidates?: Candidate[];
 }
+
+/** Only the preview of an expansion has a forecast. */
+const timeToFull: Preview['timeToFull'] = { beforeMs: null, afterMs: null };
 
 /** The preview if there is no plan. */
 export function answerWithoutPlan({ volume, kind, what, reasons = [], candidates = [] }: Refusal): Preview {
   const sentence = reasons.length === 0 ? what : `${what}: ${reasons[0]}`;
-  return answer(
-    {
-      volume: volume ?? null,
-      kind,
-      sentence,
-      reasons: [...reasons],
-      candidates: [...candidates],
-      plan: null,
-    },
-    null,
-  );
+  const decision = { volume: volume ?? null, kind, sentence, reasons: [...reasons], candidates, plan: null };
+  return { decision, plan: null, timeToFull };
 }
 
 /**
@@ -50,13 +44,6 @@ export function answerWithPlan(
     obstacle === undefined
       ? { kind: 'proposed', sentence: may, reasons: [...plan.reasons] }
       : { kind: 'blocked', sentence: `${mustNot}: ${obstacle}`, reasons: obstacles };
-  return answer(
-    { volume: volumeOf(plan.goal), ...verdict, candidates: plan.candidates, plan: plan.id },
-    plan,
-  );
-}
-
-/** Without forecasts. */
-function answer(decision: Verdict, plan: Plan | null): Preview {
-  return { decision, plan, timeToFull: { beforeMs: null, afterMs: null } };
+  const decision = { volume: volumeOf(plan.goal), ...verdict, candidates: plan.candidates, plan: plan.id };
+  return { decision, plan, timeToFull };
 }

@@ -1,56 +1,65 @@
 // Checks bricks against the placement rules of the policy, and law 3 for zones. It reads the reports directly and shares no code with
 // placement, so it catches errors there.
-
-import { slotPathOf } from '../../../shared/model/goal.ts';
-import type { HostName } from '../../../shared/model/names.ts';
+import { type BrickName, type NewBrick, slotPathOf } from '../../../shared/model/goal.ts';
+import type { HostName, ServerName } from '../../../shared/model/names.ts';
 import type { Policy } from '../../../shared/model/policy.ts';
 import { seen } from '../../../shared/model/section.ts';
+import type { Slot } from '../../../shared/model/slot.ts';
 import { brickSpec, type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
 import { indexOf } from '../cluster/cluster-index.ts';
+import { whyMisnamed } from '../membership/brick-host.ts';
+import type { PoolMember } from '../membership/pool.ts';
+import { broken, brokenIf, type CheckContext, type Violation } from './violation.ts';
 
-interface Member {
-  readonly host: ClusterServer['name'];
-  readonly path: string;
-}
+type Rules = Omit<CheckContext, 'volume'>;
 
 /** Violations of the policy by `bricks`, whose slots are their parent directories; empty if all are allowed. */
-export function checkAllowed(bricks: readonly Member[], cluster: Cluster, { placement }: Policy): string[] {
+export function checkAllowed(bricks: readonly BrickName[], { cluster, policy }: Rules): Violation[] {
   return bricks.flatMap(({ host, path }) => {
-    const server = serverNamed(cluster, host);
-    if (placement.excludeServers.includes(host)) {
-      return [`${host}:${path} would be on ${host}, which placement.excludeServers of the policy names`];
-    }
-    if (cluster.retiring.has(host)) return [`${host}:${path} would be on ${host}, which is being retired`];
-    const tags = server === undefined ? [] : tagsAt(server, slotPathOf(path));
-    const isExcluded = tags.some((tag) => placement.excludeTags.includes(tag));
-    const isMissing =
-      placement.allowTags.length > 0 && !tags.some((tag) => placement.allowTags.includes(tag));
-    if (!isExcluded && !isMissing) return [];
-    const what = tags.length === 0 ? 'without a tag' : `tagged ${tags.join(', ')}`;
-    const field = isExcluded ? 'excludeTags' : 'allowTags';
-    return [
-      `${host}:${path} would be on a slot ${what}, and placement.${field} of the policy is ${placement[field].join(', ')}`,
-    ];
+    const where = whereForbidden(host, slotPathOf(path), cluster, policy);
+    return brokenIf(where !== null, 'placement', `${host}:${path} would be on ${where}`);
   });
 }
 
-/** The servers among `names` that offer a slot which the policy allows. Their zones count for law 3. */
-export function allowedServers(
-  names: Iterable<string>,
+/** The server or the slot at `directory` with the rule that excludes it; null if it is allowed. */
+function whereForbidden(
+  host: HostName,
+  directory: string,
   cluster: Cluster,
-  policy: Policy,
-): ReadonlySet<string> {
-  const wanted = new Set(names);
-  const offering = cluster.servers.filter(({ name, state }) => {
-    const slots = seen(state.report.sections.slots) ?? [];
-    return (
-      wanted.has(name) &&
-      slots.some(
-        ({ path }) => checkAllowed([{ host: name, path: `${path}/brick` }], cluster, policy).length === 0,
-      )
-    );
+  { placement }: Policy,
+): string | null {
+  if (placement.excludeServers.some((name) => name === host))
+    return `${host}, which placement.excludeServers of the policy names`;
+  if (cluster.retiring.has(host)) return `${host}, which is being retired`;
+  const server = serverNamed(cluster, host);
+  const tags = server === undefined ? [] : tagsAt(server, directory);
+  const isExcluded = tags.some((tag) => placement.excludeTags.includes(tag));
+  const isMissing = placement.allowTags.length > 0 && !tags.some((tag) => placement.allowTags.includes(tag));
+  if (!isExcluded && !isMissing) return null;
+  const what = tags.length === 0 ? 'without a tag' : `tagged ${tags.join(', ')}`;
+  const field = isExcluded ? 'excludeTags' : 'allowTags';
+  return `a slot ${what}, and placement.${field} of the policy is ${placement[field].join(', ')}`;
+}
+
+/** The violation if Gluster knows a server of `bricks` by another name than they use. */
+export function checkHostNames(bricks: readonly NewBrick[], { cluster, volume }: CheckContext): Violation[] {
+  const misnamed = whyMisnamed(cluster, volume.volume, bricks);
+  return misnamed === null ? [] : [broken('placement', misnamed)];
+}
+
+/** The servers among `members` that offer a slot which the policy allows, without the one that is `leaving`. Their zones count for law 3. */
+export function offeringServers(
+  members: readonly PoolMember[],
+  { cluster, policy }: Rules,
+  leaving?: ServerName,
+): ClusterServer[] {
+  const names = new Set(members.map(({ name }) => name).filter((name) => name !== leaving));
+  const { slots } = indexOf(cluster);
+  return cluster.servers.filter(({ name, state }) => {
+    const reported = seen(state.report.sections.slots) ?? [];
+    const isAllowed = ({ path }: Slot): boolean => whereForbidden(name, path, cluster, policy) === null;
+    return names.has(name) && slots.has(name) && reported.some(isAllowed);
   });
-  return new Set(offering.map(({ name }) => name));
 }
 
 function tagsAt({ state: { report } }: ClusterServer, directory: string): string[] {
@@ -58,43 +67,36 @@ function tagsAt({ state: { report } }: ClusterServer, directory: string): string
   return [...(slots.find(({ path }) => path === directory)?.tags ?? []), ...(report.tags ?? [])];
 }
 
-interface Placed {
-  readonly host: HostName;
-  readonly path: string;
-}
-
 /**
- * Violations by the sets of `size` members that have two members in one zone, although the servers of `pool` that offer slots are in `size`
- * zones or more. Only the outermost level with enough zones is checked: zones within different zones differ.
+ * Violations by the sets of `size` members that have two members in one zone, although the `offering` servers are in `size` zones or more.
+ * Only the outermost level with enough zones is checked: zones within different zones differ.
  */
 export function checkZones(
-  sets: readonly (readonly Placed[])[],
+  sets: readonly (readonly BrickName[])[],
   size: number,
   cluster: Cluster,
-  pool: ReadonlySet<string>,
-): string[] {
-  const { slots } = indexOf(cluster);
-  const offering = cluster.servers.filter(({ name }) => pool.has(name) && slots.has(name));
+  offering: readonly ClusterServer[],
+): Violation[] {
   const deepest = Math.max(0, ...offering.map(({ zone }) => zone?.split('/').length ?? 0));
   for (let level = 1; level <= deepest && size > 1; level += 1) {
     const zones = new Set(offering.map(({ zone }) => cut(zone, level)));
-    if (zones.size >= size) return sets.flatMap((set) => whyTogether(set, level, zones.size, cluster) ?? []);
+    if (zones.size >= size) return sets.flatMap((set) => checkApart(set, level, zones.size, cluster));
   }
   return [];
 }
 
-function whyTogether(set: readonly Placed[], level: number, zones: number, cluster: Cluster): string | null {
+function checkApart(set: readonly BrickName[], level: number, zones: number, cluster: Cluster): Violation[] {
   const own = set.map(({ host }) => cut(serverNamed(cluster, host)?.zone ?? null, level));
   const twice = own.find((zone, index) => own.indexOf(zone) !== index);
-  if (twice === undefined) return null;
+  if (twice === undefined) return [];
   const name = twice.replace(/\/+$/, '');
   const where = name === '' ? 'on servers without a zone' : `in the zone ${name}`;
-  return `two bricks of one subvolume are ${where}, but there are ${zones} zones. The bricks of the subvolume: ${set.map(brickSpec).join(', ')}`;
+  const sentence = `two bricks of one subvolume are ${where}, but there are ${zones} zones. The bricks of the subvolume: ${set.map(brickSpec).join(', ')}`;
+  return [broken(3, sentence)];
 }
 
 /** The first `level` names of a zone's path; a missing name counts as an empty name. */
 function cut(zone: string | null, level: number): string {
-  const names = zone === null ? [] : zone.split('/');
-  const missing = Array.from({ length: Math.max(0, level - names.length) }, () => '');
-  return [...names.slice(0, level), ...missing].join('/');
+  const names = zone?.split('/') ?? [];
+  return Array.from({ length: level }, (_, index) => names[index] ?? '').join('/');
 }

@@ -1,20 +1,15 @@
 // Checks law 4: every disk that a plan formats is blank in the newest report, is the disk that the step names, and gets exactly one brick.
 // It shares no code with placement.
 import type { DiskState } from '../../../shared/model/disk.ts';
-import { slotPathOf } from '../../../shared/model/goal.ts';
+import { type BrickName, slotPathOf } from '../../../shared/model/goal.ts';
 import type { Plan } from '../../../shared/model/plan.ts';
-import type { StepOf } from '../../../shared/model/step.ts';
+import type { Step, StepOf } from '../../../shared/model/step.ts';
 import { brickSpec, type Cluster, serverNamed } from '../cluster/cluster.ts';
 import { filesystemAt, slotAt } from '../cluster/cluster-index.ts';
-import { broken, type Violation } from './violation.ts';
-
-interface Place {
-  readonly host: string;
-  readonly path: string;
-}
+import { broken, brokenIf, type Violation } from './violation.ts';
 
 /** Violations by the steps of `plan` that format a disk, and by bricks on disks that no step formats. */
-export function checkDisks(plan: Plan, bricks: readonly Place[], cluster: Cluster): Violation[] {
+export function checkDisks(plan: Plan, bricks: readonly BrickName[], cluster: Cluster): Violation[] {
   const steps = plan.steps.filter((step) => step.kind === 'format-disk');
   const formatted = new Set(steps.map(({ server, mountPoint }) => `${server} ${mountPoint}`));
   const unformatted = bricks.filter(({ host, path }) => {
@@ -26,7 +21,7 @@ export function checkDisks(plan: Plan, bricks: readonly Place[], cluster: Cluste
     ...unformatted.map((brick) =>
       broken('form', `no step formats the blank disk that ${brickSpec(brick)} is to lie on`),
     ),
-    ...(formatted.size < steps.length ? [broken('form', 'a disk is formatted twice')] : []),
+    ...brokenIf(formatted.size < steps.length, 'form', 'a disk is formatted twice'),
     ...steps.flatMap((step) => checkDiskOfBrick(step, plan, bricks, cluster)),
   ];
 }
@@ -34,7 +29,7 @@ export function checkDisks(plan: Plan, bricks: readonly Place[], cluster: Cluste
 function checkDiskOfBrick(
   step: StepOf<'format-disk'>,
   plan: Plan,
-  bricks: readonly Place[],
+  bricks: readonly BrickName[],
   cluster: Cluster,
 ): Violation[] {
   const where = `${step.server}:${step.mountPoint}`;
@@ -43,20 +38,17 @@ function checkDiskOfBrick(
   }
   const violations = checkDisk(step, cluster, ['blank']);
   if (violations[0]?.law === 6) return violations;
-  const isLate = plan.steps.some(
-    (other, index) =>
-      other.kind === 'make-brick-directory' &&
-      other.server === step.server &&
-      other.mountPoint === step.mountPoint &&
-      index < plan.steps.indexOf(step),
-  );
-  if (isLate)
-    violations.push(broken('form', `a directory is made on the disk of ${where} before it is formatted`));
-  const count = bricks.filter(
-    ({ host, path }) => host === step.server && slotPathOf(path) === step.mountPoint,
-  ).length;
-  if (count !== 1) violations.push(broken('form', `the plan puts ${count} bricks on the disk of ${where}`));
-  return violations;
+  const isOnDisk = (other: Step): boolean =>
+    other.kind === 'make-brick-directory' &&
+    other.server === step.server &&
+    other.mountPoint === step.mountPoint;
+  const isLate = plan.steps.slice(0, plan.steps.indexOf(step)).some(isOnDisk);
+  const own = bricks.filter(({ host, path }) => host === step.server && slotPathOf(path) === step.mountPoint);
+  return [
+    ...violations,
+    ...brokenIf(isLate, 'form', `a directory is made on the disk of ${where} before it is formatted`),
+    ...brokenIf(own.length !== 1, 'form', `the plan puts ${own.length} bricks on the disk of ${where}`),
+  ];
 }
 
 /** Violations by formatting a disk that is not in one of `states`, is another one, or is in use. */

@@ -1,22 +1,19 @@
 // Checks a plan that only grows existing filesystems: each holds a brick of the volume and is reported as the step describes it, and the
 // volume stays within its limits.
 import type { Filesystem } from '../../../shared/model/filesystem.ts';
-import type { Policy } from '../../../shared/model/policy.ts';
+import type { Plan } from '../../../shared/model/plan.ts';
 import type { StepOf } from '../../../shared/model/step.ts';
-import { dataBricksPerSubvolume } from '../../../shared/model/volume.ts';
-import { bricksOf, type Cluster, type ClusterVolume, serverNamed } from '../cluster/cluster.ts';
+import { bricksOf, type ClusterVolume, serverNamed } from '../cluster/cluster.ts';
 import { filesystemAt } from '../cluster/cluster-index.ts';
-import { checkLimits } from './check-space.ts';
+import { checkLimits, sizeBy } from './check-space.ts';
 import { checkSteps } from './check-steps.ts';
 import type { PlanFor } from './goal-rule.ts';
-import { broken, type Violation } from './violation.ts';
+import { broken, type CheckContext, type Violation } from './violation.ts';
 
 /** Every violation of a law by `plan`; empty if it may run. */
 export function checkFilesystemPlan(
   plan: PlanFor<'grow'>,
-  volume: ClusterVolume,
-  cluster: Cluster,
-  policy: Policy,
+  { cluster, volume, policy }: CheckContext,
 ): Violation[] {
   const violations = [...checkSteps(plan, cluster), ...checkStatedSpace(plan, volume)];
   const grown = new Set<string>();
@@ -60,10 +57,12 @@ function checkStatedSpace(plan: PlanFor<'grow'>, volume: ClusterVolume): Violati
   const { space } = volume;
   if (space === null) return [broken(6, `the space of ${plan.goal.volume} is unknown`)];
   const { before, after } = plan;
-  const sizeBy = (sizeOf: (step: StepOf<'grow-filesystem'>) => number): number =>
-    sizeOfVolume(volume, plan, sizeOf);
-  const most = sizeBy(({ deviceBytes }) => deviceBytes);
-  const least = sizeBy(({ deviceBytes }) => deviceBytes * (1 - overheadShare) - overheadBytes);
+  const most = sizeWithGrown(plan, volume, (deviceBytes) => deviceBytes);
+  const least = sizeWithGrown(
+    plan,
+    volume,
+    (deviceBytes) => deviceBytes * (1 - overheadShare) - overheadBytes,
+  );
   const isSame = [before, after].every(
     ({ subvolumes, bricks }) => subvolumes === space.subvolumes && bricks === space.bricks,
   );
@@ -73,25 +72,14 @@ function checkStatedSpace(plan: PlanFor<'grow'>, volume: ClusterVolume): Violati
     : [broken(5, `the plan does not state the space that ${plan.goal.volume} has and will have`)];
 }
 
-function sizeOfVolume(
-  { volume, subvolumes }: ClusterVolume,
-  plan: PlanFor<'grow'>,
-  sizeOf: (step: StepOf<'grow-filesystem'>) => number,
-): number {
-  const sizes = subvolumes.map(({ bricks }) => {
-    const data = bricks.filter(({ brick }) => !brick.isArbiter);
-    const members = data.map(({ server, filesystem, sizeBytes, sharedBy }) => {
-      const step = plan.steps.find(
-        (other) =>
-          other.kind === 'grow-filesystem' &&
-          other.server === server?.name &&
-          other.mountPoint === filesystem?.mountPoint,
-      );
-      const now = sizeBytes ?? 0;
-      return step?.kind === 'grow-filesystem' ? Math.max(now, sizeOf(step) / sharedBy) : now;
-    });
-    return Math.min(...members);
+/** The size of the volume if each grown filesystem gets `sizeOn` its device. */
+function sizeWithGrown(plan: Plan, volume: ClusterVolume, sizeOn: (deviceBytes: number) => number): number {
+  const steps = plan.steps.filter((step) => step.kind === 'grow-filesystem');
+  return sizeBy(volume, ({ server, filesystem, sizeBytes, sharedBy }) => {
+    const step = steps.find(
+      (each) => each.server === server?.name && each.mountPoint === filesystem?.mountPoint,
+    );
+    const now = sizeBytes ?? 0;
+    return Math.floor(step === undefined ? now : Math.max(now, sizeOn(step.deviceBytes) / sharedBy));
   });
-  // Rounded for each set, as bytes are whole.
-  return sizes.reduce((sum, size) => sum + Math.floor(size) * dataBricksPerSubvolume(volume), 0);
 }

@@ -2,35 +2,55 @@
 // speed that is wanted now, which is set right before each move.
 
 import { losesDataInRebalance } from '../../../shared/model/gluster.ts';
+import { type BrickName, isSameBrick } from '../../../shared/model/goal.ts';
 import type { VolumeName } from '../../../shared/model/names.ts';
 import type { Plan } from '../../../shared/model/plan.ts';
 import type { Step } from '../../../shared/model/step.ts';
 import type { Throttle } from '../../../shared/model/throttles.ts';
 import { isOptionOn, type Volume } from '../../../shared/model/volume.ts';
 import { bricksOf, type ClusterVolume } from '../cluster/cluster.ts';
-import { broken, type Violation } from './violation.ts';
+import { broken, brokenIf, type Violation } from './violation.ts';
 
 /** Violations by `steps`, without those that set a throttle, as a move of files in `volume`. */
 export function checkMove(steps: readonly Step[], volume: ClusterVolume): Violation[] {
-  const violations = checkFindable(steps, volume.volume);
   const [move, ...others] = withoutOptionOff(steps);
-  if (move?.kind !== 'rebalance' || others.length > 0) {
-    const sentence = 'a rebalance may only turn off cluster.lookup-optimize, and then move files';
-    violations.push(broken('form', sentence));
-  }
-  if (!isMoveSafe(volume)) {
-    violations.push(
-      broken(
-        6,
-        `not every server of ${volume.volume.name} is known to run a GlusterFS version that moves files without loss`,
-      ),
-    );
-  }
-  return violations;
+  const isAlone = move?.kind === 'rebalance' && others.length === 0;
+  const unsafe = `not every server of ${volume.volume.name} is known to run a GlusterFS version that moves files without loss`;
+  return [
+    ...checkFindable(steps, volume.volume),
+    ...brokenIf(
+      !isAlone,
+      'form',
+      'a rebalance may only turn off cluster.lookup-optimize, and then move files',
+    ),
+    ...brokenIf(!isMoveSafe(volume), 6, unsafe),
+  ];
+}
+
+/** Violations by the options that `plan` sets or leaves while it removes bricks of the volume. */
+export function checkRemovalOptions({ steps }: Plan, { volume }: ClusterVolume): Violation[] {
+  return [...checkFindable(steps, volume), ...checkLimit(steps, volume)];
+}
+
+/** Whether `steps` check exactly `bricks` for remaining files, each on its own server, which may have another name among its peers. */
+export function checksEmptied(
+  steps: readonly Step[],
+  bricks: readonly BrickName[],
+  volume: ClusterVolume,
+): boolean {
+  const members = bricksOf(volume);
+  const wanted = bricks.map((brick) => {
+    const member = members.find((other) => isSameBrick(other.brick, brick));
+    return `${member?.server?.name ?? brick.host}:${brick.path}`;
+  });
+  const checked = steps.map((step) =>
+    step.kind === 'check-emptied' ? `${step.server}:${step.path}` : step.kind,
+  );
+  return checked.sort().join('\n') === wanted.sort().join('\n');
 }
 
 /** Violations if `steps` move files of `volume` that clients could not find afterwards. */
-export function checkFindable(steps: readonly Step[], volume: Volume): Violation[] {
+function checkFindable(steps: readonly Step[], volume: Volume): Violation[] {
   const isOurs = (step: Step): boolean => 'volumeId' in step && step.volumeId === volume.id;
   const move = steps.findIndex((step) => isOurs(step) && movesFiles(step));
   const isOff = steps.slice(0, Math.max(0, move)).some((step) => isOurs(step) && turnsOptionOff(step));
@@ -68,7 +88,7 @@ export function turnsOptionOff(step: Step): boolean {
   return step.kind === 'set-option' && step.option === 'cluster.lookup-optimize' && step.value === 'off';
 }
 
-export function movesFiles(step: Step): step is Extract<Step, { kind: 'rebalance' | 'remove-brick-start' }> {
+function movesFiles(step: Step): step is Extract<Step, { kind: 'rebalance' | 'remove-brick-start' }> {
   return step.kind === 'rebalance' || step.kind === 'remove-brick-start';
 }
 
@@ -80,20 +100,17 @@ export function isMoveSafe(volume: ClusterVolume): boolean {
 }
 
 /** Violations by the throttles that `plan` sets, given the wanted one of each volume; empty if there are none. */
-export function checkThrottle(
-  { steps }: Plan,
-  throttleOf: (volume: VolumeName) => Throttle | null,
-): Violation[] {
+export function checkThrottle({ steps }: Plan, wanted: (volume: VolumeName) => Throttle | null): Violation[] {
   return steps.flatMap((step, index): Violation[] => {
     if (step.kind === 'set-throttle') {
       const next = steps[index + 1];
       const isMeant = next !== undefined && movesFiles(next) && next.volumeId === step.volumeId;
-      return isMeant ? [] : [broken('form', 'a throttle is set, and no file is moved right after it')];
+      return brokenIf(!isMeant, 'form', 'a throttle is set, and no file is moved right after it');
     }
     if (!movesFiles(step)) return [];
     const before = steps[index - 1];
     const planned = before?.kind === 'set-throttle' ? before.throttle : null;
-    const throttle = throttleOf(step.volume);
+    const throttle = wanted(step.volume);
     if (planned === throttle) return [];
     const sentence = `the policy of ${step.volume} now says longWork.throttle ${throttle ?? 'none'}, but the plan uses ${planned ?? 'none'}`;
     return [broken('form', sentence)];

@@ -5,27 +5,21 @@ import { type BrickName, isSameBrick, slotPathOf } from '../../../shared/model/g
 import type { Policy } from '../../../shared/model/policy.ts';
 import { dataBricksPerSubvolume } from '../../../shared/model/volume.ts';
 import { brickSpace, unusedOverhead } from '../cluster/brick-space.ts';
-import {
-  brickSpec,
-  bricksOf,
-  type Cluster,
-  type ClusterSlot,
-  type ClusterVolume,
-} from '../cluster/cluster.ts';
+import { brickSpec, bricksOf, type ClusterSlot, type ClusterVolume } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
 import { findDisconnected } from '../membership/disconnected.ts';
 import type { PoolMember } from '../membership/pool.ts';
-import { broken, type Violation } from './violation.ts';
+import { broken, brokenIf, type CheckContext, type Violation } from './violation.ts';
 
-export interface NewBrick {
+export interface PlannedBrick {
   readonly brick: BrickName;
   readonly isArbiter: boolean;
-  /** What will be healed onto it at once; 0 for a brick that begins empty. */
-  readonly holdsBytes: number;
+  /** What will be healed onto it at once; left out for a brick that begins empty. */
+  readonly holdsBytes?: number;
   /** The same in inodes. */
   readonly holdsInodes?: number;
   /** What other new bricks of the plan add to the same filesystem. */
-  readonly besidesBytes: number;
+  readonly besidesBytes?: number | undefined;
   /** The size of the smallest data brick to match; null if unknown. */
   readonly likeBytes: number | null;
   /** The thresholds that its filesystem must keep; left out for a brick that replaces one, because a missing copy is worse. */
@@ -43,7 +37,7 @@ const leastArbiterShare = 1 / 100;
 const mostListed = 1000;
 
 /** Violations by the place of a new brick of `volume`. */
-export function checkSlot(asked: NewBrick, volume: ClusterVolume, cluster: Cluster): Violation[] {
+export function checkSlot(asked: PlannedBrick, { cluster, volume }: CheckContext): Violation[] {
   const { brick } = asked;
   const spec = brickSpec(brick);
   const slot = slotAt(cluster, brick.host, slotPathOf(brick.path));
@@ -66,20 +60,26 @@ export function checkSlot(asked: NewBrick, volume: ClusterVolume, cluster: Clust
   }
   return [
     ...violations,
-    ...checkEntries(slot, brick.path.slice(slotPathOf(brick.path).length + 1), spec),
+    ...checkEntries(slot, brick),
     ...checkMember(asked, spec),
     ...checkSize(asked, volume, slot, spec),
   ];
 }
 
-function checkEntries({ slot: { entries } }: ClusterSlot, name: string, spec: string): Violation[] {
+function checkEntries({ slot: { entries } }: ClusterSlot, brick: BrickName): Violation[] {
   if (entries === null || entries.length >= mostListed) {
-    return [broken(6, `it is not known whether ${spec} is there already`)];
+    return [broken(6, `it is not known whether ${brickSpec(brick)} is there already`)];
   }
-  return entries.includes(name) ? [broken(6, `${spec} exists now`)] : [];
+  const name = brick.path.slice(slotPathOf(brick.path).length + 1);
+  return brokenIf(entries.includes(name), 6, describeExisting(brick));
 }
 
-function checkMember({ brick, pool }: NewBrick, spec: string): Violation[] {
+/** The sentence of the violation by a brick whose directory exists. */
+export function describeExisting(brick: BrickName): string {
+  return `${brickSpec(brick)} exists now`;
+}
+
+function checkMember({ brick, pool }: PlannedBrick, spec: string): Violation[] {
   const member = pool.find(({ server }) => server?.name === brick.host);
   if (member === undefined) return [broken(6, `${spec} would be on a server that is not in the pool`)];
   const why = findDisconnected(pool).get(member.uuid);
@@ -87,9 +87,14 @@ function checkMember({ brick, pool }: NewBrick, spec: string): Violation[] {
 }
 
 /** The comparisons are negated, which refuses NaN too. */
-function checkSize(asked: NewBrick, { volume }: ClusterVolume, slot: ClusterSlot, spec: string): Violation[] {
+function checkSize(
+  asked: PlannedBrick,
+  { volume }: ClusterVolume,
+  slot: ClusterSlot,
+  spec: string,
+): Violation[] {
   const { filesystem } = slot;
-  const { isArbiter, likeBytes, holdsBytes, besidesBytes, level } = asked;
+  const { isArbiter, likeBytes, holdsBytes = 0, besidesBytes = 0, level } = asked;
   const leastFreePercent = level?.freePercent ?? 0;
   const leastInodesPercent = level?.freeInodesPercent ?? 0;
   const leastFreeBytes = (level?.freeBytes ?? 0) / dataBricksPerSubvolume(volume);

@@ -2,14 +2,15 @@
 // space computed here, never with the numbers that the plan states.
 import { formatBytes, formatSizes } from '../../../shared/lib/bytes.ts';
 import { counted } from '../../../shared/lib/counted.ts';
+import type { Filesystem } from '../../../shared/model/filesystem.ts';
 import { type BrickName, placeOf, slotPathOf } from '../../../shared/model/goal.ts';
 import type { Plan, Space } from '../../../shared/model/plan.ts';
 import type { Policy } from '../../../shared/model/policy.ts';
-import { dataBricksPerSubvolume, subvolumeSize } from '../../../shared/model/volume.ts';
-import { brickSpec, type Cluster, type ClusterVolume } from '../cluster/cluster.ts';
+import { dataBricksPerSubvolume, subvolumeSize, type Volume } from '../../../shared/model/volume.ts';
+import { brickSpec, type Cluster, type ClusterBrick, type ClusterVolume } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
 import type { Exchange } from './exchanges.ts';
-import { broken, type Violation } from './violation.ts';
+import { broken, brokenIf, type CheckContext, type Violation } from './violation.ts';
 
 type Size = Pick<Space, 'subvolumes' | 'bricks' | 'sizeBytes'>;
 
@@ -17,18 +18,41 @@ type Size = Pick<Space, 'subvolumes' | 'bricks' | 'sizeBytes'>;
 const tolerance = 0.01;
 
 /** The size of `volume` with `bricks` added in whole sets; null if its space is unknown. */
-export function sizeWith(bricks: readonly BrickName[], volume: ClusterVolume, cluster: Cluster): Size | null {
-  if (volume.space === null) return null;
-  const { kind, arbiterCount } = volume.volume;
-  const members = subvolumeSize(volume.volume);
-  const data = members - (kind === 'arbiter' ? arbiterCount : 0);
-  let { subvolumes, sizeBytes } = volume.space;
+export function sizeWith(bricks: readonly BrickName[], { cluster, volume }: CheckContext): Size | null {
+  const { space } = volume;
+  if (space === null) return null;
+  return {
+    subvolumes: space.subvolumes + Math.ceil(bricks.length / subvolumeSize(volume.volume)),
+    bricks: space.bricks + bricks.length,
+    sizeBytes:
+      space.sizeBytes + capacityOf(bricks, volume.volume, (brick) => filesystemOf(brick, cluster)?.sizeBytes),
+  };
+}
+
+/** The bytes for files that new sets of `bricks` have, by the data brick of each set for which `bytesOf` is least. */
+export function capacityOf(
+  bricks: readonly BrickName[],
+  volume: Volume,
+  bytesOf: (brick: BrickName) => number | undefined,
+): number {
+  const members = subvolumeSize(volume);
+  const data = members - (volume.kind === 'arbiter' ? volume.arbiterCount : 0);
+  let bytes = 0;
   for (let first = 0; first < bricks.length; first += members) {
-    const sizes = bricks.slice(first, first + data).map((brick) => sizeAt(brick, cluster) ?? 0);
-    subvolumes += 1;
-    sizeBytes += Math.min(...sizes) * dataBricksPerSubvolume(volume.volume);
+    bytes += Math.min(...bricks.slice(first, first + data).map((brick) => bytesOf(brick) ?? 0));
   }
-  return { subvolumes, bricks: volume.space.bricks + bricks.length, sizeBytes };
+  return bytes * dataBricksPerSubvolume(volume);
+}
+
+/** The size of the existing sets of a volume if each data brick had `sizeOf` it. */
+export function sizeBy(
+  { volume, subvolumes }: ClusterVolume,
+  sizeOf: (brick: ClusterBrick) => number,
+): number {
+  const sizes = subvolumes.map(({ bricks }) =>
+    Math.min(...bricks.filter(({ brick }) => !brick.isArbiter).map(sizeOf)),
+  );
+  return sizes.reduce((sum, size) => sum + size * dataBricksPerSubvolume(volume), 0);
 }
 
 /** The size of `volume` without the subvolumes of `bricks`; null if its space is unknown. */
@@ -50,14 +74,15 @@ export function sizeWithout(
 export function checkSpace(plan: Plan, subject: string, seen: Size | null, after: Size | null): Violation[] {
   if (seen === null || after === null) return [broken(6, `the space of ${subject} is unknown`)];
   const { before, after: stated } = plan;
-  const violations: Violation[] = [];
-  if (!isAlike(before, seen)) {
-    violations.push(broken(5, `${subject} has ${words(seen)}, and the plan says ${words(before)}`));
-  }
-  if (!isAlike(stated, after) || stated.freeBytes > stated.sizeBytes) {
-    violations.push(broken(5, `${subject} would have ${words(after)}, and the plan says ${words(stated)}`));
-  }
-  return violations;
+  const isRight = isAlike(stated, after) && stated.freeBytes <= stated.sizeBytes;
+  return [
+    ...brokenIf(
+      !isAlike(before, seen),
+      5,
+      `${subject} has ${words(seen)}, and the plan says ${words(before)}`,
+    ),
+    ...brokenIf(!isRight, 5, `${subject} would have ${words(after)}, and the plan says ${words(stated)}`),
+  ];
 }
 
 /**
@@ -72,22 +97,12 @@ export function checkReplacedSpace(
   cluster: Cluster,
 ): Violation[] {
   const seen = sumOfSizes(volumes.map(({ space }) => space));
-  const after = sumOfSizes(
-    volumes.map((volume) => {
-      const own = steps.filter(({ volumeId }) => volumeId === volume.volume.id);
-      return sizeWithReplaced(own, volume, cluster);
-    }),
-  );
+  const after = sumOfSizes(volumes.map((volume) => sizeWithReplaced(steps, volume, cluster)));
   if (seen !== null && after !== null) return checkSpace(plan, subject, seen, after);
   const count = volumes.reduce((sum, { volume }) => sum + volume.bricks.length, 0);
   const { before, after: stated } = plan;
-  if (before.bricks === count && stated.bricks === count) return [];
-  return [
-    broken(
-      5,
-      `${subject} has ${counted(count, 'brick')} now and afterwards, but the plan says ${before.bricks} now and ${stated.bricks} afterwards`,
-    ),
-  ];
+  const sentence = `${subject} has ${counted(count, 'brick')} now and afterwards, but the plan says ${before.bricks} now and ${stated.bricks} afterwards`;
+  return brokenIf(before.bricks !== count || stated.bricks !== count, 5, sentence);
 }
 
 /** Violations of the policy's limits by a volume of that size. */
@@ -114,44 +129,25 @@ function words({ subvolumes, bricks, sizeBytes }: Size): string {
   return `${counted(subvolumes, 'subvolume')} of ${counted(bricks, 'brick')} with ${formatBytes(sizeBytes)}`;
 }
 
-/** The size of the filesystem of the brick's slot; null if unknown. */
-function sizeAt({ host, path }: BrickName, cluster: Cluster): number | null {
-  return slotAt(cluster, host, slotPathOf(path))?.filesystem?.sizeBytes ?? null;
+/** The filesystem of the brick's slot; null if unknown. */
+export function filesystemOf({ host, path }: BrickName, cluster: Cluster): Filesystem | null {
+  return slotAt(cluster, host, slotPathOf(path))?.filesystem ?? null;
 }
 
 /** The size of `volume` after the replacements in `steps`; null if its space is unknown. */
-function sizeWithReplaced(
-  steps: readonly Exchange[],
-  { volume, subvolumes, space }: ClusterVolume,
-  cluster: Cluster,
-): Size | null {
-  if (space === null) return null;
-  const news = new Map(steps.map((step) => [brickSpec(step.old), placeOf(step.new)]));
-  const sizes = subvolumes.map(({ bricks }) =>
-    Math.min(
-      ...bricks
-        .filter(({ brick }) => !brick.isArbiter)
-        .map(({ brick, sizeBytes }) => {
-          const replaced = news.get(brickSpec(brick));
-          return (replaced === undefined ? sizeBytes : sizeAt(replaced, cluster)) ?? 0;
-        }),
-    ),
-  );
-  const data = dataBricksPerSubvolume(volume);
-  return { ...space, sizeBytes: sizes.reduce((sum, size) => sum + size * data, 0) };
+function sizeWithReplaced(steps: readonly Exchange[], volume: ClusterVolume, cluster: Cluster): Size | null {
+  const own = steps.filter(({ volumeId }) => volumeId === volume.volume.id);
+  const news = new Map(own.map((step) => [brickSpec(step.old), placeOf(step.new)]));
+  const sizeOf = ({ brick, sizeBytes }: ClusterBrick): number => {
+    const replaced = news.get(brickSpec(brick));
+    return (replaced === undefined ? sizeBytes : filesystemOf(replaced, cluster)?.sizeBytes) ?? 0;
+  };
+  return volume.space && { ...volume.space, sizeBytes: sizeBy(volume, sizeOf) };
 }
 
 /** The sum of the sizes of several volumes; null if one is unknown. */
 function sumOfSizes(sizes: readonly (Size | null)[]): Size | null {
-  return sizes.reduce<Size | null>(
-    (sum, size) =>
-      sum === null || size === null
-        ? null
-        : {
-            subvolumes: sum.subvolumes + size.subvolumes,
-            bricks: sum.bricks + size.bricks,
-            sizeBytes: sum.sizeBytes + size.sizeBytes,
-          },
-    { subvolumes: 0, bricks: 0, sizeBytes: 0 },
-  );
+  if (!sizes.every((size) => size !== null)) return null;
+  const sumOf = (field: keyof Size): number => sizes.reduce((sum, size) => sum + size[field], 0);
+  return { subvolumes: sumOf('subvolumes'), bricks: sumOf('bricks'), sizeBytes: sumOf('sizeBytes') };
 }

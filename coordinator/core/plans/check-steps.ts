@@ -3,11 +3,13 @@
 import { type GoalKind, type NewBrick, placeOf, slotPathOf, volumesOf } from '../../../shared/model/goal.ts';
 import { mostSteps, type Plan } from '../../../shared/model/plan.ts';
 import { hasPlanForm } from '../../../shared/model/plan-form.ts';
-import type { StepKind, StepOf } from '../../../shared/model/step.ts';
-import { brickSpec, type Cluster, volumeById } from '../cluster/cluster.ts';
+import type { Step, StepKind, StepOf } from '../../../shared/model/step.ts';
+import type { Volume } from '../../../shared/model/volume.ts';
+import { brickSpec, type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
 import { poolOf } from '../membership/pool.ts';
-import { broken, checkHash, checkServers, type Violation } from './violation.ts';
+import { hashPlan } from './hash-plan.ts';
+import { broken, brokenIf, type Violation } from './violation.ts';
 
 const placing = ['format-disk', 'make-brick-directory'] as const;
 const replacing = ['replace-brick', 'heal'] as const;
@@ -43,9 +45,11 @@ export function checkSteps(plan: Plan, cluster: Cluster): Violation[] {
   if (!hasPlanForm(plan)) return [broken('form', 'the plan has no steps, or invalid values')];
   const allowed = stepsFor[plan.goal.kind];
   const strays = plan.steps.filter(({ kind }) => !allowed.includes(kind));
+  const servers = [...new Set(plan.steps.map(({ server }) => server))];
+  const offline = servers.filter((name) => serverNamed(cluster, name)?.isFresh !== true);
   return [
-    ...checkHash(plan),
-    ...checkServers(plan, cluster),
+    ...brokenIf(plan.hash !== hashPlan(plan), 5, 'the hash is not that of the goal and the steps'),
+    ...offline.map((name) => broken(6, `no recent data from ${name}`)),
     ...strays.map(({ kind }) => broken('form', `${kind} is not a step towards the goal ${plan.goal.kind}`)),
     ...checkVolumes(plan, cluster),
     ...checkDirectories(plan, cluster),
@@ -55,10 +59,8 @@ export function checkSteps(plan: Plan, cluster: Cluster): Violation[] {
 function checkVolumes({ goal, steps }: Plan, cluster: Cluster): Violation[] {
   const subjects = volumesOf(goal);
   const names = subjects.flatMap(({ volume, volumeId }) => {
-    const known = volumeById(cluster, volumeId)?.volume.name;
-    return known === undefined || known === volume
-      ? []
-      : [broken('form', `the volume ${volume} of the goal is now called ${known}`)];
+    const known = volumeById(cluster, volumeId)?.volume.name ?? volume;
+    return brokenIf(known !== volume, 'form', `the volume ${volume} of the goal is now called ${known}`);
   });
   const isOurs = (step: { volume: string; volumeId: string | null }): boolean =>
     (goal.kind === 'create-volume' && step.volume === goal.volume && step.volumeId === null) ||
@@ -68,10 +70,11 @@ function checkVolumes({ goal, steps }: Plan, cluster: Cluster): Violation[] {
     if (!isOurs(step)) return [broken('form', `a step changes a volume that is not in the goal`)];
     const volume = step.volumeId === null ? undefined : volumeById(cluster, step.volumeId);
     const isMember = volume && poolOf(cluster, volume).some(({ name }) => name === step.server);
-    const outside =
-      isMember === false ? [broken(6, `${step.server} is not in the pool of ${step.volume}`)] : [];
     const isOfTask = 'taskIdBefore' in step && step.taskIdBefore !== null;
-    return isOfTask ? [...outside, broken('form', 'a step has a task ID before the plan runs')] : outside;
+    return [
+      ...brokenIf(isMember === false, 6, `${step.server} is not in the pool of ${step.volume}`),
+      ...brokenIf(isOfTask, 'form', 'a step has a task ID before the plan runs'),
+    ];
   });
   return [...names, ...found];
 }
@@ -84,8 +87,7 @@ function checkDirectories({ steps }: Plan, cluster: Cluster): Violation[] {
   });
   const wanted = new Set(bricks.map(placeOf).map(brickSpec));
   const made = new Set<string>();
-  const violations: Violation[] = [];
-  if (wanted.size < bricks.length) violations.push(broken(3, 'two bricks have the same directory'));
+  const violations = brokenIf(wanted.size < bricks.length, 3, 'two bricks have the same directory');
   for (const step of steps) {
     if (step.kind !== 'make-brick-directory') continue;
     const spec = brickSpec({ host: step.server, path: step.path });
@@ -93,7 +95,7 @@ function checkDirectories({ steps }: Plan, cluster: Cluster): Violation[] {
     made.add(spec);
     if (!wanted.has(spec))
       violations.push(broken('form', `${spec} is made, and no brick of the plan is there`));
-    violations.push(...checkMountPoint(step, spec, cluster));
+    violations.push(...checkMountPoint(step, cluster));
   }
   const unmade = [...wanted].filter((spec) => !made.has(spec));
   return [...violations, ...unmade.map((spec) => broken('form', `no step makes ${spec}`))];
@@ -101,12 +103,20 @@ function checkDirectories({ steps }: Plan, cluster: Cluster): Violation[] {
 
 function checkMountPoint(
   { server, path, mountPoint }: StepOf<'make-brick-directory'>,
-  spec: string,
   cluster: Cluster,
 ): Violation[] {
-  const slot = slotAt(cluster, server, slotPathOf(path));
-  if (slot === undefined) return [broken(6, `${spec} does not lie directly in a slot`)];
-  return slot.slot.mountPoint === mountPoint
-    ? []
-    : [broken('form', `${spec} lies below ${slot.slot.mountPoint}, and the step says ${mountPoint}`)];
+  const spec = brickSpec({ host: server, path });
+  const seen = slotAt(cluster, server, slotPathOf(path))?.slot.mountPoint;
+  if (seen === undefined) return [broken(6, `${spec} does not lie directly in a slot`)];
+  return brokenIf(seen !== mountPoint, 'form', `${spec} lies below ${seen}, and the step says ${mountPoint}`);
+}
+
+/** Whether the step prepares the place of a new brick. */
+export function isPlacing({ kind }: Step): boolean {
+  return placing.some((other) => other === kind);
+}
+
+/** Law 6: the volume must have as many bricks as the step expects. */
+export function checkBrickCount({ name, bricks }: Volume, expected: number): Violation[] {
+  return brokenIf(bricks.length !== expected, 6, `${name} has ${bricks.length} bricks and not ${expected}`);
 }

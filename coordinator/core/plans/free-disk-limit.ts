@@ -3,7 +3,7 @@
 // have 9% free. With a lower limit, a rebalance still moves files only to emptier subvolumes. The limit is restored afterwards, and also if
 // the plan fails, because it keeps new files of clients off the fullest subvolume.
 import type { ServerName, VolumeId } from '../../../shared/model/names.ts';
-import type { PlanRecord } from '../../../shared/model/plan.ts';
+import type { PlanRecord, StepProgress } from '../../../shared/model/plan.ts';
 import type { Step } from '../../../shared/model/step.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
 import type { Spread } from '../gates/spread-evenly.ts';
@@ -14,11 +14,10 @@ const usualPercent = 10;
 /** Clients cannot use the last 1% of a brick (storage.reserve). */
 const loweredPercent = 1;
 
-const limitNote = `${option} is ${loweredPercent}% while files move and ${usualPercent}% again afterwards: with ${usualPercent}%, no file would move to subvolumes that are nearly full themselves`;
-
 /** The plan's note about `steps` that lower the limit. */
 export function noteOnLimit(steps: readonly Step[]): string[] {
-  return steps.some(lowersLimit) ? [limitNote] : [];
+  const note = `${option} is ${loweredPercent}% while files move and ${usualPercent}% again afterwards: with ${usualPercent}%, no file would move to subvolumes that are nearly full themselves`;
+  return steps.some(lowersLimit) ? [note] : [];
 }
 
 /** Whether the limit would end a rebalance of `volume` before it is balanced. A limit that an operator has set is kept. */
@@ -65,13 +64,23 @@ function setsLimit(step: Step, percent: number): boolean {
 
 /** Whether the plan has lowered the limit, or may have, and not restored it yet: that of the volume `volumeId`, or of any. */
 export function hasLoweredLimit({ plan, steps }: PlanRecord, volumeId?: VolumeId): boolean {
+  return lastLimitChange(plan.steps, steps, volumeId) === 'lowered';
+}
+
+/** What the last ordered one of `steps` that sets the limit has left; null if there is none. A restore counts only when it is done. */
+export function lastLimitChange(
+  steps: readonly Step[],
+  progress: readonly StepProgress[],
+  volumeId?: VolumeId,
+): 'lowered' | 'restored' | null {
   const isOurs = (step: Step) => volumeId === undefined || ('volumeId' in step && step.volumeId === volumeId);
-  const last = plan.steps.findLastIndex(
+  const last = steps.findLastIndex(
     (step, index) =>
-      (lowersLimit(step) || restoresLimit(step)) && isOurs(step) && (steps[index]?.attempts ?? 0) > 0,
+      (lowersLimit(step) || restoresLimit(step)) && isOurs(step) && (progress[index]?.attempts ?? 0) > 0,
   );
-  const step = plan.steps[last];
-  return step !== undefined && (lowersLimit(step) || steps[last]?.status !== 'done');
+  const step = steps[last];
+  if (step === undefined) return null;
+  return restoresLimit(step) && progress[last]?.status === 'done' ? 'restored' : 'lowered';
 }
 
 /** Whether the limit of `volume` is the lowered one. An operator may have set it, too. */

@@ -1,7 +1,7 @@
 // What each kind of goal defines: its preview, whether a plan for it may start now, the independent check of the plan, and when a proposal
 // is obsolete.
 import type { Verdict } from '../../../shared/model/decision.ts';
-import type { GoalKind, GoalOf } from '../../../shared/model/goal.ts';
+import type { Goal, GoalKind, GoalOf } from '../../../shared/model/goal.ts';
 import type { Plan, PlanRecord } from '../../../shared/model/plan.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
@@ -9,7 +9,8 @@ import type { PlanRequestOf } from './plan-request.ts';
 import type { PolicyOf } from './policy-of.ts';
 import type { Violation } from './violation.ts';
 
-export type PlanFor<K extends GoalKind> = Plan & { readonly goal: GoalOf<K> };
+export type PlanWith<G extends Goal> = Plan & { readonly goal: G };
+export type PlanFor<K extends GoalKind> = PlanWith<GoalOf<K>>;
 export type RecordFor<K extends GoalKind> = PlanRecord & { readonly plan: PlanFor<K> };
 
 /** What a plan would do if it were written now. */

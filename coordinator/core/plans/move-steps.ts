@@ -8,14 +8,13 @@ import type { Subvolume } from '../cluster/cluster.ts';
 import { areFilesHidden, lookupOption } from '../gates/rebalance-gates.ts';
 import { type Room, spreadOver } from '../gates/shrink-gates.ts';
 import { isLimitInTheWay, withLowerLimit } from './free-disk-limit.ts';
+import type { CheckContext } from './violation.ts';
 
 /** The plan's note about the option that is turned off before files of `volume` move. */
 export function optionNote(volume: Volume): string[] {
-  return areFilesHidden(volume)
-    ? [
-        'cluster.lookup-optimize is turned off first and stays off: while it is on, clients do not find some of the files that have moved',
-      ]
-    : [];
+  const note =
+    'cluster.lookup-optimize is turned off first and stays off: while it is on, clients do not find some of the files that have moved';
+  return areFilesHidden(volume) ? [note] : [];
 }
 
 /** The step that turns off cluster.lookup-optimize of `volume`; empty if it is off. */
@@ -45,9 +44,8 @@ export function moveSteps(volume: Volume, throttle: Throttle | null, server: Ser
 export function removalSteps(
   leaving: Subvolume,
   rest: readonly Room[],
-  volume: Volume,
+  { volume: { volume }, policy }: CheckContext,
   brickCountBefore: number,
-  throttle: Throttle | null,
   server: ServerName,
 ): Step[] | null {
   const of = { server, volume: volume.name, volumeId: volume.id };
@@ -60,7 +58,7 @@ export function removalSteps(
   const bricks = leaving.bricks.map(({ brick: { host, path } }) => ({ host, path }));
   const removal = { brickCountBefore, bricks };
   const steps: Step[] = [
-    ...stepsBeforeMove(volume, throttle, server),
+    ...stepsBeforeMove(volume, policy.longWork.throttle, server),
     { kind: 'remove-brick-start', ...of, ...removal, taskIdBefore: null },
     ...looks,
     { kind: 'remove-brick-commit', ...of, ...removal },

@@ -6,39 +6,38 @@ import { counted } from '../../../shared/lib/counted.ts';
 import { type BrickName, placeOf, slotPathOf } from '../../../shared/model/goal.ts';
 import type { Plan } from '../../../shared/model/plan.ts';
 import type { Policy } from '../../../shared/model/policy.ts';
-import type { ClusterVolume } from '../cluster/cluster.ts';
 import { shapeOf } from '../placement/brick-set.ts';
 import type { PlacementInput } from '../placement/placement-request.ts';
 import { judgeSlots } from '../placement/slot-eligibility.ts';
 import { checkGrowth } from './check-growth.ts';
-import type { PlanFor } from './goal-rule.ts';
+import { describeExisting } from './check-slot.ts';
+import type { RecordFor } from './goal-rule.ts';
 
 /**
- * What has changed since `plan` was written, in one sentence; null if it still holds. `count` is the number of subvolumes that would be
- * added now, `input` the start of a new placement.
+ * What has changed since the plan of `record` was written, in one sentence; null if it still holds. `count` is the number of subvolumes that
+ * would be added now, `input` the start of a new placement.
  */
 export function whyNoLongerHolds(
-  plan: PlanFor<'grow'>,
+  { plan, status }: RecordFor<'grow'>,
   input: PlacementInput,
   policy: Policy,
   count: number,
 ): string | null {
   const { cluster, volume } = input;
-  const [violation] = checkGrowth(plan, cluster, policy);
-  return violation?.sentence ?? whyOtherCount(plan, volume, count) ?? whySlotUnusable(plan, input);
-}
-
-function whyOtherCount(plan: Plan, { volume }: ClusterVolume, count: number): string | null {
-  const planned = bricksToAdd(plan).length / shapeOf(volume).members;
-  if (planned !== count) {
-    return `${volume.name} would now be expanded by ${counted(count, 'subvolume')}, and the plan adds ${planned}`;
-  }
-  return null;
-}
-
-function whySlotUnusable(plan: Plan, input: PlacementInput): string | null {
-  const { members, data } = shapeOf(input.volume.volume);
   const bricks = bricksToAdd(plan);
+  // The directories that a cancelled plan has made remain. They are no change that ends the operator's refusal.
+  const leftovers = new Set(status === 'cancelled' ? bricks.map(describeExisting) : []);
+  const violation = checkGrowth(plan, { cluster, volume, policy }).find(
+    ({ sentence }) => !leftovers.has(sentence),
+  );
+  if (violation !== undefined) return violation.sentence;
+  const planned = bricks.length / shapeOf(volume.volume).members;
+  if (planned === count) return whySlotUnusable(bricks, input);
+  return `${volume.volume.name} would now be expanded by ${counted(count, 'subvolume')}, and the plan adds ${planned}`;
+}
+
+function whySlotUnusable(bricks: readonly BrickName[], input: PlacementInput): string | null {
+  const { members, data } = shapeOf(input.volume.volume);
   const judged = judgeSlots(input, new Set(bricks.map(({ host }) => host)));
   for (const [index, brick] of bricks.entries()) {
     const directory = slotPathOf(brick.path);

@@ -4,6 +4,7 @@ import { compareText, sortedByText } from '../../../shared/lib/compare-text.ts';
 import type { Goal } from '../../../shared/model/goal.ts';
 import { isUnderWay, type Plan, type PlanRecord } from '../../../shared/model/plan.ts';
 import type { State } from '../cluster/state.ts';
+import type { PlanWith } from './goal-rule.ts';
 
 /**
  * More than an operator reviews, and enough for one proposal for each brick of a large server. Mortar itself proposes only one plan per
@@ -32,14 +33,22 @@ export function whyTooManyProposals(state: State, plan: Plan): string | null {
 export function newestProposal<G extends Goal>(
   { plans }: Pick<State, 'plans'>,
   goal: G,
-): (PlanRecord & { readonly plan: { readonly goal: G } }) | undefined {
+): PlanWith<G> | undefined {
   const wanted = canonicalJson(goal);
-  return newestOpen(
-    [...plans.values()].filter(
-      (record): record is PlanRecord & { readonly plan: { readonly goal: G } } =>
-        record.status === 'proposed' && canonicalJson(record.plan.goal) === wanted,
-    ),
+  const open = [...plans.values()].filter(
+    ({ status, plan }) => status === 'proposed' && canonicalJson(plan.goal) === wanted,
   );
+  return newestOpen(open)?.plan as PlanWith<G> | undefined;
+}
+
+/** The newest proposal for `goal` if it still `holds`; else undefined. Keeping it spares operators a new plan whenever two slots swap ranks. */
+export function validProposal<G extends Goal>(
+  state: State,
+  goal: G,
+  holds: (plan: PlanWith<G>) => boolean,
+): PlanWith<G> | undefined {
+  const open = newestProposal(state, goal);
+  return open !== undefined && holds(open) ? open : undefined;
 }
 
 /** The newest of `records` that waits for approval, or undefined. */
@@ -50,12 +59,8 @@ export function newestOpen<R extends PlanRecord>(records: readonly R[]): R | und
 }
 
 /** The open proposal that does the same as `plan`; else `plan`. */
-export function proposedBefore<G extends Goal>(
-  state: State,
-  plan: Plan & { readonly goal: G },
-): Plan & { readonly goal: G } {
-  const open = newestProposal(state, plan.goal)?.plan;
-  return open?.hash === plan.hash ? open : plan;
+export function proposedBefore<G extends Goal>(state: State, plan: PlanWith<G>): PlanWith<G> {
+  return validProposal(state, plan.goal, ({ hash }) => hash === plan.hash) ?? plan;
 }
 
 /** All plans in progress, including paused ones, sorted by start time, then by id. */

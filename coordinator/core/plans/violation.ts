@@ -1,7 +1,13 @@
-// A violation that an independent check finds in a plan, and the checks that every plan must pass.
-import type { Plan } from '../../../shared/model/plan.ts';
-import { type Cluster, serverNamed } from '../cluster/cluster.ts';
-import { hashPlan } from './hash-plan.ts';
+// A violation that an independent check finds in a plan, and what such checks are given.
+import type { Policy } from '../../../shared/model/policy.ts';
+import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
+
+/** The volume that a plan is checked for, with its own policy. */
+export interface CheckContext {
+  readonly cluster: Cluster;
+  readonly volume: ClusterVolume;
+  readonly policy: Policy;
+}
 
 export interface Violation {
   /** The number of the law in the design, the form of the plan, or a limit or placement rule of the policy. */
@@ -13,20 +19,12 @@ export function broken(law: Violation['law'], sentence: string): Violation {
   return { law, sentence };
 }
 
-/** `law 3 would be broken: …`, or the plain sentence. */
+/** The sentence for operators. */
 export function describeViolation({ law, sentence }: Violation): string {
   return typeof law === 'number' ? `the plan is not safe: ${sentence}` : sentence;
 }
 
-/** Law 5: the hash must match the goal and the steps. */
-export function checkHash(plan: Plan): Violation[] {
-  return plan.hash === hashPlan(plan) ? [] : [broken(5, 'the hash is not that of the goal and the steps')];
-}
-
-/** Law 6: every server that receives an order must be online. */
-export function checkServers(plan: Plan, cluster: Cluster): Violation[] {
-  const names = [...new Set(plan.steps.map((step) => step.server))];
-  return names
-    .filter((name) => serverNamed(cluster, name)?.isFresh !== true)
-    .map((name) => broken(6, `no recent data from ${name}`));
+/** The violation if the condition holds; else none. */
+export function brokenIf(isBroken: boolean, law: Violation['law'], sentence: string): Violation[] {
+  return isBroken ? [broken(law, sentence)] : [];
 }

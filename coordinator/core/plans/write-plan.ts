@@ -4,10 +4,10 @@
 import { compareText } from '../../../shared/lib/compare-text.ts';
 import { type Goal, type GoalKind, type NewBrick, volumeOf } from '../../../shared/model/goal.ts';
 import type { PlanId, ServerName } from '../../../shared/model/names.ts';
-import type { Candidate, Plan, Space } from '../../../shared/model/plan.ts';
+import type { Plan, Space } from '../../../shared/model/plan.ts';
 import { isBlankDisk, type Slot } from '../../../shared/model/slot.ts';
 import type { Step, StepOf } from '../../../shared/model/step.ts';
-import type { Throttle } from '../../../shared/model/throttles.ts';
+import type { Volume } from '../../../shared/model/volume.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { utcDigits } from '../cluster/utc-digits.ts';
@@ -15,9 +15,11 @@ import { brickHost } from '../membership/brick-host.ts';
 import type { ChosenBrick } from '../placement/brick-set.ts';
 import { copysetsOf, scatterWidthOf } from '../placement/copysets.ts';
 import { serversOf } from '../view/view-volumes.ts';
+import type { PlanWith } from './goal-rule.ts';
 import { hashPlan } from './hash-plan.ts';
 import { moveSteps } from './move-steps.ts';
 import { stepsForNewServers } from './session-steps.ts';
+import type { CheckContext } from './violation.ts';
 
 /** What a plan states besides its goal and its steps. */
 export interface PlanNotes {
@@ -27,12 +29,10 @@ export interface PlanNotes {
   /** Left out if it stays the same. */
   readonly after?: Space;
   /** The considered slots and the effect of their choice; left out if no brick is placed. */
-  readonly candidates?: readonly Candidate[];
-  readonly copysets?: Plan['copysets'] | undefined;
-  readonly scatterWidth?: Plan['scatterWidth'] | undefined;
+  readonly placement?: Pick<Plan, 'candidates' | 'copysets' | 'scatterWidth'> | undefined;
 }
 
-const noSpace: Space = { subvolumes: 0, bricks: 0, sizeBytes: 0, freeBytes: 0 };
+export const noSpace: Space = { subvolumes: 0, bricks: 0, sizeBytes: 0, freeBytes: 0 };
 
 /** The first word in the ids of plans. */
 const prefixes: { readonly [K in GoalKind]: string } = {
@@ -57,8 +57,8 @@ export function writePlan<G extends Goal>(
   cluster: Cluster,
   goal: G,
   steps: readonly Step[],
-  { reasons, before = noSpace, after = before, candidates = [], copysets, scatterWidth }: PlanNotes,
-): Plan & { readonly goal: G } {
+  { reasons, before = noSpace, after = before, placement }: PlanNotes,
+): PlanWith<G> {
   const unchanged = (value: number) => ({ before: value, after: value });
   return {
     id: freeId(goal, cluster.now, plans),
@@ -67,11 +67,11 @@ export function writePlan<G extends Goal>(
     hash: hashPlan({ goal, steps: [...steps] }),
     steps: [...steps],
     reasons: [...reasons],
-    candidates: [...candidates],
+    candidates: placement?.candidates ?? [],
     before,
     after,
-    copysets: copysets ?? unchanged(copysetsOf(cluster).size),
-    scatterWidth: scatterWidth ?? unchanged(scatterWidthOf(copysetsOf(cluster))),
+    copysets: placement?.copysets ?? unchanged(copysetsOf(cluster).size),
+    scatterWidth: placement?.scatterWidth ?? unchanged(scatterWidthOf(copysetsOf(cluster))),
   };
 }
 
@@ -88,39 +88,30 @@ export function spaceNow({ volume, subvolumes, space }: ClusterVolume): Space {
 
 /** Adds new subvolumes to `volume`, then fixes its layout or moves files to them, as `ending` says. */
 export function growthSteps(
-  cluster: Cluster,
-  volume: ClusterVolume,
+  context: CheckContext,
   bricks: readonly ChosenBrick[],
   ending: 'fix-layout' | 'rebalance' | null,
-  throttle: Throttle | null,
 ): Step[] {
-  const online = serversOf(volume).find(({ isFresh }) => isFresh)?.name;
-  const server = online ?? bricks.map((brick) => brick.server).sort(compareText)[0];
+  const { cluster, volume, policy } = context;
+  const servers = bricks.map((brick) => brick.server);
+  const server = serversOf(volume).find(({ isFresh }) => isFresh)?.name ?? servers.toSorted(compareText)[0];
   if (server === undefined) return [];
-  const { name, id } = volume.volume;
-  const layout: Step[] =
-    ending === 'fix-layout' ? [{ kind: ending, server, volume: name, volumeId: id, taskIdBefore: null }] : [];
   return [
-    ...addSteps(cluster, volume, bricks, server),
-    ...layout,
-    ...(ending === 'rebalance' ? moveSteps(volume.volume, throttle, server) : []),
+    ...addSteps(context, bricks, server),
+    ...(ending === 'fix-layout' ? [layoutStep(volume.volume, server)] : []),
+    ...(ending === 'rebalance' ? moveSteps(volume.volume, policy.longWork.throttle, server) : []),
     // At the end, because the other cluster may be unreachable.
-    ...stepsForNewServers(
-      cluster,
-      volume,
-      bricks.map((brick) => brick.server),
-    ),
+    ...stepsForNewServers(cluster, volume, servers),
   ];
 }
 
+export function layoutStep({ name, id }: Volume, server: ServerName): Step {
+  return { kind: 'fix-layout', server, volume: name, volumeId: id, taskIdBefore: null };
+}
+
 /** Makes the places of whole subvolumes, and adds them to `volume` by an order to `server`. */
-export function addSteps(
-  cluster: Cluster,
-  volume: ClusterVolume,
-  bricks: readonly ChosenBrick[],
-  server: ServerName,
-): Step[] {
-  const { name, id, bricks: present } = volume.volume;
+export function addSteps(context: CheckContext, bricks: readonly ChosenBrick[], server: ServerName): Step[] {
+  const { name, id, bricks: present } = context.volume.volume;
   return [
     ...placeSteps(bricks),
     {
@@ -129,13 +120,13 @@ export function addSteps(
       volume: name,
       volumeId: id,
       brickCountBefore: present.length,
-      bricks: bricks.map((brick) => newBrick(cluster, volume, brick)),
+      bricks: bricks.map((brick) => newBrick(context, brick)),
     },
   ];
 }
 
 /** Makes the places of new bricks: formats the blank disks, then makes the directories. */
-export function placeSteps(bricks: readonly Omit<ChosenBrick, 'isArbiter'>[]): Step[] {
+export function placeSteps(bricks: readonly ChosenBrick[]): Step[] {
   const formats = bricks.flatMap(({ server, slot: { slot } }) =>
     isBlankDisk(slot) ? (formatStep(server, slot) ?? []) : [],
   );
@@ -146,12 +137,8 @@ export function placeSteps(bricks: readonly Omit<ChosenBrick, 'isArbiter'>[]): S
 }
 
 /** A brick of `volume` on that server, with the host name that Gluster uses. */
-export function newBrick(
-  cluster: Cluster,
-  { volume }: ClusterVolume,
-  { server, path }: Pick<ChosenBrick, 'server' | 'path'>,
-): NewBrick {
-  const { host } = brickHost(cluster, volume, server);
+export function newBrick({ cluster, volume }: CheckContext, { server, path }: ChosenBrick): NewBrick {
+  const { host } = brickHost(cluster, volume.volume, server);
   return { host, path, ...(host === server ? {} : { server }) };
 }
 
