@@ -1,4 +1,5 @@
 // Plans: preview, create, approve, pause and cancel them, and show their history.
+import type { FastifyRequest } from 'fastify';
 import { Type } from 'typebox';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { volumesOf } from '../../../shared/model/goal.ts';
@@ -51,9 +52,7 @@ export function addPlanRoutes(api: Api, coordination: Coordination): void {
     },
     (request, reply) => {
       const { name } = findVolume(coordination.snapshot(), request.params.name).volume;
-      const wanted = planRequestIn(name, request.body);
-      request.isQuestion = request.body.propose !== true;
-      return answerRequest(coordination, wanted, request.isQuestion ? null : askerOf(request), reply);
+      return answerRequest(coordination, planRequestIn(name, request.body), request, reply);
     },
   );
 
@@ -70,11 +69,8 @@ export function addPlanRoutes(api: Api, coordination: Coordination): void {
         response: { 200: PreviewView, 201: PreviewView },
       },
     },
-    (request, reply) => {
-      const wanted = serverPlanRequestIn(request.params.name, request.body);
-      request.isQuestion = request.body.propose !== true;
-      return answerRequest(coordination, wanted, request.isQuestion ? null : askerOf(request), reply);
-    },
+    (request, reply) =>
+      answerRequest(coordination, serverPlanRequestIn(request.params.name, request.body), request, reply),
   );
 
   api.get(
@@ -183,16 +179,17 @@ function addVerbRoutes(api: Api, coordination: Coordination): void {
   }
 }
 
-/** Returns the preview of the wanted. If `who` is given, also creates the plan in that name. */
+/** Returns the preview of `wanted`. With `propose`, also creates its plan in the name of the caller. */
 function answerRequest(
   coordination: Coordination,
   wanted: PlanRequest,
-  who: string | null,
+  request: FastifyRequest & { readonly body: { readonly propose?: boolean } },
   reply: { code(status: number): { header(name: string, value: string): unknown } },
 ): PreviewView {
+  request.isQuestion = request.body.propose !== true;
   const preview = coordination.preview(wanted);
-  if (who === null) return viewPreview(preview, null);
-  const record = recordOf(coordination.propose(preview, who));
+  if (request.isQuestion) return viewPreview(preview, null);
+  const record = recordOf(coordination.propose(preview, askerOf(request)));
   void reply.code(201).header('location', `/v1/plans/${record.plan.id}`);
   return viewPreview(preview, record);
 }

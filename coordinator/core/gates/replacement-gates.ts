@@ -7,7 +7,6 @@ import {
   type ClusterBrick,
   type ClusterVolume,
 } from '../cluster/cluster.ts';
-import { listed } from '../cluster/wording.ts';
 import { allowCommand, allowOption, withPeerNames } from '../membership/allow-list.ts';
 import { type BrickInSet, livenessOf, toleratedLosses } from '../membership/brick-in-set.ts';
 import { deadMembers, poolOf } from '../membership/pool.ts';
@@ -19,6 +18,7 @@ import {
   describeUnknownBacklog,
   type GateInput,
   type IgnoredMembers,
+  listBricks,
   questionOf,
   type VolumeQuestion,
 } from './volume-gates.ts';
@@ -61,8 +61,7 @@ const replacementGates: Gates<GateName<'replacement'>, Question> = {
     const spares = toleratedLosses(volume.volume, good);
     const spec = brickSpec(found.member.brick);
     if (spares < 0) {
-      const names = listed(good.map(({ brick }) => brickSpec(brick)));
-      return `the other bricks of its subvolume that are up (${names || 'none'}) do not have all files of ${spec}`;
+      return `the other bricks of its subvolume that are up (${listBricks(good) || 'none'}) do not have all files of ${spec}`;
     }
     // While it is unknown whether the brick is up, the gate before is closed.
     if (isDead || spares > 0 || livenessOf(cluster, volume, found.member).kind === 'unknown') return null;
@@ -72,8 +71,7 @@ const replacementGates: Gates<GateName<'replacement'>, Question> = {
   'others-alive': ({ cluster, volume, found, isDead }) => {
     const dead = found.others.filter((one) => isDead && livenessOf(cluster, volume, one).kind === 'dead');
     if (dead.length === 0) return null;
-    const names = listed(dead.map(({ brick }) => brickSpec(brick)));
-    return `${names} of the same subvolume ${dead.length === 1 ? 'is' : 'are'} down, too, and GlusterFS heals a new brick only if the others are up when it is added. First bring back all but one of the bricks that are down, or restore the files from a backup`;
+    return `${listBricks(dead)} of the same subvolume ${dead.length === 1 ? 'is' : 'are'} down, too, and GlusterFS heals a new brick only if the others are up when it is added. First bring back all but one of the bricks that are down, or restore the files from a backup`;
   },
 
   /** The offline servers may be partitioned instead of dead, and continue with the old volume. */
@@ -96,7 +94,7 @@ const replacementGates: Gates<GateName<'replacement'>, Question> = {
     if (unknown.length > 0) return describeUnknownBacklog(unknown);
     const waiting = healBacklog(kind, set, isDead, isDead ? marksApart : 0);
     if (waiting.length === 0) return null;
-    return `${listed(waiting.map(({ brick }) => brickSpec(brick)))} ${waiting.length === 1 ? 'has' : 'have'} pending heals: the other bricks of the subvolume do not have this data yet`;
+    return `${listBricks(waiting)} ${waiting.length === 1 ? 'has' : 'have'} pending heals: the other bricks of the subvolume do not have this data yet`;
   },
 };
 

@@ -71,9 +71,10 @@ export function whyNoRoom(
  * subvolumes, not by their free space.
  */
 export function spreadOver(leaving: readonly Subvolume[], rest: readonly Room[]): Spread | null {
-  const movingBytes = sumOf(leaving, ({ heldBytes }) => heldBytes);
-  const size = sumOf(rest, ({ sizeBytes }) => sizeBytes);
-  if (movingBytes === null || size === null) return null;
+  if (leaving.some(({ heldBytes }) => heldBytes === null) || rest.some(({ sizeBytes }) => sizeBytes === null))
+    return null;
+  const movingBytes = leaving.reduce((sum, { heldBytes }) => sum + (heldBytes ?? 0), 0);
+  const size = rest.reduce((sum, { sizeBytes }) => sum + (sizeBytes ?? 0), 0);
   const subvolumes = rest.map(({ index, sizeBytes, freeBytes }) => {
     const [own, free] = [sizeBytes ?? 0, freeBytes ?? 0];
     const freeBytesAfter = free - (movingBytes * own) / size;
@@ -113,16 +114,9 @@ export function closedShrinkGates(
     ...questionOf(input),
     leaving: subvolumes.filter(isLeaving),
     rest: subvolumes.filter((subvolume) => !isLeaving(subvolume)),
-    ...{ level, declared },
+    level,
+    declared,
   };
   const own = closedOf(gateTable.shrink, shrinkGates, question, names);
   return [...new Set([...own, ...closedGates(input)])];
-}
-
-/** The sum over all subvolumes; null if one value is unknown. */
-function sumOf<One>(subvolumes: readonly One[], of: (one: One) => number | null): number | null {
-  return subvolumes.reduce<number | null>((sum, subvolume) => {
-    const value = of(subvolume);
-    return sum === null || value === null ? null : sum + value;
-  }, 0);
 }

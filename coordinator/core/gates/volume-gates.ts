@@ -48,7 +48,7 @@ export const volumeGates: Gates<GateName<'volume'>, VolumeQuestion> = {
   'holders-known': ({ bricks, members }) => {
     const peers = new Set(members.map(({ uuid }) => uuid));
     const lost = bricks.filter(({ server, brick }) => server === null && !peers.has(brick.peer));
-    return lost.length === 0 ? null : `no agent reports from the server of ${specs(lost)}`;
+    return lost.length === 0 ? null : `no agent reports from the server of ${listBricks(lost)}`;
   },
 
   'volume-read': ({ volume: { volume, knownBy }, members }) => {
@@ -74,8 +74,8 @@ export const volumeGates: Gates<GateName<'volume'>, VolumeQuestion> = {
     const bricks = observed(question);
     const down = bricks.filter((member) => member.isUp === false);
     const unknown = bricks.filter(({ isUp }) => isUp === null);
-    if (down.length > 0) return `${specs(down)} ${down.length === 1 ? 'is' : 'are'} down`;
-    return unknown.length === 0 ? null : `the state of ${specs(unknown)} is unknown`;
+    if (down.length > 0) return `${listBricks(down)} ${down.length === 1 ? 'is' : 'are'} down`;
+    return unknown.length === 0 ? null : `the state of ${listBricks(unknown)} is unknown`;
   },
 
   'brick-ports-listening': (question) => {
@@ -87,7 +87,7 @@ export const volumeGates: Gates<GateName<'volume'>, VolumeQuestion> = {
       return brick.port === null || !ports.some((listening) => listening.port === brick.port);
     });
     if (unheard.length === 0) return null;
-    return `${specs(unheard)} ${unheard.length === 1 ? 'is up but listens' : 'are up but listen'} on no known port`;
+    return `${listBricks(unheard)} ${unheard.length === 1 ? 'is up but listens' : 'are up but listen'} on no known port`;
   },
 
   'targets-mounted': ({ cluster, adding = [] }) => {
@@ -111,12 +111,12 @@ export const volumeGates: Gates<GateName<'volume'>, VolumeQuestion> = {
     const lost = bricks.filter((member) => member.filesystem === null);
     const readOnly = bricks.filter((member) => member.filesystem?.isReadOnly === true);
     const unread = bricks.filter((member) => member.seen?.hasVolumeId == null);
-    if (unmarked.length > 0) return `the directory at ${specs(unmarked)} has no volume ID`;
-    if (lost.length > 0) return `the filesystem of ${specs(lost)} is not reported as mounted`;
-    if (readOnly.length > 0) return `the filesystem of ${specs(readOnly)} is read-only`;
+    if (unmarked.length > 0) return `the directory at ${listBricks(unmarked)} has no volume ID`;
+    if (lost.length > 0) return `the filesystem of ${listBricks(lost)} is not reported as mounted`;
+    if (readOnly.length > 0) return `the filesystem of ${listBricks(readOnly)} is read-only`;
     return unread.length === 0
       ? null
-      : `getfattr could not read the volume ID of the directory at ${specs(unread)}`;
+      : `getfattr could not read the volume ID of the directory at ${listBricks(unread)}`;
   },
 
   'no-task-running': ({ cluster, volume }) => {
@@ -144,7 +144,8 @@ export const volumeGates: Gates<GateName<'volume'>, VolumeQuestion> = {
     });
     const pending = sets.flatMap(({ left, isSharing }) => healBacklog(kind, left, isSharing));
     const unknown = sets.flatMap(({ left, isSharing }) => unknownBacklog(kind, left, isSharing));
-    if (pending.length > 0) return `${specs(pending)} ${pending.length === 1 ? 'has' : 'have'} pending heals`;
+    if (pending.length > 0)
+      return `${listBricks(pending)} ${pending.length === 1 ? 'has' : 'have'} pending heals`;
     return unknown.length === 0 ? null : describeUnknownBacklog(unknown);
   },
 };
@@ -245,11 +246,11 @@ function observed({ bricks }: VolumeQuestion): ClusterBrick[] {
 export function describeUnknownBacklog(members: readonly ClusterBrick[]): string {
   const unread = members.filter(({ seen }) => seen?.pendingHeals == null);
   return unread.length > 0
-    ? `the number of pending heals on ${specs(unread)} is unknown`
-    : `${specs(members)} may have pending heals; Mortar knows for certain within two minutes`;
+    ? `the number of pending heals on ${listBricks(unread)} is unknown`
+    : `${listBricks(members)} may have pending heals; Mortar knows for certain within two minutes`;
 }
 
-function specs(members: readonly ClusterBrick[]): string {
+export function listBricks(members: readonly ClusterBrick[]): string {
   return listed(members.map((member) => brickSpec(member.brick)));
 }
 

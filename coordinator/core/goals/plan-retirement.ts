@@ -2,7 +2,7 @@
 // A crash between two steps leaves an intact pool that still includes the server.
 
 import { counted } from '../../../shared/lib/counted.ts';
-import type { GoalOf } from '../../../shared/model/goal.ts';
+import { concerns, type GoalOf } from '../../../shared/model/goal.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { Candidate } from '../../../shared/model/plan.ts';
 import type { Step } from '../../../shared/model/step.ts';
@@ -58,9 +58,7 @@ export function planRetirement(
   moves: readonly Replacement[],
   server: ServerName,
 ): PlanFor<'retire'> {
-  const volumes = cluster.volumes.filter(({ volume }) =>
-    goal.volumes.some(({ volumeId }) => volumeId === volume.id),
-  );
+  const volumes = cluster.volumes.filter(({ volume }) => concerns(goal, volume.id));
   const known = serverNamed(cluster, server)?.gluster?.peers.find(({ uuid }) => uuid === goal.peer);
   const name = (known?.hostNames[0] ?? goal.server) as ServerName;
   const moving = withoutRepeats(moves.flatMap((move) => move.steps ?? []));

@@ -3,8 +3,7 @@
 
 import { compareText, sortedByText } from '../../../shared/lib/compare-text.ts';
 import { concerns, type NewBrick, placeOf, volumeOf, volumesOf } from '../../../shared/model/goal.ts';
-import type { Plan, PlanRecord } from '../../../shared/model/plan.ts';
-import { isUnderWay } from '../../../shared/model/plan.ts';
+import { isUnderWay, type Plan, type PlanRecord } from '../../../shared/model/plan.ts';
 import type { Step, StepKind } from '../../../shared/model/step.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
 import { brickSpec } from '../cluster/cluster.ts';
