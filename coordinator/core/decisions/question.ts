@@ -12,7 +12,7 @@ import { refusalMs } from '../growth/past-growths.ts';
 
 /** What is known of the volume itself. */
 export interface VolumeQuestion extends CrossedVolume {
-  /** The volume by the bricks that report, if these show its level while others are missing. Only `volume` shows whether it may be changed. */
+  /** The volume by its reporting bricks, if these show its level while others are missing. Only `volume` shows whether it may change. */
   readonly judged: ClusterVolume;
   readonly level: Level;
   /** Why the level is known from only some of the bricks, or not at all, so that nothing may be changed; null if all of them report. */
@@ -52,9 +52,8 @@ export function describeCrossing({ volume: { volume }, level }: Pick<Question, '
 
 /** The decision to wait; null if there is nothing to wait for. */
 export function waiting(question: VolumeQuestion, wait: Wait | null): Answer | null {
-  return (
-    wait && { kind: 'waiting', sentence: `${describeCrossing(question)}; ${wait.words}`, wakeAt: wait.endsAt }
-  );
+  if (wait === null) return null;
+  return { kind: 'waiting', sentence: `${describeCrossing(question)}; ${wait.words}`, wakeAt: wait.endsAt };
 }
 
 /** The decision that the volume needs space, but `what` (a clause) because of `reasons`. */

@@ -15,7 +15,7 @@ import { endedGrowths, isFromClockAhead, plansOfKind, refusalMs } from './past-g
 import { endedRebalances, hasHelped, lastRefusedRebalance } from './past-rebalances.ts';
 
 /** How long an emergency must last: ten beats, so one bad sample of zero bytes does not cause a growth. */
-export const emergencyHoldMs = 10_000;
+const emergencyHoldMs = 10_000;
 
 /** A wait: the clause after "the level is crossed; " in a sentence, and when it ends (ms since 1970). */
 export interface Wait {

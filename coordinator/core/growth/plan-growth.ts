@@ -108,12 +108,8 @@ function inputOf({ state, cluster, volume, policy, proposal, isExplained }: Grow
 
 /** A new plan that adds subvolumes. */
 function planBricks(growth: Growth, changed: string | null): GrowthPlan {
-  const {
-    state,
-    cluster,
-    volume: { volume },
-    before,
-  } = growth;
+  const { state, cluster, before } = growth;
+  const { volume } = growth.volume;
   const { placement, limits, limitEndsAt } = sizeGrowth(growth, inputOf(growth));
   const { sets, missing, candidates } = placement;
   if (sets.length === 0) {
@@ -150,10 +146,7 @@ function whyNoGain({ volume }: ClusterVolume): string | null {
   return `${volume.name} would gain nothing: of the ${counted(members, 'brick')} of a subvolume, as its servers report it, ${Math.max(0, Math.min(data, dataBricks))} hold its files`;
 }
 
-/**
- * The plan that grows the filesystems of `volume` whose devices have grown; null if there are none. An open proposal with the same steps is
- * kept.
- */
+/** The plan that grows the filesystems whose devices have grown; null if there are none. A proposal with the same steps is kept. */
 export function planInPlace(growth: Growth): PlannedGrowth | null {
   const plan = growInPlace(growth);
   if (plan === null) return null;

@@ -41,7 +41,7 @@ export function newestProposal<G extends Goal>(
   return newestOpen(open)?.plan as PlanWith<G> | undefined;
 }
 
-/** The newest proposal for `goal` if it still `holds`; else undefined. Keeping it spares operators a new plan whenever two slots swap ranks. */
+/** The newest proposal for `goal` if it still `holds`. Otherwise operators would get a new plan whenever two slots swap ranks. */
 export function validProposal<G extends Goal>(
   state: State,
   goal: G,
