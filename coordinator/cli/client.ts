@@ -1,8 +1,8 @@
 // A client of the API. It turns every failure into one sentence for the user: no connection, not a coordinator, or the error from the
-// coordinator.
+// coordinator. Responses have the types of the API's views, but a field may be missing in that of an older coordinator.
 import { type ErrorCode, errorCodes, MortarError } from '../../shared/lib/errors.ts';
 import { pathOf } from '../../shared/lib/json-pointer.ts';
-import type { Page, ProblemAnswer } from './answers.ts';
+import type { Problem } from '../api/errors.ts';
 import { type Answered, exchange, openExchange } from './exchange.ts';
 import { readAddress, readFingerprint, readToken } from './read-access.ts';
 import { isOnThisMachine, whyUnreachable } from './why-unreachable.ts';
@@ -20,14 +20,14 @@ const emptyToken =
 
 export type Query = Record<string, string | number | undefined>;
 
-interface Listed {
-  readonly items: readonly unknown[];
+/** One page of a list. */
+export interface Page<T> {
+  readonly items: T[];
+  readonly next: string | null;
 }
 
 export interface Client {
   get<T>(path: string, query?: Query): Promise<T>;
-  /** Returns an answer that has a list. */
-  page<T extends Listed>(path: string, query?: Query): Promise<T>;
   /** Returns the items of all pages. */
   list<T>(path: string, query?: Query): Promise<T[]>;
   send<T>(method: 'POST' | 'PUT' | 'PATCH' | 'DELETE', path: string, body?: unknown): Promise<T>;
@@ -111,24 +111,22 @@ export function createClient(
     return value as T;
   }
 
-  const page = <T extends Listed>(path: string, query: Query = {}) =>
-    request<T>('GET', withQuery(path, query));
+  const get = <T>(path: string, query: Query = {}) => request<T>('GET', withQuery(path, query));
 
   return {
-    get: (path, query = {}) => request('GET', withQuery(path, query)),
-    page,
+    get,
     async list<T>(path: string, query: Query = {}) {
       const items: T[] = [];
       let cursor: string | undefined;
       for (let count = 0; count < maxPages; count += 1) {
-        const { items: more, next } = await page<Page<T>>(path, { ...query, limit: pageLimit, cursor });
+        const { items: more, next } = await get<Page<T>>(path, { ...query, limit: pageLimit, cursor });
         items.push(...more);
         if (next === null) break;
         cursor = next;
       }
       return items;
     },
-    send: (method, path, body) => request(method, path, body),
+    send: request,
     async listen(hear, signal) {
       const wanted = { method: 'GET', path: `${prefix}/v1/events`, ...credentials };
       const response = await openExchange(url, wanted, signal);
@@ -153,7 +151,7 @@ function refusalOf(
   value: unknown,
   optionOf: (field: string) => string | null,
 ): MortarError {
-  const { code, detail, reasons = [], errors = [] } = (value ?? {}) as Partial<ProblemAnswer>;
+  const { code, detail, reasons = [], errors = [] } = (value ?? {}) as Partial<Problem>;
   if (typeof detail !== 'string' || !isErrorCode(code)) {
     return foreign(base, answered);
   }

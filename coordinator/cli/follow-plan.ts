@@ -1,5 +1,5 @@
 // Waits until a plan has ended, and sets the exit code: 0 if it is done, 2 if not.
-import type { PlanInFull } from './answers.ts';
+import type { PlanView } from '../api/views/plan-view.ts';
 import type { Run } from './api-command.ts';
 import { planLine, progressOf } from './commands/plans.ts';
 import { follow } from './follow.ts';
@@ -8,9 +8,9 @@ import { ordinal } from './wording.ts';
 
 /** Shows the progress of the plan `id`, and the plan when it has ended. A proposed plan waits for its approval. */
 export async function followPlan(run: Run, id: string): Promise<void> {
-  let plan: PlanInFull | undefined;
+  let plan: PlanView | undefined;
   await follow(run, async () => {
-    plan = await run.client.get<PlanInFull>(`/v1/plans/${encodeURIComponent(id)}`, { limit: 1 });
+    plan = await run.client.get<PlanView>(`/v1/plans/${encodeURIComponent(id)}`, { limit: 1 });
     return { ...describeProgress(plan), isOver: ['done', 'failed', 'cancelled'].includes(plan.status) };
   });
   if (plan === undefined) return;
@@ -22,7 +22,7 @@ export async function followPlan(run: Run, id: string): Promise<void> {
 }
 
 /** Returns the current step of a plan, and how far it is. */
-export function describeProgress(plan: PlanInFull): {
+export function describeProgress(plan: PlanView): {
   step: string;
   detail: string;
 } {

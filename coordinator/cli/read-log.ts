@@ -1,9 +1,8 @@
 // Reads the newest entries of a log, or those of a period: `--limit`, `--since` and `--until`.
 import type { Command } from 'commander';
 import { MortarError } from '../../shared/lib/errors.ts';
-import type { Page } from './answers.ts';
 import type { Run } from './api-command.ts';
-import type { Query } from './client.ts';
+import type { Page, Query } from './client.ts';
 import { readTime } from './list/kinds.ts';
 import { readCount } from './read-count.ts';
 
@@ -32,7 +31,7 @@ export async function readLog<Entry>(
   command: Command,
 ): Promise<Page<Entry>> {
   const { limit, since, until } = command.opts<Period>();
-  if (since === undefined && until === undefined) return client.page(path, { ...query, limit });
+  if (since === undefined && until === undefined) return client.get(path, { ...query, limit });
   const now = Date.now();
   const timeOf = (text?: string) => (text === undefined ? undefined : Math.max(0, readTime(text, now)));
   const [from, to] = [timeOf(since), timeOf(until)];
@@ -43,7 +42,7 @@ export async function readLog<Entry>(
   const items: Entry[] = [];
   let cursor: string | undefined;
   do {
-    const page: Page<Entry> = await client.page(path, { ...wanted, cursor });
+    const page: Page<Entry> = await client.get(path, { ...wanted, cursor });
     items.push(...page.items);
     cursor = page.next ?? undefined;
   } while (cursor !== undefined && items.length <= most);

@@ -2,7 +2,7 @@
 import { didYouMean } from '../../shared/lib/did-you-mean.ts';
 import { MortarError } from '../../shared/lib/errors.ts';
 import type { Policy } from '../../shared/model/policy.ts';
-import type { SlotAnswer } from './answers.ts';
+import type { SlotView } from '../api/views/slot-view.ts';
 import type { Run } from './api-command.ts';
 import { warn } from './warn.ts';
 
@@ -35,7 +35,7 @@ export async function warnOfUnknownTags(
     const before = await tagsBefore();
     const added = tags.filter((tag) => !before.includes(tag));
     if (added.length === 0) return;
-    const slots = await client.list<SlotAnswer>('/v1/slots');
+    const slots = await client.list<SlotView>('/v1/slots');
     for (const sentence of describeUnknownTags(added, slots)) warn(terminal, sentence);
   } catch (error) {
     if (!(error instanceof MortarError)) throw error;

@@ -4,15 +4,11 @@ import { counted } from '../../../shared/lib/counted.ts';
 import { formatDuration } from '../../../shared/lib/duration.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';
-import type {
-  DeclarationAnswer,
-  DifferencesAnswer,
-  ExportAnswer,
-  Page,
-  PlanAnswer,
-  PlanInFull,
-} from '../answers.ts';
+import type { DifferencesView } from '../../api/views/configuration-view.ts';
+import type { DeclarationPreviewView, ExportView } from '../../api/views/declaration-view.ts';
+import type { PlanSummary, PlanView } from '../../api/views/plan-view.ts';
 import { apiCommand, type Run, runOf } from '../api-command.ts';
+import type { Page } from '../client.ts';
 import { unbroken } from '../fold.ts';
 import { follow } from '../follow.ts';
 import { describeProgress } from '../follow-plan.ts';
@@ -48,7 +44,7 @@ export function addApplyCommands(program: Command, terminal: Terminal): void {
     async (_, command: Command) => {
       const run = await runOf(command, terminal);
       const { writeClusterToml } = await import('../../../shared/runtime/cluster-toml.ts');
-      run.show(await run.client.get<ExportAnswer>('/v1/cluster/export'), ({ cluster, omissions }) =>
+      run.show(await run.client.get<ExportView>('/v1/cluster/export'), ({ cluster, omissions }) =>
         // A line break within a text would make it invalid.
         unbroken(writeClusterToml(cluster, omissions)),
       );
@@ -85,7 +81,7 @@ async function apply(run: Run, { file, dryRun, remove, shown, wait }: ApplyOptio
   const { cluster, warning, refuse } = await readClusterToml(file);
   if (warning !== null) warn(run.terminal, warning);
   const body = { cluster, remove };
-  const preview = await run.client.send<DeclarationAnswer>('POST', '/v1/cluster/declared/preview', body);
+  const preview = await run.client.send<DeclarationPreviewView>('POST', '/v1/cluster/declared/preview', body);
   if (dryRun === true) run.show(preview, (answer) => renderDry(answer, file));
   const problems = preview.refusals.flatMap(({ pointer, sentence }) =>
     pointer === null ? [] : [{ pointer, sentence }],
@@ -94,22 +90,22 @@ async function apply(run: Run, { file, dryRun, remove, shown, wait }: ApplyOptio
   if (others.length > 0) throw new MortarError('conflict', others.map(({ sentence }) => sentence).join('\n'));
   if (problems.length > 0) throw refuse(problems);
   await warnOfUnknownTags(run, policyTagsOf(cluster), async () => {
-    const existing = await run.client.get<ExportAnswer>('/v1/cluster/export');
+    const existing = await run.client.get<ExportView>('/v1/cluster/export');
     return policyTagsOf(existing.cluster);
   });
   if (dryRun !== true) {
     // `shown` makes the API refuse the declaration if its result differs from the preview.
     const wanted = { ...body, shown: shown ?? preview.hash };
     const before = wait === true ? await newestFailures(run) : [];
-    run.show(await run.client.send<DeclarationAnswer>('PUT', '/v1/cluster/declared', wanted), render);
+    run.show(await run.client.send<DeclarationPreviewView>('PUT', '/v1/cluster/declared', wanted), render);
     if (wait === true) await followDeclaration(run, before);
   } else if (preview.changes.length + preview.work.length > 0) run.terminal.exitWith(2);
 }
 
 /** The newest plan that failed, and the newest one that was cancelled. */
-async function newestFailures({ client }: Run): Promise<PlanAnswer[]> {
+async function newestFailures({ client }: Run): Promise<PlanSummary[]> {
   const pages = await Promise.all(
-    ['failed', 'cancelled'].map((status) => client.page<Page<PlanAnswer>>('/v1/plans', { status, limit: 1 })),
+    ['failed', 'cancelled'].map((status) => client.get<Page<PlanSummary>>('/v1/plans', { status, limit: 1 })),
   );
   return pages.flatMap(({ items }) => items);
 }
@@ -118,14 +114,14 @@ async function newestFailures({ client }: Run): Promise<PlanAnswer[]> {
  * Shows the running plan of the declaration, or a difference between the declared and the actual cluster, until there is neither. Throws
  * MortarError if a plan fails or is cancelled that is not in `before`: it starts again only with the next declaration.
  */
-async function followDeclaration(run: Run, before: readonly PlanAnswer[]): Promise<void> {
+async function followDeclaration(run: Run, before: readonly PlanSummary[]): Promise<void> {
   const { client } = run;
   const known = new Set(before.map(({ id }) => id));
-  let ended: PlanAnswer | undefined;
+  let ended: PlanSummary | undefined;
   let idle = { left: '', since: performance.now() };
   await follow(run, async () => {
-    const { differences } = await client.get<DifferencesAnswer>('/v1/cluster/diff');
-    const open = await client.list<PlanAnswer>('/v1/plans', { open: 'true' });
+    const { differences } = await client.get<DifferencesView>('/v1/cluster/diff');
+    const open = await client.list<PlanSummary>('/v1/plans', { open: 'true' });
     const running = open.filter(({ status }) => status !== 'proposed');
     const plan = running.find(({ approvedBy }) => approvedBy === 'declaration');
     if (plan === undefined) {
@@ -144,7 +140,7 @@ async function followDeclaration(run: Run, before: readonly PlanAnswer[]): Promi
     }
     idle = { left: '', since: performance.now() };
     const path = `/v1/plans/${encodeURIComponent(plan.id)}`;
-    const { step, detail } = describeProgress(await client.get<PlanInFull>(path, { limit: 1 }));
+    const { step, detail } = describeProgress(await client.get<PlanView>(path, { limit: 1 }));
     return { step: `${plan.purpose}, ${step}`, detail, isOver: false };
   });
   if (ended !== undefined) {
@@ -160,7 +156,7 @@ async function followDeclaration(run: Run, before: readonly PlanAnswer[]): Promi
   }
 }
 
-function renderDry(preview: DeclarationAnswer, file: string): string {
+function renderDry(preview: DeclarationPreviewView, file: string): string {
   const path = /^[\w./-]+$/.test(file) ? file : `'${file.replaceAll("'", `'\\''`)}'`;
   const end =
     preview.work.length === 0
@@ -171,7 +167,7 @@ function renderDry(preview: DeclarationAnswer, file: string): string {
 
 const signs = { add: '+', change: '~', remove: '-' } as const;
 
-function render({ changes, work }: DeclarationAnswer): string {
+function render({ changes, work }: DeclarationPreviewView): string {
   if (changes.length + work.length === 0) return 'No changes.\n';
   const lines = changes.map(({ kind, sentence }) => `${signs[kind]} ${sentence}`);
   for (const { sentence, steps, waitsFor } of work) {

@@ -1,10 +1,12 @@
 // `mortar audit`: shows requested changes with their caller and result, newest last as in a log.
 import type { Command } from 'commander';
-import type { AuditAnswer } from '../answers.ts';
+import type { AuditView } from '../../api/views/audit-view.ts';
 import { listCommand, runOf } from '../api-command.ts';
 import type { List } from '../list/list.ts';
 import { readLog, withPeriod } from '../read-log.ts';
 import type { Terminal } from '../terminal.ts';
+
+type AuditEntry = AuditView['items'][number];
 
 export function addAuditCommand(program: Command, terminal: Terminal): void {
   withPeriod(listCommand(program, 'audit', 'Show the audit log of API changes')).action(
@@ -12,14 +14,14 @@ export function addAuditCommand(program: Command, terminal: Terminal): void {
       const run = await runOf(command, terminal);
       const isWhole = since === undefined && until === undefined;
       await run.showList(
-        await readLog<AuditAnswer>(run, '/v1/audit', {}, command),
+        await readLog<AuditEntry>(run, '/v1/audit', {}, command),
         isWhole ? auditList : { ...auditList, empty: 'No matching changes.\n' },
       );
     },
   );
 }
 
-const auditList: List<AuditAnswer> = {
+const auditList: List<AuditEntry> = {
   fields: [
     { title: 'WHEN', kind: 'time', value: ({ at }) => at },
     { title: 'CALLER', names: 'item', value: ({ who }) => who },

@@ -1,6 +1,6 @@
 // `mortar bricks`: lists all bricks with their location and state.
 import type { Command } from 'commander';
-import type { BrickAnswer } from '../answers.ts';
+import type { BrickView } from '../../api/views/brick-view.ts';
 import { listCommand } from '../api-command.ts';
 import type { List } from '../list/list.ts';
 import type { Terminal } from '../terminal.ts';
@@ -13,15 +13,15 @@ export function addBricksCommand(program: Command, terminal: Terminal): void {
     .option('--server <name>', 'Only this server');
   watchable(command, terminal, async (run, { volume, server }: { volume?: string; server?: string }) => {
     await run.showList(
-      { items: await run.client.list<BrickAnswer>('/v1/bricks', { volume, server }) },
+      { items: await run.client.list<BrickView>('/v1/bricks', { volume, server }) },
       brickList,
     );
   });
 }
 
-const nameOf = ({ host, path }: BrickAnswer): string => `${host}:${path}`;
+const nameOf = ({ host, path }: BrickView): string => `${host}:${path}`;
 
-export const brickList: List<BrickAnswer> = {
+export const brickList: List<BrickView> = {
   fields: [
     { title: 'VOLUME', names: 'volume', value: ({ volume }) => volume },
     {
@@ -63,7 +63,7 @@ export const brickList: List<BrickAnswer> = {
   empty: 'No bricks.\n',
 };
 
-function stateOf({ isUp, isFresh, walk }: BrickAnswer): string {
+function stateOf({ isUp, isFresh, walk }: BrickView): string {
   const state = isUp === null ? 'unknown' : isUp ? 'up' : 'down';
   const notes = [isFresh ? [] : ['stale'], walk?.tampered.length ? ['tampered'] : []].flat();
   return notes.length === 0 ? state : `${state} (${notes.join(', ')})`;

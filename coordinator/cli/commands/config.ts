@@ -4,7 +4,7 @@ import type { Command } from 'commander';
 import { formatDuration } from '../../../shared/lib/duration.ts';
 import { describePart, driftWords } from '../../../shared/model/describe-part.ts';
 import { partKinds } from '../../../shared/model/part-kinds.ts';
-import type { ConfigurationAnswer, DifferencesAnswer } from '../answers.ts';
+import type { ConfigurationView, DifferencesView } from '../../api/views/configuration-view.ts';
 import { apiCommand } from '../api-command.ts';
 import { printable } from '../table.ts';
 import type { Terminal } from '../terminal.ts';
@@ -14,13 +14,13 @@ export function addConfigCommands(program: Command, terminal: Terminal): void {
   const config = apiCommand(program, 'config <server>', 'Show the configuration of a server and its status');
   watchable(config, terminal, async (run, server: string) => {
     const path = `/v1/servers/${encodeURIComponent(server)}/config`;
-    const answer = await run.client.get<ConfigurationAnswer>(path);
+    const answer = await run.client.get<ConfigurationView>(path);
     run.show(answer, renderConfiguration);
     if (answer.differences.length > 0 || answer.isTaken === false) run.terminal.exitWith(2);
   });
   const summary = 'Show differences between declared and actual cluster';
   watchable(apiCommand(program, 'diff', summary), terminal, async (run) => {
-    const answer = await run.client.get<DifferencesAnswer>('/v1/cluster/diff');
+    const answer = await run.client.get<DifferencesView>('/v1/cluster/diff');
     run.show(answer, renderDifferences);
     if (answer.differences.length > 0) run.terminal.exitWith(2);
   });
@@ -33,7 +33,7 @@ function renderConfiguration({
   isTaken,
   behindMs,
   differences,
-}: ConfigurationAnswer): string {
+}: ConfigurationView): string {
   if (wanted === null) return `${server} is not declared: it receives no configuration.\n`;
   const { generation, content } = wanted;
   const since = behindMs === null ? '' : ` for ${formatDuration(Math.max(1000, behindMs))}`;
@@ -49,7 +49,7 @@ function renderConfiguration({
 }
 
 /** Coordinators of an earlier version do not return `isDeclared`. */
-function renderDifferences({ isDeclared, differences }: DifferencesAnswer): string {
+function renderDifferences({ isDeclared, differences }: DifferencesView): string {
   if (isDeclared === false)
     return 'No cluster is declared. To declare the existing one:\n  mortar export > cluster.toml && mortar apply -f cluster.toml\n';
   return differences.length === 0 ? 'No differences.\n' : sentencesOf(differences);

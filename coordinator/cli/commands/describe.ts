@@ -2,22 +2,25 @@
 import type { Command } from 'commander';
 import type { ListedFinding } from '../../../shared/model/finding.ts';
 import { settingsOf } from '../../../shared/model/policy-settings.ts';
-import type { JournalAnswer, MountAnswer, Page, VolumeInFull } from '../answers.ts';
+import type { JournalView } from '../../api/views/journal-view.ts';
+import type { MountView } from '../../api/views/mount-view.ts';
+import type { VolumeView } from '../../api/views/volume-view.ts';
 import { apiCommand } from '../api-command.ts';
 import { type List, renderList } from '../list/list.ts';
 import type { Terminal } from '../terminal.ts';
 import { watchable } from '../watch.ts';
 import { findingList } from './findings.ts';
+import type { JournalEntry } from './journal.ts';
 import { journalList } from './journal.ts';
 import { mountList } from './mounts.ts';
 import { renderVolume } from './volumes.ts';
 
 interface Description {
-  readonly volume: VolumeInFull;
+  readonly volume: VolumeView;
   readonly findings: readonly ListedFinding[];
-  readonly mounts: readonly MountAnswer[];
+  readonly mounts: readonly MountView[];
   /** Newest first. */
-  readonly events: readonly JournalAnswer[];
+  readonly events: readonly JournalEntry[];
 }
 
 const lastEvents = 10;
@@ -26,11 +29,11 @@ export function addDescribeCommand(program: Command, terminal: Terminal): void {
   const summary = 'Show a volume with findings, mounts, settings and events';
   watchable(apiCommand(program, 'describe <volume>', summary), terminal, async (run, name: string) => {
     const { client } = run;
-    const volume = await client.get<VolumeInFull>(`/v1/volumes/${encodeURIComponent(name)}`);
+    const volume = await client.get<VolumeView>(`/v1/volumes/${encodeURIComponent(name)}`);
     const [findings, mounts, journal] = await Promise.all([
       client.list<ListedFinding>('/v1/findings'),
-      client.list<MountAnswer>('/v1/mounts', { volume: volume.name }),
-      client.page<Page<JournalAnswer>>('/v1/journal', { volume: volume.name, limit: lastEvents }),
+      client.list<MountView>('/v1/mounts', { volume: volume.name }),
+      client.get<JournalView>('/v1/journal', { volume: volume.name, limit: lastEvents }),
     ]);
     const own = findings.filter(({ subject }) => isAbout(subject, volume));
     run.show({ volume, findings: own, mounts, events: journal.items }, (answer) =>
@@ -40,7 +43,7 @@ export function addDescribeCommand(program: Command, terminal: Terminal): void {
 }
 
 /** Findings are about the volume, a subvolume (`films/2`) or a brick. */
-function isAbout(subject: string, { name, subvolumes }: VolumeInFull): boolean {
+function isAbout(subject: string, { name, subvolumes }: VolumeView): boolean {
   return (
     subject === name ||
     subject.startsWith(`${name}/`) ||

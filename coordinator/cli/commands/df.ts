@@ -1,6 +1,8 @@
 // `mortar df`: shows the capacity of the cluster, its volumes and its zones, and the slots that are free for new bricks.
 import type { Command } from 'commander';
-import type { ServerAnswer, SlotAnswer, VolumeAnswer } from '../answers.ts';
+import type { ServerSummary } from '../../api/views/server-view.ts';
+import type { SlotView } from '../../api/views/slot-view.ts';
+import type { VolumeSummary } from '../../api/views/volume-view.ts';
 import { listCommand } from '../api-command.ts';
 import type { List } from '../list/list.ts';
 import type { Terminal } from '../terminal.ts';
@@ -21,18 +23,18 @@ export function addDfCommand(program: Command, terminal: Terminal): void {
   const summary = 'Show total capacity, and by volume and zone';
   watchable(listCommand(program, 'df', summary), terminal, async (run) => {
     const [volumes, slots, servers] = await Promise.all([
-      run.client.list<VolumeAnswer>('/v1/volumes'),
-      run.client.list<SlotAnswer>('/v1/slots'),
-      run.client.list<ServerAnswer>('/v1/servers'),
+      run.client.list<VolumeSummary>('/v1/volumes'),
+      run.client.list<SlotView>('/v1/slots'),
+      run.client.list<ServerSummary>('/v1/servers'),
     ]);
     await run.showList({ items: capacitiesOf(volumes, slots, servers) }, capacityList);
   });
 }
 
 function capacitiesOf(
-  volumes: readonly VolumeAnswer[],
-  slots: readonly SlotAnswer[],
-  servers: readonly ServerAnswer[],
+  volumes: readonly VolumeSummary[],
+  slots: readonly SlotView[],
+  servers: readonly ServerSummary[],
 ): Capacity[] {
   const spaces = volumes.map(({ name, space }): Capacity => {
     const { sizeBytes = null, freeBytes = null } = space ?? {};
@@ -48,7 +50,7 @@ function capacitiesOf(
   ];
 }
 
-function slotsOf(name: string, kind: Capacity['kind'], slots: readonly SlotAnswer[]): Capacity {
+function slotsOf(name: string, kind: Capacity['kind'], slots: readonly SlotView[]): Capacity {
   const usable = slots.filter(({ problem }) => problem === null);
   return {
     ...sumOf(usable),

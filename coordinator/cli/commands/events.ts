@@ -1,12 +1,13 @@
 // `mortar events`: follows the journal, one line per entry, until Ctrl-C.
 import type { Command } from 'commander';
 import { endOfFinding } from '../../../shared/model/end-of-finding.ts';
-import type { JournalAnswer, Page } from '../answers.ts';
+import type { JournalView } from '../../api/views/journal-view.ts';
 import { apiCommand, runOf } from '../api-command.ts';
 import { printable } from '../table.ts';
 import type { Terminal } from '../terminal.ts';
 import { complainOnce, keepLooking } from '../watch.ts';
 import { moment } from '../wording.ts';
+import type { JournalEntry } from './journal.ts';
 import { type JournalFilter, withJournalFilter } from './journal.ts';
 
 /** Number of earlier entries, as context for the first new one. */
@@ -23,13 +24,13 @@ export function addEventsCommand(program: Command, terminal: Terminal): void {
     let problem: string | null = null;
     const look = async () => {
       const limit = last === null ? before : most;
-      const { items } = await run.client.page<Page<JournalAnswer>>('/v1/journal', { ...query, limit });
+      const { items } = await run.client.get<JournalView>('/v1/journal', { ...query, limit });
       const known = items.findIndex((entry) => JSON.stringify(entry) === last);
       const fresh = known < 0 ? items : items.slice(0, known);
       // Later entries show the end of a finding as an event of its own.
       const ends =
         last === null && fresh.some((entry) => entry.event === 'finding-began')
-          ? await run.client.page<Page<JournalAnswer>>('/v1/journal', { event: 'finding-ended', limit: most })
+          ? await run.client.get<JournalView>('/v1/journal', { event: 'finding-ended', limit: most })
           : { items: [] };
       for (const entry of fresh.toReversed())
         run.show(entry, () => renderEntry(entry, endOfFinding(entry, ends.items)));
@@ -43,7 +44,7 @@ export function addEventsCommand(program: Command, terminal: Terminal): void {
   });
 }
 
-function renderEntry({ at, event, message }: JournalAnswer, endedAt: number | null): string {
+function renderEntry({ at, event, message }: JournalEntry, endedAt: number | null): string {
   const end = endedAt === null ? '' : ` (ended at ${moment(endedAt)})`;
   return `${moment(at)}  ${event}: ${printable(message)}${end}\n`;
 }

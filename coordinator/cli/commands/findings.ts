@@ -51,7 +51,7 @@ export function addFindingCommands(program: Command, terminal: Terminal): void {
 
   listCommand(program, 'mutes', 'List muted findings').action(async (_, command: Command) => {
     const run = await runOf(command, terminal);
-    await run.showList(await run.client.page<{ items: Mute[] }>('/v1/mutes'), muteList);
+    await run.showList(await run.client.get<{ items: Mute[] }>('/v1/mutes'), muteList);
   });
 }
 

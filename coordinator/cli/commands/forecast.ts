@@ -1,7 +1,7 @@
 // `mortar forecast VOLUME`: shows when each subvolume and each share will be full, with a range, and its growth rate.
 import type { Command } from 'commander';
 import { formatDuration } from '../../../shared/lib/duration.ts';
-import type { ForecastAnswer } from '../answers.ts';
+import type { ForecastView } from '../../api/views/forecast-view.ts';
 import { apiCommand } from '../api-command.ts';
 import { renderTable } from '../table.ts';
 import type { Terminal } from '../terminal.ts';
@@ -12,13 +12,13 @@ export function addForecastCommand(program: Command, terminal: Terminal): void {
   const command = apiCommand(program, 'forecast <volume>', 'Show when a volume and its shares will be full');
   watchable(command, terminal, async (run, name: string) => {
     const path = `/v1/volumes/${encodeURIComponent(name)}/forecast`;
-    const forecast = await run.client.get<ForecastAnswer>(path);
+    const forecast = await run.client.get<ForecastView>(path);
     run.show(forecast, (answer) => renderForecast(answer, run.terminal.width));
   });
 }
 
 function renderForecast(
-  { subvolumes, quota, shares = [], promised, asOf, leadTimeMs }: ForecastAnswer,
+  { subvolumes, quota, shares = [], promised, asOf, leadTimeMs }: ForecastView,
   width: number | null,
 ): string {
   const until = (time: number) => formatDuration(Math.max(0, time - asOf));

@@ -1,6 +1,6 @@
 // `mortar freeze` and `mortar thaw`: suspend and resume all changes. A frozen cluster receives no orders at all.
 import type { Command } from 'commander';
-import type { ClusterAnswer } from '../answers.ts';
+import type { ClusterIntent } from '../../../shared/model/cluster-intent.ts';
 import { apiCommand, type Run, runOf } from '../api-command.ts';
 import { printable } from '../table.ts';
 import type { Terminal } from '../terminal.ts';
@@ -21,10 +21,10 @@ export function addFreezeCommands(program: Command, terminal: Terminal): void {
 }
 
 async function setFreeze(run: Run, change: { isFrozen: boolean; freezeReason?: string }): Promise<void> {
-  run.show(await run.client.send<ClusterAnswer>('PATCH', '/v1/cluster', change), describe);
+  run.show(await run.client.send<ClusterIntent>('PATCH', '/v1/cluster', change), describe);
 }
 
-function describe({ isFrozen, freezeReason }: ClusterAnswer): string {
+function describe({ isFrozen, freezeReason }: ClusterIntent): string {
   if (!isFrozen) return 'Changes are resumed.\n';
   return `The cluster is frozen${freezeReason === null ? '' : `: ${printable(freezeReason)}`}. To resume changes: mortar thaw\n`;
 }

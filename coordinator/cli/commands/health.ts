@@ -4,7 +4,7 @@ import { counted } from '../../../shared/lib/counted.ts';
 import { causesAmong } from '../../../shared/model/causes-among.ts';
 import type { ListedFinding } from '../../../shared/model/finding.ts';
 import { splitRemedy } from '../../../shared/model/split-remedy.ts';
-import type { HealthAnswer } from '../answers.ts';
+import type { HealthView } from '../../api/views/health-view.ts';
 import { apiCommand } from '../api-command.ts';
 import { unbroken } from '../fold.ts';
 import { printable } from '../table.ts';
@@ -15,7 +15,7 @@ import { renderMaintenance } from './maintenance.ts';
 export function addHealthCommand(program: Command, terminal: Terminal): void {
   const command = apiCommand(program, 'health', 'Show cluster health; exit with 2 unless it is "ok"');
   watchable(command, terminal, async (run) => {
-    const health = await run.client.get<HealthAnswer>('/v1/health');
+    const health = await run.client.get<HealthView>('/v1/health');
     run.show(health, (answer) =>
       [
         renderHealth(answer, run.terminal),
@@ -35,11 +35,11 @@ const colours = { ok: 'green', warning: 'yellow', critical: 'red' } as const;
 export const severityColours = { info: 'green', warning: 'yellow', critical: 'red' } as const;
 
 /** Returns the health in one line, with the most severe finding. */
-export function renderHealth({ status, summary }: HealthAnswer, terminal: Terminal): string {
+export function renderHealth({ status, summary }: HealthView, terminal: Terminal): string {
   return `${terminal.paint(status.toUpperCase(), colours[status])}  ${printable(summary)}\n`;
 }
 
-function renderFindings({ summary, findings, counts }: HealthAnswer): string {
+function renderFindings({ summary, findings, counts }: HealthView): string {
   // The most severe one is in the first line already.
   const wordsOf = (sentence: string) => (summary.startsWith(sentence) ? '' : `  ${printable(sentence)}\n`);
   const lines = causesAmong(findings).map(

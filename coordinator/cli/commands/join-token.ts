@@ -2,7 +2,7 @@
 import type { Command } from 'commander';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { longestTtlSeconds } from '../../../shared/model/access-roles.ts';
-import type { JoinTokenAnswer, NewJoinTokenAnswer } from '../answers.ts';
+import type { JoinTokenView, NewJoinTokenView } from '../../api/views/join-token-view.ts';
 import { apiCommand, listCommand, runOf } from '../api-command.ts';
 import type { List } from '../list/list.ts';
 import { readLifetime } from '../read-option.ts';
@@ -27,14 +27,14 @@ export function addJoinTokenCommands(program: Command, terminal: Terminal): void
         throw new MortarError('bad-input', `invalid --uses "${uses}": expected a number`);
       const wanted = { ttlSeconds: readLifetime(ttl, longestTtlSeconds), uses: Number(uses) };
       const body = server === undefined ? wanted : { ...wanted, server };
-      const made = await run.client.send<NewJoinTokenAnswer>('POST', '/v1/join-tokens', body);
+      const made = await run.client.send<NewJoinTokenView>('POST', '/v1/join-tokens', body);
       // Scripts run this output as `$(mortar join-token create)`, so it must be a simple command without a pipe.
       run.show(made, ({ token }) => `mortar-agent join ${token}\n`);
     });
 
   listCommand(tokens, 'list', 'List valid join tokens').action(async (_, command: Command) => {
     const run = await runOf(command, terminal);
-    await run.showList(await run.client.page<{ items: JoinTokenAnswer[] }>('/v1/join-tokens'), joinTokenList);
+    await run.showList(await run.client.get<{ items: JoinTokenView[] }>('/v1/join-tokens'), joinTokenList);
   });
 
   apiCommand(tokens, 'revoke <id>', 'Revoke a join token; joined servers are not affected').action(
@@ -61,7 +61,7 @@ export function addJoinTokenCommands(program: Command, terminal: Terminal): void
   );
 }
 
-const joinTokenList: List<JoinTokenAnswer> = {
+const joinTokenList: List<JoinTokenView> = {
   fields: [
     { title: 'ID', names: 'item', value: ({ id }) => id },
     { title: 'SERVER', names: 'item', value: ({ server }) => server ?? 'any new server' },

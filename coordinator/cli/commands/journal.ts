@@ -1,11 +1,13 @@
 // `mortar journal`: shows the journal, newest last as in a log.
 import type { Command } from 'commander';
 import { journalEvents } from '../../../shared/model/journal-events.ts';
-import type { JournalAnswer } from '../answers.ts';
+import type { JournalView } from '../../api/views/journal-view.ts';
 import { listCommand, runOf } from '../api-command.ts';
 import type { List } from '../list/list.ts';
 import { readLog, withPeriod } from '../read-log.ts';
 import type { Terminal } from '../terminal.ts';
+
+export type JournalEntry = JournalView['items'][number];
 
 /** Restricts the journal to some entries. */
 export interface JournalFilter {
@@ -31,12 +33,12 @@ export function addJournalCommand(program: Command, terminal: Terminal): void {
       const run = await runOf(command, terminal);
       const { plan, volume, server, event } = options;
       const query = { plan, volume, server, event };
-      await run.showList(await readLog<JournalAnswer>(run, '/v1/journal', query, command), journalList);
+      await run.showList(await readLog<JournalEntry>(run, '/v1/journal', query, command), journalList);
     },
   );
 }
 
-export const journalList: List<JournalAnswer> = {
+export const journalList: List<JournalEntry> = {
   fields: [
     { title: 'WHEN', kind: 'time', value: ({ at }) => at },
     { title: 'EVENT', words: journalEvents, value: ({ event }) => event },

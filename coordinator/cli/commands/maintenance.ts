@@ -5,7 +5,8 @@ import type { Command } from 'commander';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { readHostName } from '../../../shared/lib/value-kinds.ts';
 import { longestMaintenanceMs } from '../../../shared/model/longest-maintenance.ts';
-import type { MaintenanceAnswer, OutageAnswer, ServerAnswer } from '../answers.ts';
+import type { MaintenanceView, OutageView } from '../../api/views/maintenance-view.ts';
+import type { ServerSummary } from '../../api/views/server-view.ts';
 import { apiCommand, type Run, runOf } from '../api-command.ts';
 import { compareNames } from '../list/choose.ts';
 import { readDuration } from '../read-option.ts';
@@ -25,7 +26,7 @@ interface Options {
 }
 
 interface Answer {
-  maintenance: MaintenanceAnswer | null;
+  maintenance: MaintenanceView | null;
 }
 
 const path = '/v1/maintenance';
@@ -76,7 +77,7 @@ function problemOf(server: string | undefined, { all, check, done, end, run }: O
 }
 
 async function check(run: Run, server: string): Promise<void> {
-  const answer = await run.client.get<OutageAnswer>(`/v1/servers/${encodeURIComponent(server)}/outage`);
+  const answer = await run.client.get<OutageView>(`/v1/servers/${encodeURIComponent(server)}/outage`);
   run.show(answer, ({ isSafe, obstacles, effects }) => {
     const head = isSafe ? `${server} can go offline now.` : `${server} must not go offline now:`;
     return `${head}\n${lines(obstacles)}${effects.length === 0 ? '' : `Effects:\n${lines(effects)}`}`;
@@ -85,7 +86,7 @@ async function check(run: Run, server: string): Promise<void> {
 }
 
 async function allServers({ client }: Run): Promise<string[]> {
-  const servers = await client.list<ServerAnswer>('/v1/servers');
+  const servers = await client.list<ServerSummary>('/v1/servers');
   return servers
     .filter(({ role }) => role === 'server')
     .map(({ name }) => name)
@@ -101,7 +102,7 @@ async function follow(run: Run, command: string | undefined, wanted: string | nu
   /** The exit code of the command for each server. */
   const codes = new Map<string, number>();
   let [shown, problem]: [string, string | null] = ['', null];
-  let last: MaintenanceAnswer | null = null;
+  let last: MaintenanceView | null = null;
   for await (const _ of changes(client)) {
     try {
       const { maintenance } = await client.get<Answer>(path);
@@ -133,7 +134,7 @@ async function follow(run: Run, command: string | undefined, wanted: string | nu
   }
 }
 
-function finish(run: Run, last: MaintenanceAnswer | null): void {
+function finish(run: Run, last: MaintenanceView | null): void {
   const isOver = last === null || (last.phase === 'returning' && last.reasons.length === 0);
   run.show({ maintenance: null }, () =>
     isOver
@@ -161,7 +162,7 @@ function show(run: Run, answer: Answer, isFirst = false): void {
 }
 
 /** Returns the state of the maintenance, its start, effects, next steps and end. */
-export function renderMaintenance(maintenance: MaintenanceAnswer): string {
+export function renderMaintenance(maintenance: MaintenanceView): string {
   const { server, phase, sentence, reasons, effects, startedAt, endsAt, reason, by } = maintenance;
   const { next, total, findings } = maintenance;
   const place = total === 1 ? '' : ` (server ${total - next.length} of ${total})`;

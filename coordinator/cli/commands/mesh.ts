@@ -1,7 +1,7 @@
 // `mortar mesh`: shows the connectivity between servers. A small cluster has a table of all pairs, a large one only a list of problems.
 import type { Command } from 'commander';
 import { counted } from '../../../shared/lib/counted.ts';
-import type { MeshAnswer, ObserverAnswer, ReadingAnswer } from '../answers.ts';
+import type { MeshView, ObserverView, ReadingView } from '../../api/views/mesh-view.ts';
 import { apiCommand } from '../api-command.ts';
 import { compareNames } from '../list/choose.ts';
 import { printable, renderTable } from '../table.ts';
@@ -16,9 +16,9 @@ const defaultWidth = 100;
 export function addMeshCommand(program: Command, terminal: Terminal): void {
   const summary = 'Show connectivity of servers; exit with 2 on failures';
   watchable(apiCommand(program, 'mesh [server]', summary), terminal, async (run, server?: string) => {
-    const first = await run.client.get<MeshAnswer>('/v1/mesh', { server, limit: 1 });
+    const first = await run.client.get<MeshView>('/v1/mesh', { server, limit: 1 });
     const { conclusions, conclusionCount } = first;
-    const items = await run.client.list<ObserverAnswer>('/v1/mesh', { server });
+    const items = await run.client.list<ObserverView>('/v1/mesh', { server });
     const answer = { conclusions, conclusionCount, items };
     run.show(answer, () => renderMesh(answer, run.terminal.width, server !== undefined));
     if (conclusionCount > 0) run.terminal.exitWith(2);
@@ -27,7 +27,7 @@ export function addMeshCommand(program: Command, terminal: Terminal): void {
 
 /** Returns the conclusions, then a table of all pairs, or only of failed ones if that would be too wide. */
 export function renderMesh(
-  { conclusions, conclusionCount, items: all }: Omit<MeshAnswer, 'next'>,
+  { conclusions, conclusionCount, items: all }: Omit<MeshView, 'next'>,
   width: number | null,
   isAboutOne = false,
 ): string {
@@ -46,7 +46,7 @@ export function renderMesh(
 }
 
 /** Returns the text for a mesh without conclusions. */
-function describeQuiet(items: readonly ObserverAnswer[]): string {
+function describeQuiet(items: readonly ObserverView[]): string {
   const readings = items.flatMap(({ isHeard, readings }) => (isHeard ? readings : []));
   if (!items.some(({ isHeard }) => isHeard)) return 'No server sends data, so the connections are unknown';
   if (readings.length === 0) return 'No probes yet';
@@ -59,7 +59,7 @@ const legend =
   '. answers   R refused   ? checking   x unreachable   b brick port closed   - not probed recently\n';
 
 /** Rows are the sources of probes, columns their targets. */
-function renderMatrix(items: readonly ObserverAnswer[]): string {
+function renderMatrix(items: readonly ObserverView[]): string {
   const wide = nameWidth(items);
   const head = items.map((_, index) => String(index + 1).padStart(3)).join('');
   const rows = items.map(({ server, isHeard, readings }, index) => {
@@ -72,11 +72,11 @@ function renderMatrix(items: readonly ObserverAnswer[]): string {
   return `${' '.repeat(wide + 4)}${head}\n${rows.join('')}\n${legend}`;
 }
 
-function nameWidth(items: readonly ObserverAnswer[]): number {
+function nameWidth(items: readonly ObserverView[]): number {
   return Math.max(...items.map(({ server }) => server.length));
 }
 
-function markOf({ reach, result, closed }: ReadingAnswer): string {
+function markOf({ reach, result, closed }: ReadingView): string {
   if (reach === 'unreachable') return 'x';
   if (reach === 'suspect') return '?';
   if (result !== 'open') return 'R';
@@ -84,8 +84,8 @@ function markOf({ reach, result, closed }: ReadingAnswer): string {
 }
 
 function renderReadings(
-  items: readonly ObserverAnswer[],
-  isShown: (reading: ReadingAnswer) => boolean,
+  items: readonly ObserverView[],
+  isShown: (reading: ReadingView) => boolean,
   width: number | null,
 ): string {
   const rows = items.flatMap(({ server, readings }) =>

@@ -1,7 +1,7 @@
 // `mortar mounts`: lists the mounts of volumes with their host and state.
 import type { Command } from 'commander';
 import { mountAnswers, mountStates } from '../../../shared/model/mount-words.ts';
-import type { MountAnswer } from '../answers.ts';
+import type { MountView } from '../../api/views/mount-view.ts';
 import { listCommand } from '../api-command.ts';
 import type { List } from '../list/list.ts';
 import type { Terminal } from '../terminal.ts';
@@ -14,7 +14,7 @@ export function addMountsCommand(program: Command, terminal: Terminal): void {
     .option('--server <name>', 'Only this host');
   watchable(command, terminal, async (run, { volume, server }: { volume?: string; server?: string }) => {
     await run.showList(
-      { items: await run.client.list<MountAnswer>('/v1/mounts', { volume, server }) },
+      { items: await run.client.list<MountView>('/v1/mounts', { volume, server }) },
       mountList,
     );
   });
@@ -22,7 +22,7 @@ export function addMountsCommand(program: Command, terminal: Terminal): void {
 
 const stateWords = [...new Set([...mountAnswers, ...mountStates, 'stale'])];
 
-export const mountList: List<MountAnswer> = {
+export const mountList: List<MountView> = {
   fields: [
     { title: 'HOST', names: 'server', canShrink: true, value: ({ machine }) => machine },
     { title: 'MOUNT POINT', names: 'item', canShrink: true, value: ({ at }) => at },
@@ -36,7 +36,7 @@ export const mountList: List<MountAnswer> = {
   empty: 'No mounts.\n',
 };
 
-function stateOf({ state, answer, isFresh }: MountAnswer): string {
+function stateOf({ state, answer, isFresh }: MountView): string {
   const words = state === 'leaving' ? state : (answer ?? state ?? '?');
   return isFresh ? words : `${words} (stale)`;
 }

@@ -12,7 +12,7 @@ export function addNotifyCommands(program: Command, terminal: Terminal): void {
   listCommand(notify, 'list', 'List notification targets and their status').action(
     async (_, command: Command) => {
       const run = await runOf(command, terminal);
-      await run.showList(await run.client.page<{ items: Notified[] }>('/v1/notifications'), notifiedList);
+      await run.showList(await run.client.get<{ items: Notified[] }>('/v1/notifications'), notifiedList);
     },
   );
 

@@ -1,6 +1,6 @@
 // `mortar plan show|approve|pause|resume|cancel|wait ID`: shows a plan or changes its state. Without one of these words, it is `mortar plans`.
 import type { Command } from 'commander';
-import type { PlanAnswer } from '../answers.ts';
+import type { PlanSummary } from '../../api/views/plan-view.ts';
 import { apiCommand, runOf } from '../api-command.ts';
 import { followPlan } from '../follow-plan.ts';
 import type { Terminal } from '../terminal.ts';
@@ -23,7 +23,7 @@ export function addPlanCommand(program: Command, terminal: Terminal): void {
     .option('--hash <hash>', 'Approve only if the plan has this hash')
     .action(async (id: string, options: { hash?: string }, command: Command) => {
       const { client } = await runOf(command, terminal);
-      const hash = options.hash ?? (await client.get<PlanAnswer>(pathOf(id))).hash;
+      const hash = options.hash ?? (await client.get<PlanSummary>(pathOf(id))).hash;
       await change(command, terminal, id, 'approve', { hash });
     });
 
@@ -50,7 +50,7 @@ async function change(
   body: object,
 ): Promise<void> {
   const run = await runOf(command, terminal);
-  const plan = await run.client.send<PlanAnswer>('POST', `${pathOf(id)}/${verb}`, body);
+  const plan = await run.client.send<PlanSummary>('POST', `${pathOf(id)}/${verb}`, body);
   if (command.opts<{ wait?: true }>().wait === true) await followPlan(run, plan.id);
   else run.show(plan, planLine);
 }

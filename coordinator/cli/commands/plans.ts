@@ -2,7 +2,7 @@
 import type { Command } from 'commander';
 import { formatDuration } from '../../../shared/lib/duration.ts';
 import { planStatuses, planWords } from '../../../shared/model/plan-statuses.ts';
-import type { JobAnswer, JournalAnswer, PlanAnswer, PlanInFull } from '../answers.ts';
+import type { PlanSummary, PlanView } from '../../api/views/plan-view.ts';
 import { listCommand, type Run } from '../api-command.ts';
 import { type List, shareField } from '../list/list.ts';
 import { printable, renderTable } from '../table.ts';
@@ -10,6 +10,9 @@ import type { Terminal } from '../terminal.ts';
 import { watchable } from '../watch.ts';
 import { gauge, moment, ordinal, size } from '../wording.ts';
 import { renderBalance } from './balance.ts';
+import type { JournalEntry } from './journal.ts';
+
+type Job = NonNullable<PlanView['job']>;
 
 interface Wanted {
   volume?: string;
@@ -31,7 +34,7 @@ export function addPlanList(parent: Command, usage: string, terminal: Terminal):
     // The API only knows the words of its own.
     const shown = options.status?.toLowerCase();
     const status = planStatuses.find((each) => planWords[each] === shown) ?? options.status;
-    const items = await run.client.list<PlanAnswer>('/v1/plans', { volume, status });
+    const items = await run.client.list<PlanSummary>('/v1/plans', { volume, status });
     await run.showList(
       { items },
       status === undefined ? planList : { ...planList, empty: 'No plans with this status.\n' },
@@ -41,11 +44,11 @@ export function addPlanList(parent: Command, usage: string, terminal: Terminal):
 
 /** Prints one plan in detail. */
 export async function showPlan(run: Run, id: string): Promise<void> {
-  const plan = await run.client.get<PlanInFull>(`/v1/plans/${encodeURIComponent(id)}`, { limit: 500 });
+  const plan = await run.client.get<PlanView>(`/v1/plans/${encodeURIComponent(id)}`, { limit: 500 });
   run.show(plan, (answer) => renderPlan(answer, run.terminal.width));
 }
 
-export const planList: List<PlanAnswer> = {
+export const planList: List<PlanSummary> = {
   fields: [
     { title: 'PLAN', names: 'item', value: ({ id }) => id },
     { title: 'PURPOSE', names: 'item', canShrink: true, value: ({ purpose }) => purpose },
@@ -68,27 +71,27 @@ export const planList: List<PlanAnswer> = {
 };
 
 /** Returns a plan with its status in one line. */
-export function planLine({ id, status, purpose, ...plan }: PlanAnswer): string {
+export function planLine({ id, status, purpose, ...plan }: PlanSummary): string {
   return `${id}: ${planWords[status]} (${purpose}${hasSizes(plan) ? `, ${growthOf(plan)}` : ''})\n`;
 }
 
 /** Whether a plan records the size of a volume. Plans for a server or for a single disk do not. */
-export function hasSizes({ before, after }: Pick<PlanAnswer, 'before' | 'after'>): boolean {
+export function hasSizes({ before, after }: Pick<PlanSummary, 'before' | 'after'>): boolean {
   return before.bricks > 0 || after.bricks > 0;
 }
 
 /** Returns "1.0 GiB → 2.0 GiB". */
-export function growthOf({ before, after }: Pick<PlanAnswer, 'before' | 'after'>): string {
+export function growthOf({ before, after }: Pick<PlanSummary, 'before' | 'after'>): string {
   return `${size(before.sizeBytes)} → ${size(after.sizeBytes)}`;
 }
 
 /** Returns `step 8 is in progress: ` with its progress. */
-export function describeJob(job: JobAnswer): string {
+export function describeJob(job: Job): string {
   return `step ${ordinal(job.stepIndex)} is in progress: ${progressOf(job)}`;
 }
 
 /** Returns `[###-------]  25% 1204 files and 3.2 GiB moved, 40 MiB/s, about 12 m left`. */
-export function progressOf({ files, bytes, pending, share, bytesPerSecond, timeLeftMs }: JobAnswer): string {
+export function progressOf({ files, bytes, pending, share, bytesPerSecond, timeLeftMs }: Job): string {
   const parts = [
     timeLeftMs === null ? null : `about ${formatDuration(timeLeftMs)} left`,
     files === null || bytes === null ? null : `${files} files and ${size(bytes)} moved`,
@@ -101,13 +104,13 @@ export function progressOf({ files, bytes, pending, share, bytesPerSecond, timeL
 }
 
 /** Returns `stopping since 2026-11-21 10:00:00`. */
-function describeStatus({ status, stoppingSince }: PlanAnswer): string {
+function describeStatus({ status, stoppingSince }: PlanSummary): string {
   return status === 'stopping' && stoppingSince !== null
     ? `${planWords[status]} since ${moment(stoppingSince)}`
     : planWords[status];
 }
 
-function describeApproval({ id, status, approvedBy, obstacle }: PlanInFull): string {
+function describeApproval({ id, status, approvedBy, obstacle }: PlanView): string {
   if (approvedBy !== null) return `by ${approvedBy}`;
   if (status !== 'proposed') return 'no';
   // Coordinators of an earlier version do not send an obstacle.
@@ -116,7 +119,7 @@ function describeApproval({ id, status, approvedBy, obstacle }: PlanInFull): str
     : `not yet, and cannot be approved now: ${obstacle}`;
 }
 
-function renderPlan(plan: PlanInFull, width: number | null): string {
+function renderPlan(plan: PlanView, width: number | null): string {
   const head = [
     `${plan.id}: ${plan.purpose}, ${describeStatus(plan)}${plan.message === null ? '' : ` (${plan.message})`}`,
     ...(hasSizes(plan)
@@ -148,8 +151,8 @@ function renderPlan(plan: PlanInFull, width: number | null): string {
   return `${head.map(printable).join('\n')}\n\n${balance}${steps}\n${renderJournal(plan, width)}`;
 }
 
-function renderJournal({ id, journal, writtenAt }: PlanInFull, width: number | null): string {
-  const row = ({ at, event, message }: JournalAnswer) => [
+function renderJournal({ id, journal, writtenAt }: PlanView, width: number | null): string {
+  const row = ({ at, event, message }: JournalEntry) => [
     moment(at),
     `+${formatDuration(Math.max(0, at - writtenAt))}`,
     event,

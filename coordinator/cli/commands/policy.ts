@@ -4,10 +4,11 @@ import type { Command } from 'commander';
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { formatDuration } from '../../../shared/lib/duration.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
+import type { ClusterIntent } from '../../../shared/model/cluster-intent.ts';
 import type { Policy } from '../../../shared/model/policy.ts';
 import type { PolicyChange } from '../../../shared/model/policy-change.ts';
 import { settingsOf } from '../../../shared/model/policy-settings.ts';
-import type { ClusterAnswer, PolicyAnswer } from '../answers.ts';
+import type { PolicyView } from '../../api/views/volume-view.ts';
 import { apiCommand, type Run, runOf } from '../api-command.ts';
 import { renderTable } from '../table.ts';
 import type { Terminal } from '../terminal.ts';
@@ -38,22 +39,22 @@ interface Options {
   explain?: boolean;
 }
 
-async function workOnVolume(run: Run, volume: string, options: Options): Promise<PolicyAnswer> {
+async function workOnVolume(run: Run, volume: string, options: Options): Promise<PolicyView> {
   const path = `/v1/volumes/${encodeURIComponent(volume)}/policy`;
-  const present = await run.client.get<PolicyAnswer>(path);
+  const present = await run.client.get<PolicyView>(path);
   const change = await wantedChange(present.policy, options);
   if (change === null) return present;
-  const changed = await run.client.send<PolicyAnswer>('PATCH', path, change);
+  const changed = await run.client.send<PolicyView>('PATCH', path, change);
   await warnOfUnknownTags(run, tagsIn(changed.policy), () => tagsIn(present.policy));
   return changed;
 }
 
-async function workOnDefaults(run: Run, options: Options): Promise<ClusterAnswer> {
+async function workOnDefaults(run: Run, options: Options): Promise<ClusterIntent> {
   const path = '/v1/cluster';
-  const present = await run.client.get<ClusterAnswer>(path);
+  const present = await run.client.get<ClusterIntent>(path);
   const defaults = await wantedChange(present.defaults, options);
   if (defaults === null) return present;
-  const changed = await run.client.send<ClusterAnswer>('PATCH', path, { defaults }).catch((error) => {
+  const changed = await run.client.send<ClusterIntent>('PATCH', path, { defaults }).catch((error) => {
     if (!(error instanceof MortarError)) throw error;
     // The user has typed `level.freePercent`, not `defaults.level.freePercent`.
     const message = error.message.replaceAll(/(^|; )defaults(\.|: )/g, '$1');
@@ -93,7 +94,7 @@ async function changeFromFile(
 }
 
 function renderPolicy(
-  { policy, isDefault }: Pick<PolicyAnswer, 'policy' | 'isDefault'>,
+  { policy, isDefault }: Pick<PolicyView, 'policy' | 'isDefault'>,
   width: number | null,
   reasons: string,
 ): string {

@@ -3,7 +3,7 @@ import { type Command, Option } from 'commander';
 import type { Verdict } from '../../../shared/model/decision.ts';
 import type { Plan } from '../../../shared/model/plan.ts';
 import { describeDecision } from '../../../shared/model/volume-words.ts';
-import type { PreviewAnswer } from '../answers.ts';
+import type { PreviewView } from '../../api/views/plan-view.ts';
 import { apiCommand, runOf } from '../api-command.ts';
 import { renderCandidates } from '../candidates.ts';
 import { followPlan } from '../follow-plan.ts';
@@ -42,10 +42,10 @@ export async function showPreview(
 ): Promise<void> {
   const { dryRun, wait } = command.opts<PlanOptions>();
   const run = await runOf(command, terminal, wait);
-  let preview = await run.client.send<PreviewAnswer>('POST', path, wanted);
+  let preview = await run.client.send<PreviewView>('POST', path, wanted);
   const isPossible = preview.plan !== null && preview.decision.kind === 'proposed';
   if (isPossible && dryRun !== true) {
-    preview = await run.client.send<PreviewAnswer>('POST', path, { ...wanted, propose: true });
+    preview = await run.client.send<PreviewView>('POST', path, { ...wanted, propose: true });
   }
   run.show(preview, (answer) => renderPreview(answer, run.terminal.width, run.isWide));
   if (!isPossible) run.terminal.exitWith(2);
@@ -62,7 +62,7 @@ function renderReasons({ sentence, reasons }: Omit<Verdict, 'volume'>): string {
   return more.map((reason) => `  - ${printable(reason)}\n`).join('');
 }
 
-function renderPreview(preview: PreviewAnswer, width: number | null, isWide: boolean): string {
+function renderPreview(preview: PreviewView, width: number | null, isWide: boolean): string {
   const { decision, plan, proposed } = preview;
   const effect = plan === null ? '' : renderEffect(preview, plan, width, isWide);
   const parts = [
@@ -83,7 +83,7 @@ function renderPreview(preview: PreviewAnswer, width: number | null, isWide: boo
 }
 
 function renderEffect(
-  { descriptions }: PreviewAnswer,
+  { descriptions }: PreviewView,
   plan: Plan,
   width: number | null,
   isWide: boolean,

@@ -1,11 +1,11 @@
 // Describes the geo-replication sessions of a volume.
 import { describeCheck, replicaWords } from '../../../shared/model/replica-words.ts';
-import type { VolumeInFull } from '../answers.ts';
+import type { VolumeView } from '../../api/views/volume-view.ts';
 import { printable } from '../table.ts';
 import { moment } from '../wording.ts';
 import { renderRemedy } from './health.ts';
 
-type Replica = VolumeInFull['replicas'][number];
+type Replica = VolumeView['replicas'][number];
 
 /** Returns a line with the state, the delay, and the last comparison of some files. The findings follow with their remedies. */
 export function renderReplica({ target, state, isFirstCopy, behindSince, check, findings }: Replica): string {

@@ -1,8 +1,8 @@
 // `mortar servers [NAME]`: lists the servers with the age of their data and any collection errors.
 import type { Command } from 'commander';
 import { counted } from '../../../shared/lib/counted.ts';
+import type { ServerSummary, ServerView } from '../../api/views/server-view.ts';
 import { showAllOrOne } from '../all-or-one.ts';
-import type { ServerAnswer, ServerInFull } from '../answers.ts';
 import { listCommand } from '../api-command.ts';
 import { type Field, type List, renderList, shareField } from '../list/list.ts';
 import { printable } from '../table.ts';
@@ -17,10 +17,10 @@ export function addServersCommand(program: Command, terminal: Terminal): void {
     'Only this zone and those within it',
   );
   const path = '/v1/servers';
-  showAllOrOne<ServerAnswer, ServerInFull>(command, terminal, path, serverList, renderServer, ['zone']);
+  showAllOrOne<ServerSummary, ServerView>(command, terminal, path, serverList, renderServer, ['zone']);
 }
 
-export const serverList: List<ServerAnswer> = {
+export const serverList: List<ServerSummary> = {
   fields: [
     { title: 'SERVER', names: 'server', canShrink: true, value: ({ name }) => name },
     {
@@ -57,14 +57,14 @@ export const serverList: List<ServerAnswer> = {
 /** Returns a column that clients do not have. */
 function ofServer(
   title: string,
-  partOf: (server: ServerAnswer) => readonly [part: number | undefined, whole: number | undefined],
-): Field<ServerAnswer> {
-  const text = (server: ServerAnswer) => (server.role === 'client' ? '-' : outOf(...partOf(server)));
+  partOf: (server: ServerSummary) => readonly [part: number | undefined, whole: number | undefined],
+): Field<ServerSummary> {
+  const text = (server: ServerSummary) => (server.role === 'client' ? '-' : outOf(...partOf(server)));
   return { ...shareField(title, partOf), text };
 }
 
 /** On a terminal, data that was collected and peers that are connected are left out. */
-function renderServer(server: ServerInFull, width: number | null): string {
+function renderServer(server: ServerView, width: number | null): string {
   const { name, role, zone, tags, findings } = server;
   const found = findings.critical + findings.warning;
   const head = [
@@ -83,7 +83,7 @@ function renderServer(server: ServerInFull, width: number | null): string {
   return [`${head.map(printable).join('\n')}\n`, ...tables.filter((table) => table !== '')].join('\n');
 }
 
-const sectionFields: readonly Field<ServerInFull['sections'][number]>[] = [
+const sectionFields: readonly Field<ServerView['sections'][number]>[] = [
   { title: 'DATA', value: (section) => section.name },
   {
     title: 'COLLECTED',
@@ -92,7 +92,7 @@ const sectionFields: readonly Field<ServerInFull['sections'][number]>[] = [
   { title: 'ERROR', isText: true, value: ({ problem }) => problem?.message ?? null },
 ];
 
-const peerFields: readonly Field<NonNullable<ServerInFull['peerList']>[number]>[] = [
+const peerFields: readonly Field<NonNullable<ServerView['peerList']>[number]>[] = [
   { title: 'PEER', canShrink: true, value: ({ hostNames }) => hostNames.join(', ') },
   { title: 'CONNECTED', value: ({ isConnected }) => (isConnected ? 'yes' : 'no') },
   { title: 'STATE', isText: true, value: ({ state }) => state },

@@ -1,6 +1,7 @@
 // `mortar share key create|list|revoke`: manages the keys of S3 and Swift clients.
 import type { Command } from 'commander';
-import type { NewShareKeyAnswer, S3Answer, ShareAnswer } from '../answers.ts';
+import type { NewShareKeyView, S3View } from '../../api/views/s3-view.ts';
+import type { ShareView } from '../../api/views/share-view.ts';
 import { apiCommand, listCommand, runOf } from '../api-command.ts';
 import { unbroken } from '../fold.ts';
 import { follow, type Progress, waitByDefault } from '../follow.ts';
@@ -19,7 +20,7 @@ export function addShareKeyCommands(share: Command, terminal: Terminal): void {
     .action(async (name: string, options: { name?: string; wait: boolean }, command: Command) => {
       const run = await runOf(command, terminal);
       const body = options.name === undefined ? {} : { name: options.name };
-      const made = await run.client.send<NewShareKeyAnswer>('POST', `${pathOf(name)}/keys`, body);
+      const made = await run.client.send<NewShareKeyView>('POST', `${pathOf(name)}/keys`, body);
       run.show(made, renderKey);
       if (options.wait)
         await follow(run, async () => progressOf(await run.client.get(pathOf(name)), 'usable'));
@@ -28,7 +29,7 @@ export function addShareKeyCommands(share: Command, terminal: Terminal): void {
   listCommand(group, 'list <share>', 'List the keys of a share').action(
     async (name: string, _, command: Command) => {
       const run = await runOf(command, terminal);
-      const { s3 } = await run.client.get<ShareAnswer>(pathOf(name));
+      const { s3 } = await run.client.get<ShareView>(pathOf(name));
       await run.showList({ items: s3?.keys ?? [] }, keyList);
     },
   );
@@ -36,7 +37,7 @@ export function addShareKeyCommands(share: Command, terminal: Terminal): void {
   waitByDefault(apiCommand(group, 'revoke <share> <key>', 'Revoke a key'), 'it is invalid').action(
     async (name: string, key: string, options: { wait: boolean }, command: Command) => {
       const run = await runOf(command, terminal);
-      const changed = await run.client.send<ShareAnswer>(
+      const changed = await run.client.send<ShareView>(
         'DELETE',
         `${pathOf(name)}/keys/${encodeURIComponent(key)}`,
       );
@@ -50,7 +51,7 @@ export function addShareKeyCommands(share: Command, terminal: Terminal): void {
 }
 
 /** Whether a new key can be used, or a revoked one has ended. */
-function progressOf({ s3 }: ShareAnswer, goal: 'usable' | 'ended'): Progress {
+function progressOf({ s3 }: ShareView, goal: 'usable' | 'ended'): Progress {
   const problem = s3?.problem ?? null;
   const step = goal === 'ended' ? 'the key is still valid' : 'sending the key to the gateway';
   const isOver = goal === 'ended' ? s3?.hasNewestKeys !== false : problem === null;
@@ -61,7 +62,7 @@ function pathOf(name: string): string {
   return `/v1/shares/${encodeURIComponent(name)}`;
 }
 
-function renderKey({ accessKey, secret, endpoint, commands }: NewShareKeyAnswer): string {
+function renderKey({ accessKey, secret, endpoint, commands }: NewShareKeyView): string {
   const { certificate, s3cmd, swift } = commands;
   return [
     `access key: ${accessKey}\nsecret key: ${secret}\nendpoint:   ${endpoint}\nThe secret key is not shown again.\n`,
@@ -73,7 +74,7 @@ function renderKey({ accessKey, secret, endpoint, commands }: NewShareKeyAnswer)
   ].join('\n');
 }
 
-const keyList: List<S3Answer['keys'][number]> = {
+const keyList: List<S3View['keys'][number]> = {
   fields: [
     { title: 'NAME', names: 'item', value: ({ name }) => name },
     { title: 'ACCESS KEY', names: 'item', value: ({ accessKey }) => accessKey },

@@ -2,7 +2,8 @@
 import type { Command } from 'commander';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { readList } from '../../../shared/lib/read-value.ts';
-import type { PlanAnswer, ShareAnswer } from '../answers.ts';
+import type { PlanSummary } from '../../api/views/plan-view.ts';
+import type { ShareView } from '../../api/views/share-view.ts';
 import { apiCommand, type Run, runOf } from '../api-command.ts';
 import { follow, waitByDefault } from '../follow.ts';
 import { followPlan } from '../follow-plan.ts';
@@ -52,8 +53,8 @@ export function addShareCommand(program: Command, terminal: Terminal): void {
         useFiles,
       };
       // Only with this option, the share may exist: a declared one whose directory has files.
-      const before = useFiles ? await run.client.list<ShareAnswer>('/v1/shares') : [];
-      const created = await run.client.send<ShareAnswer>('POST', '/v1/shares', body);
+      const before = useFiles ? await run.client.list<ShareView>('/v1/shares') : [];
+      const created = await run.client.send<ShareView>('POST', '/v1/shares', body);
       const share = wait ? await untilReady(run, created) : created;
       if (share.state !== 'failed' || before.some((each) => each.name === name)) return show(run, share);
       // Nothing is left half done. Files that were there before are kept.
@@ -88,9 +89,9 @@ export function addShareCommand(program: Command, terminal: Terminal): void {
     .option('--wait', 'Wait until the volume is updated; exit with 2 unless the update succeeded')
     .action(async (name: string, { deleteFiles = false, wait }: DeleteOptions, command: Command) => {
       const run = await runOf(command, terminal, wait);
-      const before = wait === true ? await run.client.get<ShareAnswer>(pathOf(name)) : null;
+      const before = wait === true ? await run.client.get<ShareView>(pathOf(name)) : null;
       const earlier = before === null ? [] : await plansFor(run, before.volume);
-      const deleted = await run.client.send<ShareAnswer>('DELETE', pathOf(name), { deleteFiles });
+      const deleted = await run.client.send<ShareView>('DELETE', pathOf(name), { deleteFiles });
       run.show(deleted, ({ volume }) =>
         deleteFiles
           ? `${name} is deleted. Its files are being deleted from ${volume}.\n`
@@ -102,7 +103,7 @@ export function addShareCommand(program: Command, terminal: Terminal): void {
 
 /** Returns the IDs of all plans that change the shares of `volume`. */
 async function plansFor({ client }: Run, volume: string): Promise<string[]> {
-  const plans = await client.list<PlanAnswer>('/v1/plans', { volume });
+  const plans = await client.list<PlanSummary>('/v1/plans', { volume });
   return plans.filter(({ goal }) => goal === 'set-shares').map(({ id }) => id);
 }
 
@@ -121,11 +122,11 @@ function withWait(command: Command): Command {
 }
 
 async function change(run: Run, command: Command, name: string, body: object): Promise<void> {
-  const changed = await run.client.send<ShareAnswer>('PATCH', pathOf(name), body);
+  const changed = await run.client.send<ShareView>('PATCH', pathOf(name), body);
   show(run, command.opts<{ wait: boolean }>().wait ? await untilReady(run, changed) : changed);
 }
 
-function show(run: Run, share: ShareAnswer): void {
+function show(run: Run, share: ShareView): void {
   run.show(share, renderShare);
   if (share.state === 'failed') run.terminal.exitWith(2);
 }
@@ -136,12 +137,12 @@ const mostGatewayMs = 30_000;
 const usualMs = 60_000;
 
 /** Returns the share when its volume has its size and its clients and its gateways serve it, or when that has failed. */
-async function untilReady(run: Run, share: ShareAnswer): Promise<ShareAnswer> {
+async function untilReady(run: Run, share: ShareView): Promise<ShareView> {
   let last = share;
   let readyAt: number | null = null;
   let noteAt = performance.now() + usualMs;
   await follow(run, async () => {
-    last = await run.client.get<ShareAnswer>(pathOf(share.name));
+    last = await run.client.get<ShareView>(pathOf(share.name));
     const { state, reason } = last;
     if (state === 'ready') readyAt ??= performance.now();
     const problem = gatewayProblem(last);
@@ -159,7 +160,7 @@ async function untilReady(run: Run, share: ShareAnswer): Promise<ShareAnswer> {
 }
 
 /** Why a gateway does not serve the share yet. Null if all do, or if there is none to wait for. */
-function gatewayProblem({ mounts, nfsProblem = null, s3 }: ShareAnswer): string | null {
+function gatewayProblem({ mounts, nfsProblem = null, s3 }: ShareView): string | null {
   const ofNfs = mounts.some(({ protocol }) => protocol === 'nfs') ? nfsProblem : null;
   return ofNfs ?? (s3?.endpoint == null ? null : s3.problem);
 }

@@ -1,7 +1,8 @@
 // `mortar shares [NAME]`: lists shares with their use, or shows one with the commands for its clients.
 import type { Command } from 'commander';
+import type { S3View } from '../../api/views/s3-view.ts';
+import type { ShareView } from '../../api/views/share-view.ts';
 import { showAllOrOne } from '../all-or-one.ts';
-import type { S3Answer, ShareAnswer } from '../answers.ts';
 import { listCommand } from '../api-command.ts';
 import { unbroken } from '../fold.ts';
 import type { List } from '../list/list.ts';
@@ -16,10 +17,10 @@ export function addSharesCommand(program: Command, terminal: Terminal): void {
 /** Adds the command under the name in `usage` to `parent`. */
 export function addShareList(parent: Command, usage: string, terminal: Terminal): void {
   const command = listCommand(parent, usage, 'List shares, or show how to mount one');
-  showAllOrOne<ShareAnswer, ShareAnswer>(command, terminal, '/v1/shares', shareList, renderShare);
+  showAllOrOne<ShareView, ShareView>(command, terminal, '/v1/shares', shareList, renderShare);
 }
 
-const shareList: List<ShareAnswer> = {
+const shareList: List<ShareView> = {
   fields: [
     { title: 'SHARE', names: 'item', value: ({ name }) => name },
     { title: 'VOLUME', names: 'volume', value: ({ volume }) => volume },
@@ -43,7 +44,7 @@ const shareList: List<ShareAnswer> = {
 };
 
 /** Returns a share in detail, with commands to copy. */
-export function renderShare(share: ShareAnswer): string {
+export function renderShare(share: ShareView): string {
   const {
     name,
     volume,
@@ -72,7 +73,7 @@ export function renderShare(share: ShareAnswer): string {
   return `${head.map(printable).join('\n')}\n${ways.join('')}${s3 === null ? '' : renderObjects(name, s3)}`;
 }
 
-function renderObjects(share: string, { endpoint, problem, keys }: S3Answer): string {
+function renderObjects(share: string, { endpoint, problem, keys }: S3View): string {
   const names = keys.map((key) => key.name).join(', ') || 'none';
   const lines = [
     ...(endpoint === null ? [] : [`S3 and Swift: ${endpoint}`]),

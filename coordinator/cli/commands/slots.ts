@@ -1,6 +1,6 @@
 // `mortar slots`: lists the slots for bricks, and why some are unusable.
 import type { Command } from 'commander';
-import type { SlotAnswer } from '../answers.ts';
+import type { SlotView } from '../../api/views/slot-view.ts';
 import { listCommand } from '../api-command.ts';
 import type { List } from '../list/list.ts';
 import type { Terminal } from '../terminal.ts';
@@ -10,11 +10,11 @@ export function addSlotsCommand(program: Command, terminal: Terminal): void {
   const summary = 'List slots: places for bricks on the servers';
   const command = listCommand(program, 'slots', summary).option('--server <name>', 'Only this server');
   watchable(command, terminal, async (run, { server }: { server?: string }) => {
-    await run.showList({ items: await run.client.list<SlotAnswer>('/v1/slots', { server }) }, slotList);
+    await run.showList({ items: await run.client.list<SlotView>('/v1/slots', { server }) }, slotList);
   });
 }
 
-export const slotList: List<SlotAnswer> = {
+export const slotList: List<SlotView> = {
   fields: [
     { title: 'SERVER', names: 'server', canShrink: true, value: ({ server }) => server },
     { title: 'SLOT', names: 'item', canShrink: true, value: ({ path }) => path },
@@ -39,7 +39,7 @@ export const slotList: List<SlotAnswer> = {
   empty: 'No slots. To add one, declare it under [[slots]] in /etc/mortar/agent.toml on its server.\n',
 };
 
-function stateOf({ problem, isFresh, disk }: SlotAnswer): string {
+function stateOf({ problem, isFresh, disk }: SlotView): string {
   if (problem !== null) return problem.sentence;
   if (!isFresh) return 'stale';
   return disk?.state === 'blank' ? `blank disk ${disk.device}, to be formatted for its first brick` : 'ok';

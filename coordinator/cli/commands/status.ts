@@ -3,7 +3,10 @@
 import type { Command } from 'commander';
 import { counted } from '../../../shared/lib/counted.ts';
 import { causesAmong } from '../../../shared/model/causes-among.ts';
-import type { HealthAnswer, PlanAnswer, PlanInFull, ServerAnswer, VolumeAnswer } from '../answers.ts';
+import type { HealthView } from '../../api/views/health-view.ts';
+import type { PlanSummary, PlanView } from '../../api/views/plan-view.ts';
+import type { ServerSummary } from '../../api/views/server-view.ts';
+import type { VolumeSummary } from '../../api/views/volume-view.ts';
 import { apiCommand, type Run } from '../api-command.ts';
 import { chooseItems } from '../list/choose.ts';
 import { type List, renderList } from '../list/list.ts';
@@ -17,12 +20,12 @@ import { describeJob, planList } from './plans.ts';
 import { serverList } from './servers.ts';
 import { volumeList } from './volumes.ts';
 
-type OpenPlan = PlanAnswer & Pick<PlanInFull, 'job'>;
+type OpenPlan = PlanSummary & Pick<PlanView, 'job'>;
 
 interface Status {
-  health: HealthAnswer;
-  servers: ServerAnswer[];
-  volumes: VolumeAnswer[];
+  health: HealthView;
+  servers: ServerSummary[];
+  volumes: VolumeSummary[];
   /** Plans that have not ended. */
   plans: OpenPlan[];
 }
@@ -35,9 +38,9 @@ const mostFindings = 3;
 export function addStatusCommand(program: Command, terminal: Terminal): void {
   watchable(apiCommand(program, 'status', 'Show a summary of the cluster'), terminal, async (run) => {
     const [health, servers, volumes, plans] = await Promise.all([
-      run.client.get<HealthAnswer>('/v1/health'),
-      run.client.list<ServerAnswer>('/v1/servers'),
-      run.client.list<VolumeAnswer>('/v1/volumes'),
+      run.client.get<HealthView>('/v1/health'),
+      run.client.list<ServerSummary>('/v1/servers'),
+      run.client.list<VolumeSummary>('/v1/volumes'),
       openPlans(run),
     ]);
     run.show({ health, servers, volumes, plans }, (status) => renderStatus(status, run.terminal));
@@ -48,13 +51,13 @@ export function addStatusCommand(program: Command, terminal: Terminal): void {
 async function openPlans({ client }: Run): Promise<OpenPlan[]> {
   const underWay = ['running', 'stopping', 'paused'] as const;
   const lists = await Promise.all(
-    [...underWay, 'proposed'].map((status) => client.list<PlanAnswer>('/v1/plans', { status })),
+    [...underWay, 'proposed'].map((status) => client.list<PlanSummary>('/v1/plans', { status })),
   );
   return await Promise.all(
     lists.flat().map(async (plan) => {
       if (plan.status === 'proposed') return { ...plan, job: null };
       const path = `/v1/plans/${encodeURIComponent(plan.id)}`;
-      return { ...plan, job: (await client.get<PlanInFull>(path, { limit: 1 })).job };
+      return { ...plan, job: (await client.get<PlanView>(path, { limit: 1 })).job };
     }),
   );
 }
@@ -71,7 +74,7 @@ function renderStatus({ health, servers, volumes, plans }: Status, terminal: Ter
 }
 
 /** Returns all findings except the first one if it is already the summary. A healthy cluster has another summary. */
-function renderOthers({ status, findings }: HealthAnswer, { paint }: Terminal): string {
+function renderOthers({ status, findings }: HealthView, { paint }: Terminal): string {
   if (findings.length === 0) return '';
   // A freeze explains why nothing is done about the others.
   const others = causesAmong(findings)
@@ -103,7 +106,7 @@ function renderMost<T>(
 }
 
 /** Disconnected peers have the lowest rank, because all servers miss an offline peer. */
-function troubleOf({ isFresh, failedSections, peers, bricks }: ServerAnswer): number {
+function troubleOf({ isFresh, failedSections, peers, bricks }: ServerSummary): number {
   if (!isFresh) return 4;
   if (bricks?.up !== bricks?.total) return 3;
   if (failedSections.length > 0) return 2;
@@ -111,7 +114,7 @@ function troubleOf({ isFresh, failedSections, peers, bricks }: ServerAnswer): nu
 }
 
 /** Volumes with unwritable files come first, then those with missing copies, then those that cannot grow. */
-function needOf({ condition, bricksUp, shape, decision }: VolumeAnswer): number {
+function needOf({ condition, bricksUp, shape, decision }: VolumeSummary): number {
   if (condition?.kind === 'offline') return 5;
   if (bricksUp.up < shape.bricks) return 4;
   if (decision === null || decision.kind === 'nothing-to-do') return 0;

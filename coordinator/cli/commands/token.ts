@@ -1,7 +1,7 @@
 // `mortar token create|list|revoke`: manages the tokens for the API.
 import { type Command, Option } from 'commander';
 import { accessRoles, mostLifeSeconds } from '../../../shared/model/access-roles.ts';
-import type { NewTokenAnswer, TokenAnswer } from '../answers.ts';
+import type { NewTokenView, TokenView } from '../../api/views/token-view.ts';
 import { apiCommand, listCommand, oneOf, runOf } from '../api-command.ts';
 import type { List } from '../list/list.ts';
 import { readLifetime } from '../read-option.ts';
@@ -19,31 +19,31 @@ export function addTokenCommands(program: Command, terminal: Terminal): void {
     .action(async (name: string, { role, ttl }: { role: string; ttl: string }, command: Command) => {
       const run = await runOf(command, terminal);
       const body = { name, role, lifeSeconds: readLifetime(ttl, mostLifeSeconds) };
-      run.show(await run.client.send<NewTokenAnswer>('POST', '/v1/tokens', body), describeNewToken);
+      run.show(await run.client.send<NewTokenView>('POST', '/v1/tokens', body), describeNewToken);
     });
 
   listCommand(token, 'list', 'List API tokens').action(async (_, command: Command) => {
     const run = await runOf(command, terminal);
-    await run.showList(await run.client.page<{ items: TokenAnswer[] }>('/v1/tokens'), tokenList);
+    await run.showList(await run.client.get<{ items: TokenView[] }>('/v1/tokens'), tokenList);
   });
 
   apiCommand(token, 'revoke <id>', 'Revoke a token').action(async (id: string, _, command: Command) => {
     const run = await runOf(command, terminal);
     const path = `/v1/tokens/${encodeURIComponent(id)}`;
     run.show(
-      await run.client.send<TokenAnswer>('DELETE', path),
+      await run.client.send<TokenView>('DELETE', path),
       ({ name }) => `The token of ${name} is revoked.\n`,
     );
   });
 }
 
 /** Returns shell commands for the host of the token's user. */
-function describeNewToken({ text, name, role, expiresAt, url, fingerprint }: NewTokenAnswer): string {
+function describeNewToken({ text, name, role, expiresAt, url, fingerprint }: NewTokenView): string {
   const certificate = fingerprint === null ? '' : `export MORTAR_FINGERPRINT=${fingerprint}\n`;
   return `export MORTAR_URL=${url}\n${certificate}export MORTAR_TOKEN=${text}\n${name} has the role ${role} until ${moment(expiresAt)}. The token is not shown again.\n`;
 }
 
-const tokenList: List<TokenAnswer> = {
+const tokenList: List<TokenView> = {
   fields: [
     { title: 'ID', names: 'item', value: ({ id }) => id },
     { title: 'NAME', names: 'item', value: ({ name }) => name },

@@ -1,7 +1,8 @@
 // `mortar top`: lists the volumes by the time until they are full, with their growth.
 import type { Command } from 'commander';
 import { formatDuration } from '../../../shared/lib/duration.ts';
-import type { ForecastAnswer, SpaceForecast, VolumeAnswer } from '../answers.ts';
+import type { ForecastView } from '../../api/views/forecast-view.ts';
+import type { VolumeSummary } from '../../api/views/volume-view.ts';
 import { listCommand } from '../api-command.ts';
 import type { Client } from '../client.ts';
 import type { List } from '../list/list.ts';
@@ -22,7 +23,7 @@ interface Growth {
 export function addTopCommand(program: Command, terminal: Terminal): void {
   const summary = 'List volumes by growth and time until full';
   watchable(listCommand(program, 'top', summary), terminal, async (run) => {
-    const volumes = await run.client.list<VolumeAnswer>('/v1/volumes');
+    const volumes = await run.client.list<VolumeSummary>('/v1/volumes');
     const items: Growth[] = [];
     // One after another, so a cluster with hundreds of volumes does not block the coordinator.
     for (const volume of volumes) items.push(await growthOf(run.client, volume));
@@ -30,10 +31,10 @@ export function addTopCommand(program: Command, terminal: Terminal): void {
   });
 }
 
-async function growthOf(client: Client, { name, fullest, space }: VolumeAnswer): Promise<Growth> {
+async function growthOf(client: Client, { name, fullest, space }: VolumeSummary): Promise<Growth> {
   const path = `/v1/volumes/${encodeURIComponent(name)}/forecast`;
-  const { asOf, subvolumes, quota } = await client.get<ForecastAnswer>(path);
-  const all: readonly SpaceForecast[] = quota === null ? subvolumes : [...subvolumes, quota];
+  const { asOf, subvolumes, quota } = await client.get<ForecastView>(path);
+  const all = quota === null ? subvolumes : [...subvolumes, quota];
   const ends = all.flatMap(({ fullAt }) => (fullAt === null ? [] : [fullAt.likely]));
   const rates = subvolumes.flatMap(({ bytesPerDay }) => bytesPerDay ?? []);
   return {

@@ -8,8 +8,8 @@ import {
   policyModes,
   volumeKinds,
 } from '../../../shared/model/volume-words.ts';
+import type { VolumeSummary, VolumeView } from '../../api/views/volume-view.ts';
 import { showAllOrOne } from '../all-or-one.ts';
-import type { VolumeAnswer, VolumeInFull } from '../answers.ts';
 import { listCommand } from '../api-command.ts';
 import { renderCandidates } from '../candidates.ts';
 import { type Field, type List, renderList, shareField } from '../list/list.ts';
@@ -22,10 +22,10 @@ import { renderReplica } from './replicas.ts';
 
 export function addVolumesCommand(program: Command, terminal: Terminal): void {
   const command = listCommand(program, 'volumes [volume]', 'List volumes, or show one in detail');
-  showAllOrOne<VolumeAnswer, VolumeInFull>(command, terminal, '/v1/volumes', volumeList, renderVolume);
+  showAllOrOne<VolumeSummary, VolumeView>(command, terminal, '/v1/volumes', volumeList, renderVolume);
 }
 
-export const volumeList: List<VolumeAnswer> = {
+export const volumeList: List<VolumeSummary> = {
   fields: [
     { title: 'VOLUME', names: 'volume', value: ({ name }) => name },
     {
@@ -50,7 +50,7 @@ export const volumeList: List<VolumeAnswer> = {
     },
     { title: 'SIZE', kind: 'bytes', canDrop: true, value: ({ space }) => space?.sizeBytes ?? null },
     {
-      ...shareField<VolumeAnswer>('BRICKS UP', ({ bricksUp, shape }) => [bricksUp.up, shape.bricks]),
+      ...shareField<VolumeSummary>('BRICKS UP', ({ bricksUp, shape }) => [bricksUp.up, shape.bricks]),
       text: (volume) => [outOf(volume.bricksUp.up, volume.shape.bricks), ...troubleOf(volume)].join(', '),
     },
     { title: 'POLICY', words: policyModes, value: ({ mode }) => mode },
@@ -65,7 +65,7 @@ export const volumeList: List<VolumeAnswer> = {
 };
 
 /** Returns a volume in detail: its state and the decision first. */
-export function renderVolume(volume: VolumeInFull, width: number | null, isWide: boolean): string {
+export function renderVolume(volume: VolumeView, width: number | null, isWide: boolean): string {
   const { shape, space, quota, policy } = volume;
   const head = [
     `${volume.name}: ${kindOf(volume)}, ${volume.status}, ${counted(shape.subvolumes, 'subvolume')}, ${counted(shape.bricks, 'brick')}`,
@@ -94,7 +94,7 @@ export function renderVolume(volume: VolumeInFull, width: number | null, isWide:
   return parts.filter((part) => part !== '').join('\n');
 }
 
-const subvolumeFields: readonly Field<VolumeInFull['subvolumes'][number]>[] = [
+const subvolumeFields: readonly Field<VolumeView['subvolumes'][number]>[] = [
   { title: 'SUBVOLUME', kind: 'count', value: ({ index }) => index + 1 },
   { title: 'USED', value: ({ freePercent }) => bar(freePercent) },
   { title: 'FREE', kind: 'bytes', value: ({ freeBytes }) => freeBytes },
@@ -102,7 +102,7 @@ const subvolumeFields: readonly Field<VolumeInFull['subvolumes'][number]>[] = [
 ];
 
 /** Returns the command that follows from the decision, if there is one. */
-function adviceFor(volume: VolumeInFull): string {
+function adviceFor(volume: VolumeView): string {
   const { name, decision, subvolumes, policy } = volume;
   if (decision?.kind === 'proposed' && decision.plan !== null) {
     return `To approve it:\n  mortar plan approve ${decision.plan}\n`;
@@ -117,11 +117,11 @@ function adviceFor(volume: VolumeInFull): string {
 }
 
 /** Returns `degraded` or `offline`, or nothing if all bricks are up. */
-function troubleOf({ condition }: VolumeAnswer): string[] {
+function troubleOf({ condition }: VolumeSummary): string[] {
   return condition == null || condition.kind === 'healthy' ? [] : [condition.kind];
 }
 
-function consistencyOf({ isConsistent }: VolumeInFull): string[] {
+function consistencyOf({ isConsistent }: VolumeView): string[] {
   if (isConsistent === true) return [];
   return isConsistent === null
     ? ['Volume configuration could not be compared on all servers.']
@@ -129,10 +129,10 @@ function consistencyOf({ isConsistent }: VolumeInFull): string[] {
 }
 
 /** A volume that needs no action has no reason in a list. */
-function reasonOf({ decision }: VolumeAnswer): string | null {
+function reasonOf({ decision }: VolumeSummary): string | null {
   return decision === null || decision.kind === 'nothing-to-do' ? null : decision.sentence;
 }
 
-function kindOf({ kind, status }: VolumeAnswer): string {
+function kindOf({ kind, status }: VolumeSummary): string {
   return status === 'started' ? kind : `${kind}, ${status}`;
 }

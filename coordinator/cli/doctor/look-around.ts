@@ -8,8 +8,8 @@ import { readTextFile } from '../../../shared/runtime/files.ts';
 import { systemFilesystem } from '../../../shared/runtime/filesystem.ts';
 import { runCommand } from '../../../shared/runtime/run-command.ts';
 import { readUnitState, type UnitState } from '../../../shared/runtime/unit-state.ts';
+import type { BackupView } from '../../api/routes/backups.ts';
 import { readCoordinatorConfig } from '../../config.ts';
-import type { BackupAnswer } from '../answers.ts';
 import { exchange } from '../exchange.ts';
 
 export interface Facts {
@@ -40,7 +40,7 @@ export async function lookAround(path: string): Promise<Facts> {
     sightOf(() => readUnitState(runCommand, 'mortar-coordinator')),
     sightOf(async () => (await ask<{ reasons?: string[] }>(http.socket, '/readyz')).reasons ?? []),
     sightOf(
-      async () => (await ask<{ items: BackupAnswer[] }>(http.socket, '/v1/backups')).items[0]?.at ?? null,
+      async () => (await ask<{ items: BackupView[] }>(http.socket, '/v1/backups')).items[0]?.at ?? null,
     ),
     sightOf(async () => {
       const { bavail, bsize } = await statfs(stateDirectory);

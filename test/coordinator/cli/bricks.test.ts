@@ -1,6 +1,6 @@
 // The columns of `mortar bricks` that say what is not known, and which heals are no files that are being written.
 import { expect, test } from 'vitest';
-import type { BrickAnswer } from '../../../coordinator/cli/answers.ts';
+import type { BrickView } from '../../../coordinator/api/views/brick-view.ts';
 import { brickList } from '../../../coordinator/cli/commands/bricks.ts';
 import { renderList } from '../../../coordinator/cli/list/list.ts';
 
@@ -18,7 +18,7 @@ const brick = {
   walk: null,
   sizeBytes: 2 ** 30,
   freeBytes: 2 ** 29,
-} as BrickAnswer;
+} as BrickView;
 
 test.each<[string, object, string]>([
   ['12 heals, of which 3 linger', {}, '12                3'],

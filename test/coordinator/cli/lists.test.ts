@@ -1,7 +1,7 @@
 // Every list takes the same options: its order, rows, columns and format.
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import type { PlanAnswer } from '../../../coordinator/cli/answers.ts';
+import type { PlanSummary } from '../../../coordinator/api/views/plan-view.ts';
 import { planList } from '../../../coordinator/cli/commands/plans.ts';
 import { chooseItems } from '../../../coordinator/cli/list/choose.ts';
 import type { Field } from '../../../coordinator/cli/list/list.ts';
@@ -236,7 +236,7 @@ test.each([
   ['status~approval', ['proposed']],
   ['status~propos', ['proposed']],
 ])('%s: a status has its name in the API and the one in the table', (condition, found) => {
-  const plans = ['proposed', 'running'].map((status) => ({ status }) as PlanAnswer);
+  const plans = ['proposed', 'running'].map((status) => ({ status }) as PlanSummary);
   expect(chooseItems(planList, plans, { filter: [condition] }, 0).map(({ status }) => status)).toEqual(found);
 });
 

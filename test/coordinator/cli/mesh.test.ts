@@ -1,13 +1,13 @@
 // How the mesh reads at a terminal: all of a small cluster, only the trouble of a large one.
 import { expect, test } from 'vitest';
-import type { MeshAnswer, ObserverAnswer, ReadingAnswer } from '../../../coordinator/cli/answers.ts';
+import type { MeshView, ObserverView, ReadingView } from '../../../coordinator/api/views/mesh-view.ts';
 import { renderMesh } from '../../../coordinator/cli/commands/mesh.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 
 function items(
   count: number,
-  change: (from: number, to: number) => Partial<Record<keyof ReadingAnswer, unknown>> | null,
-): ObserverAnswer[] {
+  change: (from: number, to: number) => Partial<Record<keyof ReadingView, unknown>> | null,
+): ObserverView[] {
   const numbers = Array.from({ length: count }, (_, index) => index + 1);
   return numbers.map((from) => ({
     ...{ server: `g${from}` as ServerName, isHeard: true, viewAgeMs: 1_000, slowness: 0 },
@@ -23,7 +23,7 @@ function items(
         answeredAgeMs: 1_500,
         closed: [],
       };
-      return [{ ...reading, ...changed } as ReadingAnswer];
+      return [{ ...reading, ...changed } as ReadingView];
     }),
   }));
 }
@@ -31,10 +31,10 @@ function items(
 const block = {
   code: 'path-blocked',
   sentence: 'g2 cannot reach g1:24007, 2 others can',
-} as MeshAnswer['conclusions'][number];
+} as MeshView['conclusions'][number];
 
 test('a small cluster is a table of all pairs with a mark for each', () => {
-  const marks: Record<string, Partial<Record<keyof ReadingAnswer, unknown>> | null> = {
+  const marks: Record<string, Partial<Record<keyof ReadingView, unknown>> | null> = {
     '1 2': { result: 'refused' },
     '2 1': { reach: 'unreachable', result: 'timeout' },
     '3 1': { reach: 'suspect', result: 'timeout' },

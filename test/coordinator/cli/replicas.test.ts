@@ -1,9 +1,9 @@
 // The line about a geo-replication session in `mortar describe`.
 import { expect, test } from 'vitest';
-import type { VolumeInFull } from '../../../coordinator/cli/answers.ts';
+import type { VolumeView } from '../../../coordinator/api/views/volume-view.ts';
 import { renderReplica } from '../../../coordinator/cli/commands/replicas.ts';
 
-type Replica = VolumeInFull['replicas'][number];
+type Replica = VolumeView['replicas'][number];
 
 const check = { at: 0, files: 16, differing: [], problem: null };
 const replica = {
