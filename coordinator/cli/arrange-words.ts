@@ -1,5 +1,7 @@
-// Accepts words in the order in which users type them, and not only in the one that commander expects.
+// Accepts words in the order in which users type them, and not only in the one that commander expects, and names a misspelt command.
 import type { Command } from 'commander';
+import { didYouMean, nearest } from '../../shared/lib/did-you-mean.ts';
+import { MortarError } from '../../shared/lib/errors.ts';
 
 /**
  * Returns `args` with the options before the command moved behind its arguments (`mortar --json status`), and the other number of a group
@@ -41,4 +43,22 @@ function takesValue(command: Command, word: string): boolean {
 
 function hasOption({ options }: Command, word: string, hasValue = false): boolean {
   return options.some(({ long, short, required }) => [long, short].includes(word) && (!hasValue || required));
+}
+
+/**
+ * Throws MortarError('bad-input') if the second of `words` can only be a command, and its group has none of this name. Commander would take
+ * it for an argument of the group's list, which is its default command.
+ */
+export function refuseUnknownCommand(program: Command, [name = '', ...rest]: readonly string[]): void {
+  const group = program.commands.find(
+    (command) => command.name() === name || command.aliases().includes(name),
+  );
+  const names = group?.commands.map((command) => command.name()) ?? [];
+  const list = group?.commands.find((command) => command.name() === 'list');
+  const end = rest.findIndex((word) => word.startsWith('-'));
+  const [word = '', ...others] = end < 0 ? rest : rest.slice(0, end);
+  const isArgument = others.length < (list?.registeredArguments.length ?? Number.POSITIVE_INFINITY);
+  if (word === '' || isArgument || ['help', ...names].includes(word)) return;
+  const hint = nearest(word, names) === null ? `; use one of ${names.join(', ')}` : didYouMean(word, names);
+  throw new MortarError('bad-input', `unknown command "${name} ${word}"${hint}`);
 }

@@ -1,8 +1,8 @@
 // Waits until a plan has ended, and sets the exit code: 0 if it is done, 2 if not.
 import type { PlanView } from '../api/views/plan-view.ts';
-import type { Run } from './api-command.ts';
-import { planLine, progressOf } from './commands/plans.ts';
-import { follow } from './follow.ts';
+import { planLine, planPath, progressOf } from './commands/plans.ts';
+import { follow, type Progress } from './follow.ts';
+import type { Run } from './run.ts';
 import { printable } from './table.ts';
 import { ordinal } from './wording.ts';
 
@@ -10,7 +10,7 @@ import { ordinal } from './wording.ts';
 export async function followPlan(run: Run, id: string): Promise<void> {
   let plan: PlanView | undefined;
   await follow(run, async () => {
-    plan = await run.client.get<PlanView>(`/v1/plans/${encodeURIComponent(id)}`, { limit: 1 });
+    plan = await run.client.get<PlanView>(planPath(id), { limit: 1 });
     return { ...describeProgress(plan), isOver: ['done', 'failed', 'cancelled'].includes(plan.status) };
   });
   if (plan === undefined) return;
@@ -22,10 +22,7 @@ export async function followPlan(run: Run, id: string): Promise<void> {
 }
 
 /** Returns the current step of a plan, and how far it is. */
-export function describeProgress(plan: PlanView): {
-  step: string;
-  detail: string;
-} {
+export function describeProgress(plan: PlanView): Omit<Progress, 'isOver'> {
   const { id, status, steps, job, stoppingSince } = plan;
   if (status === 'proposed') return { step: `waiting for approval: mortar plan approve ${id}`, detail: '' };
   const current = steps.find(({ progress }) => progress.status !== 'done');

@@ -1,8 +1,8 @@
 // `--wait`: shows the progress of something until it is over. On a terminal it is one line that changes; elsewhere there is a line for each
 // step, and one each minute.
 import { type Command, Option } from 'commander';
-import type { Run } from './api-command.ts';
 import { lengthOf } from './fold.ts';
+import type { Run } from './run.ts';
 import { printable } from './table.ts';
 import { keepLooking } from './watch.ts';
 
@@ -17,7 +17,7 @@ export interface Progress {
 const pauseMs = 60_000;
 
 /** Makes `command` wait `until` something is done, unless users type `--no-wait`. They may also type `--wait`. */
-export function waitByDefault(command: Command, until: string): Command {
+export function waitByDefault<Kind extends Command>(command: Kind, until: string): Kind {
   return command
     .option('--no-wait', `Do not wait until ${until}`)
     .addOption(new Option('--wait', `Wait until ${until}`).default(true).hideHelp());

@@ -1,5 +1,5 @@
 // Builds the command line with all its commands.
-import { Command, Option } from 'commander';
+import { type Command, Option } from 'commander';
 import { version } from '../../shared/lib/version.ts';
 import { addApplyCommands } from './commands/apply.ts';
 import { addAuditCommand } from './commands/audit.ts';
@@ -15,8 +15,6 @@ import { addEventsCommand } from './commands/events.ts';
 import { addFindingCommands } from './commands/findings.ts';
 import { addForecastCommand } from './commands/forecast.ts';
 import { addFreezeCommands } from './commands/freeze.ts';
-import { addGeoReplicateCommand } from './commands/geo-replicate.ts';
-import { addGrowCommand } from './commands/grow.ts';
 import { addHealthCommand } from './commands/health.ts';
 import { addJoinTokenCommands } from './commands/join-token.ts';
 import { addJournalCommand } from './commands/journal.ts';
@@ -29,29 +27,26 @@ import { addNotifyCommands } from './commands/notify.ts';
 import { addPlanCommand } from './commands/plan.ts';
 import { addPlansCommand } from './commands/plans.ts';
 import { addPolicyCommand } from './commands/policy.ts';
-import { addPrepareDiskCommand } from './commands/prepare-disk.ts';
-import { addProvidedDiskCommands } from './commands/provided-disks.ts';
-import { addRebalanceCommand } from './commands/rebalance.ts';
-import { addReplaceBrickCommand } from './commands/replace-brick.ts';
 import { addReplaceKeyCommand } from './commands/replace-key.ts';
 import { addRestoreCommand } from './commands/restore.ts';
-import { addRetireCommand } from './commands/retire.ts';
+import { addServerChangeCommands } from './commands/server-changes.ts';
 import { addServersCommand } from './commands/servers.ts';
 import { addShareCommand } from './commands/share.ts';
 import { addSharesCommand } from './commands/shares.ts';
-import { addShrinkCommand } from './commands/shrink.ts';
 import { addSlotsCommand } from './commands/slots.ts';
 import { addStatusCommand } from './commands/status.ts';
 import { addTokenCommands } from './commands/token.ts';
 import { addTopCommand } from './commands/top.ts';
+import { addVolumeChangeCommands } from './commands/volume-changes.ts';
 import { addVolumesCommand } from './commands/volumes.ts';
 import { addWhatIfCommand } from './commands/what-if.ts';
 import { helpLayout, sharedOptions } from './help-layout.ts';
+import { MortarCommand } from './mortar-command.ts';
 import type { Terminal } from './terminal.ts';
 
 /** Returns the `mortar` command. `parseAsync` runs it. It throws MortarError on failure, and CommanderError where commander would exit. */
 export function createProgram(terminal: Terminal): Command {
-  const program = new Command('mortar')
+  const program = new MortarCommand('mortar', terminal)
     .optionsGroup(sharedOptions)
     .version(version, '-V, --version', 'Show the version')
     .addHelpOption(new Option('-h, --help', 'Show help').helpGroup(sharedOptions))
@@ -63,7 +58,7 @@ export function createProgram(terminal: Terminal): Command {
     .exitOverride();
   for (const [heading, adders] of Object.entries(commands)) {
     program.commandsGroup(`${heading}:`);
-    for (const add of adders) add(program, terminal);
+    for (const add of adders) add(program);
   }
   for (const group of [program, ...program.commands].filter(({ commands }) => commands.length > 0))
     group.helpCommand('help [command]', 'Show help for a command');
@@ -82,7 +77,7 @@ function nameOwnHelp(command: Command, parent: string): void {
 }
 
 /** All commands in the order of `mortar --help`. */
-const commands: Record<string, readonly ((program: Command, terminal: Terminal) => void)[]> = {
+const commands: Record<string, readonly ((program: MortarCommand) => void)[]> = {
   'Look at the cluster': [
     addStatusCommand,
     addHealthCommand,
@@ -105,14 +100,8 @@ const commands: Record<string, readonly ((program: Command, terminal: Terminal) 
     addPlansCommand,
     addPlanCommand,
     addPolicyCommand,
-    addGrowCommand,
-    addReplaceBrickCommand,
-    addShrinkCommand,
-    addRebalanceCommand,
-    addGeoReplicateCommand,
-    addRetireCommand,
-    addPrepareDiskCommand,
-    addProvidedDiskCommands,
+    addVolumeChangeCommands,
+    addServerChangeCommands,
     addShareCommand,
     addMaintenanceCommand,
     addFreezeCommands,

@@ -1,10 +1,10 @@
 // Reads the newest entries of a log, or those of a period: `--limit`, `--since` and `--until`.
-import type { Command } from 'commander';
+import { InvalidArgumentError } from 'commander';
 import { MortarError } from '../../shared/lib/errors.ts';
-import type { Run } from './api-command.ts';
 import type { Page, Query } from './client.ts';
 import { readTime } from './list/kinds.ts';
-import { readCount } from './read-count.ts';
+import type { MortarCommand } from './mortar-command.ts';
+import type { Run } from './run.ts';
 
 export interface Period {
   readonly limit: number;
@@ -16,7 +16,7 @@ export interface Period {
 const pageLimit = 500;
 
 /** Adds the options of a period to `command`. */
-export function withPeriod(command: Command): Command {
+export function withPeriod(command: MortarCommand): MortarCommand {
   return command
     .option('--limit <count>', 'Maximum number of entries, up to 500', readCount, 50)
     .option('--since <time>', 'Only newer entries: 2h, 3d, 2026-12-20 or "2026-12-20 18:30" (UTC)')
@@ -25,10 +25,9 @@ export function withPeriod(command: Command): Command {
 
 /** Returns the newest entries of the log at `path` within the period, newest first. Throws MortarError('bad-input') for an invalid time. */
 export async function readLog<Entry>(
-  { client, terminal }: Run,
+  { command, client, terminal }: Run,
   path: string,
-  query: Query,
-  command: Command,
+  query: Query = {},
 ): Promise<Page<Entry>> {
   const { limit, since, until } = command.opts<Period>();
   if (since === undefined && until === undefined) return client.get(path, { ...query, limit });
@@ -49,4 +48,13 @@ export async function readLog<Entry>(
   if (items.length > most)
     terminal.complain(`Only the newest ${most} entries are shown. For older ones, use --until.\n`);
   return { items: items.slice(0, most), next: null };
+}
+
+/** Returns the value of `--limit`. Throws InvalidArgumentError, to which commander adds the name of the option. */
+function readCount(text: string): number {
+  const count = Number(text);
+  if (!Number.isInteger(count) || count < 1 || count > 500) {
+    throw new InvalidArgumentError('expected a number from 1 to 500.');
+  }
+  return count;
 }

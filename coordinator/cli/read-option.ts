@@ -3,7 +3,6 @@ import type { Command } from 'commander';
 import { parseBytes } from '../../shared/lib/bytes.ts';
 import { formatDuration, parseDuration } from '../../shared/lib/duration.ts';
 import { describeError, MortarError } from '../../shared/lib/errors.ts';
-import { optionOf } from './option-of.ts';
 
 /** Returns the ms in `text`, the value of `option`. Throws MortarError('bad-input') if it is no duration from 1 s to `mostMs`. */
 export function readDuration(option: string, text: string, mostMs: number): number {
@@ -31,4 +30,15 @@ function parse(option: string, read: () => number): number {
   } catch (cause) {
     throw new MortarError('bad-input', `${option}: ${describeError(cause)}`);
   }
+}
+
+/**
+ * Returns the option or argument of `command` for a field: `--reason` for `reason` and `freezeReason`, `--size` or `size` for `sizeBytes`.
+ * Null if it has none.
+ */
+export function optionOf(command: Command, field: string): string | null {
+  const words = [field, ...field.split(/(?=[A-Z])/).map((word) => word.toLowerCase())];
+  const option = command.options.find((each) => words.includes(each.attributeName()))?.long;
+  const argument = command.registeredArguments.find((each) => words.includes(each.name()))?.name();
+  return option ?? argument ?? null;
 }

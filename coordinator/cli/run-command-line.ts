@@ -1,12 +1,11 @@
 // Runs the `mortar` command once and sets its exit code. It accesses the process only through the terminal.
 import { type Command, CommanderError } from 'commander';
 import { MortarError } from '../../shared/lib/errors.ts';
-import { arrangeWords } from './arrange-words.ts';
+import { arrangeWords, refuseUnknownCommand } from './arrange-words.ts';
 import { completeLine } from './complete-line.ts';
 import { createProgram } from './program.ts';
 import { printable } from './table.ts';
 import type { Terminal } from './terminal.ts';
-import { refuseUnknownCommand } from './unknown-command.ts';
 
 /** Runs `mortar` with `args`. Errors are written to `terminal` and set the exit code 1. Only bugs are thrown. */
 export async function runCommandLine(args: readonly string[], terminal: Terminal): Promise<void> {

@@ -1,4 +1,5 @@
 // The output of the command. Colours are used only on a terminal, and not if NO_COLOR is set.
+import { printable } from './table.ts';
 
 export type Colour = 'red' | 'yellow' | 'green';
 
@@ -42,4 +43,9 @@ export function ownTerminal(): Terminal {
       process.exitCode = code;
     },
   };
+}
+
+/** Warnings go to standard error, so they change neither the output nor the exit code. */
+export function warn(terminal: Terminal, sentence: string): void {
+  terminal.complain(`mortar: warning: ${printable(sentence)}\n`);
 }

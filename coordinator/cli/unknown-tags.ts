@@ -3,8 +3,8 @@ import { didYouMean } from '../../shared/lib/did-you-mean.ts';
 import { MortarError } from '../../shared/lib/errors.ts';
 import type { Policy } from '../../shared/model/policy.ts';
 import type { SlotView } from '../api/views/slot-view.ts';
-import type { Run } from './api-command.ts';
-import { warn } from './warn.ts';
+import type { Run } from './run.ts';
+import { warn } from './terminal.ts';
 
 /** Returns the tags by which `policy` allows or excludes slots. */
 export function tagsIn({ placement }: Policy): string[] {

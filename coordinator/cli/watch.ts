@@ -1,33 +1,14 @@
 // `--watch` for all commands that only read: runs the command again after each change in the cluster, or every few seconds if the
 // coordinator sends no events.
 import { setTimeout as delay } from 'node:timers/promises';
-import { type Command, Option } from 'commander';
 import { MortarError } from '../../shared/lib/errors.ts';
-import { type Run, runOf } from './api-command.ts';
 import type { Client } from './client.ts';
 import { fold } from './fold.ts';
-import { sharedOptions } from './help-layout.ts';
 import type { Terminal } from './terminal.ts';
 import { moment } from './wording.ts';
 
 /** The interval if the coordinator sends no events or is offline. */
 const pauseMs = 2_000;
-
-/** Makes `command` run `look` once, or repeatedly with `--watch`. `look` receives the arguments and options of the command. */
-export function watchable<Args extends unknown[]>(
-  command: Command,
-  terminal: Terminal,
-  look: (run: Run, ...args: Args) => Promise<void>,
-): void {
-  command
-    .addOption(new Option('--watch', 'Refresh on every change until interrupted').helpGroup(sharedOptions))
-    .action(async (...words: unknown[]) => {
-      const args = words.slice(0, -1) as Args;
-      const lookOn = async (sheet: Terminal) => look(await runOf(command, sheet), ...args);
-      if (command.opts<{ watch?: boolean }>().watch !== true) return await lookOn(terminal);
-      await watch((await runOf(command, terminal)).client, terminal, lookOn);
-    });
-}
 
 /**
  * Yields at once, and after each possible change. Changes during an iteration are merged into one. Leaving the loop ends the connection.
@@ -77,7 +58,7 @@ export async function keepLooking(
 }
 
 /** Writes the output of `lookOn`. On a terminal it replaces the previous output; elsewhere it is appended if it has changed. */
-async function watch(
+export async function watch(
   client: Client,
   terminal: Terminal,
   lookOn: (sheet: Terminal) => Promise<void>,

@@ -2,14 +2,14 @@
 import { isRecord } from '../lib/merge-patch.ts';
 
 /** Returns `value` as rows of key and value, with nested keys joined by dots. Null and empty lists are "none". */
-export function settingsOf(value: object): string[][] {
+export function settingsOf(value: object): [key: string, value: string][] {
   return entriesOf(value).map(([key, one]) => [key, String(one)]);
 }
 
 /** Returns `mode: plan → auto` for each setting that differs. A group of settings that is "none" has no single values. */
 export function changedSettings(before: object, after: object): string[] {
-  const old = new Map(settingsOf(before).map(([key = '', value = '']) => [key, value]));
-  const now = new Map(settingsOf(after).map(([key = '', value = '']) => [key, value]));
+  const old = new Map(settingsOf(before));
+  const now = new Map(settingsOf(after));
   return [...new Set([...old.keys(), ...now.keys()])]
     .map((key) => ({ key, was: old.get(key) ?? 'none', is: now.get(key) ?? 'none' }))
     .filter(({ was, is }) => was !== is)

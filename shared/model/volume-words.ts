@@ -28,14 +28,19 @@ export const decisionWords: Readonly<Record<(typeof decisionKinds)[number], stri
   changing: 'change in progress',
 };
 
-/** Returns `blocked: …`. The sentence about a plan already says what happens with it. */
-export function describeDecision({
-  kind,
-  sentence,
-}: {
+interface Decided {
   readonly kind: (typeof decisionKinds)[number];
   readonly sentence: string;
-}): string {
+  readonly reasons: readonly string[];
+}
+
+/** Returns the reasons of a decision that its sentence does not name. */
+export function furtherReasons({ sentence, reasons }: Decided): string[] {
+  return reasons.filter((reason) => !sentence.includes(reason));
+}
+
+/** Returns `blocked: …`. The sentence about a plan already says what happens with it. */
+export function describeDecision({ kind, sentence }: Omit<Decided, 'reasons'>): string {
   const isAboutPlan = kind === 'proposed' || kind === 'growing' || kind === 'changing';
   return isAboutPlan ? sentence : `${decisionWords[kind]}: ${sentence}`;
 }

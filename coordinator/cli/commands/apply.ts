@@ -1,5 +1,5 @@
 // `mortar apply -f cluster.toml` declares the cluster. `mortar export` writes such a file for the existing cluster.
-import { type Command, Option } from 'commander';
+import { Option } from 'commander';
 import { counted } from '../../../shared/lib/counted.ts';
 import { formatDuration } from '../../../shared/lib/duration.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
@@ -7,15 +7,16 @@ import { minuteMs } from '../../../shared/lib/time.ts';
 import type { DifferencesView } from '../../api/views/configuration-view.ts';
 import type { DeclarationPreviewView, ExportView } from '../../api/views/declaration-view.ts';
 import type { PlanSummary, PlanView } from '../../api/views/plan-view.ts';
-import { apiCommand, type Run, runOf } from '../api-command.ts';
 import type { Page } from '../client.ts';
 import { unbroken } from '../fold.ts';
 import { follow } from '../follow.ts';
 import { describeProgress } from '../follow-plan.ts';
+import type { MortarCommand } from '../mortar-command.ts';
+import type { Run } from '../run.ts';
 import { printable } from '../table.ts';
-import type { Terminal } from '../terminal.ts';
+import { warn } from '../terminal.ts';
 import { warnOfUnknownTags } from '../unknown-tags.ts';
-import { warn } from '../warn.ts';
+import { planPath } from './plans.ts';
 
 interface ApplyOptions {
   file: string;
@@ -25,8 +26,9 @@ interface ApplyOptions {
   wait?: true;
 }
 
-export function addApplyCommands(program: Command, terminal: Terminal): void {
-  apiCommand(program, 'apply', 'Apply a cluster.toml: hosts, disks, volumes, mounts')
+export function addApplyCommands(program: MortarCommand): void {
+  program
+    .apiCommand('apply', 'Apply a cluster.toml: hosts, disks, volumes, mounts')
     .requiredOption('-f, --file <file>', 'Declaration, in TOML, JSON or YAML ("-": stdin)')
     .option('--dry-run', 'Show changes without applying them; exit with 2 if any')
     .option('--remove <name...>', 'Confirm removals, such as web1 or web1:/mnt/films', [])
@@ -37,19 +39,14 @@ export function addApplyCommands(program: Command, terminal: Terminal): void {
       ),
     )
     .addHelpText('after', example)
-    .action(async (options: ApplyOptions, command: Command) =>
-      apply(await runOf(command, terminal), options),
+    .apiAction(apply);
+  program.apiCommand('export', 'Print a cluster.toml for the existing cluster').apiAction(async (run) => {
+    const { writeClusterToml } = await import('../../../shared/runtime/cluster-toml.ts');
+    run.show(await run.client.get<ExportView>('/v1/cluster/export'), ({ cluster, omissions }) =>
+      // A line break within a text would make it invalid.
+      unbroken(writeClusterToml(cluster, omissions)),
     );
-  apiCommand(program, 'export', 'Print a cluster.toml for the existing cluster').action(
-    async (_, command: Command) => {
-      const run = await runOf(command, terminal);
-      const { writeClusterToml } = await import('../../../shared/runtime/cluster-toml.ts');
-      run.show(await run.client.get<ExportView>('/v1/cluster/export'), ({ cluster, omissions }) =>
-        // A line break within a text would make it invalid.
-        unbroken(writeClusterToml(cluster, omissions)),
-      );
-    },
-  );
+  });
 }
 
 const example = `
@@ -139,8 +136,7 @@ async function followDeclaration(run: Run, before: readonly PlanSummary[]): Prom
       };
     }
     idle = { left: '', since: performance.now() };
-    const path = `/v1/plans/${encodeURIComponent(plan.id)}`;
-    const { step, detail } = describeProgress(await client.get<PlanView>(path, { limit: 1 }));
+    const { step, detail } = describeProgress(await client.get<PlanView>(planPath(plan.id), { limit: 1 }));
     return { step: `${plan.purpose}, ${step}`, detail, isOver: false };
   });
   if (ended !== undefined) {

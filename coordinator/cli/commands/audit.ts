@@ -1,22 +1,17 @@
 // `mortar audit`: shows requested changes with their caller and result, newest last as in a log.
-import type { Command } from 'commander';
 import type { AuditView } from '../../api/views/audit-view.ts';
-import { listCommand, runOf } from '../api-command.ts';
 import type { List } from '../list/list.ts';
-import { readLog, withPeriod } from '../read-log.ts';
-import type { Terminal } from '../terminal.ts';
+import type { MortarCommand } from '../mortar-command.ts';
+import { type Period, readLog, withPeriod } from '../read-log.ts';
 
 type AuditEntry = AuditView['items'][number];
 
-export function addAuditCommand(program: Command, terminal: Terminal): void {
-  withPeriod(listCommand(program, 'audit', 'Show the audit log of API changes')).action(
-    async ({ since, until }: { since?: string; until?: string }, command: Command) => {
-      const run = await runOf(command, terminal);
+export function addAuditCommand(program: MortarCommand): void {
+  withPeriod(program.listCommand('audit', 'Show the audit log of API changes')).apiAction(
+    async (run, { since, until }: Period) => {
       const isWhole = since === undefined && until === undefined;
-      await run.showList(
-        await readLog<AuditEntry>(run, '/v1/audit', {}, command),
-        isWhole ? auditList : { ...auditList, empty: 'No matching changes.\n' },
-      );
+      const list = isWhole ? auditList : { ...auditList, empty: 'No matching changes.\n' };
+      await run.showList(await readLog<AuditEntry>(run, '/v1/audit'), list);
     },
   );
 }

@@ -1,17 +1,12 @@
 // `mortar backup`: saves the coordinator's own data.
-import type { Command } from 'commander';
 import type { BackupView } from '../../api/routes/backups.ts';
-import { apiCommand, runOf } from '../api-command.ts';
-import type { Terminal } from '../terminal.ts';
+import type { MortarCommand } from '../mortar-command.ts';
 import { size } from '../wording.ts';
 
-export function addBackupCommand(program: Command, terminal: Terminal): void {
-  apiCommand(program, 'backup', 'Back up policies, plans, journal and keys').action(
-    async (_, command: Command) => {
-      const run = await runOf(command, terminal);
-      run.show(await run.client.send<BackupView>('POST', '/v1/backups', {}), describeBackup);
-    },
-  );
+export function addBackupCommand(program: MortarCommand): void {
+  program.apiCommand('backup', 'Back up policies, plans, journal and keys').apiAction(async (run) => {
+    run.show(await run.client.send<BackupView>('POST', '/v1/backups', {}), describeBackup);
+  });
 }
 
 function describeBackup({ file, sizeBytes }: BackupView): string {

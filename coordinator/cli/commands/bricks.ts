@@ -1,22 +1,18 @@
 // `mortar bricks`: lists all bricks with their location and state.
-import type { Command } from 'commander';
 import type { BrickView } from '../../api/views/brick-view.ts';
-import { listCommand } from '../api-command.ts';
-import type { List } from '../list/list.ts';
-import type { Terminal } from '../terminal.ts';
-import { watchable } from '../watch.ts';
+import type { Query } from '../client.ts';
+import { freeField, type List } from '../list/list.ts';
+import type { MortarCommand } from '../mortar-command.ts';
 import { ordinal } from '../wording.ts';
 
-export function addBricksCommand(program: Command, terminal: Terminal): void {
-  const command = listCommand(program, 'bricks', 'List bricks')
+export function addBricksCommand(program: MortarCommand): void {
+  program
+    .listCommand('bricks', 'List bricks')
     .option('--volume <name>', 'Only this volume')
-    .option('--server <name>', 'Only this server');
-  watchable(command, terminal, async (run, { volume, server }: { volume?: string; server?: string }) => {
-    await run.showList(
-      { items: await run.client.list<BrickView>('/v1/bricks', { volume, server }) },
-      brickList,
+    .option('--server <name>', 'Only this server')
+    .watchAction((run, { volume, server }: Query) =>
+      run.showAll('/v1/bricks', brickList, { volume, server }),
     );
-  });
 }
 
 const nameOf = ({ host, path }: BrickView): string => `${host}:${path}`;
@@ -46,16 +42,14 @@ export const brickList: List<BrickView> = {
       text: ({ port }) => String(port ?? '-'),
     },
     { title: 'SIZE', kind: 'bytes', canDrop: true, value: ({ sizeBytes }) => sizeBytes },
-    {
-      title: 'FREE',
-      kind: 'bytes',
-      value: ({ freeBytes }) => freeBytes,
-      whole: ({ sizeBytes }) => sizeBytes,
-    },
+    freeField,
     { title: 'PENDING HEALS', key: 'heals', kind: 'count', value: ({ pendingHeals }) => pendingHeals },
     // Heals that are at least a minute old. Newer ones may be files that are just being written.
     {
-      ...{ title: 'WAITING > 1 MIN', key: 'heals-1-min', kind: 'count', canDrop: true },
+      title: 'WAITING > 1 MIN',
+      key: 'heals-1-min',
+      kind: 'count',
+      canDrop: true,
       value: ({ pendingHeals, lingeringHeals }) => (pendingHeals === 0 ? 0 : lingeringHeals),
     },
   ],

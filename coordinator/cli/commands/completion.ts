@@ -1,7 +1,6 @@
 // `mortar completion SHELL` prints the completion for a shell. It calls `mortar complete LINE`, so all shells offer the same.
-import { Argument, type Command } from 'commander';
-import { oneOf } from '../api-command.ts';
-import type { Terminal } from '../terminal.ts';
+import { Argument } from 'commander';
+import { type MortarCommand, oneOf } from '../mortar-command.ts';
 
 const scripts = {
   bash: `# bash completion of mortar
@@ -30,11 +29,11 @@ complete -c mortar -l file -r -F
 `,
 } as const;
 
-export function addCompletionCommand(program: Command, terminal: Terminal): void {
+export function addCompletionCommand(program: MortarCommand): void {
   const shells = Object.keys(scripts) as (keyof typeof scripts)[];
   program
     .command('completion')
     .description('Print the completion for a shell (the packages install it)')
     .addArgument(oneOf(new Argument('<shell>', 'The shell'), shells))
-    .action((shell: keyof typeof scripts) => terminal.write(scripts[shell]));
+    .action((shell: keyof typeof scripts) => program.terminal.write(scripts[shell]));
 }

@@ -1,39 +1,31 @@
 // `mortar config SERVER` shows the configuration of a server and whether it is applied. `mortar diff` shows all differences in the cluster.
 // Both exit with 2 if there are any.
-import type { Command } from 'commander';
 import { formatDuration } from '../../../shared/lib/duration.ts';
 import { describePart, driftWords } from '../../../shared/model/describe-part.ts';
 import { partKinds } from '../../../shared/model/part-kinds.ts';
 import type { ConfigurationView, DifferencesView } from '../../api/views/configuration-view.ts';
-import { apiCommand } from '../api-command.ts';
+import type { MortarCommand } from '../mortar-command.ts';
 import { printable } from '../table.ts';
-import type { Terminal } from '../terminal.ts';
-import { watchable } from '../watch.ts';
 
-export function addConfigCommands(program: Command, terminal: Terminal): void {
-  const config = apiCommand(program, 'config <server>', 'Show the configuration of a server and its status');
-  watchable(config, terminal, async (run, server: string) => {
-    const path = `/v1/servers/${encodeURIComponent(server)}/config`;
-    const answer = await run.client.get<ConfigurationView>(path);
-    run.show(answer, renderConfiguration);
-    if (answer.differences.length > 0 || answer.isTaken === false) run.terminal.exitWith(2);
-  });
+export function addConfigCommands(program: MortarCommand): void {
+  program
+    .apiCommand('config <server>', 'Show the configuration of a server and its status')
+    .watchAction(async (run, server: string) => {
+      const path = `/v1/servers/${encodeURIComponent(server)}/config`;
+      const answer = await run.client.get<ConfigurationView>(path);
+      run.show(answer, renderConfiguration);
+      if (answer.differences.length > 0 || answer.isTaken === false) run.terminal.exitWith(2);
+    });
   const summary = 'Show differences between declared and actual cluster';
-  watchable(apiCommand(program, 'diff', summary), terminal, async (run) => {
+  program.apiCommand('diff', summary).watchAction(async (run) => {
     const answer = await run.client.get<DifferencesView>('/v1/cluster/diff');
     run.show(answer, renderDifferences);
     if (answer.differences.length > 0) run.terminal.exitWith(2);
   });
 }
 
-function renderConfiguration({
-  server,
-  wanted,
-  taken,
-  isTaken,
-  behindMs,
-  differences,
-}: ConfigurationView): string {
+function renderConfiguration(configuration: ConfigurationView): string {
+  const { server, wanted, taken, isTaken, behindMs, differences } = configuration;
   if (wanted === null) return `${server} is not declared: it receives no configuration.\n`;
   const { generation, content } = wanted;
   const since = behindMs === null ? '' : ` for ${formatDuration(Math.max(1000, behindMs))}`;

@@ -1,9 +1,7 @@
 // `mortar contexts`: lists the clusters in the user's configuration.
-import type { Command } from 'commander';
-import { listCommand, runOf } from '../api-command.ts';
 import { readContexts, useContext } from '../coordinator-address.ts';
 import type { List } from '../list/list.ts';
-import type { Terminal } from '../terminal.ts';
+import type { MortarCommand } from '../mortar-command.ts';
 
 interface Context {
   readonly name: string;
@@ -11,23 +9,23 @@ interface Context {
   readonly isCurrent: boolean;
 }
 
-export function addContextsCommand(program: Command, terminal: Terminal): void {
+export function addContextsCommand(program: MortarCommand): void {
   const group = program
     .command('contexts')
     .description('Manage the clusters in your configuration')
     .addHelpText('after', example);
 
-  listCommand(group, 'list', 'List the clusters in your configuration').action(
-    async (_, command: Command) => {
-      const [run, known] = await Promise.all([runOf(command, terminal), readContexts()]);
+  group
+    .listCommand('list', 'List the clusters in your configuration')
+    .action(async (_, command: MortarCommand) => {
+      const [run, known] = await Promise.all([command.openRun(), readContexts()]);
       const { path, current, contexts } = known;
       const items = [...contexts].map(([name, { url }]) => ({ name, url, isCurrent: name === current }));
       await run.showList(
         { items },
         { ...contextList, empty: `No contexts in ${path}. For an example: mortar contexts --help\n` },
       );
-    },
-  );
+    });
 
   group
     .command('use <context>')
@@ -35,8 +33,8 @@ export function addContextsCommand(program: Command, terminal: Terminal): void {
     .action(async (name: string) => {
       const stronger = ['MORTAR_URL', 'MORTAR_CONTEXT'].find((variable) => process.env[variable]);
       const { url } = await useContext(name);
-      terminal.write(`The current context is ${name} (${url}).\n`);
-      if (stronger !== undefined) terminal.complain(`${stronger} is set and takes precedence.\n`);
+      program.terminal.write(`The current context is ${name} (${url}).\n`);
+      if (stronger !== undefined) program.terminal.complain(`${stronger} is set and takes precedence.\n`);
     });
 }
 

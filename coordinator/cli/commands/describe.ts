@@ -1,17 +1,13 @@
 // `mortar describe VOLUME`: shows everything about a volume: its state, findings, mounts, policy, options and last events.
-import type { Command } from 'commander';
 import type { ListedFinding } from '../../../shared/model/finding.ts';
 import { settingsOf } from '../../../shared/model/policy-settings.ts';
 import type { JournalView } from '../../api/views/journal-view.ts';
 import type { MountView } from '../../api/views/mount-view.ts';
 import type { VolumeView } from '../../api/views/volume-view.ts';
-import { apiCommand } from '../api-command.ts';
 import { type List, renderList } from '../list/list.ts';
-import type { Terminal } from '../terminal.ts';
-import { watchable } from '../watch.ts';
+import type { MortarCommand } from '../mortar-command.ts';
 import { findingList } from './findings.ts';
-import type { JournalEntry } from './journal.ts';
-import { journalList } from './journal.ts';
+import { type JournalEntry, journalList } from './journal.ts';
 import { mountList } from './mounts.ts';
 import { renderVolume } from './volumes.ts';
 
@@ -25,9 +21,9 @@ interface Description {
 
 const lastEvents = 10;
 
-export function addDescribeCommand(program: Command, terminal: Terminal): void {
+export function addDescribeCommand(program: MortarCommand): void {
   const summary = 'Show a volume with findings, mounts, settings and events';
-  watchable(apiCommand(program, 'describe <volume>', summary), terminal, async (run, name: string) => {
+  program.apiCommand('describe <volume>', summary).watchAction(async (run, name: string) => {
     const { client } = run;
     const volume = await client.get<VolumeView>(`/v1/volumes/${encodeURIComponent(name)}`);
     const [findings, mounts, journal] = await Promise.all([
@@ -36,9 +32,7 @@ export function addDescribeCommand(program: Command, terminal: Terminal): void {
       client.get<JournalView>('/v1/journal', { volume: volume.name, limit: lastEvents }),
     ]);
     const own = findings.filter(({ subject }) => isAbout(subject, volume));
-    run.show({ volume, findings: own, mounts, events: journal.items }, (answer) =>
-      renderDescription(answer, run.terminal.width, run.isWide),
-    );
+    run.show({ volume, findings: own, mounts, events: journal.items }, renderDescription);
   });
 }
 
@@ -56,7 +50,7 @@ function renderDescription(
   width: number | null,
   isWide: boolean,
 ): string {
-  const settings = settingsOf(volume.policy).map(([key = '', value = '']) => ({ key, value }));
+  const settings = settingsOf(volume.policy).map(([key, value]) => ({ key, value }));
   const options = Object.entries(volume.options ?? {}).map(([key, value]) => ({ key, value }));
   const parts = [
     ['Findings', renderList(findingList, findings, width)],

@@ -1,12 +1,9 @@
 // `mortar df`: shows the capacity of the cluster, its volumes and its zones, and the slots that are free for new bricks.
-import type { Command } from 'commander';
 import type { ServerSummary } from '../../api/views/server-view.ts';
 import type { SlotView } from '../../api/views/slot-view.ts';
 import type { VolumeSummary } from '../../api/views/volume-view.ts';
-import { listCommand } from '../api-command.ts';
-import type { List } from '../list/list.ts';
-import type { Terminal } from '../terminal.ts';
-import { watchable } from '../watch.ts';
+import { freeField, type List } from '../list/list.ts';
+import type { MortarCommand } from '../mortar-command.ts';
 import { bar } from '../wording.ts';
 
 /** Sizes are null if any part is unknown. */
@@ -19,9 +16,9 @@ interface Capacity {
   readonly freeSlots: number | null;
 }
 
-export function addDfCommand(program: Command, terminal: Terminal): void {
+export function addDfCommand(program: MortarCommand): void {
   const summary = 'Show total capacity, and by volume and zone';
-  watchable(listCommand(program, 'df', summary), terminal, async (run) => {
+  program.listCommand('df', summary).watchAction(async (run) => {
     const [volumes, slots, servers] = await Promise.all([
       run.client.list<VolumeSummary>('/v1/volumes'),
       run.client.list<SlotView>('/v1/slots'),
@@ -87,12 +84,7 @@ const capacityList: List<Capacity> = {
     },
     { title: 'SIZE', kind: 'bytes', value: ({ sizeBytes }) => sizeBytes },
     { title: 'USED', kind: 'bytes', value: usedBytes, whole: ({ sizeBytes }) => sizeBytes },
-    {
-      title: 'FREE',
-      kind: 'bytes',
-      value: ({ freeBytes }) => freeBytes,
-      whole: ({ sizeBytes }) => sizeBytes,
-    },
+    freeField,
     {
       title: 'USE',
       kind: 'percent',

@@ -1,19 +1,18 @@
 // `mortar doctor`: checks the Mortar services on this host. It contacts no other coordinator, and works if the services are stopped.
-import type { Command } from 'commander';
 import {
   type Condition,
   conditionColours,
   exitCodeOf,
   renderExamined,
 } from '../../../shared/lib/diagnosis.ts';
-import { jsonOption } from '../api-command.ts';
 import { fold } from '../fold.ts';
+import { jsonOption, type MortarCommand } from '../mortar-command.ts';
 import { printable } from '../table.ts';
-import type { Terminal } from '../terminal.ts';
 
 const worstFirst: readonly Condition[] = ['wrong', 'unknown', 'warning', 'ok'];
 
-export function addDoctorCommand(program: Command, terminal: Terminal): void {
+export function addDoctorCommand(program: MortarCommand): void {
+  const { terminal } = program;
   program
     .command('doctor')
     .description('Check Mortar on this host; exit with 2 on problems')

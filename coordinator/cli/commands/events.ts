@@ -1,24 +1,21 @@
 // `mortar events`: follows the journal, one line per entry, until Ctrl-C.
-import type { Command } from 'commander';
 import { endOfFinding } from '../../../shared/model/end-of-finding.ts';
 import type { JournalView } from '../../api/views/journal-view.ts';
-import { apiCommand, runOf } from '../api-command.ts';
+import type { MortarCommand } from '../mortar-command.ts';
 import { printable } from '../table.ts';
-import type { Terminal } from '../terminal.ts';
 import { complainOnce, keepLooking } from '../watch.ts';
 import { moment } from '../wording.ts';
-import type { JournalEntry } from './journal.ts';
-import { type JournalFilter, withJournalFilter } from './journal.ts';
+import { type JournalEntry, type JournalFilter, withJournalFilter } from './journal.ts';
 
 /** Number of earlier entries, as context for the first new one. */
 const before = 10;
 /** The page size. If there are more entries within a second, the oldest are left out. */
 const most = 500;
 
-export function addEventsCommand(program: Command, terminal: Terminal): void {
-  const command = apiCommand(program, 'events', 'Stream journal events until interrupted');
+export function addEventsCommand(program: MortarCommand): void {
+  const command = program.apiCommand('events', 'Stream journal events until interrupted');
   withJournalFilter(command).action(async ({ plan, volume, server, event }: JournalFilter) => {
-    const run = await runOf(command, terminal, true);
+    const run = await command.openRun(true);
     const query = { plan, volume, server, event };
     let last: string | null = null;
     let problem: string | null = null;
@@ -38,7 +35,7 @@ export function addEventsCommand(program: Command, terminal: Terminal): void {
       problem = null;
     };
     await keepLooking(run.client, look, (next) => {
-      complainOnce(terminal, problem, next);
+      complainOnce(run.terminal, problem, next);
       problem = next;
     });
   });

@@ -1,38 +1,37 @@
 // `mortar findings`, `mute`, `unmute` and `mutes`: show and mute findings.
-import type { Command } from 'commander';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import type { FindingCode, FindingName, ListedFinding } from '../../../shared/model/finding.ts';
 import type { FindingKind } from '../../../shared/model/finding-catalogue/finding-kind.ts';
 import { longestMuteMs } from '../../../shared/model/longest-mute.ts';
 import type { Mute } from '../../../shared/model/mute.ts';
 import { severities } from '../../../shared/model/severity.ts';
-import { apiCommand, listCommand, type Run, runOf } from '../api-command.ts';
 import type { List } from '../list/list.ts';
+import type { MortarCommand } from '../mortar-command.ts';
 import { readDuration } from '../read-option.ts';
+import type { Run } from '../run.ts';
 import { printable } from '../table.ts';
-import type { Terminal } from '../terminal.ts';
-import { watchable } from '../watch.ts';
 import { moment } from '../wording.ts';
 import { renderConsequences, renderRemedy } from './health.ts';
 
-export function addFindingCommands(program: Command, terminal: Terminal): void {
+export function addFindingCommands(program: MortarCommand): void {
   const summary = 'List findings; with CODE, show cause and remedy';
-  const findings = listCommand(program, 'findings [code] [subject]', summary);
-  watchable(findings, terminal, async (run, code: string | undefined, subject: string | undefined) => {
-    const items = await run.client.list<ListedFinding>('/v1/findings', { code, subject });
-    if (code === undefined) await run.showList({ items }, findingList);
-    else if (items.length > 0) run.show({ items }, (answer) => renderInFull(answer.items));
-    else {
-      const advice = await adviceFor(code);
-      run.show({ items }, () => `No matching findings.\n${advice}`);
-    }
-  });
+  program
+    .listCommand('findings [code] [subject]', summary)
+    .watchAction(async (run, code: string | undefined, subject: string | undefined) => {
+      const items = await run.client.list<ListedFinding>('/v1/findings', { code, subject });
+      if (code === undefined) await run.showList({ items }, findingList);
+      else if (items.length > 0) run.show({ items }, (answer) => renderInFull(answer.items));
+      else {
+        const advice = await adviceFor(code);
+        run.show({ items }, () => `No matching findings.\n${advice}`);
+      }
+    });
 
-  apiCommand(program, 'mute <code> [subject]', 'Mute all findings with CODE, or only the one of SUBJECT')
+  program
+    .apiCommand('mute <code> [subject]', 'Mute all findings with CODE, or only the one of SUBJECT')
     .option('--for <duration>', 'Duration, up to 90d (default 1d)')
     .option('--reason <text>', 'Reason, shown with the mute')
-    .action(async (code: string, subject: string | undefined, options: MuteOptions, command: Command) => {
-      const run = await runOf(command, terminal);
+    .apiAction(async (run, code: string, subject: string | undefined, options: MuteOptions) => {
       const forMs = readDuration('--for', options.for ?? '1d', longestMuteMs);
       const body = { subject, reason: options.reason, forMs };
       const mute = await run.client.send<Mute>('POST', pathOf(code), body);
@@ -40,17 +39,15 @@ export function addFindingCommands(program: Command, terminal: Terminal): void {
       run.show(mute, (answer) => describeMute(answer) + (unknown === null ? '' : `So far, ${unknown}\n`));
     });
 
-  apiCommand(program, 'unmute <code> [subject]', 'Unmute a finding').action(
-    async (code: string, subject: string | undefined, _, command: Command) => {
-      const run = await runOf(command, terminal);
+  program
+    .apiCommand('unmute <code> [subject]', 'Unmute a finding')
+    .apiAction(async (run, code: string, subject: string | undefined) => {
       const query = subject === undefined ? '' : `?subject=${encodeURIComponent(subject)}`;
       const mute = await run.client.send<Mute>('DELETE', `${pathOf(code)}${query}`);
       run.show(mute, (answer) => `${nameOf(answer)} is unmuted.\n`);
-    },
-  );
+    });
 
-  listCommand(program, 'mutes', 'List muted findings').action(async (_, command: Command) => {
-    const run = await runOf(command, terminal);
+  program.listCommand('mutes', 'List muted findings').apiAction(async (run) => {
     await run.showList(await run.client.get<{ items: Mute[] }>('/v1/mutes'), muteList);
   });
 }

@@ -1,19 +1,15 @@
 // `mortar forecast VOLUME`: shows when each subvolume and each share will be full, with a range, and its growth rate.
-import type { Command } from 'commander';
 import { formatDuration } from '../../../shared/lib/duration.ts';
 import type { ForecastView } from '../../api/views/forecast-view.ts';
-import { apiCommand } from '../api-command.ts';
+import type { MortarCommand } from '../mortar-command.ts';
 import { renderTable } from '../table.ts';
-import type { Terminal } from '../terminal.ts';
-import { watchable } from '../watch.ts';
 import { ordinal, size } from '../wording.ts';
 
-export function addForecastCommand(program: Command, terminal: Terminal): void {
-  const command = apiCommand(program, 'forecast <volume>', 'Show when a volume and its shares will be full');
-  watchable(command, terminal, async (run, name: string) => {
+export function addForecastCommand(program: MortarCommand): void {
+  const summary = 'Show when a volume and its shares will be full';
+  program.apiCommand('forecast <volume>', summary).watchAction(async (run, name: string) => {
     const path = `/v1/volumes/${encodeURIComponent(name)}/forecast`;
-    const forecast = await run.client.get<ForecastView>(path);
-    run.show(forecast, (answer) => renderForecast(answer, run.terminal.width));
+    run.show(await run.client.get<ForecastView>(path), renderForecast);
   });
 }
 

@@ -1,30 +1,29 @@
 // `mortar health`: shows the status in one line, and the findings. The exit code contains the status for monitoring.
-import type { Command } from 'commander';
 import { counted } from '../../../shared/lib/counted.ts';
 import { causesAmong } from '../../../shared/model/causes-among.ts';
 import type { ListedFinding } from '../../../shared/model/finding.ts';
 import { splitRemedy } from '../../../shared/model/split-remedy.ts';
 import type { HealthView } from '../../api/views/health-view.ts';
-import { apiCommand } from '../api-command.ts';
 import { unbroken } from '../fold.ts';
+import type { MortarCommand } from '../mortar-command.ts';
 import { printable } from '../table.ts';
 import type { Terminal } from '../terminal.ts';
-import { watchable } from '../watch.ts';
 import { renderMaintenance } from './maintenance.ts';
 
-export function addHealthCommand(program: Command, terminal: Terminal): void {
-  const command = apiCommand(program, 'health', 'Show cluster health; exit with 2 unless it is "ok"');
-  watchable(command, terminal, async (run) => {
-    const health = await run.client.get<HealthView>('/v1/health');
-    run.show(health, (answer) =>
-      [
-        renderHealth(answer, run.terminal),
-        answer.maintenance === undefined ? '' : renderMaintenance(answer.maintenance),
-        renderFindings(answer),
-      ].join(''),
-    );
-    if (health.status !== 'ok') run.terminal.exitWith(2);
-  });
+export function addHealthCommand(program: MortarCommand): void {
+  program
+    .apiCommand('health', 'Show cluster health; exit with 2 unless it is "ok"')
+    .watchAction(async (run) => {
+      const health = await run.client.get<HealthView>('/v1/health');
+      run.show(health, (answer) =>
+        [
+          renderHealth(answer, run.terminal),
+          answer.maintenance === undefined ? '' : renderMaintenance(answer.maintenance),
+          renderFindings(answer),
+        ].join(''),
+      );
+      if (health.status !== 'ok') run.terminal.exitWith(2);
+    });
 }
 
 /** An offline server can cause findings for hundreds of bricks. */

@@ -1,11 +1,9 @@
 // `mortar journal`: shows the journal, newest last as in a log.
-import type { Command } from 'commander';
 import { journalEvents } from '../../../shared/model/journal-events.ts';
 import type { JournalView } from '../../api/views/journal-view.ts';
-import { listCommand, runOf } from '../api-command.ts';
 import type { List } from '../list/list.ts';
+import type { MortarCommand } from '../mortar-command.ts';
 import { readLog, withPeriod } from '../read-log.ts';
-import type { Terminal } from '../terminal.ts';
 
 export type JournalEntry = JournalView['items'][number];
 
@@ -18,7 +16,7 @@ export interface JournalFilter {
 }
 
 /** Adds an option to `command` for each part of the filter. */
-export function withJournalFilter(command: Command): Command {
+export function withJournalFilter(command: MortarCommand): MortarCommand {
   return command
     .option('--plan <id>', 'Only this plan')
     .option('--volume <name>', 'Only this volume')
@@ -26,14 +24,12 @@ export function withJournalFilter(command: Command): Command {
     .option('--event <event>', 'Only this event, such as decided, order-sent or outcome');
 }
 
-export function addJournalCommand(program: Command, terminal: Terminal): void {
+export function addJournalCommand(program: MortarCommand): void {
   const summary = 'Show decisions, orders and their results';
-  withPeriod(withJournalFilter(listCommand(program, 'journal', summary))).action(
-    async (options: JournalFilter, command: Command) => {
-      const run = await runOf(command, terminal);
-      const { plan, volume, server, event } = options;
+  withPeriod(withJournalFilter(program.listCommand('journal', summary))).apiAction(
+    async (run, { plan, volume, server, event }: JournalFilter) => {
       const query = { plan, volume, server, event };
-      await run.showList(await readLog<JournalEntry>(run, '/v1/journal', query, command), journalList);
+      await run.showList(await readLog<JournalEntry>(run, '/v1/journal', query), journalList);
     },
   );
 }

@@ -1,17 +1,16 @@
 // `mortar maintenance`: takes servers offline one after another. The coordinator keeps the state; this command only shows it and runs the
 // maintenance command. It can be interrupted and run again at any time.
 import { once } from 'node:events';
-import type { Command } from 'commander';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { readHostName } from '../../../shared/lib/value-kinds.ts';
 import { longestMaintenanceMs } from '../../../shared/model/longest-maintenance.ts';
 import type { MaintenanceView, OutageView } from '../../api/views/maintenance-view.ts';
 import type { ServerSummary } from '../../api/views/server-view.ts';
-import { apiCommand, type Run, runOf } from '../api-command.ts';
 import { compareNames } from '../list/choose.ts';
+import type { MortarCommand } from '../mortar-command.ts';
 import { readDuration } from '../read-option.ts';
+import type { Run } from '../run.ts';
 import { printable } from '../table.ts';
-import type { Terminal } from '../terminal.ts';
 import { changes, complainOnce } from '../watch.ts';
 import { moment } from '../wording.ts';
 
@@ -31,8 +30,9 @@ interface Answer {
 
 const path = '/v1/maintenance';
 
-export function addMaintenanceCommand(program: Command, terminal: Terminal): void {
-  apiCommand(program, 'maintenance [server]', 'Take servers offline safely, one at a time')
+export function addMaintenanceCommand(program: MortarCommand): void {
+  program
+    .apiCommand('maintenance [server]', 'Take servers offline safely, one at a time')
     .option('--check', 'Check if the server can go offline; exit with 2 if not')
     .option('--all', 'All servers; the next follows when the previous one is healed')
     .option('--run <command>', 'Command to run here for each server; $SERVER is its name')
@@ -40,8 +40,7 @@ export function addMaintenanceCommand(program: Command, terminal: Terminal): voi
     .option('--reason <text>', 'Reason, shown to others')
     .option('--done', 'Report that work is finished; needed only if offline under 10s')
     .option('--end', 'End at once, without waiting until the server is healed')
-    .action(async (server: string | undefined, options: Options, command: Command) => {
-      const run = await runOf(command, terminal);
+    .apiAction(async (run, server: string | undefined, options: Options) => {
       const limitMs =
         options.for === undefined ? undefined : readDuration('--for', options.for, longestMaintenanceMs);
       const problem = problemOf(server, options);

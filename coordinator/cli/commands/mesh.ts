@@ -1,21 +1,18 @@
 // `mortar mesh`: shows the connectivity between servers. A small cluster has a table of all pairs, a large one only a list of problems.
-import type { Command } from 'commander';
 import { counted } from '../../../shared/lib/counted.ts';
 import type { MeshView, ObserverView, ReadingView } from '../../api/views/mesh-view.ts';
-import { apiCommand } from '../api-command.ts';
 import { compareNames } from '../list/choose.ts';
+import type { MortarCommand } from '../mortar-command.ts';
 import { printable, renderTable } from '../table.ts';
-import type { Terminal } from '../terminal.ts';
-import { watchable } from '../watch.ts';
 import { ago } from '../wording.ts';
 
 /** Each server takes three columns, so more do not fit into 100 characters. */
 const mostInMatrix = 24;
 const defaultWidth = 100;
 
-export function addMeshCommand(program: Command, terminal: Terminal): void {
+export function addMeshCommand(program: MortarCommand): void {
   const summary = 'Show connectivity of servers; exit with 2 on failures';
-  watchable(apiCommand(program, 'mesh [server]', summary), terminal, async (run, server?: string) => {
+  program.apiCommand('mesh [server]', summary).watchAction(async (run, server?: string) => {
     const first = await run.client.get<MeshView>('/v1/mesh', { server, limit: 1 });
     const { conclusions, conclusionCount } = first;
     const items = await run.client.list<ObserverView>('/v1/mesh', { server });

@@ -1,23 +1,18 @@
 // `mortar mounts`: lists the mounts of volumes with their host and state.
-import type { Command } from 'commander';
 import { mountAnswers, mountStates } from '../../../shared/model/mount-words.ts';
 import type { MountView } from '../../api/views/mount-view.ts';
-import { listCommand } from '../api-command.ts';
+import type { Query } from '../client.ts';
 import type { List } from '../list/list.ts';
-import type { Terminal } from '../terminal.ts';
-import { watchable } from '../watch.ts';
+import type { MortarCommand } from '../mortar-command.ts';
 
-export function addMountsCommand(program: Command, terminal: Terminal): void {
-  const summary = 'List volume mounts and their state';
-  const command = listCommand(program, 'mounts', summary)
+export function addMountsCommand(program: MortarCommand): void {
+  program
+    .listCommand('mounts', 'List volume mounts and their state')
     .option('--volume <name>', 'Only this volume')
-    .option('--server <name>', 'Only this host');
-  watchable(command, terminal, async (run, { volume, server }: { volume?: string; server?: string }) => {
-    await run.showList(
-      { items: await run.client.list<MountView>('/v1/mounts', { volume, server }) },
-      mountList,
+    .option('--server <name>', 'Only this host')
+    .watchAction((run, { volume, server }: Query) =>
+      run.showAll('/v1/mounts', mountList, { volume, server }),
     );
-  });
 }
 
 const stateWords = [...new Set([...mountAnswers, ...mountStates, 'stale'])];

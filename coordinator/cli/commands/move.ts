@@ -1,9 +1,7 @@
 // `mortar move ADDRESS`: the first step of moving the coordinator to another host. The second is `mortar restore` on that host.
-import type { Command } from 'commander';
 import { MortarError } from '../../../shared/lib/errors.ts';
-import { apiCommand, runOf } from '../api-command.ts';
+import type { MortarCommand } from '../mortar-command.ts';
 import { lookAtUnit, tellSystemd } from '../own-unit.ts';
-import type { Terminal } from '../terminal.ts';
 
 interface Moved {
   address: string;
@@ -11,11 +9,11 @@ interface Moved {
   untold: string[];
 }
 
-export function addMoveCommand(program: Command, terminal: Terminal): void {
-  apiCommand(program, 'move <address>', 'Move the coordinator to a new address, and stop it here')
+export function addMoveCommand(program: MortarCommand): void {
+  program
+    .apiCommand('move <address>', 'Move the coordinator to a new address, and stop it here')
     .option('--force', 'Stop it even if some servers do not know the address')
-    .action(async (address: string, { force }: { force?: true }, command: Command) => {
-      const run = await runOf(command, terminal);
+    .apiAction(async (run, address: string, { force }: { force?: true }) => {
       const moved = await run.client.send<Moved>('POST', '/v1/move', { address });
       if (moved.isHere) {
         run.show(moved, renderStay);

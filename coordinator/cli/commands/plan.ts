@@ -1,11 +1,9 @@
 // `mortar plan show|approve|pause|resume|cancel|wait ID`: shows a plan or changes its state. Without one of these words, it is `mortar plans`.
-import type { Command } from 'commander';
 import type { PlanSummary } from '../../api/views/plan-view.ts';
-import { apiCommand, runOf } from '../api-command.ts';
 import { followPlan } from '../follow-plan.ts';
-import type { Terminal } from '../terminal.ts';
-import { watchable } from '../watch.ts';
-import { addPlanList, planLine, showPlan } from './plans.ts';
+import type { MortarCommand } from '../mortar-command.ts';
+import type { Run } from '../run.ts';
+import { addPlanList, planLine, planPath, showPlan } from './plans.ts';
 
 const changes = [
   ['pause', 'Pause a plan; steps in progress are completed'],
@@ -13,48 +11,36 @@ const changes = [
   ['cancel', 'Cancel a proposed or running plan'],
 ] as const;
 
-export function addPlanCommand(program: Command, terminal: Terminal): void {
+export function addPlanCommand(program: MortarCommand): void {
   const plan = program.command('plan').description('Show, approve, pause, resume or cancel a plan');
-  addPlanList(plan, 'list [plan]', terminal);
+  addPlanList(plan, 'list [plan]');
 
-  watchable(apiCommand(plan, 'show <plan>', 'Show the steps and events of a plan'), terminal, showPlan);
+  plan.apiCommand('show <plan>', 'Show the steps and events of a plan').watchAction(showPlan);
 
-  withWait(apiCommand(plan, 'approve <plan>', 'Approve a plan'))
+  withWait(plan.apiCommand('approve <plan>', 'Approve a plan'))
     .option('--hash <hash>', 'Approve only if the plan has this hash')
-    .action(async (id: string, options: { hash?: string }, command: Command) => {
-      const { client } = await runOf(command, terminal);
-      const hash = options.hash ?? (await client.get<PlanSummary>(pathOf(id))).hash;
-      await change(command, terminal, id, 'approve', { hash });
+    .apiAction(async (run, id: string, options: { hash?: string }) => {
+      const hash = options.hash ?? (await run.client.get<PlanSummary>(planPath(id))).hash;
+      await change(run, id, 'approve', { hash });
     });
 
   for (const [verb, summary] of changes) {
-    withWait(apiCommand(plan, `${verb} <plan>`, summary)).action(async (id: string, _, command: Command) =>
-      change(command, terminal, id, verb, {}),
+    withWait(plan.apiCommand(`${verb} <plan>`, summary)).apiAction((run, id: string) =>
+      change(run, id, verb, {}),
     );
   }
 
-  apiCommand(plan, 'wait <plan>', 'Wait until a plan has ended; exit with 2 unless it succeeded').action(
-    async (id: string, _, command: Command) => followPlan(await runOf(command, terminal), id),
-  );
+  plan
+    .apiCommand('wait <plan>', 'Wait until a plan has ended; exit with 2 unless it succeeded')
+    .apiAction(followPlan);
 }
 
-function withWait(command: Command): Command {
+function withWait(command: MortarCommand): MortarCommand {
   return command.option('--wait', 'Wait until the plan has ended; exit with 2 unless it succeeded');
 }
 
-async function change(
-  command: Command,
-  terminal: Terminal,
-  id: string,
-  verb: string,
-  body: object,
-): Promise<void> {
-  const run = await runOf(command, terminal);
-  const plan = await run.client.send<PlanSummary>('POST', `${pathOf(id)}/${verb}`, body);
-  if (command.opts<{ wait?: true }>().wait === true) await followPlan(run, plan.id);
+async function change(run: Run, id: string, verb: string, body: object): Promise<void> {
+  const plan = await run.client.send<PlanSummary>('POST', `${planPath(id)}/${verb}`, body);
+  if (run.command.opts<{ wait?: true }>().wait === true) await followPlan(run, plan.id);
   else run.show(plan, planLine);
-}
-
-function pathOf(id: string): string {
-  return `/v1/plans/${encodeURIComponent(id)}`;
 }

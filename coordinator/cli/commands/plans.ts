@@ -1,13 +1,11 @@
 // `mortar plans [ID]`: lists the plans, or shows one with its events.
-import type { Command } from 'commander';
 import { formatDuration } from '../../../shared/lib/duration.ts';
 import { planStatuses, planWords } from '../../../shared/model/plan-statuses.ts';
 import type { PlanSummary, PlanView } from '../../api/views/plan-view.ts';
-import { listCommand, type Run } from '../api-command.ts';
 import { type List, shareField } from '../list/list.ts';
+import type { MortarCommand } from '../mortar-command.ts';
+import type { Run } from '../run.ts';
 import { printable, renderTable } from '../table.ts';
-import type { Terminal } from '../terminal.ts';
-import { watchable } from '../watch.ts';
 import { gauge, moment, ordinal, size } from '../wording.ts';
 import { renderBalance } from './balance.ts';
 import type { JournalEntry } from './journal.ts';
@@ -19,43 +17,41 @@ interface Wanted {
   status?: string;
 }
 
-export function addPlansCommand(program: Command, terminal: Terminal): void {
-  addPlanList(program, 'plans [plan]', terminal);
+export function addPlansCommand(program: MortarCommand): void {
+  addPlanList(program, 'plans [plan]');
 }
 
 /** Adds the command under the name in `usage` to `parent`. */
-export function addPlanList(parent: Command, usage: string, terminal: Terminal): void {
-  const command = listCommand(parent, usage, 'List plans, or show one with its steps and events')
+export function addPlanList(parent: MortarCommand, usage: string): void {
+  parent
+    .listCommand(usage, 'List plans, or show one with its steps and events')
     .option('--volume <name>', 'Only this volume')
-    .option('--status <status>', `Only this status: ${planStatuses.join(', ')}`);
-  watchable(command, terminal, async (run, id: string | undefined, options: Wanted) => {
-    if (id !== undefined) return await showPlan(run, id);
-    const { volume } = options;
-    // The API only knows the words of its own.
-    const shown = options.status?.toLowerCase();
-    const status = planStatuses.find((each) => planWords[each] === shown) ?? options.status;
-    const items = await run.client.list<PlanSummary>('/v1/plans', { volume, status });
-    await run.showList(
-      { items },
-      status === undefined ? planList : { ...planList, empty: 'No plans with this status.\n' },
-    );
-  });
+    .option('--status <status>', `Only this status: ${planStatuses.join(', ')}`)
+    .watchAction(async (run, id: string | undefined, options: Wanted) => {
+      if (id !== undefined) return await showPlan(run, id);
+      const { volume } = options;
+      // The API only knows the words of its own.
+      const shown = options.status?.toLowerCase();
+      const status = planStatuses.find((each) => planWords[each] === shown) ?? options.status;
+      const list = status === undefined ? planList : { ...planList, empty: 'No plans with this status.\n' };
+      await run.showAll('/v1/plans', list, { volume, status });
+    });
 }
 
 /** Prints one plan in detail. */
 export async function showPlan(run: Run, id: string): Promise<void> {
-  const plan = await run.client.get<PlanView>(`/v1/plans/${encodeURIComponent(id)}`, { limit: 500 });
-  run.show(plan, (answer) => renderPlan(answer, run.terminal.width));
+  run.show(await run.client.get<PlanView>(planPath(id), { limit: 500 }), renderPlan);
+}
+
+export function planPath(id: string): string {
+  return `/v1/plans/${encodeURIComponent(id)}`;
 }
 
 export const planList: List<PlanSummary> = {
   fields: [
     { title: 'PLAN', names: 'item', value: ({ id }) => id },
     { title: 'PURPOSE', names: 'item', canShrink: true, value: ({ purpose }) => purpose },
-    {
-      ...{ title: 'STATUS', words: planStatuses, shown: planWords },
-      value: ({ status }) => status,
-    },
+    { title: 'STATUS', words: planStatuses, shown: planWords, value: ({ status }) => status },
     shareField('STEPS', ({ progress }) => [progress.done, progress.total]),
     {
       title: 'GROWTH',

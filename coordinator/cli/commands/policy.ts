@@ -1,6 +1,5 @@
 // `mortar policy [VOLUME]`: shows or changes the policy of a volume, or the default policy. `--set` changes single values, `--file`
 // replaces the whole policy. The API validates them, so a misspelt limit is refused in all clients.
-import type { Command } from 'commander';
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { formatDuration } from '../../../shared/lib/duration.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
@@ -9,27 +8,27 @@ import type { Policy } from '../../../shared/model/policy.ts';
 import type { PolicyChange } from '../../../shared/model/policy-change.ts';
 import { settingsOf } from '../../../shared/model/policy-settings.ts';
 import type { PolicyView } from '../../api/views/volume-view.ts';
-import { apiCommand, type Run, runOf } from '../api-command.ts';
+import type { MortarCommand } from '../mortar-command.ts';
+import type { Run } from '../run.ts';
 import { renderTable } from '../table.ts';
-import type { Terminal } from '../terminal.ts';
 import { tagsIn, warnOfUnknownTags } from '../unknown-tags.ts';
 
-export function addPolicyCommand(program: Command, terminal: Terminal): void {
-  apiCommand(program, 'policy [volume]', 'Show or change the policy of a volume, or the default')
+export function addPolicyCommand(program: MortarCommand): void {
+  program
+    .apiCommand('policy [volume]', 'Show or change the policy of a volume, or the default')
     .alias('policies')
     .option('--set <key=value...>', 'Change settings, such as mode=auto holdSeconds=5m')
     .option('--explain', 'Explain each setting and its default')
     .option('--file <file>', 'Replace the whole policy: TOML, JSON or YAML ("-": stdin)')
-    .action(async (volume: string | undefined, options: Options, command: Command) => {
-      const run = await runOf(command, terminal);
+    .apiAction(async (run, volume: string | undefined, options: Options) => {
       const reasons = options.explain === true ? `\n${await explanations()}` : '';
       if (volume === undefined) {
         const answer = await workOnDefaults(run, options);
         const whole = { policy: answer.defaults, isDefault: false };
-        return run.show(answer, () => renderPolicy(whole, terminal.width, reasons));
+        return run.show(answer, () => renderPolicy(whole, program.terminal.width, reasons));
       }
       const answer = await workOnVolume(run, volume, options);
-      run.show(answer, (shown) => renderPolicy(shown, terminal.width, reasons));
+      run.show(answer, (shown) => renderPolicy(shown, program.terminal.width, reasons));
     });
 }
 
@@ -98,7 +97,7 @@ function renderPolicy(
   width: number | null,
   reasons: string,
 ): string {
-  const rows = settingsOf(policy).map(([key = '', value = '']) => [key, value, inWords(key, value)]);
+  const rows = settingsOf(policy).map(([key, value]) => [key, value, inWords(key, value)]);
   const table = renderTable(
     [{ title: 'KEY' }, { title: 'VALUE', canShrink: true }, { title: '' }],
     rows,

@@ -1,26 +1,26 @@
 // Shows the preview of a plan: the decision, the plan, then the slots considered. All goals share it.
-import { type Command, Option } from 'commander';
+import { Option } from 'commander';
 import type { Verdict } from '../../../shared/model/decision.ts';
 import type { Plan } from '../../../shared/model/plan.ts';
-import { describeDecision } from '../../../shared/model/volume-words.ts';
+import { describeDecision, furtherReasons } from '../../../shared/model/volume-words.ts';
 import type { PreviewView } from '../../api/views/plan-view.ts';
-import { apiCommand, runOf } from '../api-command.ts';
 import { renderCandidates } from '../candidates.ts';
 import { followPlan } from '../follow-plan.ts';
+import type { MortarCommand } from '../mortar-command.ts';
 import { printable } from '../table.ts';
-import type { Terminal } from '../terminal.ts';
 import { describeSharing, ordinal } from '../wording.ts';
 import { renderBalance } from './balance.ts';
 import { growthOf, hasSizes } from './plans.ts';
 
-export interface PlanOptions {
+interface PlanOptions {
   readonly dryRun?: true;
   readonly wait?: true;
 }
 
 /** Adds a command that ends in `showPreview`. */
-export function planCommand(parent: Command, usage: string, summary: string): Command {
-  return apiCommand(parent, usage, summary)
+export function planCommand(parent: MortarCommand, usage: string, summary: string): MortarCommand {
+  return parent
+    .apiCommand(usage, summary)
     .option('--dry-run', 'Show the plan without creating it')
     .addOption(
       new Option(
@@ -34,20 +34,15 @@ export function planCommand(parent: Command, usage: string, summary: string): Co
  * Shows the preview of the plan that `path` makes of `wanted`, and creates the plan unless this is a dry run. If no plan is possible or an
  * obstacle prevents it, nothing is created and the command exits with 2.
  */
-export async function showPreview(
-  command: Command,
-  terminal: Terminal,
-  path: string,
-  wanted: object,
-): Promise<void> {
+export async function showPreview(command: MortarCommand, path: string, wanted: object): Promise<void> {
   const { dryRun, wait } = command.opts<PlanOptions>();
-  const run = await runOf(command, terminal, wait);
+  const run = await command.openRun(wait);
   let preview = await run.client.send<PreviewView>('POST', path, wanted);
   const isPossible = preview.plan !== null && preview.decision.kind === 'proposed';
   if (isPossible && dryRun !== true) {
     preview = await run.client.send<PreviewView>('POST', path, { ...wanted, propose: true });
   }
-  run.show(preview, (answer) => renderPreview(answer, run.terminal.width, run.isWide));
+  run.show(preview, renderPreview);
   if (!isPossible) run.terminal.exitWith(2);
   else if (wait === true && preview.proposed !== null) await followPlan(run, preview.proposed.id);
 }
@@ -57,9 +52,10 @@ export function renderDecision(decision: Omit<Verdict, 'volume'>): string {
   return `${printable(describeDecision(decision))}\n${renderReasons(decision)}`;
 }
 
-function renderReasons({ sentence, reasons }: Omit<Verdict, 'volume'>): string {
-  const more = reasons.filter((reason) => !sentence.includes(reason));
-  return more.map((reason) => `  - ${printable(reason)}\n`).join('');
+function renderReasons(decision: Omit<Verdict, 'volume'>): string {
+  return furtherReasons(decision)
+    .map((reason) => `  - ${printable(reason)}\n`)
+    .join('');
 }
 
 function renderPreview(preview: PreviewView, width: number | null, isWide: boolean): string {

@@ -2,18 +2,17 @@
 // the coordinator here is stopped before and started afterwards.
 import { networkInterfaces } from 'node:os';
 import { resolve } from 'node:path';
-import type { Command } from 'commander';
 import { counted } from '../../../shared/lib/counted.ts';
 import { normalizeAddress } from '../../../shared/lib/ip-address.ts';
 import { isWithinNetwork, networkAround, parseNetwork } from '../../../shared/lib/ip-network.ts';
 import type { Restored } from '../../store/restore-backup.ts';
-import { jsonOption } from '../api-command.ts';
+import { jsonOption, type MortarCommand } from '../mortar-command.ts';
 import { lookAtUnit, tellSystemd } from '../own-unit.ts';
-import type { Terminal } from '../terminal.ts';
 
 const ownDirectory = '/var/lib/mortar-coordinator';
 
-export function addRestoreCommand(program: Command, terminal: Terminal): void {
+export function addRestoreCommand(program: MortarCommand): void {
+  const { terminal } = program;
   program
     .command('restore <file>')
     .description('Restore a backup or a state directory on this host')

@@ -1,30 +1,32 @@
 // `mortar servers [NAME]`: lists the servers with the age of their data and any collection errors.
-import type { Command } from 'commander';
 import { counted } from '../../../shared/lib/counted.ts';
 import type { ServerSummary, ServerView } from '../../api/views/server-view.ts';
-import { showAllOrOne } from '../all-or-one.ts';
-import { listCommand } from '../api-command.ts';
+import type { Query } from '../client.ts';
 import { type Field, type List, renderList, shareField } from '../list/list.ts';
+import type { MortarCommand } from '../mortar-command.ts';
 import { printable } from '../table.ts';
-import type { Terminal } from '../terminal.ts';
 import { ago, outOf } from '../wording.ts';
 import { slotList } from './slots.ts';
 
-export function addServersCommand(program: Command, terminal: Terminal): void {
-  const summary = 'List servers, or show one in detail';
-  const command = listCommand(program, 'servers [server]', summary).option(
-    '--zone <zone>',
-    'Only this zone and those within it',
-  );
-  const path = '/v1/servers';
-  showAllOrOne<ServerSummary, ServerView>(command, terminal, path, serverList, renderServer, ['zone']);
+export function addServersCommand(program: MortarCommand): void {
+  program
+    .listCommand('servers [server]', 'List servers, or show one in detail')
+    .option('--zone <zone>', 'Only this zone and those within it')
+    .watchAction(async (run, name: string | undefined, { zone }: Query) => {
+      if (name === undefined) return await run.showAll('/v1/servers', serverList, { zone });
+      run.show(await run.client.get<ServerView>(`/v1/servers/${encodeURIComponent(name)}`), renderServer);
+    });
 }
 
 export const serverList: List<ServerSummary> = {
   fields: [
     { title: 'SERVER', names: 'server', canShrink: true, value: ({ name }) => name },
     {
-      ...{ title: 'TYPE', key: 'role', words: ['server', 'client'], usual: 'server', canDrop: true },
+      title: 'TYPE',
+      key: 'role',
+      words: ['server', 'client'],
+      usual: 'server',
+      canDrop: true,
       value: ({ role }) => role,
     },
     {

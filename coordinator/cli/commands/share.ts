@@ -1,16 +1,15 @@
 // `mortar share create|resize|allow|delete`: changes shares, and waits until clients can use them.
-import type { Command } from 'commander';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { readList } from '../../../shared/lib/read-value.ts';
 import type { PlanSummary } from '../../api/views/plan-view.ts';
 import type { ShareView } from '../../api/views/share-view.ts';
-import { apiCommand, type Run, runOf } from '../api-command.ts';
 import { follow, waitByDefault } from '../follow.ts';
 import { followPlan } from '../follow-plan.ts';
+import type { MortarCommand } from '../mortar-command.ts';
 import { readSize } from '../read-option.ts';
-import type { Terminal } from '../terminal.ts';
+import type { Run } from '../run.ts';
 import { addShareKeyCommands } from './share-key.ts';
-import { addShareList, renderShare } from './shares.ts';
+import { addShareList, renderShare, sharePath } from './shares.ts';
 
 interface CreateOptions {
   volume: string;
@@ -27,71 +26,60 @@ interface DeleteOptions {
   wait?: true;
 }
 
-export function addShareCommand(program: Command, terminal: Terminal): void {
+export function addShareCommand(program: MortarCommand): void {
   const group = program.command('share').description('Create, resize or delete a share, or allow clients');
 
-  addShareList(group, 'list [share]', terminal);
-  addShareKeyCommands(group, terminal);
+  addShareList(group, 'list [share]');
+  addShareKeyCommands(group);
 
-  withWait(apiCommand(group, 'create <name>', 'Create a directory that clients can mount'))
+  withWait(group.apiCommand('create <name>', 'Create a directory that clients can mount'))
     .requiredOption('--volume <volume>', 'Volume that stores the share')
     .requiredOption('--size <size>', 'How much clients can write, such as 200GiB')
     .option('--allow <client...>', 'Addresses or networks that may mount it, separated by commas', [])
     .option('--nfs', 'Export it with NFS, too')
     .option('--s3', 'Let S3 and Swift clients store objects in it')
     .option('--use-files', 'Use /shares/NAME of the volume even if it exists, and keep its files')
-    .action(async (name: string, options: CreateOptions, command: Command) => {
+    .apiAction(async (run, name: string, options: CreateOptions) => {
       const { volume, size, allow, nfs = false, s3 = false, useFiles = false, wait } = options;
-      const run = await runOf(command, terminal);
-      const body = {
-        name,
-        volume,
-        sizeBytes: readSize(command, size),
-        allow: allow.flatMap(readList),
-        nfs,
-        s3,
-        useFiles,
-      };
+      const sizeBytes = readSize(run.command, size);
+      const body = { name, volume, sizeBytes, allow: allow.flatMap(readList), nfs, s3, useFiles };
       // Only with this option, the share may exist: a declared one whose directory has files.
       const before = useFiles ? await run.client.list<ShareView>('/v1/shares') : [];
       const created = await run.client.send<ShareView>('POST', '/v1/shares', body);
       const share = wait ? await untilReady(run, created) : created;
       if (share.state !== 'failed' || before.some((each) => each.name === name)) return show(run, share);
       // Nothing is left half done. Files that were there before are kept.
-      await run.client.send('DELETE', pathOf(name), {});
+      await run.client.send('DELETE', sharePath(name), {});
       throw new MortarError(
         'conflict',
         `the share ${name} was not created: ${share.failure ?? share.reason}`,
       );
     });
 
-  withWait(apiCommand(group, 'resize <share> <size>', 'Change the size of a share')).action(
-    async (name: string, size: string, _, command: Command) =>
-      change(await runOf(command, terminal), command, name, { sizeBytes: readSize(command, size) }),
+  withWait(group.apiCommand('resize <share> <size>', 'Change the size of a share')).apiAction(
+    (run, name: string, size: string) => change(run, name, { sizeBytes: readSize(run.command, size) }),
   );
 
-  withWait(apiCommand(group, 'allow <share> [clients...]', 'Allow more clients to mount a share'))
+  withWait(group.apiCommand('allow <share> [clients...]', 'Allow more clients to mount a share'))
     .option('--only', 'Replace the list of clients')
     .option('--nfs', 'Export it with NFS, too')
-    .action(
-      async (name: string, clients: string[], options: { only?: true; nfs?: true }, command: Command) => {
-        const run = await runOf(command, terminal);
-        const wanted = [...new Set(clients.flatMap(readList))];
-        await change(run, command, name, {
-          ...(options.only === true ? { allow: wanted } : { addedClients: wanted }),
-          ...(options.nfs === true && { nfs: true }),
-        });
-      },
-    );
+    .apiAction(async (run, name: string, clients: string[], options: { only?: true; nfs?: true }) => {
+      const wanted = [...new Set(clients.flatMap(readList))];
+      await change(run, name, {
+        ...(options.only === true ? { allow: wanted } : { addedClients: wanted }),
+        nfs: options.nfs,
+      });
+    });
 
-  apiCommand(group, 'delete <share>', 'Delete a share; its files are kept')
+  group
+    .apiCommand('delete <share>', 'Delete a share; its files are kept')
     .option('--delete-files', 'Delete its files, too')
     .option('--wait', 'Wait until the volume is updated; exit with 2 unless the update succeeded')
-    .action(async (name: string, { deleteFiles = false, wait }: DeleteOptions, command: Command) => {
-      const run = await runOf(command, terminal, wait);
-      const before = wait === true ? await run.client.get<ShareView>(pathOf(name)) : null;
+    .action(async (name: string, { deleteFiles = false, wait }: DeleteOptions, command: MortarCommand) => {
+      const run = await command.openRun(wait);
+      const before = wait === true ? await run.client.get<ShareView>(sharePath(name)) : null;
       const earlier = before === null ? [] : await plansFor(run, before.volume);
-      const deleted = await run.client.send<ShareView>('DELETE', pathOf(name), { deleteFiles });
+      const deleted = await run.client.send<ShareView>('DELETE', sharePath(name), { deleteFiles });
       run.show(deleted, ({ volume }) =>
         deleteFiles
           ? `${name} is deleted. Its files are being deleted from ${volume}.\n`
@@ -117,13 +105,13 @@ async function followNextPlan(run: Run, volume: string, earlier: readonly string
   if (next !== undefined) await followPlan(run, next);
 }
 
-function withWait(command: Command): Command {
+function withWait(command: MortarCommand): MortarCommand {
   return waitByDefault(command, 'clients can use it');
 }
 
-async function change(run: Run, command: Command, name: string, body: object): Promise<void> {
-  const changed = await run.client.send<ShareView>('PATCH', pathOf(name), body);
-  show(run, command.opts<{ wait: boolean }>().wait ? await untilReady(run, changed) : changed);
+async function change(run: Run, name: string, body: object): Promise<void> {
+  const changed = await run.client.send<ShareView>('PATCH', sharePath(name), body);
+  show(run, run.command.opts<{ wait: boolean }>().wait ? await untilReady(run, changed) : changed);
 }
 
 function show(run: Run, share: ShareView): void {
@@ -142,7 +130,7 @@ async function untilReady(run: Run, share: ShareView): Promise<ShareView> {
   let readyAt: number | null = null;
   let noteAt = performance.now() + usualMs;
   await follow(run, async () => {
-    last = await run.client.get<ShareView>(pathOf(share.name));
+    last = await run.client.get<ShareView>(sharePath(share.name));
     const { state, reason } = last;
     if (state === 'ready') readyAt ??= performance.now();
     const problem = gatewayProblem(last);
@@ -163,8 +151,4 @@ async function untilReady(run: Run, share: ShareView): Promise<ShareView> {
 function gatewayProblem({ mounts, nfsProblem = null, s3 }: ShareView): string | null {
   const ofNfs = mounts.some(({ protocol }) => protocol === 'nfs') ? nfsProblem : null;
   return ofNfs ?? (s3?.endpoint == null ? null : s3.problem);
-}
-
-function pathOf(name: string): string {
-  return `/v1/shares/${encodeURIComponent(name)}`;
 }

@@ -1,23 +1,28 @@
 // `mortar shares [NAME]`: lists shares with their use, or shows one with the commands for its clients.
-import type { Command } from 'commander';
 import type { S3View } from '../../api/views/s3-view.ts';
 import type { ShareView } from '../../api/views/share-view.ts';
-import { showAllOrOne } from '../all-or-one.ts';
-import { listCommand } from '../api-command.ts';
 import { unbroken } from '../fold.ts';
 import type { List } from '../list/list.ts';
+import type { MortarCommand } from '../mortar-command.ts';
 import { printable } from '../table.ts';
-import type { Terminal } from '../terminal.ts';
 import { moment, size } from '../wording.ts';
 
-export function addSharesCommand(program: Command, terminal: Terminal): void {
-  addShareList(program, 'shares [share]', terminal);
+export function addSharesCommand(program: MortarCommand): void {
+  addShareList(program, 'shares [share]');
 }
 
 /** Adds the command under the name in `usage` to `parent`. */
-export function addShareList(parent: Command, usage: string, terminal: Terminal): void {
-  const command = listCommand(parent, usage, 'List shares, or show how to mount one');
-  showAllOrOne<ShareView, ShareView>(command, terminal, '/v1/shares', shareList, renderShare);
+export function addShareList(parent: MortarCommand, usage: string): void {
+  parent
+    .listCommand(usage, 'List shares, or show how to mount one')
+    .watchAction(async (run, name: string | undefined) => {
+      if (name === undefined) return await run.showAll('/v1/shares', shareList);
+      run.show(await run.client.get<ShareView>(sharePath(name)), renderShare);
+    });
+}
+
+export function sharePath(name: string): string {
+  return `/v1/shares/${encodeURIComponent(name)}`;
 }
 
 const shareList: List<ShareView> = {
@@ -34,10 +39,7 @@ const shareList: List<ShareView> = {
     { title: 'FULL', kind: 'time', canDrop: true, value: ({ fullAt }) => fullAt?.likely ?? null },
     { title: 'CLIENTS', canShrink: true, value: ({ allow }) => allow.join(', ') || 'none' },
     { title: 'STATE', words: ['pending', 'ready', 'failed'], value: ({ state }) => state },
-    {
-      ...{ title: 'MOUNT COMMAND', isText: true, isWide: true },
-      value: ({ mounts }) => mounts[0]?.command ?? null,
-    },
+    { title: 'MOUNT COMMAND', isText: true, isWide: true, value: ({ mounts }) => mounts[0]?.command ?? null },
   ],
   sort: 'share',
   empty: 'No shares. To create one: mortar share create --help\n',

@@ -1,17 +1,14 @@
 // `mortar slots`: lists the slots for bricks, and why some are unusable.
-import type { Command } from 'commander';
 import type { SlotView } from '../../api/views/slot-view.ts';
-import { listCommand } from '../api-command.ts';
-import type { List } from '../list/list.ts';
-import type { Terminal } from '../terminal.ts';
-import { watchable } from '../watch.ts';
+import type { Query } from '../client.ts';
+import { freeField, type List } from '../list/list.ts';
+import type { MortarCommand } from '../mortar-command.ts';
 
-export function addSlotsCommand(program: Command, terminal: Terminal): void {
-  const summary = 'List slots: places for bricks on the servers';
-  const command = listCommand(program, 'slots', summary).option('--server <name>', 'Only this server');
-  watchable(command, terminal, async (run, { server }: { server?: string }) => {
-    await run.showList({ items: await run.client.list<SlotView>('/v1/slots', { server }) }, slotList);
-  });
+export function addSlotsCommand(program: MortarCommand): void {
+  program
+    .listCommand('slots', 'List slots: places for bricks on the servers')
+    .option('--server <name>', 'Only this server')
+    .watchAction((run, { server }: Query) => run.showAll('/v1/slots', slotList, { server }));
 }
 
 export const slotList: List<SlotView> = {
@@ -19,12 +16,7 @@ export const slotList: List<SlotView> = {
     { title: 'SERVER', names: 'server', canShrink: true, value: ({ server }) => server },
     { title: 'SLOT', names: 'item', canShrink: true, value: ({ path }) => path },
     { title: 'SIZE', kind: 'bytes', value: ({ sizeBytes }) => sizeBytes },
-    {
-      title: 'FREE',
-      kind: 'bytes',
-      value: ({ freeBytes }) => freeBytes,
-      whole: ({ sizeBytes }) => sizeBytes,
-    },
+    freeField,
     {
       title: 'BRICKS',
       names: 'volume',

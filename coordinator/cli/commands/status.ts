@@ -1,22 +1,21 @@
 // `mortar status`: shows the whole cluster on one screen, whatever its size: findings, servers with problems, usage, and current plans with
 // their remaining time.
-import type { Command } from 'commander';
 import { counted } from '../../../shared/lib/counted.ts';
 import { causesAmong } from '../../../shared/model/causes-among.ts';
 import type { HealthView } from '../../api/views/health-view.ts';
 import type { PlanSummary, PlanView } from '../../api/views/plan-view.ts';
 import type { ServerSummary } from '../../api/views/server-view.ts';
 import type { VolumeSummary } from '../../api/views/volume-view.ts';
-import { apiCommand, type Run } from '../api-command.ts';
 import { chooseItems } from '../list/choose.ts';
 import { type List, renderList } from '../list/list.ts';
+import type { MortarCommand } from '../mortar-command.ts';
+import type { Run } from '../run.ts';
 import { printable } from '../table.ts';
 import type { Terminal } from '../terminal.ts';
-import { watchable } from '../watch.ts';
 import { moment } from '../wording.ts';
 import { renderHealth, severityColours } from './health.ts';
 import { renderMaintenance } from './maintenance.ts';
-import { describeJob, planList } from './plans.ts';
+import { describeJob, planList, planPath } from './plans.ts';
 import { serverList } from './servers.ts';
 import { volumeList } from './volumes.ts';
 
@@ -35,8 +34,8 @@ const mostLines = 12;
 /** After the summary. The first ten lines of a terminal also show servers. */
 const mostFindings = 3;
 
-export function addStatusCommand(program: Command, terminal: Terminal): void {
-  watchable(apiCommand(program, 'status', 'Show a summary of the cluster'), terminal, async (run) => {
+export function addStatusCommand(program: MortarCommand): void {
+  program.apiCommand('status', 'Show a summary of the cluster').watchAction(async (run) => {
     const [health, servers, volumes, plans] = await Promise.all([
       run.client.get<HealthView>('/v1/health'),
       run.client.list<ServerSummary>('/v1/servers'),
@@ -56,8 +55,7 @@ async function openPlans({ client }: Run): Promise<OpenPlan[]> {
   return await Promise.all(
     lists.flat().map(async (plan) => {
       if (plan.status === 'proposed') return { ...plan, job: null };
-      const path = `/v1/plans/${encodeURIComponent(plan.id)}`;
-      return { ...plan, job: (await client.get<PlanView>(path, { limit: 1 })).job };
+      return { ...plan, job: (await client.get<PlanView>(planPath(plan.id), { limit: 1 })).job };
     }),
   );
 }

@@ -1,34 +1,31 @@
 // `mortar token create|list|revoke`: manages the tokens for the API.
-import { type Command, Option } from 'commander';
+import { Option } from 'commander';
 import { accessRoles, mostLifeSeconds } from '../../../shared/model/access-roles.ts';
 import type { NewTokenView, TokenView } from '../../api/views/token-view.ts';
-import { apiCommand, listCommand, oneOf, runOf } from '../api-command.ts';
 import type { List } from '../list/list.ts';
+import { type MortarCommand, oneOf } from '../mortar-command.ts';
 import { readLifetime } from '../read-option.ts';
-import type { Terminal } from '../terminal.ts';
 import { moment } from '../wording.ts';
 
-export function addTokenCommands(program: Command, terminal: Terminal): void {
+export function addTokenCommands(program: MortarCommand): void {
   const token = program
     .command('token')
     .description('Manage API tokens (not needed on the coordinator host)');
 
-  apiCommand(token, 'create <name>', 'Create a token for a person or a program')
+  token
+    .apiCommand('create <name>', 'Create a token for a person or a program')
     .addOption(oneOf(new Option('--role <role>', 'Role of the token'), accessRoles).default(accessRoles[0]))
     .option('--ttl <duration>', 'Lifetime', '90d')
-    .action(async (name: string, { role, ttl }: { role: string; ttl: string }, command: Command) => {
-      const run = await runOf(command, terminal);
+    .apiAction(async (run, name: string, { role, ttl }: { role: string; ttl: string }) => {
       const body = { name, role, lifeSeconds: readLifetime(ttl, mostLifeSeconds) };
       run.show(await run.client.send<NewTokenView>('POST', '/v1/tokens', body), describeNewToken);
     });
 
-  listCommand(token, 'list', 'List API tokens').action(async (_, command: Command) => {
-    const run = await runOf(command, terminal);
+  token.listCommand('list', 'List API tokens').apiAction(async (run) => {
     await run.showList(await run.client.get<{ items: TokenView[] }>('/v1/tokens'), tokenList);
   });
 
-  apiCommand(token, 'revoke <id>', 'Revoke a token').action(async (id: string, _, command: Command) => {
-    const run = await runOf(command, terminal);
+  token.apiCommand('revoke <id>', 'Revoke a token').apiAction(async (run, id: string) => {
     const path = `/v1/tokens/${encodeURIComponent(id)}`;
     run.show(
       await run.client.send<TokenView>('DELETE', path),

@@ -1,13 +1,10 @@
 // `mortar top`: lists the volumes by the time until they are full, with their growth.
-import type { Command } from 'commander';
 import { formatDuration } from '../../../shared/lib/duration.ts';
 import type { ForecastView } from '../../api/views/forecast-view.ts';
 import type { VolumeSummary } from '../../api/views/volume-view.ts';
-import { listCommand } from '../api-command.ts';
 import type { Client } from '../client.ts';
 import type { List } from '../list/list.ts';
-import type { Terminal } from '../terminal.ts';
-import { watchable } from '../watch.ts';
+import type { MortarCommand } from '../mortar-command.ts';
 import { bar, size } from '../wording.ts';
 
 interface Growth {
@@ -20,9 +17,9 @@ interface Growth {
   readonly fullInMs: number | null;
 }
 
-export function addTopCommand(program: Command, terminal: Terminal): void {
+export function addTopCommand(program: MortarCommand): void {
   const summary = 'List volumes by growth and time until full';
-  watchable(listCommand(program, 'top', summary), terminal, async (run) => {
+  program.listCommand('top', summary).watchAction(async (run) => {
     const volumes = await run.client.list<VolumeSummary>('/v1/volumes');
     const items: Growth[] = [];
     // One after another, so a cluster with hundreds of volumes does not block the coordinator.

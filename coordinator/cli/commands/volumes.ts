@@ -1,5 +1,4 @@
 // `mortar volumes [NAME]`: shows the usage of each volume by its fullest subvolume, and the current decision.
-import type { Command } from 'commander';
 import { counted } from '../../../shared/lib/counted.ts';
 import { isUnbalanced } from '../../../shared/model/is-unbalanced.ts';
 import {
@@ -9,20 +8,22 @@ import {
   volumeKinds,
 } from '../../../shared/model/volume-words.ts';
 import type { VolumeSummary, VolumeView } from '../../api/views/volume-view.ts';
-import { showAllOrOne } from '../all-or-one.ts';
-import { listCommand } from '../api-command.ts';
 import { renderCandidates } from '../candidates.ts';
 import { type Field, type List, renderList, shareField } from '../list/list.ts';
+import type { MortarCommand } from '../mortar-command.ts';
 import { printable } from '../table.ts';
-import type { Terminal } from '../terminal.ts';
 import { bar, outOf, size } from '../wording.ts';
 import { brickList } from './bricks.ts';
 import { renderDecision } from './preview.ts';
 import { renderReplica } from './replicas.ts';
 
-export function addVolumesCommand(program: Command, terminal: Terminal): void {
-  const command = listCommand(program, 'volumes [volume]', 'List volumes, or show one in detail');
-  showAllOrOne<VolumeSummary, VolumeView>(command, terminal, '/v1/volumes', volumeList, renderVolume);
+export function addVolumesCommand(program: MortarCommand): void {
+  program
+    .listCommand('volumes [volume]', 'List volumes, or show one in detail')
+    .watchAction(async (run, name: string | undefined) => {
+      if (name === undefined) return await run.showAll('/v1/volumes', volumeList);
+      run.show(await run.client.get<VolumeView>(`/v1/volumes/${encodeURIComponent(name)}`), renderVolume);
+    });
 }
 
 export const volumeList: List<VolumeSummary> = {
@@ -55,7 +56,9 @@ export const volumeList: List<VolumeSummary> = {
     },
     { title: 'POLICY', words: policyModes, value: ({ mode }) => mode },
     {
-      ...{ title: 'DECISION', words: decisionKinds, shown: decisionWords },
+      title: 'DECISION',
+      words: decisionKinds,
+      shown: decisionWords,
       value: ({ decision }) => decision?.kind ?? null,
     },
     { title: 'REASON', isText: true, isWide: true, value: reasonOf },

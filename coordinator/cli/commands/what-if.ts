@@ -1,13 +1,12 @@
 // `mortar what-if -f FILE`: simulates the future of the cluster in a file. It needs no coordinator, because it runs the same decision code
 // itself. Exits with 2 if a volume or share fills up, or a volume cannot be created or expanded.
-import type { Command } from 'commander';
-import { jsonOption } from '../api-command.ts';
 import { fold } from '../fold.ts';
-import type { Terminal } from '../terminal.ts';
-import { warn } from '../warn.ts';
+import { jsonOption, type MortarCommand } from '../mortar-command.ts';
+import { warn } from '../terminal.ts';
 import { renderOutlook } from '../what-if/render-outlook.ts';
 
-export function addWhatIfCommand(program: Command, terminal: Terminal): void {
+export function addWhatIfCommand(program: MortarCommand): void {
+  const { terminal } = program;
   program
     .command('what-if')
     .description('Simulate the growth of a cluster that a file describes')

@@ -52,10 +52,8 @@ export async function lookAround(path: string): Promise<Facts> {
     }),
     sightOf(isSynchronized),
   ]);
-  return {
-    ...{ now: Date.now(), stateDirectory, unit, unreadiness, backupAt, freeBytes },
-    ...{ certificateEndsAt, isClockKept },
-  };
+  const now = Date.now();
+  return { now, stateDirectory, unit, unreadiness, backupAt, freeBytes, certificateEndsAt, isClockKept };
 }
 
 async function ask<T>(socket: string, path: string): Promise<T> {

@@ -92,17 +92,24 @@ export function keyOf({ key, title }: Pick<Field<never>, 'key' | 'title'>): stri
   return key ?? title.toLowerCase().replaceAll(/[^a-z0-9]+/g, '-');
 }
 
+/** The column of free space, which a filter can compare with a percentage of the size. */
+export const freeField: Field<{ readonly freeBytes: number | null; readonly sizeBytes: number | null }> = {
+  title: 'FREE',
+  kind: 'bytes',
+  value: ({ freeBytes }) => freeBytes,
+  whole: ({ sizeBytes }) => sizeBytes,
+};
+
 /** Returns a column such as `2/3`, whose value is the percentage. */
 export function shareField<Item>(
   title: string,
   partOf: (item: Item) => readonly [part: number | undefined, whole: number | undefined],
-  options: Partial<Field<Item>> = {},
 ): Field<Item> {
   const value = (item: Item) => {
     const [part, whole] = partOf(item);
     return part === undefined || !whole ? null : (100 * part) / whole;
   };
-  return { title, kind: 'share', value, text: (item) => outOf(...partOf(item)), ...options };
+  return { title, kind: 'share', value, text: (item) => outOf(...partOf(item)) };
 }
 
 /** Returns what a table shows of `item`. */

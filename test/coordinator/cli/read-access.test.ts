@@ -6,11 +6,10 @@ import { createServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Command } from 'commander';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { ownCertificate } from '../../../coordinator/certificate.ts';
-import { apiCommand, runOf } from '../../../coordinator/cli/api-command.ts';
 import { createClient } from '../../../coordinator/cli/client.ts';
+import { MortarCommand } from '../../../coordinator/cli/mortar-command.ts';
 import { readAddress, readToken } from '../../../coordinator/cli/read-access.ts';
 import { ownTerminal } from '../../../coordinator/cli/terminal.ts';
 import { runMortar } from './run-mortar.ts';
@@ -121,9 +120,9 @@ describe('a fingerprint', () => {
     const terminal = { ...ownTerminal(), complain };
     // Creates two clients, as `--watch` does, and no connection.
     const open = async (...args: string[]) => {
-      const program = new Command();
-      apiCommand(program, 'look', '').action(async (_, command: Command) => {
-        for (let look = 0; look < 2; look += 1) await runOf(command, terminal);
+      const program = new MortarCommand('mortar', terminal);
+      program.apiCommand('look', '').action(async (_, command: MortarCommand) => {
+        for (let look = 0; look < 2; look += 1) await command.openRun();
       });
       await program.parseAsync(['look', '--url', 'http://gluster1:7480', ...args], { from: 'user' });
     };

@@ -1,28 +1,28 @@
-// Shared by all commands: the address and certificate of the coordinator, and the form of the output.
-import { type Argument, type Command, type CommandOptions, InvalidArgumentError, Option } from 'commander';
-import { didYouMean, nearest } from '../../shared/lib/did-you-mean.ts';
+// The context in which a command runs: the client of its coordinator, and the form of its output.
+import type { Command } from 'commander';
+import { didYouMean } from '../../shared/lib/did-you-mean.ts';
 import { MortarError } from '../../shared/lib/errors.ts';
-import { type Client, createClient } from './client.ts';
+import { type Client, createClient, type Query } from './client.ts';
 import { findCoordinator } from './coordinator-address.ts';
 import { fold } from './fold.ts';
-import { listOptions, sharedOptions } from './help-layout.ts';
 import { type Choice, chooseFields, chooseItems, unseenNames } from './list/choose.ts';
 import { adviseWide, type List, type NamedThing, renderList, writeCsv, writeNames } from './list/list.ts';
-import { optionOf } from './option-of.ts';
+import { optionOf } from './read-option.ts';
 import { printableLines } from './table.ts';
-import type { Terminal } from './terminal.ts';
-import { warn } from './warn.ts';
+import { type Terminal, warn } from './terminal.ts';
 
 export interface Run {
+  /** Has the options that the user typed. */
+  readonly command: Command;
   readonly client: Client;
   /** With `-o wide`, it has no limit on the width, as if the output was not a terminal. */
   readonly terminal: Terminal;
-  /** Whether `-o wide` requests all details. */
-  readonly isWide: boolean;
-  /** Writes `value` in the wanted format, as a text from `render` by default. */
-  show<T>(value: T, render: (value: T) => string): void;
+  /** Writes `value` in the wanted format, as a text from `render` by default. `isWide` says whether `-o wide` requests all details. */
+  show<T>(value: T, render: (value: T, width: number | null, isWide: boolean) => string): void;
   /** Writes the items of `answer`, as a table by default. */
   showList<Item>(answer: Listed<Item>, list: List<Item>): Promise<void>;
+  /** Does the same for all pages of the list at `path`. */
+  showAll<Item>(path: string, list: List<Item>, query?: Query): Promise<void>;
 }
 
 interface Listed<Item> {
@@ -39,67 +39,7 @@ const listsByName: Record<NamedThing, string> = {
   subject: '/v1/findings',
 };
 
-const formats = ['table', 'wide', 'json', 'yaml', 'name', 'csv'] as const;
-
-/** An option or argument with one of these words, in any letter case. Other programs accept `-o=json`, too. */
-export function oneOf<Kind extends Option | Argument>(option: Kind, words: readonly string[]): Kind {
-  option.choices(words);
-  option.argParser((text) => {
-    const word = text.trim().toLowerCase().replace(/^=/, '');
-    if (words.includes(word)) return word;
-    const meant = nearest(word, words);
-    const hint = meant === null ? '' : ` Did you mean ${meant}?`;
-    throw new InvalidArgumentError(`Allowed choices are ${words.join(', ')}.${hint}`);
-  });
-  return option;
-}
-
-/** For commands that need no coordinator. `apiCommand` includes it. */
-export function jsonOption(): Option {
-  return new Option('--json', 'Print JSON').helpGroup(sharedOptions);
-}
-
-/** Adds a command to `parent`, with the options that all commands share. `usage` is its name and arguments in commander's notation. */
-export function apiCommand(
-  parent: Command,
-  usage: string,
-  summary: string,
-  settings: CommandOptions = {},
-): Command {
-  const options = [
-    oneOf(new Option('-o, --output <format>', 'Output format; wide has all details'), formats),
-    jsonOption(),
-    new Option('--url <url>', 'Coordinator URL (default: the coordinator on this host)').env('MORTAR_URL'),
-    new Option('--fingerprint <sha256>', 'Certificate fingerprint, if no trusted CA signed it').env(
-      'MORTAR_FINGERPRINT',
-    ),
-    new Option('--context <name>', "Cluster in your configuration; see 'mortar contexts'"),
-  ];
-  return withOptions(parent.command(usage, settings).description(summary), sharedOptions, options);
-}
-
-/** Adds a command that prints a list, with the options that all lists share. It is the default of a group, so `mortar token` lists tokens. */
-export function listCommand(parent: Command, usage: string, summary: string): Command {
-  const options = [
-    new Option('--sort <columns>', 'Sort by columns, such as free or -size,volume'),
-    new Option('--filter <condition>', 'Only matching rows, such as "free<20%"; repeatable').argParser(
-      collect,
-    ),
-    new Option('--columns <columns>', 'Only these columns, separated by commas'),
-    new Option('--no-headers', 'Omit the column titles'),
-  ];
-  const isDefault = parent.parent !== null;
-  return withOptions(apiCommand(parent, usage, summary, { isDefault }), listOptions, options);
-}
-
-function withOptions(command: Command, heading: string, options: readonly Option[]): Command {
-  for (const option of options) command.addOption(option.helpGroup(heading));
-  return command;
-}
-
-function collect(value: string, before: readonly string[] = []): readonly string[] {
-  return [...before, value];
-}
+export const formats = ['table', 'wide', 'json', 'yaml', 'name', 'csv'] as const;
 
 interface ApiOptions extends Choice {
   url?: string;
@@ -132,7 +72,7 @@ function warnOnce(command: Command, terminal: Terminal, sentence: string): void 
 }
 
 /** Returns the context of a called command. `isEndless` is for commands that write several values. */
-export async function runOf(
+export async function openRun(
   command: Command,
   terminal: Terminal,
   isEndless = command.opts<ApiOptions>().watch === true,
@@ -171,14 +111,14 @@ export async function runOf(
     isStrict,
     optionOf: (field) => optionOf(command, field),
   });
-  return {
+  const run: Run = {
+    command,
     client,
     terminal: sheet,
-    isWide,
     show(value, render) {
       refuseListOptions(options);
       const exact = serialise(value);
-      if (exact === null) terminal.write(fold(render(value), sheet.width));
+      if (exact === null) terminal.write(fold(render(value, sheet.width, isWide), sheet.width));
       else writeExact(exact);
     },
     async showList(answer, list) {
@@ -204,5 +144,9 @@ export async function runOf(
       const table = renderList({ fields, empty }, items, sheet.width, headers);
       terminal.write(fold(table + advice, sheet.width));
     },
+    async showAll<Item>(path: string, list: List<Item>, query?: Query) {
+      await run.showList({ items: await client.list<Item>(path, query) }, list);
+    },
   };
+  return run;
 }

@@ -1,0 +1,37 @@
+// The commands that plan a change of a server or its disks. Without --dry-run, the plan is created and waits for approval. They exit with 2
+// if the change is not possible now.
+import type { MortarCommand } from '../mortar-command.ts';
+import { readSize } from '../read-option.ts';
+import { planCommand, showPreview } from './preview.ts';
+
+export function addServerChangeCommands(program: MortarCommand): void {
+  planCommand(program, 'retire <server>', 'Plan the removal of a server from the pool').action(
+    (server: string, _, command: MortarCommand) => showPreview(command, pathOf(server), { goal: 'retire' }),
+  );
+
+  // Disks in cluster.toml are prepared automatically, so this is for disks in an agent.toml and for another attempt.
+  planCommand(program, 'prepare-disk <server> <mount>', 'Plan to format and mount a declared disk').action(
+    (server: string, mount: string, _, command: MortarCommand) =>
+      showPreview(command, pathOf(server), { goal: 'prepare-disk', mount }),
+  );
+
+  planCommand(
+    program,
+    'enlarge-disk <server> <mount> <size>',
+    'Plan to enlarge a disk that Mortar has created',
+  ).action((server: string, mount: string, size: string, _, command: MortarCommand) =>
+    showPreview(command, pathOf(server), { goal: 'enlarge-disk', mount, sizeBytes: readSize(command, size) }),
+  );
+
+  planCommand(
+    program,
+    'remove-disk <server> <mount>',
+    'Plan to remove a disk that Mortar has created',
+  ).action((server: string, mount: string, _, command: MortarCommand) =>
+    showPreview(command, pathOf(server), { goal: 'remove-disk', mount }),
+  );
+}
+
+function pathOf(server: string): string {
+  return `/v1/servers/${encodeURIComponent(server)}/plans`;
+}
