@@ -1,14 +1,13 @@
 // Starts the dashboard: connects to the coordinator and renders the page.
 import { render } from 'preact';
-import { followChanges } from './client/follow-changes.ts';
-import { ChangesContext } from './client/use-loss.ts';
-import { Door } from './frame/door.tsx';
-import { keepTheme } from './frame/theme.tsx';
+import { ChangesContext, followChanges } from './client/follow-changes.ts';
+import { keepTheme } from './frame/settings.tsx';
+import { SignInGate } from './frame/sign-in.tsx';
 
 keepTheme();
 render(
   <ChangesContext.Provider value={followChanges()}>
-    <Door />
+    <SignInGate />
   </ChangesContext.Provider>,
   document.body,
 );

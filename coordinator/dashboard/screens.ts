@@ -46,12 +46,7 @@ export const screens: readonly [Screen, ...Screen[]] = [
   { path: 'shares', title: 'Shares', List: SharesScreen, One: ShareScreen },
   { path: 'servers', title: 'Servers', List: ServersScreen, One: ServerScreen },
   { path: 'mesh', title: 'Mesh', List: MeshScreen },
-  {
-    path: 'configuration',
-    title: 'Configuration',
-    List: ConfigurationsScreen,
-    One: ConfigurationScreen,
-  },
+  { path: 'configuration', title: 'Configuration', List: ConfigurationsScreen, One: ConfigurationScreen },
   {
     path: 'plans',
     title: 'Plans',

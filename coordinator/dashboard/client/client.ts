@@ -38,7 +38,9 @@ export async function change<T>(
   body: object = {},
 ): Promise<T> {
   const response = await send(path, {
-    ...{ method, body: JSON.stringify(body), signal: AbortSignal.timeout(patienceMs) },
+    method,
+    body: JSON.stringify(body),
+    signal: AbortSignal.timeout(patienceMs),
     // An unknown name in a change is an error.
     headers: { 'content-type': 'application/json', prefer: 'handling=strict' },
   });
@@ -82,8 +84,9 @@ export function hasToken(): boolean {
   return sessionStorage.getItem(tokenKey) !== null;
 }
 
-/** Stores the token for all further requests. Null signs out. */
-export function keepToken(token: string | null): void {
+/** Stores the token for all further requests, and reloads the page to remove all data of the previous user. Null signs out. */
+export function signInWith(token: string | null): void {
   if (token === null) sessionStorage.removeItem(tokenKey);
   else sessionStorage.setItem(tokenKey, token);
+  location.reload();
 }

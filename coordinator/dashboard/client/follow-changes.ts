@@ -1,5 +1,7 @@
 // Receives change events while the page is visible, and tracks lost connections. Hidden tabs disconnect, because a browser opens only six
 // connections to one host for all tabs.
+import { createContext } from 'preact';
+import { useContext, useEffect, useState } from 'preact/hooks';
 import type { ChangeTopic } from '../../../shared/model/change.ts';
 import { Refusal, send } from './client.ts';
 import { readEvents } from './read-events.ts';
@@ -80,4 +82,14 @@ export function followChanges(): Changes {
       return () => void listeners.delete(listener);
     },
   };
+}
+
+export const ChangesContext = createContext<Changes>({ loss: () => null, follow: () => () => {} });
+
+/** Null while the connection works. */
+export function useLoss(): Loss | null {
+  const changes = useContext(ChangesContext);
+  const [loss, setLoss] = useState(changes.loss);
+  useEffect(() => changes.follow(() => setLoss(changes.loss())), [changes]);
+  return loss;
 }

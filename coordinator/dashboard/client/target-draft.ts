@@ -33,7 +33,7 @@ export const eventLabels: Readonly<Record<NewsEvent, string>> = {
   'plan-failed': 'failed plans',
 };
 
-const allEvents = Object.keys(eventLabels) as NewsEvent[];
+export const allEvents = Object.keys(eventLabels) as NewsEvent[];
 
 export const emptyDraft: TargetDraft = {
   ...{ kind: 'chat', severity: 'warning', events: allEvents, codes: '' },

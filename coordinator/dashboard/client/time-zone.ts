@@ -23,33 +23,16 @@ export function useTimeZone(): TimeZone {
 }
 
 const clocks = { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' } as const;
-const day = formatter({ day: 'numeric', month: 'short' });
-const hour = formatter(clocks);
-const moment = formatter({ day: 'numeric', month: 'short', ...clocks, second: '2-digit' });
-const whole = formatter({
-  ...{ day: 'numeric', month: 'short', year: 'numeric', ...clocks, second: '2-digit' },
-  timeZoneName: 'short',
-});
+const withSeconds = { day: 'numeric', month: 'short', ...clocks, second: '2-digit' } as const;
 
 /** Returns `21 Nov`. */
-export function formatDay(at: number, zone: TimeZone): string {
-  return day(zone).format(at);
-}
-
+export const formatDay = formatter({ day: 'numeric', month: 'short' });
 /** Returns `10:00`. */
-export function formatHour(at: number, zone: TimeZone): string {
-  return hour(zone).format(at);
-}
-
+export const formatHour = formatter(clocks);
 /** Returns `21 Nov, 10:00:00`. */
-export function formatMoment(at: number, zone: TimeZone): string {
-  return moment(zone).format(at);
-}
-
+export const formatMoment = formatter(withSeconds);
 /** Returns `21 Nov 2026, 10:00:00 UTC`. */
-export function formatTime(at: number, zone: TimeZone): string {
-  return whole(zone).format(at);
-}
+export const formatTime = formatter({ ...withSeconds, year: 'numeric', timeZoneName: 'short' });
 
 /** Returns `text` with all times, which the API writes as `2026-11-21 10:00:00Z`, in another zone. */
 export function withTimesIn(text: string, zone: TimeZone): string {
@@ -60,17 +43,14 @@ export function withTimesIn(text: string, zone: TimeZone): string {
 }
 
 /** Formatters are expensive to create, so there is one for each zone. */
-function formatter(options: Intl.DateTimeFormatOptions): (zone: TimeZone) => Intl.DateTimeFormat {
+function formatter(options: Intl.DateTimeFormatOptions): (at: number, zone: TimeZone) => string {
   const made = new Map<TimeZone, Intl.DateTimeFormat>();
-  return (zone) => {
-    const known = made.get(zone);
-    if (known !== undefined) return known;
-    const format = new Intl.DateTimeFormat(undefined, {
-      ...options,
-      ...(zone === 'UTC' && { timeZone: 'UTC' }),
-    });
+  return (at, zone) => {
+    const format =
+      made.get(zone) ??
+      new Intl.DateTimeFormat(undefined, { ...options, ...(zone === 'UTC' && { timeZone: 'UTC' }) });
     made.set(zone, format);
-    return format;
+    return format.format(at);
   };
 }
 

@@ -1,9 +1,9 @@
 // Requests data and keeps it up to date while it is shown.
 import { useContext, useEffect, useState } from 'preact/hooks';
 import { ask, Refusal } from './client.ts';
+import { ChangesContext } from './follow-changes.ts';
 import { coordinatorNow } from './now.ts';
 import type { Question } from './questions.ts';
-import { ChangesContext } from './use-loss.ts';
 
 export interface Answer<T> {
   /** The newest data. Null before the first response. It remains if a later request fails, except with a 404. */

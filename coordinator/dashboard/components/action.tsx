@@ -1,9 +1,10 @@
-// A button that requests a change and shows the reason if it is refused.
+// Buttons that send requests, and show the reason if one is refused.
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { AccessRole } from '../../../shared/model/access-roles.ts';
 import { useMay } from '../client/caller.ts';
-import { change, Refusal } from '../client/client.ts';
+import { asRefusal, change } from '../client/client.ts';
+import { mostRows, save } from '../client/csv.ts';
 
 interface Props<T> {
   readonly method?: 'POST' | 'PUT' | 'PATCH' | 'DELETE';
@@ -20,6 +21,7 @@ interface Props<T> {
   readonly children: ComponentChildren;
 }
 
+/** Requests a change. */
 export function Action<T>({
   method = 'POST',
   path,
@@ -30,33 +32,25 @@ export function Action<T>({
   onDone,
   children,
 }: Props<T>) {
-  const [refusal, setRefusal] = useState<Refusal | null>(null);
-  const [isAsking, setAsking] = useState(false);
+  const { isBusy, alert, setProblem, attempt } = useAttempt();
   const [isOpen, setOpen] = useState(false);
   // The reason was about another request.
-  useEffect(() => setRefusal(null), [path, JSON.stringify(body)]);
+  useEffect(() => setProblem(null), [path, JSON.stringify(body)]);
   if (!useMay(needs)) return null;
 
-  async function act(): Promise<void> {
-    setAsking(true);
+  function act(): void {
     setOpen(false);
-    setRefusal(null);
-    try {
+    void attempt(async () => {
       const answer = await change<T>(method, path, body);
       onDone?.(answer);
-    } catch (error) {
-      if (!(error instanceof Refusal)) throw error;
-      setRefusal(error);
-    } finally {
-      setAsking(false);
-    }
+    });
   }
 
   if (isOpen)
     return (
       <span class="action">
         {question}
-        <button type="button" class={weight} onClick={() => void act()}>
+        <button type="button" class={weight} onClick={act}>
           {children}
         </button>
         <button type="button" onClick={() => setOpen(false)}>
@@ -69,16 +63,79 @@ export function Action<T>({
       <button
         type="button"
         class={weight}
-        disabled={isAsking}
-        onClick={() => (question === undefined ? void act() : setOpen(true))}
+        disabled={isBusy}
+        onClick={() => (question === undefined ? act() : setOpen(true))}
       >
         {children}
       </button>
-      {refusal !== null && (
-        <span class="refusal" role="alert">
-          {refusal.message}
-        </span>
-      )}
+      {alert}
     </span>
   );
+}
+
+/** Deletes the object at `path` after a question. */
+export function DeleteAction({ label, ...props }: Omit<Props<unknown>, 'children'> & { label: string }) {
+  return (
+    <Action method="DELETE" weight="grave" {...props}>
+      {label}
+    </Action>
+  );
+}
+
+interface CsvProps {
+  /** The name of the file, without `.csv`. */
+  readonly name: string;
+  readonly rows: () => Promise<readonly object[]> | readonly object[];
+}
+
+/** Saves the data of a list or a chart as CSV. */
+export function CsvButton({ name, rows }: CsvProps) {
+  const { isBusy, alert, setProblem, attempt } = useAttempt();
+
+  async function saveRows(): Promise<void> {
+    const saved = await rows();
+    save(name, saved);
+    if (saved.length >= mostRows)
+      setProblem(`The file has only the first ${saved.length} rows. For all, use the API.`);
+  }
+
+  return (
+    <span class="action">
+      <button
+        type="button"
+        class="small"
+        disabled={isBusy}
+        title="Save as CSV"
+        onClick={() => void attempt(saveRows)}
+      >
+        CSV
+      </button>
+      {alert}
+    </span>
+  );
+}
+
+/** The state of a button whose work may be refused. `alert` shows the problem of the last attempt. */
+function useAttempt() {
+  const [problem, setProblem] = useState<string | null>(null);
+  const [isBusy, setBusy] = useState(false);
+
+  async function attempt(work: () => Promise<void>): Promise<void> {
+    setBusy(true);
+    setProblem(null);
+    try {
+      await work();
+    } catch (error) {
+      setProblem(asRefusal(error).message);
+    } finally {
+      setBusy(false);
+    }
+  }
+
+  const alert = problem !== null && (
+    <span class="refusal" role="alert">
+      {problem}
+    </span>
+  );
+  return { isBusy, alert, setProblem, attempt };
 }

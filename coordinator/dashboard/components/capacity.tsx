@@ -2,13 +2,19 @@
 import type { CapacityView } from '../../api/views/capacity-view.ts';
 import { useFilters } from '../client/route.ts';
 import type { Answer } from '../client/use-answer.ts';
+import { CsvButton } from './action.tsx';
 import { Answered, Nothing } from './answered.tsx';
 import { Chart } from './chart.tsx';
-import { CsvButton } from './csv-button.tsx';
+import { Select } from './controls.tsx';
+import { Section } from './headings.tsx';
 import { linesOfCapacity } from './lines-of-capacity.ts';
-import { Section } from './section.tsx';
 
-const ranges = { '7': '7 days', '28': '4 weeks', '90': '90 days', '365': '1 year' };
+const ranges: Readonly<Record<string, string>> = {
+  '7': '7 days',
+  '28': '4 weeks',
+  '90': '90 days',
+  '365': '1 year',
+};
 
 /** Returns the number of days in the URL. */
 export function useDays(): string {
@@ -24,17 +30,12 @@ export function Capacity({ capacity }: { capacity: Answer<CapacityView> }) {
       aside={
         <span class="action">
           <CsvButton name="capacity" rows={() => capacity.value?.points ?? []} />
-          <select
-            aria-label="Time range"
+          <Select
+            label="Time range"
             value={useDays()}
-            onChange={({ currentTarget }) => change({ days: currentTarget.value })}
-          >
-            {Object.entries(ranges).map(([value, text]) => (
-              <option key={value} value={value}>
-                {text}
-              </option>
-            ))}
-          </select>
+            choices={ranges}
+            onChange={(days) => change({ days })}
+          />
         </span>
       }
     >

@@ -3,8 +3,8 @@
 import { useEffect, useRef } from 'preact/hooks';
 import UPlot from 'uplot';
 import { formatBytes } from '../../../shared/lib/bytes.ts';
+import { dayMs } from '../../../shared/lib/time.ts';
 import { formatDay, formatHour, type TimeZone, useTimeZone } from '../client/time-zone.ts';
-import { labelTimes } from './time-axis.ts';
 
 export interface Line {
   readonly label: string;
@@ -88,15 +88,7 @@ function optionsFor(element: HTMLElement, { lines, band, marks, zone }: Look): U
     cursor: { y: false },
     scales: { y: { range: (_, _least, most) => [0, most * 1.05] } },
     axes: [
-      {
-        ...axis,
-        size: 32,
-        values: (_, splits) =>
-          labelTimes(
-            splits.map((at) => at * 1000),
-            zone,
-          ),
-      },
+      { ...axis, size: 32, values: (_, splits) => labelTimes(splits, zone) },
       { ...axis, size: 70, values: (_, splits) => splits.map(formatBytes), incrs: binarySteps },
     ],
     series: [
@@ -157,4 +149,17 @@ function readColour(element: HTMLElement, property: string): string {
   const { color } = getComputedStyle(element);
   element.style.color = '';
   return color;
+}
+
+/** Returns the labels for `seconds` (since 1970, ascending). The first label of each day is its date. A repeated label is left out. */
+function labelTimes(seconds: readonly number[], zone: TimeZone): string[] {
+  const times = seconds.map((at) => at * 1000);
+  const [first = 0, second = first + dayMs] = times;
+  const areDays = second - first >= 0.9 * dayMs;
+  const labels = times.map((at, index) => {
+    const date = formatDay(at, zone);
+    const isNewDay = index === 0 || formatDay(times[index - 1] ?? 0, zone) !== date;
+    return areDays || isNewDay ? date : formatHour(at, zone);
+  });
+  return labels.map((label, index) => (label === labels[index - 1] ? '' : label));
 }

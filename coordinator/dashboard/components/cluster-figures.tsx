@@ -4,9 +4,7 @@ import type { HealthView } from '../../api/views/health-view.ts';
 import type { VolumeSummary } from '../../api/views/volume-view.ts';
 import { linkTo } from '../client/route.ts';
 import { Figures } from './figures.tsx';
-import { FullWhen } from './full-when.tsx';
-import { OutOf } from './out-of.tsx';
-import { Size } from './quantities.tsx';
+import { FullWhen, OutOf, Size } from './quantities.tsx';
 
 interface Props {
   readonly health: HealthView;

@@ -6,6 +6,7 @@ import type { ClusterFileView, DeclarationPreviewView } from '../../api/views/de
 import { ask, asRefusal, change, Refusal } from '../client/client.ts';
 import { Action } from './action.tsx';
 import { DeclaredChanges } from './declared-changes.tsx';
+import { Refusals } from './text.tsx';
 
 /** The limit of the API. */
 const mostBytes = 4 * 1024 * 1024;
@@ -29,6 +30,11 @@ export function ClusterFile() {
     setText(next);
     setShown(null);
     setResult(null);
+  }
+
+  function finish(): void {
+    edit('');
+    setResult('Applied.');
   }
 
   async function load(read: () => Promise<string>): Promise<void> {
@@ -81,47 +87,33 @@ export function ClusterFile() {
         </button>
         {result !== null && <span role="status">{result}</span>}
       </p>
-      {shown !== null && shown.answer instanceof Refusal && <Problems refusal={shown.answer} />}
-      {shown !== null && !(shown.answer instanceof Refusal) && (
-        <article class="preview-card">
-          {shown.answer.warning !== undefined && <p class="notice warning">{shown.answer.warning}</p>}
-          <DeclaredChanges
-            preview={shown.answer.preview}
-            remove={shown.remove}
-            onRemove={(remove) => void look(remove)}
-          />
-          {isPossible(shown.answer.preview) && (
-            <p class="actions">
-              <Action
-                method="PUT"
-                path="/v1/cluster/declared"
-                body={{
-                  ...{ cluster: shown.answer.cluster, remove: shown.remove },
-                  shown: shown.answer.preview.hash,
-                }}
-                weight="main"
-                onDone={() => {
-                  edit('');
-                  setResult('Applied.');
-                }}
-              >
-                Apply
-              </Action>
-            </p>
-          )}
-        </article>
-      )}
+      {shown !== null && <Preview {...shown} onRemove={(remove) => void look(remove)} onDone={finish} />}
     </div>
   );
 }
 
-function Problems({ refusal: { message, reasons } }: { refusal: Refusal }) {
+interface PreviewProps extends Shown {
+  readonly onRemove: (remove: readonly string[]) => void;
+  readonly onDone: () => void;
+}
+
+function Preview({ answer, remove, onRemove, onDone }: PreviewProps) {
+  if (answer instanceof Refusal)
+    return <Refusals of={answer.reasons.length === 0 ? [answer.message] : answer.reasons} />;
+  const { warning, cluster, preview } = answer;
+  const body = { cluster, remove, shown: preview.hash };
   return (
-    <ul class="refusal" role="alert">
-      {(reasons.length === 0 ? [message] : reasons).map((reason) => (
-        <li key={reason}>{reason}</li>
-      ))}
-    </ul>
+    <article class="preview-card">
+      {warning !== undefined && <p class="notice warning">{warning}</p>}
+      <DeclaredChanges preview={preview} remove={remove} onRemove={onRemove} />
+      {isPossible(preview) && (
+        <p class="actions">
+          <Action method="PUT" path="/v1/cluster/declared" body={body} weight="main" onDone={onDone}>
+            Apply
+          </Action>
+        </p>
+      )}
+    </article>
   );
 }
 

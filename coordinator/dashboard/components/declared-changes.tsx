@@ -1,6 +1,8 @@
 // The effect of a declaration: its changes, the plans that start, what must be confirmed, and why it is refused.
 import type { DeclarationPreviewView } from '../../api/views/declaration-view.ts';
-import { Badge, type Tone } from './badge.tsx';
+import { Badge } from './badge.tsx';
+import { Checkboxes } from './controls.tsx';
+import { Refusals, StepList } from './text.tsx';
 
 interface Props {
   readonly preview: DeclarationPreviewView;
@@ -9,11 +11,7 @@ interface Props {
   readonly onRemove: (remove: readonly string[]) => void;
 }
 
-const kinds: Readonly<Record<DeclarationPreviewView['changes'][number]['kind'], [Tone, string]>> = {
-  add: ['good', 'add'],
-  change: ['busy', 'change'],
-  remove: ['critical', 'remove'],
-};
+const tones = { add: 'good', change: 'busy', remove: 'critical' } as const;
 
 export function DeclaredChanges({ preview: { changes, work, refusals }, remove, onRemove }: Props) {
   const unconfirmed = refusals.flatMap(({ removal }) => (removal === undefined ? [] : [removal]));
@@ -27,17 +25,13 @@ export function DeclaredChanges({ preview: { changes, work, refusals }, remove, 
       <ul class="effects" aria-label="Changes">
         {changes.map(({ kind, sentence }) => (
           <li key={sentence}>
-            <Badge tone={kinds[kind][0]}>{kinds[kind][1]}</Badge> {sentence}
+            <Badge tone={tones[kind]}>{kind}</Badge> {sentence}
           </li>
         ))}
         {work.map(({ subject, sentence, steps, waitsFor }) => (
           <li key={`${subject} ${sentence}`}>
             <Badge tone="busy">plan</Badge> {sentence}
-            <ol class="reasons">
-              {steps.map((step) => (
-                <li key={step}>{step}</li>
-              ))}
-            </ol>
+            <StepList of={steps} />
             {waitsFor.map((reason) => (
               <p key={reason} class="fine">
                 starts later: {reason}
@@ -47,29 +41,15 @@ export function DeclaredChanges({ preview: { changes, work, refusals }, remove, 
         ))}
       </ul>
       {removals.length > 0 && (
-        <fieldset class="choices">
-          <legend>Missing in the file. Confirm each removal:</legend>
-          {removals.map((name) => (
-            <label key={name}>
-              <input
-                type="checkbox"
-                checked={remove.includes(name)}
-                onChange={({ currentTarget }) =>
-                  onRemove(currentTarget.checked ? [...remove, name] : remove.filter((each) => each !== name))
-                }
-              />{' '}
-              Remove {name}
-            </label>
-          ))}
-        </fieldset>
+        <Checkboxes
+          legend="Missing in the file. Confirm each removal:"
+          choices={removals}
+          textOf={(name) => `Remove ${name}`}
+          chosen={remove}
+          onChange={onRemove}
+        />
       )}
-      {reasons.length > 0 && (
-        <ul class="refusal" role="alert">
-          {reasons.map(({ sentence }) => (
-            <li key={sentence}>{sentence}</li>
-          ))}
-        </ul>
-      )}
+      {reasons.length > 0 && <Refusals of={reasons.map(({ sentence }) => sentence)} />}
     </>
   );
 }

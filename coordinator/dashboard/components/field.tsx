@@ -1,6 +1,7 @@
 // A labelled field of a form, with an explanation.
 import type { ComponentChildren } from 'preact';
 import { useId } from 'preact/hooks';
+import { Select, type SelectProps } from './controls.tsx';
 
 interface Props {
   readonly label: string;
@@ -9,7 +10,7 @@ interface Props {
   readonly children: (id: string) => ComponentChildren;
 }
 
-export function Field({ label, hint, children }: Props) {
+function Field({ label, hint, children }: Props) {
   const id = useId();
   return (
     <div class="entry">
@@ -46,24 +47,6 @@ export function TextField({ value, onInput, placeholder, isSecret, ...field }: T
   );
 }
 
-interface ChoiceProps<T extends string> extends Omit<Props, 'children'> {
-  readonly value: T;
-  readonly choices: Readonly<Record<T, string>>;
-  readonly onChange: (value: T) => void;
-}
-
-export function ChoiceField<T extends string>({ value, choices, onChange, ...field }: ChoiceProps<T>) {
-  return (
-    <Field {...field}>
-      {(id) => (
-        <select id={id} value={value} onChange={({ currentTarget }) => onChange(currentTarget.value as T)}>
-          {Object.entries<string>(choices).map(([each, text]) => (
-            <option key={each} value={each}>
-              {text}
-            </option>
-          ))}
-        </select>
-      )}
-    </Field>
-  );
+export function ChoiceField<T extends string>({ label, ...select }: SelectProps<T> & { label: string }) {
+  return <Field label={label}>{(id) => <Select id={id} {...select} />}</Field>;
 }

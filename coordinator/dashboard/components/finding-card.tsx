@@ -6,8 +6,8 @@ import { useMay } from '../client/caller.ts';
 import { repairsOf, withoutCommand } from '../client/repairs.ts';
 import { linkTo } from '../client/route.ts';
 import { Badge } from './badge.tsx';
-import { Linked } from './linked.tsx';
 import { Ago } from './quantities.tsx';
+import { Linked, Sentence } from './text.tsx';
 
 const tones = { critical: 'critical', warning: 'warning', info: 'quiet' } as const;
 
@@ -20,20 +20,17 @@ interface Props {
 }
 
 export function FindingCard({ finding, isBrief, children }: Props) {
-  const { code, severity, sentence, cause, remedy, since, mutedUntil, consequences = [] } = finding;
+  const { code, severity, sentence, cause, remedy, since, mutedUntil, consequences } = finding;
   const { plans, links } = repairsOf(finding);
   const hasButton = useMay('operator') && !isBrief && plans.length + links.length > 0;
   const { words, command } = splitRemedy(remedy);
   const steps = hasButton ? withoutCommand(words) : words;
-  const shown = consequences.slice(0, isBrief ? 3 : 10);
-  const rest = consequences.length - shown.length;
+
   return (
     <article class="card finding">
       <Badge tone={mutedUntil === null ? tones[severity] : 'quiet'}>{severity}</Badge>
       <div>
-        <p class="sentence">
-          <Linked text={sentence} />
-        </p>
+        <Sentence text={sentence} />
         {!isBrief && (
           <p class="remedy">
             <strong>Cause</strong> {cause}
@@ -49,16 +46,7 @@ export function FindingCard({ finding, isBrief, children }: Props) {
             {command.where} <code>{command.text}</code>
           </p>
         )}
-        {shown.length > 0 && (
-          <ul class="consequences" aria-label="Consequences">
-            {shown.map((each) => (
-              <li key={`${each.code} ${each.subject}`}>
-                <Linked text={each.sentence} />
-              </li>
-            ))}
-            {rest > 0 && <li>{rest} more</li>}
-          </ul>
-        )}
+        <Consequences of={consequences} most={isBrief ? 3 : 10} />
         {children}
       </div>
       <p class="fine">
@@ -66,5 +54,19 @@ export function FindingCard({ finding, isBrief, children }: Props) {
         <Ago at={since} />
       </p>
     </article>
+  );
+}
+
+export function Consequences({ of = [], most }: { of: ListedFinding['consequences']; most: number }) {
+  if (of.length === 0) return null;
+  return (
+    <ul class="consequences" aria-label="Consequences">
+      {of.slice(0, most).map(({ code, subject, sentence }) => (
+        <li key={`${code} ${subject}`}>
+          <Linked text={sentence} />
+        </li>
+      ))}
+      {of.length > most && <li>{of.length - most} more</li>}
+    </ul>
   );
 }

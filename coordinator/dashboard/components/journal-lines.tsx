@@ -4,8 +4,8 @@ import type { JournalView } from '../../api/views/journal-view.ts';
 import { questions } from '../client/questions.ts';
 import { useAnswer } from '../client/use-answer.ts';
 import { Badge } from './badge.tsx';
-import { Linked } from './linked.tsx';
 import { Ago, Moment } from './quantities.tsx';
+import { Linked } from './text.tsx';
 
 type Entry = JournalView['items'][number];
 

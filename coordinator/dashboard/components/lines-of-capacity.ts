@@ -25,29 +25,14 @@ export function linesOfCapacity({ asOf, points, bytesPerDay, expansions }: Capac
     Math.max(0, Math.min(sizeBytes, usedBytes + (perDay * untilMs) / dayMs)),
   ];
   const withFuture = <T>(values: T[], last: T) => (future === null ? values : [...values, last]);
+  const times = points.map(({ at }) => at);
+  const sizes = points.map((point) => point.sizeBytes);
+  const used = points.map((point) => point.usedBytes);
   return {
-    times: withFuture(
-      points.map(({ at }) => at),
-      future ?? asOf,
-    ),
+    times: withFuture(times, future ?? asOf),
     lines: [
-      {
-        label: 'Size',
-        colour: '--line-strong',
-        values: withFuture(
-          points.map((point) => point.sizeBytes),
-          sizeBytes,
-        ),
-      },
-      {
-        label: 'Used',
-        colour: '--accent',
-        look: 'area',
-        values: withFuture<number | null>(
-          points.map((point) => point.usedBytes),
-          null,
-        ),
-      },
+      { label: 'Size', colour: '--line-strong', values: withFuture(sizes, sizeBytes) },
+      { label: 'Used', colour: '--accent', look: 'area', values: withFuture<number | null>(used, null) },
       ...(bytesPerDay === null
         ? []
         : ([

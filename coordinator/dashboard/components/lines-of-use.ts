@@ -32,14 +32,16 @@ export function linesOfUse(
   const future = newest === undefined || fullAt === null ? [] : stepsFrom(newest.at, futureMs);
   const past = points.map(() => null);
   /** Returns a straight line from the newest usage to the size at the time `at`. If `at` is null, the line stays at the current usage. */
-  const towards = (at: number | null) =>
-    future.map((time) => {
+  const towards = (at: number | null) => [
+    ...past,
+    ...future.map((time) => {
       if (newest === undefined) return null;
       const { usedBytes, sizeBytes } = newest;
       if (at === null) return usedBytes;
       const share = at <= newest.at ? 1 : Math.min(1, (time - newest.at) / (at - newest.at));
       return usedBytes + share * (sizeBytes - usedBytes);
-    });
+    }),
+  ];
   const sizes = [...points.map(({ sizeBytes }) => sizeBytes), ...future.map(() => newest?.sizeBytes ?? null)];
   return {
     times: [...points.map(({ at }) => at), ...future],
@@ -53,24 +55,9 @@ export function linesOfUse(
       ...(fullAt === null
         ? []
         : ([
-            {
-              label: 'At the earliest',
-              colour: '--busy',
-              look: 'edge',
-              values: [...past, ...towards(fullAt.early)],
-            },
-            {
-              label: 'At the latest',
-              colour: '--busy',
-              look: 'edge',
-              values: [...past, ...towards(fullAt.late)],
-            },
-            {
-              label: 'Forecast',
-              colour: '--busy',
-              look: 'dashed',
-              values: [...past, ...towards(fullAt.likely)],
-            },
+            { label: 'At the earliest', colour: '--busy', look: 'edge', values: towards(fullAt.early) },
+            { label: 'At the latest', colour: '--busy', look: 'edge', values: towards(fullAt.late) },
+            { label: 'Forecast', colour: '--busy', look: 'dashed', values: towards(fullAt.likely) },
           ] satisfies Line[])),
     ],
   };

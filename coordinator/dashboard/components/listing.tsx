@@ -4,8 +4,8 @@ import { useState } from 'preact/hooks';
 import { readAll } from '../client/csv.ts';
 import type { Filters, Listed, Question } from '../client/questions.ts';
 import { useAnswer } from '../client/use-answer.ts';
+import { CsvButton } from './action.tsx';
 import { Answered, Nothing } from './answered.tsx';
-import { CsvButton } from './csv-button.tsx';
 
 interface Props<T> {
   /** Returns the request for a page with these filters, which include `cursor`. */

@@ -1,7 +1,7 @@
 // Connectivity of all pairs of servers. A column of crosses is an offline server, a single cross is a broken connection.
-import type { ObserverView } from '../../api/views/mesh-view.ts';
+import type { ObserverView, ReadingView } from '../../api/views/mesh-view.ts';
 import { linkTo } from '../client/route.ts';
-import { allReached, reachOf } from './reach.ts';
+import type { Tone } from './badge.tsx';
 
 export function MeshMatrix({ observers }: { observers: readonly ObserverView[] }) {
   return (
@@ -64,4 +64,31 @@ function Row({ observer: { server, isHeard, readings }, observers }: RowProps) {
       })}
     </tr>
   );
+}
+
+interface Reached {
+  readonly mark: string;
+  readonly tone: Tone;
+  readonly words: string;
+}
+
+/** The same symbols as in `mortar mesh`. */
+const reached = {
+  answers: { mark: '·', tone: 'good', words: 'answers' },
+  refused: { mark: 'R', tone: 'critical', words: 'refused' },
+  suspect: { mark: '?', tone: 'warning', words: 'checking' },
+  unreachable: { mark: '×', tone: 'critical', words: 'unreachable' },
+  closed: { mark: 'b', tone: 'critical', words: 'brick port closed' },
+  unprobed: { mark: '', tone: 'quiet', words: 'not probed recently' },
+} as const satisfies Record<string, Reached>;
+
+/** All symbols, for a legend. */
+const allReached: readonly Reached[] = Object.values(reached).filter(({ mark }) => mark !== '');
+
+export function reachOf(reading: ReadingView | undefined): Reached {
+  if (reading === undefined) return reached.unprobed;
+  const { reach, result, closed } = reading;
+  if (reach !== 'answers') return reached[reach];
+  if (result !== 'open') return reached.refused;
+  return closed.length > 0 ? reached.closed : reached.answers;
 }

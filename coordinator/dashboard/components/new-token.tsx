@@ -4,6 +4,7 @@ import { dayMs } from '../../../shared/lib/time.ts';
 import { type AccessRole, accessRoles } from '../../../shared/model/access-roles.ts';
 import type { NewTokenView } from '../../api/views/token-view.ts';
 import { Action } from './action.tsx';
+import { Select } from './controls.tsx';
 
 const lifetimes: Readonly<Record<string, number>> = {
   '1 day': 1,
@@ -27,28 +28,8 @@ export function NewToken() {
           value={name}
           onInput={({ currentTarget }) => setName(currentTarget.value)}
         />
-        <select
-          aria-label="Role"
-          value={role}
-          onChange={({ currentTarget }) => setRole(currentTarget.value as AccessRole)}
-        >
-          {accessRoles.map((each) => (
-            <option key={each} value={each}>
-              {each}
-            </option>
-          ))}
-        </select>
-        <select
-          aria-label="Lifetime"
-          value={lifetime}
-          onChange={({ currentTarget }) => setLifetime(currentTarget.value)}
-        >
-          {Object.keys(lifetimes).map((each) => (
-            <option key={each} value={each}>
-              {each}
-            </option>
-          ))}
-        </select>
+        <Select label="Role" value={role} choices={accessRoles} onChange={setRole} />
+        <Select label="Lifetime" value={lifetime} choices={Object.keys(lifetimes)} onChange={setLifetime} />
         <Action<NewTokenView>
           path="/v1/tokens"
           body={{ name: name.trim(), role, lifeSeconds: ((lifetimes[lifetime] ?? 1) * dayMs) / 1_000 }}

@@ -4,7 +4,7 @@ import { questions } from '../client/questions.ts';
 import { linkTo } from '../client/route.ts';
 import { useAnswer } from '../client/use-answer.ts';
 import { Action } from './action.tsx';
-import { Linked } from './linked.tsx';
+import { Linked } from './text.tsx';
 
 export function PlanActions({ plan }: { plan: PlanSummary }) {
   const { id, status, purpose } = plan;

@@ -1,15 +1,16 @@
 // Buttons that preview plans, and the preview. Nothing is stored until a plan is created.
 import { useState } from 'preact/hooks';
+import { furtherReasons } from '../../../shared/model/volume-words.ts';
 import type { PreviewView } from '../../api/views/plan-view.ts';
 import { useMay } from '../client/caller.ts';
-import { change, Refusal } from '../client/client.ts';
+import { asRefusal, change, Refusal } from '../client/client.ts';
 import type { PlanChoice } from '../client/repairs.ts';
 import { linkTo } from '../client/route.ts';
 import { Action } from './action.tsx';
 import { BalanceTable } from './balance-table.tsx';
 import { Candidates } from './candidates.tsx';
-import { Linked } from './linked.tsx';
 import { PlanEffect } from './plan-effect.tsx';
+import { Reasons, Sentence, StepList } from './text.tsx';
 
 interface Shown {
   readonly choice: PlanChoice;
@@ -62,20 +63,12 @@ function PreviewCard({ choice: { path, wanted }, preview, onClose }: CardProps) 
   const { decision, timeToFull, descriptions } = preview;
   // A plan that cannot run now is only an example, and cannot be created.
   const plan = decision.kind === 'proposed' ? preview.plan : null;
-  const more = decision.reasons.filter((reason) => !decision.sentence.includes(reason));
+
   return (
     <article class="preview-card">
-      <p class="sentence">
-        <Linked text={decision.sentence} />
-      </p>
+      <Sentence text={decision.sentence} />
       {plan === null ? (
-        <ul class="reasons">
-          {more.map((reason) => (
-            <li key={reason}>
-              <Linked text={reason} />
-            </li>
-          ))}
-        </ul>
+        <Reasons of={furtherReasons(decision)} isLinked />
       ) : (
         <>
           {plan.balance === undefined ? (
@@ -83,11 +76,7 @@ function PreviewCard({ choice: { path, wanted }, preview, onClose }: CardProps) 
           ) : (
             <BalanceTable balance={plan.balance} />
           )}
-          <ol class="reasons">
-            {descriptions.map((description) => (
-              <li key={description}>{description}</li>
-            ))}
-          </ol>
+          <StepList of={descriptions} />
         </>
       )}
       {/* If something else blocks the change, the slots do not matter. */}
@@ -110,9 +99,4 @@ function PreviewCard({ choice: { path, wanted }, preview, onClose }: CardProps) 
       </p>
     </article>
   );
-}
-
-function asRefusal(error: unknown): Refusal {
-  if (error instanceof Refusal) return error;
-  throw error;
 }

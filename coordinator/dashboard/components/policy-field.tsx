@@ -15,7 +15,10 @@ export function PolicyField({ label, setting, value, isChanged, isReadOnly, onCh
   const { key, fallback, description, choices } = setting;
   const id = `policy-${key}`;
   const given = {
-    ...{ id, value, disabled: isReadOnly, 'aria-describedby': `${id}-why` },
+    id,
+    value,
+    disabled: isReadOnly,
+    'aria-describedby': `${id}-why`,
     onChange: ({ currentTarget }: { currentTarget: HTMLInputElement | HTMLSelectElement }) =>
       onChange(currentTarget.value),
   };

@@ -1,15 +1,18 @@
 // The form of a policy: each setting with its default and explanation, and the effect of the changes before they are saved.
 import { useRef, useState } from 'preact/hooks';
 import { formatBytes } from '../../../shared/lib/bytes.ts';
+import { counted } from '../../../shared/lib/counted.ts';
 import { formatDuration } from '../../../shared/lib/duration.ts';
 import { settingsOf } from '../../../shared/model/policy-settings.ts';
 import type { PolicyPreviewView, PolicySettingView } from '../../api/views/policy-preview-view.ts';
 import { useMay } from '../client/caller.ts';
 import { asRefusal, change, Refusal } from '../client/client.ts';
+import { linkTo } from '../client/route.ts';
 import { Action } from './action.tsx';
-import { PolicyEffect } from './policy-effect.tsx';
 import { PolicyField } from './policy-field.tsx';
 import { policyGroups } from './policy-labels.ts';
+import { DecisionBadge } from './state-badges.tsx';
+import { Refusals } from './text.tsx';
 
 interface Props {
   /** Null for the default policy. */
@@ -24,7 +27,7 @@ export function PolicyForm({ volume, policy, settings }: Props) {
   /** Counts the edits. A preview of an older one does not count. */
   const edits = useRef(0);
   const isReadOnly = !useMay('operator');
-  const present = new Map(settingsOf(policy).map(([key = '', value = '']) => [key, inWords(key, value)]));
+  const present = new Map(settingsOf(policy).map(([key, value]) => [key, inWords(key, value)]));
   const known = new Map(settings.map((setting) => [setting.key, setting]));
 
   async function set(key: string, text: string): Promise<void> {
@@ -105,4 +108,27 @@ function inWords(key: string, value: string): string {
   if (key.endsWith('Seconds')) return formatDuration(Number(value) * 1_000);
   const isRound = Number(value) % 1024 ** 3 === 0;
   return key.endsWith('Bytes') && isRound ? formatBytes(Number(value)) : value;
+}
+
+const shownAtOnce = 10;
+
+/** The decisions that a changed policy makes differently, or why it cannot be saved. */
+function PolicyEffect({ preview }: { preview: PolicyPreviewView | Refusal }) {
+  const problems = preview instanceof Refusal ? [preview.message] : preview.problems;
+  if (preview instanceof Refusal || problems.length > 0) return <Refusals of={problems} />;
+  const different = preview.effects.filter(({ before, after }) => before !== after);
+  if (different.length === 0)
+    return <p>No immediate effect ({counted(preview.volumes, 'volume')} with this policy).</p>;
+  return (
+    <ul class="effects" aria-label="Effect of the changes">
+      {different.slice(0, shownAtOnce).map(({ volume, before, after, sentence }) => (
+        <li key={volume}>
+          <a href={linkTo('volumes', volume)}>{volume}</a> <DecisionBadge kind={before} /> →{' '}
+          <DecisionBadge kind={after} />
+          <p class="fine">{sentence}</p>
+        </li>
+      ))}
+      {different.length > shownAtOnce && <li>{different.length - shownAtOnce} more</li>}
+    </ul>
+  );
 }

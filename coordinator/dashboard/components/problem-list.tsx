@@ -6,12 +6,12 @@ import type { Problem } from '../client/problems.ts';
 import { repairsOf, withoutCommand } from '../client/repairs.ts';
 import { linkTo } from '../client/route.ts';
 import { Badge } from './badge.tsx';
-import { Linked } from './linked.tsx';
+import { Consequences } from './finding-card.tsx';
 import { PlanActions } from './plan-actions.tsx';
 import { Since, Size } from './quantities.tsx';
 import { Repairs } from './repairs.tsx';
+import { Linked, Sentence } from './text.tsx';
 
-const shownConsequences = 3;
 export function ProblemList({ problems }: { problems: readonly Problem[] }) {
   return (
     <>
@@ -49,7 +49,7 @@ function Approval({ plan }: { plan: ListedPlan }) {
 }
 
 function OpenFinding({ finding, plan }: { finding: ListedFinding; plan: ListedPlan | null }) {
-  const { code, severity, sentence, since, consequences = [], remedy } = finding;
+  const { code, severity, sentence, since, consequences, remedy } = finding;
   const { words, command } = splitRemedy(remedy);
   const { plans, links } = repairsOf(finding);
   // A command of Mortar is a button here.
@@ -58,9 +58,7 @@ function OpenFinding({ finding, plan }: { finding: ListedFinding; plan: ListedPl
     <article class="row problem">
       <Badge tone={severity === 'critical' ? 'critical' : 'warning'}>{severity}</Badge>
       <div>
-        <p class="sentence">
-          <Linked text={sentence} />
-        </p>
+        <Sentence text={sentence} />
         <p class="remedy">
           <Since at={since} /> · <a href={linkTo('findings', null, { code })}>{code}</a>
         </p>
@@ -76,18 +74,7 @@ function OpenFinding({ finding, plan }: { finding: ListedFinding; plan: ListedPl
         ) : (
           <Effect plan={plan} />
         )}
-        {consequences.length > 0 && (
-          <ul class="consequences" aria-label="Consequences">
-            {consequences.slice(0, shownConsequences).map((each) => (
-              <li key={`${each.code} ${each.subject}`}>
-                <Linked text={each.sentence} />
-              </li>
-            ))}
-            {consequences.length > shownConsequences && (
-              <li>{consequences.length - shownConsequences} more</li>
-            )}
-          </ul>
-        )}
+        <Consequences of={consequences} most={3} />
         <div class="actions">
           {plan !== null && <PlanActions plan={plan} />}
           <Repairs finding={finding} hasPlan={plan !== null} />

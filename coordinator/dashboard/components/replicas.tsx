@@ -3,8 +3,8 @@ import { describeCheck, replicaWords } from '../../../shared/model/replica-words
 import type { ReplicaView } from '../../api/views/replica-view.ts';
 import { Badge } from './badge.tsx';
 import { FindingCard } from './finding-card.tsx';
+import { Section } from './headings.tsx';
 import { Since } from './quantities.tsx';
-import { Section } from './section.tsx';
 
 const tones = {
   active: 'good',

@@ -6,8 +6,10 @@ import { questions } from '../client/questions.ts';
 import { retirePlanFor } from '../client/repairs.ts';
 import { useAnswer } from '../client/use-answer.ts';
 import { Action } from './action.tsx';
+import { ReasonInput } from './controls.tsx';
+import { Section } from './headings.tsx';
 import { PlanPreview } from './plan-preview.tsx';
-import { Section } from './section.tsx';
+import { Reasons } from './text.tsx';
 
 export function ServerChanges({ server: { name } }: { server: ServerView }) {
   const maintenance = useAnswer(questions.maintenance()).value?.maintenance ?? null;
@@ -18,11 +20,7 @@ export function ServerChanges({ server: { name } }: { server: ServerView }) {
         {maintenance?.server === name && (
           <>
             <p class="sentence">{maintenance.sentence}</p>
-            <ul class="reasons">
-              {maintenance.effects.map((effect) => (
-                <li key={effect}>{effect}</li>
-              ))}
-            </ul>
+            <Reasons of={maintenance.effects} />
           </>
         )}
         <div class="actions">
@@ -45,13 +43,7 @@ function StartMaintenance({ name }: { name: string }) {
   const [reason, setReason] = useState('');
   return (
     <>
-      <input
-        aria-label="Reason for the maintenance"
-        placeholder="Reason (visible to others)"
-        maxLength={500}
-        value={reason}
-        onInput={({ currentTarget }) => setReason(currentTarget.value)}
-      />
+      <ReasonInput label="Reason for the maintenance" value={reason} onInput={setReason} />
       <Action
         path="/v1/maintenance"
         body={{ servers: [name], ...(reason.trim() !== '' && { reason: reason.trim() }) }}

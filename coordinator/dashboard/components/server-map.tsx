@@ -3,6 +3,7 @@ import { useState } from 'preact/hooks';
 import type { ServerMapView } from '../../api/views/server-map-view.ts';
 import { linkTo } from '../client/route.ts';
 import type { Tone } from './badge.tsx';
+import { Select } from './controls.tsx';
 import { spaceTone } from './space-bar.tsx';
 
 type MapServer = ServerMapView['items'][number];
@@ -51,15 +52,9 @@ export function ServerMap({ servers }: { servers: readonly MapServer[] }) {
         </div>
       ))}
       <p class="fine">
+        {/* biome-ignore lint/a11y/noLabelWithoutControl: Select is the control */}
         <label>
-          Colour by{' '}
-          <select value={view} onChange={({ currentTarget }) => setView(currentTarget.value as View)}>
-            {Object.entries(views).map(([value, text]) => (
-              <option key={value} value={value}>
-                {text}
-              </option>
-            ))}
-          </select>
+          Colour by <Select value={view} choices={views} onChange={setView} />
         </label>
         <span>
           <i class="map-key offline" /> offline

@@ -46,12 +46,7 @@ export function ShareForm({ existing, onClose }: Props) {
       {existing === null && (
         <>
           <TextField label="Name" hint="Lower-case letters, digits and “-”" value={name} onInput={setName} />
-          <ChoiceField
-            label="Volume"
-            value={volume}
-            choices={Object.fromEntries(volumes.map((each) => [each, each]))}
-            onChange={choose}
-          />
+          <ChoiceField label="Volume" value={volume} choices={volumes} onChange={choose} />
           <ChoiceField label="S3 and Swift" value={objects} choices={yesNo} onChange={setObjects} />
         </>
       )}

@@ -2,12 +2,11 @@
 import { useState } from 'preact/hooks';
 import type { NewShareKeyView, ShareKeyView } from '../../api/views/s3-view.ts';
 import type { ShareView } from '../../api/views/share-view.ts';
-import { Action } from './action.tsx';
-import { Nothing } from './answered.tsx';
-import { Linked } from './linked.tsx';
+import { Action, DeleteAction } from './action.tsx';
+import { Section } from './headings.tsx';
 import { Ago } from './quantities.tsx';
-import { Section } from './section.tsx';
 import { Table } from './table.tsx';
+import { Sentence } from './text.tsx';
 
 export function ShareKeys({ share: { name, s3 } }: { share: ShareView }) {
   const [made, setMade] = useState<NewShareKeyView | null>(null);
@@ -19,12 +18,8 @@ export function ShareKeys({ share: { name, s3 } }: { share: ShareView }) {
         {s3.endpoint !== null && '. '}Objects are not visible as files, and files are not visible as objects.
         Both count towards the size.
       </p>
-      {s3.problem !== null && (
-        <p class="sentence">
-          <Linked text={s3.problem} />
-        </p>
-      )}
-      {s3.keys.length === 0 ? <Nothing>No keys.</Nothing> : <Keys share={name} keys={s3.keys} />}
+      <Sentence text={s3.problem} />
+      <Keys share={name} keys={s3.keys} />
       <p class="actions">
         <Action path={`/v1/shares/${name}/keys`} body={{}} onDone={setMade}>
           Create key
@@ -54,6 +49,7 @@ function Keys({ share, keys }: { share: string; keys: readonly ShareKeyView[] })
     <Table
       caption="Keys of S3 and Swift clients"
       items={keys}
+      nothing="No keys."
       keyOf={({ name }) => name}
       columns={[
         { title: 'Access key', cell: ({ accessKey }) => accessKey },
@@ -63,14 +59,11 @@ function Keys({ share, keys }: { share: string; keys: readonly ShareKeyView[] })
           title: 'Action',
           isNumber: true,
           cell: ({ name }) => (
-            <Action
-              method="DELETE"
+            <DeleteAction
+              label="Revoke"
               path={`/v1/shares/${share}/keys/${name}`}
-              weight="grave"
               question={`Revoke ${name}? Programs that use it lose access.`}
-            >
-              Revoke
-            </Action>
+            />
           ),
         },
       ]}

@@ -17,6 +17,12 @@ export function SlotTable({ slots }: { slots: readonly SlotView[] }) {
     <Table
       caption="Slots with their usage"
       items={slots}
+      nothing={
+        <>
+          No slots. To add one, declare it under <code>[[slots]]</code> in <code>/etc/mortar/agent.toml</code>{' '}
+          on this server.
+        </>
+      }
       keyOf={({ path }) => path}
       atOnce={25}
       columns={[

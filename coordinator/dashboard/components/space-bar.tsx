@@ -1,5 +1,6 @@
 // A bar that shows used and free space.
 import { usedPercent } from '../../../shared/lib/percent.ts';
+import type { ShareView } from '../../api/views/share-view.ts';
 import type { Tone } from './badge.tsx';
 import { Percent } from './quantities.tsx';
 
@@ -44,4 +45,9 @@ export function spaceTone(freePercent: number | null): Tone {
   if (freePercent === null) return 'quiet';
   if (freePercent < 10) return 'critical';
   return freePercent < 20 ? 'warning' : 'good';
+}
+
+export function ShareUse({ share: { sizeBytes, usedBytes } }: { share: ShareView }) {
+  const freePercent = usedBytes === null ? null : Math.max(0, 100 - (100 * usedBytes) / sizeBytes);
+  return <UsedPercent freePercent={freePercent} />;
 }

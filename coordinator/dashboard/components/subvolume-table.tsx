@@ -3,10 +3,10 @@ import { counted } from '../../../shared/lib/counted.ts';
 import type { SubvolumeView } from '../../api/views/volume-view.ts';
 import { linkTo } from '../client/route.ts';
 import { Badge } from './badge.tsx';
-import { Path } from './path.tsx';
 import { Size } from './quantities.tsx';
 import { FreePercent, SpaceBar } from './space-bar.tsx';
 import { Table } from './table.tsx';
+import { Path } from './text.tsx';
 
 const shownAtOnce = 25;
 

@@ -2,6 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { useFilters } from '../client/route.ts';
+import { Nothing } from './answered.tsx';
 
 export interface Column<T> {
   readonly title: string;
@@ -18,6 +19,8 @@ interface Props<T> {
   readonly caption: string;
   readonly columns: readonly Column<T>[];
   readonly items: readonly T[];
+  /** Shown instead of a table without items. */
+  readonly nothing?: ComponentChildren;
   readonly keyOf: (item: T) => string;
   /** The number of rows before "show more". Default: all. */
   readonly atOnce?: number;
@@ -25,8 +28,17 @@ interface Props<T> {
   readonly order?: string;
 }
 
-export function Table<T>({ caption, columns, items, keyOf, atOnce = items.length, order }: Props<T>) {
+export function Table<T>({
+  caption,
+  columns,
+  items,
+  nothing,
+  keyOf,
+  atOnce = items.length,
+  order,
+}: Props<T>) {
   const [more, setMore] = useState(0);
+  if (items.length === 0 && nothing !== undefined) return <Nothing>{nothing}</Nothing>;
   const shown = atOnce + more;
   return (
     <>

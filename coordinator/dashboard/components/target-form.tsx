@@ -1,9 +1,16 @@
 // Adds or changes a notification target. Its secrets are never shown: an empty field keeps the stored one.
 import { useState } from 'preact/hooks';
-import type { NewsEvent } from '../../../shared/model/notification.ts';
 import type { ShownTarget } from '../../api/views/notification-view.ts';
-import { draftOf, emptyDraft, eventLabels, settingsIn, type TargetDraft } from '../client/target-draft.ts';
+import {
+  allEvents,
+  draftOf,
+  emptyDraft,
+  eventLabels,
+  settingsIn,
+  type TargetDraft,
+} from '../client/target-draft.ts';
 import { Action } from './action.tsx';
+import { Checkboxes } from './controls.tsx';
 import { ChoiceField, TextField } from './field.tsx';
 
 interface Props {
@@ -12,10 +19,14 @@ interface Props {
   readonly onClose: () => void;
 }
 
+type DraftText = Exclude<keyof TargetDraft, 'kind' | 'severity' | 'events' | 'tls'>;
+
 interface PartProps {
   readonly draft: TargetDraft;
   readonly existing: Props['existing'];
   readonly set: (changes: Partial<TargetDraft>) => void;
+  /** Returns the properties of a field that edits this text of the draft. */
+  readonly bind: (key: DraftText) => { value: string; onInput: (text: string) => void };
 }
 
 const kinds = { chat: 'Chat (Slack, Mattermost …)', webhook: 'Webhook (JSON)', email: 'Email' };
@@ -26,7 +37,8 @@ export function TargetForm({ existing, onClose }: Props) {
   const [name, setName] = useState(existing?.name ?? '');
   const [draft, setDraft] = useState(existing === null ? emptyDraft : draftOf(existing.settings));
   const set = (changes: Partial<TargetDraft>) => setDraft({ ...draft, ...changes });
-  const part = { draft, existing, set };
+  const bind = (key: DraftText) => ({ value: draft[key], onInput: (text: string) => set({ [key]: text }) });
+  const part = { draft, existing, set, bind };
   return (
     <form class="entries" onSubmit={(event) => event.preventDefault()}>
       <h2>{existing === null ? 'Add notification target' : `Change ${existing.name}`}</h2>
@@ -47,10 +59,15 @@ export function TargetForm({ existing, onClose }: Props) {
         label="Only these findings"
         hint="Optional codes, separated by commas"
         placeholder="all"
-        value={draft.codes}
-        onInput={(codes) => set({ codes })}
+        {...bind('codes')}
       />
-      <Events events={draft.events} onChange={(events) => set({ events })} />
+      <Checkboxes
+        legend="Events"
+        choices={allEvents}
+        textOf={(event) => eventLabels[event]}
+        chosen={draft.events}
+        onChange={(events) => set({ events })}
+      />
       <p class="actions">
         <Action
           method="PUT"
@@ -70,7 +87,7 @@ export function TargetForm({ existing, onClose }: Props) {
   );
 }
 
-function WebhookFields({ draft, existing, set }: PartProps) {
+function WebhookFields({ draft, existing, bind }: PartProps) {
   return (
     <>
       <TextField
@@ -78,8 +95,7 @@ function WebhookFields({ draft, existing, set }: PartProps) {
         hint="Stored as a secret, because its path often grants access"
         isSecret={existing !== null}
         placeholder={existing === null ? 'https://chat.example.org/hooks/…' : 'unchanged'}
-        value={draft.url}
-        onInput={(url) => set({ url })}
+        {...bind('url')}
       />
       {draft.kind === 'webhook' && (
         <TextField
@@ -87,83 +103,38 @@ function WebhookFields({ draft, existing, set }: PartProps) {
           hint="Optional. To create one: openssl rand -base64 32"
           isSecret
           placeholder={existing?.settings.webhook?.isSigned ? 'unchanged' : 'none'}
-          value={draft.secret}
-          onInput={(secret) => set({ secret })}
+          {...bind('secret')}
         />
       )}
     </>
   );
 }
 
-function EmailFields({ draft, existing, set }: PartProps) {
+function EmailFields({ draft, existing, set, bind }: PartProps) {
   return (
     <>
       <TextField
         label="Recipients"
         hint="Separated by commas"
         placeholder="storage@example.org"
-        value={draft.to}
-        onInput={(to) => set({ to })}
+        {...bind('to')}
       />
-      <TextField
-        label="Sender"
-        placeholder="mortar@example.org"
-        value={draft.from}
-        onInput={(from) => set({ from })}
-      />
-      <TextField
-        label="Mail server"
-        placeholder="mail.example.org"
-        value={draft.host}
-        onInput={(host) => set({ host })}
-      />
+      <TextField label="Sender" placeholder="mortar@example.org" {...bind('from')} />
+      <TextField label="Mail server" placeholder="mail.example.org" {...bind('host')} />
       <ChoiceField
         label="Encryption"
         value={draft.tls}
         choices={encryptions}
         onChange={(tls) => set({ tls })}
       />
-      <TextField
-        label="Port"
-        placeholder={draft.tls === 'always' ? '465' : '587'}
-        value={draft.port}
-        onInput={(port) => set({ port })}
-      />
-      <TextField label="User" placeholder="none" value={draft.user} onInput={(user) => set({ user })} />
+      <TextField label="Port" placeholder={draft.tls === 'always' ? '465' : '587'} {...bind('port')} />
+      <TextField label="User" placeholder="none" {...bind('user')} />
       <TextField
         label="Password"
         isSecret
         placeholder={existing?.settings.email?.hasPassword ? 'unchanged' : 'none'}
-        value={draft.password}
-        onInput={(password) => set({ password })}
+        {...bind('password')}
       />
     </>
-  );
-}
-
-function Events({
-  events,
-  onChange,
-}: {
-  events: readonly NewsEvent[];
-  onChange: (events: readonly NewsEvent[]) => void;
-}) {
-  return (
-    <fieldset class="choices">
-      <legend>Events</legend>
-      {Object.entries(eventLabels).map(([event, label]) => (
-        <label key={event}>
-          <input
-            type="checkbox"
-            checked={events.includes(event as NewsEvent)}
-            onChange={({ currentTarget }) => {
-              const others = events.filter((each) => each !== event);
-              onChange(currentTarget.checked ? [...others, event as NewsEvent] : others);
-            }}
-          />{' '}
-          {label}
-        </label>
-      ))}
-    </fieldset>
   );
 }

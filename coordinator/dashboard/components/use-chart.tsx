@@ -5,9 +5,10 @@ import { coordinatorNow } from '../client/now.ts';
 import { questions } from '../client/questions.ts';
 import { useFilters } from '../client/route.ts';
 import { useAnswer } from '../client/use-answer.ts';
+import { CsvButton } from './action.tsx';
 import { Answered, Nothing } from './answered.tsx';
 import { Chart } from './chart.tsx';
-import { CsvButton } from './csv-button.tsx';
+import { Select } from './controls.tsx';
 import { linesOfUse, type Range, ranges, usualRange } from './lines-of-use.ts';
 
 const rangeNames = Object.keys(ranges) as Range[];
@@ -26,17 +27,13 @@ export function UseChart({ volume: { name, subvolumes } }: { volume: VolumeView 
   return (
     <>
       <p class="actions">
-        <select
-          aria-label="Time range"
+        <Select
+          label="Time range"
           value={range}
-          onChange={({ currentTarget }) => change({ range: currentTarget.value })}
-        >
-          {rangeNames.map((each) => (
-            <option key={each} value={each}>
-              last {each}
-            </option>
-          ))}
-        </select>
+          choices={rangeNames}
+          prefix="last "
+          onChange={(range) => change({ range })}
+        />
         {subvolumes.length > 1 && (
           <label>
             Subvolume{' '}

@@ -3,6 +3,7 @@ import { useState } from 'preact/hooks';
 import type { VolumeView } from '../../api/views/volume-view.ts';
 import { useMay } from '../client/caller.ts';
 import { planFor, replacementFor } from '../client/repairs.ts';
+import { Select } from './controls.tsx';
 import { PlanPreview } from './plan-preview.tsx';
 
 export function VolumeChanges({ volume: { name, shape, subvolumes } }: { volume: VolumeView }) {
@@ -12,6 +13,10 @@ export function VolumeChanges({ volume: { name, shape, subvolumes } }: { volume:
   const specOf = ({ host, path }: (typeof bricks)[number]) => `${host}:${path}`;
   const [chosen, choose] = useState<string | null>(null);
   const brick = chosen ?? (worst === undefined ? '' : specOf(worst));
+  const texts = bricks.map((each) => [
+    specOf(each),
+    `${specOf(each)} ${each.isUp === false ? '(down)' : ''}`,
+  ]);
   if (!useMay('operator')) return null;
   return (
     <>
@@ -30,17 +35,7 @@ export function VolumeChanges({ volume: { name, shape, subvolumes } }: { volume:
         <small>A preview makes no changes.</small>
       </div>
       <div class="actions">
-        <select
-          aria-label="Brick"
-          value={brick}
-          onChange={({ currentTarget }) => choose(currentTarget.value)}
-        >
-          {bricks.map((each) => (
-            <option key={specOf(each)} value={specOf(each)}>
-              {specOf(each)} {each.isUp === false && '(down)'}
-            </option>
-          ))}
-        </select>
+        <Select label="Brick" value={brick} choices={Object.fromEntries(texts)} onChange={choose} />
         <PlanPreview key={brick} choices={[replacementFor(name, brick)]} />
       </div>
     </>

@@ -1,12 +1,10 @@
 // The space of a volume: free, reserved by Gluster, quota, added by a plan, and the time until it is full.
-
 import { planWords } from '../../../shared/model/plan-statuses.ts';
 import type { VolumeView } from '../../api/views/volume-view.ts';
 import { questions } from '../client/questions.ts';
 import { useAnswer } from '../client/use-answer.ts';
 import { type Figure, Figures } from './figures.tsx';
-import { FullRange, FullWhen } from './full-when.tsx';
-import { Percent, Size } from './quantities.tsx';
+import { FullRange, FullWhen, Percent, Size } from './quantities.tsx';
 
 export function VolumeSpace({ volume }: { volume: VolumeView }) {
   const { value: plans } = useAnswer(questions.plans({ volume: volume.name, open: true }));

@@ -1,30 +1,16 @@
 // Volumes with their fullest subvolume, which decides about growth.
-
-import { decisionWords } from '../../../shared/model/volume-words.ts';
 import type { VolumeSummary } from '../../api/views/volume-view.ts';
 import { linkTo } from '../client/route.ts';
-import { Badge } from './badge.tsx';
-import { decisionTones } from './decision-tones.ts';
-import { FullWhen } from './full-when.tsx';
-import { Size } from './quantities.tsx';
+import { FullWhen, Size } from './quantities.tsx';
 import { UsedPercent } from './space-bar.tsx';
+import { ConditionBadge, DecisionBadge } from './state-badges.tsx';
 import { SubvolumeBars } from './subvolume-bars.tsx';
 import { type Column, Table } from './table.tsx';
 
-const conditionTones = { unknown: 'quiet', degraded: 'warning', offline: 'critical' } as const;
-
-/** Empty if all bricks are up. */
-export function ConditionBadge({ condition }: Pick<VolumeSummary, 'condition'>) {
-  if (condition === null || condition.kind === 'healthy') return null;
-  return (
-    <span title={condition.sentence}>
-      <Badge tone={conditionTones[condition.kind]}>{condition.kind}</Badge>
-    </span>
-  );
-}
-
 const size: Column<VolumeSummary> = {
-  ...{ title: 'Size', isNumber: true, isExtra: true },
+  title: 'Size',
+  isNumber: true,
+  isExtra: true,
   cell: ({ space }) => <Size bytes={space?.sizeBytes ?? null} />,
 };
 
@@ -51,6 +37,7 @@ export function VolumeTable({ volumes, isBrief = false, ...list }: Props) {
     <Table
       caption="Volumes with their usage and growth status"
       items={volumes}
+      nothing={<NoVolumes />}
       keyOf={({ id }) => id}
       {...list}
       columns={[
@@ -83,7 +70,7 @@ export function VolumeTable({ volumes, isBrief = false, ...list }: Props) {
           cell: ({ decision }) =>
             decision !== null && (
               <span title={decision.sentence}>
-                <Badge tone={decisionTones[decision.kind]}>{decisionWords[decision.kind]}</Badge>
+                <DecisionBadge kind={decision.kind} />
               </span>
             ),
         },

@@ -1,13 +1,9 @@
 // Plans in progress, with the time left.
-
-import { planWords } from '../../../shared/model/plan-statuses.ts';
 import type { ListedPlan } from '../../api/views/plan-view.ts';
 import { linkTo } from '../client/route.ts';
-import { Badge } from './badge.tsx';
-import { JobFacts } from './job-facts.tsx';
 import { PlanActions } from './plan-actions.tsx';
-import { planTones } from './plan-tones.ts';
-import { Progress } from './progress.tsx';
+import { JobFacts, Progress } from './progress.tsx';
+import { PlanBadge } from './state-badges.tsx';
 
 export function WorkList({ plans }: { plans: readonly ListedPlan[] }) {
   return (
@@ -15,8 +11,7 @@ export function WorkList({ plans }: { plans: readonly ListedPlan[] }) {
       {plans.map((plan) => (
         <article class="row" key={plan.id}>
           <p class="sentence">
-            <a href={linkTo('plans', plan.id)}>{plan.purpose}</a>{' '}
-            <Badge tone={planTones[plan.status]}>{planWords[plan.status]}</Badge>
+            <a href={linkTo('plans', plan.id)}>{plan.purpose}</a> <PlanBadge status={plan.status} />
           </p>
           <WorkDone plan={plan} />
           <PlanActions plan={plan} />

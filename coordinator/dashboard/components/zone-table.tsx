@@ -1,9 +1,10 @@
 // The zones within another one, with their content. Selecting one opens the next level.
+import type { ServerSummary } from '../../api/views/server-view.ts';
 import type { ZoneView } from '../../api/views/zone-view.ts';
 import { linkTo } from '../client/route.ts';
-import { OutOf } from './out-of.tsx';
-import { spaceColumns } from './space-columns.tsx';
-import { Table } from './table.tsx';
+import { OutOf, Size } from './quantities.tsx';
+import { FreePercent, SpaceBar } from './space-bar.tsx';
+import { type Column, Table } from './table.tsx';
 
 const shownAtOnce = 12;
 
@@ -55,3 +56,19 @@ function zonesWithin(zones: readonly ZoneView[], around: string): readonly ZoneV
   const [only] = within;
   return within.length === 1 && only?.zone != null ? zonesWithin(zones, only.zone) : within;
 }
+
+/** The list of servers has the same columns. */
+export const spaceColumns: readonly Column<Pick<ServerSummary, 'space'>>[] = [
+  {
+    title: 'Used',
+    isExtra: true,
+    cell: ({ space }) => <SpaceBar sizeBytes={space?.sizeBytes} freeBytes={space?.freeBytes} />,
+  },
+  { title: 'Free', isNumber: true, cell: ({ space }) => <Size bytes={space?.freeBytes ?? null} /> },
+  {
+    title: 'Free (fullest disk)',
+    isNumber: true,
+    isExtra: true,
+    cell: ({ space }) => <FreePercent value={space?.leastFreePercent} />,
+  },
+];

@@ -1,22 +1,21 @@
 // The frame of every screen: navigation, connection state and the current user.
 import { useContext, useEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { formatDuration } from '../../../shared/lib/duration.ts';
 import { isAllowed } from '../../../shared/model/access-roles.ts';
 import { CallerContext } from '../client/caller.ts';
-import { hasToken } from '../client/client.ts';
+import { hasToken, signInWith } from '../client/client.ts';
+import { useLoss } from '../client/follow-changes.ts';
 import { NamesContext, noNames } from '../client/names.ts';
-import { takeTime } from '../client/now.ts';
+import { takeTime, useNow } from '../client/now.ts';
 import { questions } from '../client/questions.ts';
 import { linkTo, useRoute } from '../client/route.ts';
 import { keptTimeZone, TimeZoneContext } from '../client/time-zone.ts';
 import { useAnswer } from '../client/use-answer.ts';
 import { Answered } from '../components/answered.tsx';
 import { screens } from '../screens.ts';
-import { ConnectionBanner } from './connection-banner.tsx';
 import { FreezeBanner, FreezeButton } from './freeze.tsx';
 import { Search } from './search.tsx';
-import { beginAs } from './sign-in.tsx';
-import { ThemeSwitch } from './theme.tsx';
-import { TimeZoneSwitch } from './time-zone.tsx';
+import { Settings } from './settings.tsx';
 
 export function Frame({ onSignIn }: { onSignIn: () => void }) {
   const { screen, name } = useRoute();
@@ -77,15 +76,7 @@ export function Frame({ onSignIn }: { onSignIn: () => void }) {
             })}
           </nav>
           <div class="foot">
-            {/* On a phone, there is only room for a menu. */}
-            <details class="menu" open={innerWidth > 760}>
-              <summary>Settings</summary>
-              <div>
-                <ThemeSwitch />
-                <TimeZoneSwitch zone={zone} onChange={setZone} />
-                <a href="/docs">API reference</a>
-              </div>
-            </details>
+            <Settings zone={zone} onZone={setZone} />
             <Reader onSignIn={onSignIn} />
           </div>
         </header>
@@ -111,9 +102,29 @@ function Reader({ onSignIn }: { onSignIn: () => void }) {
   return (
     <p class="reader">
       <span>{hasToken() ? `${name}, ${role}` : 'Not signed in (read-only)'}</span>
-      <button type="button" class="plain" onClick={hasToken() ? () => beginAs(null) : onSignIn}>
+      <button type="button" class="plain" onClick={hasToken() ? () => signInWith(null) : onSignIn}>
         {hasToken() ? 'Sign out' : 'Sign in'}
       </button>
     </p>
+  );
+}
+
+/** Shorter interruptions are not shown. */
+const graceMs = 2_000;
+
+/** Warns that the page is outdated while the coordinator sends no events. */
+function ConnectionBanner() {
+  useNow();
+  const loss = useLoss();
+  const lostMs = loss === null ? 0 : Date.now() - loss.since;
+  return (
+    <div role="status">
+      {lostMs > graceMs && (
+        <p class="banner">
+          <strong>Disconnected for {formatDuration(Math.floor(lostMs / 1_000) * 1_000)}.</strong> The data
+          below may be out of date. {loss?.refusal?.message} Reconnecting …
+        </p>
+      )}
+    </div>
   );
 }

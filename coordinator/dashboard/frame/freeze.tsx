@@ -5,6 +5,7 @@ import { useMay } from '../client/caller.ts';
 import { questions } from '../client/questions.ts';
 import { useAnswer } from '../client/use-answer.ts';
 import { Action } from '../components/action.tsx';
+import { ReasonInput } from '../components/controls.tsx';
 import { Ago } from '../components/quantities.tsx';
 
 /** The button. Empty while the cluster is frozen, because the banner has the one that ends it. */
@@ -21,13 +22,7 @@ export function FreezeButton() {
     );
   return (
     <div class="freeze">
-      <input
-        aria-label="Reason for the freeze"
-        placeholder="Reason (visible to others)"
-        maxLength={500}
-        value={reason}
-        onInput={({ currentTarget }) => setReason(currentTarget.value)}
-      />
+      <ReasonInput label="Reason for the freeze" value={reason} onInput={setReason} />
       <Action
         method="PATCH"
         path="/v1/cluster"

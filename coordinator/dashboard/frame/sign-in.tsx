@@ -1,16 +1,38 @@
-// Asks for a token.
+// Shows the dashboard at once if the API allows anonymous access, otherwise asks for a token.
 import { useState } from 'preact/hooks';
-import { keepToken } from '../client/client.ts';
+import { CallerContext } from '../client/caller.ts';
+import { hasToken, signInWith } from '../client/client.ts';
+import { useLoss } from '../client/follow-changes.ts';
+import { questions } from '../client/questions.ts';
+import { useAnswer } from '../client/use-answer.ts';
+import { Frame } from './frame.tsx';
+
+export function SignInGate() {
+  const { value, refusal } = useAnswer(questions.caller());
+  const loss = useLoss();
+  const [isSigningIn, setSigningIn] = useState(false);
+  // A token can also expire while the page is open.
+  const unauthorized = [refusal, loss?.refusal].find((each) => each?.status === 401);
+  if (unauthorized || isSigningIn)
+    return <SignIn problem={hasToken() ? (unauthorized?.message ?? null) : null} />;
+  if (value === null)
+    return <main class="door">{refusal !== null && <p role="alert">{refusal.message}</p>}</main>;
+  return (
+    <CallerContext.Provider value={value}>
+      <Frame onSignIn={() => setSigningIn(true)} />
+    </CallerContext.Provider>
+  );
+}
 
 /** `problem` is the reason why the last token was refused. */
-export function SignIn({ problem }: { problem: string | null }) {
+function SignIn({ problem }: { problem: string | null }) {
   const [token, setToken] = useState('');
   return (
     <main class="door">
       <form
         onSubmit={(event) => {
           event.preventDefault();
-          beginAs(token.trim());
+          signInWith(token.trim());
         }}
       >
         <img src="/icon.svg" alt="" width="40" height="40" />
@@ -39,10 +61,4 @@ export function SignIn({ problem }: { problem: string | null }) {
       </form>
     </main>
   );
-}
-
-/** Reloads the page with another token or with none, which removes all data of the previous user. */
-export function beginAs(token: string | null): void {
-  keepToken(token);
-  location.reload();
 }

@@ -4,13 +4,12 @@ import type { JoinTokenView, NewJoinTokenView } from '../../api/views/join-token
 import type { TokenView } from '../../api/views/token-view.ts';
 import { questions } from '../client/questions.ts';
 import { useAnswer } from '../client/use-answer.ts';
-import { Action } from '../components/action.tsx';
-import { Answered, Nothing } from '../components/answered.tsx';
+import { Action, DeleteAction } from '../components/action.tsx';
+import { Answered } from '../components/answered.tsx';
+import { Section, Title } from '../components/headings.tsx';
 import { NewToken } from '../components/new-token.tsx';
 import { Ago } from '../components/quantities.tsx';
-import { Section } from '../components/section.tsx';
 import { Table } from '../components/table.tsx';
-import { Title } from '../components/title.tsx';
 
 export function AccessScreen() {
   return (
@@ -24,11 +23,7 @@ export function AccessScreen() {
       </Section>
       <Section title="API tokens">
         <NewToken />
-        <Answered to={useAnswer(questions.tokens())}>
-          {({ items }) =>
-            items.length === 0 ? <Nothing>No API tokens.</Nothing> : <Tokens tokens={items} />
-          }
-        </Answered>
+        <Answered to={useAnswer(questions.tokens())}>{({ items }) => <Tokens tokens={items} />}</Answered>
       </Section>
     </>
   );
@@ -84,15 +79,12 @@ function JoinTokens({ tokens }: { tokens: readonly JoinTokenView[] }) {
           title: 'Action',
           isNumber: true,
           cell: ({ id }) => (
-            <Action
-              method="DELETE"
+            <DeleteAction
+              label="Revoke"
               path={`/v1/join-tokens/${id}`}
               needs="admin"
-              weight="grave"
               question="Revoke this join token?"
-            >
-              Revoke
-            </Action>
+            />
           ),
         },
       ]}
@@ -104,6 +96,7 @@ function Tokens({ tokens }: { tokens: readonly TokenView[] }) {
   return (
     <Table
       caption="API tokens"
+      nothing="No API tokens."
       items={tokens}
       keyOf={({ id }) => id}
       columns={[
@@ -115,15 +108,12 @@ function Tokens({ tokens }: { tokens: readonly TokenView[] }) {
           title: 'Action',
           isNumber: true,
           cell: ({ id, name }) => (
-            <Action
-              method="DELETE"
+            <DeleteAction
+              label="Revoke"
               path={`/v1/tokens/${id}`}
               needs="admin"
-              weight="grave"
               question={`Revoke ${name}? Programs that use it lose access.`}
-            >
-              Revoke
-            </Action>
+            />
           ),
         },
       ]}

@@ -3,12 +3,13 @@ import type { AuditView } from '../../api/views/audit-view.ts';
 import { questions } from '../client/questions.ts';
 import { useFilters } from '../client/route.ts';
 import { Badge } from '../components/badge.tsx';
-import { TextFilter } from '../components/filter.tsx';
+import { TextFilter, TimeFilter, timeRangeOf } from '../components/filter.tsx';
+import { Title } from '../components/headings.tsx';
 import { Listing } from '../components/listing.tsx';
 import { Moment } from '../components/quantities.tsx';
 import { Table } from '../components/table.tsx';
-import { TimeFilter, timeRangeOf } from '../components/time-filter.tsx';
-import { Title } from '../components/title.tsx';
+
+type Entry = AuditView['items'][number];
 
 export function AuditScreen() {
   const [filters] = useFilters();
@@ -35,7 +36,7 @@ export function AuditScreen() {
   );
 }
 
-function AuditTable({ entries }: { entries: readonly AuditView['items'][number][] }) {
+function AuditTable({ entries }: { entries: readonly Entry[] }) {
   return (
     <Table
       caption="Requested changes"
@@ -58,11 +59,7 @@ function AuditTable({ entries }: { entries: readonly AuditView['items'][number][
 }
 
 /** Shows `approve plan` for `approvePlan`. The path identifies the plan. */
-function RequestedChange({
-  entry: { operation, method, path, problem, changes },
-}: {
-  entry: AuditView['items'][number];
-}) {
+function RequestedChange({ entry: { operation, method, path, problem, changes } }: { entry: Entry }) {
   return (
     <>
       {operation?.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`) ?? 'unknown operation'}

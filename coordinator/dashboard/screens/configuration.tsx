@@ -6,10 +6,11 @@ import { questions } from '../client/questions.ts';
 import { linkTo } from '../client/route.ts';
 import { useAnswer } from '../client/use-answer.ts';
 import { Answered, Nothing } from '../components/answered.tsx';
-import { PartBadge, TakenBadge } from '../components/part-badge.tsx';
+import { Section, Title } from '../components/headings.tsx';
 import { Since } from '../components/quantities.tsx';
-import { Section } from '../components/section.tsx';
-import { Title } from '../components/title.tsx';
+import { PartBadge, TakenBadge } from '../components/state-badges.tsx';
+
+type Content = NonNullable<ConfigurationView['wanted']>['content'];
 
 export function ConfigurationScreen({ name }: { name: string }) {
   return (
@@ -37,7 +38,7 @@ export function ConfigurationScreen({ name }: { name: string }) {
                 {sentence}
               </p>
             ))}
-            <Parts wanted={wanted} taken={configuration.taken} />
+            <Parts content={wanted.content} taken={configuration.taken} />
           </>
         );
       }}
@@ -57,17 +58,11 @@ function Undeclared({ name }: { name: string }) {
   );
 }
 
-function Parts({
-  wanted,
-  taken,
-}: {
-  wanted: NonNullable<ConfigurationView['wanted']>;
-  taken: ConfigurationView['taken'];
-}) {
+function Parts({ content, taken }: { content: Content; taken: ConfigurationView['taken'] }) {
   return (
     <>
       {partKinds.map((kind) => {
-        const part = describePart(kind, wanted.content);
+        const part = describePart(kind, content);
         if (part === null) return null;
         const is = taken?.parts[kind];
         return (

@@ -1,5 +1,4 @@
 // The declared cluster, differences from it, and hosts that have not applied their configuration.
-
 import { counted } from '../../../shared/lib/counted.ts';
 import { driftWords } from '../../../shared/model/describe-part.ts';
 import type { PartKind } from '../../../shared/model/part-kinds.ts';
@@ -11,12 +10,11 @@ import { useAnswer } from '../client/use-answer.ts';
 import { Answered, Nothing } from '../components/answered.tsx';
 import { ClusterFile } from '../components/cluster-file.tsx';
 import { ChoiceFilter } from '../components/filter.tsx';
+import { Section, Title } from '../components/headings.tsx';
 import { Listing } from '../components/listing.tsx';
-import { PartBadge, TakenBadge } from '../components/part-badge.tsx';
 import { Ago, Since } from '../components/quantities.tsx';
-import { Section } from '../components/section.tsx';
+import { PartBadge, TakenBadge } from '../components/state-badges.tsx';
 import { Table } from '../components/table.tsx';
-import { Title } from '../components/title.tsx';
 
 const partTitles: Readonly<Record<PartKind, string>> = {
   hosts: '/etc/hosts',
@@ -76,22 +74,19 @@ function Differences() {
   return (
     <Section title="Differences">
       <Answered to={useAnswer(questions.differences())}>
-        {({ differences }) =>
-          differences.length === 0 ? (
-            <Nothing>The cluster matches its declaration.</Nothing>
-          ) : (
-            <Table
-              caption="Differences from the declaration"
-              items={differences}
-              keyOf={({ subject, sentence }) => `${subject} ${sentence}`}
-              atOnce={25}
-              columns={[
-                { title: 'Subject', cell: ({ subject }) => subject },
-                { title: 'Difference', cell: ({ sentence }) => <span class="long">{sentence}</span> },
-              ]}
-            />
-          )
-        }
+        {({ differences }) => (
+          <Table
+            nothing="The cluster matches its declaration."
+            caption="Differences from the declaration"
+            items={differences}
+            keyOf={({ subject, sentence }) => `${subject} ${sentence}`}
+            atOnce={25}
+            columns={[
+              { title: 'Subject', cell: ({ subject }) => subject },
+              { title: 'Difference', cell: ({ sentence }) => <span class="long">{sentence}</span> },
+            ]}
+          />
+        )}
       </Answered>
     </Section>
   );

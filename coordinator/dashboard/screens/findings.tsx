@@ -8,12 +8,11 @@ import { Action } from '../components/action.tsx';
 import { Answered } from '../components/answered.tsx';
 import { ChoiceFilter } from '../components/filter.tsx';
 import { FindingCard } from '../components/finding-card.tsx';
+import { Section, Title } from '../components/headings.tsx';
 import { Listing } from '../components/listing.tsx';
 import { Ago } from '../components/quantities.tsx';
 import { Repairs } from '../components/repairs.tsx';
-import { Section } from '../components/section.tsx';
 import { Table } from '../components/table.tsx';
-import { Title } from '../components/title.tsx';
 
 const severities = { critical: 'critical', warning: 'warning', info: 'info' };
 

@@ -2,11 +2,10 @@
 import type { JournalView } from '../../api/views/journal-view.ts';
 import { questions } from '../client/questions.ts';
 import { linkTo, useFilters } from '../client/route.ts';
-import { ChoiceFilter } from '../components/filter.tsx';
+import { ChoiceFilter, TimeFilter, timeRangeOf } from '../components/filter.tsx';
+import { Title } from '../components/headings.tsx';
 import { JournalLines } from '../components/journal-lines.tsx';
 import { Listing } from '../components/listing.tsx';
-import { TimeFilter, timeRangeOf } from '../components/time-filter.tsx';
-import { Title } from '../components/title.tsx';
 
 type Event = JournalView['items'][number]['event'];
 

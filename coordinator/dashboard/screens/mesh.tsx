@@ -1,5 +1,4 @@
 // Connectivity between servers, and conclusions from it. For a large cluster, only failed probes are shown.
-
 import { counted } from '../../../shared/lib/counted.ts';
 import type { MeshView, ObserverView } from '../../api/views/mesh-view.ts';
 import { questions } from '../client/questions.ts';
@@ -7,15 +6,13 @@ import { linkTo } from '../client/route.ts';
 import { useAnswer } from '../client/use-answer.ts';
 import { Answered, Nothing } from '../components/answered.tsx';
 import { Badge } from '../components/badge.tsx';
+import { Section, Title } from '../components/headings.tsx';
 import { HowToJoin } from '../components/how-to-join.tsx';
-import { Linked } from '../components/linked.tsx';
 import { Listing } from '../components/listing.tsx';
-import { MeshMatrix } from '../components/mesh-matrix.tsx';
+import { MeshMatrix, reachOf } from '../components/mesh-matrix.tsx';
 import { Ago } from '../components/quantities.tsx';
-import { reachOf } from '../components/reach.ts';
-import { Section } from '../components/section.tsx';
 import { Table } from '../components/table.tsx';
-import { Title } from '../components/title.tsx';
+import { Linked, Sentence } from '../components/text.tsx';
 
 /** With more columns, the table is unreadable. */
 const mostInMatrix = 40;
@@ -63,9 +60,7 @@ function Conclusions({ mesh: { conclusions, conclusionCount } }: { mesh: MeshVie
     <>
       {conclusions.map(({ code, subject, sentence }) => (
         <article key={`${code} ${subject} ${sentence}`} class="card">
-          <p class="sentence">
-            <Linked text={sentence} />
-          </p>
+          <Sentence text={sentence} />
           <p class="fine">
             <a href={linkTo('findings', null, { code })}>{code}</a>
           </p>

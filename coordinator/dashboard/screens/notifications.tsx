@@ -5,13 +5,13 @@ import type { ListedTarget } from '../../api/views/notification-view.ts';
 import { useMay } from '../client/caller.ts';
 import { questions } from '../client/questions.ts';
 import { useAnswer } from '../client/use-answer.ts';
-import { Action } from '../components/action.tsx';
-import { Answered, Nothing } from '../components/answered.tsx';
+import { Action, DeleteAction } from '../components/action.tsx';
+import { Answered } from '../components/answered.tsx';
 import { Badge } from '../components/badge.tsx';
+import { Title } from '../components/headings.tsx';
 import { Ago, Since } from '../components/quantities.tsx';
 import { Table } from '../components/table.tsx';
 import { TargetForm } from '../components/target-form.tsx';
-import { Title } from '../components/title.tsx';
 
 export function NotificationsScreen() {
   /** The target in the form. Empty for a new one. */
@@ -22,18 +22,7 @@ export function NotificationsScreen() {
     <>
       <Title text="Notifications" />
       <Answered to={useAnswer(questions.notified())}>
-        {({ items }) =>
-          items.length === 0 ? (
-            <Nothing>
-              No notification targets.{' '}
-              {isAdmin
-                ? 'Add a chat, a webhook or an email address to receive notifications.'
-                : 'An administrator can add them.'}
-            </Nothing>
-          ) : (
-            <Targets targets={items} onEdit={isAdmin ? edit : null} />
-          )
-        }
+        {({ items }) => <Targets targets={items} onEdit={isAdmin ? edit : null} />}
       </Answered>
       {isAdmin && edited === null && (
         <p class="actions">
@@ -63,10 +52,15 @@ interface Props {
 }
 
 function Targets({ targets, onEdit }: Props) {
+  const advice =
+    onEdit === null
+      ? 'An administrator can add them.'
+      : 'Add a chat, a webhook or an email address to receive notifications.';
   return (
     <Table
       caption="Notification targets"
       items={targets}
+      nothing={`No notification targets. ${advice}`}
       keyOf={({ name }) => name}
       columns={[
         { title: 'Name', cell: ({ name }) => name },
@@ -84,15 +78,12 @@ function Targets({ targets, onEdit }: Props) {
                   <button type="button" onClick={() => onEdit(name)}>
                     Change
                   </button>
-                  <Action
-                    method="DELETE"
+                  <DeleteAction
+                    label="Remove"
                     path={`/v1/notifications/${name}`}
                     needs="admin"
-                    weight="grave"
                     question={`Remove ${name}?`}
-                  >
-                    Remove
-                  </Action>
+                  />
                 </>
               )}
               {!isEditable && <small>set in coordinator.toml</small>}

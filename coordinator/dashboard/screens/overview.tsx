@@ -7,16 +7,16 @@ import { problemsIn } from '../client/problems.ts';
 import { questions } from '../client/questions.ts';
 import { linkTo } from '../client/route.ts';
 import { useAnswer } from '../client/use-answer.ts';
-import { Answered, Nothing } from '../components/answered.tsx';
+import { Answered } from '../components/answered.tsx';
 import { Capacity, useDays } from '../components/capacity.tsx';
 import { ClusterFigures } from '../components/cluster-figures.tsx';
+import { Section } from '../components/headings.tsx';
 import { HowToJoin } from '../components/how-to-join.tsx';
 import { JournalLines } from '../components/journal-lines.tsx';
 import { ProblemList } from '../components/problem-list.tsx';
 import { Since } from '../components/quantities.tsx';
-import { Section } from '../components/section.tsx';
 import { ServerMap } from '../components/server-map.tsx';
-import { NoVolumes, VolumeTable } from '../components/volume-table.tsx';
+import { VolumeTable } from '../components/volume-table.tsx';
 import { WorkList } from '../components/work-list.tsx';
 
 const words = { ok: 'Healthy', warning: 'Warning', critical: 'Critical' } as const;
@@ -48,17 +48,7 @@ export function OverviewScreen() {
               <ActionRequired health={value} plans={open} />
               <Capacity capacity={capacity} />
               <Section title="Volumes" aside={<a href={linkTo('volumes')}>All volumes</a>}>
-                <Answered to={volumes}>
-                  {({ items }) =>
-                    items.length === 0 ? (
-                      <Nothing>
-                        <NoVolumes />
-                      </Nothing>
-                    ) : (
-                      <VolumeTable volumes={items} isBrief />
-                    )
-                  }
-                </Answered>
+                <Answered to={volumes}>{({ items }) => <VolumeTable volumes={items} isBrief />}</Answered>
               </Section>
             </div>
             <div>

@@ -1,25 +1,21 @@
 // One plan: its changes with their reasons, the progress of each step, and its events.
-
-import { planWords } from '../../../shared/model/plan-statuses.ts';
 import type { PlanView } from '../../api/views/plan-view.ts';
 import { questions } from '../client/questions.ts';
 import { linkTo } from '../client/route.ts';
 import { useAnswer } from '../client/use-answer.ts';
 import { Answered } from '../components/answered.tsx';
-import { Badge } from '../components/badge.tsx';
 import { BalanceTable } from '../components/balance-table.tsx';
 import { Candidates } from '../components/candidates.tsx';
-import { JobFacts } from '../components/job-facts.tsx';
+import { Section, Title } from '../components/headings.tsx';
 import { JournalLines } from '../components/journal-lines.tsx';
 import { Listing } from '../components/listing.tsx';
 import { PlanActions } from '../components/plan-actions.tsx';
 import { PlanEffect } from '../components/plan-effect.tsx';
-import { planTones } from '../components/plan-tones.ts';
-import { Progress } from '../components/progress.tsx';
+import { JobFacts, Progress } from '../components/progress.tsx';
 import { Ago } from '../components/quantities.tsx';
-import { Section } from '../components/section.tsx';
+import { PlanBadge } from '../components/state-badges.tsx';
 import { StepLines } from '../components/step-lines.tsx';
-import { Title } from '../components/title.tsx';
+import { Reasons } from '../components/text.tsx';
 
 export function PlanScreen({ name }: { name: string }) {
   return (
@@ -27,7 +23,7 @@ export function PlanScreen({ name }: { name: string }) {
       {(plan) => (
         <>
           <Title text={plan.purpose}>
-            <Badge tone={planTones[plan.status]}>{planWords[plan.status]}</Badge>
+            <PlanBadge status={plan.status} />
           </Title>
           <p class="facts">
             {plan.volume !== null && <a href={linkTo('volumes', plan.volume)}>{plan.volume}</a>}
@@ -39,11 +35,7 @@ export function PlanScreen({ name }: { name: string }) {
           {plan.message !== null && <p class="sentence">{plan.message}</p>}
           <PlanActions plan={plan} />
           <Section title="Reasons">
-            <ul class="reasons">
-              {plan.reasons.map((reason) => (
-                <li key={reason}>{reason}</li>
-              ))}
-            </ul>
+            <Reasons of={plan.reasons} />
           </Section>
           <Section title="Changes">
             {plan.balance === null ? <PlanEffect {...plan} /> : <BalanceTable balance={plan.balance} />}

@@ -1,19 +1,17 @@
 // All plans, newest first.
-
 import { planWords } from '../../../shared/model/plan-statuses.ts';
 import type { ListedPlan } from '../../api/views/plan-view.ts';
 import { questions } from '../client/questions.ts';
 import { linkTo, useFilters } from '../client/route.ts';
 import { Action } from '../components/action.tsx';
-import { Badge } from '../components/badge.tsx';
 import { ChoiceFilter } from '../components/filter.tsx';
-import { Linked } from '../components/linked.tsx';
+import { Title } from '../components/headings.tsx';
 import { Listing } from '../components/listing.tsx';
-import { planTones } from '../components/plan-tones.ts';
 import { Progress } from '../components/progress.tsx';
 import { Ago, Duration } from '../components/quantities.tsx';
+import { PlanBadge } from '../components/state-badges.tsx';
 import { Table } from '../components/table.tsx';
-import { Title } from '../components/title.tsx';
+import { Linked } from '../components/text.tsx';
 
 export function PlansScreen() {
   const [{ status = '' }] = useFilters();
@@ -54,7 +52,7 @@ function PlanTable({ plans }: { plans: readonly ListedPlan[] }) {
         { title: 'Plan', cell: ({ id, purpose }) => <a href={linkTo('plans', id)}>{purpose}</a> },
         {
           title: 'Status',
-          cell: ({ status }) => <Badge tone={planTones[status]}>{planWords[status]}</Badge>,
+          cell: ({ status }) => <PlanBadge status={status} />,
         },
         {
           title: 'Steps',

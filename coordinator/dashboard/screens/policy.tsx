@@ -3,8 +3,8 @@ import { questions } from '../client/questions.ts';
 import { linkTo } from '../client/route.ts';
 import { useAnswer } from '../client/use-answer.ts';
 import { Answered } from '../components/answered.tsx';
+import { Title } from '../components/headings.tsx';
 import { PolicyForm } from '../components/policy-form.tsx';
-import { Title } from '../components/title.tsx';
 
 export function DefaultPolicyScreen() {
   const settings = useAnswer(questions.policySettings());

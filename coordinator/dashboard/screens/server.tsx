@@ -10,17 +10,15 @@ import { Answered, Nothing } from '../components/answered.tsx';
 import { Badge } from '../components/badge.tsx';
 import { Figures } from '../components/figures.tsx';
 import { FindingCard } from '../components/finding-card.tsx';
+import { Section, Title } from '../components/headings.tsx';
 import { Listing } from '../components/listing.tsx';
-import { OutOf } from '../components/out-of.tsx';
-import { Path } from '../components/path.tsx';
-import { Ago, Size } from '../components/quantities.tsx';
-import { Section } from '../components/section.tsx';
+import { Ago, OutOf, Size } from '../components/quantities.tsx';
 import { ServerChanges } from '../components/server-changes.tsx';
-import { ServerState } from '../components/server-state.tsx';
 import { SlotTable } from '../components/slot-table.tsx';
 import { FreePercent } from '../components/space-bar.tsx';
+import { ServerState } from '../components/state-badges.tsx';
 import { Table } from '../components/table.tsx';
-import { Title } from '../components/title.tsx';
+import { Path } from '../components/text.tsx';
 
 export function ServerScreen({ name }: { name: string }) {
   const findings = useAnswer(questions.findings({ server: name })).value?.items ?? [];
@@ -92,16 +90,7 @@ function Holdings({ server }: { server: ServerView }) {
         />
       </Section>
       <Section title="Slots">
-        {slotList === null ? (
-          <Nothing>No slot data from the agent.</Nothing>
-        ) : slotList.length === 0 ? (
-          <Nothing>
-            No slots. To add one, declare it under <code>[[slots]]</code> in{' '}
-            <code>/etc/mortar/agent.toml</code> on this server.
-          </Nothing>
-        ) : (
-          <SlotTable slots={slotList} />
-        )}
+        {slotList === null ? <Nothing>No slot data from the agent.</Nothing> : <SlotTable slots={slotList} />}
       </Section>
       <Section title="Bricks">
         <Listing question={questions.bricks} filters={{ server: name }} nothing="No bricks on this server.">

@@ -4,16 +4,13 @@ import { questions } from '../client/questions.ts';
 import { linkTo, useFilters } from '../client/route.ts';
 import { useAnswer } from '../client/use-answer.ts';
 import { ChoiceFilter, TextFilter } from '../components/filter.tsx';
+import { Section, Title } from '../components/headings.tsx';
 import { HowToJoin } from '../components/how-to-join.tsx';
 import { Listing } from '../components/listing.tsx';
-import { OutOf } from '../components/out-of.tsx';
-import { Ago } from '../components/quantities.tsx';
-import { Section } from '../components/section.tsx';
-import { ServerState } from '../components/server-state.tsx';
-import { spaceColumns } from '../components/space-columns.tsx';
+import { Ago, OutOf } from '../components/quantities.tsx';
+import { ServerState } from '../components/state-badges.tsx';
 import { Table } from '../components/table.tsx';
-import { Title } from '../components/title.tsx';
-import { ZoneTable } from '../components/zone-table.tsx';
+import { spaceColumns, ZoneTable } from '../components/zone-table.tsx';
 
 const orders = { fullest: 'Fullest first', name: 'By name' };
 

@@ -5,17 +5,15 @@ import { useMay } from '../client/caller.ts';
 import { questions } from '../client/questions.ts';
 import { linkTo } from '../client/route.ts';
 import { useAnswer } from '../client/use-answer.ts';
-import { Action } from '../components/action.tsx';
+import { DeleteAction } from '../components/action.tsx';
 import { Answered } from '../components/answered.tsx';
-import { FullWhen } from '../components/full-when.tsx';
-import { Linked } from '../components/linked.tsx';
-import { Size } from '../components/quantities.tsx';
-import { Section } from '../components/section.tsx';
+import { Section, Title } from '../components/headings.tsx';
+import { FullWhen, Size } from '../components/quantities.tsx';
 import { ShareForm } from '../components/share-form.tsx';
 import { ShareKeys } from '../components/share-keys.tsx';
-import { freeOfShare, ShareState } from '../components/share-state.tsx';
-import { UsedPercent } from '../components/space-bar.tsx';
-import { Title } from '../components/title.tsx';
+import { ShareUse } from '../components/space-bar.tsx';
+import { ShareState } from '../components/state-badges.tsx';
+import { Sentence } from '../components/text.tsx';
 
 const protocols: Readonly<Record<string, string>> = { glusterfs: 'GlusterFS', nfs: 'NFS' };
 
@@ -28,7 +26,7 @@ export function ShareScreen({ name }: { name: string }) {
             <p class="facts">
               <ShareState share={share} />
               <span>
-                <UsedPercent freePercent={freeOfShare(share)} /> of <Size bytes={share.sizeBytes} /> used
+                <ShareUse share={share} /> of <Size bytes={share.sizeBytes} /> used
               </span>
               {share.fullAt !== null && (
                 <span>
@@ -39,13 +37,9 @@ export function ShareScreen({ name }: { name: string }) {
               <a href={linkTo('volumes', share.volume)}>volume: {share.volume}</a>
             </p>
           </Title>
-          {share.reason !== null && (
-            <p class="sentence">
-              <Linked text={share.reason} />
-            </p>
-          )}
-          <Problem sentence={share.glusterProblem} />
-          <Problem sentence={share.nfsProblem && `NFS does not work yet: ${share.nfsProblem}`} />
+          <Sentence text={share.reason} />
+          <Sentence text={share.glusterProblem} />
+          <Sentence text={share.nfsProblem && `NFS does not work yet: ${share.nfsProblem}`} />
           {share.mounts.map(({ protocol, command, fstab }) => (
             <Section key={protocol} title={`Mount with ${protocols[protocol] ?? protocol}`}>
               <p>Run as root on a client:</p>
@@ -62,15 +56,6 @@ export function ShareScreen({ name }: { name: string }) {
   );
 }
 
-function Problem({ sentence }: { sentence: string | null }) {
-  if (sentence === null) return null;
-  return (
-    <p class="sentence">
-      <Linked text={sentence} />
-    </p>
-  );
-}
-
 function Changes({ share }: { share: ShareView }) {
   const [isOpen, setOpen] = useState(false);
   if (!useMay('operator')) return null;
@@ -80,16 +65,12 @@ function Changes({ share }: { share: ShareView }) {
       <button type="button" onClick={() => setOpen(true)}>
         Change
       </button>
-      <Action
-        method="DELETE"
+      <DeleteAction
+        label="Delete"
         path={`/v1/shares/${share.name}`}
-        body={{}}
-        weight="grave"
         question={`Delete ${share.name}? Its files are kept in ${share.volume}.`}
         onDone={() => location.assign(linkTo('shares'))}
-      >
-        Delete
-      </Action>
+      />
     </p>
   );
 }

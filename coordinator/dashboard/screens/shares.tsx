@@ -4,13 +4,13 @@ import type { ShareView } from '../../api/views/share-view.ts';
 import { useMay } from '../client/caller.ts';
 import { questions } from '../client/questions.ts';
 import { linkTo } from '../client/route.ts';
+import { Title } from '../components/headings.tsx';
 import { Listing } from '../components/listing.tsx';
 import { Size } from '../components/quantities.tsx';
 import { ShareForm } from '../components/share-form.tsx';
-import { freeOfShare, ShareState } from '../components/share-state.tsx';
-import { UsedPercent } from '../components/space-bar.tsx';
+import { ShareUse } from '../components/space-bar.tsx';
+import { ShareState } from '../components/state-badges.tsx';
 import { Table } from '../components/table.tsx';
-import { Title } from '../components/title.tsx';
 
 export function SharesScreen() {
   const [isOpen, setOpen] = useState(false);
@@ -46,11 +46,7 @@ function Shares({ shares }: { shares: readonly ShareView[] }) {
       columns={[
         { title: 'Share', cell: ({ name }) => <a href={linkTo('shares', name)}>{name}</a> },
         { title: 'Volume', cell: ({ volume }) => <a href={linkTo('volumes', volume)}>{volume}</a> },
-        {
-          title: 'Used',
-          isNumber: true,
-          cell: (share) => <UsedPercent freePercent={freeOfShare(share)} />,
-        },
+        { title: 'Used', isNumber: true, cell: (share) => <ShareUse share={share} /> },
         { title: 'Size', isNumber: true, cell: ({ sizeBytes }) => <Size bytes={sizeBytes} /> },
         {
           title: 'Clients',

@@ -1,26 +1,22 @@
 // One volume: space and forecast, the current decision with its reasons, and its subvolumes.
-
 import { counted } from '../../../shared/lib/counted.ts';
-import { decisionWords } from '../../../shared/model/volume-words.ts';
+import { furtherReasons } from '../../../shared/model/volume-words.ts';
 import type { VolumeView } from '../../api/views/volume-view.ts';
 import { questions } from '../client/questions.ts';
 import { linkTo } from '../client/route.ts';
 import { useAnswer } from '../client/use-answer.ts';
 import { Answered } from '../components/answered.tsx';
-import { Badge } from '../components/badge.tsx';
 import { Candidates } from '../components/candidates.tsx';
-import { decisionTones } from '../components/decision-tones.ts';
-import { JobFacts } from '../components/job-facts.tsx';
-import { Linked } from '../components/linked.tsx';
+import { Section, Title } from '../components/headings.tsx';
 import { PlanActions } from '../components/plan-actions.tsx';
+import { JobFacts } from '../components/progress.tsx';
 import { Replicas } from '../components/replicas.tsx';
-import { Section } from '../components/section.tsx';
+import { ConditionBadge, DecisionBadge } from '../components/state-badges.tsx';
 import { SubvolumeTable } from '../components/subvolume-table.tsx';
-import { Title } from '../components/title.tsx';
+import { Reasons, Sentence } from '../components/text.tsx';
 import { UseChart } from '../components/use-chart.tsx';
 import { VolumeChanges } from '../components/volume-changes.tsx';
 import { VolumeSpace } from '../components/volume-space.tsx';
-import { ConditionBadge } from '../components/volume-table.tsx';
 
 export function VolumeScreen({ name }: { name: string }) {
   return (
@@ -61,21 +57,11 @@ function Decision({ volume }: { volume: VolumeView }) {
   const plan = plans?.[0];
   if (decision === null) return null;
   const { kind, sentence, candidates } = decision;
-  const reasons = decision.reasons.filter((reason) => !sentence.includes(reason));
+  const reasons = furtherReasons(decision);
   return (
-    <Section title="Growth status" aside={<Badge tone={decisionTones[kind]}>{decisionWords[kind]}</Badge>}>
-      <p class="sentence">
-        <Linked text={sentence} />
-      </p>
-      {reasons.length > 0 && (
-        <ul class="reasons">
-          {reasons.map((reason) => (
-            <li key={reason}>
-              <Linked text={reason} />
-            </li>
-          ))}
-        </ul>
-      )}
+    <Section title="Growth status" aside={<DecisionBadge kind={kind} />}>
+      <Sentence text={sentence} />
+      {reasons.length > 0 && <Reasons of={reasons} isLinked />}
       {plan?.job && (
         <p class="facts">
           <JobFacts job={plan.job} />

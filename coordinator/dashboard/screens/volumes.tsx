@@ -2,8 +2,8 @@
 import { questions } from '../client/questions.ts';
 import { useFilters } from '../client/route.ts';
 import { TextFilter } from '../components/filter.tsx';
+import { Title } from '../components/headings.tsx';
 import { Listing } from '../components/listing.tsx';
-import { Title } from '../components/title.tsx';
 import { NoVolumes, VolumeTable } from '../components/volume-table.tsx';
 
 export function VolumesScreen() {

@@ -1,6 +1,6 @@
 // Names in texts, which become links.
 import { expect, test } from 'vitest';
-import { splitByNames } from '../../../../coordinator/dashboard/client/names-in.ts';
+import { splitByNames } from '../../../../coordinator/dashboard/client/names.ts';
 
 const names = {
   servers: ['gluster1', 'db.example.org'],
