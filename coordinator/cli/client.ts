@@ -10,7 +10,7 @@ import { isOnThisMachine, whyUnreachable } from './why-unreachable.ts';
 /** Requests take a few ms. After this time the coordinator is considered hanging. */
 const timeoutMs = 30_000;
 /** The maximum page size of the API. The limit on pages (100,000 items in all) ends a list even if the server never does. */
-const pageLimit = 500;
+export const pageLimit = 500;
 const maxPages = 200;
 /** A coordinator sends an event at least every five seconds. */
 const silenceMs = 15_000;
@@ -41,7 +41,6 @@ export interface Client {
 /** Both are missing on the coordinator's own host. */
 export interface Credentials {
   readonly token?: string | undefined;
-  /** The fingerprint of the coordinator's certificate. */
   readonly fingerprint?: string | undefined;
   /** Called with a warning if there is no certificate to compare with the fingerprint. Without it, that is an error. */
   readonly warn?: ((sentence: string) => void) | undefined;

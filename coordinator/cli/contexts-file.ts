@@ -3,34 +3,28 @@ import { realpath, stat } from 'node:fs/promises';
 import { type Static, Type } from 'typebox';
 import { describeError, MortarError } from '../../shared/lib/errors.ts';
 import { pointerOf } from '../../shared/lib/json-pointer.ts';
+import { Strict } from '../../shared/model/schema.ts';
 import { parseConfig, readConfigFile } from '../../shared/runtime/config-file.ts';
 import type { ConfigProblem } from '../../shared/runtime/config-problems.ts';
 import { readWrittenText, writeFileDurably } from '../../shared/runtime/files.ts';
 import { systemFilesystem } from '../../shared/runtime/filesystem.ts';
 import { readAddress } from './read-access.ts';
 
-const strict = { additionalProperties: false };
 const maxBytes = 1024 * 1024;
 
-const ContextsFile = Type.Object(
-  {
-    /** The one that is used without `--context`. */
-    context: Type.Optional(Type.String()),
-    contexts: Type.Record(
-      Type.String(),
-      Type.Object(
-        {
-          url: Type.String(),
-          fingerprint: Type.Optional(Type.String({ pattern: '^[0-9a-f]{64}$', 'x-kind': 'fingerprint' })),
-          token: Type.Optional(Type.String()),
-        },
-        strict,
-      ),
-      { default: {} },
-    ),
-  },
-  strict,
-);
+const ContextsFile = Strict({
+  /** The one that is used without `--context`. */
+  context: Type.Optional(Type.String()),
+  contexts: Type.Record(
+    Type.String(),
+    Strict({
+      url: Type.String(),
+      fingerprint: Type.Optional(Type.String({ pattern: '^[0-9a-f]{64}$', 'x-kind': 'fingerprint' })),
+      token: Type.Optional(Type.String()),
+    }),
+    { default: {} },
+  ),
+});
 
 /** Returns the content of the file at `path`. Throws MortarError('bad-config') as `readConfigFile` does. */
 export function readContextsFile(path: string): Promise<Static<typeof ContextsFile>> {

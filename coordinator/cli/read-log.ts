@@ -1,7 +1,7 @@
 // Reads the newest entries of a log, or those of a period: `--limit`, `--since` and `--until`.
 import { InvalidArgumentError } from 'commander';
 import { MortarError } from '../../shared/lib/errors.ts';
-import type { Page, Query } from './client.ts';
+import { type Page, pageLimit, type Query } from './client.ts';
 import { readTime } from './list/kinds.ts';
 import type { MortarCommand } from './mortar-command.ts';
 import type { Run } from './run.ts';
@@ -12,10 +12,6 @@ export interface Period {
   readonly until?: string;
 }
 
-/** The page size of the API. */
-const pageLimit = 500;
-
-/** Adds the options of a period to `command`. */
 export function withPeriod(command: MortarCommand): MortarCommand {
   return command
     .option('--limit <count>', 'Maximum number of entries, up to 500', readCount, 50)

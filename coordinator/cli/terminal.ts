@@ -22,7 +22,6 @@ const usualSize = { columns: 80, rows: 24 };
 
 const codes: Record<Colour, number> = { red: 31, yellow: 33, green: 32 };
 
-/** Returns the terminal of this process. */
 export function ownTerminal(): Terminal {
   const isTty = process.stdout.isTTY === true;
   // A shell in an editor has a user, but supports neither repainting nor colours.

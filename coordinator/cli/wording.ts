@@ -5,7 +5,6 @@ import { formatDuration } from '../../shared/lib/duration.ts';
 import { usedPercent } from '../../shared/lib/percent.ts';
 import type { Plan } from '../../shared/model/plan.ts';
 
-/** Formats `bytes`, or returns "?". */
 export function size(bytes: number | null): string {
   return bytes === null ? '?' : formatBytes(bytes);
 }
@@ -20,7 +19,7 @@ export function moment(time: number): string {
   return new Date(time).toISOString().replace('T', ' ').replace(/\.\d+/, '');
 }
 
-/** Returns "2/3", or "?" if unknown. */
+/** Returns "2/3", or "unknown". */
 export function outOf(part: number | undefined, whole: number | undefined): string {
   return part === undefined || whole === undefined ? 'unknown' : `${part}/${whole}`;
 }

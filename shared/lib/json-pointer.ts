@@ -1,11 +1,20 @@
 // JSON pointers (RFC 6901) identify a place in a file or a message, for example in errors.
 
-/** Returns the pointer to the value at `path`. */
+/** A problem of the value at `pointer`. */
+export interface PlacedProblem {
+  readonly pointer: string;
+  readonly sentence: string;
+}
+
+/** Returns the problem as a list, which is empty if `sentence` is null. */
+export function problemAt(pointer: string, sentence: string | null): PlacedProblem[] {
+  return sentence === null ? [] : [{ pointer, sentence }];
+}
+
 export function pointerOf(path: readonly string[]): string {
   return path.map((part) => `/${part.replaceAll('~', '~0').replaceAll('/', '~1')}`).join('');
 }
 
-/** Returns the path of `pointer`. */
 export function pathOf(pointer: string): string[] {
   return pointer
     .split('/')

@@ -17,7 +17,6 @@ export interface MinuteCounts {
   add(who: string, now: number): MinuteCount;
 }
 
-/** Creates an empty counter. */
 export function createMinuteCounts(): MinuteCounts {
   const counts = new Map<string, MinuteCount>();
 

@@ -15,12 +15,7 @@ export interface MountTable {
 export function createMountTable(mountinfo: string): MountTable {
   const mounts = parseMountinfo(mountinfo);
   const ids = new Set(mounts.map((mount) => mount.id));
-  const children = new Map<number, Mount[]>();
-  for (const mount of mounts) {
-    const siblings = children.get(mount.parentId);
-    if (siblings) siblings.push(mount);
-    else children.set(mount.parentId, [mount]);
-  }
+  const children = Map.groupBy(mounts, ({ parentId }) => parentId);
   const top = mounts.find((mount) => mount.mountPoint === '/' && !ids.has(mount.parentId)) ?? mounts[0]!;
 
   function mountOf(path: string): Mount {
@@ -45,7 +40,6 @@ export function isWithin(path: string, directory: string): boolean {
   return path === directory || path.startsWith(directory === '/' ? '/' : `${directory}/`);
 }
 
-/** Whether `mount` allows no writes. */
 export function isReadOnly(mount: Mount): boolean {
   return mount.options.includes('ro') || mount.superOptions.includes('ro');
 }

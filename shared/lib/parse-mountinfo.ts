@@ -21,12 +21,7 @@ export interface Mount {
 
 /** Returns the mounts in `text` in the kernel's order. Throws MortarError('bad-output') for an invalid line. */
 export function parseMountinfo(text: string): Mount[] {
-  const mounts: Mount[] = [];
-  let lineNumber = 0;
-  for (const line of text.split('\n')) {
-    lineNumber += 1;
-    if (line !== '') mounts.push(parseLine(line, lineNumber));
-  }
+  const mounts = text.split('\n').flatMap((line, index) => (line === '' ? [] : [parseLine(line, index + 1)]));
   if (mounts.length === 0) throw new MortarError('bad-output', 'mountinfo names no mount at all');
   return mounts;
 }

@@ -20,16 +20,19 @@ export interface Schema {
   readonly maximum?: number;
   readonly minLength?: number;
   readonly minItems?: number;
+  readonly maxItems?: number;
+  readonly required?: readonly string[];
   readonly pattern?: string;
   /** The value may be a secret, and must not be in messages. */
   readonly writeOnly?: boolean;
   readonly 'x-kind'?: ValueKindName;
   readonly 'x-null-is-empty'?: boolean;
+  readonly 'x-in-place'?: boolean;
+  readonly 'x-otherwise'?: unknown;
   /** Where all allowed words are listed, if they are too many for a message. */
   readonly 'x-listed-in'?: string;
 }
 
-/** Returns the schema of the value at `path`. */
 export function schemaAt(schema: object | undefined, path: readonly string[]): Schema | undefined {
   return path.reduce<Schema | undefined>(schemaOf, schema);
 }

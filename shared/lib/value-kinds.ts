@@ -3,10 +3,9 @@
 import { hasAmbiguousUnit, parseByteCount, parseBytes, parseDiskSize } from './bytes.ts';
 import { parseDuration } from './duration.ts';
 import { parseFingerprint } from './fingerprint.ts';
-import { parseMoment } from './moment.ts';
+import { parseMoment, parseTimeOfDay } from './moment.ts';
 import { parsePercent } from './percent.ts';
 import { dayMs, hourMs } from './time.ts';
-import { parseTimeOfDay } from './time-of-day.ts';
 import { parseWeekdays } from './weekdays.ts';
 
 interface ValueKind {

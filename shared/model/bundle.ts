@@ -5,7 +5,7 @@ import { canonicalJson } from '../lib/canonical-json.ts';
 import { sha256Hex } from '../lib/hash.ts';
 import { driftPolicies } from './declared-cluster.ts';
 import { MountOptions, MountPoint, mostMountsOnOne } from './declared-mounts.ts';
-import { ServerName, VolumeName } from './names.ts';
+import { NetworkText, ServerName, VolumeName } from './names.ts';
 import { NfsContent } from './nfs-content.ts';
 import { mostSlots, OfferedSlot } from './offered-slot.ts';
 import { S3Content } from './s3-content.ts';
@@ -29,26 +29,18 @@ const mostNfsClients = 16_000;
 /** The content of Mortar’s own nftables table. */
 export const FirewallContent = Type.Object({
   /** Addresses and networks with access to the ports, in canonical notation, sorted. */
-  allow: Type.Array(Type.String({ maxLength: 49, pattern: '^[0-9a-f.:]+(/[0-9]{1,3})?$' }), {
-    maxItems: mostAllowed,
-  }),
+  allow: Type.Array(NetworkText, { maxItems: mostAllowed }),
   /** Whether the ports of glusterd and of bricks are closed to all others. The server determines these ports itself. */
   gluster: Type.Boolean(),
   /** The port of NATS if it runs on this host. */
   natsPort: Nullable(Type.Integer({ minimum: 1, maximum: 65_535 })),
   /** On NFS gateways: the addresses and networks with access to NFS, sorted. All others are blocked. */
-  nfs: Type.Optional(
-    Type.Array(Type.String({ maxLength: 49, pattern: '^[0-9a-f.:]+(/[0-9]{1,3})?$' }), {
-      maxItems: mostNfsClients,
-    }),
-  ),
+  nfs: Type.Optional(Type.Array(NetworkText, { maxItems: mostNfsClients })),
   /** The same for the port of the S3 gateway. */
   s3: Type.Optional(
     Type.Object({
       port: Type.Integer({ minimum: 1, maximum: 65_535 }),
-      allow: Type.Array(Type.String({ maxLength: 49, pattern: '^[0-9a-f.:]+(/[0-9]{1,3})?$' }), {
-        maxItems: mostNfsClients,
-      }),
+      allow: Type.Array(NetworkText, { maxItems: mostNfsClients }),
     }),
   ),
 });

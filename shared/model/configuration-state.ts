@@ -118,7 +118,6 @@ export const S3State = Type.Object({
   /** The certificate that Mortar created for the gateway, in PEM. Null before its first start, and if the operator provides one. */
   certificate: Nullable(Type.String({ maxLength: 4_096 })),
 });
-export type S3State = Static<typeof S3State>;
 
 /** The state of each part. */
 export const partStates = {

@@ -2,6 +2,7 @@
 // hosts cannot reach. Used for the file and again in the API.
 import { didYouMean } from '../lib/did-you-mean.ts';
 import { normalizeAddress, whyUnreachable } from '../lib/ip-address.ts';
+import { type PlacedProblem, problemAt } from '../lib/json-pointer.ts';
 import { type DeclaredCluster, machinesOf, namesOf } from './declared-cluster.ts';
 import { slotProblems } from './declared-disks.ts';
 import { mountProblems } from './declared-mounts.ts';
@@ -11,11 +12,7 @@ import { shareProblems } from './declared-shares.ts';
 import { volumeProblems } from './declared-volumes.ts';
 import { whyNoNetwork } from './share-clients.ts';
 
-export interface DeclarationProblem {
-  /** A JSON pointer to the problem. */
-  readonly pointer: string;
-  readonly sentence: string;
-}
+export type DeclarationProblem = PlacedProblem;
 
 /** Returns all problems of `cluster`. Empty if it can be applied. */
 export function declarationProblems(cluster: DeclaredCluster): DeclarationProblem[] {
@@ -68,20 +65,14 @@ export function declarationProblems(cluster: DeclaredCluster): DeclarationProble
 
 function firewallProblems({ firewall, servers, clients }: DeclaredCluster): DeclarationProblem[] {
   const machines = new Set([...servers, ...clients].map(({ name }) => name));
-  const allowed = (firewall?.allow ?? []).flatMap((text, index) => {
-    const sentence = whyNoNetwork(text);
-    return sentence === null ? [] : [{ pointer: `/firewall/allow/${index}`, sentence }];
-  });
-  const strangers = (firewall?.nats_on ?? []).flatMap((name, index) =>
-    machines.has(name)
-      ? []
-      : [
-          {
-            pointer: `/firewall/nats_on/${index}`,
-            sentence: `no host called ${name} is declared${didYouMean(name, [...machines])}`,
-          },
-        ],
+  const allowed = (firewall?.allow ?? []).flatMap((text, index) =>
+    problemAt(`/firewall/allow/${index}`, whyNoNetwork(text)),
   );
+  const strangers = (firewall?.nats_on ?? []).flatMap((name, index) => {
+    if (machines.has(name)) return [];
+    const sentence = `no host called ${name} is declared${didYouMean(name, [...machines])}`;
+    return [{ pointer: `/firewall/nats_on/${index}`, sentence }];
+  });
   return [...allowed, ...strangers];
 }
 

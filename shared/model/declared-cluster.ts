@@ -1,6 +1,6 @@
 // The schema of cluster.toml: the hosts with their names and addresses, and everything declared for them. Mortar does not touch what is
 // missing in it. The file and the API share this schema, so every key is one word.
-import { type Static, type TSchema, Type } from 'typebox';
+import { type Static, Type } from 'typebox';
 import { declaredSlots } from './declared-disks.ts';
 import { DeclaredFirewall } from './declared-firewall.ts';
 import { DeclaredMount, mostMounts } from './declared-mounts.ts';
@@ -10,7 +10,7 @@ import { DeclaredShares } from './declared-shares.ts';
 import { DeclaredVolumes, mostVolumes } from './declared-volumes.ts';
 import { ServerName, Zone } from './names.ts';
 import { mostSlots } from './offered-slot.ts';
-import { Nullable, OneOf } from './schema.ts';
+import { Described, Nullable, OneOf, Strict } from './schema.ts';
 
 /** More servers than a pool has, because glusterd is slow far below this number, and as many clients. */
 const mostMachines = 1_000;
@@ -19,12 +19,11 @@ const mostAliases = 16;
 /** Each disk, the pool, and for each volume its options, its shares and five informational items. */
 const mostPieces = mostMachines * mostSlots + 1 + mostVolumes * 7;
 
-const strict = { additionalProperties: false } as const;
-
-const Name = (description: string) => Type.Unsafe<ServerName>({ ...ServerName, description } as TSchema);
-
 const machine = {
-  name: Name('the canonical host name in lower case, such as "alpha": in brick specs, probes and on the bus'),
+  name: Described(
+    ServerName,
+    'the canonical host name in lower case, such as "alpha": in brick specs, probes and on the bus',
+  ),
   address: Type.String({
     maxLength: 45,
     pattern: '^[0-9a-f.:]+$',
@@ -32,71 +31,64 @@ const machine = {
     description:
       'the one address by which all others reach it on the storage network, such as "10.0.0.11", IPv6 in lower case',
   }),
-  aliases: Type.Array(Name('another name in lower case'), {
+  aliases: Type.Array(Described(ServerName, 'another name in lower case'), {
     maxItems: mostAliases,
     default: [],
     description: `other names of the same machine, such as ["gluster1"], at most ${mostAliases}; keep those by which bricks were made`,
   }),
 };
 
-export const DeclaredServer = Type.Object(
-  {
-    ...machine,
-    zone: Type.Optional(
-      Type.Unsafe<Zone>({
-        ...Zone,
-        description:
-          'where it stands, outermost first, such as "dc1/rack2"; it goes above what its agent.toml says, and copies are kept in different zones',
-      } as TSchema),
+export const DeclaredServer = Strict({
+  ...machine,
+  zone: Type.Optional(
+    Described(
+      Zone,
+      'where it stands, outermost first, such as "dc1/rack2"; it goes above what its agent.toml says, and copies are kept in different zones',
     ),
-    ...declaredSlots,
-  },
-  strict,
-);
+  ),
+  ...declaredSlots,
+});
 export type DeclaredServer = Static<typeof DeclaredServer>;
 
-export const DeclaredClient = Type.Object(machine, strict);
+export const DeclaredClient = Strict(machine);
 export type DeclaredClient = Static<typeof DeclaredClient>;
 
 /** How manual changes to Mortar's configuration are handled: reverted, or only reported. */
 export const driftPolicies = ['repair', 'report'] as const;
 export type DriftPolicy = (typeof driftPolicies)[number];
 
-export const DeclaredCluster = Type.Object(
-  {
-    servers: Type.Array(DeclaredServer, {
-      minItems: 1,
-      maxItems: mostMachines,
-      description: 'at least one [[servers]] with name and address',
+export const DeclaredCluster = Strict({
+  servers: Type.Array(DeclaredServer, {
+    minItems: 1,
+    maxItems: mostMachines,
+    description: 'at least one [[servers]] with name and address',
+  }),
+  clients: Type.Array(DeclaredClient, {
+    maxItems: mostMachines,
+    default: [],
+    description: 'one [[clients]] with name and address for each machine that only mounts volumes',
+  }),
+  volumes: DeclaredVolumes,
+  firewall: Type.Optional(DeclaredFirewall),
+  mounts: Type.Optional(
+    Type.Array(DeclaredMount, {
+      maxItems: mostMounts,
+      description: 'one [[mounts]] with volume, on and at for each place at which a volume is mounted',
     }),
-    clients: Type.Array(DeclaredClient, {
-      maxItems: mostMachines,
-      default: [],
-      description: 'one [[clients]] with name and address for each machine that only mounts volumes',
-    }),
-    volumes: DeclaredVolumes,
-    firewall: Type.Optional(DeclaredFirewall),
-    mounts: Type.Optional(
-      Type.Array(DeclaredMount, {
-        maxItems: mostMounts,
-        description: 'one [[mounts]] with volume, on and at for each place at which a volume is mounted',
+  ),
+  nfs: Type.Optional(DeclaredNfs),
+  s3: Type.Optional(DeclaredS3),
+  shares: Type.Optional(DeclaredShares),
+  configuration: Strict(
+    {
+      drift: OneOf(driftPolicies, {
+        description:
+          '"repair" to restore manual changes in Mortar’s part of a file (the default), or "report" to keep them and report a finding',
       }),
-    ),
-    nfs: Type.Optional(DeclaredNfs),
-    s3: Type.Optional(DeclaredS3),
-    shares: Type.Optional(DeclaredShares),
-    configuration: Type.Object(
-      {
-        drift: OneOf(driftPolicies, {
-          description:
-            '"repair" to restore manual changes in Mortar’s part of a file (the default), or "report" to keep them and report a finding',
-        }),
-      },
-      { ...strict, default: { drift: 'repair' }, description: 'a table [configuration] with drift' },
-    ),
-  },
-  strict,
-);
+    },
+    { default: { drift: 'repair' }, description: 'a table [configuration] with drift' },
+  ),
+});
 export type DeclaredCluster = Static<typeof DeclaredCluster>;
 
 /** The stored declaration, with its time in ms since 1970. */

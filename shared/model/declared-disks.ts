@@ -1,11 +1,13 @@
 // The declared disks and directories of a server, and the resulting slots, PURE. Declaring a disk is the permission to format it once, and
 // only while it is blank.
-import { type Static, type TSchema, Type } from 'typebox';
+import { type Static, Type } from 'typebox';
 import { formatBytes } from '../lib/bytes.ts';
+import type { PlacedProblem } from '../lib/json-pointer.ts';
 import { isWithin } from '../lib/mount-table.ts';
 import { whyNoBrickPath, whyNoPlaceForBricks } from './mount-rules.ts';
 import { AbsolutePath } from './names.ts';
 import { mostSlots, type OfferedSlot, whyNotOffered } from './offered-slot.ts';
+import { Described, Strict } from './schema.ts';
 
 const PlainPath = (description: string) =>
   Type.Unsafe<AbsolutePath>(
@@ -18,55 +20,44 @@ const PlainPath = (description: string) =>
     }),
   );
 
-export const DeclaredDisk = Type.Object(
-  {
-    serial: Type.Optional(
-      Type.String({
-        minLength: 1,
-        maxLength: 256,
-        description: 'the serial number of the disk, as lsblk -o NAME,SIZE,SERIAL shows it',
-      }),
-    ),
-    size: Type.Optional(
-      Type.Integer({
-        minimum: 1,
-        'x-kind': 'disk-size',
-        description: 'its size, to the byte (blockdev --getsize64), where only one disk of the server has it',
-      }),
-    ),
-    device: Type.Optional(
-      PlainPath(
-        'its path, best below /dev/disk/by-id; a kernel name like "/dev/sdb" needs serial or size too',
-      ),
-    ),
-    partition: Type.Optional(
-      Type.Boolean({
-        description:
-          'true for a GPT with one partition first; otherwise (the default) the filesystem takes the whole disk',
-      }),
-    ),
-    mount: PlainPath(
-      'where it is mounted, such as "/bricks/b1", of letters, digits and . _ + @ -; offered for bricks',
-    ),
-  },
-  { additionalProperties: false },
-);
+export const DeclaredDisk = Strict({
+  serial: Type.Optional(
+    Type.String({
+      minLength: 1,
+      maxLength: 256,
+      description: 'the serial number of the disk, as lsblk -o NAME,SIZE,SERIAL shows it',
+    }),
+  ),
+  size: Type.Optional(
+    Type.Integer({
+      minimum: 1,
+      'x-kind': 'disk-size',
+      description: 'its size, to the byte (blockdev --getsize64), where only one disk of the server has it',
+    }),
+  ),
+  device: Type.Optional(
+    PlainPath('its path, best below /dev/disk/by-id; a kernel name like "/dev/sdb" needs serial or size too'),
+  ),
+  partition: Type.Optional(
+    Type.Boolean({
+      description:
+        'true for a GPT with one partition first; otherwise (the default) the filesystem takes the whole disk',
+    }),
+  ),
+  mount: PlainPath(
+    'where it is mounted, such as "/bricks/b1", of letters, digits and . _ + @ -; offered for bricks',
+  ),
+});
 export type DeclaredDisk = Static<typeof DeclaredDisk>;
 
 /** Keys of a server. */
 export const declaredSlots = {
   slots: Type.Optional(
-    Type.Array(
-      Type.Unsafe<AbsolutePath>({
-        ...AbsolutePath,
-        description: 'an absolute path without . or .. in it',
-      } as TSchema),
-      {
-        maxItems: mostSlots,
-        description:
-          'mount points of filesystems that are there already and are offered for bricks, such as ["/bricks/b1"]',
-      },
-    ),
+    Type.Array(Described(AbsolutePath, 'an absolute path without . or .. in it'), {
+      maxItems: mostSlots,
+      description:
+        'mount points of filesystems that are there already and are offered for bricks, such as ["/bricks/b1"]',
+    }),
   ),
   disks: Type.Optional(
     Type.Array(DeclaredDisk, {
@@ -92,11 +83,8 @@ export function slotsOf({ slots = [], disks = [] }: WithSlots): OfferedSlot[] {
 }
 
 /** Returns the problems of the disks and slots of the server at `pointer` that a schema cannot detect. */
-export function slotProblems(
-  { slots = [], disks = [] }: WithSlots,
-  pointer: string,
-): { pointer: string; sentence: string }[] {
-  const problems: { pointer: string; sentence: string }[] = [];
+export function slotProblems({ slots = [], disks = [] }: WithSlots, pointer: string): PlacedProblem[] {
+  const problems: PlacedProblem[] = [];
   const add = (where: string, sentence: string): void =>
     void problems.push({ pointer: `${pointer}/${where}`, sentence });
   const mounts = new Map<string, number>();

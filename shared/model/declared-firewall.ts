@@ -1,11 +1,12 @@
 // The firewall in cluster.toml. The declared hosts have access to Gluster's ports, and so do the addresses and networks allowed here.
-import { type Static, type TSchema, Type } from 'typebox';
+import { type Static, Type } from 'typebox';
 import { ServerName } from './names.ts';
+import { Described, Strict } from './schema.ts';
 
 /** Networks of clients. More than a data centre has. */
 const mostAllowed = 1_000;
 
-export const DeclaredFirewall = Type.Object(
+export const DeclaredFirewall = Strict(
   {
     manage: Type.Boolean({
       default: true,
@@ -25,18 +26,12 @@ export const DeclaredFirewall = Type.Object(
         description: `who may reach Gluster’s ports in addition to the declared hosts: addresses and networks, such as ["10.0.0.0/24"], at most ${mostAllowed}`,
       },
     ),
-    nats_on: Type.Array(
-      Type.Unsafe<ServerName>({
-        ...ServerName,
-        description: 'the name of a declared host',
-      } as TSchema),
-      {
-        maxItems: 16,
-        default: [],
-        description:
-          'the declared hosts on which NATS runs, such as ["alpha"]: its port is closed to other hosts there as well',
-      },
-    ),
+    nats_on: Type.Array(Described(ServerName, 'the name of a declared host'), {
+      maxItems: 16,
+      default: [],
+      description:
+        'the declared hosts on which NATS runs, such as ["alpha"]: its port is closed to other hosts there as well',
+    }),
     nats_port: Type.Integer({
       minimum: 1,
       maximum: 65_535,
@@ -45,7 +40,6 @@ export const DeclaredFirewall = Type.Object(
     }),
   },
   {
-    additionalProperties: false,
     description:
       'a table [firewall]: an nftables table of Mortar’s own closes Gluster’s ports to other hosts; without it, Mortar changes no firewall',
   },

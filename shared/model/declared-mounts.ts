@@ -1,11 +1,12 @@
 // The mounts of volumes in cluster.toml, and checks that a schema cannot express.
 import { type Static, type TSchema, Type } from 'typebox';
 import { didYouMean } from '../lib/did-you-mean.ts';
+import type { PlacedProblem } from '../lib/json-pointer.ts';
 import { isWithin } from '../lib/mount-table.ts';
-import type { DeclarationProblem } from './declaration-problems.ts';
 import { PlainPath } from './disk.ts';
 import { whyNotMountOption, whyNotMountPoint } from './mount-rules.ts';
 import { describeAlias, ServerName, VolumeName } from './names.ts';
+import { Described, Strict } from './schema.ts';
 
 /** For the whole cluster. Each entry can apply to several hosts. */
 export const mostMounts = 256;
@@ -38,29 +39,19 @@ export const MountPoint = Type.Unsafe<PlainPath>({
   'x-kind': 'plain-path',
 } as TSchema);
 
-export const DeclaredMount = Type.Object(
-  {
-    volume: Type.Unsafe<VolumeName>({
-      ...VolumeName,
-      description:
-        'the name of a volume, such as "films"; while there is no such volume, or it is not started, the mount waits',
-    } as TSchema),
-    on: Type.Array(
-      Type.Unsafe<ServerName>({
-        ...ServerName,
-        description: 'the canonical name of a declared host',
-      } as TSchema),
-      {
-        minItems: 1,
-        maxItems: mostMachines,
-        description: 'the hosts that mount it, servers or clients, such as ["web1", "web2"]',
-      },
-    ),
-    at: MountPoint,
-    options: WrittenOptions,
-  },
-  { additionalProperties: false },
-);
+export const DeclaredMount = Strict({
+  volume: Described(
+    VolumeName,
+    'the name of a volume, such as "films"; while there is no such volume, or it is not started, the mount waits',
+  ),
+  on: Type.Array(Described(ServerName, 'the canonical name of a declared host'), {
+    minItems: 1,
+    maxItems: mostMachines,
+    description: 'the hosts that mount it, servers or clients, such as ["web1", "web2"]',
+  }),
+  at: MountPoint,
+  options: WrittenOptions,
+});
 export type DeclaredMount = Static<typeof DeclaredMount>;
 
 /** The fields of a declared host that matter for mounts. */
@@ -76,7 +67,7 @@ const mostHints = 10;
 export function mountProblems(
   mounts: readonly DeclaredMount[],
   machines: readonly MountingMachine[],
-): DeclarationProblem[] {
+): PlacedProblem[] {
   const names = new Set<string>(machines.map(({ name }) => name));
   const aliases = new Map(machines.flatMap(({ name, aliases }) => aliases.map((alias) => [alias, name])));
   let hints = 0;
@@ -85,7 +76,7 @@ export function mountProblems(
   return mounts.flatMap(({ on, at, options }, index) => {
     const pointer = `/mounts/${index}`;
     const whyNot = whyNotMountPoint(at);
-    const problems: DeclarationProblem[] = [
+    const problems: PlacedProblem[] = [
       ...(whyNot === null
         ? []
         : [{ pointer: `${pointer}/at`, sentence: `nothing can be mounted there: ${whyNot}` }]),
@@ -116,7 +107,7 @@ export function mountProblems(
   });
 }
 
-function optionProblems(options: readonly string[], pointer: string): DeclarationProblem[] {
+function optionProblems(options: readonly string[], pointer: string): PlacedProblem[] {
   const keyOf = (option: string) => option.split('=', 1)[0];
   return options.flatMap((option, place) => {
     const isAgain = options.findIndex((other) => keyOf(other) === keyOf(option)) !== place;

@@ -1,11 +1,12 @@
 // The NFS gateways in cluster.toml, and checks that a schema cannot express. They export shares to clients without GlusterFS.
-import { type Static, type TSchema, Type } from 'typebox';
+import { type Static, Type } from 'typebox';
 import { didYouMean } from '../lib/did-you-mean.ts';
 import { hostInUrl, whyUnreachable } from '../lib/ip-address.ts';
 import { formatNetwork, networkAround, parseNetwork } from '../lib/ip-network.ts';
-import type { DeclarationProblem } from './declaration-problems.ts';
+import { type PlacedProblem, problemAt } from '../lib/json-pointer.ts';
 import type { DeclaredCluster } from './declared-cluster.ts';
 import { ServerName } from './names.ts';
+import { Described, Strict } from './schema.ts';
 import type { Share } from './share.ts';
 
 /** Each gateway can serve all clients. More than two only help if several servers fail together. */
@@ -15,47 +16,37 @@ export const nfsPort = 2049;
 /** An IPv4 address with the length of its network. */
 export const FloatingAddress = Type.String({ maxLength: 18, pattern: '^[0-9.]+/[0-9]{1,2}$' });
 
-export const DeclaredNfs = Type.Object(
+export const DeclaredNfs = Strict(
   {
-    gateways: Type.Array(
-      Type.Unsafe<ServerName>({
-        ...ServerName,
-        description: 'the canonical name of a declared server',
-      } as TSchema),
-      {
-        minItems: 1,
-        maxItems: mostGateways,
-        description: `the servers that export shares with NFS, such as ["gluster1", "gluster2"], at most ${mostGateways}`,
-      },
-    ),
+    gateways: Type.Array(Described(ServerName, 'the canonical name of a declared server'), {
+      minItems: 1,
+      maxItems: mostGateways,
+      description: `the servers that export shares with NFS, such as ["gluster1", "gluster2"], at most ${mostGateways}`,
+    }),
     address: Type.Optional(
-      Type.Unsafe<string>({
-        ...FloatingAddress,
-        description:
-          'an unused IPv4 address with the length of its network, such as "10.0.5.100/24": one of the gateways has it at any time',
-      } as TSchema),
+      Described(
+        FloatingAddress,
+        'an unused IPv4 address with the length of its network, such as "10.0.5.100/24": one of the gateways has it at any time',
+      ),
     ),
   },
-  {
-    additionalProperties: false,
-    description: 'a table [nfs] with gateways, the servers that export shares with NFS',
-  },
+  { description: 'a table [nfs] with gateways, the servers that export shares with NFS' },
 );
 export type DeclaredNfs = Static<typeof DeclaredNfs>;
 
 type Declared = Pick<DeclaredCluster, 'servers' | 'clients' | 'nfs'>;
 
 /** Returns all problems of the table [nfs]. Empty if it can be applied. */
-export function nfsProblems(cluster: Declared): DeclarationProblem[] {
+export function nfsProblems(cluster: Declared): PlacedProblem[] {
   const { nfs } = cluster;
   if (nfs === undefined) return [];
   const gateways = nfs.gateways.flatMap((name, index) => {
     const sentence =
       nfs.gateways.indexOf(name) === index ? whyNoGateway(name, cluster) : `${name} is named twice`;
-    return sentence === null ? [] : [{ pointer: `/nfs/gateways/${index}`, sentence }];
+    return problemAt(`/nfs/gateways/${index}`, sentence);
   });
   const sentence = nfs.address === undefined ? null : whyNotFloating(nfs.address, nfs, cluster);
-  return [...gateways, ...(sentence === null ? [] : [{ pointer: '/nfs/address', sentence }])];
+  return [...gateways, ...problemAt('/nfs/address', sentence)];
 }
 
 /** Returns why the machine `name` cannot export shares, as a part of a sentence. Null if it can. */
@@ -66,12 +57,10 @@ export function whyNoGateway(
   if (servers.some((server) => server.name === name)) return null;
   const whose = servers.find(({ aliases }) => aliases.includes(name));
   if (whose !== undefined) return `${name} is an alias: the server is ${whose.name}`;
-  return clients.some((client) => client.name === name)
-    ? `${name} is a client, and a gateway needs glusterd: choose one of the servers`
-    : `no server ${name} is declared${didYouMean(
-        name,
-        servers.map((server) => server.name),
-      )}`;
+  if (clients.some((client) => client.name === name))
+    return `${name} is a client, and a gateway needs glusterd: choose one of the servers`;
+  const names = servers.map((server) => server.name);
+  return `no server ${name} is declared${didYouMean(name, names)}`;
 }
 
 function whyNotFloating(text: string, { gateways }: DeclaredNfs, cluster: Declared): string | null {

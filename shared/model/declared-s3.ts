@@ -1,57 +1,51 @@
 // The S3 gateway in cluster.toml, and checks that a schema cannot express. It serves the objects of shares to S3 and Swift clients.
-import { type Static, type TSchema, Type } from 'typebox';
+import { type Static, Type } from 'typebox';
 import { hostInUrl } from '../lib/ip-address.ts';
+import { type PlacedProblem, problemAt } from '../lib/json-pointer.ts';
 import { isWithin } from '../lib/mount-table.ts';
-import type { DeclarationProblem } from './declaration-problems.ts';
 import type { DeclaredCluster } from './declared-cluster.ts';
 import { nfsPort, whyNoGateway } from './declared-nfs.ts';
 import { AbsolutePath, ServerName } from './names.ts';
 import { glusterdPort } from './roster.ts';
 import { mountsForS3 } from './s3-content.ts';
+import { Described, Strict } from './schema.ts';
 
-export const DeclaredS3 = Type.Object(
+export const DeclaredS3 = Strict(
   {
-    gateway: Type.Unsafe<ServerName>({
-      ...ServerName,
-      description: 'the canonical name of the declared server that serves S3 and Swift clients',
-    } as TSchema),
+    gateway: Described(
+      ServerName,
+      'the canonical name of the declared server that serves S3 and Swift clients',
+    ),
     port: Type.Integer({
-      ...{ minimum: 1_024, maximum: 32_767, default: 7_483 },
+      minimum: 1_024,
+      maximum: 32_767,
+      default: 7_483,
       description: 'the port of the gateway for S3 and Swift, from 1024 to 32767',
     }),
     host: Type.Optional(
-      Type.Unsafe<ServerName>({
-        ...ServerName,
-        description: 'the name by which clients reach the gateway, such as "s3.example.com"',
-      } as TSchema),
+      Described(ServerName, 'the name by which clients reach the gateway, such as "s3.example.com"'),
     ),
     certificate: Type.Optional(
-      Type.Unsafe<AbsolutePath>({
-        ...AbsolutePath,
-        description: 'a PEM file on the gateway with a certificate for host, and its key',
-      } as TSchema),
+      Described(AbsolutePath, 'a PEM file on the gateway with a certificate for host, and its key'),
     ),
   },
-  {
-    additionalProperties: false,
-    description: 'a table [s3] with gateway, the server that serves S3 and Swift clients',
-  },
+  { description: 'a table [s3] with gateway, the server that serves S3 and Swift clients' },
 );
 export type DeclaredS3 = Static<typeof DeclaredS3>;
 
 /** Returns all problems of the table [s3]. Empty if it can be applied. */
 export function s3Problems(
   cluster: Pick<DeclaredCluster, 'servers' | 'clients' | 'mounts' | 'firewall' | 'nfs' | 's3'>,
-): DeclarationProblem[] {
+): PlacedProblem[] {
   const { s3, mounts = [] } = cluster;
   if (s3 === undefined) return [];
-  const sentence = whyNoGateway(s3.gateway, cluster);
+
   const nested = mounts.flatMap(({ on, at }, index) => {
     if (!on.includes(s3.gateway) || !(isWithin(at, mountsForS3) || isWithin(mountsForS3, at))) return [];
     const why = `${s3.gateway} mounts the volumes of S3 on ${mountsForS3}: choose another directory`;
     return [{ pointer: `/mounts/${index}/at`, sentence: why }];
   });
-  const problems = sentence === null ? nested : [{ pointer: '/s3/gateway', sentence }, ...nested];
+  const problems = [...problemAt('/s3/gateway', whyNoGateway(s3.gateway, cluster)), ...nested];
   const service = serviceOnPort(s3, cluster);
   if (service !== null) {
     const why = `${s3.port} is the port of ${service} on ${s3.gateway}: choose another one`;

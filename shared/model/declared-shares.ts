@@ -1,37 +1,35 @@
 // Shares in cluster.toml, and checks that a schema cannot express.
 import { type Static, Type } from 'typebox';
 import { parseBytes } from '../lib/bytes.ts';
-import { MortarError } from '../lib/errors.ts';
-import type { DeclarationProblem } from './declaration-problems.ts';
+import { type PlacedProblem, problemAt } from '../lib/json-pointer.ts';
+import { whyNoSize } from './declared-volumes.ts';
+import { Strict } from './schema.ts';
 import { firstExportId, lastExportId, mostShareClients, mostShares, Share } from './share.ts';
 import { clientProblems, sortedClients } from './share-clients.ts';
 
-export const DeclaredShare = Type.Object(
-  {
-    name: Share.properties.name,
-    volume: Share.properties.volume,
-    size: Type.String({
-      minLength: 1,
-      maxLength: 32,
-      description: 'how much its clients can write, such as "200GiB"',
+export const DeclaredShare = Strict({
+  name: Share.properties.name,
+  volume: Share.properties.volume,
+  size: Type.String({
+    minLength: 1,
+    maxLength: 32,
+    description: 'how much its clients can write, such as "200GiB"',
+  }),
+  allow: Type.Array(Type.String({ minLength: 1, maxLength: 64, 'x-kind': 'network' }), {
+    maxItems: mostShareClients,
+    default: [],
+    description: `the addresses and networks that may mount it, such as ["10.0.5.0/24"], at most ${mostShareClients}`,
+  }),
+  nfs: Type.Boolean({ default: false, description: 'true if it is exported with NFS, too' }),
+  export_id: Type.Optional(
+    Type.Integer({
+      minimum: firstExportId,
+      maximum: lastExportId,
+      description: `the ID of its NFS export, as mortar export writes it, from ${firstExportId} to ${lastExportId}`,
     }),
-    allow: Type.Array(Type.String({ minLength: 1, maxLength: 64, 'x-kind': 'network' }), {
-      maxItems: mostShareClients,
-      default: [],
-      description: `the addresses and networks that may mount it, such as ["10.0.5.0/24"], at most ${mostShareClients}`,
-    }),
-    nfs: Type.Boolean({ default: false, description: 'true if it is exported with NFS, too' }),
-    export_id: Type.Optional(
-      Type.Integer({
-        minimum: firstExportId,
-        maximum: lastExportId,
-        description: `the ID of its NFS export, as mortar export writes it, from ${firstExportId} to ${lastExportId}`,
-      }),
-    ),
-    s3: Type.Boolean({ default: false, description: 'true if it also has objects for S3 and Swift clients' }),
-  },
-  { additionalProperties: false },
-);
+  ),
+  s3: Type.Boolean({ default: false, description: 'true if it also has objects for S3 and Swift clients' }),
+});
 export type DeclaredShare = Static<typeof DeclaredShare>;
 
 export const DeclaredShares = Type.Array(DeclaredShare, {
@@ -44,36 +42,25 @@ export const DeclaredShares = Type.Array(DeclaredShare, {
 export function shareOf({ size, allow, s3, export_id: exportId, ...share }: DeclaredShare): Share {
   return {
     ...share,
-    ...{ size: parseBytes(size), allow: sortedClients(allow) },
+    size: parseBytes(size),
+    allow: sortedClients(allow),
     ...(exportId !== undefined && { exportId }),
     ...(s3 && { keys: [] }),
   };
 }
 
 /** Returns the problems of the declared shares, each with its JSON pointer. */
-export function shareProblems(shares: readonly DeclaredShare[]): DeclarationProblem[] {
+export function shareProblems(shares: readonly DeclaredShare[]): PlacedProblem[] {
   return shares.flatMap(({ name, size, allow }, index) => {
     const at = `/shares/${index}`;
     const first = shares.findIndex((share) => share.name === name);
-    const why = whyNoSize(size);
+
     return [
       ...(first < index
         ? [{ pointer: `${at}/name`, sentence: `shares[${first}] is called ${name} already` }]
         : []),
-      ...(why === null ? [] : [{ pointer: `${at}/size`, sentence: why }]),
-      ...clientProblems(allow).map((each) => ({
-        pointer: `${at}/allow/${each.index}`,
-        sentence: each.sentence,
-      })),
+      ...problemAt(`${at}/size`, whyNoSize(size, parseBytes)),
+      ...clientProblems(allow).flatMap((each) => problemAt(`${at}/allow/${each.index}`, each.sentence)),
     ];
   });
-}
-
-function whyNoSize(size: string): string | null {
-  try {
-    return parseBytes(size) > 0 ? null : 'size must be greater than 0';
-  } catch (error) {
-    if (!(error instanceof MortarError)) throw error;
-    return error.message;
-  }
 }

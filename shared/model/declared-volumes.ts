@@ -1,12 +1,13 @@
 // Volumes in cluster.toml: their type, size and options. PURE.
-import { type Static, type TSchema, Type } from 'typebox';
+import { type Static, Type } from 'typebox';
 import { parseByteCount, parseBytes } from '../lib/bytes.ts';
 import { MortarError } from '../lib/errors.ts';
 import { normalizeAddress } from '../lib/ip-address.ts';
-import { pointerOf } from '../lib/json-pointer.ts';
-import { NewVolumeName, type VolumeName } from './names.ts';
+import { type PlacedProblem, pointerOf, problemAt } from '../lib/json-pointer.ts';
+import { NewVolumeName } from './names.ts';
 import { defaultPolicy } from './policy.ts';
 import { readPolicyTable } from './policy-table.ts';
+import { Described, Strict } from './schema.ts';
 import { mostTags, Tag } from './slot.ts';
 import { whyNeverSet } from './unsettable-options.ts';
 import { nearestOption, whyNoValue } from './volume-options.ts';
@@ -19,57 +20,51 @@ export const mostSubvolumes = 300;
 /** The maximum length of an option's value, in characters. */
 export const longestValue = 4_000;
 
-export const DeclaredVolume = Type.Object(
-  {
-    name: Type.Unsafe<VolumeName>({
-      ...NewVolumeName,
-      description: 'the volume’s name, such as "vol1": letters, digits, "_" and "-"',
-    } as TSchema),
-    type: Type.String({ minLength: 1, maxLength: 64, description: typeWords }),
-    size: Type.Optional(
-      Type.String({
-        minLength: 1,
-        maxLength: 32,
-        description:
-          'the space that its files have at least, such as "10TiB"; without it subvolumes says how large it is',
-      }),
-    ),
-    subvolumes: Type.Optional(
-      Type.Integer({
-        minimum: 1,
-        maximum: mostSubvolumes,
-        description: `how many subvolumes it begins with, at most ${mostSubvolumes}; without it as few as give it its size`,
-      }),
-    ),
-    tags: Type.Array(Tag, {
-      maxItems: mostTags,
-      default: [],
-      description: 'only slots and servers with one of these tags take its first bricks, such as ["ssd"]',
-    }),
-    allow: Type.Optional(
-      Type.Array(
-        Type.String({ minLength: 1, maxLength: 253, pattern: '^[A-Za-z0-9.:*?_-]+$', 'x-kind': 'client' }),
-        {
-          maxItems: 1_000,
-          description:
-            'who may mount it: declared hosts by name, and addresses or patterns such as "10.0.0.*"; the declared servers always may. It becomes auth.allow, as one value',
-        },
-      ),
-    ),
-    policy: Type.Optional(
-      Type.Record(Type.String(), Type.Unknown(), {
-        description:
-          'a table [volumes.policy] with settings as `mortar policy --set` takes them, such as mode = "auto"; settings that are not in it are left alone',
-      }),
-    ),
-    options: Type.Record(Type.String(), Type.String({ maxLength: longestValue }), {
-      default: {},
+export const DeclaredVolume = Strict({
+  name: Described(NewVolumeName, 'the volume’s name, such as "vol1": letters, digits, "_" and "-"'),
+  type: Type.String({ minLength: 1, maxLength: 64, description: typeWords }),
+  size: Type.Optional(
+    Type.String({
+      minLength: 1,
+      maxLength: 32,
       description:
-        'a table [volumes.options] of what gluster volume set takes, such as "performance.cache-size" = "512MB"; options that are not in it are left alone',
+        'the space that its files have at least, such as "10TiB"; without it subvolumes says how large it is',
     }),
-  },
-  { additionalProperties: false },
-);
+  ),
+  subvolumes: Type.Optional(
+    Type.Integer({
+      minimum: 1,
+      maximum: mostSubvolumes,
+      description: `how many subvolumes it begins with, at most ${mostSubvolumes}; without it as few as give it its size`,
+    }),
+  ),
+  tags: Type.Array(Tag, {
+    maxItems: mostTags,
+    default: [],
+    description: 'only slots and servers with one of these tags take its first bricks, such as ["ssd"]',
+  }),
+  allow: Type.Optional(
+    Type.Array(
+      Type.String({ minLength: 1, maxLength: 253, pattern: '^[A-Za-z0-9.:*?_-]+$', 'x-kind': 'client' }),
+      {
+        maxItems: 1_000,
+        description:
+          'who may mount it: declared hosts by name, and addresses or patterns such as "10.0.0.*"; the declared servers always may. It becomes auth.allow, as one value',
+      },
+    ),
+  ),
+  policy: Type.Optional(
+    Type.Record(Type.String(), Type.Unknown(), {
+      description:
+        'a table [volumes.policy] with settings as `mortar policy --set` takes them, such as mode = "auto"; settings that are not in it are left alone',
+    }),
+  ),
+  options: Type.Record(Type.String(), Type.String({ maxLength: longestValue }), {
+    default: {},
+    description:
+      'a table [volumes.options] of what gluster volume set takes, such as "performance.cache-size" = "512MB"; options that are not in it are left alone',
+  }),
+});
 export type DeclaredVolume = Static<typeof DeclaredVolume>;
 
 export const DeclaredVolumes = Type.Array(DeclaredVolume, {
@@ -97,7 +92,7 @@ export function sizeOf({ size }: DeclaredVolume): number | null {
 export function volumeProblems(
   volumes: readonly DeclaredVolume[],
   names: ReadonlySet<string>,
-): { pointer: string; sentence: string }[] {
+): PlacedProblem[] {
   return volumes.flatMap((volume, index) => {
     const at = `/volumes/${index}`;
     const first = volumes.findIndex(({ name }) => name === volume.name);
@@ -129,13 +124,16 @@ function sizeProblems({ size, subvolumes }: DeclaredVolume, at: string) {
     const sentence = 'set its size, its subvolumes, or both';
     return subvolumes === undefined ? [{ pointer: at, sentence }] : [];
   }
+  return problemAt(`${at}/size`, whyNoSize(size, parseByteCount));
+}
+
+/** Returns why `size` is not the size of a volume or a share. Null if it is. */
+export function whyNoSize(size: string, parse: (text: string) => number): string | null {
   try {
-    return parseByteCount(size) > 0
-      ? []
-      : [{ pointer: `${at}/size`, sentence: 'size must be greater than 0' }];
+    return parse(size) > 0 ? null : 'size must be greater than 0';
   } catch (error) {
     if (!(error instanceof MortarError)) throw error;
-    return [{ pointer: `${at}/size`, sentence: error.message }];
+    return error.message;
   }
 }
 
@@ -159,7 +157,6 @@ function optionProblems({ name: volume, options, allow }: DeclaredVolume, at: st
     if (name === 'auth.allow' && allow !== undefined) {
       return [{ pointer, sentence: 'auth.allow is what allow says; leave one of the two out' }];
     }
-    const why = whyNoValue(value) ?? never;
-    return why === null ? [] : [{ pointer, sentence: why }];
+    return problemAt(pointer, whyNoValue(value) ?? never);
   });
 }

@@ -30,17 +30,15 @@ const descriptions: { readonly [K in PartKind]: (content: BundleContent[K]) => D
       ],
     };
   },
-  mounts: (mounts) =>
-    mounts === undefined
-      ? null
-      : {
-          title: 'mounts',
-          details: mounts.map(({ volume, at, servers, options, waits }) => {
-            const from = servers.length === 0 ? '' : ` from ${servers.join(', ')}`;
-            const how = options.length === 0 ? '' : `, ${options.join(',')}`;
-            return `${at}  ${volume}${from}${how}${waits === null ? '' : ` (waits: ${waits})`}`;
-          }),
-        },
+  mounts: (mounts) => {
+    if (mounts === undefined) return null;
+    const details = mounts.map(({ volume, at, servers, options, waits }) => {
+      const from = servers.length === 0 ? '' : ` from ${servers.join(', ')}`;
+      const how = options.length === 0 ? '' : `, ${options.join(',')}`;
+      return `${at}  ${volume}${from}${how}${waits === null ? '' : ` (waits: ${waits})`}`;
+    });
+    return { title: 'mounts', details };
+  },
   nfs: (nfs) => {
     if (nfs === undefined) return null;
     const address = nfs.floating === null ? [] : [`${nfs.floating.address} moves between the gateways`];

@@ -39,8 +39,11 @@ const sentence = Type.String();
 export const FindingName = Type.Object({ code, subject });
 export type FindingName = Static<typeof FindingName>;
 
+export const Consequence = Type.Object({ code, severity, subject, sentence });
+export type Consequence = Static<typeof Consequence>;
+
 const said = {
-  ...{ code, severity, subject, sentence },
+  ...Consequence.properties,
   /** The usual cause. */
   cause: Type.String(),
   /** A command, or where to look. */
@@ -53,9 +56,6 @@ const said = {
 
 export const Finding = Type.Object(said);
 export type Finding = Static<typeof Finding>;
-
-export const Consequence = Type.Object({ code, severity, subject, sentence });
-export type Consequence = Static<typeof Consequence>;
 
 /** A finding with its start time, mute and consequences. */
 export const ListedFinding = Type.Object({

@@ -7,8 +7,6 @@ import { Nullable, OneOf } from './schema.ts';
 /** The maximum number of mounts to check. */
 export const mostGlusterMounts = 128;
 
-export type MountAnswer = (typeof mountAnswers)[number];
-
 export const GlusterMount = Type.Object({
   mountPoint: AbsolutePath,
   /** The source of the mount: `alpha:/films`. */

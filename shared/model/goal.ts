@@ -40,7 +40,6 @@ export function isHost(name: string): name is HostName {
 
 type Place = { readonly host: string; readonly path: string };
 
-/** Whether both are the same brick. */
 export function isSameBrick(a: Place, b: Place): boolean {
   return a.host === b.host && a.path === b.path;
 }

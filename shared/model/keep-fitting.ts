@@ -2,21 +2,7 @@
 import type { TSchema } from 'typebox';
 import { Value } from 'typebox/value';
 import { isRecord } from '../lib/merge-patch.ts';
-
-/** The parts of JSON Schema that Mortar uses. */
-interface Shape {
-  readonly anyOf?: readonly Shape[];
-  readonly type?: string;
-  readonly const?: unknown;
-  readonly properties?: Readonly<Record<string, Shape>>;
-  readonly required?: readonly string[];
-  readonly additionalProperties?: boolean | Shape;
-  readonly items?: Shape;
-  readonly minItems?: number;
-  readonly maxItems?: number;
-  readonly 'x-in-place'?: boolean;
-  readonly 'x-otherwise'?: unknown;
-}
+import type { Schema } from '../lib/schema-shape.ts';
 
 export interface Fitted {
   readonly value: unknown;
@@ -40,12 +26,12 @@ class Unfit {
  */
 export function keepFitting(schema: TSchema, value: unknown, place = ''): Fitted {
   const lost: string[] = [];
-  const kept = keepIn(schema as Shape, value, place, lost);
+  const kept = keepIn(schema as Schema, value, place, lost);
   if (kept instanceof Unfit) throw new Error(kept.problem);
   return { value: kept, lost: lost.slice(0, mostLost) };
 }
 
-function keepIn(shape: Shape, value: unknown, place: string, lost: string[]): unknown {
+function keepIn(shape: Schema, value: unknown, place: string, lost: string[]): unknown {
   if (shape.anyOf !== undefined) return keepInOne(shape, shape.anyOf, value, place, lost);
   if (shape.type === 'object') return keepInObject(shape, value, place, lost);
   if (shape.type === 'array') return keepInList(shape, value, place, lost);
@@ -53,7 +39,7 @@ function keepIn(shape: Shape, value: unknown, place: string, lost: string[]): un
 }
 
 /** Returns `value` unchanged if it fits. */
-function whole(shape: Shape, value: unknown, place: string): unknown {
+function whole(shape: Schema, value: unknown, place: string): unknown {
   if (Value.Check(shape as TSchema, value)) return value;
   const [first] = Value.Errors(shape as TSchema, value);
   return new Unfit(`${place}${first?.instancePath ?? ''} ${first?.message ?? 'does not fit'}`);
@@ -64,8 +50,8 @@ function whole(shape: Shape, value: unknown, place: string): unknown {
  * permitted.
  */
 function keepInOne(
-  shape: Shape,
-  shapes: readonly Shape[],
+  shape: Schema,
+  shapes: readonly Schema[],
   value: unknown,
   place: string,
   lost: string[],
@@ -91,12 +77,12 @@ function keepInOne(
 }
 
 /** Whether the constant fields of `shape` (such as `kind`) match `value`. */
-function isMeant({ type, properties = {} }: Shape, value: unknown): boolean {
+function isMeant({ type, properties = {} }: Schema, value: unknown): boolean {
   if (type !== 'object' || !isRecord(value)) return type !== 'object';
   return Object.entries(properties).every(([key, each]) => !('const' in each) || value[key] === each.const);
 }
 
-function keepInObject(shape: Shape, value: unknown, place: string, lost: string[]): unknown {
+function keepInObject(shape: Schema, value: unknown, place: string, lost: string[]): unknown {
   const { properties, required = [], additionalProperties: others = true } = shape;
   if (properties === undefined || !isRecord(value)) return whole(shape, value, place);
   const missing = required.find((key) => !Object.hasOwn(value, key));
@@ -118,7 +104,7 @@ function keepInObject(shape: Shape, value: unknown, place: string, lost: string[
   return Object.fromEntries(entries);
 }
 
-function keepInList(shape: Shape, value: unknown, place: string, lost: string[]): unknown {
+function keepInList(shape: Schema, value: unknown, place: string, lost: string[]): unknown {
   const { items, minItems = 0, maxItems = Number.POSITIVE_INFINITY } = shape;
   if (items === undefined || !Array.isArray(value)) return whole(shape, value, place);
   const kept: unknown[] = [];

@@ -46,24 +46,18 @@ function withUnread(section: unknown, { value, lost }: Fitted): unknown {
   const kept = value as Section<Gluster>;
   if (kept.kind !== 'seen') return kept;
   const before = (section as { value: { volumes: Item[]; peers: Item[] } }).value;
-  const problemOf = (list: 'volumes' | 'peers', item: Item): string => {
-    const place = `/sections/gluster/value/${list}/${before[list].indexOf(item)}/`;
-    const why = lost.find((each) => each.startsWith(place)) ?? lost[0];
-    return `the coordinator does not know all of its form: ${why}`.slice(0, 512);
+  const unreadIn = (kind: 'volume' | 'peer', key: string, nameOf: (item: Item) => unknown): Unread[] => {
+    const list = `${kind}s` as const;
+    return missing(before[list], kept.value[list], key).map((item) => {
+      const place = `/sections/gluster/value/${list}/${before[list].indexOf(item)}/`;
+      const why = lost.find((each) => each.startsWith(place)) ?? lost[0];
+      const problem = `the coordinator does not know all of its form: ${why}`.slice(0, 512);
+      return { kind, name: textOf(nameOf(item), 255), id: textOf(item[key], 64), problem };
+    });
   };
-  const unread: Unread[] = [
-    ...missing(before.volumes, kept.value.volumes, 'id').map(
-      (volume): Unread => ({
-        ...{ kind: 'volume', name: textOf(volume.name, 255), id: textOf(volume.id, 64) },
-        problem: problemOf('volumes', volume),
-      }),
-    ),
-    ...missing(before.peers, kept.value.peers, 'uuid').map(
-      (peer): Unread => ({
-        ...{ kind: 'peer', name: textOf([peer.hostNames].flat()[0], 255), id: textOf(peer.uuid, 64) },
-        problem: problemOf('peers', peer),
-      }),
-    ),
+  const unread = [
+    ...unreadIn('volume', 'id', ({ name }) => name),
+    ...unreadIn('peer', 'uuid', ({ hostNames }) => [hostNames].flat()[0]),
   ];
   if (unread.length === 0) return kept;
   return { ...kept, value: { ...kept.value, unread: [...(kept.value.unread ?? []), ...unread] } };

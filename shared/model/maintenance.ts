@@ -3,33 +3,30 @@
 import { type Static, Type } from 'typebox';
 import { longestMaintenanceMs } from './longest-maintenance.ts';
 import { ServerName } from './names.ts';
-import { Nullable } from './schema.ts';
+import { Nullable, Strict } from './schema.ts';
 
 const time = Type.Integer({ minimum: 0 });
 
-export const Maintenance = Type.Object(
-  {
-    server: ServerName,
-    /** In ms since 1970, like all times here. */
-    startedAt: time,
-    /** The automatic end. Remaining problems then count as normal findings. */
-    endsAt: time,
-    /** The time limit for each server. */
-    limitMs: Type.Integer({ minimum: 1, maximum: longestMaintenanceMs, 'x-kind': 'milliseconds' }),
-    reason: Nullable(Type.String({ minLength: 1, maxLength: 500 })),
-    by: Type.String(),
-    /** When the server was first seen offline. Null until then. */
-    leftAt: Nullable(time),
-    /** When an operator or a command reported the work as done. Null until then. */
-    doneAt: Nullable(time),
-    /** Since when the server has been online again with all heals done. Null until then. */
-    wellSince: Nullable(time),
-    /** The next servers in their order, and the initial number of servers. */
-    next: Type.Array(ServerName, { maxItems: 1000 }),
-    total: Type.Integer({ minimum: 1, maximum: 1001 }),
-  },
-  { additionalProperties: false },
-);
+export const Maintenance = Strict({
+  server: ServerName,
+  /** In ms since 1970, like all times here. */
+  startedAt: time,
+  /** The automatic end. Remaining problems then count as normal findings. */
+  endsAt: time,
+  /** The time limit for each server. */
+  limitMs: Type.Integer({ minimum: 1, maximum: longestMaintenanceMs, 'x-kind': 'milliseconds' }),
+  reason: Nullable(Type.String({ minLength: 1, maxLength: 500 })),
+  by: Type.String(),
+  /** When the server was first seen offline. Null until then. */
+  leftAt: Nullable(time),
+  /** When an operator or a command reported the work as done. Null until then. */
+  doneAt: Nullable(time),
+  /** Since when the server has been online again with all heals done. Null until then. */
+  wellSince: Nullable(time),
+  /** The next servers in their order, and the initial number of servers. */
+  next: Type.Array(ServerName, { maxItems: 1000 }),
+  total: Type.Integer({ minimum: 1, maximum: 1001 }),
+});
 export type Maintenance = Static<typeof Maintenance>;
 
 /**

@@ -83,6 +83,9 @@ export const AbsolutePath = Type.Unsafe<AbsolutePath>(
   }),
 );
 
+/** An address or a network, in the notation of `formatNetwork`. */
+export const NetworkText = Type.String({ maxLength: 49, pattern: '^[0-9a-f.:]+(/[0-9]{1,3})?$' });
+
 /** The name of a plan: `<goal>-<subject>-<UTC creation time>`. */
 export type PlanId = Branded<'PlanId'>;
 export const PlanId = Type.Unsafe<PlanId>(

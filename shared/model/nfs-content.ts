@@ -1,7 +1,7 @@
 // The NFS exports of a gateway, as a part of its configuration.
 import { type Static, Type } from 'typebox';
 import { FloatingAddress, mostGateways } from './declared-nfs.ts';
-import { VolumeName } from './names.ts';
+import { NetworkText, VolumeName } from './names.ts';
 import { Nullable } from './schema.ts';
 import { mostShareClients, mostShares, ShareName } from './share.ts';
 
@@ -15,9 +15,7 @@ export const NfsExport = Type.Object({
   /** The directory in the volume, if it is not that of the share. */
   directory: Type.Optional(Type.String({ maxLength: 128, pattern: '^/shares/[a-z0-9-]+/files$' })),
   /** Addresses and networks with access, in canonical notation, sorted. */
-  allow: Type.Array(Type.String({ maxLength: 49, pattern: '^[0-9a-f.:]+(/[0-9]{1,3})?$' }), {
-    maxItems: mostShareClients,
-  }),
+  allow: Type.Array(NetworkText, { maxItems: mostShareClients }),
   /** Why the volume cannot be exported yet, as a part of a sentence. An existing export stays. Null if it can. */
   waits: Nullable(Type.String({ maxLength: 512 })),
 });

@@ -23,6 +23,7 @@ export function entriesOf(value: object, prefix = ''): [key: string, value: unkn
   );
 }
 
-function isNone(value: unknown): boolean {
+/** Whether a setting has the value "none". */
+export function isNone(value: unknown): boolean {
   return value === null || (Array.isArray(value) && value.length === 0);
 }

@@ -4,19 +4,19 @@ import { Value } from 'typebox/value';
 import { writeBytes } from '../lib/bytes.ts';
 import { MortarError } from '../lib/errors.ts';
 import { invalidPlaces } from '../lib/invalid-places.ts';
-import { pathOf, pointerOf, valueAt } from '../lib/json-pointer.ts';
+import { type PlacedProblem, pathOf, pointerOf, valueAt } from '../lib/json-pointer.ts';
 import { isRecord } from '../lib/merge-patch.ts';
 import { readValue } from '../lib/read-value.ts';
 import { isSize, schemaAt } from '../lib/schema-shape.ts';
 import { Policy } from './policy.ts';
 import { changedPolicy, type PolicyChange, readSetting, withSetting } from './policy-change.ts';
-import { entriesOf } from './policy-settings.ts';
+import { entriesOf, isNone } from './policy-settings.ts';
 
 export interface PolicyReading {
   /** Equals `base` if there are problems. */
   readonly policy: Policy;
   /** Problems of single settings, each with its JSON pointer in the table. Conflicts between settings are reported by policyProblems. */
-  readonly problems: readonly { readonly pointer: string; readonly sentence: string }[];
+  readonly problems: readonly PlacedProblem[];
 }
 
 /**
@@ -24,7 +24,7 @@ export interface PolicyReading {
  * more settings.
  */
 export function readPolicyTable(base: Policy, table: unknown, known: object = base): PolicyReading {
-  const problems: { pointer: string; sentence: string }[] = [];
+  const problems: PlacedProblem[] = [];
   /** The pointer of each setting in the table, by its pointer in a policy. */
   const places = new Map<string, string>();
   let change: PolicyChange = {};
@@ -63,7 +63,7 @@ export function writePolicyTable(policy: Policy): Record<string, unknown> {
 
 /** Returns the meaning of `value` for a setting. TOML has no null, so an empty list also means "none". */
 function meantBy(key: string, value: unknown): unknown {
-  if (value === null || (Array.isArray(value) && value.length === 0)) return readSetting(key, 'none');
+  if (isNone(value)) return readSetting(key, 'none');
   if (typeof value === 'string') return readSetting(key, value);
   return readValue(schemaAt(Policy, key.split('.')), Array.isArray(value) ? value.map(String) : value, true);
 }

@@ -3,13 +3,12 @@
 import { type Static, Type } from 'typebox';
 import { isRecord, mergePatch } from '../lib/merge-patch.ts';
 import { ServerName } from './names.ts';
-import { emptyIfNull, Nullable, OneOf } from './schema.ts';
+import { emptyIfNull, Nullable, OneOf, Strict } from './schema.ts';
 import { Tag } from './slot.ts';
 import { throttles } from './throttles.ts';
 import { policyModes } from './volume-words.ts';
 import { MaintenanceWindow, windowOf } from './window.ts';
 
-const strict = { additionalProperties: false } as const;
 const percent = (description: string) =>
   Type.Number({ minimum: 0, maximum: 100, 'x-kind': 'percent', description });
 const seconds = (maximum: number, description: string) =>
@@ -21,182 +20,154 @@ export const outsideWindowKinds = ['wait', 'start'] as const;
 export const mostPromisedPercent = 10_000;
 export const balanceModes = ['off', 'plan', 'auto'] as const;
 
-export const Policy = Type.Object(
-  {
-    mode: OneOf(policyModes, {
-      description:
-        '`off` only monitors, `plan` creates plans that need approval, `auto` also carries them out. In every mode, an operator can request and approve plans. Why `plan`: a new installation should propose, not act',
-    }),
-    level: Type.Object(
-      {
-        freePercent: percent(
-          'Threshold: expand when the fullest subvolume has less free space than this. If the volume as a whole has enough, it is rebalanced instead. Exception: if at least 10% will still be free in four weeks, the volume is not expanded yet. This forecast needs a week of history. Why 20: it leaves time to expand before 10%, below which GlusterFS places files on other subvolumes (cluster.min-free-disk). One full brick makes mkdir fail on the whole volume',
-        ),
-        freeBytes: Nullable(
-          Type.Integer({
-            minimum: 1,
-            'x-kind': 'byte-count',
-            description:
-              'The same threshold in bytes. Mortar acts when one of the two is crossed. If the subvolumes have this much free on average, the volume is rebalanced instead. An expansion adds bricks until the subvolumes have this much free on average. New bricks are placed only on disks with at least this much free, or their share of it in a dispersed volume. Why no default: the right number depends on the size of the disks',
-          }),
-        ),
-        freeInodesPercent: percent(
-          'The same threshold for inodes, including those of arbiters. Filesystems without a fixed number of inodes are ignored. New bricks are placed only on disks with at least this percentage of free inodes. Why 10: arbiters and ext4 bricks with many small files run out of inodes first',
-        ),
-      },
-      strict,
+export const Policy = Strict({
+  mode: OneOf(policyModes, {
+    description:
+      '`off` only monitors, `plan` creates plans that need approval, `auto` also carries them out. In every mode, an operator can request and approve plans. Why `plan`: a new installation should propose, not act',
+  }),
+  level: Strict({
+    freePercent: percent(
+      'Threshold: expand when the fullest subvolume has less free space than this. If the volume as a whole has enough, it is rebalanced instead. Exception: if at least 10% will still be free in four weeks, the volume is not expanded yet. This forecast needs a week of history. Why 20: it leaves time to expand before 10%, below which GlusterFS places files on other subvolumes (cluster.min-free-disk). One full brick makes mkdir fail on the whole volume',
     ),
-    forecast: Nullable(
-      Type.Object(
-        {
-          leadTimeHours: Type.Number({
-            exclusiveMinimum: 0,
-            maximum: 8760,
-            'x-kind': 'hours',
-            description:
-              'Expand when the fullest subvolume will be full within this time, even if no threshold is crossed yet. Why 72: a plan from Friday evening can still be approved on Monday. `forecast=none` uses only the thresholds',
-          }),
-          minHistoryHours: Type.Number({
-            minimum: 1,
-            maximum: 8760,
-            'x-kind': 'hours',
-            description:
-              'Minimum history for a forecast. Why 24: it covers one nightly clean-up, so that the growth of one day is not taken for a trend',
-          }),
-        },
-        strict,
+    freeBytes: Nullable(
+      Type.Integer({
+        minimum: 1,
+        'x-kind': 'byte-count',
+        description:
+          'The same threshold in bytes. Mortar acts when one of the two is crossed. If the subvolumes have this much free on average, the volume is rebalanced instead. An expansion adds bricks until the subvolumes have this much free on average. New bricks are placed only on disks with at least this much free, or their share of it in a dispersed volume. Why no default: the right number depends on the size of the disks',
+      }),
+    ),
+    freeInodesPercent: percent(
+      'The same threshold for inodes, including those of arbiters. Filesystems without a fixed number of inodes are ignored. New bricks are placed only on disks with at least this percentage of free inodes. Why 10: arbiters and ext4 bricks with many small files run out of inodes first',
+    ),
+  }),
+  forecast: Nullable(
+    Strict({
+      leadTimeHours: Type.Number({
+        exclusiveMinimum: 0,
+        maximum: 8760,
+        'x-kind': 'hours',
+        description:
+          'Expand when the fullest subvolume will be full within this time, even if no threshold is crossed yet. Why 72: a plan from Friday evening can still be approved on Monday. `forecast=none` uses only the thresholds',
+      }),
+      minHistoryHours: Type.Number({
+        minimum: 1,
+        maximum: 8760,
+        'x-kind': 'hours',
+        description:
+          'Minimum history for a forecast. Why 24: it covers one nightly clean-up, so that the growth of one day is not taken for a trend',
+      }),
+    }),
+  ),
+  holdSeconds: seconds(
+    604_800,
+    'How long the threshold must stay crossed before a plan is created. Why 300, as in AWS RDS: a single bad sample or a large temporary file should not cause an expansion',
+  ),
+  cooldownSeconds: seconds(
+    2_592_000,
+    'Minimum time from the end of one expansion, even a failed one, to the next. Why 21600 (6h), as in AWS RDS: new files reach the new bricks before the volume is judged again. Without a cooldown, a volume can expand to its limit within minutes',
+  ),
+  target: Strict({
+    freePercent: percent(
+      'An expansion adds subvolumes until more than this is free. Maximum: 95. Why 40: with twice the threshold, expansions stay rare',
+    ),
+  }),
+  emergency: Strict({
+    freePercent: percent(
+      'Below this free space, the hold time is only 10s, and one expansion may start during the cooldown. 0 disables this. Why 5: a volume can fill up during the cooldown, and at 0% writes fail',
+    ),
+  }),
+  limits: Strict({
+    maxBricks: Nullable(
+      Type.Integer({
+        minimum: 1,
+        maximum: 10_000,
+        description:
+          'Maximum number of bricks. `mode=auto` requires this or a maximum size (`limits.maxSizeBytes`). Why no default: without `mode=auto`, an operator approves each plan',
+      }),
+    ),
+    maxSizeBytes: Nullable(
+      Type.Integer({
+        minimum: 1,
+        'x-kind': 'byte-count',
+        description: 'Maximum size of the volume, in usable bytes',
+      }),
+    ),
+    maxGrowthsPerDay: Nullable(
+      Type.Integer({
+        minimum: 0,
+        maximum: 1000,
+        description:
+          'Maximum number of expansions started within 24 hours, including failed ones; `mode=auto` requires it. Why 4: the default cooldown allows no more. The limit also stops a plan that keeps failing',
+      }),
+    ),
+  }),
+  window: Nullable(MaintenanceWindow),
+  longWork: Strict({
+    outsideWindow: OneOf(outsideWindowKinds, {
+      description:
+        'What a running plan does if its next step is long work (a fix-layout, or moving files) and the window is closed: `wait` until it opens, or `start` at once. In an emergency it starts at once. Work in progress continues when the window closes, because GlusterFS cannot resume it. Heals never wait, because a copy is missing until they are done. Why `wait`: long work loads all disks of the volume for hours',
+    }),
+    throttle: Nullable(
+      OneOf(throttles, {
+        description:
+          'Speed at which files are moved: `lazy` moves one file at a time on each server, `normal` two, `aggressive` four or more. Plans that move files set the volume option cluster.rebal-throttle to this value, and it stays set. `none` does not change the option, whose default in GlusterFS is `normal`',
+      }),
+    ),
+  }),
+  placement: Strict({
+    allowTags: Type.Array(Tag, {
+      ...emptyIfNull,
+      maxItems: 32,
+      description:
+        'Place new bricks only on slots or servers with one of these tags. Without tags, every slot may be used',
+    }),
+    excludeTags: Type.Array(Tag, {
+      ...emptyIfNull,
+      maxItems: 32,
+      description:
+        'Never place new bricks on slots or servers with one of these tags. Without tags, no slot is excluded',
+    }),
+    excludeServers: Type.Array(ServerName, {
+      ...emptyIfNull,
+      maxItems: 1000,
+      description:
+        'Never place new bricks on these servers, for example before one is retired. Existing bricks stay',
+    }),
+  }),
+  balance: Strict({
+    mode: OneOf(balanceModes, {
+      description:
+        'Whether Mortar moves files from a full subvolume to emptier ones. `auto`: without approval if `mode=auto`, after approval if `mode=plan`. An expansion then also ends with a rebalance if a subvolume would stay below its threshold. `plan`: always after approval, and expansions do not end with a rebalance. `off`: never. Why `auto`: one full subvolume makes writes and mkdir fail although the volume has space. Policies with `mode=auto` that were saved before the setting `balance.mode` existed use `balance.mode=plan`',
+    }),
+    minDifferencePercent: percent(
+      'Rebalance only if the fullest subvolume gains at least this many percentage points of free space. If it has less free than `emergency.freePercent`, one point is enough. Why 10: a rebalance reads every directory, and a smaller gain is used up soon',
+    ),
+    intervalSeconds: seconds(
+      31_536_000,
+      'Minimum time from the end of one rebalance, even a failed one, to the start of the next. Exceptions: the rebalance at the end of an expansion, and, in an emergency, any rebalance that frees space. Why 604800 (7d): the effect shows in a week of use, and files that cannot move are not tried again every day',
+    ),
+    window: Nullable(
+      windowOf(
+        'Days on which a rebalance may start, in any plan. With `balance.window=none`, the default, `window` applies instead',
+        'When the window closes, as HH:MM in UTC. A rebalance in progress then continues. `longWork.outsideWindow` also applies to this window',
       ),
     ),
-    holdSeconds: seconds(
-      604_800,
-      'How long the threshold must stay crossed before a plan is created. Why 300, as in AWS RDS: a single bad sample or a large temporary file should not cause an expansion',
-    ),
-    cooldownSeconds: seconds(
-      2_592_000,
-      'Minimum time from the end of one expansion, even a failed one, to the next. Why 21600 (6h), as in AWS RDS: new files reach the new bricks before the volume is judged again. Without a cooldown, a volume can expand to its limit within minutes',
-    ),
-    target: Type.Object(
-      {
-        freePercent: percent(
-          'An expansion adds subvolumes until more than this is free. Maximum: 95. Why 40: with twice the threshold, expansions stay rare',
-        ),
-      },
-      strict,
-    ),
-    emergency: Type.Object(
-      {
-        freePercent: percent(
-          'Below this free space, the hold time is only 10s, and one expansion may start during the cooldown. 0 disables this. Why 5: a volume can fill up during the cooldown, and at 0% writes fail',
-        ),
-      },
-      strict,
-    ),
-    limits: Type.Object(
-      {
-        maxBricks: Nullable(
-          Type.Integer({
-            minimum: 1,
-            maximum: 10_000,
-            description:
-              'Maximum number of bricks. `mode=auto` requires this or a maximum size (`limits.maxSizeBytes`). Why no default: without `mode=auto`, an operator approves each plan',
-          }),
-        ),
-        maxSizeBytes: Nullable(
-          Type.Integer({
-            minimum: 1,
-            'x-kind': 'byte-count',
-            description: 'Maximum size of the volume, in usable bytes',
-          }),
-        ),
-        maxGrowthsPerDay: Nullable(
-          Type.Integer({
-            minimum: 0,
-            maximum: 1000,
-            description:
-              'Maximum number of expansions started within 24 hours, including failed ones; `mode=auto` requires it. Why 4: the default cooldown allows no more. The limit also stops a plan that keeps failing',
-          }),
-        ),
-      },
-      strict,
-    ),
-    window: Nullable(MaintenanceWindow),
-    longWork: Type.Object(
-      {
-        outsideWindow: OneOf(outsideWindowKinds, {
-          description:
-            'What a running plan does if its next step is long work (a fix-layout, or moving files) and the window is closed: `wait` until it opens, or `start` at once. In an emergency it starts at once. Work in progress continues when the window closes, because GlusterFS cannot resume it. Heals never wait, because a copy is missing until they are done. Why `wait`: long work loads all disks of the volume for hours',
-        }),
-        throttle: Nullable(
-          OneOf(throttles, {
-            description:
-              'Speed at which files are moved: `lazy` moves one file at a time on each server, `normal` two, `aggressive` four or more. Plans that move files set the volume option cluster.rebal-throttle to this value, and it stays set. `none` does not change the option, whose default in GlusterFS is `normal`',
-          }),
-        ),
-      },
-      strict,
-    ),
-    placement: Type.Object(
-      {
-        allowTags: Type.Array(Tag, {
-          ...emptyIfNull,
-          maxItems: 32,
-          description:
-            'Place new bricks only on slots or servers with one of these tags. Without tags, every slot may be used',
-        }),
-        excludeTags: Type.Array(Tag, {
-          ...emptyIfNull,
-          maxItems: 32,
-          description:
-            'Never place new bricks on slots or servers with one of these tags. Without tags, no slot is excluded',
-        }),
-        excludeServers: Type.Array(ServerName, {
-          ...emptyIfNull,
-          maxItems: 1000,
-          description:
-            'Never place new bricks on these servers, for example before one is retired. Existing bricks stay',
-        }),
-      },
-      strict,
-    ),
-    balance: Type.Object(
-      {
-        mode: OneOf(balanceModes, {
-          description:
-            'Whether Mortar moves files from a full subvolume to emptier ones. `auto`: without approval if `mode=auto`, after approval if `mode=plan`. An expansion then also ends with a rebalance if a subvolume would stay below its threshold. `plan`: always after approval, and expansions do not end with a rebalance. `off`: never. Why `auto`: one full subvolume makes writes and mkdir fail although the volume has space. Policies with `mode=auto` that were saved before the setting `balance.mode` existed use `balance.mode=plan`',
-        }),
-        minDifferencePercent: percent(
-          'Rebalance only if the fullest subvolume gains at least this many percentage points of free space. If it has less free than `emergency.freePercent`, one point is enough. Why 10: a rebalance reads every directory, and a smaller gain is used up soon',
-        ),
-        intervalSeconds: seconds(
-          31_536_000,
-          'Minimum time from the end of one rebalance, even a failed one, to the start of the next. Exceptions: the rebalance at the end of an expansion, and, in an emergency, any rebalance that frees space. Why 604800 (7d): the effect shows in a week of use, and files that cannot move are not tried again every day',
-        ),
-        window: Nullable(
-          windowOf(
-            'Days on which a rebalance may start, in any plan. With `balance.window=none`, the default, `window` applies instead',
-            'When the window closes, as HH:MM in UTC. A rebalance in progress then continues. `longWork.outsideWindow` also applies to this window',
-          ),
-        ),
-      },
-      strict,
-    ),
-    shares: Type.Object(
-      {
-        maxPercent: Type.Integer({
-          ...{ minimum: 1, maximum: mostPromisedPercent, 'x-kind': 'percent' },
-          description:
-            'Limit for the unused part of all shares together, in percent of the free space of the volume. At 100, all shares can be filled completely. Above 100, clients are promised more than the volume has free. Above the limit, new and larger shares are refused, and the volume is expanded',
-        }),
-      },
-      strict,
-    ),
-    rebalance: OneOf(rebalanceKinds, {
+  }),
+  shares: Strict({
+    maxPercent: Type.Integer({
+      minimum: 1,
+      maximum: mostPromisedPercent,
+      'x-kind': 'percent',
       description:
-        'Last step of an expansion. `layout`: a fix-layout, without which existing directories do not use the new bricks; files move only if `balance.mode` allows it and a subvolume needs space. `data`: a full rebalance, which loads the disks for hours; never set it for sharded volumes, whose files it can corrupt. `none`: nothing. Files are never moved on GlusterFS 11.0, which can lose data in a rebalance. Before files move, cluster.lookup-optimize is turned off, and it stays off: while it is on, clients do not find some of the files written during the rebalance',
+        'Limit for the unused part of all shares together, in percent of the free space of the volume. At 100, all shares can be filled completely. Above 100, clients are promised more than the volume has free. Above the limit, new and larger shares are refused, and the volume is expanded',
     }),
-  },
-  strict,
-);
+  }),
+  rebalance: OneOf(rebalanceKinds, {
+    description:
+      'Last step of an expansion. `layout`: a fix-layout, without which existing directories do not use the new bricks; files move only if `balance.mode` allows it and a subvolume needs space. `data`: a full rebalance, which loads the disks for hours; never set it for sharded volumes, whose files it can corrupt. `none`: nothing. Files are never moved on GlusterFS 11.0, which can lose data in a rebalance. Before files move, cluster.lookup-optimize is turned off, and it stays off: while it is on, clients do not find some of the files written during the rebalance',
+  }),
+});
 export type Policy = Static<typeof Policy>;
 
 /** The policy of volumes without their own. The reasons for the values are in the descriptions of the fields. */

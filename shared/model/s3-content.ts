@@ -1,6 +1,6 @@
 // The shares of the S3 gateway, as a part of its configuration.
 import { type Static, Type } from 'typebox';
-import { AbsolutePath, VolumeName } from './names.ts';
+import { AbsolutePath, NetworkText, VolumeName } from './names.ts';
 import { Nullable } from './schema.ts';
 import { mostShareClients, mostShareKeys, mostShares, ShareKey, ShareName } from './share.ts';
 
@@ -8,9 +8,7 @@ export const S3Share = Type.Object({
   share: ShareName,
   volume: VolumeName,
   /** Addresses and networks with access, in canonical notation, sorted. */
-  allow: Type.Array(Type.String({ maxLength: 49, pattern: '^[0-9a-f.:]+(/[0-9]{1,3})?$' }), {
-    maxItems: mostShareClients,
-  }),
+  allow: Type.Array(NetworkText, { maxItems: mostShareClients }),
   /** Why the volume cannot be used yet, as a part of a sentence. Null if it can. */
   waits: Nullable(Type.String({ maxLength: 512 })),
   keys: Type.Array(Type.Object({ name: ShareKey.properties.name, secret: Type.String({ maxLength: 64 }) }), {

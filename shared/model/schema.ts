@@ -1,5 +1,5 @@
-// Schemas for enumerations and for values that may be unknown. An unknown value is always null, never a missing field, an empty list or 0.
-import { type Static, type TSchema, Type } from 'typebox';
+// The building blocks of schemas. An unknown value is always null, never a missing field, an empty list or 0.
+import { type Static, type TObjectOptions, type TProperties, type TSchema, Type } from 'typebox';
 
 /**
  * The value that `keepFitting` uses for one that it does not know, where null or a missing field would mean that all is well.
@@ -22,6 +22,16 @@ export function OneOf<const Words extends readonly string[]>(
       options,
     ),
   );
+}
+
+/** Returns a schema for an object that refuses unknown fields. */
+export function Strict<T extends TProperties>(properties: T, options: TObjectOptions = {}) {
+  return Type.Object(properties, { additionalProperties: false, ...options });
+}
+
+/** Returns `schema` with another description. In a configuration, errors show it as what is allowed. */
+export function Described<T extends TSchema>(schema: T, description: string) {
+  return Type.Unsafe<Static<T>>({ ...schema, description } as TSchema);
 }
 
 /** Returns a schema for a value that is null if it is unknown or does not apply. */

@@ -19,7 +19,6 @@ export type CreateSession = Static<typeof CreateSession>;
 export const StartSession = Type.Object({ kind: Type.Literal('start-session'), ...ofSession });
 export type StartSession = Static<typeof StartSession>;
 
-/** Describes the step in one line. */
 export function describeSession({ kind, server, volume, target }: CreateSession | StartSession): string {
   const spec = targetSpec(target);
   return kind === 'start-session'

@@ -21,7 +21,6 @@ export const SetShare = Type.Object({
 });
 export type SetShare = Static<typeof SetShare>;
 
-/** Describes the step in one line. */
 export function describeSetShare({ share, volume, sizeBytes, files }: SetShare): string {
   if (sizeBytes !== null)
     return `set the size of the share ${share} of ${volume} to ${formatBytes(sizeBytes)}`;

@@ -68,11 +68,7 @@ export function patternsOf(client: string): string[] {
   const step = 1n << BigInt(32 - 8 * numbers);
   const count = 2 ** (8 * numbers - network.length);
   return Array.from({ length: count }, (_, at) => {
-    const address = formatNetwork({
-      ...network,
-      first: network.first + BigInt(at) * step,
-      length: 32,
-    } as Network);
+    const address = formatNetwork({ family: 4, first: network.first + BigInt(at) * step, length: 32 });
     return numbers === 4 ? address : `${address.split('.').slice(0, numbers).join('.')}.*`;
   });
 }

@@ -1,6 +1,7 @@
 // A share: a directory of a volume with a size and a list of clients that may use it.
-import { type Static, type TSchema, Type } from 'typebox';
-import { VolumeName } from './names.ts';
+import { type Static, Type } from 'typebox';
+import { NetworkText, VolumeName } from './names.ts';
+import { Described, Strict } from './schema.ts';
 
 /** Gluster keeps the clients of all shares of a volume in one option, and each quota costs its bricks time. */
 export const mostShares = 1_000;
@@ -27,10 +28,7 @@ export const mostShareKeys = 32;
 
 /** A key of an S3 or Swift client. Its secret must not leave the coordinator and the gateway. */
 export const ShareKey = Type.Object({
-  name: Type.Unsafe<string>({
-    ...ShareName,
-    description: 'the name of the key, such as "laptop": lower-case letters, digits and "-"',
-  } as TSchema),
+  name: Described(ShareName, 'the name of the key, such as "laptop": lower-case letters, digits and "-"'),
   secret: Type.String({ pattern: '^[A-Za-z0-9_-]{40}$' }),
   /** In ms since 1970. */
   createdAt: Type.Integer({ minimum: 0 }),
@@ -38,28 +36,20 @@ export const ShareKey = Type.Object({
 });
 export type ShareKey = Static<typeof ShareKey>;
 
-export const Share = Type.Object(
-  {
-    name: ShareName,
-    volume: Type.Unsafe<VolumeName>({
-      ...VolumeName,
-      description: 'the volume that has its files, such as "films"',
-    } as TSchema),
-    /** In bytes. */
-    size: Type.Integer({ minimum: 1 }),
-    /** Addresses and networks in canonical notation (`formatNetwork`), sorted, none within another one. */
-    allow: Type.Array(Type.String({ maxLength: 49, pattern: '^[0-9a-f.:]+(/[0-9]{1,3})?$' }), {
-      maxItems: mostShareClients,
-    }),
-    /** Whether the gateways export it with NFSv4, beside the mount with GlusterFS. */
-    nfs: Type.Boolean(),
-    /** The ID of its NFS export, which never changes. Missing if it is the usual one (`exportIdOf`). */
-    exportId: Type.Optional(Type.Integer({ minimum: firstExportId, maximum: lastExportId })),
-    /** The keys of its S3 and Swift clients. Missing if it has no objects, which cannot change later. */
-    keys: Type.Optional(Type.Array(ShareKey, { maxItems: mostShareKeys })),
-  },
-  { additionalProperties: false },
-);
+export const Share = Strict({
+  name: ShareName,
+  volume: Described(VolumeName, 'the volume that has its files, such as "films"'),
+  /** In bytes. */
+  size: Type.Integer({ minimum: 1 }),
+  /** Addresses and networks in canonical notation (`formatNetwork`), sorted, none within another one. */
+  allow: Type.Array(NetworkText, { maxItems: mostShareClients }),
+  /** Whether the gateways export it with NFSv4, beside the mount with GlusterFS. */
+  nfs: Type.Boolean(),
+  /** The ID of its NFS export, which never changes. Missing if it is the usual one (`exportIdOf`). */
+  exportId: Type.Optional(Type.Integer({ minimum: firstExportId, maximum: lastExportId })),
+  /** The keys of its S3 and Swift clients. Missing if it has no objects, which cannot change later. */
+  keys: Type.Optional(Type.Array(ShareKey, { maxItems: mostShareKeys })),
+});
 export type Share = Static<typeof Share>;
 
 /** The directory of a share in its volume. */

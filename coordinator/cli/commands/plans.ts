@@ -21,7 +21,6 @@ export function addPlansCommand(program: MortarCommand): void {
   addPlanList(program, 'plans [plan]');
 }
 
-/** Adds the command under the name in `usage` to `parent`. */
 export function addPlanList(parent: MortarCommand, usage: string): void {
   parent
     .listCommand(usage, 'List plans, or show one with its steps and events')
@@ -38,7 +37,6 @@ export function addPlanList(parent: MortarCommand, usage: string): void {
     });
 }
 
-/** Prints one plan in detail. */
 export async function showPlan(run: Run, id: string): Promise<void> {
   run.show(await run.client.get<PlanView>(planPath(id), { limit: 500 }), renderPlan);
 }

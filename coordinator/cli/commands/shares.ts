@@ -11,7 +11,6 @@ export function addSharesCommand(program: MortarCommand): void {
   addShareList(program, 'shares [share]');
 }
 
-/** Adds the command under the name in `usage` to `parent`. */
 export function addShareList(parent: MortarCommand, usage: string): void {
   parent
     .listCommand(usage, 'List shares, or show how to mount one')

@@ -1,6 +1,7 @@
 // `mortar volumes [NAME]`: shows the usage of each volume by its fullest subvolume, and the current decision.
 import { counted } from '../../../shared/lib/counted.ts';
 import { isUnbalanced } from '../../../shared/model/is-unbalanced.ts';
+import { describeCheck, replicaWords } from '../../../shared/model/replica-words.ts';
 import {
   decisionKinds,
   decisionWords,
@@ -12,10 +13,10 @@ import { renderCandidates } from '../candidates.ts';
 import { type Field, type List, renderList, shareField } from '../list/list.ts';
 import type { MortarCommand } from '../mortar-command.ts';
 import { printable } from '../table.ts';
-import { bar, outOf, size } from '../wording.ts';
+import { bar, moment, outOf, size } from '../wording.ts';
 import { brickList } from './bricks.ts';
+import { renderRemedy } from './health.ts';
 import { renderDecision } from './preview.ts';
-import { renderReplica } from './replicas.ts';
 
 export function addVolumesCommand(program: MortarCommand): void {
   program
@@ -138,4 +139,21 @@ function reasonOf({ decision }: VolumeSummary): string | null {
 
 function kindOf({ kind, status }: VolumeSummary): string {
   return status === 'started' ? kind : `${kind}, ${status}`;
+}
+
+type Replica = VolumeView['replicas'][number];
+
+/** Returns a line about a geo-replication session: the state, the delay, and the last comparison of some files. The findings follow with their remedies. */
+export function renderReplica({ target, state, isFirstCopy, behindSince, check, findings }: Replica): string {
+  const delay = isFirstCopy ? 'the first copy is not finished' : describeDelay(behindSince);
+  const line = [`geo-replication to ${target}: ${replicaWords[state]}`, delay, describeCheck(check)];
+  const problems = (findings ?? []).map(
+    ({ sentence, since, remedy }) =>
+      `  since ${moment(since)}: ${printable(sentence)}\n${renderRemedy(remedy)}`,
+  );
+  return `${printable(line.join(', '))}\n${problems.join('')}`;
+}
+
+function describeDelay(behindSince: number | null): string {
+  return behindSince === null ? 'up to date' : `changes since ${moment(behindSince)} are not copied yet`;
 }

@@ -79,7 +79,6 @@ async function problemIn(response: Response): Promise<Pick<Problem, 'status' | '
   return { status, detail, reasons: Array.isArray(problem?.reasons) ? problem.reasons : [] };
 }
 
-/** Whether this tab has a token. */
 export function hasToken(): boolean {
   return sessionStorage.getItem(tokenKey) !== null;
 }

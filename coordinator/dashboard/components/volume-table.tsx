@@ -14,7 +14,6 @@ const size: Column<VolumeSummary> = {
   cell: ({ space }) => <Size bytes={space?.sizeBytes ?? null} />,
 };
 
-/** The text for a cluster without volumes. */
 export function NoVolumes() {
   return (
     <>

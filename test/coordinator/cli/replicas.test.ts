@@ -1,7 +1,7 @@
 // The line about a geo-replication session in `mortar describe`.
 import { expect, test } from 'vitest';
 import type { VolumeView } from '../../../coordinator/api/views/volume-view.ts';
-import { renderReplica } from '../../../coordinator/cli/commands/replicas.ts';
+import { renderReplica } from '../../../coordinator/cli/commands/volumes.ts';
 
 type Replica = VolumeView['replicas'][number];
 
