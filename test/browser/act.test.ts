@@ -59,6 +59,20 @@ describe.skipIf(missingForBrowser() !== null).each(looks)('an operator %s', (_, 
     await page.getByRole('button', { name: 'Approve' }).waitFor();
   });
 
+  test('sees on the screen of a plan, which is requested once, when it cannot be approved', async () => {
+    const page = await open('#/plans/grow-films-20261121t100000z');
+    await page.getByRole('button', { name: 'Approve' }).waitFor();
+    await page.locator('main:not(:has(.loading))').waitFor();
+    const paths = await page.evaluate<string[]>(
+      "performance.getEntriesByType('resource').map(({ name }) => name)",
+    );
+    expect(paths.filter((path) => path.includes('/v1/plans/'))).toHaveLength(1);
+    await press(page, 'Freeze changes');
+    await press(page, 'Freeze');
+    await passTime();
+    await page.getByText('Cannot be approved now: ').waitFor();
+  });
+
   test('finds a brick from every screen with the key /', async () => {
     const page = await open('#/journal');
     await page.keyboard.press('/');

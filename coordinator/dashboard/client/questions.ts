@@ -36,6 +36,8 @@ export interface Question<T> {
   readonly topics: readonly ChangeTopic[];
   /** The minimum time between two requests. Default: 0. */
   readonly restMs?: number;
+  /** Further topics, depending on the newest response. They change all the time, so they trigger a request at most every 5 s. */
+  slowTopics?(answer: T | null): readonly ChangeTopic[];
   /** Never set. It only carries the type of the response. */
   readonly answer?: T;
 }
@@ -92,8 +94,12 @@ export const questions = {
     question<HistoryView>(`/v1/volumes/${encode(name)}/history`, filters, ['volumes']),
   plans: (filters: Filters) => question<Listed<ListedPlan>>('/v1/plans', filters, ['plans']),
   /** Without its journal, which can be long and has its own list. */
-  plan: (id: string) => question<PlanView>(`/v1/plans/${encode(id)}`, { limit: 1 }, ['plans']),
-  /** Why a plan cannot be approved, which any report or policy can change. While servers report, it is requested every 5 s. */
+  plan: (id: string): Question<PlanView> => ({
+    ...question<PlanView>(`/v1/plans/${encode(id)}`, { limit: 1 }, ['plans']),
+    // Any report or policy can change why it cannot be approved.
+    slowTopics: (plan) => (plan === null || plan.status === 'proposed' ? ['volumes'] : []),
+  }),
+  /** Why a plan in a list cannot be approved. While servers report, it is requested every 5 s. */
   obstacle: (id: string) => ({
     ...question<Pick<PlanView, 'obstacle'>>(`/v1/plans/${encode(id)}`, { limit: 1 }, ['plans', 'volumes']),
     restMs: 5_000,

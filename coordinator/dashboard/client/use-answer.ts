@@ -1,5 +1,6 @@
 // Requests data and keeps it up to date while it is shown.
 import { useContext, useEffect, useState } from 'preact/hooks';
+import type { ChangeTopic } from '../../../shared/model/change.ts';
 import { ask, Refusal } from './client.ts';
 import { ChangesContext } from './follow-changes.ts';
 import { coordinatorNow } from './now.ts';
@@ -16,6 +17,7 @@ export interface Answer<T> {
 
 /** The wait before a request without a response is repeated. */
 const retryMs = 5_000;
+const slowRestMs = 5_000;
 
 const nothingYet = { value: null, refusal: null, at: 0 };
 
@@ -24,7 +26,7 @@ const remembered = new Map<string, Answer<unknown>>();
 const mostRemembered = 100;
 
 /** Sends the request now, and again after each change of its topics or a failure that may pass. */
-export function useAnswer<T>({ path, topics, restMs = 0 }: Question<T>): Answer<T> {
+export function useAnswer<T>({ path, topics, restMs = 0, slowTopics }: Question<T>): Answer<T> {
   const changes = useContext(ChangesContext);
   const [answer, setAnswer] = useState<Answer<T>>(() => recall<T>(path) ?? nothingYet);
 
@@ -52,14 +54,21 @@ export function useAnswer<T>({ path, topics, restMs = 0 }: Question<T>): Answer<
     };
     const askIn = (waitMs: number): void => {
       clearTimeout(timer);
-      timer = setTimeout(() => void askNow(), waitMs);
+      timer = setTimeout(() => {
+        timer = undefined;
+        void askNow();
+      }, waitMs);
     };
     const known = recall<T>(path);
     if (known !== null) setAnswer(known);
     void askNow();
     const leave = changes.follow((changed) => {
-      if (!changed.some((topic) => topics.includes(topic))) return;
-      askIn(Math.max(0, askedAt + restMs - Date.now()));
+      const isAmong = (wanted: readonly ChangeTopic[] = []) =>
+        changed.some((topic) => wanted.includes(topic));
+      if (isAmong(topics)) askIn(Math.max(0, askedAt + restMs - Date.now()));
+      // A request that is already due must not be postponed.
+      else if (timer === undefined && isAmong(slowTopics?.(recall<T>(path)?.value ?? null)))
+        askIn(Math.max(0, askedAt + slowRestMs - Date.now()));
     });
     return () => {
       isOver = true;

@@ -1,17 +1,19 @@
 // The actions for a plan, depending on its status.
-import type { PlanSummary } from '../../api/views/plan-view.ts';
+import type { PlanSummary, PlanView } from '../../api/views/plan-view.ts';
 import { questions } from '../client/questions.ts';
 import { linkTo } from '../client/route.ts';
 import { useAnswer } from '../client/use-answer.ts';
 import { Action } from './action.tsx';
 import { Linked } from './text.tsx';
 
-export function PlanActions({ plan }: { plan: PlanSummary }) {
+export function PlanActions({ plan }: { plan: PlanSummary | PlanView }) {
   const { id, status, purpose } = plan;
+  // The screen of a plan has loaded its obstacle already.
+  const Approval = 'obstacle' in plan ? Approve : ApproveListed;
   const path = `/v1/plans/${encodeURIComponent(id)}`;
   return (
     <p class="actions">
-      {status === 'proposed' && <Approve plan={plan} path={path} />}
+      {status === 'proposed' && <Approval plan={plan} path={path} />}
       {status === 'running' && <Action path={`${path}/pause`}>Pause</Action>}
       {status === 'paused' && (
         <Action path={`${path}/resume`} weight="main">
@@ -28,9 +30,19 @@ export function PlanActions({ plan }: { plan: PlanSummary }) {
   );
 }
 
-/** An approval includes the hash of the plan, so no other version can be approved by mistake. */
-function Approve({ plan, path }: { plan: PlanSummary; path: string }) {
+interface ApproveProps {
+  readonly plan: PlanSummary & Partial<Pick<PlanView, 'obstacle'>>;
+  readonly path: string;
+}
+
+function ApproveListed({ plan, path }: ApproveProps) {
   const obstacle = useAnswer(questions.obstacle(plan.id)).value?.obstacle ?? null;
+  return <Approve plan={{ ...plan, obstacle }} path={path} />;
+}
+
+/** An approval includes the hash of the plan, so no other version can be approved by mistake. */
+function Approve({ plan, path }: ApproveProps) {
+  const { obstacle = null } = plan;
   if (obstacle !== null) {
     // Other screens have the obstacle in a finding or in the growth status.
     const why = isShown(plan) ? `: ${obstacle}` : '';
