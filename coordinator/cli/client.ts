@@ -3,7 +3,7 @@
 import { type ErrorCode, errorCodes, MortarError } from '../../shared/lib/errors.ts';
 import { pathOf } from '../../shared/lib/json-pointer.ts';
 import type { Problem } from '../api/errors.ts';
-import { type Answered, exchange, openExchange } from './exchange.ts';
+import { type Answered, exchange, openExchange, type Request } from './exchange.ts';
 import { readAddress, readFingerprint, readToken } from './read-access.ts';
 import { isOnThisMachine, whyUnreachable } from './why-unreachable.ts';
 
@@ -38,14 +38,11 @@ export interface Client {
   listen(hear: () => void, signal: AbortSignal): Promise<void>;
 }
 
-/** Both are missing on the coordinator's own host. */
-export interface Credentials {
-  readonly token?: string | undefined;
-  readonly fingerprint?: string | undefined;
+/** Token and fingerprint are missing on the coordinator's own host. */
+export interface Credentials extends Pick<Request, 'token' | 'fingerprint' | 'isStrict'> {
   /** Called with a warning if there is no certificate to compare with the fingerprint. Without it, that is an error. */
   readonly warn?: ((sentence: string) => void) | undefined;
-  /** Whether an unknown name in a filter is an error instead of an empty list. */
-  readonly isStrict?: boolean;
+
   /** What to say if there is no coordinator at the address, instead of how the connection failed. */
   readonly absence?: string | undefined;
   /** Returns what the user has typed for a field of a request, such as `--reason`. Null if errors should name the field. */

@@ -24,14 +24,14 @@ import { addMoveCommand } from './commands/move.ts';
 import { addNatsConfigCommand } from './commands/nats-config.ts';
 import { addNotifyCommands } from './commands/notify.ts';
 import { addPlanCommand } from './commands/plan.ts';
-import { addPlansCommand } from './commands/plans.ts';
+import { addPlanList } from './commands/plans.ts';
 import { addPolicyCommand } from './commands/policy.ts';
 import { addReplaceKeyCommand } from './commands/replace-key.ts';
 import { addRestoreCommand } from './commands/restore.ts';
 import { addServerChangeCommands } from './commands/server-changes.ts';
 import { addServersCommand } from './commands/servers.ts';
 import { addShareCommand } from './commands/share.ts';
-import { addSharesCommand } from './commands/shares.ts';
+import { addShareList } from './commands/shares.ts';
 import { addSlotsCommand } from './commands/slots.ts';
 import { addStatusCommand } from './commands/status.ts';
 import { addTokenCommands } from './commands/token.ts';
@@ -90,13 +90,13 @@ const commands: Record<string, readonly ((program: MortarCommand) => void)[]> = 
     addSlotsCommand,
     addBricksCommand,
     addMountsCommand,
-    addSharesCommand,
+    addShareList,
     addMeshCommand,
     addJournalCommand,
     addEventsCommand,
   ],
   'Change volumes and servers': [
-    addPlansCommand,
+    addPlanList,
     addPlanCommand,
     addPolicyCommand,
     addVolumeChangeCommands,

@@ -32,7 +32,7 @@ export function keepFitting(schema: TSchema, value: unknown, place = ''): Fitted
 }
 
 function keepIn(shape: Schema, value: unknown, place: string, lost: string[]): unknown {
-  if (shape.anyOf !== undefined) return keepInOne(shape, shape.anyOf, value, place, lost);
+  if (shape.anyOf !== undefined) return keepInOne(shape, value, place, lost);
   if (shape.type === 'object') return keepInObject(shape, value, place, lost);
   if (shape.type === 'array') return keepInList(shape, value, place, lost);
   return whole(shape, value, place);
@@ -46,17 +46,12 @@ function whole(shape: Schema, value: unknown, place: string): unknown {
 }
 
 /**
- * Uses the one of `shapes` that keeps most of the value. A value that fits none of them is replaced by `x-otherwise`, or by null if that is
+ * Uses the variant that keeps most of the value. A value that fits none of them is replaced by `x-otherwise`, or by null if that is
  * permitted.
  */
-function keepInOne(
-  shape: Schema,
-  shapes: readonly Schema[],
-  value: unknown,
-  place: string,
-  lost: string[],
-): unknown {
+function keepInOne(shape: Schema, value: unknown, place: string, lost: string[]): unknown {
   if (Value.Check(shape as TSchema, value)) return value;
+  const { anyOf: shapes = [] } = shape;
   const tries = shapes
     .filter((each) => each.type !== 'null' && isMeant(each, value))
     .map((each) => {

@@ -28,7 +28,9 @@ export const mostShareKeys = 32;
 
 /** A key of an S3 or Swift client. Its secret must not leave the coordinator and the gateway. */
 export const ShareKey = Type.Object({
-  name: Described(ShareName, 'the name of the key, such as "laptop": lower-case letters, digits and "-"'),
+  name: Type.Unsafe<string>(
+    Described(ShareName, 'the name of the key, such as "laptop": lower-case letters, digits and "-"'),
+  ),
   secret: Type.String({ pattern: '^[A-Za-z0-9_-]{40}$' }),
   /** In ms since 1970. */
   createdAt: Type.Integer({ minimum: 0 }),

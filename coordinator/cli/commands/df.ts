@@ -2,9 +2,8 @@
 import type { ServerSummary } from '../../api/views/server-view.ts';
 import type { SlotView } from '../../api/views/slot-view.ts';
 import type { VolumeSummary } from '../../api/views/volume-view.ts';
-import { freeField, type List } from '../list/list.ts';
+import { freeField, type List, usageField } from '../list/list.ts';
 import type { MortarCommand } from '../mortar-command.ts';
-import { bar } from '../wording.ts';
 
 /** Sizes are null if any part is unknown. */
 interface Capacity {
@@ -85,15 +84,7 @@ const capacityList: List<Capacity> = {
     { title: 'SIZE', kind: 'bytes', value: ({ sizeBytes }) => sizeBytes },
     { title: 'USED', kind: 'bytes', value: usedBytes, whole: ({ sizeBytes }) => sizeBytes },
     freeField,
-    {
-      title: 'USE',
-      kind: 'percent',
-      value: (each) => {
-        const free = freePercent(each);
-        return free === null ? null : 100 - free;
-      },
-      text: (each) => bar(freePercent(each)),
-    },
+    usageField('USE', freePercent),
     {
       title: 'FREE SLOTS',
       kind: 'count',

@@ -29,13 +29,11 @@ export function addHealthCommand(program: MortarCommand): void {
 /** An offline server can cause findings for hundreds of bricks. */
 const mostConsequences = 8;
 
-const colours = { ok: 'green', warning: 'yellow', critical: 'red' } as const;
-
-export const severityColours = { info: 'green', warning: 'yellow', critical: 'red' } as const;
+export const severityColours = { ok: 'green', info: 'green', warning: 'yellow', critical: 'red' } as const;
 
 /** Returns the health in one line, with the most severe finding. */
 export function renderHealth({ status, summary }: HealthView, terminal: Terminal): string {
-  return `${terminal.paint(status.toUpperCase(), colours[status])}  ${printable(summary)}\n`;
+  return `${terminal.paint(status.toUpperCase(), severityColours[status])}  ${printable(summary)}\n`;
 }
 
 function renderFindings({ summary, findings, counts }: HealthView): string {

@@ -17,11 +17,7 @@ interface Wanted {
   status?: string;
 }
 
-export function addPlansCommand(program: MortarCommand): void {
-  addPlanList(program, 'plans [plan]');
-}
-
-export function addPlanList(parent: MortarCommand, usage: string): void {
+export function addPlanList(parent: MortarCommand, usage = 'plans [plan]'): void {
   parent
     .listCommand(usage, 'List plans, or show one with its steps and events')
     .option('--volume <name>', 'Only this volume')

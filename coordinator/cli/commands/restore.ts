@@ -34,11 +34,7 @@ export function addRestoreCommand(program: MortarCommand): void {
       // Enable it too, because an earlier move to another host may have disabled it.
       if (unit !== null) await tellSystemd(['enable', '--now']);
       if (options.json === true) return terminal.write(`${JSON.stringify(restored, null, 2)}\n`);
-      terminal.write(
-        describe(restored, unit !== null)
-          .join('\n')
-          .concat('\n'),
-      );
+      terminal.write(`${describe(restored, unit !== null).join('\n')}\n`);
     });
 }
 

@@ -7,11 +7,7 @@ import type { MortarCommand } from '../mortar-command.ts';
 import { printable } from '../table.ts';
 import { moment, size } from '../wording.ts';
 
-export function addSharesCommand(program: MortarCommand): void {
-  addShareList(program, 'shares [share]');
-}
-
-export function addShareList(parent: MortarCommand, usage: string): void {
+export function addShareList(parent: MortarCommand, usage = 'shares [share]'): void {
   parent
     .listCommand(usage, 'List shares, or show how to mount one')
     .watchAction(async (run, name: string | undefined) => {

@@ -3,9 +3,9 @@ import { formatDuration } from '../../../shared/lib/duration.ts';
 import type { ForecastView } from '../../api/views/forecast-view.ts';
 import type { VolumeSummary } from '../../api/views/volume-view.ts';
 import type { Client } from '../client.ts';
-import type { List } from '../list/list.ts';
+import { type List, usageField } from '../list/list.ts';
 import type { MortarCommand } from '../mortar-command.ts';
-import { bar, size } from '../wording.ts';
+import { size } from '../wording.ts';
 
 interface Growth {
   readonly volume: string;
@@ -58,13 +58,7 @@ const growthList: List<Growth> = {
       value: ({ bytesPerDay }) => bytesPerDay,
       text: ({ bytesPerDay }) => (bytesPerDay === null ? '-' : size(Math.round(bytesPerDay))),
     },
-    {
-      title: 'MOST USED SUBVOLUME',
-      key: 'fullest-subvolume',
-      kind: 'percent',
-      value: ({ fullestFreePercent: free }) => (free === null ? null : 100 - free),
-      text: ({ fullestFreePercent }) => bar(fullestFreePercent),
-    },
+    { ...usageField('MOST USED SUBVOLUME', (each) => each.fullestFreePercent), key: 'fullest-subvolume' },
     { title: 'FREE', kind: 'bytes', value: ({ freeBytes }) => freeBytes },
   ],
   sort: 'full-in,-fullest-subvolume,volume',

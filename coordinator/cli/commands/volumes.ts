@@ -10,7 +10,7 @@ import {
 } from '../../../shared/model/volume-words.ts';
 import type { VolumeSummary, VolumeView } from '../../api/views/volume-view.ts';
 import { renderCandidates } from '../candidates.ts';
-import { type Field, type List, renderList, shareField } from '../list/list.ts';
+import { type Field, type List, renderList, shareField, usageField } from '../list/list.ts';
 import type { MortarCommand } from '../mortar-command.ts';
 import { printable } from '../table.ts';
 import { bar, moment, outOf, size } from '../wording.ts';
@@ -38,11 +38,8 @@ export const volumeList: List<VolumeSummary> = {
       value: kindOf,
     },
     {
-      title: 'MOST USED SUBVOLUME',
+      ...usageField('MOST USED SUBVOLUME', ({ fullest }) => fullest?.freePercent ?? null),
       key: 'fullest-subvolume',
-      kind: 'percent',
-      value: ({ fullest }) => (fullest?.freePercent == null ? null : 100 - fullest.freePercent),
-      text: ({ fullest }) => bar(fullest?.freePercent ?? null),
     },
     {
       title: 'FREE',

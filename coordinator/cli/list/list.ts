@@ -1,7 +1,7 @@
 // Lists, PURE: their columns are declared once, and serve tables, CSV, names, sorting and filters alike.
 import { unbroken } from '../fold.ts';
 import { type Column, renderTable } from '../table.ts';
-import { outOf } from '../wording.ts';
+import { bar, outOf } from '../wording.ts';
 import { type KindName, kinds, type Value } from './kinds.ts';
 
 export interface Field<Item> extends Omit<Column, 'align'> {
@@ -99,6 +99,15 @@ export const freeField: Field<{ readonly freeBytes: number | null; readonly size
   value: ({ freeBytes }) => freeBytes,
   whole: ({ sizeBytes }) => sizeBytes,
 };
+
+/** Returns a column with the used percentage as a bar. */
+export function usageField<Item>(title: string, freePercentOf: (item: Item) => number | null): Field<Item> {
+  const value = (item: Item) => {
+    const free = freePercentOf(item);
+    return free === null ? null : 100 - free;
+  };
+  return { title, kind: 'percent', value, text: (item) => bar(freePercentOf(item)) };
+}
 
 /** Returns a column such as `2/3`, whose value is the percentage. */
 export function shareField<Item>(

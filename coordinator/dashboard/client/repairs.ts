@@ -37,6 +37,10 @@ export function retirePlanFor(server: string): PlanChoice {
   return { label: 'Retire server …', path, wanted: { goal: 'retire' } };
 }
 
+function editPolicy(volume: string): Pick<Repairs, 'links'> {
+  return { links: [{ label: 'Edit policy', href: linkTo('policy', volume) }] };
+}
+
 type Words = readonly [string, string, string];
 
 /** The commands of remedies. The first match counts. */
@@ -49,13 +53,10 @@ const commands: readonly [RegExp, (words: Words) => Partial<Repairs>][] = [
     /\bmortar (?:grow|volumes) ([\w-]+)/,
     ([, volume]) => ({
       plans: [planFor(volume, 'Expand volume …', { goal: 'grow' })],
-      links: [{ label: 'Edit policy', href: linkTo('policy', volume) }],
+      ...editPolicy(volume),
     }),
   ],
-  [
-    /\bmortar findings limit-reached ([\w-]+)/,
-    ([, volume]) => ({ links: [{ label: 'Edit policy', href: linkTo('policy', volume) }] }),
-  ],
+  [/\bmortar findings limit-reached ([\w-]+)/, ([, volume]) => editPolicy(volume)],
   [
     /\bmortar rebalance ([\w-]+)/,
     ([, volume]) => ({ plans: [planFor(volume, 'Rebalance …', { goal: 'rebalance' })] }),
@@ -80,8 +81,7 @@ export function repairsOf({ code, subject, remedy }: ListedFinding): Repairs {
   const [, volume] = /\bgluster volume start ([\w-]+) force/.exec(remedy) ?? [];
   if (code === 'brick-down' && volume !== undefined)
     return { ...none, plans: [replacementFor(volume, subject)] };
-  if (code === 'limit-reached')
-    return { ...none, links: [{ label: 'Edit policy', href: linkTo('policy', subject) }] };
+  if (code === 'limit-reached') return { ...none, ...editPolicy(subject) };
   for (const [command, offer] of commands) {
     const words = command.exec(remedy);
     if (words !== null) return { ...none, ...offer([words[0], words[1] ?? '', words[2] ?? '']) };

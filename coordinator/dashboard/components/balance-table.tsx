@@ -2,7 +2,7 @@
 import type { Balance } from '../../../shared/model/plan.ts';
 import { Figures } from './figures.tsx';
 import { Duration, Size } from './quantities.tsx';
-import { FreePercent, SpaceBar } from './space-bar.tsx';
+import { barColumn, FreePercent, sizeColumn } from './space-bar.tsx';
 import { Table } from './table.tsx';
 
 const shownAtOnce = 25;
@@ -23,7 +23,7 @@ export function BalanceTable({ balance: { subvolumes, movingBytes, expectedMs } 
           },
         ]}
       />
-      <Table
+      <Table<Balance['subvolumes'][number]>
         caption="Subvolumes before and after the rebalance"
         items={subvolumes}
         atOnce={shownAtOnce}
@@ -37,13 +37,10 @@ export function BalanceTable({ balance: { subvolumes, movingBytes, expectedMs } 
               <FreePercent value={percentOf(freeBytesBefore, sizeBytes)} />
             ),
           },
-          {
-            title: 'Used after',
-            isExtra: true,
-            cell: ({ sizeBytes, freeBytesAfter }) => (
-              <SpaceBar sizeBytes={sizeBytes} freeBytes={freeBytesAfter} />
-            ),
-          },
+          barColumn('Used after', ({ sizeBytes, freeBytesAfter }) => ({
+            sizeBytes,
+            freeBytes: freeBytesAfter,
+          })),
           {
             title: '% free after',
             isNumber: true,
@@ -51,12 +48,7 @@ export function BalanceTable({ balance: { subvolumes, movingBytes, expectedMs } 
               <FreePercent value={percentOf(freeBytesAfter, sizeBytes)} />
             ),
           },
-          {
-            title: 'Size',
-            isNumber: true,
-            isExtra: true,
-            cell: ({ sizeBytes }) => <Size bytes={sizeBytes} />,
-          },
+          sizeColumn('Size', ({ sizeBytes }) => sizeBytes, { isExtra: true }),
         ]}
       />
     </>

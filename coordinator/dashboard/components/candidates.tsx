@@ -1,10 +1,9 @@
 // All slots considered, and why each was chosen or not.
-
 import { counted } from '../../../shared/lib/counted.ts';
 import type { Candidate } from '../../../shared/model/plan.ts';
 import { linkTo } from '../client/route.ts';
 import { Badge, type Tone } from './badge.tsx';
-import { Size } from './quantities.tsx';
+import { sizeColumn } from './space-bar.tsx';
 import { Table } from './table.tsx';
 
 const order = ['chosen', 'possible', 'refused'] as const;
@@ -27,7 +26,7 @@ export function Candidates({ candidates }: { candidates: readonly Candidate[] })
       <p class="fine">
         {counted(candidates.length, 'slot')} considered: {counts.join(', ')}
       </p>
-      <Table
+      <Table<Candidate>
         caption="Slots considered"
         items={sorted}
         atOnce={shownAtOnce}
@@ -43,12 +42,7 @@ export function Candidates({ candidates }: { candidates: readonly Candidate[] })
           },
           { title: 'Verdict', cell: ({ verdict }) => <Badge tone={tones[verdict]}>{verdict}</Badge> },
           { title: 'Reason', cell: ({ reason }) => reason },
-          {
-            title: 'Free for a brick',
-            isNumber: true,
-            isExtra: true,
-            cell: ({ freeBytes }) => <Size bytes={freeBytes} />,
-          },
+          sizeColumn('Free for a brick', ({ freeBytes }) => freeBytes, { isExtra: true }),
         ]}
       />
     </div>

@@ -5,8 +5,9 @@ import { MortarError } from '../../../shared/lib/errors.ts';
 import type { ClusterFileView, DeclarationPreviewView } from '../../api/views/declaration-view.ts';
 import { ask, asRefusal, change, Refusal } from '../client/client.ts';
 import { Action } from './action.tsx';
-import { DeclaredChanges } from './declared-changes.tsx';
-import { Refusals } from './text.tsx';
+import { Badge } from './badge.tsx';
+import { Checkboxes } from './controls.tsx';
+import { Refusals, StepList } from './text.tsx';
 
 /** The limit of the API. */
 const mostBytes = 4 * 1024 * 1024;
@@ -134,4 +135,50 @@ async function textIn(file: File): Promise<string> {
 function messageOf(error: unknown): string {
   if (error instanceof Refusal || error instanceof MortarError) return error.message;
   throw error;
+}
+
+type ChangesProps = Pick<PreviewProps, 'remove' | 'onRemove'> & { readonly preview: DeclarationPreviewView };
+
+const tones = { add: 'good', change: 'busy', remove: 'critical' } as const;
+
+/** The changes of a declaration, the plans that start, what must be confirmed, and why it is refused. */
+function DeclaredChanges({ preview: { changes, work, refusals }, remove, onRemove }: ChangesProps) {
+  const unconfirmed = refusals.flatMap(({ removal }) => (removal === undefined ? [] : [removal]));
+  const removals = [...remove, ...unconfirmed].sort();
+  const reasons = refusals.filter(({ removal }) => removal === undefined);
+  return (
+    <>
+      {changes.length + work.length === 0 && refusals.length === 0 && (
+        <p>No changes: the cluster is already declared like this.</p>
+      )}
+      <ul class="effects" aria-label="Changes">
+        {changes.map(({ kind, sentence }) => (
+          <li key={sentence}>
+            <Badge tone={tones[kind]}>{kind}</Badge> {sentence}
+          </li>
+        ))}
+        {work.map(({ subject, sentence, steps, waitsFor }) => (
+          <li key={`${subject} ${sentence}`}>
+            <Badge tone="busy">plan</Badge> {sentence}
+            <StepList of={steps} />
+            {waitsFor.map((reason) => (
+              <p key={reason} class="fine">
+                starts later: {reason}
+              </p>
+            ))}
+          </li>
+        ))}
+      </ul>
+      {removals.length > 0 && (
+        <Checkboxes
+          legend="Missing in the file. Confirm each removal:"
+          choices={removals}
+          textOf={(name) => `Remove ${name}`}
+          chosen={remove}
+          onChange={onRemove}
+        />
+      )}
+      {reasons.length > 0 && <Refusals of={reasons.map(({ sentence }) => sentence)} />}
+    </>
+  );
 }

@@ -40,6 +40,10 @@ export function ShareForm({ existing, onClose }: Props) {
     ...(clients !== before.clients && { allow: settings.allow }),
     ...(nfs !== before.nfs && { nfs: settings.nfs }),
   };
+  const request =
+    existing === null
+      ? { path: '/v1/shares', body: { ...settings, name: name.trim(), volume, s3: objects === 'yes' } }
+      : { method: 'PATCH' as const, path: `/v1/shares/${existing.name}`, body: changes };
   return (
     <form class="entries" onSubmit={(event) => event.preventDefault()}>
       <h2>{existing === null ? 'Create share' : `Change ${existing.name}`}</h2>
@@ -60,26 +64,9 @@ export function ShareForm({ existing, onClose }: Props) {
       />
       <ChoiceField label="NFS" value={nfs} choices={yesNo} onChange={setNfs} />
       <p class="actions">
-        {existing === null ? (
-          <Action
-            path="/v1/shares"
-            body={{ ...settings, name: name.trim(), volume, s3: objects === 'yes' }}
-            weight="main"
-            onDone={onClose}
-          >
-            Create share
-          </Action>
-        ) : (
-          <Action
-            method="PATCH"
-            path={`/v1/shares/${existing.name}`}
-            body={changes}
-            weight="main"
-            onDone={onClose}
-          >
-            Save share
-          </Action>
-        )}
+        <Action {...request} weight="main" onDone={onClose}>
+          {existing === null ? 'Create share' : 'Save share'}
+        </Action>
         <button type="button" onClick={onClose}>
           Close
         </button>

@@ -3,7 +3,7 @@ import type { SlotView } from '../../api/views/slot-view.ts';
 import { linkTo } from '../client/route.ts';
 import { Badge } from './badge.tsx';
 import { Size } from './quantities.tsx';
-import { SpaceBar } from './space-bar.tsx';
+import { barColumn, sizeColumn } from './space-bar.tsx';
 import { type Column, Table } from './table.tsx';
 
 const plannedColumn: Column<SlotView> = {
@@ -14,7 +14,7 @@ const plannedColumn: Column<SlotView> = {
 
 export function SlotTable({ slots }: { slots: readonly SlotView[] }) {
   return (
-    <Table
+    <Table<SlotView>
       caption="Slots with their usage"
       items={slots}
       nothing={
@@ -27,13 +27,9 @@ export function SlotTable({ slots }: { slots: readonly SlotView[] }) {
       atOnce={25}
       columns={[
         { title: 'Slot', cell: (slot) => <SlotName slot={slot} /> },
-        {
-          title: 'Used',
-          isExtra: true,
-          cell: ({ sizeBytes, freeBytes }) => <SpaceBar sizeBytes={sizeBytes} freeBytes={freeBytes} />,
-        },
-        { title: 'Free', isNumber: true, cell: ({ freeBytes }) => <Size bytes={freeBytes} /> },
-        { title: 'Size', isNumber: true, cell: ({ sizeBytes }) => <Size bytes={sizeBytes} /> },
+        barColumn('Used', (slot) => slot),
+        sizeColumn('Free', ({ freeBytes }) => freeBytes),
+        sizeColumn('Size', ({ sizeBytes }) => sizeBytes),
         {
           title: 'Reserved',
           isNumber: true,

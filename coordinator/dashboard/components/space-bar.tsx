@@ -1,15 +1,16 @@
-// A bar that shows used and free space.
+// Used and free space: as a bar, as a percentage, and as columns of a table.
 import { usedPercent } from '../../../shared/lib/percent.ts';
 import type { ShareView } from '../../api/views/share-view.ts';
 import type { Tone } from './badge.tsx';
-import { Percent } from './quantities.tsx';
+import { Percent, Size } from './quantities.tsx';
+import type { Column } from './table.tsx';
 
-interface Props {
-  readonly sizeBytes: number | null | undefined;
-  readonly freeBytes: number | null | undefined;
+interface Space {
+  readonly sizeBytes?: number | null;
+  readonly freeBytes?: number | null;
 }
 
-export function SpaceBar({ sizeBytes, freeBytes }: Props) {
+function SpaceBar({ sizeBytes, freeBytes }: Space) {
   const freePercent = !sizeBytes || freeBytes == null ? null : (100 * freeBytes) / sizeBytes;
   return (
     <span class={`space-bar ${spaceTone(freePercent)}`} aria-hidden="true">
@@ -50,4 +51,17 @@ export function spaceTone(freePercent: number | null): Tone {
 export function ShareUse({ share: { sizeBytes, usedBytes } }: { share: ShareView }) {
   const freePercent = usedBytes === null ? null : Math.max(0, 100 - (100 * usedBytes) / sizeBytes);
   return <UsedPercent freePercent={freePercent} />;
+}
+
+/** Returns a column with a bar, which phones do not show. */
+export function barColumn<T>(title: string, spaceOf: (item: T) => Space | null): Column<T> {
+  return { title, isExtra: true, cell: (item) => <SpaceBar {...spaceOf(item)} /> };
+}
+
+export function sizeColumn<T>(
+  title: string,
+  bytesOf: (item: T) => number | null,
+  { isExtra = false } = {},
+): Column<T> {
+  return { title, isNumber: true, isExtra, cell: (item) => <Size bytes={bytesOf(item)} /> };
 }

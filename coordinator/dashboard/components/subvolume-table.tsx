@@ -3,8 +3,7 @@ import { counted } from '../../../shared/lib/counted.ts';
 import type { SubvolumeView } from '../../api/views/volume-view.ts';
 import { linkTo } from '../client/route.ts';
 import { Badge } from './badge.tsx';
-import { Size } from './quantities.tsx';
-import { FreePercent, SpaceBar } from './space-bar.tsx';
+import { barColumn, FreePercent, sizeColumn } from './space-bar.tsx';
 import { Table } from './table.tsx';
 import { Path } from './text.tsx';
 
@@ -12,21 +11,17 @@ const shownAtOnce = 25;
 
 export function SubvolumeTable({ subvolumes }: { subvolumes: readonly SubvolumeView[] }) {
   return (
-    <Table
+    <Table<SubvolumeView>
       caption="Subvolumes, fullest first"
       items={subvolumes}
       atOnce={shownAtOnce}
       keyOf={({ index }) => String(index)}
       columns={[
         { title: '#', cell: ({ index }) => index + 1 },
-        {
-          title: 'Used',
-          isExtra: true,
-          cell: ({ sizeBytes, freeBytes }) => <SpaceBar sizeBytes={sizeBytes} freeBytes={freeBytes} />,
-        },
-        { title: 'Free', isNumber: true, cell: ({ freeBytes }) => <Size bytes={freeBytes} /> },
+        barColumn('Used', (subvolume) => subvolume),
+        sizeColumn('Free', ({ freeBytes }) => freeBytes),
         { title: '% free', isNumber: true, cell: ({ freePercent }) => <FreePercent value={freePercent} /> },
-        { title: 'Size', isNumber: true, isExtra: true, cell: ({ sizeBytes }) => <Size bytes={sizeBytes} /> },
+        sizeColumn('Size', ({ sizeBytes }) => sizeBytes, { isExtra: true }),
         { title: 'Bricks', cell: ({ bricks }) => <Bricks bricks={bricks} /> },
       ]}
     />

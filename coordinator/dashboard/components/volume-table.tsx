@@ -1,18 +1,13 @@
 // Volumes with their fullest subvolume, which decides about growth.
+import { counted } from '../../../shared/lib/counted.ts';
 import type { VolumeSummary } from '../../api/views/volume-view.ts';
 import { linkTo } from '../client/route.ts';
-import { FullWhen, Size } from './quantities.tsx';
-import { UsedPercent } from './space-bar.tsx';
+import { FullWhen } from './quantities.tsx';
+import { sizeColumn, spaceTone, UsedPercent } from './space-bar.tsx';
 import { ConditionBadge, DecisionBadge } from './state-badges.tsx';
-import { SubvolumeBars } from './subvolume-bars.tsx';
-import { type Column, Table } from './table.tsx';
+import { Table } from './table.tsx';
 
-const size: Column<VolumeSummary> = {
-  title: 'Size',
-  isNumber: true,
-  isExtra: true,
-  cell: ({ space }) => <Size bytes={space?.sizeBytes ?? null} />,
-};
+const size = sizeColumn<VolumeSummary>('Size', ({ space }) => space?.sizeBytes ?? null, { isExtra: true });
 
 export function NoVolumes() {
   return (
@@ -33,7 +28,7 @@ interface Props {
 
 export function VolumeTable({ volumes, isBrief = false, ...list }: Props) {
   return (
-    <Table
+    <Table<VolumeSummary>
       caption="Volumes with their usage and growth status"
       items={volumes}
       nothing={<NoVolumes />}
@@ -60,7 +55,7 @@ export function VolumeTable({ volumes, isBrief = false, ...list }: Props) {
           isNumber: true,
           cell: ({ fullest }) => <UsedPercent freePercent={fullest?.freePercent ?? null} />,
         },
-        { title: 'Free', isNumber: true, cell: ({ space }) => <Size bytes={space?.freeBytes ?? null} /> },
+        sizeColumn('Free', ({ space }) => space?.freeBytes ?? null),
         ...(isBrief ? [] : [size]),
         { title: 'Full in', order: 'full-in', cell: ({ fullAt }) => <FullWhen fullAt={fullAt} /> },
         {
@@ -75,5 +70,40 @@ export function VolumeTable({ volumes, isBrief = false, ...list }: Props) {
         },
       ]}
     />
+  );
+}
+
+/** More bars side by side are too narrow to fill from the left, so they fill from below. */
+const mostWide = 8;
+/** More bars have no gaps, or these would be as wide as the bars. */
+const mostApart = 30;
+
+/** Returns `3 subvolumes, 20% to 70% used`. */
+export function describeUse(usedPercents: readonly (number | null)[]): string {
+  const known = usedPercents.filter((used) => used !== null);
+  if (known.length === 0) return 'usage unknown';
+  const [least, most] = [Math.min(...known), Math.max(...known)];
+  const range = least === most ? `${most}%` : `${least}% to ${most}%`;
+  return `${counted(usedPercents.length, 'subvolume')}, ${range} used`;
+}
+
+/** A small bar for each subvolume, so an imbalance is visible at once. */
+function SubvolumeBars({ usedPercents }: { usedPercents: readonly (number | null)[] }) {
+  const isWide = usedPercents.length <= mostWide;
+  const label = describeUse(usedPercents);
+  return (
+    <span
+      class={isWide ? 'bars' : 'bars many'}
+      style={usedPercents.length > mostApart ? { gap: 0 } : {}}
+      role="img"
+      aria-label={label}
+      title={label}
+    >
+      {usedPercents.map((used, index) => (
+        <span key={index} class={spaceTone(used === null ? null : 100 - used)}>
+          <span style={{ [isWide ? 'width' : 'height']: `${used ?? 0}%` }} />
+        </span>
+      ))}
+    </span>
   );
 }

@@ -2,8 +2,8 @@
 import type { ServerSummary } from '../../api/views/server-view.ts';
 import type { ZoneView } from '../../api/views/zone-view.ts';
 import { linkTo } from '../client/route.ts';
-import { OutOf, Size } from './quantities.tsx';
-import { FreePercent, SpaceBar } from './space-bar.tsx';
+import { OutOf } from './quantities.tsx';
+import { barColumn, FreePercent, sizeColumn } from './space-bar.tsx';
 import { type Column, Table } from './table.tsx';
 
 const shownAtOnce = 12;
@@ -59,12 +59,8 @@ function zonesWithin(zones: readonly ZoneView[], around: string): readonly ZoneV
 
 /** The list of servers has the same columns. */
 export const spaceColumns: readonly Column<Pick<ServerSummary, 'space'>>[] = [
-  {
-    title: 'Used',
-    isExtra: true,
-    cell: ({ space }) => <SpaceBar sizeBytes={space?.sizeBytes} freeBytes={space?.freeBytes} />,
-  },
-  { title: 'Free', isNumber: true, cell: ({ space }) => <Size bytes={space?.freeBytes ?? null} /> },
+  barColumn('Used', ({ space }) => space),
+  sizeColumn('Free', ({ space }) => space?.freeBytes ?? null),
   {
     title: 'Free (fullest disk)',
     isNumber: true,

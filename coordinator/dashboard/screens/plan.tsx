@@ -4,6 +4,7 @@ import { questions } from '../client/questions.ts';
 import { linkTo } from '../client/route.ts';
 import { useAnswer } from '../client/use-answer.ts';
 import { Answered } from '../components/answered.tsx';
+import type { Tone } from '../components/badge.tsx';
 import { BalanceTable } from '../components/balance-table.tsx';
 import { Candidates } from '../components/candidates.tsx';
 import { Section, Title } from '../components/headings.tsx';
@@ -12,9 +13,8 @@ import { Listing } from '../components/listing.tsx';
 import { PlanActions } from '../components/plan-actions.tsx';
 import { PlanEffect } from '../components/plan-effect.tsx';
 import { JobFacts, Progress } from '../components/progress.tsx';
-import { Ago } from '../components/quantities.tsx';
+import { Ago, Duration, Since } from '../components/quantities.tsx';
 import { PlanBadge } from '../components/state-badges.tsx';
-import { StepLines } from '../components/step-lines.tsx';
 import { Reasons } from '../components/text.tsx';
 
 export function PlanScreen({ name }: { name: string }) {
@@ -79,4 +79,43 @@ function LongWork({ job }: Pick<PlanView, 'job'>) {
       <Progress share={job.share} label={`Progress of ${job.kind}`} />
     </div>
   );
+}
+
+type Step = PlanView['steps'][number];
+
+const tones: Readonly<Record<Step['progress']['status'], Tone>> = {
+  waiting: 'quiet',
+  ordered: 'busy',
+  done: 'good',
+  failed: 'critical',
+};
+const words: Readonly<Record<Step['progress']['status'], string>> = {
+  waiting: '',
+  ordered: 'in progress',
+  done: 'done',
+  failed: 'failed',
+};
+
+function StepLines({ steps }: { steps: readonly Step[] }) {
+  return (
+    <ol class="steps">
+      {steps.map(({ index, description, progress }) => (
+        <li key={index} class={tones[progress.status]}>
+          <span>
+            {description}
+            {progress.message !== null && progress.status !== 'done' && <small> {progress.message}</small>}
+          </span>
+          <span class="when">
+            {words[progress.status]} <When progress={progress} />
+          </span>
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+function When({ progress: { status, firstOrderedAt, orderedAt, endedAt } }: Pick<Step, 'progress'>) {
+  const beganAt = firstOrderedAt ?? orderedAt;
+  if (endedAt !== null && beganAt !== null) return <Duration ms={endedAt - beganAt} />;
+  return status === 'ordered' && beganAt !== null ? <Since at={beganAt} /> : null;
 }

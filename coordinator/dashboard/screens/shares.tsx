@@ -6,9 +6,8 @@ import { questions } from '../client/questions.ts';
 import { linkTo } from '../client/route.ts';
 import { Title } from '../components/headings.tsx';
 import { Listing } from '../components/listing.tsx';
-import { Size } from '../components/quantities.tsx';
 import { ShareForm } from '../components/share-form.tsx';
-import { ShareUse } from '../components/space-bar.tsx';
+import { ShareUse, sizeColumn } from '../components/space-bar.tsx';
 import { ShareState } from '../components/state-badges.tsx';
 import { Table } from '../components/table.tsx';
 
@@ -39,7 +38,7 @@ export function SharesScreen() {
 
 function Shares({ shares }: { shares: readonly ShareView[] }) {
   return (
-    <Table
+    <Table<ShareView>
       caption="Shares with their usage"
       items={shares}
       keyOf={({ name }) => name}
@@ -47,7 +46,7 @@ function Shares({ shares }: { shares: readonly ShareView[] }) {
         { title: 'Share', cell: ({ name }) => <a href={linkTo('shares', name)}>{name}</a> },
         { title: 'Volume', cell: ({ volume }) => <a href={linkTo('volumes', volume)}>{volume}</a> },
         { title: 'Used', isNumber: true, cell: (share) => <ShareUse share={share} /> },
-        { title: 'Size', isNumber: true, cell: ({ sizeBytes }) => <Size bytes={sizeBytes} /> },
+        sizeColumn('Size', ({ sizeBytes }) => sizeBytes),
         {
           title: 'Clients',
           isExtra: true,

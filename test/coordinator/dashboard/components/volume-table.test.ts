@@ -1,6 +1,6 @@
 // The words for the bars of a volume's subvolumes.
 import { expect, test } from 'vitest';
-import { describeUse } from '../../../../coordinator/dashboard/components/subvolume-bars.tsx';
+import { describeUse } from '../../../../coordinator/dashboard/components/volume-table.tsx';
 
 test.each<[readonly (number | null)[], string]>([
   [[70], '1 subvolume, 70% used'],
