@@ -7,7 +7,15 @@ import type { Random } from '../../simulation/random.ts';
 import { carryOut, type MortarLab } from '../mortar.ts';
 import type { Server } from '../server.ts';
 import { mountPointOf } from './client.ts';
-import { type Brick, bricksOf, type Cluster, hasCopies, membersOf, type Volume } from './cluster-model.ts';
+import {
+  type Brick,
+  bricksOf,
+  type Cluster,
+  hasCopies,
+  soundMemberOf,
+  spell,
+  type Volume,
+} from './cluster-model.ts';
 import { findUntrue, type Goal, goals } from './judge-refusal.ts';
 
 export interface Change {
@@ -64,7 +72,7 @@ export async function changeByMortar(
 ): Promise<Changed> {
   const { volume, wanted } = change;
   const path = `/v1/volumes/${volume.name}/plans`;
-  const writer = await startWriter(client, volume.name);
+  const writer = await startWriter(client, cluster, volume.name);
   const what = `${wanted.goal} ${volume.name}`;
   const refusal = await findRefusal(mortar, path, wanted, async (reasons) => {
     const speaksOfHeals = reasons.some((reason) => reason.includes('pending heals'));
@@ -110,13 +118,18 @@ async function findRefusal(
 
 /** Whether Gluster lists files to heal. It may find the last ones only after ten minutes. */
 async function isHealing({ lab }: MortarLab, cluster: Cluster, { name }: Volume): Promise<boolean> {
-  const asked = membersOf(cluster).find((server) => server !== cluster.wound?.server) ?? 1;
-  const { stdout } = await lab.server(asked).run(['gluster', 'volume', 'heal', name, 'info', 'summary']);
+  const { stdout } = await lab
+    .server(soundMemberOf(cluster))
+    .run(['gluster', 'volume', 'heal', name, 'info', 'summary']);
   return /^Total Number of entries: [1-9]/m.test(stdout);
 }
 
 /** Writes to the volume until `end` is called, which returns the problems: an error, or files that are missing in a new mount. */
-async function startWriter(client: Server, volume: string): Promise<{ end: () => Promise<string[]> }> {
+async function startWriter(
+  client: Server,
+  cluster: Cluster,
+  volume: string,
+): Promise<{ end: () => Promise<string[]> }> {
   const mountPoint = mountPointOf(volume);
   const directory = `${mountPoint}/written`;
   const list = `/var/tmp/written-${volume}.jsonl`;
@@ -130,7 +143,7 @@ async function startWriter(client: Server, volume: string): Promise<{ end: () =>
       await client.sh(`touch ${list}.stop`);
       const { error, file } = await meanwhile;
       const again = `${mountPoint}.again`;
-      const mount = `mkdir ${again}; mount -t glusterfs $(findmnt -n -o SOURCE ${mountPoint}) ${again}`;
+      const mount = `mkdir ${again}; mount -t glusterfs ${spell(cluster, soundMemberOf(cluster))}:/${volume} ${again}`;
       const read = `${program} verify ${again}/written ${list}; umount ${again} && rmdir ${again}`;
       const { files, wrong, examples } = JSON.parse(await client.sh(`${mount}; ${read}`));
       return [

@@ -26,6 +26,8 @@ export interface Volume {
   /** Its subvolumes, in Gluster's order. */
   readonly sets: readonly (readonly Brick[])[];
   readonly options: Readonly<Record<string, string>>;
+  /** The directory that has a quota, if any. */
+  readonly quotaDirectory?: string;
   /** Index of the subvolume whose removal was started, and neither committed nor stopped. */
   readonly leaving: number | null;
 }
@@ -105,6 +107,11 @@ export function bricksOf({ sets }: Volume): readonly Brick[] {
 
 export function membersOf({ isMember }: Cluster): number[] {
   return isMember.flatMap((is, at) => (is ? [at + 1] : []));
+}
+
+/** A member of the pool without damage. */
+export function soundMemberOf(cluster: Cluster): number {
+  return membersOf(cluster).find((server) => server !== cluster.wound?.server) ?? 1;
 }
 
 export function hasCopies({ shape }: Volume): boolean {

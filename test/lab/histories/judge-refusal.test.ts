@@ -35,6 +35,16 @@ test.each<{ reason: string; isTrueIn: Cluster; isFalseIn: Cluster }>([
     isFalseIn: clusterWith({}),
   },
   {
+    reason: 'its quota of 300 MiB has only 177 MiB left: more bricks do not help, a higher quota does',
+    isTrueIn: clusterWith({ quotaDirectory: '/' }),
+    isFalseIn: clusterWith({ quotaDirectory: '/kept' }),
+  },
+  {
+    reason: 'auth.allow of films does not list all servers, so it would differ between them',
+    isTrueIn: clusterWith({ options: { 'auth.allow': '10.77.1.1,10.77.1.2,10.77.1.3' } }),
+    isFalseIn: clusterWith({}),
+  },
+  {
     reason: 'gluster3 is not in the pool',
     isTrueIn: { ...clusterWith({}), wound: { server: 3, disk: null } },
     isFalseIn: clusterWith({}),

@@ -28,6 +28,12 @@ const truths: readonly Truth[] = [
     isTrue: ({ shape }) => shape !== 'replica 3' && shape !== 'distribute',
   },
   { words: /is sharded/, isTrue: ({ options }) => options['features.shard'] === 'on' },
+  {
+    words: /^its quota of .* more bricks do not help/,
+    isTrue: ({ quotaDirectory }) => quotaDirectory === '/',
+  },
+  // The lists of the histories have only addresses, and no names of servers.
+  { words: /^auth\.allow of .* does not list all servers/, isTrue: ({ options }) => 'auth.allow' in options },
   { words: /has only this subvolume$/, isTrue: ({ sets }) => sets.length === 1 },
   {
     words: /slot/,

@@ -6,7 +6,7 @@ import type { ListedFinding } from '../../../shared/model/finding.ts';
 import type { MortarLab } from '../mortar.ts';
 import type { Server } from '../server.ts';
 import { lookAtMount } from './client.ts';
-import { type Cluster, membersOf, specOf } from './cluster-model.ts';
+import { type Cluster, soundMemberOf, specOf } from './cluster-model.ts';
 import { compareViews, type KnownVolume, type MortarVolume, type Views } from './compare-views.ts';
 import type { Pool } from './pool.ts';
 
@@ -43,8 +43,7 @@ function kindOf(difference: string): string {
 }
 
 async function look(mortar: MortarLab, client: Server, cluster: Cluster): Promise<Views> {
-  const asked = membersOf(cluster).find((index) => index !== cluster.wound?.server) ?? 1;
-  const gluster = readVolumes(await mortar.lab.server(asked).sh('gluster volume info'));
+  const gluster = readVolumes(await mortar.lab.server(soundMemberOf(cluster)).sh('gluster volume info'));
   const clients = await Promise.all(gluster.map(({ name }) => lookAtMount(client, name)));
   const { items } = await mortar.get<{ items: { name: string }[] }>('/v1/volumes');
   const volumes = await Promise.all(items.map(({ name }) => mortar.get<VolumeView>(`/v1/volumes/${name}`)));

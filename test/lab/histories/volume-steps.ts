@@ -93,16 +93,20 @@ export const reserveSpace: DrawStep = (cluster, random) => {
 };
 
 export const limitUsage: DrawStep = (cluster, random) => {
-  const volume = pickVolume(cluster, random, ({ options }) => options['features.quota'] === undefined);
+  const volume = pickVolume(cluster, random, ({ quotaDirectory }) => quotaDirectory === undefined);
   if (volume === null) return null;
   const { name, options } = volume;
-  const directory = random.pick(['/', keptDirectory]);
+  const quotaDirectory = random.pick(['/', keptDirectory]);
   return {
     commands: [
       gluster(cluster, random, `volume quota ${name} enable`),
-      gluster(cluster, random, `volume quota ${name} limit-usage ${directory} 300MB`),
+      gluster(cluster, random, `volume quota ${name} limit-usage ${quotaDirectory} 300MB`),
     ],
-    after: withVolume(cluster, { ...volume, options: { ...options, 'features.quota': 'on' } }),
+    after: withVolume(cluster, {
+      ...volume,
+      quotaDirectory,
+      options: { ...options, 'features.quota': 'on' },
+    }),
   };
 };
 
