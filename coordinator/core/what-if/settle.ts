@@ -55,13 +55,13 @@ export function settle(
     for (const order of result.orders) outcomes.set(order.id, obeyOrder(pool, order, now));
     const { crossedSince, emergencySince } = result;
     memory = carryOn(pool, { ...memory, plans, outcomes, crossedSince, emergencySince }, look, ended);
-    let approved = approveNext(pool, memory, look);
+    let approved = approveDue(pool, memory, look);
     // The core changes nothing when it is applied to its own result.
     if (result.orders.length === 0 && approved === null) break;
     // Proposals that are still valid follow each other. New decisions about all volumes after each would make the time quadratic.
     while (approved !== null) {
-      memory = carryOn(pool, withPlan(memory, approved), look, ended);
-      approved = approveNext(pool, memory, look);
+      memory = carryOn(pool, approved, look, ended);
+      approved = approveDue(pool, memory, look);
     }
   }
   return { memory: withoutOldOutcomes(memory), decisions, ended, seen: look(memory) };
@@ -126,18 +126,44 @@ function isAtRest({ plans }: Memory): boolean {
   return !plans.values().some(({ status }) => isUnderWay(status));
 }
 
-/** Approves one plan at a time. */
-function approveNext({ described }: SyntheticPool, memory: Memory, look: Look): PlanRecord | null {
+/**
+ * Approves the proposals that have waited long enough, up to the first that cannot be finished at once. Returns null if none was approved.
+ * Each expansion was planned beside the reservations of the others, so one view of the cluster serves all of them. A new view after each
+ * would make the time quadratic.
+ */
+function approveDue(pool: SyntheticPool, before: Memory, look: Look): Memory | null {
   // The next plan must be valid together with those that are running.
-  if (!isAtRest(memory)) return null;
-  const proposals = [...memory.plans.values()].filter(({ status }) => status === 'proposed');
+  if (!isAtRest(before)) return null;
+  const proposals = [...before.plans.values()].filter(({ status }) => status === 'proposed');
   if (proposals.length === 0) return null;
-  const { state, cluster } = look(memory);
+  const { state, cluster } = look(before);
   const { now } = cluster;
-  const due = proposals.filter(({ plan }) => plan.writtenAt + described.approvalMs <= now);
+  const due = proposals.filter(({ plan }) => plan.writtenAt + pool.described.approvalMs <= now);
+  let memory: Memory | null = null;
   for (const { plan } of sortedByText(due, (record) => record.plan.id)) {
+    const isExpansion = plan.goal.kind === 'grow';
+    if (memory !== null && !isExpansion) break;
     const change = approvePlan(state, { id: plan.id, hash: plan.hash, who: 'an operator' }, now, cluster);
-    if (change.ok) return change.record;
+    if (!change.ok) continue;
+    const record = isExpansion ? expand(pool, { state, cluster }, change.record) : change.record;
+    memory = withPlan(memory ?? before, record);
+    if (record.steps.some(({ status }) => status !== 'done')) break;
   }
-  return null;
+  return memory;
+}
+
+/** Carries out the steps of an approved expansion that need not wait. */
+function expand(
+  pool: SyntheticPool,
+  { state, cluster }: Omit<Seen, 'revision'>,
+  approved: PlanRecord,
+): PlanRecord {
+  const { record, orders } = advancePlan(
+    { ...state, ...withPlan(state, approved) },
+    cluster,
+    approved,
+    cluster.now,
+  );
+  const [order] = orders;
+  return order === undefined ? approved : obeyExpansion(pool, order, record, cluster.now);
 }
