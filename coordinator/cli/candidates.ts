@@ -39,7 +39,7 @@ export function renderCandidates(candidates: readonly Candidate[], isWide: boole
   );
   return [
     `${counted(candidates.length, 'slot')} considered: ${counts.join(', ')} (to list them: ${unbroken('-o wide')})\n`,
-    ...reasons.map((reason) => `  - ${printable(reason)}\n`),
+    ...reasons.map((reason) => `  - refused ${printable(reason)}\n`),
   ].join('');
 }
 
@@ -50,7 +50,7 @@ export function describeSlots(candidates: readonly Candidate[], most = mostReaso
   );
   const lines = byReason.slice(0, most).map(([reason, slots]) => {
     const first = slots[0] === undefined ? '' : `${slots[0].server}:${slots[0].slot}`;
-    return slots.length === 1 ? `${first}: ${reason}` : `${first} and ${slots.length - 1} more: ${reason}`;
+    return slots.length === 1 ? `${first}: ${reason}` : `${first} (and ${slots.length - 1} more): ${reason}`;
   });
   const rest = byReason.slice(most).reduce((sum, [, slots]) => sum + slots.length, 0);
   return rest === 0 ? lines : [...lines, `${counted(rest, 'more slot')}: see --json`];

@@ -27,7 +27,7 @@ export const Policy = Strict({
   }),
   level: Strict({
     freePercent: percent(
-      'Threshold: expand when the fullest subvolume has less free space than this. If the volume as a whole has enough, it is rebalanced instead. Exception: if at least 10% will still be free in four weeks, the volume is not expanded yet. This forecast needs a week of history. Why 20: it leaves time to expand before 10%, below which GlusterFS places files on other subvolumes (cluster.min-free-disk). One full brick makes mkdir fail on the whole volume',
+      'Threshold: expand when the fullest subvolume has less free space than this. The expansion waits if a week of history shows that 10% will still be free in four weeks. If the volume as a whole has enough free space, it is rebalanced instead. Why 20: it leaves time to expand before 10%, below which GlusterFS places files on other subvolumes (cluster.min-free-disk). One full brick makes mkdir fail on the whole volume',
     ),
     freeBytes: Nullable(
       Type.Integer({
@@ -69,7 +69,7 @@ export const Policy = Strict({
   ),
   target: Strict({
     freePercent: percent(
-      'An expansion adds subvolumes until more than this is free. Maximum: 95. Why 40: with twice the threshold, expansions stay rare',
+      'An expansion adds subvolumes until more than this is free. Maximum: 95. Why 40: it is twice the default threshold, so expansions stay rare',
     ),
   }),
   emergency: Strict({
@@ -138,7 +138,7 @@ export const Policy = Strict({
   balance: Strict({
     mode: OneOf(balanceModes, {
       description:
-        'Whether Mortar moves files from a full subvolume to emptier ones. `auto`: without approval if `mode=auto`, after approval if `mode=plan`. An expansion then also ends with a rebalance if a subvolume would stay below its threshold. `plan`: always after approval, and expansions do not end with a rebalance. `off`: never. Why `auto`: one full subvolume makes writes and mkdir fail although the volume has space. Policies with `mode=auto` that were saved before the setting `balance.mode` existed use `balance.mode=plan`',
+        'Whether Mortar moves files from a full subvolume to emptier ones. `auto`: a rebalance needs approval only if expansions do. An expansion ends with a rebalance if a subvolume would stay below its threshold. `plan`: a rebalance always needs approval, and expansions do not end with one. `off`: Mortar plans no rebalance. Why `auto`: one full subvolume makes writes and mkdir fail although the volume has space. Automatic policies that were saved by a version without this setting get `plan`',
     }),
     minDifferencePercent: percent(
       'Rebalance only if the fullest subvolume gains at least this many percentage points of free space. If it has less free than `emergency.freePercent`, one point is enough. Why 10: a rebalance reads every directory, and a smaller gain is used up soon',
@@ -160,7 +160,7 @@ export const Policy = Strict({
       maximum: mostPromisedPercent,
       'x-kind': 'percent',
       description:
-        'Limit for the unused part of all shares together, in percent of the free space of the volume. At 100, all shares can be filled completely. Above 100, clients are promised more than the volume has free. Above the limit, new and larger shares are refused, and the volume is expanded',
+        'Limit for the unused part of all shares together, in percent of the free space of the volume. At 100, all shares can be filled completely. A higher value promises clients more than the volume has free. When the unused part exceeds the limit, shares cannot be created or enlarged, and the volume is expanded',
     }),
   }),
   rebalance: OneOf(rebalanceKinds, {

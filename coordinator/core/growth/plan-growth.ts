@@ -193,6 +193,6 @@ function endingOf({ state, cluster, volume, policy }: Growth, after: Space): End
     (isAsked || stays?.by === 'inodes' ? null : whyLittleGain(volume.fullest, after, policy));
   if (why !== null) return { kind: 'fix-layout', note: `only the layout is fixed: ${why}` };
   const note =
-    stays && `a rebalance follows, because ${volume.volume.name} would otherwise still have ${stays.words}`;
+    stays && `a rebalance follows: without it, ${volume.volume.name} would still have ${stays.words}`;
   return { kind: 'rebalance', note: note ?? null };
 }

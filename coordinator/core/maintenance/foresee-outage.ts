@@ -137,12 +137,12 @@ function describeDegraded(volume: ClusterVolume, sets: readonly SharedSet[], ser
       toleratedLosses(volume.volume, up),
       up.length - neededBricks(volume.volume, false),
     );
-    const risk = spares > 0 ? '' : ', and one more failure would take it offline';
-    return `will have ${up.length} of ${set.bricks.length} bricks${risk}`;
+    const risk = spares > 0 ? '' : '; a subvolume that loses one more goes offline';
+    return `have ${up.length} of ${set.bricks.length} bricks up${risk}`;
   });
   return [...byState].map(([words, alike]) => {
     const numbers = listed(alike.map(({ set }) => `${set.index + 1}`));
-    const subject = `${alike.length === 1 ? 'subvolume' : 'each of the subvolumes'} ${numbers}`;
+    const subject = alike.length === 1 ? `subvolume ${numbers} will` : `subvolumes ${numbers} will each`;
     return `while ${server} is offline, ${volume.volume.name} will be degraded: ${subject} ${words}`;
   });
 }

@@ -44,7 +44,7 @@ export function PolicyField({ label, setting, value, isChanged, isReadOnly, onCh
         <input {...given} />
       )}
       <p class="fine" id={`${id}-why`}>
-        <span>default: {fallback}</span> <code>{key}</code>
+        <code>{key}</code> <span>(default: {fallback})</span>
         <br />
         <Marked text={description} />.
       </p>

@@ -17,15 +17,19 @@ const mostLabelled = 120;
 const mostDense = 400;
 /** Rows with more servers have cells of a fixed width, in several lines. */
 const mostStretched = 6;
+/** If the names of a row have more letters, their common start is left out. */
+const lettersPerRow = 27;
 
 export function ServerMap({ servers }: { servers: readonly MapServer[] }) {
   const [view, setView] = useState<View>('state');
   if (servers.length === 0) return <p class="fine">No servers.</p>;
   const zones = Map.groupBy(servers, ({ zone }) => zone);
   const areLabelled = servers.length <= mostLabelled;
-  const start = commonStart(servers.map(({ name }) => name));
   const around = commonZone([...zones.keys()]);
   const longest = Math.max(...[...zones.values()].map(({ length }) => length));
+  const names = servers.map(({ name }) => name);
+  const isRoomy = names.every(({ length }) => length * longest <= lettersPerRow);
+  const start = isRoomy ? '' : commonStart(names);
   return (
     <div class={`map ${areLabelled ? '' : 'dense'} ${servers.length > mostDense ? 'tiny' : ''}`}>
       {[...zones].map(([zone, members]) => (

@@ -62,8 +62,8 @@ function Planned({ bricks }: { bricks: SlotView['planned'] }) {
     <>
       {bricks.map(({ volume, bytes, isProposal }) => (
         <div key={volume}>
-          <Size bytes={bytes} /> for <a href={linkTo('volumes', volume)}>{volume}</a>
-          {isProposal && <small> if approved</small>}
+          <Size bytes={bytes} /> of data of <a href={linkTo('volumes', volume)}>{volume}</a>
+          {isProposal && <small>, if its plan is approved</small>}
         </div>
       ))}
     </>

@@ -74,9 +74,8 @@ function Holdings({ server }: { server: ServerView }) {
               ),
             },
             {
-              name: 'Fullest disk',
+              name: 'Free on fullest disk',
               value: <FreePercent value={space?.leastFreePercent} />,
-              note: 'free',
             },
             { name: 'Slots', value: slots?.total ?? '–', note: slotList && describeSlots(slotList) },
             { name: 'Bricks', value: <OutOf part={bricks?.up} total={bricks?.total} />, note: 'up' },

@@ -20,7 +20,7 @@ export function SharesScreen() {
       <Listing
         question={questions.shares}
         file="shares"
-        nothing="No shares. A share is a directory of a volume with a size and a list of clients."
+        nothing="No shares. A share is a directory with its own size limit and list of clients."
       >
         {(shares) => <Shares shares={shares} />}
       </Listing>

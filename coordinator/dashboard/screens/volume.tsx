@@ -75,7 +75,7 @@ function Decision({ volume }: { volume: VolumeView }) {
   );
 }
 
-/** Returns `replica 3 in 2 subvolumes`. */
+/** Returns `2 subvolumes (replica 3)`. */
 function shapeOf({ kind, shape }: VolumeView): string {
   const { replicaCount, arbiterCount, disperseCount, redundancyCount, subvolumes } = shape;
   const set = {
@@ -84,5 +84,5 @@ function shapeOf({ kind, shape }: VolumeView): string {
     arbiter: `replica ${replicaCount}, ${counted(arbiterCount, 'arbiter')}`,
     disperse: `disperse ${disperseCount}, redundancy ${redundancyCount}`,
   }[kind];
-  return `${set} in ${counted(subvolumes, 'subvolume')}`;
+  return `${counted(subvolumes, 'subvolume')} (${set})`;
 }

@@ -45,7 +45,7 @@ const planned = {
 const heldBack: Advice = {
   cause: 'The volume needs space, but GlusterFS could damage files if it was expanded or rebalanced now.',
   remedy:
-    'Fix the problem named in the finding. The expansion then starts or is proposed automatically. If not, this command shows what else prevents it. Run: mortar volumes VOLUME',
+    'Fix what blocks the change of the volume. The expansion then starts or is proposed automatically. If it does not, list all obstacles. Run: mortar volumes VOLUME',
 };
 
 /** By the code of the finding that names the obstacle and what to do. */
@@ -95,7 +95,7 @@ export const aboutVolumes = {
     graceMs: 15 * minuteMs,
     cause: 'A brick was down for a long time, or the self-heal daemon is not running or is stuck.',
     remedy:
-      'Files in split-brain are not healed before you choose a copy. To list them: gluster volume heal VOLUME info split-brain. To keep the newest copy: gluster volume heal VOLUME split-brain latest-mtime FILE. For files that are not in split-brain, start the self-heal daemon; the command mortar bricks then shows fewer pending heals. Run: gluster volume start VOLUME force',
+      'Files in split-brain are not healed before you choose a copy. To list them: gluster volume heal VOLUME info split-brain. To keep the newest copy: gluster volume heal VOLUME split-brain latest-mtime FILE. To see the pending heals: mortar bricks. For files that are not in split-brain, start the self-heal daemon. Run: gluster volume start VOLUME force',
   },
   'copies-together': {
     severity: 'warning',
@@ -125,7 +125,7 @@ export const aboutVolumes = {
   'files-hidden': {
     severity: 'warning',
     cause:
-      'A rebalance or a removal of bricks was started with a gluster command. Unlike plans of Mortar, it does not turn off the option cluster.lookup-optimize, which is on by default.',
+      'A rebalance or a removal of bricks was started with a gluster command. The option cluster.lookup-optimize was on, which is the default. Mortar turns it off before it moves files, but gluster does not.',
     remedy:
       'Turn the option off: clients then find all files that exist. With GlusterFS 11, some files may have been deleted: compare the volume with a backup. Run: gluster volume set VOLUME cluster.lookup-optimize off',
   },

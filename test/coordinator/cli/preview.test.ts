@@ -51,7 +51,7 @@ test('slots are counted, with each reason once, and listed on request', () => {
   });
   expect(fold(renderCandidates(candidates, false), 100)).toBe(
     `100 slots considered: 1 chosen, 59 possible, 40 refused (to list them: -o wide)
-  - gluster0:/bricks/b1 and 39 more: it is full\n`,
+  - refused gluster0:/bricks/b1 (and 39 more): it is full\n`,
   );
   expect(renderCandidates(candidates, true).match(/^gluster\d+ .* it is full$/gm)).toHaveLength(100);
 });

@@ -110,7 +110,7 @@ test.each([
   [
     'for which there is no room',
     films.replace('"1TiB"', '"9TiB"'),
-    /^films, unplaced from day 0 on: films cannot be placed: there is room for 1 subvolume, and a further subvolume of films needs 3 different servers with a usable slot each, but no server has one left\n {2}- s1:\/bricks\/b1 and 2 more: gets a brick of subvolume 1$/m,
+    /^films, unplaced from day 0 on: films cannot be placed: there is room for 1 subvolume, and a further subvolume of films needs 3 different servers with a usable slot each, but no server has one left\n {2}- s1:\/bricks\/b1 \(and 2 more\): gets a brick of subvolume 1$/m,
   ],
   [
     'that holds more than it has',

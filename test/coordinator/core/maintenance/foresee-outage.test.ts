@@ -122,7 +122,7 @@ test('subvolumes that are degraded in the same way share one sentence', () => {
     volumes: { films: { ...replica3, bricks } },
   };
   expect(foresee(cluster).effects).toEqual([
-    'while gluster2 is offline, films will be degraded: each of the subvolumes 1 and 2 will have 2 of 3 bricks, and one more failure would take it offline',
+    'while gluster2 is offline, films will be degraded: subvolumes 1 and 2 will each have 2 of 3 bricks up; a subvolume that loses one more goes offline',
   ]);
 });
 
@@ -130,7 +130,7 @@ test('a server that can be spared may go, and it says what that means', () => {
   expect(foresee(clusterWith(replica3))).toEqual({
     obstacles: [],
     effects: [
-      'while gluster2 is offline, films will be degraded: subvolume 1 will have 2 of 3 bricks, and one more failure would take it offline',
+      'while gluster2 is offline, films will be degraded: subvolume 1 will have 2 of 3 bricks up; a subvolume that loses one more goes offline',
     ],
   });
   expect(foresee(clusterWith(replica3), {}, 'gluster4')).toEqual({ obstacles: [], effects: [] });
