@@ -2,17 +2,23 @@
 import { expect, test } from 'vitest';
 import type { ListedFinding } from '../../../shared/model/finding.ts';
 import { createRandom } from '../../simulation/random.ts';
-import { foundCluster, type Wound } from './cluster-model.ts';
+import { foundCluster, type Volume, type Wound } from './cluster-model.ts';
 import { compareViews, type Views } from './compare-views.ts';
 
 const mebibyte = 1024 ** 2;
 const cluster = { ...foundCluster('10.77.1', 3, createRandom(1)), spelling: 'upper' as const };
 const space = { sizeBytes: 400 * mebibyte, freeBytes: 300 * mebibyte };
+const known = {
+  name: 'films',
+  bricks: ['gluster1:/bricks/b1/Films', 'gluster2:/bricks/b1/Films'],
+  space,
+  bricksFreeBytes: space.freeBytes,
+};
 const calm: Views = {
   cluster,
   gluster: [{ name: 'films', bricks: ['GLUSTER1:/bricks/b1/Films', 'GLUSTER2:/bricks/b1/Films'] }],
   clients: [{ volume: 'films', ...space, errors: [] }],
-  mortar: [{ name: 'films', bricks: ['gluster1:/bricks/b1/Films', 'gluster2:/bricks/b1/Films'], space }],
+  mortar: [known],
   findings: [],
 };
 
@@ -27,6 +33,20 @@ function finding(
 function wounded(wound: Wound): Views['cluster'] {
   return { ...cluster, wound };
 }
+const limited: Volume = {
+  name: 'films',
+  shape: 'replica 2',
+  stem: '',
+  sets: [],
+  options: {},
+  leaving: null,
+  quotaDirectory: '/',
+};
+const withQuota = (freeMebibytes: number): Views => ({
+  ...calm,
+  cluster: { ...cluster, volumes: [limited] },
+  clients: [{ volume: 'films', ...space, freeBytes: freeMebibytes * mebibyte, errors: [] }],
+});
 const broken = {
   ...calm,
   clients: [{ volume: 'films', sizeBytes: 0, freeBytes: 0, errors: ['Input/output error'] }],
@@ -44,7 +64,7 @@ test.each<{ what: string; views: Views; differences: (string | RegExp)[] }>([
     what: 'Mortar has the bricks in another order',
     views: {
       ...calm,
-      mortar: [{ name: 'films', bricks: [...(calm.mortar[0]?.bricks ?? [])].reverse(), space }],
+      mortar: [{ ...known, bricks: known.bricks.toReversed() }],
     },
     differences: [/^Mortar does not have the volume films/, /^Gluster does not have the volume films/],
   },
@@ -65,6 +85,12 @@ test.each<{ what: string; views: Views; differences: (string | RegExp)[] }>([
     what: 'space differs by more',
     views: { ...calm, clients: [{ volume: 'films', ...space, freeBytes: 290 * mebibyte, errors: [] }] },
     differences: ['df of films says 290 MiB of 400 MiB free, and Mortar 300 MiB of 400 MiB'],
+  },
+  { what: 'df shows a quota that has more left than the disks', views: withQuota(400), differences: [] },
+  {
+    what: 'a quota has less left than Mortar says',
+    views: withQuota(200),
+    differences: [/^df of films says 200 MiB/],
   },
   {
     what: 'errors of a client have no finding',

@@ -12,10 +12,12 @@ export interface KnownVolume {
 export interface MortarVolume extends KnownVolume {
   /** The space that clients can use; null if Mortar does not know it. */
   readonly space: { readonly sizeBytes: number; readonly freeBytes: number } | null;
+  /** The free bytes of its subvolumes together, without regard to a quota. */
+  readonly bricksFreeBytes: number;
 }
 
 export interface Views {
-  /** Only its damage and the spelling of its servers are used; the rest may have changed. */
+  /** Only its damage, its quotas and the spelling of its servers are used; the rest may have changed. */
   readonly cluster: Cluster;
   readonly gluster: readonly KnownVolume[];
   readonly clients: readonly ClientSight[];
@@ -53,14 +55,19 @@ function compareVolumes({ gluster, mortar }: Views): string[] {
   ];
 }
 
-function compareSpace({ clients, mortar }: Views): string[] {
+function compareSpace({ cluster, clients, mortar }: Views): string[] {
   return clients.flatMap((client) => {
     const known = mortar.find(({ name }) => name === client.volume);
     if (client.errors.length > 0 || known === undefined) return [];
     if (known.space === null) return [`Mortar does not know the space of ${client.volume}, and df does`];
     const { sizeBytes, freeBytes } = known.space;
     const isNear = (one: number, other: number) => Math.abs(one - other) <= tolerance * client.sizeBytes;
-    return isNear(sizeBytes, client.sizeBytes) && isNear(freeBytes, client.freeBytes)
+    // With a quota on the root, df shows what is left of the quota, even if the disks have less.
+    const hasQuota = cluster.volumes.some(
+      ({ name, quotaDirectory }) => name === known.name && quotaDirectory === '/',
+    );
+    const writableBytes = hasQuota ? Math.min(client.freeBytes, known.bricksFreeBytes) : client.freeBytes;
+    return isNear(sizeBytes, client.sizeBytes) && isNear(freeBytes, writableBytes)
       ? []
       : [
           `df of ${client.volume} says ${inMebibytes(client.freeBytes)} of ${inMebibytes(client.sizeBytes)} free, and Mortar ${inMebibytes(freeBytes)} of ${inMebibytes(sizeBytes)}`,
