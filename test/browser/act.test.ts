@@ -50,7 +50,7 @@ describe.skipIf(missingForBrowser() !== null).each(looks)('an operator %s', (_, 
     await passTime();
     await page.getByText('Changes are frozen').waitFor();
     expect(state().intent).toMatchObject({ isFrozen: true, freezeReason: 'new switch' });
-    await page.getByText('Cannot be approved now').waitFor();
+    await page.getByText('The plan cannot be approved now').waitFor();
     expect(await page.getByRole('button', { name: 'Approve' }).count()).toBe(0);
     await press(page, 'Resume changes');
     await passTime();

@@ -48,7 +48,7 @@ function Approve({ plan, path }: ApproveProps) {
     const why = isShown(plan) ? `: ${obstacle}` : '';
     return (
       <span title={obstacle}>
-        <Linked text={`Cannot be approved now${why}`} />
+        <Linked text={`The plan cannot be approved now${why}`} />
       </span>
     );
   }

@@ -62,8 +62,8 @@ function Planned({ bricks }: { bricks: SlotView['planned'] }) {
     <>
       {bricks.map(({ volume, bytes, isProposal }) => (
         <div key={volume}>
-          <Size bytes={bytes} /> of data of <a href={linkTo('volumes', volume)}>{volume}</a>
-          {isProposal && <small>, if its plan is approved</small>}
+          New brick of <a href={linkTo('volumes', volume)}>{volume}</a>
+          {isProposal && ', if approved'}. Expected usage: <Size bytes={bytes} />
         </div>
       ))}
     </>

@@ -31,7 +31,7 @@ export function PolicyScreen({ name }: { name: string }) {
   return (
     <>
       <Title text={`Policy of ${name}`}>
-        <a href={linkTo('volumes', name)}>volume</a>
+        <a href={linkTo('volumes', name)}>View volume</a>
       </Title>
       <Answered to={settings}>
         {({ items }) => (

@@ -45,7 +45,7 @@ const planned = {
 const heldBack: Advice = {
   cause: 'The volume needs space, but GlusterFS could damage files if it was expanded or rebalanced now.',
   remedy:
-    'Fix what blocks the change of the volume. The expansion then starts or is proposed automatically. If it does not, list all obstacles. Run: mortar volumes VOLUME',
+    'Fix what blocks the expansion. Mortar then starts or proposes it automatically. If nothing happens, see what still blocks it. Run: mortar volumes VOLUME',
 };
 
 /** By the code of the finding that names the obstacle and what to do. */
@@ -95,7 +95,7 @@ export const aboutVolumes = {
     graceMs: 15 * minuteMs,
     cause: 'A brick was down for a long time, or the self-heal daemon is not running or is stuck.',
     remedy:
-      'Files in split-brain are not healed before you choose a copy. To list them: gluster volume heal VOLUME info split-brain. To keep the newest copy: gluster volume heal VOLUME split-brain latest-mtime FILE. To see the pending heals: mortar bricks. For files that are not in split-brain, start the self-heal daemon. Run: gluster volume start VOLUME force',
+      'First, list the files in split-brain: gluster volume heal VOLUME info split-brain. For each, choose the copy to keep, such as the newest: gluster volume heal VOLUME split-brain latest-mtime FILE. Then start the self-heal daemon, which heals all other files. Run: gluster volume start VOLUME force',
   },
   'copies-together': {
     severity: 'warning',
