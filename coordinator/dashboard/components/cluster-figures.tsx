@@ -24,10 +24,10 @@ export function ClusterFigures({ health: { counts }, capacity, first }: Props) {
           value: <Size bytes={sizeBytes} />,
           note:
             emptySlots === null ? undefined : emptySlots.total === 0 ? (
-              'no disks free for new bricks'
+              'no free disks for new bricks'
             ) : (
               <>
-                <Size bytes={emptySlots.freeBytes} /> of disks free for new bricks
+                plus <Size bytes={emptySlots.freeBytes} /> of free disks for new bricks
               </>
             ),
         },

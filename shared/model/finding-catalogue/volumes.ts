@@ -125,7 +125,7 @@ export const aboutVolumes = {
   'files-hidden': {
     severity: 'warning',
     cause:
-      'A rebalance or a removal of bricks was started with a gluster command. The option cluster.lookup-optimize was on, which is the default. Mortar turns it off before it moves files, but gluster does not.',
+      'A rebalance or a removal of bricks was started with a gluster command. The option cluster.lookup-optimize was on, which is the default. Mortar turns this option off before moving files; the gluster command leaves it on.',
     remedy:
       'Turn the option off: clients then find all files that exist. With GlusterFS 11, some files may have been deleted: compare the volume with a backup. Run: gluster volume set VOLUME cluster.lookup-optimize off',
   },
