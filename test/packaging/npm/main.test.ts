@@ -1,4 +1,4 @@
-// The npm package, as users install it: from the file that `npm pack` writes and from a git URL, into empty folders. From each, the command, a
+// The npm package, as users install it: globally from the file that `npm pack` writes, and into a project from a git URL. From each, the command, a
 // coordinator and an agent run with the pinned Node and with the oldest one that package.json allows. Needs the npm registry.
 import { execFile, spawn } from 'node:child_process';
 import { existsSync, globSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
@@ -23,19 +23,21 @@ const nodes = new Map([[process.versions.node, process.execPath]]);
 beforeAll(async () => void nodes.set(oldest, await fetchNode(oldest)));
 
 describe.each([
-  ['npm pack', packTree],
-  ['git', async () => `git+file://${await writeRepository()}`],
-])('installed from %s', (name, findSource) => {
+  { name: 'npm pack', isGlobal: true, findSource: packTree },
+  { name: 'git', isGlobal: false, findSource: async () => `git+file://${await writeRepository()}` },
+])('installed from $name', ({ name, isGlobal, findSource }) => {
   const folder = join(scratch, name.replace(' ', '-'));
-  const programs = join(folder, 'node_modules/.bin');
+  const programs = join(folder, isGlobal ? 'bin' : 'node_modules/.bin');
+  const installed = join(folder, isGlobal ? 'lib' : '', 'node_modules/mortar');
+  const prefix = isGlobal ? { npm_config_prefix: folder } : {};
   // npm installs all development tools to build a package from git.
   beforeAll(async () => {
     await mkdir(folder);
-    await run('npm', ['install', ...quiet, await findSource()], { cwd: folder, env: envOf(oldest) });
+    const words = ['install', `--global=${isGlobal}`, ...quiet, await findSource()];
+    await run('npm', words, { cwd: folder, env: { ...envOf(oldest), ...prefix } });
   });
 
   test('it contains the programs and their documentation, and no sources or tests', () => {
-    const installed = join(folder, 'node_modules/mortar');
     const parts = ['LICENSE', 'README.md', 'dist', 'package.json', 'packaging'];
     expect(globSync('*', { cwd: installed, exclude: ['node_modules'] }).sort()).toEqual(parts);
     expect(globSync('**/*.{ts,tsx,map}', { cwd: installed, exclude: ['node_modules'] })).toEqual([]);
@@ -53,9 +55,9 @@ describe.each([
         ...{ directory, nats: { host: '127.0.0.1', port: await freePort() } },
         ...{ joinPort: await freePort(), httpPort: await freePort() },
       });
-      const env = { ...envOf(version), MORTAR_URL: coordinator.url };
+      const env = { ...envOf(version), ...prefix, MORTAR_URL: coordinator.url };
       const mortar = async (...words: string[]) =>
-        (await run('npx', ['mortar', ...words], { cwd: folder, env })).stdout;
+        (await run('npx', ['--no', '--', 'mortar', ...words], { cwd: folder, env })).stdout;
       const config = join(directory, 'agent.toml');
       const lines = [
         'name = "gluster1"',
