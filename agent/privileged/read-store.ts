@@ -1,7 +1,7 @@
 // Reads the files in which glusterd stores its volumes: the generation and checksum of each, and the server of every brick. No lock-free
 // command returns this data, and the files are available while glusterd is down. The `info` files also contain passwords, so a store only has
 // the named keys.
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { MortarError } from '../../shared/lib/errors.ts';
 import type { VolumeName } from '../../shared/model/names.ts';
 import type { UnsupportedPart } from '../../shared/model/volume.ts';
@@ -41,6 +41,8 @@ export interface StoredBrick {
   peer: string;
   /** Whether its removal has started. */
   isLeaving: boolean;
+  /** The number by which the brick divides its space in `df`. Only known for several bricks of a volume on this server. */
+  sharers?: number;
 }
 
 export interface StoredVolume {
@@ -78,7 +80,7 @@ export async function readStore(edges: StoreEdges, directory: string): Promise<S
     const unread = new Map<string, string>();
     for (const name of await namesIn(edges, join(directory, 'vols'))) {
       try {
-        const volume = await readChanged(edges, join(directory, 'vols', name), name);
+        const volume = await readChanged(edges, join(directory, 'vols', name), uuid);
         if (volume) volumes.push(volume);
       } catch (error) {
         unread.set(name, describeFailure(error));
@@ -104,13 +106,13 @@ type KnownVolumes = Map<string, { readonly sign: string; readonly volume: Stored
 const knownIn = new WeakMap<Filesystem, KnownVolumes>();
 
 /** As readVolume, which is only called if the files have changed. */
-async function readChanged(edges: StoreEdges, directory: string, name: string): Promise<StoredVolume | null> {
+async function readChanged(edges: StoreEdges, directory: string, uuid: string): Promise<StoredVolume | null> {
   const sign = await signOf(edges, directory);
   const known: KnownVolumes = knownIn.get(edges.filesystem) ?? new Map();
   knownIn.set(edges.filesystem, known);
   const before = known.get(directory);
   if (sign !== null && before?.sign === sign) return before.volume;
-  const volume = await readVolume(edges, directory, name);
+  const volume = await readVolume(edges, directory, uuid);
   if (known.size >= mostVolumes) known.clear();
   if (sign === null) known.delete(directory);
   else known.set(directory, { sign, volume });
@@ -132,7 +134,7 @@ async function signOf({ filesystem, clock }: StoreEdges, directory: string): Pro
 }
 
 /** Null for the remains of a failed `volume create`: a directory with an empty or missing `info`. */
-async function readVolume(edges: StoreEdges, directory: string, name: string): Promise<StoredVolume | null> {
+async function readVolume(edges: StoreEdges, directory: string, uuid: string): Promise<StoredVolume | null> {
   const info = await readWhole(edges, join(directory, 'info'));
   if (info === null) return null;
   const { volumeId, version, hasTimes } = parseVolumeStore(info);
@@ -144,10 +146,12 @@ async function readVolume(edges: StoreEdges, directory: string, name: string): P
     const isLeaving = valueIn('decommissioned', text) === '1';
     if (host && path && peer) bricks.push({ host, path, peer, isLeaving });
   }
+  const own = bricks.filter(({ peer }) => peer === uuid);
+  if (own.length > 1) for (const brick of own) brick.sharers = await readSharers(edges, directory, brick);
   // Each file is consistent, but the set may not be. The checksum belongs to the version only if `info` has not changed.
   const isUnchanged = info === (await readOrNull(edges, join(directory, 'info')));
   return {
-    name,
+    name: basename(directory),
     id: volumeId,
     version: isUnchanged ? version : null,
     checksum: isUnchanged && cksum !== null ? parseCksum(cksum) : null,
@@ -156,6 +160,17 @@ async function readVolume(edges: StoreEdges, directory: string, name: string): P
     sessions: parseSessions(info),
     bricks,
   };
+}
+
+/** The number of bricks that glusterd believes to be on the filesystem of `brick`, from the file that configures its process. */
+async function readSharers(
+  edges: StoreEdges,
+  directory: string,
+  { host, path }: StoredBrick,
+): Promise<number> {
+  const file = `${basename(directory)}.${host}.${path.slice(1).replaceAll('/', '-')}.vol`;
+  const text = (await readOrNull(edges, join(directory, file))) ?? '';
+  return Number(/^\s*option shared-brick-count (\d{1,4})$/m.exec(text)?.[1] ?? 1);
 }
 
 /** While `volume create` runs, its `info` is empty for a moment. If it stays empty, there is no volume. */

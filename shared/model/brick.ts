@@ -58,6 +58,8 @@ export const Brick = Type.Object({
   held: Type.Optional(Nullable(Type.Array(Type.Integer({ minimum: 0 }), { maxItems: 5, ...inPlace }))),
   /** Whether the directory exists without .glusterfs, as on a new disk. Missing if not. */
   isBlank: Type.Optional(Type.Boolean()),
+  /** The number by which the brick divides its space in `df` (shared-brick-count). Missing if it is 1. */
+  sharers: Type.Optional(Type.Integer({ minimum: 2 })),
   /** Files that were written to the brick outside GlusterFS. Null before the first walk. Missing in reports of older agents. */
   walk: Type.Optional(Nullable(BrickWalk)),
   /**

@@ -78,7 +78,7 @@ async function lookAtBrick(
   edges: BrickEdges,
 ): Promise<Brick> {
   const { isMultiplexed, mounts } = known;
-  const { path } = brick;
+  const { path, sharers = 1 } = brick;
   const [process, attributes] = await Promise.all([
     answered(edges, `the process of ${path}`, () =>
       findBrickProcess({ ...brick, volume: volume.name }, isMultiplexed, edges),
@@ -118,6 +118,7 @@ async function lookAtBrick(
     ...healsOf(path, process?.value?.pid ?? null, disk?.value.marks ?? null, edges),
     held: disk?.value.held ?? null,
     ...(disk?.value.isBlank === true && { isBlank: true }),
+    ...(sharers > 1 && { sharers }),
     walk: edges.walkOf({ volumeId: volume.id, path }),
   };
 }

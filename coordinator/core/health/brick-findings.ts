@@ -18,6 +18,7 @@ export const subvolumeFindings = searchSubvolumes((subvolume, volume): Finding[]
     ...findDown(volume, member),
     ...findDisk(volume, member),
     ...findOnRoot(member),
+    ...findHiddenSpace(volume, member),
     ...findTampering(volume, subvolume, member),
   ]),
   ...setFindings(volume, subvolume),
@@ -107,6 +108,15 @@ function findOnRoot({ brick, seen, server }: ClusterBrick): Finding[] {
   const spec = brickSpec(brick);
   const sentence = `the brick ${spec} is on the root filesystem of its server`;
   return [makeFinding('brick-on-root', spec, sentence, { VOLUME: seen.volume, BRICK: spec })];
+}
+
+/** Mortar's own figures are those of the filesystem, so only what clients see is wrong. */
+function findHiddenSpace({ name }: Volume, { brick, seen, server, isUp, sharedBy }: ClusterBrick): Finding[] {
+  const sharers = seen?.sharers ?? 1;
+  if (server?.isFresh !== true || isUp !== true || sharers <= sharedBy) return [];
+  const spec = brickSpec(brick);
+  const sentence = `df on clients shows too little space for ${name}: GlusterFS divides the space of the brick ${spec} by ${sharers}, but its filesystem holds only ${counted(sharedBy, 'brick')} of the volume`;
+  return [makeFinding('df-too-small', spec, sentence, { SERVER: server.name })];
 }
 
 const tamperWords: Record<TamperKind, string> = {

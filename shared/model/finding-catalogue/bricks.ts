@@ -87,6 +87,15 @@ export const aboutBricks = {
     remedy:
       'Move the brick to its own disk. Otherwise a full volume also fills the root filesystem. Run: mortar replace-brick VOLUME BRICK',
   },
+  'df-too-small': {
+    severity: 'warning',
+    // After a removal of bricks, the number and the volume are reported at different times.
+    graceMs: 40_000,
+    cause:
+      'glusterd has copied the volume from a peer, for example after its server was reinstalled. It then assumes that all its bricks of the volume share one filesystem. Clients can still write to all the space.',
+    remedy:
+      "Let glusterd count the bricks again. This restarts all bricks of the server, so check first that it can go offline: mortar maintenance SERVER --check. On SERVER: systemctl stop glusterd && glusterd --xlator-option '*.upgrade=on' -N || true; systemctl start glusterd",
+  },
   'disk-read-only': {
     severity: 'critical',
     cause: 'The kernel made the filesystem read-only after a disk error, or it is mounted with ro.',

@@ -46,6 +46,15 @@ test('what a failed volume create leaves is no volume, and a half-written file i
   expect(volumes.map(({ name, bricks }) => [name, bricks.length])).toEqual([['rep', 3]]);
 });
 
+test('of several bricks on this server, the number by which each divides its space is read', async () => {
+  const brick = `uuid=${peers[0]}\nhostname=fx1\npath=/b/c/rep\n`;
+  writeFileSync(join(directory, 'vols/rep/bricks/fx1:-b-c-rep'), brick);
+  const posix = 'volume rep-posix\n    type storage/posix\n    option shared-brick-count 2\nend-volume\n';
+  writeFileSync(join(directory, 'vols/rep/rep.fx1.b-c-rep.vol'), posix);
+  const { volumes } = await readStore(edges, directory);
+  expect(volumes[0]?.bricks.map(({ sharers }) => sharers)).toEqual([1, 2, undefined, undefined]);
+});
+
 test('a volume without a checksum has none, and not 0', async () => {
   rmSync(join(directory, 'vols/rep/cksum'));
   expect((await readStore(edges, directory)).volumes[0]).toMatchObject({ version: 4, checksum: null });

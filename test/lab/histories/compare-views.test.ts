@@ -86,6 +86,15 @@ test.each<{ what: string; views: Views; differences: (string | RegExp)[] }>([
     views: { ...calm, clients: [{ volume: 'films', ...space, freeBytes: 290 * mebibyte, errors: [] }] },
     differences: ['df of films says 290 MiB of 400 MiB free, and Mortar 300 MiB of 400 MiB'],
   },
+  {
+    what: 'df shows half of the space, and a finding says so',
+    views: {
+      ...calm,
+      clients: [{ volume: 'films', sizeBytes: 200 * mebibyte, freeBytes: 150 * mebibyte, errors: [] }],
+      findings: [finding('df-too-small', 'warning', 'gluster2:/a', 'df shows too little space for films: …')],
+    },
+    differences: [],
+  },
   { what: 'df shows a quota that has more left than the disks', views: withQuota(400), differences: [] },
   {
     what: 'a quota has less left than Mortar says',

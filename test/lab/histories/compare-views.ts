@@ -32,6 +32,8 @@ const advice: readonly string[] = [
   ...['two-copies', 'copies-together', 'brick-on-root', 'versions-differ'],
   // It explains missing files, but no other errors.
   'files-hidden',
+  // It explains a smaller space in df.
+  'df-too-small',
 ];
 
 /** Returns one sentence per difference; empty if Mortar is right. */
@@ -55,12 +57,16 @@ function compareVolumes({ gluster, mortar }: Views): string[] {
   ];
 }
 
-function compareSpace({ cluster, clients, mortar }: Views): string[] {
+function compareSpace({ cluster, clients, mortar, findings }: Views): string[] {
   return clients.flatMap((client) => {
     const known = mortar.find(({ name }) => name === client.volume);
     if (client.errors.length > 0 || known === undefined) return [];
     if (known.space === null) return [`Mortar does not know the space of ${client.volume}, and df does`];
     const { sizeBytes, freeBytes } = known.space;
+    const isExplained = findings.some(
+      (finding) => finding.code === 'df-too-small' && speaksOf(finding, [known.name]),
+    );
+    if (isExplained && client.sizeBytes < sizeBytes) return [];
     const isNear = (one: number, other: number) => Math.abs(one - other) <= tolerance * client.sizeBytes;
     // With a quota on the root, df shows what is left of the quota, even if the disks have less.
     const hasQuota = cluster.volumes.some(

@@ -1,4 +1,5 @@
 // Problems with volumes: their configuration, their files and the placement of their bricks.
+import { expect } from 'vitest';
 import { followCommand } from '../follow-remedy.ts';
 import type { MortarLab } from '../mortar.ts';
 import type { Server } from '../server.ts';
@@ -38,6 +39,23 @@ export const ofVolumes: readonly Trouble[] = [
     finding: 'volume-diverged films',
     says: /the servers have different configurations of films/,
     consequences: [/see gluster3 as "Peer Rejected", although they are connected/],
+  },
+  {
+    what: 'a server with two bricks of a volume has copied the volume from its peers',
+    provoke: ([, , , four]) =>
+      four.sh(`gluster --mode=script volume create wide ${onDisk(four, 'wide')} ${four.name}:/bricks/b2/wide
+        gluster --mode=script volume start wide
+        systemctl stop glusterd; rm -r ${store}/vols/wide; systemctl start glusterd`),
+    finding: 'df-too-small gluster4:/bricks/b1/wide',
+    says: /df on clients shows too little space for wide: .* by 2, but its filesystem holds only 1 brick/,
+    async afterwards([, , , four]) {
+      const mebibytes = await four.sh(`mkdir /mnt/wide; mount -t glusterfs localhost:/wide /mnt/wide
+        df -m --output=size /mnt/wide | tail -n 1; umount /mnt/wide
+        { gluster --mode=script volume stop wide; gluster --mode=script volume delete wide; } >/dev/null
+        rm -r /bricks/b?/wide`);
+      expect(Number(mebibytes)).toBeGreaterThan(600);
+    },
+    isMild: true,
   },
   {
     what: 'a file of a volume is missing in the configuration of a server',

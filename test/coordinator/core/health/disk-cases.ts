@@ -70,6 +70,22 @@ export const diskCases: typeof findingCases = [
     ],
   ],
   [
+    'a brick that divides its space although it is alone on its filesystem',
+    () =>
+      found(
+        withChange('gluster2', ({ bricks }) => ({
+          bricks: seen(seenValue(bricks).map((brick) => ({ ...brick, sharers: 2 }))),
+        })),
+      ),
+    [
+      [
+        'df-too-small',
+        'gluster2:/bricks/b1/vol1-1',
+        'df on clients shows too little space for vol1: GlusterFS divides the space of the brick gluster2:/bricks/b1/vol1-1 by 2, but its filesystem holds only 1 brick of the volume',
+      ],
+    ],
+  ],
+  [
     'a disk that hangs',
     () =>
       found(
