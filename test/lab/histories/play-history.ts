@@ -79,10 +79,12 @@ export async function playHistory(
 
 async function type({ mortar }: Pool, { on, line }: Command): Promise<void> {
   const deadline = performance.now() + busyMs;
-  for (;;) {
+  // A refused command may have marked the directories of its new bricks.
+  const again = /volume (create|add-brick) /.test(line) ? line.replace(/( force)?$/, ' force') : line;
+  for (let typed = line; ; typed = again) {
     const { code, stdout, stderr } = await mortar.lab
       .server(on)
-      .run(['sh', '-c', line], { timeoutMs: commandMs });
+      .run(['sh', '-c', typed], { timeoutMs: commandMs });
     if (code === 0) return;
     const said = `${stderr}${stdout}`.trim();
     if (!busy.test(said) || performance.now() > deadline) throw new Error(said);
