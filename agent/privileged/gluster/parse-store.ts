@@ -48,21 +48,30 @@ export function parseGlusterdInfo(text: string): { uuid: string; opVersion: numb
   };
 }
 
-/** Parses this server's part of the volume's task, without the progress of a running one. Throws `bad-output`; a new status is `unknown`. */
+/** The values of `rebalance_status` for no task and for a fix-layout. */
+const tasksWithoutMoves: readonly number[] = [0, 4];
+
+/**
+ * Parses this server's part of the volume's task. Throws `bad-output`. A status that is not known is `unknown`. The moved files and bytes are null
+ * while the task runs, because they are only in glusterd's memory, and after the replacement of a brick has erased them.
+ */
 export function parseNodeState(text: string): StateRebalance {
   const need = <T>(key: string, parse: (value: string, where: string) => T) =>
     needLine(text, key, 'node_state.info', parse);
   const id = need('rebalance-id', parseUuid);
   const [words, status] = rebalanceTexts[need('status', parseCount)] ?? [];
   const isRunning = status !== undefined && isTaskActive(status);
+  const isReset = words?.startsWith('reset') === true;
+  const isErased = isReset && !tasksWithoutMoves.includes(need('rebalance_status', parseCount));
+  const isCounted = !isRunning && !isErased;
   return {
     id: id === nullUuid ? null : id,
     status: status ?? 'unknown',
     failures: need('failures', parseCount),
     skipped: need('skipped', parseCount),
-    files: isRunning ? null : need('rebalanced-files', parseCount),
-    bytes: isRunning ? null : need('size', parseCount),
-    isReset: words?.startsWith('reset') === true,
+    files: isCounted ? need('rebalanced-files', parseCount) : null,
+    bytes: isCounted ? need('size', parseCount) : null,
+    isReset,
   };
 }
 

@@ -85,10 +85,15 @@ const withMovedFiles = memoize(
   (members: readonly Member[]) =>
     new Set(
       members.flatMap(({ gluster }) =>
-        gluster.volumes.flatMap(({ id, rebalance }) => ((rebalance.files ?? 0) > 0 ? [id] : [])),
+        gluster.volumes.flatMap(({ id, rebalance }) => (hasMovedFiles(rebalance) ? [id] : [])),
       ),
     ),
 );
+
+/** The replacement of a brick erases the number of moved files, but they stay hidden. */
+function hasMovedFiles({ files, isReset = false }: Volume['rebalance']): boolean {
+  return files === undefined ? isReset : files > 0;
+}
 
 function findUnreadState({ servers }: Cluster): Finding[] {
   return [

@@ -1,9 +1,24 @@
 // The store files of real volumes, and damaged ones. The captured `info` files have a made-up password.
 import { describe, expect, it, test } from 'vitest';
-import { parseCksum, parseVolumeStore } from '../../../../agent/privileged/gluster/parse-store.ts';
+import {
+  parseCksum,
+  parseNodeState,
+  parseVolumeStore,
+} from '../../../../agent/privileged/gluster/parse-store.ts';
 import { readFixture, versions } from './fixtures.ts';
 
 describe.each(versions)("glusterd's store of GlusterFS %s", (version) => {
+  it.each([
+    { task: 'a rebalance', command: 1, files: null },
+    { task: 'a forced rebalance', command: 5, files: null },
+    { task: 'a fix-layout', command: 4, files: 0 },
+  ])('has $files moved files after $task and the replacement of a brick', ({ command, files }) => {
+    const text = readFixture(version, 'store-rep.node-state')
+      .replace('rebalance_status=0', `rebalance_status=${command}`)
+      .replace('\nstatus=0', '\nstatus=9');
+    expect(parseNodeState(text)).toMatchObject({ isReset: true, files });
+  });
+
   it.each(['rep', 'arb'])('has a checksum and a generation for %s', (name) => {
     const cksum = readFixture(version, `store-${name}.cksum`);
     expect(`info=${parseCksum(cksum)}\n`).toBe(cksum.trimEnd().concat('\n'));

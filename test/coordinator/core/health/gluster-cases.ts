@@ -14,11 +14,14 @@ const foundAfter = (rebalance: Partial<Volume['rebalance']>) => {
 };
 
 /** What is found in a volume with these options after three files were moved to another subvolume. */
-const foundAfterMove = (options: Record<string, string>) => {
+const foundAfterMove = (
+  options: Record<string, string>,
+  task: Partial<Volume['rebalance']> = { files: 3 },
+) => {
   const cluster = clusterWith();
   const { bricks, ...vol1 } = cluster.volumes.vol1!;
   const second = bricks.map((brick) => String(brick).replaceAll('b1', 'b2'));
-  const rebalance = { taskId: 'task-1', status: 'completed', files: 3 } as const;
+  const rebalance = { taskId: 'task-1', status: 'completed', ...task } as const;
   const volumes = { vol1: { ...vol1, bricks: [...bricks, ...second], options, rebalance } };
   return found(buildState({ ...cluster, volumes }));
 };
@@ -137,6 +140,18 @@ export const glusterCases: typeof findingCases = [
       ],
     ],
   ],
+  [
+    'moved files whose number the replacement of a brick has erased',
+    () => foundAfterMove({}, { isReset: true }),
+    [
+      [
+        'files-hidden',
+        'vol1',
+        'files of vol1 were moved, and cluster.lookup-optimize is on: clients may not find some of them',
+      ],
+    ],
+  ],
+  ['nothing of a fix-layout before a replacement', () => foundAfterMove({}, { isReset: true, files: 0 }), []],
   [
     'nothing of files that were moved after that option was turned off',
     () => foundAfterMove({ 'cluster.lookup-optimize': 'off' }),
