@@ -2,9 +2,12 @@
 // approved after the configured wait.
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import type { Decision } from '../../../shared/model/decision.ts';
-import { isUnderWay, type PlanRecord } from '../../../shared/model/plan.ts';
+import { concerns, slotPathOf } from '../../../shared/model/goal.ts';
+import { isUnderWay, type Plan, type PlanRecord } from '../../../shared/model/plan.ts';
+import type { Cluster } from '../cluster/cluster.ts';
 import { approvePlan } from '../decisions/approve-plan.ts';
 import { advancePlan } from '../execution/advance-plan.ts';
+import { bricksToAdd } from '../plans/plan-holds.ts';
 import { runningPlans } from '../plans/stored-plans.ts';
 import { crossingsOf, decide } from '../reconcile.ts';
 import { viewCluster } from '../view/view-cluster.ts';
@@ -128,8 +131,8 @@ function isAtRest({ plans }: Memory): boolean {
 
 /**
  * Approves the proposals that have waited long enough, up to the first that cannot be finished at once. Returns null if none was approved.
- * Each expansion was planned beside the reservations of the others, so one view of the cluster serves all of them. A new view after each
- * would make the time quadratic.
+ * Expansions without a common disk do not affect each other, so one view of the cluster serves all of them. A new view after each would make
+ * the time quadratic.
  */
 function approveDue(pool: SyntheticPool, before: Memory, look: Look): Memory | null {
   // The next plan must be valid together with those that are running.
@@ -140,16 +143,25 @@ function approveDue(pool: SyntheticPool, before: Memory, look: Look): Memory | n
   const { now } = cluster;
   const due = proposals.filter(({ plan }) => plan.writtenAt + pool.described.approvalMs <= now);
   let memory: Memory | null = null;
+  const changed = new Set<string>();
   for (const { plan } of sortedByText(due, (record) => record.plan.id)) {
     const isExpansion = plan.goal.kind === 'grow';
-    if (memory !== null && !isExpansion) break;
+    const disks = disksOf(plan, cluster);
+    if (memory !== null && (!isExpansion || disks.some((disk) => changed.has(disk)))) break;
     const change = approvePlan(state, { id: plan.id, hash: plan.hash, who: 'an operator' }, now, cluster);
     if (!change.ok) continue;
     const record = isExpansion ? expand(pool, { state, cluster }, change.record) : change.record;
     memory = withPlan(memory ?? before, record);
+    for (const disk of disks) changed.add(disk);
     if (record.steps.some(({ status }) => status !== 'done')) break;
   }
   return memory;
+}
+
+/** The disks of the plan's volume and of its new bricks, as HOST:PATH. */
+function disksOf(plan: Plan, cluster: Cluster): string[] {
+  const own = cluster.volumes.find(({ volume }) => concerns(plan.goal, volume.id))?.volume.bricks ?? [];
+  return [...own, ...bricksToAdd(plan)].map(({ host, path }) => `${host}:${slotPathOf(path)}`);
 }
 
 /** Carries out the steps of an approved expansion that need not wait. */
@@ -158,12 +170,9 @@ function expand(
   { state, cluster }: Omit<Seen, 'revision'>,
   approved: PlanRecord,
 ): PlanRecord {
-  const { record, orders } = advancePlan(
-    { ...state, ...withPlan(state, approved) },
-    cluster,
-    approved,
-    cluster.now,
-  );
+  const { now } = cluster;
+  const { record, orders } = advancePlan({ ...state, ...withPlan(state, approved) }, cluster, approved, now);
   const [order] = orders;
-  return order === undefined ? approved : obeyExpansion(pool, order, record, cluster.now);
+  const hasStarted = order !== undefined && record.status === 'running';
+  return hasStarted ? obeyExpansion(pool, order, record, now) : approved;
 }

@@ -67,6 +67,26 @@ test('a volume with no room to grow says so from the day on which it requests to
   );
 });
 
+test('of two volumes that want the same disks at once, the second sees what the first has put there', () => {
+  const full = (name: string) =>
+    volume(name, {
+      used: { percent: 97 },
+      policy: {
+        ...defaultPolicy,
+        level: { ...defaultPolicy.level, freePercent: 55 },
+        target: { freePercent: 56 },
+      },
+    });
+  const { growths } = simulate(
+    cluster({ days: 1, servers: servers(3, [10, 10, 15]), volumes: [full('a'), full('b')] }),
+  );
+  expect(growths.map(({ volume: name, bricks }) => [name, bricks[0]])).toEqual([
+    ['a', 's1:/bricks/b2/a-2'],
+    ['b', 's1:/bricks/b3/b-2'],
+    ['a', 's1:/bricks/b1/a-3'],
+  ]);
+});
+
 test('a limit stands in the way with its own sentence', () => {
   const policy = { ...defaultPolicy, limits: { ...defaultPolicy.limits, maxBricks: 5 } };
   const { stops } = simulate(cluster({ volumes: [{ ...films, policy }] }));
