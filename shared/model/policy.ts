@@ -165,7 +165,7 @@ export const Policy = Strict({
   }),
   rebalance: OneOf(rebalanceKinds, {
     description:
-      'Last step of an expansion. `layout`: a fix-layout, without which existing directories do not use the new bricks; files move only if `balance.mode` allows it and a subvolume needs space. `data`: a full rebalance, which loads the disks for hours; never set it for sharded volumes, whose files it can corrupt. `none`: nothing. Files are never moved on GlusterFS 11.0, which can lose data in a rebalance. Before files move, cluster.lookup-optimize is turned off, and it stays off: while it is on, clients do not find some of the files written during the rebalance',
+      'Last step of an expansion. `layout`: a fix-layout, without which existing directories do not use the new bricks; files move only if `balance.mode` allows it and a subvolume needs space. `data`: a full rebalance, which loads the disks for hours. `none`: nothing. Files are never moved in sharded volumes or on GlusterFS 11.0, because a rebalance can damage them there. Before files move, cluster.lookup-optimize is turned off, and it stays off: while it is on, clients do not find some of the files written during the rebalance',
   }),
 });
 export type Policy = Static<typeof Policy>;

@@ -9,7 +9,7 @@ import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { inPercent } from '../cluster/wording.ts';
 import { ongoing } from '../execution/concurrent-plans.ts';
-import { whyFilesStay, whySharded } from '../gates/rebalance-gates.ts';
+import { whyNeverMoved } from '../gates/rebalance-gates.ts';
 import { whatIsNotTold } from '../gates/unsupported-volume.ts';
 import { closedGrowthGates, whyHealing } from '../gates/volume-gates.ts';
 import { whyAddDiverges } from '../membership/allow-list.ts';
@@ -188,8 +188,7 @@ function endingOf({ state, cluster, volume, policy }: Growth, after: Space): End
   if (!isAsked && stays === undefined) return { kind: 'fix-layout', note: null };
   const why =
     whyHealing(cluster, volume) ??
-    whyFilesStay(volume, state.declaration?.cluster ?? null) ??
-    (isAsked ? null : whySharded(volume.volume)) ??
+    whyNeverMoved(volume, state.declaration?.cluster ?? null) ??
     (isAsked || stays?.by === 'inodes' ? null : whyLittleGain(volume.fullest, after, policy));
   if (why !== null) return { kind: 'fix-layout', note: `only the layout is fixed: ${why}` };
   const note =

@@ -64,9 +64,14 @@ describe('a growth that would leave a subvolume below its threshold', () => {
     expect([plan.steps.at(-1)?.kind, status]).toEqual([last, 'done']);
   });
 
-  test('moves no files of a sharded volume, and says why', () => {
-    const { plan } = grown({ balance }, { 'features.shard': 'on' });
-    expect(plan.steps.at(-1)?.kind).toBe('fix-layout');
-    expect(plan.reasons).toContainEqual(expect.stringMatching(/^only the layout is fixed: vol1 is sharded/));
-  });
+  test.each(['layout', 'data'] as const)(
+    'moves no files of a sharded volume with rebalance=%s',
+    (rebalance) => {
+      const { plan } = grown({ balance, rebalance }, { 'features.shard': 'on' });
+      expect(plan.steps.at(-1)?.kind).toBe('fix-layout');
+      expect(plan.reasons).toContainEqual(
+        expect.stringMatching(/^only the layout is fixed: vol1 is sharded/),
+      );
+    },
+  );
 });
