@@ -1,5 +1,6 @@
 // Adds whole subvolumes to a volume. Gluster does not validate enough (it accepted two bricks for a replica 3 volume), so structure,
 // identity and brick count are checked here first. `force` is never used.
+import { counted } from '../../../shared/lib/counted.ts';
 import type { StepOf } from '../../../shared/model/step.ts';
 import { subvolumeSize } from '../../../shared/model/volume.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
@@ -32,7 +33,7 @@ export const addBrick: Verb<'add-brick'> = {
     const bricks = step.bricks.map(specOf);
     const answer = await edges.gluster.change(['volume', 'add-brick', step.volume, ...bricks]);
     if (answer.kind !== 'accepted') return { kind: answer.kind, message: answer.message + risk };
-    return { kind: 'applied', message: `added ${bricks.length} bricks to ${step.volume}${risk}` };
+    return { kind: 'applied', message: `added ${counted(bricks.length, 'brick')} to ${step.volume}${risk}` };
   },
 };
 
@@ -49,7 +50,7 @@ function whyNotAdd(step: AddBrick, volume: VolumeInfo): string | null {
     return `${there.length} of the ${step.bricks.length} bricks are in ${volume.name} already, but not where this step puts them: ${there.slice(0, 5).join(', ')}`;
   }
   if (volume.bricks.length !== step.brickCountBefore) {
-    return `${volume.name} has ${volume.bricks.length} bricks now, and the step was written for ${step.brickCountBefore}`;
+    return `${volume.name} has ${counted(volume.bricks.length, 'brick')} now, and the step was written for ${step.brickCountBefore}`;
   }
   return whyNoSets(step.bricks, subvolumeSize(volume));
 }

@@ -1,6 +1,7 @@
 // Creates a volume. Gluster accepts brick counts that do not form complete subvolumes, and leaves marks behind when it then fails, so
 // structure and servers are checked here first. `force` is never used: Gluster itself refuses bricks on the root filesystem, on a mount
 // point or in another volume.
+import { counted } from '../../../shared/lib/counted.ts';
 import type { StepOf } from '../../../shared/model/step.ts';
 import { subvolumeSize } from '../../../shared/model/volume.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
@@ -24,7 +25,7 @@ export const createVolume: Verb<'create-volume'> = {
     if (sentence !== null) return refused(sentence);
     const bricks = step.bricks.map(specOf);
     const words = ['volume', 'create', step.volume, ...shapeWords(step), ...bricks];
-    return applyChange(words, `created ${step.volume} with ${bricks.length} bricks`, edges);
+    return applyChange(words, `created ${step.volume} with ${counted(bricks.length, 'brick')}`, edges);
   },
 };
 

@@ -1,5 +1,6 @@
 // Removes whole subvolumes from a volume: first their files are moved, then the bricks are searched for remaining files, and then they are
 // removed. Gluster's status shows whether the files have moved. It covers all servers, because each has its own part of the task.
+import { counted } from '../../../shared/lib/counted.ts';
 import { losesDataInRebalance } from '../../../shared/model/gluster.ts';
 import type { StepOf } from '../../../shared/model/step.ts';
 import { subvolumeSize } from '../../../shared/model/volume.ts';
@@ -72,7 +73,7 @@ function whyNotTouch(step: Removal, volume: VolumeInfo): string | null {
   if (volume.status !== 'started')
     return `${name} is ${volume.status}, and only a started volume moves files`;
   if (bricks.length !== step.brickCountBefore) {
-    return `${name} has ${bricks.length} bricks now, and the step was written for ${step.brickCountBefore}`;
+    return `${name} has ${counted(bricks.length, 'brick')} now, and the step was written for ${step.brickCountBefore}`;
   }
   const size = subvolumeSize(volume);
   const positions = step.bricks.map((brick) => positionOf(volume, brick));

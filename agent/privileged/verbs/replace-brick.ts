@@ -1,5 +1,6 @@
 // Replaces a brick with a new one. The command only exists with `commit force`, which skips Gluster's checks of a new directory. They are
 // therefore made here, on the new brick's server, right before the command.
+import { counted } from '../../../shared/lib/counted.ts';
 import type { StepOf } from '../../../shared/model/step.ts';
 import { subvolumeSize } from '../../../shared/model/volume.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
@@ -36,7 +37,7 @@ function whyNotReplace(step: ReplaceBrick, volume: VolumeInfo): string | null {
   const { name, bricks } = volume;
   if (volume.status !== 'started') return `${name} is ${volume.status}, and only a started volume heals`;
   if (bricks.length !== step.brickCount) {
-    return `${name} has ${bricks.length} bricks now, and the step was written for ${step.brickCount}`;
+    return `${name} has ${counted(bricks.length, 'brick')} now, and the step was written for ${step.brickCount}`;
   }
   const position = positionOf(volume, step.old);
   if (position < 0) return `${specOf(step.old)} is not a brick of ${name}`;

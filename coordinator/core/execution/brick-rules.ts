@@ -1,5 +1,6 @@
 // The rules of the steps that create a volume, add bricks to it or replace one of them. They are done when every server that must show the
 // change shows it, with one configuration. If the volume has other bricks than the plan expects, the plan fails.
+import { counted } from '../../../shared/lib/counted.ts';
 import { type BrickName, isSameBrick } from '../../../shared/model/goal.ts';
 import type { StepOf } from '../../../shared/model/step.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
@@ -29,7 +30,7 @@ export const addBrickRule: StepRule<'add-brick'> = {
       lookBefore({ volume }) {
         if (volume.bricks.length === step.brickCountBefore) return { kind: 'absent' };
         return failed(
-          `${volume.name} has ${volume.bricks.length} bricks, and the plan was written for ${step.brickCountBefore}: ${byOthers}`,
+          `${volume.name} has ${counted(volume.bricks.length, 'brick')}, and the plan was written for ${step.brickCountBefore}: ${byOthers}`,
         );
       },
     }),

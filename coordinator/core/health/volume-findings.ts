@@ -1,5 +1,7 @@
 // Findings about volumes: different configurations on the servers, low space in them or their shares, and expansions that are not possible.
+
 import { formatBytes } from '../../../shared/lib/bytes.ts';
+import { counted } from '../../../shared/lib/counted.ts';
 import type { Finding } from '../../../shared/model/finding.ts';
 import { isUnbalanced } from '../../../shared/model/is-unbalanced.ts';
 import type { PlanId } from '../../../shared/model/names.ts';
@@ -82,7 +84,7 @@ function findDivergence(state: State, cluster: Cluster, seen: ClusterVolume): Fi
   if (reports.length === 0) return [];
   const versions = reports.map(
     ({ server, volume: { bricks, version, checksum } }) =>
-      `${server.name} has ${bricks.length} bricks, version ${version ?? 'unknown'}, checksum ${checksum ?? 'unknown'}`,
+      `${server.name} has ${counted(bricks.length, 'brick')}, version ${version ?? 'unknown'}, checksum ${checksum ?? 'unknown'}`,
   );
   const without = serversWithout(cluster, seen);
   const all = [...versions, ...without.map((name) => `${name} does not have it`)];

@@ -1,5 +1,6 @@
 // Checks for every plan, whatever its goal: the plan is well-formed, and the goal needs each of its steps. A step without a purpose is
 // refused, even if it looks harmless.
+import { counted } from '../../../shared/lib/counted.ts';
 import { type GoalKind, type NewBrick, placeOf, slotPathOf, volumesOf } from '../../../shared/model/goal.ts';
 import { mostSteps, type Plan } from '../../../shared/model/plan.ts';
 import { hasPlanForm } from '../../../shared/model/plan-form.ts';
@@ -118,5 +119,9 @@ export function isPlacing({ kind }: Step): boolean {
 
 /** Law 6: the volume must have as many bricks as the step expects. */
 export function checkBrickCount({ name, bricks }: Volume, expected: number): Violation[] {
-  return brokenIf(bricks.length !== expected, 6, `${name} has ${bricks.length} bricks and not ${expected}`);
+  return brokenIf(
+    bricks.length !== expected,
+    6,
+    `${name} has ${counted(bricks.length, 'brick')} and not ${expected}`,
+  );
 }
