@@ -22,7 +22,7 @@ export function glusterVolume(
   return {
     ...{ id, name, kind, status: 'started', bricks, unsupported: [] },
     options: {
-      // The value after every plan that moves files (planning/move-steps.ts).
+      // The value after every plan that moves files (plans/move-steps.ts).
       'cluster.lookup-optimize': 'off',
       ...(shares.length === 0 ? {} : { 'features.quota': 'on' }),
       ...options,

@@ -1,5 +1,5 @@
 // Samples every subvolume of a synthetic pool for one hour, directly from its numbers. The result is identical to
-// growth/forecast/take-samples.ts with the view of the pool's reports. This is faster: a year has 8,760 hours, and each view includes every
+// growth/take-samples.ts with the view of the pool's reports. This is faster: a year has 8,760 hours, and each view includes every
 // disk.
 import { brickSpace } from '../cluster/brick-space.ts';
 import type { ServerState } from '../cluster/state.ts';
