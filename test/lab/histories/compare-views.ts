@@ -12,7 +12,7 @@ export interface KnownVolume {
 export interface MortarVolume extends KnownVolume {
   /** The space that clients can use; null if Mortar does not know it. */
   readonly space: { readonly sizeBytes: number; readonly freeBytes: number } | null;
-  /** The free bytes of its subvolumes together, without regard to a quota. */
+  /** The free bytes of its subvolumes together, without regard to a quota; infinite if one of them is unknown. */
   readonly bricksFreeBytes: number;
 }
 
