@@ -34,7 +34,7 @@ export const Policy = Strict({
         minimum: 1,
         'x-kind': 'byte-count',
         description:
-          'The same threshold in bytes. Mortar acts when one of the two is crossed. If the subvolumes still have this much free on average, the volume is rebalanced. Otherwise, it is expanded until the average is this high. New bricks are placed only on disks with at least this much free. In a dispersed volume, the number is divided among the data bricks. Why no default: the right number depends on the size of the disks',
+          'The same threshold in bytes. Mortar acts when one of the two is crossed. If the average free space of the subvolumes is still above the threshold, the volume is rebalanced. Otherwise, it is expanded until the average reaches the threshold. New bricks are placed only on disks with at least this much free. In a dispersed volume, the number is divided among the data bricks. Why no default: the right number depends on the size of the disks',
       }),
     ),
     freeInodesPercent: percent(
@@ -138,7 +138,7 @@ export const Policy = Strict({
   balance: Strict({
     mode: OneOf(balanceModes, {
       description:
-        'Whether Mortar moves files from a full subvolume to emptier ones. `auto`: a rebalance starts without approval if `mode` is `auto`, and needs approval if `mode` is `plan`. In both cases, an expansion ends with a rebalance if a subvolume would stay below its threshold. `plan`: a rebalance always needs approval, and expansions do not end with one. `off`: Mortar plans no rebalance. Why `auto`: one full subvolume makes writes and mkdir fail although the volume has space. If a policy with `mode=auto` was saved before this setting existed, it gets `balance.mode=plan`',
+        'Whether Mortar moves files from a full subvolume to emptier ones. With `balance.mode=auto`, rebalances follow the main setting `mode`, as expansions do. An expansion then ends with a rebalance if a subvolume would stay below its threshold. With `balance.mode=plan`, a rebalance always needs approval, and expansions do not end with one. With `balance.mode=off`, Mortar plans no rebalance. Why `auto`: one full subvolume makes writes and mkdir fail although the volume has space. If a policy with `mode=auto` was saved before this setting existed, it gets `balance.mode=plan`',
     }),
     minDifferencePercent: percent(
       'Rebalance only if the fullest subvolume gains at least this many percentage points of free space. If it has less free than `emergency.freePercent`, one point is enough. Why 10: a rebalance reads every directory, and a smaller gain is used up soon',

@@ -46,7 +46,7 @@ export const brickList: List<BrickView> = {
     { title: 'PENDING HEALS', key: 'heals', kind: 'count', value: ({ pendingHeals }) => pendingHeals },
     // Heals that are at least a minute old. Newer ones may be files that are just being written.
     {
-      title: 'HEALS > 1 MIN',
+      title: 'PENDING > 1 MIN',
       key: 'heals-1-min',
       kind: 'count',
       canDrop: true,

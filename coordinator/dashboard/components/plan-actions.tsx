@@ -44,7 +44,7 @@ function ApproveListed({ plan, path }: ApproveProps) {
 function Approve({ plan, path }: ApproveProps) {
   const { obstacle = null } = plan;
   if (obstacle !== null) {
-    // Other screens have the obstacle in a finding or in the growth status.
+    // Other screens have the obstacle in a finding or in the expansion status.
     const why = isShown(plan) ? `: ${obstacle}` : '';
     return (
       <span title={obstacle}>

@@ -63,7 +63,7 @@ function Planned({ bricks }: { bricks: SlotView['planned'] }) {
       {bricks.map(({ volume, bytes, isProposal }) => (
         <div key={volume}>
           New brick of <a href={linkTo('volumes', volume)}>{volume}</a>
-          {isProposal && ', if approved'}. Space set aside: <Size bytes={bytes} />
+          {isProposal && ', if approved'}. Other plans count <Size bytes={bytes} /> for it.
         </div>
       ))}
     </>

@@ -29,7 +29,7 @@ interface Props {
 export function VolumeTable({ volumes, isBrief = false, ...list }: Props) {
   return (
     <Table<VolumeSummary>
-      caption="Volumes with their usage and growth status"
+      caption="Volumes with their usage and expansion status"
       items={volumes}
       nothing={<NoVolumes />}
       keyOf={({ id }) => id}
@@ -59,7 +59,7 @@ export function VolumeTable({ volumes, isBrief = false, ...list }: Props) {
         ...(isBrief ? [] : [size]),
         { title: 'Full in', order: 'full-in', cell: ({ fullAt }) => <FullWhen fullAt={fullAt} /> },
         {
-          title: 'Growth',
+          title: 'Expansion',
           isExtra: true,
           cell: ({ decision }) =>
             decision !== null && (

@@ -59,7 +59,7 @@ function Decision({ volume }: { volume: VolumeView }) {
   const { kind, sentence, candidates } = decision;
   const reasons = furtherReasons(decision);
   return (
-    <Section title="Growth status" aside={<DecisionBadge kind={kind} />}>
+    <Section title="Expansion status" aside={<DecisionBadge kind={kind} />}>
       <Sentence text={sentence} />
       {reasons.length > 0 && <Reasons of={reasons} isLinked />}
       {plan?.job && (

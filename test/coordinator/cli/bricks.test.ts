@@ -26,7 +26,7 @@ test.each<[string, object, string]>([
   ['heals that are not known', { pendingHeals: null, lingeringHeals: null }, 'unknown          unknown'],
 ])('the table tells of %s', (_, change, columns) => {
   const [title = '', line = ''] = renderList(brickList, [{ ...brick, ...change }], null).split('\n');
-  expect(title).toMatch(/PENDING HEALS {2}HEALS > 1 MIN$/);
+  expect(title).toMatch(/PENDING HEALS {2}PENDING > 1 MIN$/);
   expect(line.endsWith(columns)).toBe(true);
 });
 
