@@ -20,14 +20,15 @@ export function parseOrExplain<T>(
   return { ok: false, sentence: describeMismatch(what, checker, value) };
 }
 
-/** Returns the value in `text`; null if it is invalid. */
+/** Returns the value in `text`; null if it is invalid. An error of `checker` is thrown, because callers discard invalid data. */
 export function parseIfValid<T>(checker: CheckerOf<T>, text: string): T | null {
+  let value: unknown;
   try {
-    const value: unknown = JSON.parse(text);
-    return checker.Check(value) ? value : null;
+    value = JSON.parse(text);
   } catch {
     return null;
   }
+  return checker.Check(value) ? value : null;
 }
 
 /** Names the first place at which `value` does not fit its schema. */
