@@ -22,12 +22,12 @@ export function wait(clock: Clock, delayMs: number): Promise<void> {
 export function withinLimit<T>(
   clock: Clock,
   limitMs: number,
-  work: () => Promise<T>,
+  work: () => T | Promise<T>,
   tooLate: () => Error,
 ): Promise<T> {
   return new Promise((resolve, reject) => {
     const timer = clock.after(limitMs, () => reject(tooLate()));
-    work()
+    Promise.try(work)
       .finally(() => timer.cancel())
       .then(resolve, reject);
   });

@@ -26,7 +26,7 @@ export function createOneAtATime(clock: Clock, maxOutstanding = Number.POSITIVE_
       if (earlier !== undefined) return Promise.reject(notAnswered(key, clock.now() - earlier));
       if (beganAt.size >= maxOutstanding) return Promise.reject(notAsked(key, beganAt.size));
       beganAt.set(key, clock.now());
-      const work = () => call().finally(() => beganAt.delete(key));
+      const work = () => Promise.try(call).finally(() => beganAt.delete(key));
       return withinLimit(clock, limitMs, work, () => notAnswered(key, limitMs));
     },
   };

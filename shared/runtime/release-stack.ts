@@ -42,7 +42,7 @@ export class ReleaseStack {
 async function releaseOne({ name, release, limitMs }: Entry): Promise<MortarError | null> {
   const tooLate = () => new MortarError('internal', `took longer than ${limitMs}ms`);
   try {
-    await withinLimit(systemClock, limitMs, () => Promise.resolve().then(release), tooLate);
+    await withinLimit(systemClock, limitMs, release, tooLate);
     return null;
   } catch (error) {
     return new MortarError('internal', `${name} was not released: ${describeError(error)}`);

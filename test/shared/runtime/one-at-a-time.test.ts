@@ -31,6 +31,16 @@ test('a call that fails has ended', async () => {
   expect(await oneAtATime.run('a', 1_000, async () => 'seen')).toBe('seen');
 });
 
+test('a call that throws synchronously has ended', async () => {
+  const clock = createManualClock();
+  const oneAtATime = createOneAtATime(clock);
+  const call = () => {
+    throw new Error('EIO');
+  };
+  await expect(oneAtATime.run('a', 1_000, call)).rejects.toThrow('EIO');
+  expect([oneAtATime.isOutstanding('a'), clock.pending()]).toEqual([false, 0]);
+});
+
 test('with as many outstanding as there may be, no other call is made', async () => {
   const oneAtATime = createOneAtATime(createManualClock(), 2);
   const gate = Promise.withResolvers<string>();
