@@ -3,7 +3,12 @@ import { chmod, mkdir, mkdtemp, readdir, readFile, rm, stat, writeFile } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { readTextFile, sweepUnfinished, writeFileDurably } from '../../../shared/runtime/files.ts';
+import {
+  readTextFile,
+  sweepUnfinished,
+  unlessMissing,
+  writeFileDurably,
+} from '../../../shared/runtime/files.ts';
 import { systemFilesystem } from '../../../shared/runtime/filesystem.ts';
 
 let directory: string;
@@ -117,5 +122,20 @@ describe('readTextFile', () => {
     const path = join(directory, 'x');
     await writeFile(path, text);
     expect(await readTextFile(systemFilesystem, path, { maxBytes: 1_000_000 })).toBe(text);
+  });
+});
+
+describe('unlessMissing', () => {
+  test('returns the result, or null for a missing path', async () => {
+    const path = join(directory, 'missing');
+    expect(await unlessMissing(readdir(directory))).toEqual([]);
+    expect(await unlessMissing(readdir(path))).toBeNull();
+    expect(await unlessMissing(readTextFile(systemFilesystem, path, { maxBytes: 1 }))).toBeNull();
+  });
+
+  test('throws if a file is in the place of a directory', async () => {
+    const path = join(directory, 'file');
+    await writeFile(path, '');
+    await expect(unlessMissing(readdir(path))).rejects.toMatchObject({ code: 'ENOTDIR' });
   });
 });

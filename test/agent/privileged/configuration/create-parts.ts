@@ -8,7 +8,7 @@ import type { PartFacts } from '../../../../shared/model/configuration-state.ts'
 import type { PartKind } from '../../../../shared/model/part-kinds.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 
-function idle<K extends PartKind>(name: string, facts: PartFacts<K>): Part<K> {
+export function idle<K extends PartKind>(name: string, facts: PartFacts<K>): Part<K> {
   const look = async () => ({ kind: 'as-wanted', facts }) as const;
   return { name, look, begin: async () => {}, write: async () => null, stop: async () => {} };
 }
