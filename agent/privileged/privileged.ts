@@ -71,14 +71,20 @@ export interface Privileged {
 
 /** Creates the privileged process from `edges`; does no I/O before `start`. */
 export function createPrivileged(edges: PrivilegedEdges): Privileged {
-  const { config, log, clock, runCommand, filesystem } = edges;
+  const { config, log, clock, runCommand, filesystem, storeDirectory, runDirectory, procDirectory } = edges;
   const { server, stateDirectory } = config;
   const host: HostEdges = {
-    ...edges,
+    clock,
+    log,
+    filesystem,
+    runCommand,
     systemctl: createSystemctl(runCommand),
     oneAtATime: createOneAtATime(clock, maxHungReads),
-    readMounts: () => readMounts(filesystem, join(edges.procDirectory, 'self/mountinfo')),
+    readMounts: () => readMounts(filesystem, join(procDirectory, 'self/mountinfo')),
     stateDirectory,
+    storeDirectory,
+    runDirectory,
+    procDirectory,
     unitDirectory: edges.disks.unitDirectory,
     fstabPath: edges.disks.fstabPath,
   };
@@ -93,7 +99,7 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
 
     const gluster = createGlusterCli({ ...host, command: edges.glusterCommand, workDirectory: scratch });
     const declared = () => disksOf(withDeclared(config.slots, reconciler.slots()));
-    const disks = { ...host, ...edges.disks, declared };
+    const disks = { ...edges.disks, ...host, declared };
     const readPublicKey = createKeyring(filesystem, config.publicKeyPath, stateDirectory);
     const tickets = createTickets(clock, filesystem.randomName);
     const step = { ...host, gluster, disks };
