@@ -17,7 +17,7 @@ import { agentConfigPath } from '../../shared/protocol/agent-config.ts';
 import { defaultJoinPort, parseJoinToken } from '../../shared/protocol/joining.ts';
 import { tryOrNull } from '../../shared/runtime/failures.ts';
 import { readAgentConfig } from '../../shared/runtime/read-agent-config.ts';
-import { readToken } from '../link/join.ts';
+import { readToken } from '../link/read-token.ts';
 import type { KnownEndpoint } from './call-coordinator.ts';
 import { checks } from './checks.ts';
 import { lookAround } from './look-around.ts';

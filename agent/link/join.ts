@@ -2,17 +2,17 @@
 // root, because only root may install the key that verifies orders.
 import { lstat, mkdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { createInterface } from 'node:readline';
 import { parseArgs } from 'node:util';
 import { describeError, MortarError } from '../../shared/lib/errors.ts';
 import { type AgentConfig, agentConfigPath } from '../../shared/protocol/agent-config.ts';
-import { mostTokenChars, parseJoinToken } from '../../shared/protocol/joining.ts';
+import { parseJoinToken } from '../../shared/protocol/joining.ts';
 import { writeFileDurably } from '../../shared/runtime/files.ts';
 import { systemFilesystem } from '../../shared/runtime/filesystem.ts';
 import { createNkey } from '../../shared/runtime/nkey.ts';
 import { readAgentConfig } from '../../shared/runtime/read-agent-config.ts';
 import { type AskCoordinator, askCoordinator } from './ask-coordinator.ts';
 import { identityOf, identityPathOf, writeIdentity } from './identity.ts';
+import { readToken } from './read-token.ts';
 
 /** More than the identity and the key take. */
 const neededBytes = 16 * 1024;
@@ -94,20 +94,4 @@ async function asOwnerOf(directory: string, act: () => Promise<void>): Promise<v
     process.seteuid?.(0);
     process.setegid?.(0);
   }
-}
-
-/**
- * Returns the token in `argument`, or for `-` in standard input, where other users cannot see it. The input may contain the whole command
- * printed by `mortar join-token create`, and wrap it. It ends with the token, with an empty line, or when it is too long for a token.
- */
-export async function readToken(argument: string): Promise<string> {
-  if (argument !== '-') return argument;
-  if (process.stdin.isTTY) process.stderr.write('Paste the join token, then press Enter twice: ');
-  let pasted = '';
-  for await (const line of createInterface({ input: process.stdin })) {
-    if (line.trim() === '' && pasted !== '') break;
-    pasted = `${pasted}${line}\n`.trimStart();
-    if (pasted.length > mostTokenChars || parseJoinToken(pasted) !== null) break;
-  }
-  return pasted;
 }

@@ -1,4 +1,5 @@
-// The table of observers, one for each section of a report. The compiler reports missing ones.
+// Creates the observation of this server: the sources that its observers share, and the table of observers, one for each section of a
+// report. The compiler reports missing ones.
 import { withDeclared } from '../../shared/model/offered-slot.ts';
 import { seen } from '../../shared/model/section.ts';
 import type { AgentConfig } from '../../shared/protocol/agent-config.ts';

@@ -1,18 +1,19 @@
-// Decides every second which sections have probably changed, so expensive looks only run when needed. The signs are cheap to read: the
-// mount table, the kernel's disks and addresses, the timestamps of glusterd's store, and the processes in the beat. Changes without a sign
-// are found by the next full look.
+// Decides when a section is read before the next full look, so expensive looks only run when needed: after an order, after a change of a
+// section that it depends on, after a connection problem, at short intervals during trouble, and after a sign of a change. The signs are
+// cheap and read every second: the mount table, the kernel's disks and addresses, the timestamps of glusterd's store, and the processes in
+// the beat.
 import { errorCodeOf } from '../../shared/lib/errors.ts';
 import { memoizeLast } from '../../shared/lib/memoize.ts';
 import type { MountTable } from '../../shared/lib/mount-table.ts';
 import type { Brick } from '../../shared/model/brick.ts';
 import { isSilent } from '../../shared/model/filesystem.ts';
-import { glusterdStore } from '../../shared/model/gluster.ts';
 import type { Beat, SectionName, Sections } from '../../shared/model/report.ts';
 import { hasFailed, seen } from '../../shared/model/section.ts';
 import { isTaskActive } from '../../shared/model/volume.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';
 import type { Files } from './files.ts';
 import { chooseMounts, holdersOf } from './filesystems.ts';
+import { createStoreReader } from './gluster-store.ts';
 import type { Resolver } from './names.ts';
 import { type Observation, sectionNames } from './observation.ts';
 import type { Sources } from './observer.ts';
@@ -182,40 +183,4 @@ function isInTrouble({ pendingHeals, walk }: Brick): boolean {
 
 function isTaskRunning(sections: Sections): boolean {
   return (seen(sections.gluster)?.volumes ?? []).some(({ rebalance }) => isTaskActive(rebalance.status));
-}
-
-interface GlusterDirectories {
-  store: string;
-  /** Directory of the PID files of started bricks. */
-  run: string;
-}
-
-const debianDirectories: GlusterDirectories = { store: glusterdStore, run: '/run/gluster/vols' };
-/** The volume limit of a report. */
-const maxVolumes = 1000;
-
-/**
- * Returns a function that reads a text which changes whenever peers, volumes or brick processes change; empty without glusterd. It has the
- * timestamps of the directories of glusterd's store, which are world-readable, unlike the files in them. glusterd replaces a file at each
- * change on every server, which updates the directory. Querying glusterd itself costs fifty times as much.
- */
-export function createStoreReader(files: Files, { store, run } = debianDirectories): () => Promise<string> {
-  const volumesDirectory = `${store}/vols`;
-  let volumes: string[] = [];
-  let listedAt: number | null = null;
-
-  return async () => {
-    const directory = await files.stat(volumesDirectory);
-    if (directory === null) return '';
-    if (directory.modifiedAt !== listedAt) {
-      volumes = await files.list(volumesDirectory, maxVolumes);
-      listedAt = directory.modifiedAt;
-    }
-    const paths = [`${store}/peers`, run];
-    for (const volume of volumes) paths.push(`${volumesDirectory}/${volume}`, `${run}/${volume}`);
-    const times = await Promise.all(
-      paths.map(async (path) => (await files.stat(path))?.modifiedAt ?? 'none'),
-    );
-    return `${directory.modifiedAt} ${times.join(' ')}`;
-  };
 }

@@ -18,7 +18,7 @@ import { createProofOfLife } from './prove-alive.ts';
 import { readMounts } from './read-mounts.ts';
 import { createSocketOwners } from './root-observers/find-socket-owners.ts';
 import { lookAtPorts } from './root-observers/look-at-ports.ts';
-import { createUnixSocket } from './socket/server.ts';
+import { createUnixSocket } from './socket/unix-socket.ts';
 
 const name = 'mortar-privileged';
 const usage = `usage: mortar-privileged [--config FILE] | --help | --version

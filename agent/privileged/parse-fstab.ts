@@ -1,5 +1,6 @@
 // Parses fstab(5). PURE.
 import { normalize } from 'node:path';
+import { unescapeOctal } from './unescape-octal.ts';
 
 export interface FstabLine {
   /** The source of the mount: `UUID=…`, a device, `alpha:/films`. */
@@ -14,13 +15,6 @@ export function parseFstab(text: string): FstabLine[] {
     const [spec = '', where = ''] = line.trim().split(/\s+/);
     return spec === '' || spec.startsWith('#')
       ? []
-      : [{ spec: unescaped(spec), where: normalize(unescaped(where)).replace(/(?<=.)\/$/, '') }];
+      : [{ spec: unescapeOctal(spec), where: normalize(unescapeOctal(where)).replace(/(?<=.)\/$/, '') }];
   });
-}
-
-/** Decodes the escapes of fstab(5), /proc/swaps and getfattr: three octal digits, such as \040 for a space. */
-export function unescaped(text: string): string {
-  return text.replaceAll(/\\([0-7]{3})/g, (_, digits: string) =>
-    String.fromCharCode(Number.parseInt(digits, 8)),
-  );
 }

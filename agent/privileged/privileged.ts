@@ -26,14 +26,15 @@ import { readMounts } from './read-mounts.ts';
 import { createComparer } from './replication/comparer.ts';
 import { type CountInodes, createHeldCounter } from './root-observers/count-held.ts';
 import { createHealMarks } from './root-observers/heal-marks.ts';
-import { createBrickSync, lookAtBricks } from './root-observers/look-at-bricks.ts';
+import { lookAtBricks } from './root-observers/look-at-bricks.ts';
 import { lookAtDisks } from './root-observers/look-at-disks.ts';
 import { lookAtFirewall } from './root-observers/look-at-firewall.ts';
 import { lookAtGluster } from './root-observers/look-at-gluster.ts';
 import { createInventory } from './root-observers/look-at-inventory.ts';
 import { shareLook } from './root-observers/share-look.ts';
+import { createBrickSync } from './root-observers/sync-new-bricks.ts';
 import { createS3Part } from './s3/s3-part.ts';
-import type { Entrance } from './socket/server.ts';
+import type { Entrance } from './socket/unix-socket.ts';
 import { createSystemctl } from './systemctl.ts';
 import { startWalker } from './walk/start-walker.ts';
 

@@ -1,5 +1,6 @@
-// Reads the signatures on a device with wipefs: filesystems, partition tables, swap, LVM, mdraid, ZFS, LUKS and similar. wipefs only reads
-// here. A failed read is an error, never an empty result.
+// Finds out what a device contains: its signatures by wipefs (filesystems, partition tables, swap, LVM, mdraid, ZFS, LUKS and similar), the
+// ID of its GPT by blkid, and without signatures, whether it is readable and not encrypted. Nothing is written. A failed read is an error,
+// never an empty result.
 import { MortarError } from '../../../shared/lib/errors.ts';
 import type { CommandResult, RunCommand } from '../../../shared/runtime/run-command.ts';
 import type { Devices } from './devices.ts';

@@ -3,7 +3,8 @@
 import { join } from 'node:path';
 import type { MountTable } from '../../../shared/lib/mount-table.ts';
 import { readTextOrNull } from '../../../shared/runtime/files.ts';
-import { type FstabLine, parseFstab, unescaped } from '../parse-fstab.ts';
+import { type FstabLine, parseFstab } from '../parse-fstab.ts';
+import { unescapeOctal } from '../unescape-octal.ts';
 import type { DiskEdges } from './disk-edges.ts';
 import type { BlockDevice } from './find-block-device.ts';
 
@@ -28,7 +29,7 @@ export async function readUses(edges: DiskEdges): Promise<Uses> {
     loops: await loopsByFile(edges),
     mounts: (await edges.readMounts()).visible,
     swaps: new Set(
-      await Promise.all(swaps.map((line) => numberAt(unescaped(line.split(/\s/, 1).join()), edges))),
+      await Promise.all(swaps.map((line) => numberAt(unescapeOctal(line.split(/\s/, 1).join()), edges))),
     ),
     fstab: await Promise.all(
       fstab.map(async (line) => ({ ...line, number: await numberAt(line.spec, edges) })),

@@ -9,7 +9,7 @@ import { Brick, mostBricks } from '../../../shared/model/brick.ts';
 import type { BrickWalk } from '../../../shared/model/brick-walk.ts';
 import { Compile } from '../../../shared/model/compile.ts';
 import type { AbsolutePath, VolumeId, VolumeName } from '../../../shared/model/names.ts';
-import { readTextOrNull, syncPath } from '../../../shared/runtime/files.ts';
+import { readTextOrNull } from '../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
 import { mapAtMost } from '../../../shared/runtime/map-at-most.ts';
 import type { HostEdges } from '../host-edges.ts';
@@ -196,27 +196,4 @@ async function readMarks(path: string, filesystem: Filesystem): Promise<string[]
     return null;
   }
   return marks;
-}
-
-/**
- * Returns a function that syncs the bricks that are new since its first call, and returns all of them. Gluster does not sync the volume ID of a
- * new brick: after a power failure within some seconds, the brick would have none, and glusterd would not start it.
- */
-export function createBrickSync(
-  edges: Pick<BrickEdges, 'filesystem' | 'oneAtATime'>,
-): (bricks: Brick[]) => Promise<Brick[]> {
-  let synced: ReadonlySet<string> | null = null;
-
-  /** A disk that is busy for longer is synced by the kernel, and the next looks report one that does not respond. */
-  const isSynced = async (path: string) =>
-    (await answered(edges, `the sync of ${path}`, () => syncPath(edges.filesystem, path))) !== null;
-
-  return async (bricks) => {
-    const marked = bricks.filter(({ hasVolumeId }) => hasVolumeId === true).map(({ path }) => path);
-    const before = synced ?? new Set(marked);
-    const now = new Set<string>();
-    for (const path of marked) if (before.has(path) || (await isSynced(path))) now.add(path);
-    synced = now;
-    return bricks;
-  };
 }

@@ -1,16 +1,20 @@
 // The S3 gateway as a part of the configuration. This process only writes one file with the shares and their keys, which the service reads
 // again after each change, and keeps the service running. On a server that is no gateway, the file is looked for once.
 import { mostMissingExports, type PartFacts } from '../../../shared/model/configuration-state.ts';
-import { mountPointForS3, type S3Content } from '../../../shared/model/s3-content.ts';
-import { objectsOfShare } from '../../../shared/model/share.ts';
+import type { S3Content } from '../../../shared/model/s3-content.ts';
 import { warnOfFailure } from '../../../shared/runtime/failures.ts';
 import { isThere, readTextOrNull, writeFileDurably } from '../../../shared/runtime/files.ts';
 import { createPeriodic } from '../../../shared/runtime/periodic.ts';
 import { type Part, type PartLook, refusedBy, type Wanted } from '../configuration/part.ts';
 import type { HostEdges } from '../host-edges.ts';
+import {
+  certificatePath,
+  renderSettings,
+  serviceOf,
+  settingsDirectory,
+  settingsPath,
+} from './s3-settings.ts';
 
-const settingsDirectory = '/var/lib/mortar/s3';
-export const settingsPath = `${settingsDirectory}/config.json`;
 const unit = 'mortar-s3.service';
 const installed = ['/usr/lib/python3/dist-packages/swift/__init__.py', '/usr/bin/openssl'];
 const maxBytes = 1024 * 1024;
@@ -115,25 +119,4 @@ export function createS3Part({ filesystem, systemctl, clock, log }: S3Edges): S3
     check,
     stop: () => periodic.stop(),
   };
-}
-
-/** Returns the file with the certificate and its key. The service creates it, unless it is the operator's. */
-export function certificatePath({ certificate, host }: S3Content): string {
-  return certificate ?? `${settingsDirectory}/${host}.pem`;
-}
-
-function renderSettings(content: S3Content): string {
-  const { address, host, port } = content;
-  const shares = content.shares.map(({ share, volume, allow, keys }) => {
-    const directory = `${mountPointForS3(volume)}${objectsOfShare({ name: share })}`;
-    const secrets = Object.fromEntries(keys.map(({ name, secret }) => [name, secret]));
-    return [share, { directory, allow, keys: secrets }];
-  });
-  const service = { address, host, port, certificate: certificatePath(content) };
-  return `${JSON.stringify({ ...service, shares: Object.fromEntries(shares) }, null, 2)}\n`;
-}
-
-/** Returns the settings in `text` that need a restart. */
-function serviceOf(text: string): string {
-  return text.slice(0, text.indexOf('"shares"'));
 }

@@ -1,12 +1,11 @@
 // The unix socket, the only way to reach this process. The kernel restricts access to root and one group (mode 0660). Size and number of
 // requests are limited, so a faulty agent cannot exhaust the machine.
 import { once } from 'node:events';
-import { chmod, chown, readFile, stat } from 'node:fs/promises';
+import { chmod, chown, stat } from 'node:fs/promises';
 import { createServer, type Socket } from 'node:net';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import type { PrivilegedResponse } from '../../../shared/protocol/privileged.ts';
 import type { Log } from '../../../shared/runtime/log.ts';
-import { removeStaleSocket } from '../../../shared/runtime/remove-stale-socket.ts';
 import { type Answers, answerRequest, parseRequest } from './answer-request.ts';
 import { createLineReader } from './read-lines.ts';
 
@@ -114,35 +113,4 @@ function refuse(log: Log, socket: Socket, code: string, message: string): void {
   const response: PrivilegedResponse = { id: 0, kind: 'error', code, message };
   socket.on('error', () => socket.destroy());
   socket.end(`${JSON.stringify(response)}\n`, () => socket.destroy());
-}
-
-export interface Entrance {
-  /** Checks that no other process listens there. Throws MortarError('conflict') if one does. */
-  clear(): Promise<void>;
-  /** Answers requests until the returned function is called. Throws MortarError. */
-  serve(answers: Answers): Promise<() => Promise<void>>;
-}
-
-/** Creates the socket at `path` for root and the members of `group`. It is only opened when everything behind it is ready. */
-export function createUnixSocket(edges: { path: string; group: string; log: Log }): Entrance {
-  const { path, group, log } = edges;
-  return {
-    clear: () => removeStaleSocket(path),
-    serve: async (answers) => serveSocket({ path, groupId: await findGroup(group), log, answers }),
-  };
-}
-
-/**
- * Returns the ID of the group `name`, for which Node has no function. The group of a local daemon is always local. Throws MortarError('bad-config') if it does not
- * exist.
- */
-export async function findGroup(name: string, path = '/etc/group'): Promise<number> {
-  for (const line of (await readFile(path, 'utf8')).split('\n')) {
-    const [group, , id] = line.split(':');
-    if (group === name && id && /^[0-9]+$/.test(id)) return Number(id);
-  }
-  throw new MortarError(
-    'bad-config',
-    `there is no group ${name} in ${path}; installing the package creates it`,
-  );
 }

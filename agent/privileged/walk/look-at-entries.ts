@@ -1,14 +1,12 @@
-// Reads the directories of a brick in windows, and some of its entries: their inodes, Gluster's extended attributes, and their gfid links.
-// External programs read the entries, because they can run at the lowest CPU and I/O priority, unlike a thread of this process, and have a
-// time limit on a hanging disk. No file is opened, so no timestamps change.
-import { opendir, readdir } from 'node:fs/promises';
+// Reads some entries of a brick: their inodes, Gluster's extended attributes, and their gfid links. External programs do this, because they
+// can run at the lowest CPU and I/O priority, unlike a thread of this process, and have a time limit on a hanging disk. No file is opened,
+// so no timestamps change.
 import { join } from 'node:path';
-import { MortarError, systemCodeOf } from '../../../shared/lib/errors.ts';
-import type { OneAtATime } from '../../../shared/runtime/one-at-a-time.ts';
+import { MortarError } from '../../../shared/lib/errors.ts';
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';
 import type { Entry, LinkState } from './judge-entry.ts';
 import { attributePattern, parseAttributes, parseStat, type StatLine, statFormat } from './parse-entries.ts';
-import { isLinkPath, type Listed, type ReadWindow } from './walk-tree.ts';
+import { isLinkPath } from './walk-tree.ts';
 
 /** Entries per look. Starting the programs costs as much as reading this many. */
 export const mostEntries = 1_024;
@@ -111,45 +109,4 @@ function judgeLink(
 
 function linkPath(root: string, gfid: string): string {
   return join(root, '.glusterfs', gfid.slice(0, 2), gfid.slice(2, 4), gfid);
-}
-
-/** Skipping a million names takes a second or two. */
-const answerLimitMs = 30_000;
-/** Number of names read from the kernel at a time. */
-const bufferSize = 1_024;
-
-/**
- * Returns a reader for the directories below `root`, which leaves none of them open. It throws MortarError('command-timed-out') if the disk
- * does not respond.
- */
-export function readWindowsBelow(root: string, oneAtATime: OneAtATime): ReadWindow {
-  return (directory, from, count) =>
-    oneAtATime.run(`the walk of ${root}`, answerLimitMs, () =>
-      readWindow(join(root, directory), from, count),
-    );
-}
-
-/** A directory of gfid links has one of 65,536 parts of the brick's files, so it can be read at once, which takes a quarter of the calls. */
-const linkDirectory = /\/\.glusterfs\/[0-9a-f]{2}(\/[0-9a-f]{2})?$/;
-
-async function readWindow(path: string, from: number, count: number): Promise<Listed[]> {
-  const listed: Listed[] = [];
-  let index = 0;
-  try {
-    const isSmall = linkDirectory.test(path);
-    const entries = isSmall
-      ? await readdir(path, { withFileTypes: true })
-      : await opendir(path, { bufferSize });
-    for await (const entry of entries) {
-      index += 1;
-      if (index <= from) continue;
-      listed.push({ name: entry.name, isDirectory: entry.isDirectory() });
-      if (listed.length === count) break;
-    }
-  } catch (error) {
-    // It was deleted, or replaced by a file.
-    if (['ENOENT', 'ENOTDIR'].includes(systemCodeOf(error) ?? '')) return [];
-    throw error;
-  }
-  return listed;
 }

@@ -1,5 +1,5 @@
 // Parses the output of `stat` and `getfattr` for many paths, PURE. The output omits missing paths.
-import { unescaped } from '../parse-fstab.ts';
+import { unescapeOctal } from '../unescape-octal.ts';
 import type { Entry, Identity } from './judge-entry.ts';
 
 /** The inode data of one path. */
@@ -58,7 +58,7 @@ export function splitByPath(text: string): Map<string, string> {
   const found = new Map<string, string>();
   for (const block of text.split('\n\n')) {
     const [, name, lines = ''] = /^# file: ([^\n]*)\n(.*)$/s.exec(block.trim()) ?? [];
-    if (name !== undefined) found.set(unescaped(name), lines);
+    if (name !== undefined) found.set(unescapeOctal(name), lines);
   }
   return found;
 }

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { systemFiles } from '../../../agent/observe/files.ts';
-import { createStoreReader } from '../../../agent/observe/watch.ts';
+import { createStoreReader } from '../../../agent/observe/gluster-store.ts';
 
 let root: string;
 beforeEach(() => {

@@ -8,7 +8,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { systemDisks } from '../../../agent/privileged/disks/disk-edges.ts';
 import { createPrivileged, releaseLimitMs } from '../../../agent/privileged/privileged.ts';
 import { lookAtPorts } from '../../../agent/privileged/root-observers/look-at-ports.ts';
-import { createUnixSocket } from '../../../agent/privileged/socket/server.ts';
+import { createUnixSocket } from '../../../agent/privileged/socket/unix-socket.ts';
 import type { PrivilegedResponse } from '../../../shared/protocol/privileged.ts';
 import {
   generateSigningKeys,

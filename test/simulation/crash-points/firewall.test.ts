@@ -2,11 +2,8 @@
 // no agent confirms the rules. A minute later the previous rules must be in force, or the new ones if they were confirmed. The next
 // declaration must succeed.
 import { describe, expect, test } from 'vitest';
-import {
-  readGlusterdPorts,
-  renderRules,
-  rulesOf,
-} from '../../../agent/privileged/configuration/firewall/firewall-rules.ts';
+import { renderRules, rulesOf } from '../../../agent/privileged/configuration/firewall/firewall-rules.ts';
+import { readGlusterdPorts } from '../../../agent/privileged/configuration/firewall/glusterd-ports.ts';
 import type { Bundle, FirewallContent } from '../../../shared/model/bundle.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import { signBundle } from '../../../shared/protocol/signing.ts';

@@ -11,8 +11,9 @@ import type { HostEdges } from '../../host-edges.ts';
 import { createTurns } from '../../orders/turns.ts';
 import { describeDifference } from '../describe-difference.ts';
 import { type Part, type PartLook, refusedBy } from '../part.ts';
-import { readGlusterdPorts, renderRules, rulesOf, tableName } from './firewall-rules.ts';
+import { renderRules, rulesOf, tableName } from './firewall-rules.ts';
 import { createFirewallStore, type FirewallRecord, nothingKept } from './firewall-store.ts';
+import { readGlusterdPorts } from './glusterd-ports.ts';
 import { createNft } from './nft.ts';
 
 /** Enough for several reachability tests by the agent, each of which takes a second and may lose a packet. */

@@ -3,7 +3,7 @@
 // rejected, because the mesh counts a rejection as a response.
 import type { FirewallContent } from '../../../../shared/model/bundle.ts';
 import { nfsPort } from '../../../../shared/model/declared-nfs.ts';
-import { glusterdPort } from '../../../../shared/model/roster.ts';
+import type { PortRange } from './glusterd-ports.ts';
 
 export interface FirewallRules {
   /** Allowed addresses and networks, sorted. */
@@ -95,27 +95,4 @@ function joinRanges(ranges: readonly PortRange[]): PortRange[] {
     else joined[joined.length - 1] = [last[0], Math.max(last[1], to)];
   }
   return joined;
-}
-
-/** First and last port, both included. */
-export type PortRange = readonly [number, number];
-
-/**
- * Returns the ports of glusterd and its bricks. `text` is the content of /etc/glusterfs/glusterd.vol, or empty if the file does not exist.
- * Missing values get glusterd's defaults; only newer packages set the limit of 60999 in the file.
- */
-export function readGlusterdPorts(text: string): PortRange[] {
-  const option = (name: string, usual: number): number => {
-    const value = new RegExp(`^\\s*option\\s+${name}\\s+(\\d{1,5})\\s*$`, 'm').exec(text)?.[1];
-    const port = Number(value ?? usual);
-    return port >= 1 && port <= 65_535 ? port : usual;
-  };
-  const own = option('transport\\.socket\\.listen-port', glusterdPort);
-  const [from, to] = [option('base-port', 49_152), option('max-port', 65_535)];
-  return from <= to
-    ? [
-        [own, own],
-        [from, to],
-      ]
-    : [[own, own]];
 }

@@ -3,7 +3,8 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, wri
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { createS3Part, type S3Part, settingsPath } from '../../../../agent/privileged/s3/s3-part.ts';
+import { createS3Part, type S3Part } from '../../../../agent/privileged/s3/s3-part.ts';
+import { settingsPath } from '../../../../agent/privileged/s3/s3-settings.ts';
 import type { Systemctl } from '../../../../agent/privileged/systemctl.ts';
 import type { S3Content } from '../../../../shared/model/s3-content.ts';
 import { createManualClock } from '../../../support/manual-clock.ts';

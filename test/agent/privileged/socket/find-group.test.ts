@@ -1,6 +1,6 @@
 // A group by its name.
 import { expect, test } from 'vitest';
-import { findGroup } from '../../../../agent/privileged/socket/server.ts';
+import { findGroup } from '../../../../agent/privileged/socket/unix-socket.ts';
 
 test('the group root is number 0', async () => {
   expect(await findGroup('root')).toBe(0);

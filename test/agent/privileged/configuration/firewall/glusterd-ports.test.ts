@@ -1,6 +1,6 @@
 // The ports that glusterd.vol gives.
 import { expect, test } from 'vitest';
-import { readGlusterdPorts } from '../../../../../agent/privileged/configuration/firewall/firewall-rules.ts';
+import { readGlusterdPorts } from '../../../../../agent/privileged/configuration/firewall/glusterd-ports.ts';
 
 const volfile = (...options: string[]) =>
   `volume management\n    type mgmt/glusterd\n${options.map((option) => `    ${option}\n`).join('')}end-volume\n`;
