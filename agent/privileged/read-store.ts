@@ -1,6 +1,6 @@
 // Reads the files in which glusterd stores its volumes: the generation and checksum of each, and the server of every brick. No lock-free
-// command returns this data, and the files are available while glusterd is down. The `info` files also contain passwords, so a store only has
-// the named keys.
+// command returns this data, and the files are available while glusterd is down. The `info` files also contain passwords, so only the named
+// keys are returned.
 import { basename, join } from 'node:path';
 import { MortarError } from '../../shared/lib/errors.ts';
 import type { VolumeName } from '../../shared/model/names.ts';
@@ -92,11 +92,20 @@ export async function readStore(edges: StoreEdges, directory: string): Promise<S
   }
 }
 
-/** Returns the `info` file of a volume, which contains secrets; empty if the volume is not in the store. */
-export async function readInfoFile(
-  volume: VolumeName,
-  edges: Pick<HostEdges, 'filesystem' | 'storeDirectory'>,
-): Promise<string> {
+type InfoEdges = Pick<HostEdges, 'filesystem' | 'storeDirectory'>;
+
+/** Returns the unsupported features of a volume; empty if it is not in the store. */
+export async function readUnsupported(volume: VolumeName, edges: InfoEdges): Promise<UnsupportedPart[]> {
+  return unsupportedParts(await readInfoFile(volume, edges));
+}
+
+/** Returns the geo-replication sessions of a volume; empty if it is not in the store. */
+export async function readSessions(volume: VolumeName, edges: InfoEdges): Promise<Session[]> {
+  return parseSessions(await readInfoFile(volume, edges));
+}
+
+/** The text contains passwords, so it must not be exported. */
+async function readInfoFile(volume: VolumeName, edges: InfoEdges): Promise<string> {
   return (await readOrNull(edges, join(edges.storeDirectory, 'vols', volume, 'info'))) ?? '';
 }
 

@@ -111,7 +111,7 @@ const mostParts = 16;
 /**
  * Returns the features in a volume's `info` that Mortar does not support; get-state and `volume info` do not show them. Unknown counts and
  * kinds of bricks are unsupported, so future volume types are detected too. One example is a thin arbiter: add-brick crashes glusterd on such
- * a volume, and the other changes are not available.
+ * a volume, and the other changes are not available. The file also contains secrets, so only counts and the hosts of bricks are returned.
  */
 export function unsupportedParts(info: string): UnsupportedPart[] {
   const parts = info.split('\n').flatMap((line): UnsupportedPart[] => {

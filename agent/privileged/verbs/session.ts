@@ -2,8 +2,7 @@
 // servers show whether each of them takes part in the session, so both steps always run. They keep what exists.
 import { targetSpec } from '../../../shared/model/replication.ts';
 import type { CreateSession, StartSession } from '../../../shared/model/session-steps.ts';
-import { parseSessions } from '../gluster/parse-store.ts';
-import { readInfoFile } from '../read-store.ts';
+import { readSessions } from '../read-store.ts';
 import { readSession } from '../replication/read-worker.ts';
 import { type Applied, refused, type StepEdges, type Verb } from './verb.ts';
 import { volumeOfStep } from './volume-of-step.ts';
@@ -46,7 +45,7 @@ async function chooseMethod(step: CreateSession, edges: StepEdges): Promise<Appl
 }
 
 async function hasSession({ volume, target }: CreateSession, edges: StepEdges): Promise<boolean> {
-  const sessions = parseSessions(await readInfoFile(volume, edges));
+  const sessions = await readSessions(volume, edges);
   return sessions.some((each) => targetSpec(each) === targetSpec(target));
 }
 

@@ -1,8 +1,7 @@
 // Finds the volume of a step by name and ID, because a deleted volume may have been created again with the same name.
 import type { VolumeId, VolumeName } from '../../../shared/model/names.ts';
-import { unsupportedParts } from '../gluster/parse-store.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
-import { readInfoFile } from '../read-store.ts';
+import { readUnsupported } from '../read-store.ts';
 import { type Applied, applyChange, refused, type StepEdges } from './verb.ts';
 
 interface OfVolume {
@@ -27,7 +26,7 @@ export async function volumeOfStep(step: OfVolume, edges: StepEdges): Promise<Fo
 export async function volumeToRearrange(step: OfVolume, edges: StepEdges): Promise<FoundVolume> {
   const found = await volumeOfStep(step, edges);
   if (!found.ok) return found;
-  const [part] = unsupportedParts(await readInfoFile(step.volume, edges));
+  const [part] = await readUnsupported(step.volume, edges);
   if (part === undefined) return found;
   const sentence = `${step.volume} has ${part.what}, and Mortar changes no bricks of such a volume`;
   return { ok: false, sentence };
