@@ -144,16 +144,16 @@ export function createPrivilegedClient(
     ticket: () => ticket,
     async order(order) {
       const answer = await ask({ kind: 'order', order }, orderLimitMs);
-      if (answer.kind !== 'outcome') throw unexpected(answer, ' to an order');
+      if (answer.kind !== 'outcome') throw unexpected(answer, 'an order');
       return answer.outcome;
     },
     async configure(bundle) {
       const answer = await ask({ kind: 'bundle', bundle }, lookLimitMs);
-      if (answer.kind !== 'taken') throw unexpected(answer, ' to a bundle');
+      if (answer.kind !== 'taken') throw unexpected(answer, 'a bundle');
     },
     async confirm(generation) {
       const answer = await ask({ kind: 'confirm', generation }, lookLimitMs);
-      if (answer.kind !== 'taken') throw unexpected(answer, '');
+      if (answer.kind !== 'taken') throw unexpected(answer);
     },
     close: () => connected?.destroy(),
   };
@@ -175,7 +175,8 @@ function checkLook<K extends LookName>(name: K, answer: Answer): LookValue<K> {
   throw new MortarError('bad-output', sentence);
 }
 
-function unexpected({ kind }: Answer, toRequest: string): MortarError {
+function unexpected({ kind }: Answer, request?: string): MortarError {
+  const toRequest = request === undefined ? '' : ` to ${request}`;
   return new MortarError('bad-output', `unexpected response "${kind}" of the privileged process${toRequest}`);
 }
 

@@ -98,18 +98,18 @@ export interface JoinPortCall {
   readonly clockAheadMs: number | null;
 }
 
-/** Connects to `door`. If its certificate is unknown, only the port is tried and no data is sent. */
-export async function callJoinPort(door: KnownEndpoint): Promise<JoinPortCall> {
-  const { host, port } = door;
+/** Connects to `endpoint`. If its certificate is unknown, only the port is tried and no data is sent. */
+export async function callJoinPort(endpoint: KnownEndpoint): Promise<JoinPortCall> {
+  const { host, port } = endpoint;
   const { result } = await probePort(host, port);
-  const visit = { host, port, result, problem: null, clockAheadMs: null };
-  if (result !== 'open' || !('fingerprint' in door)) return visit;
+  const call = { host, port, result, problem: null, clockAheadMs: null };
+  if (result !== 'open' || !('fingerprint' in endpoint)) return call;
   try {
     const askedAt = Date.now();
-    const { at } = await greetCoordinator(door);
+    const { at } = await greetCoordinator(endpoint);
     // The response was written between request and receipt, so a clock within that interval may be right.
-    return { ...visit, clockAheadMs: Math.max(0, askedAt - at) || Math.min(0, Date.now() - at) };
+    return { ...call, clockAheadMs: Math.max(0, askedAt - at) || Math.min(0, Date.now() - at) };
   } catch (error) {
-    return { ...visit, problem: describeError(error) };
+    return { ...call, problem: describeError(error) };
   }
 }

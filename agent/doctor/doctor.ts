@@ -27,8 +27,8 @@ const usage = 'usage: mortar-agent doctor [TOKEN | - | --coordinator HOST[:PORT]
 /** Runs the command with `args` and prints the results to `terminal`. Returns the exit code: 0 OK, 1 error, 2 attention required. */
 export async function runDoctor(args: string[], terminal: Terminal = { stdout, stderr }): Promise<number> {
   try {
-    const { door, config, isJson } = await readArguments(args);
-    const examined = await examineServer(config, door);
+    const { endpoint, config, isJson } = await readArguments(args);
+    const examined = await examineServer(config, endpoint);
     terminal.stdout.write(
       isJson ? `${JSON.stringify({ checks: examined }, null, 2)}\n` : renderExamined(examined, paint),
     );
@@ -45,9 +45,9 @@ interface Terminal {
   stderr: { write(text: string): unknown };
 }
 
-async function examineServer(path: string, door: KnownEndpoint | null): Promise<Examined[]> {
+async function examineServer(path: string, endpoint: KnownEndpoint | null): Promise<Examined[]> {
   try {
-    return examine(await lookAround(await readAgentConfig(path), door), checks);
+    return examine(await lookAround(await readAgentConfig(path), endpoint), checks);
   } catch (error) {
     // Without a valid configuration nothing else can be checked.
     if (errorCodeOf(error) !== 'bad-config') throw error;
@@ -58,7 +58,7 @@ async function examineServer(path: string, door: KnownEndpoint | null): Promise<
 
 async function readArguments(
   args: string[],
-): Promise<{ door: KnownEndpoint | null; config: string; isJson: boolean }> {
+): Promise<{ endpoint: KnownEndpoint | null; config: string; isJson: boolean }> {
   const options = {
     config: { type: 'string', default: agentConfigPath },
     coordinator: { type: 'string' },
@@ -68,10 +68,10 @@ async function readArguments(
   if (parsed === null || parsed.positionals.length > 1) throw new MortarError('bad-input', usage);
   const { config, coordinator, json } = parsed.values;
   const [token] = parsed.positionals;
-  const door = token === undefined ? placeOf(coordinator) : parseJoinToken(await readToken(token))?.door;
-  if (door === undefined)
+  const endpoint = token === undefined ? placeOf(coordinator) : parseJoinToken(await readToken(token))?.door;
+  if (endpoint === undefined)
     throw new MortarError('bad-input', `invalid or incomplete join token: paste the whole line; ${usage}`);
-  return { door, config, isJson: json };
+  return { endpoint, config, isJson: json };
 }
 
 function placeOf(coordinator: string | undefined): KnownEndpoint | null {

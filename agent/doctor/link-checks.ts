@@ -29,20 +29,20 @@ function unreached(place: string, result: Exclude<ProbeResult, 'open'>): Diagnos
   return ailing('wrong', `${place}: ${sentence}`, remedy);
 }
 
-export function checkCoordinator({ door }: Facts): Diagnosis | null {
-  if (door === null) return null;
-  const place = `${door.host}:${door.port}`;
-  if (door.result !== 'open') return unreached(place, door.result);
-  if (door.problem !== null) {
-    return ailing('wrong', door.problem, `If the coordinator is a new one, join again. ${joinRemedy}`);
+export function checkCoordinator({ joinPort }: Facts): Diagnosis | null {
+  if (joinPort === null) return null;
+  const place = `${joinPort.host}:${joinPort.port}`;
+  if (joinPort.result !== 'open') return unreached(place, joinPort.result);
+  if (joinPort.problem !== null) {
+    return ailing('wrong', joinPort.problem, `If the coordinator is a new one, join again. ${joinRemedy}`);
   }
   return fine(
-    door.clockAheadMs === null ? `${place} is open` : `${place} responds with the expected certificate`,
+    joinPort.clockAheadMs === null ? `${place} is open` : `${place} responds with the expected certificate`,
   );
 }
 
-export function checkClock({ door }: Facts): Diagnosis | null {
-  const aheadMs = door?.clockAheadMs ?? null;
+export function checkClock({ joinPort }: Facts): Diagnosis | null {
+  const aheadMs = joinPort?.clockAheadMs ?? null;
   if (aheadMs === null) return null;
   if (Math.abs(aheadMs) < wrongClockMs) return fine('the same as on the coordinator');
   const off = formatDuration(Math.abs(aheadMs));
@@ -54,13 +54,13 @@ export function checkClock({ door }: Facts): Diagnosis | null {
 }
 
 /** Checks the identity of this server: its name, the key that verifies orders, and the credential. */
-export function checkMembership({ identity: sight, hasOrderKey, config, now, door }: Facts): Diagnosis {
+export function checkMembership({ identity: sight, hasOrderKey, config, now, joinPort }: Facts): Diagnosis {
   if ('problem' in sight)
     return ailing('unknown', sight.problem, 'Run this as root. If root cannot read it, join again.');
   const identity = sight.value;
   if (identity === null) {
     // The coordinator's certificate is only known with a token. With a token, the command checks whether joining would work.
-    return (door?.clockAheadMs ?? null) === null
+    return (joinPort?.clockAheadMs ?? null) === null
       ? ailing('warning', 'this server has not joined a cluster yet', joinRemedy)
       : fine('this server can join with this token: mortar-agent join TOKEN');
   }

@@ -38,7 +38,7 @@ export interface Facts {
   /** Whether the key that verifies orders is present. */
   readonly hasOrderKey: boolean;
   /** Null if the address of the coordinator is unknown. */
-  readonly door: JoinPortCall | null;
+  readonly joinPort: JoinPortCall | null;
   /** Null if this server has no access to the bus. */
   readonly bus: BusCall | null;
 }
@@ -64,23 +64,23 @@ const rounds: { readonly [K in SectionName]: 1 | 2 | 3 } = {
   accounts: 3,
 };
 
-/** Collects all facts once. `door` is the coordinator's address for a server that has not joined; its fingerprint may be unknown. */
-export async function lookAround(config: AgentConfig, door: KnownEndpoint | null): Promise<Facts> {
+/** Collects all facts once. `endpoint` is the coordinator's address for a server that has not joined; its fingerprint may be unknown. */
+export async function lookAround(config: AgentConfig, endpoint: KnownEndpoint | null): Promise<Facts> {
   const identity = await sightOf(() => readIdentity(identityPathOf(config)));
   const known = 'value' in identity ? identity.value : null;
-  const way = known?.door ?? door;
-  const [sections, units, hasOrderKey, visit, bus] = await Promise.all([
+  const coordinator = known?.door ?? endpoint;
+  const [sections, units, hasOrderKey, joinPort, bus] = await Promise.all([
     observe(config),
     lookAtUnits(),
     access(config.coordinatorPublicKey, constants.R_OK).then(
       () => true,
       () => false,
     ),
-    way && callJoinPort(way),
+    coordinator && callJoinPort(coordinator),
     known && callOverBus(known, config),
   ]);
   const ownPorts = await knock(config, sections);
-  return { config, now: Date.now(), sections, ownPorts, units, identity, hasOrderKey, door: visit, bus };
+  return { config, now: Date.now(), sections, ownPorts, units, identity, hasOrderKey, joinPort, bus };
 }
 
 async function observe(config: AgentConfig): Promise<Sections> {

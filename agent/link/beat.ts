@@ -33,7 +33,8 @@ export function createBeats(edges: BeatEdges): () => Promise<Beat> {
   let known = new Map<string, { readonly space: Space; readonly beats: number }>();
 
   async function measureFilesystems(): Promise<Beat['filesystems']> {
-    // The table from the last beat is recent enough; one read per second suffices.
+    // The table from the last beat is recent enough; one read per second suffices. Errors are ignored here and below, because the
+    // observers report a table that cannot be read.
     const table = mounts.newest() ?? tryOrNull(() => mounts.read());
     const holders = table
       ? [...holdersOf(table, slots(), seen(sections().bricks))].slice(0, mostFilesystems)

@@ -55,7 +55,7 @@ export function createReporter(edges: ReporterEdges): Reporter {
   }
 
   async function reportAll(): Promise<void> {
-    await withinLimit(lookAtAll(), clock);
+    await waitAtMost(lookAtAll(), clock);
     if (isRunning) publishNow();
   }
 
@@ -88,7 +88,7 @@ export function createReporter(edges: ReporterEdges): Reporter {
   };
 }
 
-function withinLimit(looks: Promise<void>, clock: Clock): Promise<void> {
+function waitAtMost(looks: Promise<void>, clock: Clock): Promise<void> {
   return new Promise((resolve, reject) => {
     const timer = clock.after(lookLimitMs, resolve);
     looks.finally(() => timer.cancel()).then(resolve, reject);

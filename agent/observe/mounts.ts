@@ -23,21 +23,26 @@ export function createMounts(files: Files): Mounts {
   return {
     newest: () => table,
     read() {
-      // It stays null if the read throws.
-      table = null;
-      table = tableIn(files.readKernelText(mountinfoPath) ?? '');
-      return table;
+      try {
+        table = tableIn(files.readKernelText(mountinfoPath) ?? '');
+        return table;
+      } catch (error) {
+        table = null;
+        throw error;
+      }
     },
   };
 }
 
 /** The gateways only offer version 4. */
 const nfsType = 'nfs4';
+/** Only the mount table is read, and the kernel responds at once. */
+const nfsLimitMs = 5_000;
 
 /** Observes the NFS mounts of this host. They are not accessed, because they may hang. */
 export function observeNfsMounts(mounts: Pick<Mounts, 'read'>): Observer<'nfsMounts'> {
   return {
-    limitMs: 5_000,
+    limitMs: nfsLimitMs,
     look: async () => mounts.read().visible.flatMap(describeNfsMount).slice(0, mostNfsMounts),
   };
 }

@@ -128,13 +128,15 @@ function read(path: string): string {
 
 /** The limit of the section; a host with containers has one address per container network. */
 const maxAddresses = 256;
+/** The kernel responds at once. */
+const addressesLimitMs = 5_000;
 
 /** Observes the addresses at which other servers could reach this one. If a declared address is missing, two hosts were confused. */
 export function observeAddresses({
   localAddresses,
 }: Pick<Resolver, 'localAddresses'>): Observer<'addresses'> {
   return {
-    limitMs: 5_000,
+    limitMs: addressesLimitMs,
     look: async () =>
       [...localAddresses()]
         .filter((address) => whyUnreachable(address) === null)

@@ -32,6 +32,9 @@ const mostVolumes = 1_000;
 const emptyTurns = 5;
 const emptyDelayMs = 200;
 
+/** The path on Debian. */
+const glusterdProgram = '/usr/sbin/glusterd';
+
 export type StoreEdges = Pick<HostEdges, 'filesystem' | 'clock'>;
 
 export interface StoredBrick {
@@ -216,6 +219,6 @@ async function namesIn({ filesystem }: StoreEdges, directory: string): Promise<s
  */
 export async function expectGlusterd(filesystem: Filesystem, storeDirectory: string): Promise<void> {
   if (await isThere(filesystem, join(storeDirectory, 'glusterd.info'))) return;
-  if (await isThere(filesystem, '/usr/sbin/glusterd')) return;
+  if (await isThere(filesystem, glusterdProgram)) return;
   throw new MortarError('not-installed', 'glusterd is not installed on this host');
 }

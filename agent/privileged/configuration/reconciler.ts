@@ -93,9 +93,9 @@ export async function startConfigurationReconciler(edges: ReconcilerEdges): Prom
   /** Checks and fixes each part once. */
   async function reconcile(): Promise<void> {
     isAsWanted = false;
-    const kept: boolean[] = [];
-    for (const kind of partKinds) kept.push(await reconcileOne(kind));
-    isAsWanted = kept.every(Boolean);
+    const results: boolean[] = [];
+    for (const kind of partKinds) results.push(await reconcileOne(kind));
+    isAsWanted = results.every(Boolean);
   }
 
   async function reconcileOne<K extends PartKind>(kind: K): Promise<boolean> {
@@ -143,7 +143,8 @@ export async function startConfigurationReconciler(edges: ReconcilerEdges): Prom
   };
 }
 
-function createReconcilers({ parts, ...edges }: ReconcilerEdges): Reconcilers {
+function createReconcilers(edges: ReconcilerEdges): Reconcilers {
+  const { parts } = edges;
   return {
     hosts: createPartReconciler(parts.hosts, edges),
     firewall: createPartReconciler(parts.firewall, edges),

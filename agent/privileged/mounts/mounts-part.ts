@@ -126,7 +126,9 @@ export function createMountsPart(edges: MountsEdges): MountsPart {
       periodic.start();
     },
     look: (wanted) =>
-      surveyMounts(note(wanted), edges).then(judge, (error) => refusedBy(error, { mounts: [] })),
+      surveyMounts(note(wanted), edges)
+        .then(judge)
+        .catch((error) => refusedBy(error, { mounts: [] })),
     write: async (wanted) =>
       turns.take(() => write(wanted)) ?? 'another change of the mounts on this host is in progress',
     async watched() {

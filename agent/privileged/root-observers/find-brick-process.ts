@@ -52,7 +52,11 @@ async function readOrEmpty(filesystem: Filesystem, path: string): Promise<string
   try {
     return (await readTextOrNull(filesystem, path, maxBytes)) ?? '';
   } catch (error) {
-    if (error instanceof MortarError && systemCodeOf(error.cause) === 'ESRCH') return '';
+    if (hasEnded(error)) return '';
     throw error;
   }
+}
+
+function hasEnded(error: unknown): boolean {
+  return error instanceof MortarError && systemCodeOf(error.cause) === 'ESRCH';
 }

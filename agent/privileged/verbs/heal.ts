@@ -4,7 +4,7 @@
 import type { StepOf } from '../../../shared/model/step.ts';
 import { readBrickAttributes } from '../root-observers/read-brick-attributes.ts';
 import { positionOf, specOf } from './brick-sets.ts';
-import { type Applied, changeGluster, refused, type StepEdges, type Verb } from './verb.ts';
+import { type Applied, problemOfChange, refused, type StepEdges, type Verb } from './verb.ts';
 import { volumeToRearrange } from './volume-of-step.ts';
 
 export const heal: Verb<'heal'> = {
@@ -36,7 +36,7 @@ export const heal: Verb<'heal'> = {
       ['heal', step.volume, 'full'],
     ];
     for (const words of isAnew ? [...restart, ...asked] : asked) {
-      const problem = await changeGluster(['volume', ...words], edges);
+      const problem = await problemOfChange(['volume', ...words], edges);
       if (problem !== null) return problem;
     }
     const begun = isAnew ? `restarted the heal of ${spec}, and ` : '';

@@ -1,7 +1,7 @@
 // Adds a server to the pool, or removes one. glusterd responds to a probe before the two servers have agreed, so its result is only visible
 // in the reports of both.
 import { requireRead } from '../gluster/read-each.ts';
-import { type Applied, applyChange, changeGluster, refused, type Verb } from './verb.ts';
+import { type Applied, applyChange, problemOfChange, refused, type Verb } from './verb.ts';
 
 /** Probing a member by its canonical name adds that name to the pool. */
 export const probePeer: Verb<'probe-peer'> = {
@@ -29,7 +29,7 @@ export const probePeer: Verb<'probe-peer'> = {
       return refused(
         `this server knows ${step.name} as the peer ${other.uuid}, and the step was written for ${step.peer}`,
       );
-    const problem = await changeGluster(['peer', 'probe', step.name], edges);
+    const problem = await problemOfChange(['peer', 'probe', step.name], edges);
     return problem ?? { kind: 'begun', message: `asked ${step.name} to join the pool` };
   },
 };

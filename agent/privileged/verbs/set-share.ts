@@ -9,7 +9,7 @@ import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
 import { readBrickAttributes } from '../root-observers/read-brick-attributes.ts';
 import { changeShareDirectory } from './share-directory.ts';
-import { type Applied, changeGluster, refused, type StepEdges, type Verb } from './verb.ts';
+import { type Applied, problemOfChange, refused, type StepEdges, type Verb } from './verb.ts';
 import { volumeOfStep } from './volume-of-step.ts';
 
 export const setShare: Verb<'set-share'> = {
@@ -69,7 +69,7 @@ function hasQuota(volume: VolumeInfo): boolean {
 
 /** Null if the change was accepted. */
 function quota({ name }: VolumeInfo, words: readonly string[], edges: StepEdges): Promise<Applied | null> {
-  return changeGluster(['volume', 'quota', name, ...words], edges);
+  return problemOfChange(['volume', 'quota', name, ...words], edges);
 }
 
 /** The share on the first brick of this server that can be read. Limits of a disabled quota have no effect. */

@@ -35,7 +35,7 @@ export function refused(message: string): Applied {
 }
 
 /** Runs `gluster WORDS`. Returns null if the change was accepted, else the result of the step. */
-export async function changeGluster(
+export async function problemOfChange(
   words: readonly string[],
   { gluster }: StepEdges,
 ): Promise<Applied | null> {
@@ -49,5 +49,5 @@ export async function applyChange(
   message: string,
   edges: StepEdges,
 ): Promise<Applied> {
-  return (await changeGluster(words, edges)) ?? { kind: 'applied', message };
+  return (await problemOfChange(words, edges)) ?? { kind: 'applied', message };
 }

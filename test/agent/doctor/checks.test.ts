@@ -33,7 +33,13 @@ const name: NameResolution = {
   isLocal: true,
   isLoopback: false,
 };
-const door: JoinPortCall = { host: '10.0.0.9', port: 7481, result: 'open', problem: null, clockAheadMs: 0 };
+const joinPort: JoinPortCall = {
+  host: '10.0.0.9',
+  port: 7481,
+  result: 'open',
+  problem: null,
+  clockAheadMs: 0,
+};
 const bus: BusCall = {
   place: 'tls://10.0.0.9:7482',
   result: 'open',
@@ -69,7 +75,7 @@ const healthy: Facts = {
   },
   identity: { value: identity },
   hasOrderKey: true,
-  door,
+  joinPort,
   bus,
 };
 
@@ -147,21 +153,21 @@ const troubles: [what: string, change: Partial<Facts>, check: string, condition:
   ],
   [
     'a coordinator behind a firewall',
-    { door: { ...door, result: 'timeout', clockAheadMs: null } },
+    { joinPort: { ...joinPort, result: 'timeout', clockAheadMs: null } },
     'coordinator',
     'wrong',
     /10\.0\.0\.9:7481: no response/,
   ],
   [
     'another server in place of the coordinator',
-    { door: { ...door, problem: 'another certificate', clockAheadMs: null } },
+    { joinPort: { ...joinPort, problem: 'another certificate', clockAheadMs: null } },
     'coordinator',
     'wrong',
     /another certificate/,
   ],
   [
     'a clock that is wrong',
-    { door: { ...door, clockAheadMs: -90_000 } },
+    { joinPort: { ...joinPort, clockAheadMs: -90_000 } },
     'clock',
     'warning',
     /1m 30s behind/,
@@ -261,7 +267,7 @@ test('before a server has joined only that is said, and what does not matter yet
   const examined = examine(
     {
       ...healthy,
-      ...{ identity: { value: null }, hasOrderKey: false, bus: null, door: null },
+      ...{ identity: { value: null }, hasOrderKey: false, bus: null, joinPort: null },
       units: { 'mortar-agent': stopped, 'mortar-privileged': stopped, glusterd: { value: unit } },
       sections: { ...healthy.sections, gluster: failedSection('privileged-unavailable') },
     },
