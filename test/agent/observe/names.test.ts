@@ -1,6 +1,12 @@
-// How names resolve, with resolvers that answer, refuse and hang.
+// How names resolve, with resolvers that answer, refuse and hang, and the server's own addresses.
 import { expect, test } from 'vitest';
-import { namesOfPool, observeNames, type Resolver, systemResolver } from '../../../agent/observe/names.ts';
+import {
+  namesOfPool,
+  observeAddresses,
+  observeNames,
+  type Resolver,
+  systemResolver,
+} from '../../../agent/observe/names.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import { createOneAtATime } from '../../../shared/runtime/one-at-a-time.ts';
 import { createManualClock } from '../../support/manual-clock.ts';
@@ -87,4 +93,12 @@ test('the system’s resolver knows localhost and this machine’s interfaces', 
   const addresses = await systemResolver.lookup('localhost');
   expect(addresses.some((address) => address === '127.0.0.1' || address === '::1')).toBe(true);
   expect(systemResolver.localAddresses().has('127.0.0.1')).toBe(true);
+});
+
+describe('the own addresses', () => {
+  test('are those by which others could reach it, in one order', async () => {
+    const all = ['::1', 'fe80::1', '10.77.0.9', 'fd00::1', '127.0.0.1', '10.77.0.10'];
+    const observer = observeAddresses({ localAddresses: () => new Set(all) });
+    expect(await observer.look()).toEqual(['10.77.0.10', '10.77.0.9', 'fd00::1']);
+  });
 });

@@ -1,8 +1,12 @@
-// Reading many bricks with one program: what it cannot answer is left for one program per brick.
+// Reading many bricks, or the shares on one, with one program. What it cannot answer is left for one program per brick, or is unknown.
 import { expect, test } from 'vitest';
-import { readAllBrickAttributes } from '../../../../agent/privileged/root-observers/read-brick-attributes.ts';
+import {
+  readAllBrickAttributes,
+  readBrickShares,
+} from '../../../../agent/privileged/root-observers/read-brick-attributes.ts';
 import { MortarError } from '../../../../shared/lib/errors.ts';
-import type { CommandResult } from '../../../../shared/runtime/run-command.ts';
+import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
+import type { CommandResult, RunCommand } from '../../../../shared/runtime/run-command.ts';
 
 const volumeId = '748d9401-d47a-491c-9951-64c83628e3cf';
 const attribute = `trusted.glusterfs.volume-id=0x${volumeId.replaceAll('-', '')}\n`;
@@ -38,4 +42,31 @@ test.each([
   ],
 ])('returns nothing %s', async (_, runCommand) => {
   expect([...(await readAllBrickAttributes(['/b/1', '/b/2'], runCommand))]).toEqual([]);
+});
+
+describe('readBrickShares', () => {
+  const names = (found: readonly string[]) => ({ ...systemFilesystem, readdir: async () => [...found] });
+  const printing =
+    (stdout: string): RunCommand =>
+    async () => ({ code: 0, signal: null, stdout, stderr: '', isTimedOut: false, durationMs: 1 });
+  const brick = '# file: /b\ntrusted.glusterfs.quota.size.1=0x0000000000000001\n\n';
+
+  test('returns limit and use', async () => {
+    const share =
+      '# file: /b/shares/photos\ntrusted.glusterfs.quota.limit-set.1=0x0000000001400000ffffffffffffffff\ntrusted.glusterfs.quota.size.1=0x0000000000001000000000000000000000000000000000001\n';
+    expect(await readBrickShares('/b', names(['photos']), printing(brick + share))).toEqual([
+      { name: 'photos', limitBytes: 20 * 1024 ** 2, usedBytes: 4096 },
+    ]);
+  });
+
+  test('starts no program without shares', async () => {
+    const run: RunCommand = () => Promise.reject(new Error('started'));
+    expect(await readBrickShares('/b', names([]), run)).toEqual([]);
+    expect(await readBrickShares('/b', names(['No share', '# file: x\n']), run)).toEqual([]);
+    expect(await readBrickShares('/no/brick', systemFilesystem, run)).toEqual([]);
+  });
+
+  test('returns null if nothing could be read', async () => {
+    expect(await readBrickShares('/b', names(['photos']), printing(''))).toBeNull();
+  });
 });

@@ -3,7 +3,9 @@
 import { expect, test } from 'vitest';
 import {
   type Cursor,
+  isLinkPath,
   mostDepth,
+  placeOf,
   type ReadWindow,
   walkTree,
   windowNames,
@@ -76,4 +78,30 @@ test('a tree that is deeper than the limit ends anyway', async () => {
   const seen: string[] = [];
   for (let paths = await walk.next(50); paths !== null; paths = await walk.next(50)) seen.push(...paths);
   expect(seen).toHaveLength(mostDepth);
+});
+
+describe('what of a brick is walked', () => {
+  test.each([
+    ['', 'films', 'entry'],
+    ['', '.shard', 'entry'],
+    ['', '.glusterfs', 'passage'],
+    ['', '.trashcan', 'ignored'],
+    ['', 'lost+found', 'ignored'],
+    ['', '.glusterfs-anonymous-inode-4a401fb8-5b83-4047-a450-ac29f3fd358c', 'ignored'],
+    ['films', '.glusterfs', 'entry'],
+    ['films', '.trashcan', 'entry'],
+    ['.glusterfs', '0f', 'passage'],
+    ['.glusterfs', 'indices', 'ignored'],
+    ['.glusterfs', 'health_check', 'ignored'],
+    ['.glusterfs/0f', 'a0', 'passage'],
+    ['.glusterfs/0f/a0', '0fa01b1c-1234-4000-8000-000000000001', 'link'],
+    ['.glusterfs/0f/a0/x', 'y', 'ignored'],
+  ])('%s/%s: %s', (directory, name, place) => {
+    expect(placeOf(directory, name)).toBe(place);
+  });
+
+  test('a link is known by its path, a file of that name further down is none', () => {
+    expect(isLinkPath('.glusterfs/0f/a0/0fa01b1c')).toBe(true);
+    expect(isLinkPath('films/.glusterfs/0f')).toBe(false);
+  });
 });
