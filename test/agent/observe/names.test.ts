@@ -1,5 +1,5 @@
 // How names resolve, with resolvers that answer, refuse and hang, and the server's own addresses.
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import {
   namesOfPool,
   observeAddresses,

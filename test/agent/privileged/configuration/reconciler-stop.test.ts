@@ -27,7 +27,7 @@ test('a stop during the first bundle starts no timer', async () => {
     // No part reads files, so a check that was started would end and set its timer at once.
     parts: {
       ...createParts(directory, join(directory, 'hosts'), { runCommand, clock, log }),
-      hosts: idle<'hosts'>('the hosts', {}),
+      hosts: idle<'hosts'>('the hosts', { conflicts: [] }),
       firewall: idle<'firewall'>('the firewall', { unconfirmed: null, reverted: null }),
     },
     clock,

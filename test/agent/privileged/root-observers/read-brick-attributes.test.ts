@@ -1,5 +1,5 @@
 // Reading many bricks, or the shares on one, with one program. What it cannot answer is left for one program per brick, or is unknown.
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import {
   readAllBrickAttributes,
   readBrickShares,

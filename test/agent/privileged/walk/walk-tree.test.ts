@@ -1,6 +1,6 @@
 // Every entry of a brick is come by once, in steps of any size, even if the walk pauses after each; real directories
 // are read by read-window, which start-walker's test does.
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import {
   type Cursor,
   isLinkPath,
