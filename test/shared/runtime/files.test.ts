@@ -133,7 +133,7 @@ describe('unlessMissing', () => {
     expect(await unlessMissing(readTextFile(systemFilesystem, path, { maxBytes: 1 }))).toBeNull();
   });
 
-  test('throws if a file is in the place of a directory', async () => {
+  test('throws if the directory is a file', async () => {
     const path = join(directory, 'file');
     await writeFile(path, '');
     await expect(unlessMissing(readdir(path))).rejects.toMatchObject({ code: 'ENOTDIR' });
