@@ -22,6 +22,7 @@ export interface Certificate {
 }
 
 type PemPair = Pick<Certificate, 'certificatePem' | 'keyPem'>;
+type PemPaths = Pick<Certificate, 'certificatePath' | 'keyPath'>;
 
 /** Clients pin the fingerprint, so with a new certificate every server has to join again. */
 const validDays = 36_500;
@@ -34,11 +35,16 @@ const maxPemBytes = 64 * 1024;
 export async function ownCertificate(directory: string, names: readonly string[]): Promise<Certificate> {
   const paths = pathsIn(directory);
   const known = await readPem(paths.certificatePath);
-  const pair =
-    known === null
-      ? await makeCertificate(names)
-      : { certificatePem: known, keyPem: (await readPem(paths.keyPath)) ?? '' };
-  if (known === null) await writeCertificate(directory, pair);
+  if (known !== null) {
+    const keyPem = (await readPem(paths.keyPath)) ?? '';
+    return checkPair(paths, { certificatePem: known, keyPem });
+  }
+  const made = await makeCertificate(names);
+  await writeCertificate(directory, made);
+  return checkPair(paths, made);
+}
+
+function checkPair(paths: PemPaths, pair: PemPair): Certificate {
   try {
     const certificate = new X509Certificate(pair.certificatePem);
     if (!certificate.checkPrivateKey(createPrivateKey(pair.keyPem)))
@@ -62,7 +68,7 @@ export async function writeCertificate(
   await writeFileDurably(systemFilesystem, certificatePath, certificatePem, { mode: 0o644 });
 }
 
-function pathsIn(directory: string): Pick<Certificate, 'certificatePath' | 'keyPath'> {
+function pathsIn(directory: string): PemPaths {
   return { certificatePath: join(directory, 'certificate.pem'), keyPath: join(directory, 'key.pem') };
 }
 

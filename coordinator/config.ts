@@ -2,7 +2,7 @@
 // nats-server and an API on 127.0.0.1. A missing file is an error.
 import { type Static, Type } from 'typebox';
 import { AbsolutePath } from '../shared/model/names.ts';
-import { OneOf } from '../shared/model/schema.ts';
+import { OneOf, Strict } from '../shared/model/schema.ts';
 import { readConfigFile } from '../shared/runtime/config-file.ts';
 import type { ConfigProblem } from '../shared/runtime/config-problems.ts';
 import { type LogLevel, logLevels } from '../shared/runtime/logger.ts';
@@ -20,63 +20,59 @@ const OwnName = Type.String({
   ...hostSetting,
   description: 'an address or a name of this host without a port, such as "mortar.example.org"',
 });
-const strict = { additionalProperties: false } as const;
 
-export const CoordinatorConfig = Type.Object(
-  {
-    state_directory: Type.Unsafe<string>({ ...AbsolutePath, default: '/var/lib/mortar-coordinator' }),
-    log_level: Type.Unsafe<LogLevel>({ ...OneOf(logLevels), default: 'info' }),
-    nats: Type.Object(
-      {
-        /** An existing NATS server. Without it, the coordinator runs its own nats-server. */
-        url: Type.Optional(
-          Type.String({
-            pattern: '^(nats|tls)://.',
-            'x-kind': 'nats-url',
-            description: 'an address like "nats://10.0.0.10:4222"',
-            // It may contain a password.
-            writeOnly: true,
-          }),
-        ),
-        /** The address on which the coordinator's nats-server listens for agents. */
-        host: Type.String({ ...Host, default: '0.0.0.0' }),
-        /** Defaults to the port that servers already use, or 7482 on the first start. */
-        port: Type.Optional(Port),
-        /** The nats-server program. Default: the one on PATH. */
-        binary: Type.Optional(Type.String({ maxLength: 4096 })),
-      },
-      { ...strict, default: {} },
-    ),
-    /** The port on which servers join and members renew their bus credentials, beside the NATS port. */
-    join: Type.Object(
-      {
-        /** Defaults to the port that servers already use, or 7481 on the first start. */
-        port: Type.Optional(Port),
-        /** The address or name of this host in join tokens. Default: the address on which NATS listens. */
-        address: Type.Optional(OwnName),
-      },
-      { ...strict, default: {} },
-    ),
-    http: Type.Object(
-      {
-        host: Type.String({ ...Host, default: '127.0.0.1' }),
-        port: Type.Unsafe<number>({ ...Port, default: 7480 }),
-        /** PEM files. Without them, the port uses the coordinator's own certificate, or plain HTTP on the loopback. */
-        tls: Type.Optional(Type.Object({ certificate: AbsolutePath, key: AbsolutePath }, strict)),
-        /** Further names of this host, besides its host name. */
-        names: Type.Array(OwnName, { default: [], maxItems: 100 }),
-        /** Unix socket for local users. Every user with write permission is an admin. Its group is that of this process. */
-        socket: Type.Unsafe<string>({ ...AbsolutePath, default: '/run/mortar-coordinator/api.sock' }),
-        /** The role of callers without a token. */
-        anonymous: Type.Optional(OneOf(['viewer'])),
-      },
-      { ...strict, default: {} },
-    ),
-    notify: NotifyConfig,
-    disks: Type.Optional(DisksConfig),
-  },
-  strict,
-);
+export const CoordinatorConfig = Strict({
+  state_directory: Type.Unsafe<string>({ ...AbsolutePath, default: '/var/lib/mortar-coordinator' }),
+  log_level: Type.Unsafe<LogLevel>({ ...OneOf(logLevels), default: 'info' }),
+  nats: Strict(
+    {
+      /** An existing NATS server. Without it, the coordinator runs its own nats-server. */
+      url: Type.Optional(
+        Type.String({
+          pattern: '^(nats|tls)://.',
+          'x-kind': 'nats-url',
+          description: 'an address like "nats://10.0.0.10:4222"',
+          // It may contain a password.
+          writeOnly: true,
+        }),
+      ),
+      /** The address on which the coordinator's nats-server listens for agents. */
+      host: Type.String({ ...Host, default: '0.0.0.0' }),
+      /** Defaults to the port that servers already use, or 7482 on the first start. */
+      port: Type.Optional(Port),
+      /** The nats-server program. Default: the one on PATH. */
+      binary: Type.Optional(Type.String({ maxLength: 4096 })),
+    },
+    { default: {} },
+  ),
+  /** The port on which servers join and members renew their bus credentials, beside the NATS port. */
+  join: Strict(
+    {
+      /** Defaults to the port that servers already use, or 7481 on the first start. */
+      port: Type.Optional(Port),
+      /** The address or name of this host in join tokens. Default: the address on which NATS listens. */
+      address: Type.Optional(OwnName),
+    },
+    { default: {} },
+  ),
+  http: Strict(
+    {
+      host: Type.String({ ...Host, default: '127.0.0.1' }),
+      port: Type.Unsafe<number>({ ...Port, default: 7480 }),
+      /** PEM files. Without them, the port uses the coordinator's own certificate, or plain HTTP on the loopback. */
+      tls: Type.Optional(Strict({ certificate: AbsolutePath, key: AbsolutePath })),
+      /** Further names of this host, besides its host name. */
+      names: Type.Array(OwnName, { default: [], maxItems: 100 }),
+      /** Unix socket for local users. Every user with write permission is an admin. Its group is that of this process. */
+      socket: Type.Unsafe<string>({ ...AbsolutePath, default: '/run/mortar-coordinator/api.sock' }),
+      /** The role of callers without a token. */
+      anonymous: Type.Optional(OneOf(['viewer'])),
+    },
+    { default: {} },
+  ),
+  notify: NotifyConfig,
+  disks: Type.Optional(DisksConfig),
+});
 export type CoordinatorConfig = Static<typeof CoordinatorConfig>;
 
 /** Reads the configuration at `path`. Throws MortarError('bad-config') with the line and key of each error. */

@@ -44,6 +44,13 @@ import { createSelfMonitor } from './loop/self-monitor.ts';
 import { watchClock } from './loop/watch-clock.ts';
 import type { Store } from './store/open-store.ts';
 
+/** How often changed reports and the start times of findings are written to the cache. */
+const saveCacheEveryMs = 1_000;
+/** The median of 60 samples an hour tolerates many outliers. More samples would enlarge the history without a better forecast. */
+const sampleEveryMs = 60_000;
+const recordFindingsEveryMs = 10_000;
+/** The roster has the new port of a restarted brick within this time. */
+const rosterEveryMs = 2_000;
 /** How often the coordinator checks for missing beats. */
 const missEveryMs = 1_000;
 
@@ -182,28 +189,26 @@ export function createCoordinator(edges: CoordinatorEdges) {
 
   const periodicJobs = [
     {
-      periodMs: 1_000,
+      periodMs: saveCacheEveryMs,
       task() {
         reportKeeper.saveSome();
         findings.save();
       },
       failure: 'the reports were not saved',
     },
-    // The median of 60 samples an hour tolerates many outliers; more would enlarge the history without a better forecast. A failed sample is
-    // not repeated, because forecasts tolerate gaps.
     {
-      periodMs: 60_000,
+      periodMs: sampleEveryMs,
+      // A failed sample is not repeated, because forecasts tolerate gaps.
       task: () => history.sample(live.view()),
       failure: 'no sample was taken',
     },
     {
-      periodMs: 10_000,
+      periodMs: recordFindingsEveryMs,
       task: createFindingJournal({ store, clock, look }),
       failure: 'the findings were not recorded in the journal',
     },
-    // The roster has the new port of a restarted brick within this time.
     {
-      periodMs: 2_000,
+      periodMs: rosterEveryMs,
       task: () => mesh.sendRoster(makeRoster(viewCluster(live.view(), clock.now()), live.view().epoch)),
       failure: 'the mesh was not told',
     },

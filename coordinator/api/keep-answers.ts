@@ -18,9 +18,6 @@ declare module 'fastify' {
 /** Responses for further URLs are not cached, so clients cannot fill the memory with invented ones. */
 const mostKept = 100;
 
-/** For the `config` of a route whose response depends only on the URL and the snapshot. */
-export const shared = { isShared: true } as const;
-
 /** Strict clients may get an error for the same URL. */
 function keyOf(request: FastifyRequest): string {
   return isStrict(request) ? `strict ${request.url}` : request.url;
@@ -34,7 +31,7 @@ interface Answer {
   readonly body: Buffer;
 }
 
-/** Caches the responses of routes marked as `shared` until `coordination` has a newer snapshot. */
+/** Caches the responses of routes marked with `isShared` until `coordination` has a newer snapshot. */
 export function keepAnswers(api: Api, coordination: Pick<Coordination, 'snapshot'>): void {
   const answers = new WeakMap<Snapshot, Map<string, Answer>>();
   api.decorateRequest('keepIn', null);

@@ -12,7 +12,6 @@ import type {
   RouteHandlerMethod,
   RouteOptions,
 } from 'fastify';
-import { type TProperties, Type } from 'typebox';
 import { assert } from '../../shared/lib/assert.ts';
 import type { Store } from '../store/open-store.ts';
 import { type Caller, describeCaller } from './callers.ts';
@@ -73,17 +72,12 @@ export function routesOf(api: Api, tag: string): Record<Method, AddRoute> {
   };
 }
 
-/** Needed only by the routes for tokens and the audit log. */
+/** What the API needs besides the coordination: tokens, the audit log, the time and its own port. */
 export interface Access extends Pick<Store, 'tokens' | 'audit'> {
   /** ms since 1970. */
   readonly now: () => number;
   /** The URL for holders of a token, and the fingerprint of its certificate, which is null without TLS. */
   readonly port: { readonly url: string; readonly fingerprint: string | null };
-}
-
-/** Returns a schema that rejects unknown properties, because a misspelt filter or limit would have no effect. */
-export function Strict<T extends TProperties>(properties: T) {
-  return Type.Object(properties, { additionalProperties: false });
 }
 
 /** Returns the caller of an admitted request. */

@@ -42,7 +42,6 @@ export interface Client {
 export interface Credentials extends Pick<Request, 'token' | 'fingerprint' | 'isStrict'> {
   /** Called with a warning if there is no certificate to compare with the fingerprint. Without it, that is an error. */
   readonly warn?: ((sentence: string) => void) | undefined;
-
   /** What to say if there is no coordinator at the address, instead of how the connection failed. */
   readonly absence?: string | undefined;
   /** Returns what the user has typed for a field of a request, such as `--reason`. Null if errors should name the field. */

@@ -14,7 +14,7 @@ export interface Period {
 
 export function withPeriod(command: MortarCommand): MortarCommand {
   return command
-    .option('--limit <count>', 'Maximum number of entries, up to 500', readCount, 50)
+    .option('--limit <count>', `Maximum number of entries, up to ${pageLimit}`, readCount, 50)
     .option('--since <time>', 'Only newer entries: 2h, 3d, 2026-12-20 or "2026-12-20 18:30" (UTC)')
     .option('--until <time>', 'Only older entries');
 }
@@ -49,8 +49,8 @@ export async function readLog<Entry>(
 /** Returns the value of `--limit`. Throws InvalidArgumentError, to which commander adds the name of the option. */
 function readCount(text: string): number {
   const count = Number(text);
-  if (!Number.isInteger(count) || count < 1 || count > 500) {
-    throw new InvalidArgumentError('expected a number from 1 to 500.');
+  if (!Number.isInteger(count) || count < 1 || count > pageLimit) {
+    throw new InvalidArgumentError(`expected a number from 1 to ${pageLimit}.`);
   }
   return count;
 }

@@ -3,52 +3,45 @@ import { type Static, Type } from 'typebox';
 import { formatBytes } from '../../shared/lib/bytes.ts';
 import { AbsolutePath } from '../../shared/model/names.ts';
 import { VolumeGroup } from '../../shared/model/provided-disk.ts';
+import { Strict } from '../../shared/model/schema.ts';
 import type { ConfigProblem } from '../../shared/runtime/config-problems.ts';
 import { mostDisksPerServer } from '../core/cluster/disk-supply.ts';
 
 /** Smaller disks have no room for XFS and a brick. */
 const leastBytes = 512 * 1024 ** 2;
 
-const strict = { additionalProperties: false } as const;
+const OpenstackConfig = Strict({
+  /** The name of a cloud in `clouds_file`. */
+  cloud: Type.String({ minLength: 1, maxLength: 256 }),
+  clouds_file: Type.Unsafe<string>({ ...AbsolutePath, default: '/etc/openstack/clouds.yaml' }),
+  /** Default: that of the cloud. */
+  volume_type: Type.Optional(Type.String({ minLength: 1, maxLength: 255 })),
+});
 
-const OpenstackConfig = Type.Object(
-  {
-    /** The name of a cloud in `clouds_file`. */
-    cloud: Type.String({ minLength: 1, maxLength: 256 }),
-    clouds_file: Type.Unsafe<string>({ ...AbsolutePath, default: '/etc/openstack/clouds.yaml' }),
-    /** Default: that of the cloud. */
-    volume_type: Type.Optional(Type.String({ minLength: 1, maxLength: 255 })),
-  },
-  strict,
-);
-
-export const DisksConfig = Type.Object(
-  {
-    /** A program that creates disks. */
-    command: Type.Optional(AbsolutePath),
-    /** The LVM volume group of every server. */
-    volume_group: Type.Optional(VolumeGroup),
-    openstack: Type.Optional(OpenstackConfig),
-    /** The size of a new disk. */
-    size: Type.Integer({
+export const DisksConfig = Strict({
+  /** A program that creates disks. */
+  command: Type.Optional(AbsolutePath),
+  /** The LVM volume group of every server. */
+  volume_group: Type.Optional(VolumeGroup),
+  openstack: Type.Optional(OpenstackConfig),
+  /** The size of a new disk. */
+  size: Type.Integer({
+    minimum: leastBytes,
+    'x-kind': 'bytes',
+    description: 'the size of a new disk, such as "500GiB", at least 512 MiB',
+  }),
+  /** Without it, no disk is enlarged automatically: not every provider can enlarge a disk in use. */
+  max_size: Type.Optional(
+    Type.Integer({
       minimum: leastBytes,
       'x-kind': 'bytes',
-      description: 'the size of a new disk, such as "500GiB", at least 512 MiB',
+      description: 'the size up to which disks are enlarged, such as "2TiB", at least 512 MiB',
     }),
-    /** Without it, no disk is enlarged automatically: not every provider can enlarge a disk in use. */
-    max_size: Type.Optional(
-      Type.Integer({
-        minimum: leastBytes,
-        'x-kind': 'bytes',
-        description: 'the size up to which disks are enlarged, such as "2TiB", at least 512 MiB',
-      }),
-    ),
-    per_server: Type.Integer({ minimum: 1, maximum: mostDisksPerServer, default: 4 }),
-    /** In the currency of the provider. */
-    monthly_cost: Type.Optional(Type.Number({ minimum: 0 })),
-  },
-  strict,
-);
+  ),
+  per_server: Type.Integer({ minimum: 1, maximum: mostDisksPerServer, default: 4 }),
+  /** In the currency of the provider. */
+  monthly_cost: Type.Optional(Type.Number({ minimum: 0 })),
+});
 export type DisksConfig = Static<typeof DisksConfig>;
 
 const providers = ['command', 'volume_group', 'openstack'] as const;

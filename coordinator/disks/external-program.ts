@@ -69,7 +69,7 @@ export function createExternalProvider({
   }
 
   return {
-    list: async () => listingIn(await call({ action: 'list' }), command),
+    list: async () => listingIn(await call({ action: 'list' }), `${command} (list)`),
     create: (disk) => change('create', disk),
     enlarge: (disk) => change('enlarge', disk),
     remove: (disk) => change('remove', disk),
@@ -77,8 +77,8 @@ export function createExternalProvider({
   };
 }
 
-function listingIn(output: string, command: string): Listing {
-  const what = `the answer of ${command} (list)`;
+function listingIn(output: string, source: string): Listing {
+  const what = `the answer of ${source}`;
   // Names in another encoding would be guesses.
   if (output.includes('\ufffd')) throw new MortarError('bad-output', `${what} is not in UTF-8`);
   let answer: unknown;
@@ -88,7 +88,7 @@ function listingIn(output: string, command: string): Listing {
   } catch (cause) {
     throw new MortarError('bad-output', `${what} is not JSON`, { cause });
   }
-  const { disks, price } = checkAnswer(Answer, answer, `${command} (list)`);
+  const { disks, price } = checkAnswer(Answer, answer, source);
   return {
     disks: disks.map(({ ready = true, serial = null, device = null, ...disk }) => ({
       ...{ ...disk, isReady: ready, serial, device },

@@ -27,7 +27,10 @@ export interface DiskProvider {
   stop(): void;
 }
 
-/** Returns `answer` if it fits `schema`. Throws MortarError('bad-output') with its `source` and the first mismatch. */
+/**
+ * Returns `answer` if it fits `schema`. Throws MortarError('bad-output') with its `source` and the first mismatch. Each schema object is
+ * compiled once, so pass a constant.
+ */
 export function checkAnswer<T extends TSchema>(schema: T, answer: unknown, source: string): Static<T> {
   const valid = Compile(schema);
   if (valid.Check(answer)) return answer as Static<T>;

@@ -8,9 +8,8 @@ import type { PlanRecord } from '../../shared/model/plan.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';
 import type { Cluster } from '../core/cluster/cluster.ts';
 import type { State } from '../core/cluster/state.ts';
-import type { StoreChange } from '../store/store.ts';
 import type { createCoordination } from './create-coordination.ts';
-import type { LiveState } from './live-state.ts';
+import type { LiveChange, LiveState } from './live-state.ts';
 
 /** The current state and cluster, with the findings and decisions of the newest activation. */
 export interface Snapshot {
@@ -34,5 +33,5 @@ export interface RequestEdges {
   readonly live: Pick<LiveState, 'view'>;
   readonly clock: Clock;
   /** Saves the change durably, applies it in memory, and requests an activation. */
-  readonly commit: (change: StoreChange) => void;
+  readonly commit: (change: LiveChange) => void;
 }

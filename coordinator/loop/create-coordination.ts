@@ -21,14 +21,14 @@ import { whyTooManyProposals } from '../core/plans/stored-plans.ts';
 import { viewCluster } from '../core/view/view-cluster.ts';
 import type { Backup } from '../store/backups.ts';
 import type { Store } from '../store/open-store.ts';
-import type { JournalEntry, StoreChange } from '../store/store.ts';
+import type { JournalEntry } from '../store/store.ts';
 import type { Activation } from './activate.ts';
 import { createChangeFeed } from './change-feed.ts';
 import type { Answer, RequestEdges, Snapshot } from './coordination.ts';
 import { createDeclaring } from './declare-cluster.ts';
 import type { FindingTracker } from './finding-tracker.ts';
 import { describeStop, entryOfPolicy } from './journal-entries.ts';
-import type { LiveState } from './live-state.ts';
+import type { LiveChange, LiveState } from './live-state.ts';
 import { createMaintenanceRequests } from './maintenance-requests.ts';
 import type { Membership } from './membership.ts';
 import type { Moving } from './move-coordinator.ts';
@@ -39,6 +39,8 @@ import { topicParts } from './topic-parts.ts';
 /** Building the view of a large cluster takes some ms. Queries within this time share a view unless something has changed. */
 const snapshotMs = 250;
 
+type Muting = Pick<FindingTracker, 'mutes' | 'mute' | 'unmute'>;
+
 /** In all requests, `who` is the person or address that made it. */
 export function createCoordination(edges: {
   live: LiveState;
@@ -46,8 +48,8 @@ export function createCoordination(edges: {
   clock: Clock;
   activation: Activation;
   membership: Membership;
-  findings: FindingTracker;
-  notifications: Notifier;
+  findings: Muting & Pick<FindingTracker, 'list'>;
+  notifications: Pick<Notifier, 'targets' | 'own' | 'setOwn' | 'test'>;
   moving: Pick<Moving, 'moveTo'>;
   isConnected: () => boolean;
   /** Switches to the next signing key, and writes `entry` to the journal. */
@@ -56,12 +58,12 @@ export function createCoordination(edges: {
   const { live, store, clock, activation } = edges;
   let last: { latest: Reconciliation | null; writes: number; snapshot: Snapshot } | null = null;
 
-  function applySaved(change: StoreChange): void {
+  function applySaved(change: LiveChange): void {
     live.apply(change);
     activation.activate();
   }
 
-  function commit(change: StoreChange): void {
+  function commit(change: LiveChange): void {
     store.save(change);
     applySaved(change);
   }
@@ -94,6 +96,7 @@ export function createCoordination(edges: {
     };
   }
 
+  const muting: Muting = edges.findings;
   const requests: RequestEdges = { live, clock, commit };
   return {
     ...createDeclaring(requests),
@@ -101,7 +104,7 @@ export function createCoordination(edges: {
     ...createShareRequests(requests),
     membership: edges.membership,
     changes: createChangeFeed(clock, () => topicParts(snapshot(), store.writes())),
-    muting: edges.findings,
+    muting,
     notifications: edges.notifications,
     snapshot,
     /** Why this coordinator is not ready yet, one sentence each; empty if it is. */

@@ -24,6 +24,9 @@ const serversKept = 20_000;
 
 export type LiveState = ReturnType<typeof createLiveState>;
 
+/** Mutes and members are not part of this state, so a change of them cannot be applied here. */
+export type LiveChange = Omit<StoreChange, 'mutes' | 'membership'>;
+
 /** The same list each time, because views are cached by their parts. */
 const noShares: readonly Share[] = [];
 
@@ -125,7 +128,7 @@ export function createLiveState(start: Start) {
   }
 
   /** Applies a change after it was saved. Configurations and disks get new maps, so that a comparison of references shows the change. */
-  function apply({ plans: records = [], configurations: changed = [], ...change }: StoreChange): void {
+  function apply({ plans: records = [], configurations: changed = [], ...change }: LiveChange): void {
     for (const record of records) plans.set(record.plan.id, record);
     if (records.length > 0) forgetOldPlans();
     for (const order of change.orders ?? []) orders.set(order.id, order);

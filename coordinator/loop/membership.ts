@@ -108,10 +108,9 @@ export function createMembership(edges: {
     return { jwt, validMs: credentialMs, ...authority.bus, orderKey: edges.orderKey() };
   }
 
-  /** One call at a time, because the bus applies the last list that it received. */
   /**
    * Sends the list of retired members to the bus again, after the bus was disconnected or replaced. Returns why the bus did not accept it;
-   * null if it did.
+   * null if it did. Calls run one at a time, because the bus applies the last list that it received.
    */
   function tellBus(): Promise<string | null> {
     telling = telling.then(tellRetired);

@@ -3,11 +3,9 @@ import { type Static, Type } from 'typebox';
 import { findingCodes } from '../../shared/model/finding.ts';
 import { AbsolutePath } from '../../shared/model/names.ts';
 import { newsEvents } from '../../shared/model/notification.ts';
-import { OneOf } from '../../shared/model/schema.ts';
+import { OneOf, Strict } from '../../shared/model/schema.ts';
 import { severities } from '../../shared/model/severity.ts';
 import { hostSetting } from '../host-setting.ts';
-
-const strict = { additionalProperties: false } as const;
 
 const wanted = {
   /** Less severe findings are not sent. */
@@ -23,7 +21,7 @@ const wanted = {
   ),
 };
 
-export const WebhookConfig = Type.Object(
+export const WebhookConfig = Strict(
   {
     /** User and password are not allowed in the URL: they would appear in logs on the way. */
     url: Type.String({
@@ -41,7 +39,7 @@ export const WebhookConfig = Type.Object(
     ...wanted,
   },
   // Without this default, the defaults of its keys are not applied under names that users choose.
-  { ...strict, default: {} },
+  { default: {} },
 );
 export type WebhookConfig = Static<typeof WebhookConfig>;
 
@@ -52,29 +50,26 @@ const MailAddress = Type.String({
   description: 'an address like "ops@example.org" or "Mortar <mortar@example.org>"',
 });
 
-export const EmailConfig = Type.Object(
-  {
-    host: Type.String({
-      ...hostSetting,
-      description: 'an address or a name without a port, such as "smtp.example.org"; `port` sets the port',
-    }),
-    port: Type.Optional(Type.Integer({ minimum: 1, maximum: 65535 })),
-    /** starttls: connects in clear text and continues only after an upgrade to TLS. */
-    tls: Type.Unsafe<'starttls' | 'always' | 'never'>({
-      ...OneOf(['starttls', 'always', 'never']),
-      default: 'starttls',
-    }),
-    user: Type.Optional(Type.String({ minLength: 1, maxLength: 320 })),
-    password_file: Type.Optional(AbsolutePath),
-    from: MailAddress,
-    to: Type.Array(MailAddress, { minItems: 1, maxItems: 50 }),
-    ...wanted,
-  },
-  strict,
-);
+export const EmailConfig = Strict({
+  host: Type.String({
+    ...hostSetting,
+    description: 'an address or a name without a port, such as "smtp.example.org"; `port` sets the port',
+  }),
+  port: Type.Optional(Type.Integer({ minimum: 1, maximum: 65535 })),
+  /** starttls: connects in clear text and continues only after an upgrade to TLS. */
+  tls: Type.Unsafe<'starttls' | 'always' | 'never'>({
+    ...OneOf(['starttls', 'always', 'never']),
+    default: 'starttls',
+  }),
+  user: Type.Optional(Type.String({ minLength: 1, maxLength: 320 })),
+  password_file: Type.Optional(AbsolutePath),
+  from: MailAddress,
+  to: Type.Array(MailAddress, { minItems: 1, maxItems: 50 }),
+  ...wanted,
+});
 export type EmailConfig = Static<typeof EmailConfig>;
 
-export const NotifyConfig = Type.Object(
+export const NotifyConfig = Strict(
   {
     /** URL of the dashboard, for links in notifications. */
     page: Type.Optional(
@@ -94,6 +89,6 @@ export const NotifyConfig = Type.Object(
     }),
     email: Type.Optional(EmailConfig),
   },
-  { ...strict, default: {} },
+  { default: {} },
 );
 export type NotifyConfig = Static<typeof NotifyConfig>;

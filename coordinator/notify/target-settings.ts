@@ -1,9 +1,8 @@
 // Notification targets that operators add through the API, with the same settings as in coordinator.toml. Their secrets are stored with
 // them, not in separate files.
 import { type Static, Type } from 'typebox';
+import { Strict } from '../../shared/model/schema.ts';
 import { EmailConfig, WebhookConfig } from './notify-config.ts';
-
-const strict = { additionalProperties: false } as const;
 
 const { url, secret_file: _, ...webhook } = WebhookConfig.properties;
 const secret = Type.Optional(
@@ -17,23 +16,17 @@ const { password_file: __, ...email } = EmailConfig.properties;
 const password = Type.Optional(Type.String({ minLength: 1, maxLength: 1000, writeOnly: true }));
 
 /** Exactly one of `webhook` and `email`. */
-export const TargetSettings = Type.Object(
-  {
-    webhook: Type.Optional(Type.Object({ url, secret, ...webhook }, strict)),
-    email: Type.Optional(Type.Object({ ...email, password }, strict)),
-  },
-  strict,
-);
+export const TargetSettings = Strict({
+  webhook: Type.Optional(Strict({ url, secret, ...webhook })),
+  email: Type.Optional(Strict({ ...email, password })),
+});
 export type TargetSettings = Static<typeof TargetSettings>;
 
 /** The same for a change: missing secrets stay as they are. The URL of a webhook is one of them. */
-export const TargetChange = Type.Object(
-  {
-    webhook: Type.Optional(Type.Object({ url: Type.Optional(url), secret, ...webhook }, strict)),
-    email: TargetSettings.properties.email,
-  },
-  strict,
-);
+export const TargetChange = Strict({
+  webhook: Type.Optional(Strict({ url: Type.Optional(url), secret, ...webhook })),
+  email: TargetSettings.properties.email,
+});
 export type TargetChange = Static<typeof TargetChange>;
 
 /** The settings without secrets. */

@@ -1,22 +1,13 @@
 // Writes backups of intents.db while the coordinator runs. Each is one plain SQLite file, consistent and checked, and gets its final name
 // only when it is complete. It contains the signing key, so only its owner may read it, like the database itself.
-import {
-  closeSync,
-  fsyncSync,
-  mkdirSync,
-  openSync,
-  readdirSync,
-  renameSync,
-  rmSync,
-  statSync,
-} from 'node:fs';
-import { dirname, join } from 'node:path';
+import { mkdirSync, readdirSync, renameSync, rmSync, statSync } from 'node:fs';
+import { join } from 'node:path';
 import BetterSqlite, { type Database } from 'better-sqlite3';
 import { assert } from '../../shared/lib/assert.ts';
 import { systemCodeOf } from '../../shared/lib/errors.ts';
 import { syncPath } from '../../shared/runtime/files.ts';
 import { systemFilesystem } from '../../shared/runtime/filesystem.ts';
-import { closing, createForOwner } from './open-database.ts';
+import { closing, createForOwner, syncNow } from './open-database.ts';
 
 /** One backup a day for a month. */
 const keptBackups = 30;
@@ -132,33 +123,5 @@ function readdirOrNone(directory: string): string[] {
   } catch (error) {
     if (systemCodeOf(error) === 'ENOENT') return [];
     throw error;
-  }
-}
-
-/** Syncs a file's content or a directory's entries to disk, so they survive a power failure. */
-export function syncNow(path: string): void {
-  const handle = openSync(path, 'r');
-  try {
-    fsyncSync(handle);
-  } finally {
-    closeSync(handle);
-  }
-}
-
-/** The two remedies for a state directory whose intents.db (at `path`) cannot be used, as the end of a sentence. */
-export function recoveryAdvice(path: string): string {
-  const directory = dirname(path);
-  const newest = newestBackup(join(directory, 'backups'));
-  const file = newest?.file ?? 'FILE';
-  const which = newest === null ? ', with a copy that was kept elsewhere' : ', the newest that is there';
-  return `restore a backup (mortar restore ${file} --state-directory ${directory}${which}); or move it and coordinator.pub out of the directory to start over without policies, plans and keys, after which every server has to join again (mortar join-token create)`;
-}
-
-/** Also null if the backups cannot be read: on a failing disk the original error must still be reported. */
-function newestBackup(directory: string): Backup | null {
-  try {
-    return listBackups(directory)[0] ?? null;
-  } catch {
-    return null;
   }
 }

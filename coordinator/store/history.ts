@@ -50,7 +50,10 @@ export function historyIn(database: Database) {
   }
 
   return {
-    /** Subvolumes with new hours also lose a few of their oldest rows. */
+    /**
+     * Stores samples and hours of use. They may be lost with the cache, and the history then starts again. Subvolumes with new hours also
+     * lose a few of their oldest rows.
+     */
     saveHistory: database.transaction(({ samples, hours, gone = [] }: HistoryChange): void => {
       for (const { key, sample } of samples) {
         sql.putSample.run(idFor(key), sample.at, sample.usedBytes, sample.sizeBytes);
@@ -63,7 +66,10 @@ export function historyIn(database: Database) {
       }
       for (const key of gone) drop(idOf(key));
     }).deferred,
-    /** Everything from `from` to `now` (ms since 1970), oldest first, by key. Subvolumes that have been gone for half a year are deleted first. */
+    /**
+     * Everything from `from` to `now` (ms since 1970), oldest first, by key. Subvolumes that have been gone for half a year are deleted
+     * first.
+     */
     loadHistory: database.transaction((from: number, now: number): StoredHistory[] => {
       // Subvolumes that are gone get no new hours, so their age is measured by the hours of others.
       const goneBefore = sql.getGoneBefore.get()?.at ?? null;

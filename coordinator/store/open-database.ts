@@ -1,6 +1,6 @@
 // Opens one SQLite file with an exclusive lock, checks it and upgrades its schema. The lock prevents two coordinators from using one state
 // directory. The kernel releases it when the process ends.
-import { closeSync, fchmodSync, fstatSync, openSync } from 'node:fs';
+import { closeSync, fchmodSync, fstatSync, fsyncSync, openSync } from 'node:fs';
 import Database from 'better-sqlite3';
 import { MortarError } from '../../shared/lib/errors.ts';
 
@@ -151,5 +151,15 @@ function migrate(database: Database.Database, shape: DatabaseShape): void {
       database.exec(shape.migrations[from] ?? '');
       database.pragma(`user_version = ${from + 1}`);
     })();
+  }
+}
+
+/** Syncs a file's content or a directory's entries to disk, so they survive a power failure. */
+export function syncNow(path: string): void {
+  const handle = openSync(path, 'r');
+  try {
+    fsyncSync(handle);
+  } finally {
+    closeSync(handle);
   }
 }

@@ -1,10 +1,11 @@
 // Opens intents.db. A lost database is never silently replaced: if it is missing or empty although coordinator.pub exists, that is an error
 // with a remedy, not an empty cluster. Before another version of Mortar writes to it, a backup is made, so each update can be reverted.
 import { existsSync, statSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import type { Database } from 'better-sqlite3';
 import { MortarError } from '../../shared/lib/errors.ts';
 import { version } from '../../shared/lib/version.ts';
-import { recoveryAdvice, removeUnfinished, writeBackupNow } from './backups.ts';
+import { type Backup, listBackups, removeUnfinished, writeBackupNow } from './backups.ts';
 import { intentsMigrations } from './migrations.ts';
 import { openDatabase } from './open-database.ts';
 
@@ -95,4 +96,22 @@ function backUpFirst(database: Database, path: string, backups: string): string 
 
 function isFilled(database: Database): boolean {
   return database.prepare("SELECT 1 FROM meta WHERE key = 'signing-keys'").get() !== undefined;
+}
+
+/** The two remedies for a state directory whose intents.db (at `path`) cannot be used, as the end of a sentence. */
+export function recoveryAdvice(path: string): string {
+  const directory = dirname(path);
+  const newest = newestBackup(join(directory, 'backups'));
+  const file = newest?.file ?? 'FILE';
+  const which = newest === null ? ', with a copy that was kept elsewhere' : ', the newest that is there';
+  return `restore a backup (mortar restore ${file} --state-directory ${directory}${which}); or move it and coordinator.pub out of the directory to start over without policies, plans and keys, after which every server has to join again (mortar join-token create)`;
+}
+
+/** Also null if the backups cannot be read: on a failing disk the original error must still be reported. */
+function newestBackup(directory: string): Backup | null {
+  try {
+    return listBackups(directory)[0] ?? null;
+  } catch {
+    return null;
+  }
 }

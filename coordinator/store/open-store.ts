@@ -8,11 +8,11 @@ import { version } from '../../shared/lib/version.ts';
 import type { Log } from '../../shared/runtime/log.ts';
 import type { OwnDisk } from '../core/cluster/own-condition.ts';
 import { auditIn } from './audit.ts';
-import { type Backup, listBackups, recoveryAdvice, writeBackup } from './backups.ts';
+import { type Backup, listBackups, writeBackup } from './backups.ts';
 import { intentsIn, isEmpty } from './intents.ts';
 import { journalIn } from './journal.ts';
 import { storeError } from './open-database.ts';
-import { openIntents, orClose } from './open-intents.ts';
+import { openIntents, orClose, recoveryAdvice } from './open-intents.ts';
 import { probeDisk } from './probe-disk.ts';
 import { cacheError, openReportCache } from './report-cache.ts';
 import type { JournalEntry, StoreChange, StoredIntents } from './store.ts';
@@ -106,6 +106,7 @@ export function openStore({ directory, log }: StoreOptions) {
     journal: tables.journal.page,
     /** The API tokens. Users on the coordinator's own machine need none. */
     tokens: { ...tables.tokens, add: tracked(tables.tokens.add), remove: tracked(tables.tokens.remove) },
+    /** The log of changes through the API. It is append-only: the database refuses to change an entry. */
     audit: { ...tables.audit, append: tracked(tables.audit.append) },
     takeEpoch: tracked(intents.takeEpoch),
     settleOrder: tracked(intents.settleOrder),
@@ -125,7 +126,10 @@ export function openStore({ directory, log }: StoreOptions) {
     /** Null if the last write succeeded. */
     failure: (): WriteFailure | null => failure,
     probeDisk: async (): Promise<OwnDisk | null> => (inMemory ? null : probeDisk(directory)),
-    /** Writes a backup of everything except the caches into the state directory; `now` is ms since 1970. */
+    /**
+     * Writes a backup of everything except the caches into the state directory; `now` is ms since 1970. Rejects with
+     * MortarError('unsupported') for a store in memory.
+     */
     async backUp(now: number): Promise<Backup> {
       if (inMemory) throw new MortarError('unsupported', 'a store in memory has no backups');
       try {

@@ -9,12 +9,11 @@ import { hourMs } from '../../shared/lib/time.ts';
 import type { PlanRecord } from '../../shared/model/plan.ts';
 import type { ShareIntents } from '../../shared/model/share-intents.ts';
 import type { Member } from '../core/membership/admit-member.ts';
-import { syncNow } from './backups.ts';
 import { intentsIn } from './intents.ts';
 import { journalIn } from './journal.ts';
 import { membershipIn } from './membership.ts';
 import { cacheMigrations, intentsMigrations } from './migrations.ts';
-import { closing, isDamage, isInUse, openDatabase } from './open-database.ts';
+import { closing, isDamage, isInUse, openDatabase, syncNow } from './open-database.ts';
 import type { StoreChange } from './store.ts';
 
 /** The number of replaced databases that are kept. It allows an operator to try several backups without losing the original database. */

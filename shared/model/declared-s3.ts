@@ -39,7 +39,6 @@ export function s3Problems(
 ): PlacedProblem[] {
   const { s3, mounts = [] } = cluster;
   if (s3 === undefined) return [];
-
   const nested = mounts.flatMap(({ on, at }, index) => {
     if (!on.includes(s3.gateway) || !(isWithin(at, mountsForS3) || isWithin(mountsForS3, at))) return [];
     const why = `${s3.gateway} mounts the volumes of S3 on ${mountsForS3}: choose another directory`;

@@ -54,7 +54,6 @@ export function shareProblems(shares: readonly DeclaredShare[]): PlacedProblem[]
   return shares.flatMap(({ name, size, allow }, index) => {
     const at = `/shares/${index}`;
     const first = shares.findIndex((share) => share.name === name);
-
     return [
       ...(first < index
         ? [{ pointer: `${at}/name`, sentence: `shares[${first}] is called ${name} already` }]

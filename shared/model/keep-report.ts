@@ -46,26 +46,29 @@ function withUnread(section: unknown, { value, lost }: Fitted): unknown {
   const kept = value as Section<Gluster>;
   if (kept.kind !== 'seen') return kept;
   const before = (section as { value: { volumes: Item[]; peers: Item[] } }).value;
-  const unreadIn = (kind: 'volume' | 'peer', key: string, nameOf: (item: Item) => unknown): Unread[] => {
-    const list = `${kind}s` as const;
-    return missing(before[list], kept.value[list], key).map((item) => {
+  const unreadIn = (
+    kind: 'volume' | 'peer',
+    list: 'volumes' | 'peers',
+    idField: string,
+    nameOf: (item: Item) => unknown,
+  ): Unread[] =>
+    missing(before[list], kept.value[list], idField).map((item) => {
       const place = `/sections/gluster/value/${list}/${before[list].indexOf(item)}/`;
       const why = lost.find((each) => each.startsWith(place)) ?? lost[0];
       const problem = `the coordinator does not know all of its form: ${why}`.slice(0, 512);
-      return { kind, name: textOf(nameOf(item), 255), id: textOf(item[key], 64), problem };
+      return { kind, name: textOf(nameOf(item), 255), id: textOf(item[idField], 64), problem };
     });
-  };
   const unread = [
-    ...unreadIn('volume', 'id', ({ name }) => name),
-    ...unreadIn('peer', 'uuid', ({ hostNames }) => [hostNames].flat()[0]),
+    ...unreadIn('volume', 'volumes', 'id', ({ name }) => name),
+    ...unreadIn('peer', 'peers', 'uuid', ({ hostNames }) => [hostNames].flat()[0]),
   ];
   if (unread.length === 0) return kept;
   return { ...kept, value: { ...kept.value, unread: [...(kept.value.unread ?? []), ...unread] } };
 }
 
-function missing(before: readonly Item[], kept: readonly object[], key: string): readonly Item[] {
-  const known = new Set(kept.map((item) => (item as Item)[key]));
-  return before.filter((item) => !known.has(item[key]));
+function missing(before: readonly Item[], kept: readonly object[], idField: string): readonly Item[] {
+  const known = new Set(kept.map((item) => (item as Item)[idField]));
+  return before.filter((item) => !known.has(item[idField]));
 }
 
 function textOf(value: unknown, longest: number): string | null {

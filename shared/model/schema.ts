@@ -24,7 +24,7 @@ export function OneOf<const Words extends readonly string[]>(
   );
 }
 
-/** Returns a schema for an object that refuses unknown fields. */
+/** Returns a schema for an object that refuses unknown fields, because a misspelt field would have no effect. */
 export function Strict<T extends TProperties>(properties: T, options: TObjectOptions = {}) {
   return Type.Object(properties, { additionalProperties: false, ...options });
 }

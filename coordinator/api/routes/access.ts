@@ -3,12 +3,12 @@
 import { Type } from 'typebox';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { accessRoles, mostLifeSeconds } from '../../../shared/model/access-roles.ts';
-import { OneOf } from '../../../shared/model/schema.ts';
+import { OneOf, Strict } from '../../../shared/model/schema.ts';
 import type { Coordination } from '../../loop/coordination.ts';
 import type { AuditEntry } from '../../store/audit.ts';
 import { makeTokenText } from '../bearer-tokens.ts';
 import { readLog } from '../read-log.ts';
-import { type Access, type Api, askerOf, callerOf, routesOf, Strict } from '../typed-instance.ts';
+import { type Access, type Api, askerOf, callerOf, routesOf } from '../typed-instance.ts';
 import { AuditView } from '../views/audit-view.ts';
 import { CallerView } from '../views/caller-view.ts';
 import { isLike, pageQuery, writeCursor } from '../views/page.ts';

@@ -1,9 +1,10 @@
 // Backups of the coordinator's own data. They stay on its host, and the API returns only their names, because they contain the signing key.
 import { type Static, Type } from 'typebox';
 import { AbsolutePath } from '../../../shared/model/names.ts';
+import { Strict } from '../../../shared/model/schema.ts';
 import type { Coordination } from '../../loop/coordination.ts';
 import type { Backup } from '../../store/backups.ts';
-import { type Api, askerOf, routesOf, Strict } from '../typed-instance.ts';
+import { type Api, askerOf, routesOf } from '../typed-instance.ts';
 import { Count } from '../views/page.ts';
 
 export function addBackupRoutes(api: Api, coordination: Coordination): void {

@@ -1,10 +1,10 @@
 // Bricks of all volumes.
 import { Type } from 'typebox';
 import { ServerName, VolumeName } from '../../../shared/model/names.ts';
-import { OneOf } from '../../../shared/model/schema.ts';
+import { OneOf, Strict } from '../../../shared/model/schema.ts';
 import type { Coordination } from '../../loop/coordination.ts';
 import { foundBy } from '../known-names.ts';
-import { type Api, routesOf, Strict } from '../typed-instance.ts';
+import { type Api, routesOf } from '../typed-instance.ts';
 import { BrickView, viewBricks } from '../views/brick-view.ts';
 import { nameKey, Page, pageQuery, paginate, passes } from '../views/page.ts';
 

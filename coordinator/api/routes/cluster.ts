@@ -6,9 +6,10 @@ import { ClusterIntent, ClusterRequest } from '../../../shared/model/cluster-int
 import { defaultPolicy, policyProblems } from '../../../shared/model/policy.ts';
 import { changedPolicy, PolicyChange } from '../../../shared/model/policy-change.ts';
 import { changedSettings } from '../../../shared/model/policy-settings.ts';
+import { Strict } from '../../../shared/model/schema.ts';
 import type { Coordination } from '../../loop/coordination.ts';
 import { refuseUnknownPlaces } from '../known-names.ts';
-import { type Api, askerOf, routesOf, Strict } from '../typed-instance.ts';
+import { type Api, askerOf, routesOf } from '../typed-instance.ts';
 import { requireVersion, versionHeaders, withVersion } from '../versions.ts';
 
 /** Accepts a response of GET unchanged. `changedAt` and `maintenance` are ignored. */

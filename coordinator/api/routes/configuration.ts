@@ -3,9 +3,10 @@ import { Type } from 'typebox';
 import { didYouMean } from '../../../shared/lib/did-you-mean.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { ServerName } from '../../../shared/model/names.ts';
+import { Strict } from '../../../shared/model/schema.ts';
 import { compareWithReality } from '../../core/declared/compare-with-reality.ts';
 import type { Coordination } from '../../loop/coordination.ts';
-import { type Api, routesOf, Strict } from '../typed-instance.ts';
+import { type Api, routesOf } from '../typed-instance.ts';
 import {
   ConfigurationSummary,
   ConfigurationView,

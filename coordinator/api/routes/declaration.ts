@@ -7,6 +7,7 @@ import { Value } from 'typebox/value';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { declarationProblems } from '../../../shared/model/declaration-problems.ts';
 import { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
+import { Strict } from '../../../shared/model/schema.ts';
 import {
   type ClusterToml,
   parseClusterToml,
@@ -16,7 +17,7 @@ import { ConfigError } from '../../../shared/runtime/config-file.ts';
 import { keyAt } from '../../../shared/runtime/config-problems.ts';
 import type { Coordination } from '../../loop/coordination.ts';
 import { RefusedError } from '../errors.ts';
-import { type Api, askerOf, routesOf, Strict } from '../typed-instance.ts';
+import { type Api, askerOf, routesOf } from '../typed-instance.ts';
 import { requireVersion, versionHeaders, withVersion } from '../versions.ts';
 import {
   ClusterFileView,

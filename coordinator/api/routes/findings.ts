@@ -4,12 +4,12 @@ import { findingCodes, ListedFinding } from '../../../shared/model/finding.ts';
 import { longestMuteMs } from '../../../shared/model/longest-mute.ts';
 import { Mute } from '../../../shared/model/mute.ts';
 import { ServerName } from '../../../shared/model/names.ts';
-import { OneOf } from '../../../shared/model/schema.ts';
+import { OneOf, Strict } from '../../../shared/model/schema.ts';
 import { severities } from '../../../shared/model/severity.ts';
 import { serverIn } from '../../core/health/trouble-by-server.ts';
 import type { Coordination } from '../../loop/coordination.ts';
 import { foundBy, refuseMisspeltSubject } from '../known-names.ts';
-import { type Api, askerOf, routesOf, Strict } from '../typed-instance.ts';
+import { type Api, askerOf, routesOf } from '../typed-instance.ts';
 import { findingKey } from '../views/health-view.ts';
 import { Page, pageQuery, paginate, passes } from '../views/page.ts';
 
@@ -55,7 +55,7 @@ export function addFindingRoutes(api: Api, coordination: Coordination): void {
           passes(finding.code, query.code) &&
           passes(finding.severity, query.severity) &&
           passes(finding.subject, query.subject) &&
-          passes(serverIn(finding.subject), query.server),
+          (query.server === undefined || serverIn(finding.subject) === query.server),
       );
       return paginate(foundBy(request, snapshot, wanted), findingKey, query);
     },

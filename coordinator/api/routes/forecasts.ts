@@ -4,11 +4,12 @@ import { Type } from 'typebox';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { dayMs, minuteMs } from '../../../shared/lib/time.ts';
 import { VolumeName } from '../../../shared/model/names.ts';
+import { Strict } from '../../../shared/model/schema.ts';
 import { quotaKey, type SubvolumeKey, subvolumeKey } from '../../core/cluster/subvolume-key.ts';
 import type { Sample } from '../../core/forecast/sample.ts';
 import type { Coordination } from '../../loop/coordination.ts';
 import { nextTurn } from '../take-turns.ts';
-import { type Api, routesOf, Strict } from '../typed-instance.ts';
+import { type Api, routesOf } from '../typed-instance.ts';
 import {
   CapacityView,
   capacityPoints,

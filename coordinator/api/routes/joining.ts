@@ -2,8 +2,9 @@
 import { Type } from 'typebox';
 import { longestTtlSeconds } from '../../../shared/model/access-roles.ts';
 import { ServerName } from '../../../shared/model/names.ts';
+import { Strict } from '../../../shared/model/schema.ts';
 import type { Coordination } from '../../loop/coordination.ts';
-import { type Api, askerOf, routesOf, Strict } from '../typed-instance.ts';
+import { type Api, askerOf, routesOf } from '../typed-instance.ts';
 import { JoinTokenView, NewJoinTokenView, viewJoinToken } from '../views/join-token-view.ts';
 
 export function addJoiningRoutes(api: Api, { membership }: Coordination): void {

@@ -3,12 +3,12 @@ import { Type } from 'typebox';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { journalEvents } from '../../../shared/model/journal-events.ts';
 import { PlanId, ServerName, VolumeName } from '../../../shared/model/names.ts';
-import { OneOf } from '../../../shared/model/schema.ts';
+import { OneOf, Strict } from '../../../shared/model/schema.ts';
 import type { Coordination } from '../../loop/coordination.ts';
 import type { JournalEvent } from '../../store/store.ts';
 import { foundBy } from '../known-names.ts';
 import { readLog } from '../read-log.ts';
-import { type Api, routesOf, Strict } from '../typed-instance.ts';
+import { type Api, routesOf } from '../typed-instance.ts';
 import { JournalView, viewJournal } from '../views/journal-view.ts';
 import { type PageQuery, pageQuery, readCursor } from '../views/page.ts';
 

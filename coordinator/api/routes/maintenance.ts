@@ -5,9 +5,9 @@ import { MortarError } from '../../../shared/lib/errors.ts';
 import { hourMs } from '../../../shared/lib/time.ts';
 import { Maintenance } from '../../../shared/model/maintenance.ts';
 import { ServerName } from '../../../shared/model/names.ts';
-import { Nullable } from '../../../shared/model/schema.ts';
+import { Nullable, Strict } from '../../../shared/model/schema.ts';
 import type { Coordination } from '../../loop/coordination.ts';
-import { type Api, askerOf, routesOf, Strict } from '../typed-instance.ts';
+import { type Api, askerOf, routesOf } from '../typed-instance.ts';
 import { MaintenanceView, OutageView, viewMaintenance, viewOutage } from '../views/maintenance-view.ts';
 import { findServer } from './servers.ts';
 

@@ -2,8 +2,9 @@
 
 import { Type } from 'typebox';
 import { ServerName } from '../../../shared/model/names.ts';
+import { Strict } from '../../../shared/model/schema.ts';
 import type { Coordination } from '../../loop/coordination.ts';
-import { type Api, routesOf, Strict } from '../typed-instance.ts';
+import { type Api, routesOf } from '../typed-instance.ts';
 import { MeshView, viewConclusions, viewObservers } from '../views/mesh-view.ts';
 import { nameKey, pageQuery, paginate } from '../views/page.ts';
 import { findServer } from './servers.ts';
@@ -24,7 +25,8 @@ export function addMeshRoutes(api: Api, coordination: Coordination): void {
     handler({ query }) {
       const snapshot = coordination.snapshot();
       const { cluster } = snapshot;
-      const about = query.server && findServer(snapshot, query.server).name;
+      // An unknown server is an error (404), not an empty result.
+      const about = query.server === undefined ? undefined : findServer(snapshot, query.server).name;
       const rows = viewObservers(cluster, { about, onlyTrouble: query.trouble === true });
       return {
         ...viewConclusions(cluster, about),

@@ -1,9 +1,10 @@
 // Mounts of volumes on hosts, both actual and declared.
 import { Type } from 'typebox';
 import { ServerName, VolumeName } from '../../../shared/model/names.ts';
+import { Strict } from '../../../shared/model/schema.ts';
 import type { Coordination } from '../../loop/coordination.ts';
 import { foundBy } from '../known-names.ts';
-import { type Api, routesOf, Strict } from '../typed-instance.ts';
+import { type Api, routesOf } from '../typed-instance.ts';
 import { MountView, viewMounts } from '../views/mount-view.ts';
 import { nameKey, Page, pageQuery, paginate, passes } from '../views/page.ts';
 

@@ -9,9 +9,10 @@ import {
 } from '../../../shared/lib/ip-address.ts';
 import { valueKinds } from '../../../shared/lib/value-kinds.ts';
 import { ServerName } from '../../../shared/model/names.ts';
+import { Strict } from '../../../shared/model/schema.ts';
 import { Place } from '../../../shared/protocol/joining.ts';
 import type { Coordination } from '../../loop/coordination.ts';
-import { type Api, routesOf, Strict } from '../typed-instance.ts';
+import { type Api, routesOf } from '../typed-instance.ts';
 
 /** As for `join.address` in coordinator.toml. The last part of a name is not a number: otherwise it is a wrong IPv4 address. */
 const hostName = /^(?!.*(^|\.)\d+$)[a-z0-9_\u00a1-\uffff][a-z0-9._\u00a1-\uffff-]*$/;

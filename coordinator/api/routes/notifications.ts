@@ -8,6 +8,7 @@ import { MortarError } from '../../../shared/lib/errors.ts';
 import { isRecord } from '../../../shared/lib/merge-patch.ts';
 import { Tested } from '../../../shared/model/notification.ts';
 import { changedSettings } from '../../../shared/model/policy-settings.ts';
+import { Strict } from '../../../shared/model/schema.ts';
 import { configProblems } from '../../../shared/runtime/config-problems.ts';
 import type { Coordination } from '../../loop/coordination.ts';
 import {
@@ -17,7 +18,7 @@ import {
   type TargetSettings,
   withoutSecrets,
 } from '../../notify/target-settings.ts';
-import { type Api, routesOf, Strict } from '../typed-instance.ts';
+import { type Api, routesOf } from '../typed-instance.ts';
 import { requireVersion, versionHeaders, withVersion } from '../versions.ts';
 import { ListedTarget } from '../views/notification-view.ts';
 

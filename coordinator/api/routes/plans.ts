@@ -6,14 +6,13 @@ import { volumesOf } from '../../../shared/model/goal.ts';
 import { PlanId, ServerName, VolumeName } from '../../../shared/model/names.ts';
 import { isUnderWay, Plan, type PlanRecord, type PlanStatus } from '../../../shared/model/plan.ts';
 import { planStatuses } from '../../../shared/model/plan-statuses.ts';
-import { OneOf } from '../../../shared/model/schema.ts';
+import { OneOf, Strict } from '../../../shared/model/schema.ts';
 import type { PlanRequest } from '../../core/plans/plan-request.ts';
 import type { Answer, Coordination, Snapshot } from '../../loop/coordination.ts';
 import { RefusedError } from '../errors.ts';
-import { shared } from '../keep-answers.ts';
 import { foundBy, noSuchPlan } from '../known-names.ts';
 import { readLog } from '../read-log.ts';
-import { type Api, askerOf, Strict } from '../typed-instance.ts';
+import { type Api, askerOf, routesOf } from '../typed-instance.ts';
 import { keyOfParts, Page, pageQuery, paginate } from '../views/page.ts';
 import {
   PlanRequestBody,
@@ -37,64 +36,48 @@ import { findVolume } from './volumes.ts';
 const params = Strict({ id: PlanId });
 
 export function addPlanRoutes(api: Api, coordination: Coordination): void {
-  api.post(
-    '/v1/volumes/:name/plans',
-    {
-      schema: {
-        operationId: 'planVolume',
-        summary:
-          'Preview a plan that expands, shrinks or rebalances the volume, or replaces a brick, with a reason for every slot. The plan is created only if `propose` is true',
-        tags: ['plans'],
-        params: Strict({ name: VolumeName }),
-        body: PlanRequestBody,
-        response: { 200: PreviewView, 201: PreviewView },
-      },
-    },
-    (request, reply) => {
+  const routes = routesOf(api, 'plans');
+
+  routes.post('/v1/volumes/:name/plans', {
+    operationId: 'planVolume',
+    summary:
+      'Preview a plan that expands, shrinks or rebalances the volume, or replaces a brick, with a reason for every slot. The plan is created only if `propose` is true',
+    params: Strict({ name: VolumeName }),
+    body: PlanRequestBody,
+    response: { 200: PreviewView, 201: PreviewView },
+    handler(request, reply) {
       const { name } = findVolume(coordination.snapshot(), request.params.name).volume;
       return answerRequest(coordination, planRequestIn(name, request.body), request, reply);
     },
-  );
+  });
 
-  api.post(
-    '/v1/servers/:name/plans',
-    {
-      schema: {
-        operationId: 'planServer',
-        summary:
-          'Preview a plan that retires the server (moves its bricks and detaches it from the pool), prepares one of its declared disks, or enlarges or removes a disk that Mortar has created. The plan is created only if `propose` is true',
-        tags: ['plans'],
-        params: Strict({ name: ServerName }),
-        body: ServerPlanRequestBody,
-        response: { 200: PreviewView, 201: PreviewView },
-      },
-    },
-    (request, reply) =>
+  routes.post('/v1/servers/:name/plans', {
+    operationId: 'planServer',
+    summary:
+      'Preview a plan that retires the server (moves its bricks and detaches it from the pool), prepares one of its declared disks, or enlarges or removes a disk that Mortar has created. The plan is created only if `propose` is true',
+    params: Strict({ name: ServerName }),
+    body: ServerPlanRequestBody,
+    response: { 200: PreviewView, 201: PreviewView },
+    handler: (request, reply) =>
       answerRequest(coordination, serverPlanRequestIn(request.params.name, request.body), request, reply),
-  );
+  });
 
-  api.get(
-    '/v1/plans',
-    {
-      config: shared,
-      schema: {
-        operationId: 'listPlans',
-        summary: 'List plans, newest first',
-        tags: ['plans'],
-        querystring: Strict({
-          ...pageQuery,
-          volume: Type.Optional(VolumeName),
-          status: Type.Optional(OneOf(planStatuses, { description: 'Status of the plans.' })),
-          open: Type.Optional(
-            Type.Boolean({
-              description: 'Whether the plan is pending approval or in progress.',
-            }),
-          ),
+  routes.get('/v1/plans', {
+    operationId: 'listPlans',
+    summary: 'List plans, newest first',
+    querystring: Strict({
+      ...pageQuery,
+      volume: Type.Optional(VolumeName),
+      status: Type.Optional(OneOf(planStatuses, { description: 'Status of the plans.' })),
+      open: Type.Optional(
+        Type.Boolean({
+          description: 'Whether the plan is pending approval or in progress.',
         }),
-        response: { 200: Page(ListedPlan) },
-      },
-    },
-    (request) => {
+      ),
+    }),
+    response: { 200: Page(ListedPlan) },
+    isShared: true,
+    handler(request) {
       const { query } = request;
       const snapshot = coordination.snapshot();
       const wanted = [...snapshot.state.plans.values()].filter(
@@ -107,21 +90,15 @@ export function addPlanRoutes(api: Api, coordination: Coordination): void {
       const { items, next } = paginate(foundBy(request, snapshot, wanted), newestFirst, query);
       return { items: items.map((record) => listPlan(record, snapshot.cluster)), next };
     },
-  );
+  });
 
-  api.get(
-    '/v1/plans/:id',
-    {
-      schema: {
-        operationId: 'getPlan',
-        summary: 'Get one plan with its steps, the slots considered, and its events',
-        tags: ['plans'],
-        params,
-        querystring: Strict(pageQuery),
-        response: { 200: PlanView },
-      },
-    },
-    async (request) => {
+  routes.get('/v1/plans/:id', {
+    operationId: 'getPlan',
+    summary: 'Get one plan with its steps, the slots considered, and its events',
+    params,
+    querystring: Strict(pageQuery),
+    response: { 200: PlanView },
+    async handler(request) {
       const snapshot = coordination.snapshot();
       const record = findPlan(snapshot, request.params.id);
       const page = journalPage(request.query);
@@ -129,53 +106,37 @@ export function addPlanRoutes(api: Api, coordination: Coordination): void {
         coordination.journal({ plan: record.plan.id, order: 'oldest-first', ...position });
       return viewPlan(record, snapshot, await readLog(read, page));
     },
-  );
+  });
 
-  api.post(
-    '/v1/plans/:id/approve',
-    {
-      schema: {
-        operationId: 'approvePlan',
-        summary: 'Approve a proposed plan. `hash` must be its hash, so only the plan that was shown can run',
-        tags: ['plans'],
-        params,
-        body: Strict({ hash: Plan.properties.hash }),
-        response: { 200: PlanSummary },
-      },
-    },
-    (request) => {
+  routes.post('/v1/plans/:id/approve', {
+    operationId: 'approvePlan',
+    summary: 'Approve a proposed plan. `hash` must be its hash, so only the plan that was shown can run',
+    params,
+    body: Strict({ hash: Plan.properties.hash }),
+    response: { 200: PlanSummary },
+    handler(request) {
       const { plan } = findPlan(coordination.snapshot(), request.params.id);
       return summarizePlan(recordOf(coordination.approve(plan.id, request.body.hash, askerOf(request))));
     },
-  );
+  });
 
-  addVerbRoutes(api, coordination);
-}
-
-/** Adds the operations without parameters, which differ only in their verb. */
-function addVerbRoutes(api: Api, coordination: Coordination): void {
+  // The operations without parameters differ only in their verb.
   for (const [verb, summary] of [
     ['cancel', 'Cancel a proposed or running plan'],
     ['pause', 'Pause a running plan; steps in progress are completed'],
     ['resume', 'Resume a paused plan from the reported state of the servers'],
   ] as const) {
-    api.post(
-      `/v1/plans/:id/${verb}`,
-      {
-        schema: {
-          operationId: `${verb}Plan`,
-          summary,
-          tags: ['plans'],
-          params,
-          body: Strict({}),
-          response: { 200: PlanSummary },
-        },
-      },
-      (request) => {
+    routes.post(`/v1/plans/:id/${verb}`, {
+      operationId: `${verb}Plan`,
+      summary,
+      params,
+      body: Strict({}),
+      response: { 200: PlanSummary },
+      handler(request) {
         const { plan } = findPlan(coordination.snapshot(), request.params.id);
         return summarizePlan(recordOf(coordination[verb](plan.id, askerOf(request))));
       },
-    );
+    });
   }
 }
 

@@ -1,9 +1,10 @@
 // What a policy form needs: all settings with their explanations, and the effect of a change before it is saved.
 import { Type } from 'typebox';
 import { policyFields } from '../../../shared/model/policy-fields.ts';
+import { Strict } from '../../../shared/model/schema.ts';
 import type { Coordination } from '../../loop/coordination.ts';
 import { nextTurn } from '../take-turns.ts';
-import { type Api, routesOf, Strict } from '../typed-instance.ts';
+import { type Api, routesOf } from '../typed-instance.ts';
 import {
   PolicyPreviewRequest,
   PolicyPreviewView,

@@ -1,7 +1,8 @@
 // Search, and the names of all objects.
 import { Type } from 'typebox';
+import { Strict } from '../../../shared/model/schema.ts';
 import type { Coordination } from '../../loop/coordination.ts';
-import { type Api, routesOf, Strict } from '../typed-instance.ts';
+import { type Api, routesOf } from '../typed-instance.ts';
 import { NamesView, SearchView, viewNames, viewSearch } from '../views/search-view.ts';
 
 export function addSearchRoutes(api: Api, coordination: Coordination): void {

@@ -2,14 +2,14 @@
 import { Type } from 'typebox';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { ServerName, Zone } from '../../../shared/model/names.ts';
-import { OneOf } from '../../../shared/model/schema.ts';
+import { OneOf, Strict } from '../../../shared/model/schema.ts';
 import { type ClusterServer, serverNamed } from '../../core/cluster/cluster.ts';
 import { type ServerSpace, spaceOn } from '../../core/cluster/server-space.ts';
 import { noSuchServer } from '../../core/cluster/unknown-names.ts';
 import { noTrouble, type Trouble, troubleByServer } from '../../core/health/trouble-by-server.ts';
 import type { Coordination, Snapshot } from '../../loop/coordination.ts';
 import { foundBy } from '../known-names.ts';
-import { type Api, askerOf, routesOf, Strict } from '../typed-instance.ts';
+import { type Api, askerOf, routesOf } from '../typed-instance.ts';
 import { isLike, keyOfParts, nameKey, Page, pageQuery, paginate, passes, searchText } from '../views/page.ts';
 import { ServerSummary, ServerView, summarizeServer, viewServer } from '../views/server-view.ts';
 

@@ -5,12 +5,13 @@ import { Type } from 'typebox';
 import { didYouMean } from '../../../shared/lib/did-you-mean.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { VolumeName } from '../../../shared/model/names.ts';
+import { Strict } from '../../../shared/model/schema.ts';
 import { mostShareClients, Share, ShareKey, ShareName } from '../../../shared/model/share.ts';
 import type { ShareChange } from '../../core/declared/change-shares.ts';
 import type { Coordination } from '../../loop/coordination.ts';
 import { RefusedError } from '../errors.ts';
 import { foundBy } from '../known-names.ts';
-import { type Access, type Api, askerOf, routesOf, Strict } from '../typed-instance.ts';
+import { type Access, type Api, askerOf, routesOf } from '../typed-instance.ts';
 import { Page, pageQuery, paginate, passes } from '../views/page.ts';
 import { NewShareKeyView, viewNewKey } from '../views/s3-view.ts';
 import { ShareView, viewShares } from '../views/share-view.ts';
@@ -134,7 +135,7 @@ export function addShareRoutes(api: Api, coordination: Coordination, { now }: Ac
   routes.post('/v1/shares/:name/keys', {
     operationId: 'createShareKey',
     summary: 'Create a key for S3 and Swift clients. Its secret is only in this response',
-    params: Strict({ name: ShareName }),
+    params,
     body: Strict({ name: Type.Optional(KeyName) }),
     response: { 201: NewShareKeyView },
     handler(request, reply) {

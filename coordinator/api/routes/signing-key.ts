@@ -1,6 +1,8 @@
 // The key that signs orders and configurations. It can be replaced, but is never returned.
+
+import { Strict } from '../../../shared/model/schema.ts';
 import type { Coordination } from '../../loop/coordination.ts';
-import { type Api, askerOf, routesOf, Strict } from '../typed-instance.ts';
+import { type Api, askerOf, routesOf } from '../typed-instance.ts';
 
 export function addSigningKeyRoutes(api: Api, coordination: Coordination): void {
   const routes = routesOf(api, 'cluster');

@@ -1,10 +1,11 @@
 // Slots of all servers. Unusable slots include a reason.
 import { Type } from 'typebox';
 import { ServerName } from '../../../shared/model/names.ts';
+import { Strict } from '../../../shared/model/schema.ts';
 import type { ClusterSlot } from '../../core/cluster/cluster.ts';
 import type { Coordination } from '../../loop/coordination.ts';
 import { foundBy } from '../known-names.ts';
-import { type Api, routesOf, Strict } from '../typed-instance.ts';
+import { type Api, routesOf } from '../typed-instance.ts';
 import { nameKey, Page, pageQuery, paginate, passes } from '../views/page.ts';
 import { SlotView, viewSlots } from '../views/slot-view.ts';
 

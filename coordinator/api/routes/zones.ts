@@ -1,7 +1,8 @@
 // Zones: the locations of servers with their status, and the map of all servers.
 import { Type } from 'typebox';
+import { Strict } from '../../../shared/model/schema.ts';
 import type { Coordination } from '../../loop/coordination.ts';
-import { type Api, routesOf, Strict } from '../typed-instance.ts';
+import { type Api, routesOf } from '../typed-instance.ts';
 import { ServerMapView, viewServerMap } from '../views/server-map-view.ts';
 import { viewZones, ZoneView } from '../views/zone-view.ts';
 

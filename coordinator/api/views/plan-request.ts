@@ -5,10 +5,9 @@ import { MortarError } from '../../../shared/lib/errors.ts';
 import { BrickName } from '../../../shared/model/goal.ts';
 import { AbsolutePath, ServerName, type VolumeName } from '../../../shared/model/names.ts';
 import { ReplicaTarget } from '../../../shared/model/replication.ts';
-import { OneOf } from '../../../shared/model/schema.ts';
+import { OneOf, Strict } from '../../../shared/model/schema.ts';
 import { throttles } from '../../../shared/model/throttles.ts';
 import type { PlanRequest } from '../../core/plans/plan-request.ts';
-import { Strict } from '../typed-instance.ts';
 
 export const PlanRequestBody = Strict({
   goal: OneOf(['grow', 'replace-brick', 'shrink', 'rebalance', 'geo-replicate'] as const, {

@@ -2,6 +2,7 @@
 import { endOfFinding } from '../../../shared/model/end-of-finding.ts';
 import { journalEvents } from '../../../shared/model/journal-events.ts';
 import type { JournalView } from '../../api/views/journal-view.ts';
+import { pageLimit } from '../client.ts';
 import type { List } from '../list/list.ts';
 import type { MortarCommand } from '../mortar-command.ts';
 import { readLog, withPeriod } from '../read-log.ts';
@@ -50,8 +51,6 @@ export const journalList: List<JournalEntry> = {
 
 /** Number of earlier entries, as context for the first new one. */
 const earlierEvents = 10;
-/** The page size. If there are more entries within a second, the oldest are left out. */
-const mostEvents = 500;
 
 /** `mortar events` follows the journal, one line per entry, until Ctrl-C. */
 export function addEventsCommand(program: MortarCommand): void {
@@ -62,14 +61,15 @@ export function addEventsCommand(program: MortarCommand): void {
     let last: string | null = null;
     let problem: string | null = null;
     const look = async () => {
-      const limit = last === null ? earlierEvents : mostEvents;
+      // If there are more entries than a page within a second, the oldest are left out.
+      const limit = last === null ? earlierEvents : pageLimit;
       const { items } = await run.client.get<JournalView>('/v1/journal', { ...query, limit });
       const known = items.findIndex((entry) => JSON.stringify(entry) === last);
       const fresh = known < 0 ? items : items.slice(0, known);
       // Later entries show the end of a finding as an event of its own.
       const ends =
         last === null && fresh.some((entry) => entry.event === 'finding-began')
-          ? await run.client.get<JournalView>('/v1/journal', { event: 'finding-ended', limit: mostEvents })
+          ? await run.client.get<JournalView>('/v1/journal', { event: 'finding-ended', limit: pageLimit })
           : { items: [] };
       for (const entry of fresh.toReversed())
         run.show(entry, () => renderEntry(entry, endOfFinding(entry, ends.items)));

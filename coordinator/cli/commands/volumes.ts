@@ -140,7 +140,10 @@ function kindOf({ kind, status }: VolumeSummary): string {
 
 type Replica = VolumeView['replicas'][number];
 
-/** Returns a line about a geo-replication session: the state, the delay, and the last comparison of some files. The findings follow with their remedies. */
+/**
+ * Returns a line about a geo-replication session: the state, the delay, and the last comparison of some files. The findings follow with
+ * their remedies.
+ */
 export function renderReplica({ target, state, isFirstCopy, behindSince, check, findings }: Replica): string {
   const delay = isFirstCopy ? 'the first copy is not finished' : describeDelay(behindSince);
   const line = [`geo-replication to ${target}: ${replicaWords[state]}`, delay, describeCheck(check)];

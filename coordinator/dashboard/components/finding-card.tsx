@@ -25,7 +25,6 @@ export function FindingCard({ finding, isBrief, children }: Props) {
   const hasButton = useMay('operator') && !isBrief && plans.length + links.length > 0;
   const { words, command } = splitRemedy(remedy);
   const steps = hasButton ? withoutCommand(words) : words;
-
   return (
     <article class="card finding">
       <Badge tone={mutedUntil === null ? tones[severity] : 'quiet'}>{severity}</Badge>

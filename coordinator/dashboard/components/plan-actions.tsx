@@ -6,14 +6,23 @@ import { useAnswer } from '../client/use-answer.ts';
 import { Action } from './action.tsx';
 import { Linked } from './text.tsx';
 
-export function PlanActions({ plan }: { plan: PlanSummary | PlanView }) {
+interface PlanActionsProps {
+  readonly plan: PlanSummary;
+  /** Why the plan cannot be approved now; null if it can. It is loaded if it is missing. */
+  readonly obstacle?: PlanView['obstacle'];
+}
+
+export function PlanActions({ plan, obstacle }: PlanActionsProps) {
   const { id, status, purpose } = plan;
-  // The screen of a plan has loaded its obstacle already.
-  const Approval = 'obstacle' in plan ? Approve : ApproveListed;
   const path = `/v1/plans/${encodeURIComponent(id)}`;
   return (
     <p class="actions">
-      {status === 'proposed' && <Approval plan={plan} path={path} />}
+      {status === 'proposed' &&
+        (obstacle === undefined ? (
+          <ApproveListed plan={plan} path={path} />
+        ) : (
+          <Approve plan={plan} path={path} obstacle={obstacle} />
+        ))}
       {status === 'running' && <Action path={`${path}/pause`}>Pause</Action>}
       {status === 'paused' && (
         <Action path={`${path}/resume`} weight="main">
@@ -31,18 +40,17 @@ export function PlanActions({ plan }: { plan: PlanSummary | PlanView }) {
 }
 
 interface ApproveProps {
-  readonly plan: PlanSummary & Partial<Pick<PlanView, 'obstacle'>>;
+  readonly plan: PlanSummary;
   readonly path: string;
 }
 
 function ApproveListed({ plan, path }: ApproveProps) {
   const obstacle = useAnswer(questions.obstacle(plan.id)).value?.obstacle ?? null;
-  return <Approve plan={{ ...plan, obstacle }} path={path} />;
+  return <Approve plan={plan} path={path} obstacle={obstacle} />;
 }
 
 /** An approval includes the hash of the plan, so no other version can be approved by mistake. */
-function Approve({ plan, path }: ApproveProps) {
-  const { obstacle = null } = plan;
+function Approve({ plan, path, obstacle }: ApproveProps & { readonly obstacle: string | null }) {
   if (obstacle !== null) {
     // Other screens have the obstacle in a finding or in the expansion status.
     const why = isShown(plan) ? `: ${obstacle}` : '';

@@ -63,7 +63,6 @@ function PreviewCard({ choice: { path, wanted }, preview, onClose }: CardProps) 
   const { decision, timeToFull, descriptions } = preview;
   // A plan that cannot run now is only an example, and cannot be created.
   const plan = decision.kind === 'proposed' ? preview.plan : null;
-
   return (
     <article class="preview-card">
       <Sentence text={decision.sentence} />

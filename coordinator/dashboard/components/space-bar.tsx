@@ -1,6 +1,6 @@
 // Used and free space: as a bar, as a percentage, and as columns of a table.
 import { usedPercent } from '../../../shared/lib/percent.ts';
-import type { ShareView } from '../../api/views/share-view.ts';
+import type { ServerSummary } from '../../api/views/server-view.ts';
 import type { Tone } from './badge.tsx';
 import { Percent, Size } from './quantities.tsx';
 import type { Column } from './table.tsx';
@@ -48,11 +48,6 @@ export function spaceTone(freePercent: number | null): Tone {
   return freePercent < 20 ? 'warning' : 'good';
 }
 
-export function ShareUse({ share: { sizeBytes, usedBytes } }: { share: ShareView }) {
-  const freePercent = usedBytes === null ? null : Math.max(0, 100 - (100 * usedBytes) / sizeBytes);
-  return <UsedPercent freePercent={freePercent} />;
-}
-
 /** Returns a column with a bar, which phones do not show. */
 export function barColumn<T>(title: string, spaceOf: (item: T) => Space | null): Column<T> {
   return { title, isExtra: true, cell: (item) => <SpaceBar {...spaceOf(item)} /> };
@@ -65,3 +60,15 @@ export function sizeColumn<T>(
 ): Column<T> {
   return { title, isNumber: true, isExtra, cell: (item) => <Size bytes={bytesOf(item)} /> };
 }
+
+/** The columns that the lists of servers and of zones share. */
+export const spaceColumns: readonly Column<Pick<ServerSummary, 'space'>>[] = [
+  barColumn('Used', ({ space }) => space),
+  sizeColumn('Free', ({ space }) => space?.freeBytes ?? null),
+  {
+    title: 'Free (fullest disk)',
+    isNumber: true,
+    isExtra: true,
+    cell: ({ space }) => <FreePercent value={space?.leastFreePercent} />,
+  },
+];

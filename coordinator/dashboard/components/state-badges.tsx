@@ -9,6 +9,7 @@ import type { ServerSummary } from '../../api/views/server-view.ts';
 import type { ShareView } from '../../api/views/share-view.ts';
 import type { VolumeSummary } from '../../api/views/volume-view.ts';
 import { Badge, type Tone } from './badge.tsx';
+import { UsedPercent } from './space-bar.tsx';
 
 const partTones: Readonly<Record<PartState['state'], Tone>> = {
   applied: 'good',
@@ -84,4 +85,9 @@ export function ShareState({ share: { state, reason } }: { share: ShareView }) {
       <Badge tone={shareTones[state]}>{state}</Badge>
     </span>
   );
+}
+
+export function ShareUse({ share: { sizeBytes, usedBytes } }: { share: ShareView }) {
+  const freePercent = usedBytes === null ? null : Math.max(0, 100 - (100 * usedBytes) / sizeBytes);
+  return <UsedPercent freePercent={freePercent} />;
 }

@@ -13,11 +13,11 @@ export function VolumeChanges({ volume: { name, shape, subvolumes } }: { volume:
   const specOf = ({ host, path }: (typeof bricks)[number]) => `${host}:${path}`;
   const [chosen, choose] = useState<string | null>(null);
   const brick = chosen ?? (worst === undefined ? '' : specOf(worst));
+  if (!useMay('operator')) return null;
   const texts = bricks.map((each) => [
     specOf(each),
-    `${specOf(each)} ${each.isUp === false ? '(down)' : ''}`,
+    `${specOf(each)}${each.isUp === false ? ' (down)' : ''}`,
   ]);
-  if (!useMay('operator')) return null;
   return (
     <>
       <div class="actions">

@@ -1,10 +1,9 @@
 // The zones within another one, with their content. Selecting one opens the next level.
-import type { ServerSummary } from '../../api/views/server-view.ts';
 import type { ZoneView } from '../../api/views/zone-view.ts';
 import { linkTo } from '../client/route.ts';
 import { OutOf } from './quantities.tsx';
-import { barColumn, FreePercent, sizeColumn } from './space-bar.tsx';
-import { type Column, Table } from './table.tsx';
+import { spaceColumns } from './space-bar.tsx';
+import { Table } from './table.tsx';
 
 const shownAtOnce = 12;
 
@@ -56,15 +55,3 @@ function zonesWithin(zones: readonly ZoneView[], around: string): readonly ZoneV
   const [only] = within;
   return within.length === 1 && only?.zone != null ? zonesWithin(zones, only.zone) : within;
 }
-
-/** The list of servers has the same columns. */
-export const spaceColumns: readonly Column<Pick<ServerSummary, 'space'>>[] = [
-  barColumn('Used', ({ space }) => space),
-  sizeColumn('Free', ({ space }) => space?.freeBytes ?? null),
-  {
-    title: 'Free (fullest disk)',
-    isNumber: true,
-    isExtra: true,
-    cell: ({ space }) => <FreePercent value={space?.leastFreePercent} />,
-  },
-];

@@ -33,7 +33,7 @@ export function PlanScreen({ name }: { name: string }) {
             {plan.approvedBy !== null && <span>approved by {plan.approvedBy}</span>}
           </p>
           {plan.message !== null && <p class="sentence">{plan.message}</p>}
-          <PlanActions plan={plan} />
+          <PlanActions plan={plan} obstacle={plan.obstacle} />
           <Section title="Reasons">
             <Reasons of={plan.reasons} />
           </Section>

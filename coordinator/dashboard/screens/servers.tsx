@@ -8,9 +8,10 @@ import { Section, Title } from '../components/headings.tsx';
 import { HowToJoin } from '../components/how-to-join.tsx';
 import { Listing } from '../components/listing.tsx';
 import { Ago, OutOf } from '../components/quantities.tsx';
+import { spaceColumns } from '../components/space-bar.tsx';
 import { ServerState } from '../components/state-badges.tsx';
 import { Table } from '../components/table.tsx';
-import { spaceColumns, ZoneTable } from '../components/zone-table.tsx';
+import { ZoneTable } from '../components/zone-table.tsx';
 
 const orders = { fullest: 'Fullest first', name: 'By name' };
 

@@ -11,8 +11,7 @@ import { Section, Title } from '../components/headings.tsx';
 import { FullWhen, Size } from '../components/quantities.tsx';
 import { ShareForm } from '../components/share-form.tsx';
 import { ShareKeys } from '../components/share-keys.tsx';
-import { ShareUse } from '../components/space-bar.tsx';
-import { ShareState } from '../components/state-badges.tsx';
+import { ShareState, ShareUse } from '../components/state-badges.tsx';
 import { Sentence } from '../components/text.tsx';
 
 const protocols: Readonly<Record<string, string>> = { glusterfs: 'GlusterFS', nfs: 'NFS' };

@@ -7,8 +7,8 @@ import { linkTo } from '../client/route.ts';
 import { Title } from '../components/headings.tsx';
 import { Listing } from '../components/listing.tsx';
 import { ShareForm } from '../components/share-form.tsx';
-import { ShareUse, sizeColumn } from '../components/space-bar.tsx';
-import { ShareState } from '../components/state-badges.tsx';
+import { sizeColumn } from '../components/space-bar.tsx';
+import { ShareState, ShareUse } from '../components/state-badges.tsx';
 import { Table } from '../components/table.tsx';
 
 export function SharesScreen() {

@@ -3,12 +3,11 @@
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { type Clock, wait } from '../../../shared/runtime/clock.ts';
 import type { DiskProvider, WantedDisk } from '../provider.ts';
+import { chooseInstance, labelOf } from './choose-instance.ts';
 import type { CloudClient, CloudConnection } from './cloud-client.ts';
 import {
-  chooseInstance,
   createVolume,
   type Instance,
-  labelOf,
   ownerKey,
   readInstances,
   readReason,

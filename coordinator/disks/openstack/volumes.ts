@@ -1,6 +1,6 @@
 // The volumes of Cinder and the servers of Nova, as far as a disk provider needs them. Every list is read to its end, up to a limit.
 
-import { type Static, type TSchema, Type } from 'typebox';
+import { type Static, type TArray, type TObject, type TSchema, Type } from 'typebox';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { Nullable } from '../../../shared/model/schema.ts';
 import { checkAnswer } from '../provider.ts';
@@ -20,6 +20,8 @@ const Volume = Type.Object({
 });
 export type Volume = Static<typeof Volume>;
 
+const Volumes = Type.Object({ volumes: Type.Array(Volume) });
+const Found = Type.Object({ volume: Volume });
 const Created = Type.Object({ volume: Type.Pick(Volume, ['id']) });
 
 const Instance = Type.Object({
@@ -29,6 +31,7 @@ const Instance = Type.Object({
 });
 export type Instance = Static<typeof Instance>;
 
+const Instances = Type.Object({ servers: Type.Array(Instance) });
 const Zones = Type.Object({ availabilityZoneInfo: Type.Array(Type.Object({ zoneName: Type.String() })) });
 const Messages = Type.Object({ messages: Type.Array(Type.Object({ user_message: Type.String() })) });
 
@@ -40,13 +43,13 @@ export const ownerKey = 'mortar-server';
 export function readVolumes(client: CloudClient, name?: string): Promise<Volume[]> {
   const filter = name === undefined ? '' : `&name=${encodeURIComponent(name)}`;
   const path = `/volumes/detail?limit=1000${filter}`;
-  return readList(client, { service: 'Cinder', path, key: 'volumes', schema: Volume });
+  return readList(client, { service: 'Cinder', path, key: 'volumes', schema: Volumes });
 }
 
 /** Returns null if the volume does not exist. */
 export async function readVolume(client: CloudClient, id: string): Promise<Volume | null> {
   const body = await client.call('Cinder', { method: 'GET', path: `/volumes/${id}`, mayBeMissing: true });
-  return body === null ? null : checkAnswer(Type.Object({ volume: Volume }), body, 'Cinder').volume;
+  return body === null ? null : checkAnswer(Found, body, 'Cinder').volume;
 }
 
 /** Returns the ID of the new volume, which is not ready yet. */
@@ -58,7 +61,7 @@ export async function createVolume(client: CloudClient, volume: object): Promise
 /** Returns the servers whose name contains `part`. */
 export function readInstances(client: CloudClient, part: string): Promise<Instance[]> {
   const path = `/servers/detail?limit=1000&name=${encodeURIComponent(part)}`;
-  return readList(client, { service: 'Nova', path, key: 'servers', schema: Instance });
+  return readList(client, { service: 'Nova', path, key: 'servers', schema: Instances });
 }
 
 export async function readZones(client: CloudClient): Promise<string[]> {
@@ -73,16 +76,23 @@ export async function readReason(client: CloudClient, id: string): Promise<strin
   return body === null ? '' : (checkAnswer(Messages, body, 'Cinder').messages[0]?.user_message ?? '');
 }
 
-async function readList<T extends TSchema>(
+interface List<Key extends string, T extends TSchema> {
+  readonly service: Service;
+  readonly path: string;
+  /** The field of a page that has its items. */
+  readonly key: Key;
+  readonly schema: TObject<Record<Key, TArray<T>>>;
+}
+
+async function readList<Key extends string, T extends TSchema>(
   client: CloudClient,
-  { service, path, key, schema }: { service: Service; path: string; key: string; schema: T },
+  { service, path, key, schema }: List<Key, T>,
 ): Promise<Static<T>[]> {
-  const Page = Type.Object({ [key]: Type.Array(schema) });
   const all: Static<T>[] = [];
   let marker = '';
   for (let page = 0; page < mostPages; page += 1) {
     const body = await client.call(service, { method: 'GET', path: `${path}${marker}` });
-    const items = (checkAnswer(Page, body, service) as Record<string, Static<T>[]>)[key] ?? [];
+    const items = (checkAnswer<TSchema>(schema, body, service) as Record<Key, Static<T>[]>)[key];
     all.push(...items);
     // The link itself may lead to an address behind a proxy.
     const hasMore = (body as Record<string, unknown>)[`${key}_links`] !== undefined && items.length > 0;
@@ -90,30 +100,4 @@ async function readList<T extends TSchema>(
     marker = `&marker=${(items.at(-1) as { id: string }).id}`;
   }
   throw new MortarError('output-too-large', `${service} lists more than ${all.length} ${key}`);
-}
-
-/** The host name without its domain. */
-export function labelOf(server: string): string {
-  return server.split('.')[0] ?? server;
-}
-
-/** Finds a server of Mortar among those of Nova, which names it as its creator did: with its host name, with or without the domain. */
-export function chooseInstance(server: string, instances: readonly Instance[]): Instance {
-  const label = labelOf(server);
-  const fits: readonly ((name: string) => boolean)[] = [
-    (name) => name === server,
-    (name) => name === label,
-    // Another domain would be another server.
-    (name) => server === label && name.startsWith(`${label}.`),
-  ];
-  for (const isIt of fits) {
-    const found = instances.filter(({ name }) => isIt(name));
-    if (found.length > 1) {
-      const names = [...new Set(found.map(({ name }) => name))].join(', ');
-      throw new MortarError('command-failed', `${found.length} servers of the project are called ${names}`);
-    }
-    if (found[0] !== undefined) return found[0];
-  }
-  const advice = 'the project of clouds.yaml must contain the server under its host name';
-  throw new MortarError('command-failed', `Nova has no server called ${server}: ${advice}`);
 }

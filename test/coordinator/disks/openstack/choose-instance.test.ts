@@ -1,6 +1,6 @@
 // Names that Nova may have for a server.
 import { expect, test } from 'vitest';
-import { chooseInstance } from '../../../../coordinator/disks/openstack/volumes.ts';
+import { chooseInstance } from '../../../../coordinator/disks/openstack/choose-instance.ts';
 
 const choose = (server: string, names: readonly string[]) =>
   chooseInstance(
