@@ -16,7 +16,7 @@ const connecting = ['--url', '--fingerprint', '--context'];
 const wordsOf: Readonly<Record<string, readonly string[]>> = { event: journalEvents, status: planStatuses };
 
 const notEnded = ['status!=done', 'status!=failed', 'status!=cancelled'];
-/** Conditions for the plans to which the commands of `mortar plan` apply. */
+/** Conditions for the plans to which `mortar wait` and the commands of `mortar plan` apply. */
 const plansFor: Readonly<Record<string, readonly string[]>> = {
   approve: ['status=proposed'],
   pause: ['status=running'],
@@ -103,7 +103,7 @@ async function namesFor(
   ask: Ask,
 ): Promise<Candidate[]> {
   if (argument.argChoices !== undefined) return argument.argChoices.map((word) => ({ word }));
-  const conditions = command.parent?.name() === 'plan' ? plansFor[command.name()] : [];
+  const conditions = argument.name() === 'plan' ? plansFor[command.name()] : [];
   if (argument.name() !== 'code') return await namesOf(program, argument.name(), ask, conditions);
   const { findingCodes } = await import('../../shared/model/finding.ts');
   return findingCodes.map((word) => ({ word }));

@@ -23,7 +23,7 @@ import { addMountsCommand } from './commands/mounts.ts';
 import { addMoveCommand } from './commands/move.ts';
 import { addNatsConfigCommand } from './commands/nats-config.ts';
 import { addNotifyCommands } from './commands/notify.ts';
-import { addPlanCommand } from './commands/plan.ts';
+import { addPlanCommand, addWaitCommand } from './commands/plan.ts';
 import { addPlanList } from './commands/plans.ts';
 import { addPolicyCommand } from './commands/policy.ts';
 import { addReplaceKeyCommand } from './commands/replace-key.ts';
@@ -98,6 +98,7 @@ const commands: Record<string, readonly ((program: MortarCommand) => void)[]> = 
   'Change volumes and servers': [
     addPlanList,
     addPlanCommand,
+    addWaitCommand,
     addPolicyCommand,
     addVolumeChangeCommands,
     addServerChangeCommands,

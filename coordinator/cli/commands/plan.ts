@@ -30,7 +30,12 @@ export function addPlanCommand(program: MortarCommand): void {
     );
   }
 
-  plan
+  addWaitCommand(plan);
+}
+
+/** Adds `wait`, which is both `mortar plan wait` and `mortar wait`. */
+export function addWaitCommand(parent: MortarCommand): void {
+  parent
     .apiCommand('wait <plan>', 'Wait until a plan has ended; exit with 2 unless it succeeded')
     .apiAction(followPlan);
 }

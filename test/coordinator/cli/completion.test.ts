@@ -50,6 +50,20 @@ test.each([
   expect(stdout.split('\n').flatMap((one) => one.split('\t')[0] || [])).toEqual(offered);
 });
 
+test.each(['mortar wait ', 'mortar plan wait '])(
+  '%sis offered only plans that have not ended',
+  async (line) => {
+    const asked: string[] = [];
+    await completeLine(createProgram(ownTerminal()), line, async (args) => {
+      asked.push(args.join(' '));
+      return '';
+    });
+    expect(asked).toEqual([
+      expect.stringMatching(/^plans .*status!=done.*status!=failed.*status!=cancelled/),
+    ]);
+  },
+);
+
 test('only plans that await it are offered for an approval', async () => {
   const asked: string[] = [];
   const found = await completeLine(createProgram(ownTerminal()), 'mortar plan approve ', async (args) => {

@@ -79,6 +79,19 @@ test('a plan that fails ends with 2 and its reason, also as JSON', async () => {
   expect([json.code, JSON.parse(json.stdout)]).toEqual([2, failed]);
 });
 
+test.each([
+  ['done', 0],
+  ['failed', 2],
+])('mortar wait follows a plan like mortar plan wait, until it is %s', async (status, code) => {
+  const answers = [...running, { ...plan, status, steps: [] }];
+  let next = oneByOne(answers);
+  const url = await serve(() => next());
+  const short = await runMortar(['wait', plan.id], { url });
+  expect(short).toMatchObject({ code, stdout: expect.stringContaining(`${plan.id}: ${status}`) });
+  next = oneByOne(answers);
+  expect(await runMortar(['plan', 'wait', plan.id], { url })).toEqual(short);
+});
+
 test('a share is deleted when the next plan for the shares of its volume has ended', async () => {
   const next = {
     ...plan,
