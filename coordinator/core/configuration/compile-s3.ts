@@ -6,7 +6,7 @@ import { mostMountsOnOne } from '../../../shared/model/declared-mounts.ts';
 import type { VolumeName } from '../../../shared/model/names.ts';
 import { mountPointForS3, type S3Content, type S3Share } from '../../../shared/model/s3-content.ts';
 import type { Share } from '../../../shared/model/share.ts';
-import { whyUnsafeForObjects } from '../membership/share-access.ts';
+import { whyUnsafeForObjects } from '../membership/whole-volume.ts';
 import { outermost } from './compile-firewall.ts';
 import { charsOfMount, type MountableVolumes, volumeNamed } from './compile-mounts.ts';
 import { fittingIn } from './compile-nfs.ts';

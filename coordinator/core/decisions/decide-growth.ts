@@ -172,7 +172,7 @@ function waitForGrowth(question: Question): Wait | null {
 }
 
 function whetherPlanned(question: Question): Answer {
-  const { state, cluster, volume, balancing, now } = question;
+  const { state, volume, balancing, now } = question;
   const trigger = describeCrossing(question);
   if (volume.space === null) return { kind: 'blocked', sentence: `${trigger}, but its space is unknown` };
   // A single subvolume cannot be rebalanced.
@@ -184,7 +184,7 @@ function whetherPlanned(question: Question): Answer {
   // An operator's refusal holds as long as the cancelled plan would. A plan that an operator requests is an open proposal instead.
   const growths = plansOfKind(state, volume.volume, 'grow');
   const proposal = newestOpen(growths) ?? refusalsAmong(growths, now)[0];
-  const growth = planGrowth(state, cluster, { ...wanted, proposal });
+  const growth = planGrowth({ ...wanted, proposal });
   if (growth.kind !== 'planned') return answerNoGrowth(wanted, growth);
   if (proposal?.status !== 'cancelled' || growth.plan !== proposal.plan)
     return answerGrowth(question, growth);

@@ -3,7 +3,8 @@
 import { balanceWindowOf } from '../../../shared/model/policy.ts';
 import { isRetirement } from '../execution/concurrent-plans.ts';
 import { whyHealing } from '../gates/volume-gates.ts';
-import { checkRebalance, planRebalance } from '../goals/rebalance-goal.ts';
+import { planRebalance } from '../goals/plan-rebalance.ts';
+import { checkRebalance } from '../goals/rebalance-goal.ts';
 import { waitAfterLast, waitAfterRefusal, waitForWindow } from '../growth/hold-and-cooldown.ts';
 import { openRebalance } from '../growth/past-rebalances.ts';
 import { runningPlans } from '../plans/stored-plans.ts';

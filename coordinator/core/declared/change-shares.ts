@@ -26,7 +26,8 @@ import { isDeclaredVolume, noSuchVolume } from '../cluster/unknown-names.ts';
 import { whyUnsupported } from '../gates/unsupported-volume.ts';
 import { whyTooMuch } from '../growth/promised-space.ts';
 import { allowOption, readAllowList } from '../membership/allow-list.ts';
-import { accessToSet, admits, whyUnsafeForObjects } from '../membership/share-access.ts';
+import { accessToSet, admits } from '../membership/share-access.ts';
+import { whyUnsafeForObjects } from '../membership/whole-volume.ts';
 
 export type ShareChange =
   /**
@@ -53,11 +54,11 @@ type KeyChange =
   | { readonly kind: 'add-key'; readonly name: ShareName; readonly key: ShareKey }
   | { readonly kind: 'revoke-key'; readonly name: ShareName; readonly key: string };
 
-export type ChangedShares =
-  | { readonly ok: true; readonly sharing: ShareIntents }
-  | { readonly ok: false; readonly code: ErrorCode; readonly sentence: string };
+type Refusal = { readonly ok: false; readonly code: ErrorCode; readonly sentence: string };
 
-const refuse = (code: ErrorCode, sentence: string): ChangedShares => ({ ok: false, code, sentence });
+export type ChangedShares = { readonly ok: true; readonly sharing: ShareIntents } | Refusal;
+
+const refuse = (code: ErrorCode, sentence: string): Refusal => ({ ok: false, code, sentence });
 
 export function changeShares(state: State, cluster: Cluster, change: ShareChange): ChangedShares {
   if (state.own.leftOut.some(({ kind }) => kind === 'shares')) {
@@ -87,7 +88,7 @@ export function changeShares(state: State, cluster: Cluster, change: ShareChange
   }
   if (change.kind === 'add-key' || change.kind === 'revoke-key') {
     const keys = keysAfter(known, change);
-    if ('ok' in keys) return keys;
+    if (!Array.isArray(keys)) return keys;
     const shares = sortedByText([...others, { ...known, keys }], ({ name }) => name);
     return { ok: true, sharing: { shares, changes: { deleted, adopted, changedAt: cluster.now } } };
   }
@@ -108,7 +109,7 @@ export function changeShares(state: State, cluster: Cluster, change: ShareChange
 }
 
 /** The keys of the share after `change`, or its refusal. */
-function keysAfter({ name, keys }: Share, change: KeyChange): ShareKey[] | ChangedShares {
+function keysAfter({ name, keys }: Share, change: KeyChange): ShareKey[] | Refusal {
   if (keys === undefined) {
     const sentence = `${name} has no objects: create another share with --s3, and a key for that one`;
     return refuse('conflict', sentence);

@@ -19,7 +19,7 @@ interface Exported {
 
 /** `cluster` as a declaration; `declared` is the previous one. */
 export function exportCluster(declared: DeclaredCluster | null, cluster: Cluster): Exported {
-  const omissions: string[] = [];
+  const leftOutMachines: string[] = [];
   const known = new Set<string>(declared === null ? [] : machinesOf(declared).flatMap(namesOf));
   const answers = answersByName(cluster);
   const peerNames = namesByPeer(cluster);
@@ -31,28 +31,32 @@ export function exportCluster(declared: DeclaredCluster | null, cluster: Cluster
     if (known.has(name)) continue;
     const address = addressOf(name, answers);
     if ('why' in address) {
-      omissions.push(`${name} is left out: ${address.why}`);
+      leftOutMachines.push(`${name} is left out: ${address.why}`);
       continue;
     }
     const aliases = aliasesOf(server, address.found, answers, peerNames).filter((alias) => !known.has(alias));
     for (const each of [name, ...aliases]) known.add(each);
     const machine = { name, address: address.found, aliases };
-    if (role === 'client') clients.push(machine);
-    else servers.push(slotsToDeclare(zone === null ? machine : { ...machine, zone }, cluster, leftOutSlots));
+    if (role === 'client') {
+      clients.push(machine);
+      continue;
+    }
+    const withSlots = slotsToDeclare(zone === null ? machine : { ...machine, zone }, cluster);
+    servers.push(withSlots.server);
+    leftOutSlots.push(...withSlots.omissions);
   }
-  omissions.push(...leftOutSlots);
-  const leftOutVolumes: string[] = [];
+  const { volumes, omissions: leftOutVolumes } = exportVolumes(declared?.volumes ?? [], cluster);
   const exported: DeclaredCluster = {
     servers: sortedByText(servers, ({ name }) => name),
     clients: sortedByText(clients, ({ name }) => name),
     ...(declared?.firewall === undefined ? {} : { firewall: declared.firewall }),
     ...(declared?.nfs === undefined ? {} : { nfs: declared.nfs }),
     ...(declared?.s3 === undefined ? {} : { s3: declared.s3 }),
-    volumes: exportVolumes(declared?.volumes ?? [], cluster, leftOutVolumes),
+    volumes,
     configuration: declared?.configuration ?? { drift: 'repair' },
   };
-  const mounts = exportMounts(declared?.mounts ?? [], cluster, exported, omissions);
-  omissions.push(...leftOutVolumes);
+  const { mounts, omissions: leftOutMounts } = exportMounts(declared?.mounts ?? [], cluster, exported);
+  const omissions = [...leftOutMachines, ...leftOutSlots, ...leftOutMounts, ...leftOutVolumes];
   return { cluster: mounts.length === 0 ? exported : { ...exported, mounts }, omissions };
 }
 

@@ -15,13 +15,13 @@ const plainPath = /^(\/[A-Za-z0-9._:+@-]+)+$/;
 /** The same limit as for MountPoint. */
 const longestPath = 200;
 
-/** The mounts of the machines that `exported` declares. Those that cannot be declared are added to `omissions`. */
+/** The mounts of the machines that `exported` declares, and a sentence for each that cannot be declared. */
 export function exportMounts(
   declared: readonly DeclaredMount[],
   cluster: Cluster,
   exported: DeclaredCluster,
-  omissions: string[],
-): DeclaredMount[] {
+): { mounts: DeclaredMount[]; omissions: string[] } {
+  const omissions: string[] = [];
   const known = new Map<string, string[]>();
   const placesOn = (machine: string) => known.get(machine) ?? [];
   const note = (machine: string, at: string) => known.set(machine, [...placesOn(machine), at]);
@@ -54,7 +54,11 @@ export function exportMounts(
     const on: ServerName[] = all.map(({ machine }) => machine).sort(compareText);
     return [{ volume: first.volume, on, at: first.at, options: [] }];
   });
-  return sortedByText([...declared, ...others], ({ volume, at, on }) => `${volume} ${at} ${on.join()}`);
+  const mounts = sortedByText(
+    [...declared, ...others],
+    ({ volume, at, on }) => `${volume} ${at} ${on.join()}`,
+  );
+  return { mounts, omissions };
 }
 
 function whyLeftOut(

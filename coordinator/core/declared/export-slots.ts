@@ -9,15 +9,15 @@ import type { AbsolutePath } from '../../../shared/model/names.ts';
 import type { Slot } from '../../../shared/model/slot.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 
-/** `machine` with all slots that the server of that name offers. What is left out is added to `omissions`. */
+/** `machine` with all slots that the server of that name offers, and a sentence for each that is left out. */
 export function slotsToDeclare(
   machine: DeclaredServer,
   cluster: Cluster,
-  omissions: string[],
-): DeclaredServer {
+): { server: DeclaredServer; omissions: string[] } {
   const reported = cluster.slots.filter(({ server }) => server === machine.name).map(({ slot }) => slot);
   const disks: DeclaredDisk[] = [];
   const slots: AbsolutePath[] = [];
+  const omissions: string[] = [];
   for (const slot of sortedByText(reported, ({ path }) => path)) {
     const why = whyNotDeclared(slot);
     const disk = slot.disk == null ? null : diskOf(slot.path, slot.disk);
@@ -25,7 +25,8 @@ export function slotsToDeclare(
     else if (disk === null) slots.push(slot.path);
     else disks.push(disk);
   }
-  return { ...machine, ...(slots.length > 0 && { slots }), ...(disks.length > 0 && { disks }) };
+  const server = { ...machine, ...(slots.length > 0 && { slots }), ...(disks.length > 0 && { disks }) };
+  return { server, omissions };
 }
 
 function whyNotDeclared({ path, mountPoint, disk, problem }: Slot): string | null {

@@ -20,14 +20,14 @@ const ownOptions = new Set([
   'performance.client-io-threads',
 ]);
 
-/** The declared and the other volumes of `cluster`, sorted by name. What is left out is added to `omissions`. */
+/** The declared and the other volumes of `cluster`, sorted by name, and a sentence for each that is left out. */
 export function exportVolumes(
   known: DeclaredVolume[],
   cluster: Cluster,
-  omissions: string[],
-): DeclaredVolume[] {
+): { volumes: DeclaredVolume[]; omissions: string[] } {
   const names = new Set<string>(known.map(({ name }) => name));
   const volumes = [...known];
+  const omissions: string[] = [];
   for (const real of cluster.volumes) {
     const { name } = real.volume;
     if (names.has(name)) continue;
@@ -35,7 +35,7 @@ export function exportVolumes(
     if (why === null) volumes.push(declarationOf(real));
     else omissions.push(`the volume ${name} is left out: ${why}`);
   }
-  return sortedByText(volumes, ({ name }) => name);
+  return { volumes: sortedByText(volumes, ({ name }) => name), omissions };
 }
 
 function whyNotDeclared({ volume, subvolumes }: ClusterVolume, { volumes }: Cluster): string | null {

@@ -7,6 +7,7 @@ import {
   type ClusterBrick,
   type ClusterVolume,
 } from '../cluster/cluster.ts';
+import { listBricks } from '../cluster/wording.ts';
 import { allowCommand, allowOption, withPeerNames } from '../membership/allow-list.ts';
 import { type BrickInSet, livenessOf, toleratedLosses } from '../membership/brick-in-set.ts';
 import { deadMembers, poolOf } from '../membership/pool.ts';
@@ -18,7 +19,6 @@ import {
   describeUnknownBacklog,
   type GateInput,
   type IgnoredMembers,
-  listBricks,
   questionOf,
   type VolumeQuestion,
 } from './volume-gates.ts';

@@ -16,7 +16,7 @@ import {
 import { slotAt } from '../cluster/cluster-index.ts';
 import { describeUnread, findUnread } from '../cluster/unread.ts';
 import { freshReportsOf } from '../cluster/volume-reports.ts';
-import { listed } from '../cluster/wording.ts';
+import { listBricks, listed } from '../cluster/wording.ts';
 import { differInAllowListAlone } from '../membership/allow-list.ts';
 import { type PoolMember, poolOf } from '../membership/pool.ts';
 import { serversOf } from '../view/view-volumes.ts';
@@ -248,10 +248,6 @@ export function describeUnknownBacklog(members: readonly ClusterBrick[]): string
   return unread.length > 0
     ? `the number of pending heals on ${listBricks(unread)} is unknown`
     : `${listBricks(members)} may have pending heals; Mortar knows for certain within two minutes`;
-}
-
-export function listBricks(members: readonly ClusterBrick[]): string {
-  return listed(members.map((member) => brickSpec(member.brick)));
 }
 
 /** The unfinished removal of bricks, in one sentence, or null. */

@@ -13,7 +13,8 @@ import { checkReplacedSpace } from '../plans/check-space.ts';
 import { checkBrickCount, checkSteps } from '../plans/check-steps.ts';
 import type { Exchange } from '../plans/exchanges.ts';
 import type { PlanFor } from '../plans/goal-rule.ts';
-import { broken, brokenIf, type CheckContext, type Violation } from '../plans/violation.ts';
+import type { VolumeInCluster } from '../plans/policy-of.ts';
+import { broken, brokenIf, type Violation } from '../plans/violation.ts';
 
 type ReplaceBrick = StepOf<'replace-brick'>;
 
@@ -34,7 +35,7 @@ export function wholeReplacement(steps: readonly Step[]): ReplaceBrick | null {
 }
 
 /** For a move that is one of several in its plan. */
-export interface MoveContext extends CheckContext {
+export interface MoveContext extends VolumeInCluster {
   /** The server that is being retired. Its zone does not count any more. */
   readonly leaving?: ServerName;
   /** What earlier moves of the plan add to the filesystem of each new brick, in bytes. */
@@ -114,7 +115,7 @@ export function mostHeld(bricks: readonly ClusterBrick[]): number {
 }
 
 /** Every violation of a law by `plan`; empty if it may run. */
-export function checkReplacement(plan: PlanFor<'replace-brick'>, context: CheckContext): Violation[] {
+export function checkReplacement(plan: PlanFor<'replace-brick'>, context: VolumeInCluster): Violation[] {
   const { cluster, volume } = context;
   const steps = plan.steps.filter(({ kind }) => kind !== 'format-disk');
   const step = wholeReplacement(steps);

@@ -4,8 +4,8 @@ import { isSameBrick } from '../../../shared/model/goal.ts';
 import { subvolumeSize } from '../../../shared/model/volume.ts';
 import { brickSpec } from '../cluster/cluster.ts';
 import {
+  areAllChecked,
   checkRemovalOptions,
-  checksEmptied,
   checkThrottle,
   withoutLimitLowered,
   withoutOptionOff,
@@ -14,10 +14,14 @@ import {
 import { checkSpace, sizeWithout } from '../plans/check-space.ts';
 import { checkSteps } from '../plans/check-steps.ts';
 import type { PlanFor } from '../plans/goal-rule.ts';
-import { broken, brokenIf, type CheckContext, type Violation } from '../plans/violation.ts';
+import type { VolumeInCluster } from '../plans/policy-of.ts';
+import { broken, brokenIf, type Violation } from '../plans/violation.ts';
 
 /** Every violation of a law by `plan`; empty if it may run. */
-export function checkShrink(plan: PlanFor<'shrink'>, { cluster, volume, policy }: CheckContext): Violation[] {
+export function checkShrink(
+  plan: PlanFor<'shrink'>,
+  { cluster, volume, policy }: VolumeInCluster,
+): Violation[] {
   const { volumeId, bricks, volume: name } = plan.goal;
   const [start, ...others] = withoutLimitLowered(withoutOptionOff(withoutThrottle(plan)));
   const commit = others.at(-1);
@@ -28,7 +32,7 @@ export function checkShrink(plan: PlanFor<'shrink'>, { cluster, volume, policy }
     [start, commit].every(
       (step) => step.volumeId === volumeId && step.bricks.map(brickSpec).join() === wanted,
     ) &&
-    checksEmptied(others.slice(0, -1), bricks, volume);
+    areAllChecked(others.slice(0, -1), bricks, volume);
   if (!isWhole) {
     return [
       broken('form', 'a shrink begins a removal, looks through each of its bricks, and commits that removal'),

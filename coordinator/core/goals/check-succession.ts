@@ -6,7 +6,7 @@ import { brickSpec } from '../cluster/cluster.ts';
 import { livingMembers, poolOf } from '../membership/pool.ts';
 import { checkAllowed, checkHostNames } from '../plans/check-allowed.ts';
 import { checkSets } from '../plans/check-growth.ts';
-import { checksEmptied, setsLimit } from '../plans/check-move.ts';
+import { areAllChecked, setsLimit } from '../plans/check-move.ts';
 import { checkSlot } from '../plans/check-slot.ts';
 import { broken, brokenIf, type Violation } from '../plans/violation.ts';
 import { type MoveContext, mostHeld } from './check-replace-step.ts';
@@ -63,7 +63,7 @@ export function checkSuccession(
     start.brickCountBefore === count &&
     commit.brickCountBefore === count;
   const isAlike = add.bricks.length === old.bricks.length;
-  const isChecked = checksEmptied(looks, start.bricks, volume);
+  const isChecked = areAllChecked(looks, start.bricks, volume);
   const places = add.bricks.map(placeOf);
   const data = old.bricks.filter(({ brick }) => !brick.isArbiter);
   const wanted = {

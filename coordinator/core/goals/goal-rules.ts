@@ -2,7 +2,7 @@
 import { type GoalKind, volumesOf } from '../../../shared/model/goal.ts';
 import type { Plan } from '../../../shared/model/plan.ts';
 import type { Step } from '../../../shared/model/step.ts';
-import { brickSpec, type Cluster, type ClusterVolume, volumeById } from '../cluster/cluster.ts';
+import { brickSpec, type Cluster, type ClusterVolume, volumeById, volumeByName } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { whyUnsupported } from '../gates/unsupported-volume.ts';
 import { answerWithoutPlan } from '../plans/answer-preview.ts';
@@ -52,8 +52,7 @@ export function previewRequest(state: State, request: PlanRequest, now: number):
 
 /** The same for callers that already have the view of `state`. */
 export function previewIn(state: State, cluster: Cluster, request: PlanRequest): Preview | NotFound {
-  const found =
-    'volume' in request ? cluster.volumes.find(({ volume }) => volume.name === request.volume) : undefined;
+  const found = 'volume' in request ? volumeByName(cluster, request.volume) : undefined;
   const unsupported = found === undefined ? null : whyUnsupported(found.volume);
   if (found === undefined || unsupported === null)
     return goalRuleOf(request).preview(state, cluster, request);

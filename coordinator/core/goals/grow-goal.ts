@@ -17,7 +17,7 @@ export const growGoal: GoalRule<'grow'> = {
     previewGrowth(state, cluster, volume) ?? { notFound: noSuchVolume(cluster, volume) },
 
   whyNotNow: obstacleOfVolume((context, record) => {
-    const { state, cluster, volume, policy } = context;
+    const { volume, policy } = context;
     const [gate] = gatesOfGrowth(context);
     if (gate !== undefined) return gate;
     const { name } = volume.volume;
@@ -26,12 +26,7 @@ export const growGoal: GoalRule<'grow'> = {
     if (problem !== undefined) return `the policy of ${name} is invalid: ${problem}`;
     const unwanted = record.askedBy == null ? whyUnwanted(context, volume.space) : null;
     if (unwanted !== null) return unwanted;
-    const growth = planGrowth(state, cluster, {
-      ...context,
-      before: volume.space,
-      trigger: '',
-      proposal: record,
-    });
+    const growth = planGrowth({ ...context, before: volume.space, trigger: '', proposal: record });
     if (growth.kind !== 'planned') return growth.reasons[0] ?? growth.changed;
     return growth.changed === null ? null : `${growth.changed}; look at the volume's new plan`;
   }),

@@ -19,6 +19,7 @@ export function planSuccession(input: ReplacementInput): Replacement {
   const { volume, found } = input;
   const old = volume.subvolumes[found.index];
   const members = old?.bricks ?? [];
+  // The content of the fullest data member must fit on a brick, because its files will move there.
   const bytes = Math.max(
     0,
     ...members.map(({ brick, heldBytes }) => (brick.isArbiter ? 0 : (heldBytes ?? 0))),

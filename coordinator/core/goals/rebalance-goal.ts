@@ -1,18 +1,12 @@
 // Balances a volume whose subvolumes are unequally full, for example after a growth. Either its files are spread over all of them, or only
-// the layout is fixed, so new files go where there is space. If it is stopped, all files stay readable and moved files stay where they are.
+// the layout is fixed, so new files go where there is space.
 
-import { formatBytes } from '../../../shared/lib/bytes.ts';
-import { formatDuration } from '../../../shared/lib/duration.ts';
 import type { GoalOf } from '../../../shared/model/goal.ts';
-import type { Balance } from '../../../shared/model/plan.ts';
 import type { Step } from '../../../shared/model/step.ts';
-import { type ClusterVolume, type Subvolume, volumeById } from '../cluster/cluster.ts';
-import type { State } from '../cluster/state.ts';
-import { inPercent } from '../cluster/wording.ts';
+import { type Subvolume, volumeById } from '../cluster/cluster.ts';
 import { closedRebalanceGates } from '../gates/rebalance-gates.ts';
 import { areInodesEven, describeFill, isEven, spreadEvenly } from '../gates/spread-evenly.ts';
 import { closedGates } from '../gates/volume-gates.ts';
-import { measuredRate } from '../growth/past-rebalances.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
 import {
   checkLimit,
@@ -23,13 +17,11 @@ import {
 } from '../plans/check-move.ts';
 import { checkSpace } from '../plans/check-space.ts';
 import { checkSteps } from '../plans/check-steps.ts';
-import { isLimitReached, noteOnLimit, withLowerLimit } from '../plans/free-disk-limit.ts';
 import type { GoalRule, PlanFor } from '../plans/goal-rule.ts';
-import { moveSteps, optionNote } from '../plans/move-steps.ts';
-import type { VolumeContext } from '../plans/policy-of.ts';
+import type { VolumeContext, VolumeInCluster } from '../plans/policy-of.ts';
 import { proposedBefore } from '../plans/stored-plans.ts';
-import { brokenIf, type CheckContext, type Violation } from '../plans/violation.ts';
-import { layoutStep, serverFor, spaceNow, writePlan } from '../plans/write-plan.ts';
+import { brokenIf, type Violation } from '../plans/violation.ts';
+import { planRebalance } from './plan-rebalance.ts';
 import { checkOfVolume, gateInputOf, obstacleOfVolume, previewOfVolume } from './rule-parts.ts';
 
 export const rebalanceGoal: GoalRule<'rebalance'> = {
@@ -96,7 +88,7 @@ function gatesNow(
 /** Every violation of a law by `plan`; empty if it may run. It shares no code with the planner. */
 export function checkRebalance(
   plan: PlanFor<'rebalance'>,
-  { cluster, volume, policy }: CheckContext,
+  { cluster, volume, policy }: VolumeInCluster,
 ): Violation[] {
   const { volume: name, isLayoutOnly, throttle } = plan.goal;
   return [
@@ -113,51 +105,4 @@ export function checkRebalance(
 function checkLayout(steps: readonly Step[]): Violation[] {
   const isAlone = steps.length === 1 && steps[0]?.kind === 'fix-layout';
   return brokenIf(!isAlone, 'form', 'a rebalance of the layout alone is one fix-layout');
-}
-
-/** The plan for `goal`, dated `cluster.now`; `reasons` precede its own. */
-export function planRebalance(
-  context: VolumeContext,
-  goal: GoalOf<'rebalance'>,
-  reasons: readonly string[] = [],
-): PlanFor<'rebalance'> {
-  const { state, cluster, volume } = context;
-  const balance = goal.isLayoutOnly ? null : balanceOf(state, volume);
-  const steps = stepsFor(context, goal, balance);
-  const own =
-    balance === null
-      ? [whyLayout]
-      : [...describeBalance(balance), ...optionNote(volume.volume), ...noteOnLimit(steps)];
-  const notes = { reasons: [...reasons, ...own], before: spaceNow(volume) };
-  const plan = writePlan(state, cluster, goal, steps, notes);
-  return balance === null ? plan : { ...plan, balance };
-}
-
-const whyLayout = 'existing directories put new files on all subvolumes afterwards; no file moves';
-
-function stepsFor(context: VolumeContext, goal: GoalOf<'rebalance'>, balance: Balance | null): Step[] {
-  const { volume } = context.volume;
-  const server = serverFor(context.volume);
-  if (server === undefined) return [];
-  if (goal.isLayoutOnly) return [layoutStep(volume, server)];
-  const steps = moveSteps(volume, goal.throttle ?? context.policy.longWork.throttle, server);
-  return balance !== null && isLimitReached(volume, balance) ? withLowerLimit(steps, volume, server) : steps;
-}
-
-/** How full each subvolume is and will be, and how long the rebalance takes; null if unknown. */
-function balanceOf(state: State, { volume, subvolumes }: ClusterVolume): Balance | null {
-  const spread = spreadEvenly(subvolumes);
-  const rate = measuredRate(state, volume);
-  return spread && { ...spread, expectedMs: rate === null ? null : Math.round(spread.movingBytes / rate) };
-}
-
-function describeBalance(balance: Balance): string[] {
-  const { subvolumes, movingBytes, expectedMs } = balance;
-  const after = subvolumes.map(({ sizeBytes, freeBytesAfter }) => (100 * freeBytesAfter) / sizeBytes);
-  const time =
-    expectedMs === null ? '' : ` in ${formatDuration(expectedMs)} at the rate measured on this volume`;
-  return [
-    `${describeFill(balance)}, and about ${inPercent(Math.min(...after))} each afterwards`,
-    `about ${formatBytes(movingBytes)} move${time}; a file that fits nowhere else stays where it is`,
-  ];
 }

@@ -1,14 +1,14 @@
 // The parts that the rules of several goals share: finding the volume of a request or a plan, and asking the gates.
 import type { VolumeId, VolumeName } from '../../../shared/model/names.ts';
-import { type Cluster, type ClusterVolume, volumeById } from '../cluster/cluster.ts';
+import { type Cluster, type ClusterVolume, volumeById, volumeByName } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { noSuchVolume } from '../cluster/unknown-names.ts';
 import { ongoing } from '../execution/concurrent-plans.ts';
 import { closedPoolGates } from '../gates/pool-gates.ts';
 import type { GateInput } from '../gates/volume-gates.ts';
 import type { NotFound, Preview } from '../plans/goal-rule.ts';
-import { contextOf, type PolicyOf, type VolumeContext } from '../plans/policy-of.ts';
-import { broken, type CheckContext, type Violation } from '../plans/violation.ts';
+import { contextOf, type PolicyOf, type VolumeContext, type VolumeInCluster } from '../plans/policy-of.ts';
+import { broken, type Violation } from '../plans/violation.ts';
 
 /** A plan for an existing volume, or for a declared one if its id is null. */
 type OfVolume = { readonly goal: { readonly volume: VolumeName; readonly volumeId: VolumeId | null } };
@@ -18,7 +18,7 @@ export function previewOfVolume<R extends { readonly volume: VolumeName }>(
   preview: (context: VolumeContext, request: R) => Preview | NotFound,
 ): (state: State, cluster: Cluster, request: R) => Preview | NotFound {
   return (state, cluster, request) => {
-    const volume = cluster.volumes.find((each) => each.volume.name === request.volume);
+    const volume = volumeByName(cluster, request.volume);
     if (volume === undefined) return { notFound: noSuchVolume(cluster, request.volume) };
     return preview(contextOf(state, cluster, volume), request);
   };
@@ -37,7 +37,7 @@ export function obstacleOfVolume<R extends { readonly plan: OfVolume }>(
 
 /** Makes the `check` of a rule in the same way. */
 export function checkOfVolume<P extends OfVolume>(
-  check: (plan: P, context: CheckContext) => Violation[],
+  check: (plan: P, context: VolumeInCluster) => Violation[],
 ): (plan: P, cluster: Cluster, policyOf: PolicyOf) => Violation[] {
   return (plan, cluster, policyOf) => {
     const volume = volumeOfPlan(cluster, plan);

@@ -29,15 +29,19 @@ export function planDisks(growth: Growth, noRoom: string): DisksPlan | null {
   const more = chooseDisks(state, cluster, supply, {
     servers: members.filter(({ isFresh, role }) => isFresh && role === 'server'),
     place(withMore) {
-      const found = planGrowth(state, withMore, { ...growth, isExplained: false });
+      const found = planGrowth({ ...growth, cluster: withMore, isExplained: false });
       return found.kind === 'planned' ? found.plan : (found.reasons[0] ?? noRoom);
     },
     deed: 'expanded',
   });
   const write = ({ steps, reasons }: ChosenDisks, isEnlarging: boolean, comparison: string): DisksPlan => {
     const { name, id } = growth.volume.volume;
-    const subject = { volume: name, volumeId: id, ...(isEnlarging && { isEnlarging }) };
-    const goal = { kind: 'add-disks', ...subject } as const;
+    const goal = {
+      kind: 'add-disks',
+      volume: name,
+      volumeId: id,
+      ...(isEnlarging && { isEnlarging }),
+    } as const;
     const all = [growth.trigger, `no slot is free: ${noRoom}`, ...reasons, comparison];
     const plan = writePlan(state, cluster, goal, steps, { reasons: all, before: growth.before });
     return { kind: 'planned', plan: proposedBefore(state, plan) };

@@ -5,8 +5,7 @@ import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { counted } from '../../../shared/lib/counted.ts';
 import { formatDuration } from '../../../shared/lib/duration.ts';
 import type { Candidate, Space } from '../../../shared/model/plan.ts';
-import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
-import type { State } from '../cluster/state.ts';
+import type { ClusterVolume } from '../cluster/cluster.ts';
 import { inPercent } from '../cluster/wording.ts';
 import { ongoing } from '../execution/concurrent-plans.ts';
 import { whyNeverMoved } from '../gates/rebalance-gates.ts';
@@ -55,14 +54,10 @@ export interface NoGrowth extends Outcome {
   readonly candidates: Candidate[];
 }
 
-/** Plans the growth in `cluster`, the view of `state`, or keeps the proposal. */
-export function planGrowth(
-  state: State,
-  cluster: Cluster,
-  wanted: Omit<Growth, 'state' | 'cluster'>,
-): GrowthPlan {
-  const { volume, policy, proposal = openProposal(state, volume.volume) } = wanted;
-  const growth = { ...wanted, state, cluster, proposal };
+/** Plans the growth, or keeps the proposal. */
+export function planGrowth(wanted: Growth): GrowthPlan {
+  const { state, cluster, volume, policy, proposal = openProposal(state, volume.volume) } = wanted;
+  const growth = { ...wanted, proposal };
   const noGain = whyNoGain(volume) ?? whyBricksAddNothing(volume, policy);
   const inPlace = noGain === null ? planInPlace(growth) : null;
   if (inPlace !== null) return inPlace;

@@ -3,7 +3,7 @@
 import { isUnbalanced } from '../../../shared/model/is-unbalanced.ts';
 import type { VolumeName } from '../../../shared/model/names.ts';
 import { policyObstacles } from '../../../shared/model/policy.ts';
-import type { Cluster } from '../cluster/cluster.ts';
+import { type Cluster, volumeByName } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { whyNeverMoved } from '../gates/rebalance-gates.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
@@ -16,7 +16,7 @@ import { gatesOfGrowth, planGrowth } from './plan-growth.ts';
 
 /** The preview for the volume of that name in `cluster`, the view of `state`; null if no server knows it. */
 export function previewGrowth(state: State, cluster: Cluster, name: VolumeName): Preview | null {
-  const volume = cluster.volumes.find((candidate) => candidate.volume.name === name);
+  const volume = volumeByName(cluster, name);
   if (volume === undefined) return null;
   const context = contextOf(state, cluster, volume);
   const { decision, plan } = preview(context);
@@ -29,7 +29,7 @@ export function previewGrowth(state: State, cluster: Cluster, name: VolumeName):
 }
 
 function preview(context: VolumeContext): Preview {
-  const { state, cluster, volume, policy } = context;
+  const { state, volume, policy } = context;
   const { name } = volume.volume;
   const level = judgeLevel(volume, policy);
   if (level.kind === 'unknown' || volume.space === null) {
@@ -40,7 +40,7 @@ function preview(context: VolumeContext): Preview {
   const fullest = describeFullest(level.fullest);
   const trigger = `${name} has ${fullest}`;
   const wanted = { ...context, before: volume.space, trigger, isExplained: true };
-  const growth = planGrowth(state, cluster, wanted);
+  const growth = planGrowth(wanted);
   const gates = [...gatesOfGrowth(context), ...policyObstacles(policy)];
   const mustNot = `${name} (${fullest}) cannot be changed now`;
   if (growth.kind === 'planned') {

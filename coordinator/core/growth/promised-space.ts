@@ -4,7 +4,7 @@ import { sizeOf } from '../../../shared/model/declared-volumes.ts';
 import type { Space } from '../../../shared/model/plan.ts';
 import { mostPromisedPercent, type Policy } from '../../../shared/model/policy.ts';
 import type { Share } from '../../../shared/model/share.ts';
-import type { Cluster, ClusterVolume, Promises } from '../cluster/cluster.ts';
+import { type Cluster, type ClusterVolume, type Promises, volumeByName } from '../cluster/cluster.ts';
 import { promisesAmong } from '../cluster/share-promises.ts';
 import type { State } from '../cluster/state.ts';
 import { listed } from '../cluster/wording.ts';
@@ -36,7 +36,7 @@ export function whyTooMuch(
   shares: readonly Share[],
 ): string | null {
   const policy = policyOf(state, name);
-  const real = cluster.volumes.find(({ volume }) => volume.name === name);
+  const real = volumeByName(cluster, name);
   const freeBytes = real === undefined ? declaredSize(state, name) : (real.space?.freeBytes ?? null);
   const own = shares.filter(({ volume }) => volume === name);
   const promised =

@@ -28,19 +28,19 @@ function findDown(volume: Volume, { brick, server, seen, isUp, isMissing }: Clus
   // The bricks of a volume that was stopped or never started are down on purpose.
   if (volume.status !== 'started' || isUp === true || server === null) return [];
   const spec = brickSpec(brick);
-  const VOLUME = volume.name;
   if (isUp === null) {
     // Offline servers, and servers that cannot read their bricks or the volume, have their own findings.
     if (!server.isFresh || seen === null) return [];
     const sentence = `the state of the brick ${spec} of ${volume.name} is unknown: its process does not respond`;
-    return [makeFinding('brick-unknown', spec, sentence, { VOLUME })];
+    return [makeFinding('brick-unknown', spec, sentence, { VOLUME: volume.name })];
   }
   const sentence = `the brick ${spec} of ${volume.name} is down`;
   const find = (why: string, as: string) => [
-    makeFinding('brick-down', spec, `${sentence}: ${why}`, { as, VOLUME, SERVER: server.name }),
+    makeFinding('brick-down', spec, `${sentence}: ${why}`, { as, VOLUME: volume.name, SERVER: server.name }),
   ];
   if (isMissing) return find(`glusterd on ${server.name} does not know it`, 'missing');
-  if (server.isFresh && seen?.isUp === false) return [makeFinding('brick-down', spec, sentence, { VOLUME })];
+  if (server.isFresh && seen?.isUp === false)
+    return [makeFinding('brick-down', spec, sentence, { VOLUME: volume.name })];
   return find(`${server.name} is offline`, 'offline');
 }
 
@@ -57,8 +57,8 @@ function findDisk(volume: Volume, { brick, seen, server }: ClusterBrick): Findin
     seen.isUp === false &&
     (slot?.problem ?? null) === null &&
     (seen.mountPoint === null ? isGoneFrom(slot, brick.path) : isEmpty(seen));
-  const MOUNT = slot?.mountPoint ?? brick.path.slice(0, brick.path.lastIndexOf('/'));
-  const details = { VOLUME: volume.name, SERVER: server.name, BRICK: spec, MOUNT };
+  const mount = slot?.mountPoint ?? brick.path.slice(0, brick.path.lastIndexOf('/'));
+  const details = { VOLUME: volume.name, SERVER: server.name, BRICK: spec, MOUNT: mount };
   const findings: Finding[] = [];
   if (isNew) {
     const sentence = `the disk of the brick ${spec} of ${volume.name} was replaced by an empty one, mounted on ${mountPoint}`;

@@ -9,6 +9,7 @@ import { accountFindings } from './account-findings.ts';
 import { subvolumeFindings } from './brick-findings.ts';
 import { configurationFindings } from './configuration-findings.ts';
 import { diskFindings } from './disk-findings.ts';
+import { diskSupplyFindings } from './disk-supply-findings.ts';
 import { markExpected } from './expected-findings.ts';
 import { glusterFindings } from './gluster-findings.ts';
 import { makeFinding, sortFindings } from './make-finding.ts';
@@ -21,6 +22,7 @@ import { replicationFindings } from './replication-findings.ts';
 import { reportFindings } from './report-findings.ts';
 import { serverFindings } from './server-findings.ts';
 import { traceCauses } from './trace-causes.ts';
+import { unreadFindings } from './unread-findings.ts';
 import { volumeFindings } from './volume-findings.ts';
 
 /**
@@ -38,7 +40,9 @@ export function findFindings(
     ...serverFindings(state, cluster),
     ...peerFindings(cluster),
     ...glusterFindings(state, cluster),
+    ...unreadFindings(cluster),
     ...diskFindings(state, cluster),
+    ...diskSupplyFindings(state, cluster),
     ...cluster.volumes.flatMap(subvolumeFindings),
     ...redundancyFindings(state, cluster),
     ...volumeFindings(state, cluster, conclusions),

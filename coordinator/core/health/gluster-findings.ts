@@ -1,14 +1,12 @@
-// Findings about GlusterFS itself: incompatible versions, rebalances that have failed or were started in an unsafe way, and parts of its state
-// that could not be read, or only from the fallback source.
+// Findings about GlusterFS itself: incompatible versions, and rebalances that have failed or were started in an unsafe way.
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
 import type { Finding } from '../../../shared/model/finding.ts';
 import { losesDataInRebalance } from '../../../shared/model/gluster.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
-import type { Cluster, ClusterServer } from '../cluster/cluster.ts';
+import type { Cluster } from '../cluster/cluster.ts';
 import { type Member, membersAmong } from '../cluster/members.ts';
 import type { State } from '../cluster/state.ts';
-import { describeUnread, type UnreadEntry, unreadOn } from '../cluster/unread.ts';
 import { listed, listNames } from '../cluster/wording.ts';
 import { areFilesHidden } from '../gates/rebalance-gates.ts';
 import { makeFinding } from './make-finding.ts';
@@ -20,7 +18,6 @@ export function glusterFindings(state: State, cluster: Cluster): Finding[] {
     ...findVersions(members),
     ...findFailedRebalances(state, cluster, members),
     ...findHiddenFiles(cluster, members),
-    ...(isPartlyRead(members) ? findUnreadState(cluster) : []),
   ];
 }
 
@@ -93,68 +90,4 @@ const withMovedFiles = memoize(
 /** The replacement of a brick erases the number of moved files, but they stay hidden. */
 function hasMovedFiles({ files, isReset = false }: Volume['rebalance']): boolean {
   return files === undefined ? isReset : files > 0;
-}
-
-function findUnreadState({ servers }: Cluster): Finding[] {
-  return [
-    ...findUnreadEntries('volume-unreadable', unreadOn(servers, 'volume'), servers),
-    ...findUnreadEntries('peer-unreadable', unreadOn(servers, 'peer'), []),
-    ...findFailingGetState(servers.filter(({ isFresh }) => isFresh)),
-  ];
-}
-
-const isPartlyRead = memoize((members: readonly Member[]): boolean =>
-  members.some(({ gluster }) => gluster.unread !== undefined || gluster.stateProblem !== undefined),
-);
-
-/** One finding for each volume or peer, with the reason from the first server that reports it. */
-function findUnreadEntries(
-  code: 'volume-unreadable' | 'peer-unreadable',
-  all: readonly UnreadEntry[],
-  servers: readonly ClusterServer[],
-): Finding[] {
-  const bySubject = Map.groupBy(all, ({ server, entry }) => entry.name ?? entry.id ?? server.name);
-  return [...bySubject].flatMap(([subject, [first, ...others]]) => {
-    if (first === undefined) return [];
-    const names = new Set([first, ...others].map(({ server }) => server.name));
-    const sentence = describeUnread(listed([...names]), first.entry);
-    const isAlone = names.size === 1 && servers.some((server) => isReadOn(server, first));
-    const details = isAlone ? { as: 'on-one', SERVER: first.server.name } : {};
-    return [makeFinding(code, subject, sentence, details)];
-  });
-}
-
-/** Whether a server with the same versions can read that volume. Then the files on the other server are the problem. */
-function isReadOn(server: ClusterServer, { server: other, entry }: UnreadEntry): boolean {
-  const isAlike =
-    server.isFresh &&
-    server.gluster?.version === other.gluster?.version &&
-    server.state.report.agentVersion === other.state.report.agentVersion;
-  return isAlike && server.gluster?.volumes.some(({ name }) => name === entry.name) === true;
-}
-
-/** One finding for each volume that caused the failure; if no volume did, one for each server. */
-function findFailingGetState(fresh: readonly ClusterServer[]): Finding[] {
-  const failing = fresh.flatMap(({ name, gluster }) => {
-    if (gluster?.stateProblem === undefined) return [];
-    const causes = gluster.volumes.filter(({ rebalance }) => rebalance.isReset === true);
-    return [{ server: name, problem: gluster.stateProblem, causes: causes.map((volume) => volume.name) }];
-  });
-  const byVolume = Map.groupBy(
-    failing.flatMap(({ server, causes }) => causes.map((volume) => ({ server, volume }))),
-    ({ volume }) => volume,
-  );
-  return [
-    ...[...byVolume].map(([volume, all]) => {
-      const where = listed(all.map(({ server }) => server));
-      const sentence = `the command gluster get-state fails on ${where} since a brick of ${volume} was replaced or reset`;
-      return makeFinding('get-state-fails', volume, sentence);
-    }),
-    ...failing
-      .filter(({ causes }) => causes.length === 0)
-      .map(({ server, problem }) => {
-        const sentence = `the command gluster get-state fails on ${server}: ${problem}`;
-        return makeFinding('get-state-fails', server, sentence, { as: 'no-reset' });
-      }),
-  ];
 }

@@ -49,8 +49,8 @@ export const findDoubtedPeers = memoize(({ servers }: Cluster): readonly Doubted
   return [...Map.groupBy(doubts, ({ name }) => name)].map(([name, about]) => {
     const states = [...new Set(about.map(({ state }) => state))].sort(compareText);
     const isRejected = states.some((state) => state.includes('Rejected'));
-    const connected = isRejected ? 'rejected' : 'joining';
-    const kind = about.every(({ isConnected }) => isConnected) ? connected : 'disconnected';
+    const kindIfConnected = isRejected ? 'rejected' : 'joining';
+    const kind = about.every(({ isConnected }) => isConnected) ? kindIfConnected : 'disconnected';
     return { name, observers: about.map(({ observer }) => observer), states, kind };
   });
 });

@@ -43,8 +43,8 @@ function findTogether(volume: Volume, { index, bricks }: Subvolume): Finding[] {
   );
   if (worst === undefined) return [];
   const sentence = `subvolume ${index + 1} of ${volume.name} depends on one server, which holds ${listBricks(worst)}`;
-  const BRICK = worst.map(({ brick }) => brickSpec(brick)).at(-1);
-  return [makeFinding('copies-together', nameOf(volume, index), sentence, { VOLUME: volume.name, BRICK })];
+  const details = { VOLUME: volume.name, BRICK: worst.map(({ brick }) => brickSpec(brick)).at(-1) };
+  return [makeFinding('copies-together', nameOf(volume, index), sentence, details)];
 }
 
 /** Only if all members are up: heals for an offline one must wait. A heal that belongs to a plan is monitored by that plan. */

@@ -36,8 +36,8 @@ function findingsAbout(volume: string, replica: VolumeReplica, now: number): Fin
   const { target, state, servers, behindSince, check } = replica;
   const what = `the geo-replication of ${volume} to ${target}`;
   const other = parseTarget(target);
-  const SOURCE = other === null ? undefined : `${other.host}:/${other.volume}`;
-  const details = { VOLUME: volume, TARGET: target, SERVER: servers[0], SOURCE };
+  const source = other === null ? undefined : `${other.host}:/${other.volume}`;
+  const details = { VOLUME: volume, TARGET: target, SERVER: servers[0], SOURCE: source };
   const findings: Finding[] = [];
   const add = (code: FindingCode, sentence: string, as?: string) =>
     findings.push(makeFinding(code, replicaSubject(volume, target), sentence, { ...details, as }));

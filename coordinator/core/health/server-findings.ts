@@ -16,7 +16,7 @@ export function serverFindings(state: State, cluster: Cluster): Finding[] {
     ...cluster.servers.flatMap((server) => findSilence(server, cluster.now)),
     ...findOtherVersions(fresh),
     ...findWrongClocks(fresh),
-    ...unwatchedFindings(cluster),
+    ...findUnwatched(cluster),
     ...findClonedAgents(state, cluster.now),
     ...state.dropped.map((dropped) => droppedFinding(null, dropped)),
   ];
@@ -80,7 +80,7 @@ function findWrongClocks(fresh: readonly ClusterServer[]): Finding[] {
   });
 }
 
-export function unwatchedFindings({ servers }: Cluster): Finding[] {
+function findUnwatched({ servers }: Cluster): Finding[] {
   const { length } = servers.filter(({ role }) => role === 'server');
   if (length <= mostRosterServers) return [];
   const sentence = `${length} servers are known, and agents monitor at most ${mostRosterServers} of them`;

@@ -94,7 +94,8 @@ function whyLost({ volume: { volume }, set, up }: SharedSet): string[] {
   const name = `subvolume ${set.index + 1} of ${volume.name}`;
   const others = `${up.length} of ${set.bricks.length} bricks would be up`;
   if (toleratedLosses(volume, up) < 0) return [`the files in ${name} would become unreadable: ${others}`];
-  const needed = neededBricks(volume, up[0] === set.bricks[0]);
+  const hasFirst = up.some((member) => member === set.bricks[0]);
+  const needed = neededBricks(volume, hasFirst);
   return up.length >= needed
     ? []
     : [`${name} would become read-only: ${others}, and writing needs ${needed}`];

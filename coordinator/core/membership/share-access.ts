@@ -1,10 +1,7 @@
-// The clients of shares in auth.allow, and who else may reach their directories. It is one value for the whole volume, so everything else in it
-// is kept.
-import { type Machine, namesOf } from '../../../shared/model/declared-cluster.ts';
+// The clients of shares in auth.allow. It is one value for the whole volume, so everything else in it is kept.
 import { filesOfShare, pathOfShare, type Share } from '../../../shared/model/share.ts';
 import { patternsOf } from '../../../shared/model/share-clients.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
-import { listed } from '../cluster/wording.ts';
 import { allowOption, joinAllowLists, readAllowList, withPeerNames, writeAllowList } from './allow-list.ts';
 
 /**
@@ -83,27 +80,4 @@ export function admits({ volume }: ClusterVolume, share: Share): boolean {
   const wanted = new Set(share.allow.flatMap(patternsOf));
   const present = readAllowList(volume.options[allowOption] ?? '').get(filesOfShare(share)) ?? new Set();
   return wanted.size === present.size && wanted.isSubsetOf(present);
-}
-
-/**
- * Why objects in `volume` would not be safe, as a sentence; null if only `servers` can mount the directory of all shares, or one above it.
- * `allow` is the value of auth.allow. Without it, all hosts can. The S3 service runs code that is stored with objects, because Swift stores
- * them as Python objects. So only servers may reach them, which run such code anyway.
- */
-export function whyUnsafeForObjects(
-  volume: string,
-  allow: string | undefined,
-  servers: readonly Machine[],
-): string | null {
-  const known = new Set([
-    '127.0.0.1',
-    'localhost',
-    ...servers.flatMap((each) => [each.address, ...namesOf(each)]),
-  ]);
-  const others = [...readAllowList(allow ?? '*')]
-    .filter(([directory]) => '/shares/'.startsWith(directory.replace(/\/*$/, '/')))
-    .flatMap(([, hosts]) => [...hosts].filter((host) => !known.has(host)));
-  if (others.length === 0) return null;
-  const who = others.includes('*') ? 'all hosts' : listed(others);
-  return `${who} can mount the whole volume ${volume}, so they could read the keys of S3 clients and run programs on the gateway. To let only the servers mount the whole volume, set allow = [] for it in cluster.toml, and apply the file. Clients can still mount their shares`;
 }

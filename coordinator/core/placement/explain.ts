@@ -31,7 +31,8 @@ export function listCandidates(found: Found, ground: PlacementGround): Candidate
     for (const { slot } of data) chosen.set(slot, { subvolume, role: 'data' });
     for (const { slot } of arbiters) chosen.set(slot, { subvolume, role: 'arbiter' });
   }
-  const whySpare = (slot: ClusterSlot): string => ground.whyLeft?.(slot) ?? whyNotTaken(found);
+  const notTaken = whyNotTaken(found);
+  const whySpare = (slot: ClusterSlot): string => ground.whyLeft?.(slot) ?? notTaken;
   return judgeListed(found, chosen, ground.mostOthers).map((judged) => {
     const { slot } = judged;
     const assignment = chosen.get(slot);

@@ -72,9 +72,12 @@ export function placeVolume(ground: PlacementGround, volume: NewVolume): Placeme
 /** Another place for `brick` of subvolume `index` (from 0); the other members stay where they are. */
 export function placeReplacement(input: PlacementInput, index: number, brick: ClusterBrick): Placement {
   const request = requestReplacement(input, index, brick);
-  const placement = placeBricks(input, request);
+  const placement = withTree(input, (tree) => {
+    const found = search(tree, input, request, { count: 1 });
+    return found.isShort ? null : explain(found, input);
+  });
   // A slot that makes the subvolume much smaller is the last choice, but better than a missing copy.
-  return placement.missing === null ? placement : placeBricks(input, { ...request, isAnySize: true });
+  return placement ?? placeBricks(input, { ...request, isAnySize: true });
 }
 
 /** Places new volumes in turn, each as if the previous ones existed. Without candidates, as there would be too many. */

@@ -173,6 +173,7 @@ export function requestCopy(
   sources: readonly ClusterBrick[],
   bytes: number,
 ): PlacementRequest {
+  // Filesystems without a fixed number of inodes report none, so they do not count.
   const inodes = sources.map(({ filesystem: fs }) => (fs === null ? 0 : fs.inodes - fs.inodesFree));
   return {
     // Peers that miss a dead server can still offer their own slots.

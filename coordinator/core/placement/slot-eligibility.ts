@@ -138,6 +138,7 @@ function judgeSlot(place: TreeSlot, rules: Rules): SlotVerdict {
   const { slot } = place;
   const reason =
     whyUnusable(slot) ??
+    whyRetiring(slot, rules) ??
     whyOutsidePool(slot, rules) ??
     rules.ground.whyUnwanted?.(slot) ??
     whyNotAllowed(slot, rules.ground) ??
@@ -163,8 +164,11 @@ function whyUnusable({ slot, server, filesystem, isFresh, bricks }: ClusterSlot)
   return null;
 }
 
-function whyOutsidePool({ server }: ClusterSlot, { ground, membership }: Rules): string | null {
-  if (ground.cluster.retiring.has(server)) return `${server} is being retired`;
+function whyRetiring({ server }: ClusterSlot, { ground }: Rules): string | null {
+  return ground.cluster.retiring.has(server) ? `${server} is being retired` : null;
+}
+
+function whyOutsidePool({ server }: ClusterSlot, { membership }: Rules): string | null {
   const why = membership.get(server);
   return why === undefined ? `${server} is not in the pool` : why;
 }

@@ -6,12 +6,12 @@ import type { Policy } from '../../../shared/model/policy.ts';
 import { seen } from '../../../shared/model/section.ts';
 import type { Slot } from '../../../shared/model/slot.ts';
 import { brickSpec, type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
-import { indexOf } from '../cluster/cluster-index.ts';
 import { whyMisnamed } from '../membership/brick-host.ts';
 import type { PoolMember } from '../membership/pool.ts';
-import { broken, brokenIf, type CheckContext, type Violation } from './violation.ts';
+import type { VolumeInCluster } from './policy-of.ts';
+import { broken, brokenIf, type Violation } from './violation.ts';
 
-type Rules = Omit<CheckContext, 'volume'>;
+type Rules = Omit<VolumeInCluster, 'volume'>;
 
 /** Violations of the policy by `bricks`, whose slots are their parent directories; empty if all are allowed. */
 export function checkAllowed(bricks: readonly BrickName[], { cluster, policy }: Rules): Violation[] {
@@ -42,7 +42,10 @@ function whereForbidden(
 }
 
 /** The violation if Gluster knows a server of `bricks` by another name than they use. */
-export function checkHostNames(bricks: readonly NewBrick[], { cluster, volume }: CheckContext): Violation[] {
+export function checkHostNames(
+  bricks: readonly NewBrick[],
+  { cluster, volume }: VolumeInCluster,
+): Violation[] {
   const misnamed = whyMisnamed(cluster, volume.volume, bricks);
   return misnamed === null ? [] : [broken('placement', misnamed)];
 }
@@ -54,11 +57,10 @@ export function offeringServers(
   leaving?: ServerName,
 ): ClusterServer[] {
   const names = new Set(members.map(({ name }) => name).filter((name) => name !== leaving));
-  const { slots } = indexOf(cluster);
   return cluster.servers.filter(({ name, state }) => {
     const reported = seen(state.report.sections.slots) ?? [];
     const isAllowed = ({ path }: Slot): boolean => whereForbidden(name, path, cluster, policy) === null;
-    return names.has(name) && slots.has(name) && reported.some(isAllowed);
+    return names.has(name) && reported.some(isAllowed);
   });
 }
 

@@ -8,12 +8,13 @@ import { filesystemAt } from '../cluster/cluster-index.ts';
 import { checkLimits, sizeBy } from './check-space.ts';
 import { checkSteps } from './check-steps.ts';
 import type { PlanFor } from './goal-rule.ts';
-import { broken, type CheckContext, type Violation } from './violation.ts';
+import type { VolumeInCluster } from './policy-of.ts';
+import { broken, type Violation } from './violation.ts';
 
 /** Every violation of a law by `plan`; empty if it may run. */
 export function checkFilesystemPlan(
   plan: PlanFor<'grow'>,
-  { cluster, volume, policy }: CheckContext,
+  { cluster, volume, policy }: VolumeInCluster,
 ): Violation[] {
   const violations = [...checkSteps(plan, cluster), ...checkStatedSpace(plan, volume)];
   const grown = new Set<string>();
@@ -80,6 +81,7 @@ function sizeWithGrown(plan: Plan, volume: ClusterVolume, sizeOn: (deviceBytes: 
       (each) => each.server === server?.name && each.mountPoint === filesystem?.mountPoint,
     );
     const now = sizeBytes ?? 0;
+    // Rounded for each brick, as bytes are whole.
     return Math.floor(step === undefined ? now : Math.max(now, sizeOn(step.deviceBytes) / sharedBy));
   });
 }

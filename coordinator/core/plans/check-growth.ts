@@ -13,19 +13,20 @@ import { checkAllowed, checkHostNames, checkZones, offeringServers } from './che
 import { checkDisks } from './check-disks.ts';
 import { checkFilesystemPlan } from './check-filesystem-plan.ts';
 import { checkMove, checkThrottle, isMoveSafe, withoutThrottle } from './check-move.ts';
-import { checkSlot } from './check-slot.ts';
+import { checkSlot, type SlotContext } from './check-slot.ts';
 import { checkLimits, checkSpace, sizeWith } from './check-space.ts';
 import { checkBrickCount, checkSteps, isPlacing } from './check-steps.ts';
 import type { PlanFor } from './goal-rule.ts';
+import type { VolumeInCluster } from './policy-of.ts';
 import { withoutSessions } from './session-steps.ts';
-import { broken, brokenIf, type CheckContext, type Violation } from './violation.ts';
+import { broken, brokenIf, type Violation } from './violation.ts';
 
 /**
  * Every violation of a law by `plan` in `cluster` under `policy`; empty if it may run. Approval checks what depends on other plans or on
  * the need for a growth (law 2, limits.maxGrowthsPerDay, mode, target): goals/grow-goal.ts. The order of the bricks in a set is free,
  * except that the arbiter is last.
  */
-export function checkGrowth(plan: PlanFor<'grow'>, context: CheckContext): Violation[] {
+export function checkGrowth(plan: PlanFor<'grow'>, context: SlotContext): Violation[] {
   if (plan.steps.every((step) => step.kind === 'grow-filesystem')) return checkFilesystemPlan(plan, context);
   const [addBrick, ...others] = plan.steps.filter((step) => step.kind === 'add-brick');
   if (addBrick === undefined || others.length > 0) {
@@ -65,7 +66,7 @@ export function checkGrowth(plan: PlanFor<'grow'>, context: CheckContext): Viola
  * Checks the steps after add-brick. If the policy moves files depending on the fill of the subvolumes, both endings are valid, because the
  * fill changes while a plan waits. Files do not move while heals are pending.
  */
-function checkEnding(steps: readonly Step[], { cluster, volume, policy }: CheckContext): Violation[] {
+function checkEnding(steps: readonly Step[], { cluster, volume, policy }: VolumeInCluster): Violation[] {
   const kinds = steps.map(({ kind }) => kind);
   const isAsked = policy.rebalance === 'data';
   const mayMove = isAsked || (policy.rebalance === 'layout' && policy.balance.mode === 'auto');
@@ -87,7 +88,7 @@ function checkEnding(steps: readonly Step[], { cluster, volume, policy }: CheckC
 export function checkNewSubvolumes(
   plan: Plan,
   bricks: readonly BrickName[],
-  context: CheckContext,
+  context: SlotContext,
   likeBytes: number | null,
 ): Violation[] {
   const { cluster, volume, policy } = context;
@@ -110,7 +111,7 @@ export function checkNewSubvolumes(
 /** Checks law 3 for whole new subvolumes. The zone of the server `leaving` the pool does not count. */
 export function checkSets(
   bricks: readonly BrickName[],
-  context: CheckContext,
+  context: VolumeInCluster,
   leaving?: ServerName,
 ): Violation[] {
   const { cluster, volume } = context;

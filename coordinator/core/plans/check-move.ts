@@ -33,7 +33,7 @@ export function checkRemovalOptions({ steps }: Plan, { volume }: ClusterVolume):
 }
 
 /** Whether `steps` check exactly `bricks` for remaining files, each on its own server, which may have another name among its peers. */
-export function checksEmptied(
+export function areAllChecked(
   steps: readonly Step[],
   bricks: readonly BrickName[],
   volume: ClusterVolume,

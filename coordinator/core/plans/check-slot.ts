@@ -9,7 +9,8 @@ import { brickSpec, bricksOf, type ClusterSlot, type ClusterVolume } from '../cl
 import { slotAt } from '../cluster/cluster-index.ts';
 import { findDisconnected } from '../membership/disconnected.ts';
 import type { PoolMember } from '../membership/pool.ts';
-import { broken, brokenIf, type CheckContext, type Violation } from './violation.ts';
+import type { VolumeInCluster } from './policy-of.ts';
+import { broken, brokenIf, type Violation } from './violation.ts';
 
 export interface PlannedBrick {
   readonly brick: BrickName;
@@ -29,6 +30,11 @@ export interface PlannedBrick {
   readonly old?: BrickName;
 }
 
+export interface SlotContext extends VolumeInCluster {
+  /** The bricks, as `host:path`, whose directories may exist already. */
+  readonly leftovers?: ReadonlySet<string>;
+}
+
 /** A subvolume is as large as its smallest data brick, so a brick of less than half the size of the others wastes most of them. */
 const leastDataShare = 1 / 2;
 /** An arbiter has one inode for each file and no content. */
@@ -37,7 +43,7 @@ const leastArbiterShare = 1 / 100;
 const mostListed = 1000;
 
 /** Violations by the place of a new brick of `volume`. */
-export function checkSlot(asked: PlannedBrick, { cluster, volume }: CheckContext): Violation[] {
+export function checkSlot(asked: PlannedBrick, { cluster, volume, leftovers }: SlotContext): Violation[] {
   const { brick } = asked;
   const spec = brickSpec(brick);
   const slot = slotAt(cluster, brick.host, slotPathOf(brick.path));
@@ -60,23 +66,24 @@ export function checkSlot(asked: PlannedBrick, { cluster, volume }: CheckContext
   }
   return [
     ...violations,
-    ...checkEntries(slot, brick),
+    ...checkEntries(slot, brick, leftovers),
     ...checkMember(asked, spec),
     ...checkSize(asked, volume, slot, spec),
   ];
 }
 
-function checkEntries({ slot: { entries } }: ClusterSlot, brick: BrickName): Violation[] {
+function checkEntries(
+  { slot: { entries } }: ClusterSlot,
+  brick: BrickName,
+  leftovers: SlotContext['leftovers'],
+): Violation[] {
+  const spec = brickSpec(brick);
   if (entries === null || entries.length >= mostListed) {
-    return [broken(6, `it is not known whether ${brickSpec(brick)} is there already`)];
+    return [broken(6, `it is not known whether ${spec} is there already`)];
   }
+  if (leftovers?.has(spec)) return [];
   const name = brick.path.slice(slotPathOf(brick.path).length + 1);
-  return brokenIf(entries.includes(name), 6, describeExisting(brick));
-}
-
-/** The sentence of the violation by a brick whose directory exists. */
-export function describeExisting(brick: BrickName): string {
-  return `${brickSpec(brick)} exists now`;
+  return brokenIf(entries.includes(name), 6, `${spec} exists now`);
 }
 
 function checkMember({ brick, pool }: PlannedBrick, spec: string): Violation[] {

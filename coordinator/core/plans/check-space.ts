@@ -10,7 +10,8 @@ import { dataBricksPerSubvolume, subvolumeSize, type Volume } from '../../../sha
 import { brickSpec, type Cluster, type ClusterBrick, type ClusterVolume } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
 import type { Exchange } from './exchanges.ts';
-import { broken, brokenIf, type CheckContext, type Violation } from './violation.ts';
+import type { VolumeInCluster } from './policy-of.ts';
+import { broken, brokenIf, type Violation } from './violation.ts';
 
 type Size = Pick<Space, 'subvolumes' | 'bricks' | 'sizeBytes'>;
 
@@ -18,7 +19,7 @@ type Size = Pick<Space, 'subvolumes' | 'bricks' | 'sizeBytes'>;
 const tolerance = 0.01;
 
 /** The size of `volume` with `bricks` added in whole sets; null if its space is unknown. */
-export function sizeWith(bricks: readonly BrickName[], { cluster, volume }: CheckContext): Size | null {
+export function sizeWith(bricks: readonly BrickName[], { cluster, volume }: VolumeInCluster): Size | null {
   const { space } = volume;
   if (space === null) return null;
   return {

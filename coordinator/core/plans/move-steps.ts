@@ -8,7 +8,7 @@ import type { Subvolume } from '../cluster/cluster.ts';
 import { areFilesHidden, lookupOption } from '../gates/rebalance-gates.ts';
 import { type Room, spreadOver } from '../gates/shrink-gates.ts';
 import { isLimitInTheWay, withLowerLimit } from './free-disk-limit.ts';
-import type { CheckContext } from './violation.ts';
+import type { VolumeInCluster } from './policy-of.ts';
 
 /** The plan's note about the option that is turned off before files of `volume` move. */
 export function optionNote(volume: Volume): string[] {
@@ -44,7 +44,7 @@ export function moveSteps(volume: Volume, throttle: Throttle | null, server: Ser
 export function removalSteps(
   leaving: Subvolume,
   rest: readonly Room[],
-  { volume: { volume }, policy }: CheckContext,
+  { volume: { volume }, policy }: VolumeInCluster,
   brickCountBefore: number,
   server: ServerName,
 ): Step[] | null {

@@ -6,11 +6,11 @@ import { counted } from '../../../shared/lib/counted.ts';
 import { type BrickName, placeOf, slotPathOf } from '../../../shared/model/goal.ts';
 import type { Plan } from '../../../shared/model/plan.ts';
 import type { Policy } from '../../../shared/model/policy.ts';
+import { brickSpec } from '../cluster/cluster.ts';
 import { shapeOf } from '../placement/brick-set.ts';
 import type { PlacementInput } from '../placement/placement-request.ts';
 import { judgeSlots } from '../placement/slot-eligibility.ts';
 import { checkGrowth } from './check-growth.ts';
-import { describeExisting } from './check-slot.ts';
 import type { RecordFor } from './goal-rule.ts';
 
 /**
@@ -26,10 +26,8 @@ export function whyNoLongerHolds(
   const { cluster, volume } = input;
   const bricks = bricksToAdd(plan);
   // The directories that a cancelled plan has made remain. They are no change that ends the operator's refusal.
-  const leftovers = new Set(status === 'cancelled' ? bricks.map(describeExisting) : []);
-  const violation = checkGrowth(plan, { cluster, volume, policy }).find(
-    ({ sentence }) => !leftovers.has(sentence),
-  );
+  const leftovers = new Set(status === 'cancelled' ? bricks.map(brickSpec) : []);
+  const [violation] = checkGrowth(plan, { cluster, volume, policy, leftovers });
   if (violation !== undefined) return violation.sentence;
   const planned = bricks.length / shapeOf(volume.volume).members;
   if (planned === count) return whySlotUnusable(bricks, input);

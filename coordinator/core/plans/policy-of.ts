@@ -15,6 +15,13 @@ export function policyOf(state: State, volume: VolumeName): Policy {
   return state.policies.get(volume) ?? state.intent.defaults;
 }
 
+/** A volume with its own policy, in the cluster for which a plan is written or checked. */
+export interface VolumeInCluster {
+  readonly cluster: Cluster;
+  readonly volume: ClusterVolume;
+  readonly policy: Policy;
+}
+
 /** A volume with its policy, and the state that has its history and its plans. */
 export interface VolumeFacts {
   readonly state: State;

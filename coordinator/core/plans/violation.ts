@@ -1,13 +1,4 @@
-// A violation that an independent check finds in a plan, and what such checks are given.
-import type { Policy } from '../../../shared/model/policy.ts';
-import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
-
-/** The volume that a plan is checked for, with its own policy. */
-export interface CheckContext {
-  readonly cluster: Cluster;
-  readonly volume: ClusterVolume;
-  readonly policy: Policy;
-}
+// A violation that an independent check finds in a plan.
 
 export interface Violation {
   /** The number of the law in the design, the form of the plan, or a limit or placement rule of the policy. */

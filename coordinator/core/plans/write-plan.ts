@@ -18,8 +18,8 @@ import { serversOf } from '../view/view-volumes.ts';
 import type { PlanWith } from './goal-rule.ts';
 import { hashPlan } from './hash-plan.ts';
 import { moveSteps } from './move-steps.ts';
+import type { VolumeInCluster } from './policy-of.ts';
 import { stepsForNewServers } from './session-steps.ts';
-import type { CheckContext } from './violation.ts';
 
 /** What a plan states besides its goal and its steps. */
 export interface PlanNotes {
@@ -88,7 +88,7 @@ export function spaceNow({ volume, subvolumes, space }: ClusterVolume): Space {
 
 /** Adds new subvolumes to `volume`, then fixes its layout or moves files to them, as `ending` says. */
 export function growthSteps(
-  context: CheckContext,
+  context: VolumeInCluster,
   bricks: readonly ChosenBrick[],
   ending: 'fix-layout' | 'rebalance' | null,
 ): Step[] {
@@ -110,7 +110,11 @@ export function layoutStep({ name, id }: Volume, server: ServerName): Step {
 }
 
 /** Makes the places of whole subvolumes, and adds them to `volume` by an order to `server`. */
-export function addSteps(context: CheckContext, bricks: readonly ChosenBrick[], server: ServerName): Step[] {
+export function addSteps(
+  context: VolumeInCluster,
+  bricks: readonly ChosenBrick[],
+  server: ServerName,
+): Step[] {
   const { name, id, bricks: present } = context.volume.volume;
   return [
     ...placeSteps(bricks),
@@ -137,7 +141,7 @@ export function placeSteps(bricks: readonly ChosenBrick[]): Step[] {
 }
 
 /** A brick of `volume` on that server, with the host name that Gluster uses. */
-export function newBrick({ cluster, volume }: CheckContext, { server, path }: ChosenBrick): NewBrick {
+export function newBrick({ cluster, volume }: VolumeInCluster, { server, path }: ChosenBrick): NewBrick {
   const { host } = brickHost(cluster, volume.volume, server);
   return { host, path, ...(host === server ? {} : { server }) };
 }

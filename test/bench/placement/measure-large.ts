@@ -54,7 +54,7 @@ export async function measureLarge(): Promise<BenchRow[]> {
       const policy = policyOf(state, volume.volume.name);
       const before = volume.space;
       if (before === null) throw new Error('the space of the volume is not known');
-      const plan = timed(() => planGrowth(state, cluster, { volume, policy, before, trigger: 'the bench' }));
+      const plan = timed(() => planGrowth({ state, cluster, volume, policy, before, trigger: 'the bench' }));
       if (plan.value.kind !== 'planned') throw new Error('no plan');
       times[index === 0 ? 'first' : 'later'].push(plan.tookMs);
       times.json.push(timed(() => JSON.stringify(plan.value)).tookMs);

@@ -7,10 +7,11 @@ import type { Cluster } from '../../cluster/cluster.ts';
 import { type Addresses, addressesIn, type SeenView } from '../../cluster/seen-view.ts';
 import { freshReportMs } from '../../cluster/state.ts';
 import { withRules } from './blocking-rules.ts';
-import { type Evidence, gatherEvidence, isLoopback, isSilent, type Misled } from './evidence.ts';
+import { type Evidence, gatherEvidence, isSilent } from './evidence.ts';
 import { findBlocks } from './find-blocks.ts';
 import { findClosedBricks } from './find-closed-bricks.ts';
 import { findGone } from './find-gone.ts';
+import { isLoopback, type Misled } from './find-misled.ts';
 import { findSplit } from './find-split.ts';
 
 export interface MeshConclusion {

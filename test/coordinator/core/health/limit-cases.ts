@@ -1,5 +1,5 @@
 // What each finding about a list that is as long as it may be follows from.
-import { unwatchedFindings } from '../../../../coordinator/core/health/server-findings.ts';
+import { serverFindings } from '../../../../coordinator/core/health/server-findings.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { mostBricks } from '../../../../shared/model/brick.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
@@ -74,8 +74,12 @@ export const limitCases: typeof findingCases = [
         const name = `other${index}` as ServerName;
         return [name, { ...first, name, report: { ...first.report, server: name } }] as const;
       });
-      const cluster = viewCluster({ ...state, servers: new Map([...state.servers, ...others]) }, morning);
-      return unwatchedFindings(cluster).map(({ code, subject, sentence }) => [code, subject, sentence]);
+      const large = { ...state, servers: new Map([...state.servers, ...others]) };
+      return serverFindings(large, viewCluster(large, morning)).map(({ code, subject, sentence }) => [
+        code,
+        subject,
+        sentence,
+      ]);
     },
     [['partly-seen', 'servers', '2001 servers are known, and agents monitor at most 2000 of them']],
   ],

@@ -93,7 +93,7 @@ function planInTurn(state: State): { cluster: Cluster; plans: { volume: ClusterV
   const plans = cluster.volumes.flatMap((volume) => {
     if (volume.space === null) return [];
     const growth = { volume, policy: state.intent.defaults, before: volume.space, trigger: 'a test' };
-    const answer = planGrowth({ ...state, plans: records }, cluster, growth);
+    const answer = planGrowth({ ...growth, state: { ...state, plans: records }, cluster });
     if (answer.kind === 'refused') throw new Error(`the judge found: ${answer.reasons.join('; ')}`);
     if (answer.kind !== 'planned') return [];
     records.set(answer.plan.id, { ...proposePlan(answer.plan), status: 'running', startedAt: largeNow });

@@ -19,9 +19,9 @@ test.each([6, 15, 60])('with %d servers, its plan has the same record as one tha
   const view = viewCluster(state, monday);
   const [full] = view.volumes;
   assert(full?.space != null);
-  const wanted = { volume: full, policy, before: full.space, trigger: 'it is full' };
-  const all = planGrowth(state, view, { ...wanted, isExplained: true });
-  const few = planGrowth(state, view, { ...wanted, isExplained: false });
+  const wanted = { state, cluster: view, volume: full, policy, before: full.space, trigger: 'it is full' };
+  const all = planGrowth({ ...wanted, isExplained: true });
+  const few = planGrowth({ ...wanted, isExplained: false });
   assert(all.kind === 'planned' && few.kind === 'planned');
   expect(all.plan.candidates).toHaveLength(7 * count);
   expect(few.plan).toEqual(proposePlan(all.plan).plan);

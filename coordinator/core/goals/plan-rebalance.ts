@@ -1,0 +1,64 @@
+// Writes the steps that spread the files of a volume over its subvolumes, or only fix its layout. If it is stopped, all files stay readable
+// and moved files stay where they are.
+import { formatBytes } from '../../../shared/lib/bytes.ts';
+import { formatDuration } from '../../../shared/lib/duration.ts';
+import type { GoalOf } from '../../../shared/model/goal.ts';
+import type { Balance } from '../../../shared/model/plan.ts';
+import type { Step } from '../../../shared/model/step.ts';
+import type { ClusterVolume } from '../cluster/cluster.ts';
+import type { State } from '../cluster/state.ts';
+import { inPercent } from '../cluster/wording.ts';
+import { describeFill, spreadEvenly } from '../gates/spread-evenly.ts';
+import { measuredRate } from '../growth/past-rebalances.ts';
+import { isLimitReached, noteOnLimit, withLowerLimit } from '../plans/free-disk-limit.ts';
+import type { PlanFor } from '../plans/goal-rule.ts';
+import { moveSteps, optionNote } from '../plans/move-steps.ts';
+import type { VolumeContext } from '../plans/policy-of.ts';
+import { layoutStep, serverFor, spaceNow, writePlan } from '../plans/write-plan.ts';
+
+/** The plan for `goal`, dated `cluster.now`; `reasons` precede its own. */
+export function planRebalance(
+  context: VolumeContext,
+  goal: GoalOf<'rebalance'>,
+  reasons: readonly string[] = [],
+): PlanFor<'rebalance'> {
+  const { state, cluster, volume } = context;
+  const balance = goal.isLayoutOnly ? null : balanceOf(state, volume);
+  const steps = stepsFor(context, goal, balance);
+  const own =
+    balance === null
+      ? [whyLayout]
+      : [...describeBalance(balance), ...optionNote(volume.volume), ...noteOnLimit(steps)];
+  const notes = { reasons: [...reasons, ...own], before: spaceNow(volume) };
+  const plan = writePlan(state, cluster, goal, steps, notes);
+  return balance === null ? plan : { ...plan, balance };
+}
+
+const whyLayout = 'existing directories put new files on all subvolumes afterwards; no file moves';
+
+function stepsFor(context: VolumeContext, goal: GoalOf<'rebalance'>, balance: Balance | null): Step[] {
+  const { volume } = context.volume;
+  const server = serverFor(context.volume);
+  if (server === undefined) return [];
+  if (goal.isLayoutOnly) return [layoutStep(volume, server)];
+  const steps = moveSteps(volume, goal.throttle ?? context.policy.longWork.throttle, server);
+  return balance !== null && isLimitReached(volume, balance) ? withLowerLimit(steps, volume, server) : steps;
+}
+
+/** How full each subvolume is and will be, and how long the rebalance takes; null if unknown. */
+function balanceOf(state: State, { volume, subvolumes }: ClusterVolume): Balance | null {
+  const spread = spreadEvenly(subvolumes);
+  const rate = measuredRate(state, volume);
+  return spread && { ...spread, expectedMs: rate === null ? null : Math.round(spread.movingBytes / rate) };
+}
+
+function describeBalance(balance: Balance): string[] {
+  const { subvolumes, movingBytes, expectedMs } = balance;
+  const after = subvolumes.map(({ sizeBytes, freeBytesAfter }) => (100 * freeBytesAfter) / sizeBytes);
+  const time =
+    expectedMs === null ? '' : ` in ${formatDuration(expectedMs)} at the rate measured on this volume`;
+  return [
+    `${describeFill(balance)}, and about ${inPercent(Math.min(...after))} each afterwards`,
+    `about ${formatBytes(movingBytes)} move${time}; a file that fits nowhere else stays where it is`,
+  ];
+}

@@ -1,0 +1,226 @@
+// The possible causes of each finding code, the most direct first. A new kind of consequence is a new entry here. trace-causes.ts checks
+// whether a possible cause was really found.
+import { memoize } from '../../../shared/lib/memoize.ts';
+import type { FindingCode, FindingName } from '../../../shared/model/finding.ts';
+import type { ServerName } from '../../../shared/model/names.ts';
+import { isWithoutRoot, seen } from '../../../shared/model/section.ts';
+import {
+  brickSpec,
+  bricksOf,
+  type Cluster,
+  type ClusterBrick,
+  type ClusterVolume,
+  serverNamed,
+  volumeByName,
+} from '../cluster/cluster.ts';
+import { concludeMesh, type MeshConclusion } from '../membership/mesh/conclude-mesh.ts';
+import { findDoubtedPeers } from './peer-findings.ts';
+import { serversWithout } from './volume-findings.ts';
+
+/** The first existing finding of each list is a cause. If several causes must occur together, each has its own list. */
+type Suspects = readonly (readonly FindingName[])[];
+
+/** By the code of the possible consequence. The entries must not form a cycle. */
+export const suspectsOf: Partial<Record<FindingCode, (subject: string, cluster: Cluster) => Suspects>> = {
+  'subvolume-down': (subject, { volumes }) =>
+    volumes
+      .filter(({ volume }) => subject.startsWith(`${volume.name}/`))
+      .flatMap(({ volume, subvolumes }) =>
+        subvolumes.filter(({ index }) => subject === `${volume.name}/${index + 1}`),
+      )
+      .flatMap(({ bricks }) => bricks.filter(({ isUp }) => isUp === false))
+      .map(({ brick }) => named('brick-down', brickSpec(brick))),
+
+  'brick-down': (subject, cluster) => {
+    const found = bricksBySpec(cluster).get(subject);
+    const server = found?.member.server?.name;
+    if (found === undefined || server === undefined) return [];
+    const isRejected = findDoubtedPeers(cluster).some(
+      ({ name, kind }) => name === server && kind === 'rejected',
+    );
+    return [
+      [
+        ...troublesOfMachine(server, cluster),
+        ...named('disk-replaced', subject),
+        ...troublesOfDisk(subject, cluster),
+        ...named('brick-unmounted', subject),
+        ...troublesOfGlusterd(server),
+        ...(isRejected ? named('peer-disconnected', server) : []),
+        ...(found.member.isMissing ? named('volume-diverged', found.volume.volume.name) : []),
+      ],
+    ];
+  },
+
+  'brick-unknown': (subject, cluster) => [troublesOfDisk(subject, cluster)],
+  'brick-unmounted': (subject, cluster) => [
+    [...named('disk-replaced', subject), ...troublesOfDisk(subject, cluster)],
+  ],
+  'slot-unmounted': (subject) => [onTheWayTo(subject, ['disk-not-answering'])],
+  'slot-refused': (subject) => [onTheWayTo(subject, ['disk-not-answering', 'disk-read-only'])],
+
+  'peer-disconnected': (subject, cluster) => {
+    const peers = findDoubtedPeers(cluster);
+    const peer = peers.find(({ name }) => name === subject);
+    if (peer === undefined) return [];
+    const { observers, kind } = peer;
+    const troubles = (name: string) => [...troublesOfMachine(name, cluster), ...troublesOfGlusterd(name)];
+    const parties = [subject, ...(observers.length === 1 ? observers : [])] as ServerName[];
+    const blocked = concludeMesh(cluster).filter(
+      ({ code, servers }) => code === 'path-blocked' && parties.some((name) => servers.includes(name)),
+    );
+    const diverged = cluster.volumes.filter(({ isConsistent }) => isConsistent === false);
+    // If two servers do not see each other, the cause is the one that more servers miss, else the first by name.
+    const opposite = peers.filter(
+      ({ name, observers: others }) =>
+        observers.every((observer) => observer === name) &&
+        (others.length > 1 || (others.includes(subject as ServerName) && name < subject)),
+    );
+    return [
+      [
+        ...troubles(subject),
+        // A server with a problem of its own sees all others as disconnected.
+        ...(observers.length === 1 ? troubles(observers[0] ?? '') : []),
+        ...(kind === 'disconnected' ? blocked : []),
+        ...(kind === 'rejected' ? diverged : []).flatMap(({ volume }) => [
+          ...named('volume-diverged', volume.name),
+          ...named('allow-lists-differ', volume.name),
+        ]),
+        ...(kind === 'rejected' ? named('gluster-versions-differ', 'servers') : []),
+        ...opposite.flatMap(({ name }) => named('peer-disconnected', name)),
+      ],
+    ];
+  },
+
+  'volume-diverged': (subject, cluster) => {
+    const volume = volumeByName(cluster, subject);
+    if (volume === undefined) return [];
+    const holders = new Set(bricksOf(volume).flatMap(({ server }) => server?.name ?? []));
+    // If one server has lost several volumes, the cause is the finding about the first volume by name.
+    const without = serversWithout(cluster, volume);
+    const first =
+      without.length === 1
+        ? cluster.volumes.find(
+            (each) => each.isConsistent === false && serversWithout(cluster, each).join() === without.join(),
+          )
+        : undefined;
+    return [
+      [
+        ...[...holders].flatMap((name) => [
+          ...named('peer-identity-changed', name),
+          ...named('store-full', name),
+        ]),
+        ...(first === undefined || first === volume ? [] : named('volume-diverged', first.volume.name)),
+      ],
+    ];
+  },
+
+  // While it is being probed.
+  'peer-unreadable': (subject, cluster) => [
+    [
+      ...troublesOfMachine(subject, cluster),
+      ...named('firewall-drops', subject),
+      ...named('path-blocked', subject),
+    ],
+  ],
+
+  'glusterd-down': (subject) => [named('store-full', subject)],
+  'get-state-fails': (subject) => [named('store-full', subject)],
+  'section-failed': (subject, cluster) => {
+    const [name = '', section = ''] = subject.split('/');
+    const report = serverNamed(cluster, name)?.state.report;
+    // Without the root process several sections are missing. The cause is the finding about the first one by name.
+    const missing = Object.entries(report?.sections ?? [])
+      .flatMap(([each, seen]) => (isWithoutRoot(seen) ? each : []))
+      .sort();
+    return [
+      section === 'gluster' ? named('store-full', name) : [],
+      missing
+        .slice(0, Math.max(0, missing.indexOf(section)))
+        .flatMap((each) => named('section-failed', `${name}/${each}`)),
+    ];
+  },
+
+  'path-blocked': dropsOf,
+  'own-address-blocked': dropsOf,
+  'brick-port-blocked': dropsOf,
+
+  'mount-not-answering': bricksBehindMount,
+  'mount-missing': bricksBehindMount,
+};
+
+function troublesOfDisk(spec: string, cluster: Cluster): FindingName[] {
+  const { member } = bricksBySpec(cluster).get(spec) ?? {};
+  const place = `${member?.server?.name}:${member?.brick.path}`;
+  return onTheWayTo(place, ['disk-not-answering', 'slot-unmounted', 'disk-read-only']);
+}
+
+function named(code: FindingCode, subject: string): FindingName[] {
+  return [{ code, subject }];
+}
+
+/** The machine is dead, or no other server can reach it. */
+function troublesOfMachine(name: string, cluster: Cluster): FindingName[] {
+  const gone = concludeMesh(cluster).filter(
+    ({ code, servers }) =>
+      (code === 'server-dead' || code === 'network-split') && servers.includes(name as ServerName),
+  );
+  return [...gone, ...named('server-silent', name)];
+}
+
+function troublesOfGlusterd(name: string): FindingName[] {
+  return (['peer-identity-changed', 'peer-outside', 'glusterd-down'] as const).flatMap((code) =>
+    named(code, name),
+  );
+}
+
+/** Findings of these codes about `place`, such as `gluster1:/bricks/b1/films`, or about one of its parent directories. */
+function onTheWayTo(place: string, codes: readonly FindingCode[]): FindingName[] {
+  const [server = '', path = ''] = place.split(/:(.*)/s);
+  const parts = path.split('/').slice(1);
+  const around = parts.map((_, index) => `/${parts.slice(0, parts.length - index).join('/')}`);
+  return [...around, '/'].flatMap((each) => codes.flatMap((code) => named(code, `${server}:${each}`)));
+}
+
+/** Firewall rules on the servers between which the mesh has found a blocked connection. */
+function dropsOf(subject: string, cluster: Cluster): Suspects {
+  const about = concludeMesh(cluster).filter((conclusion) => conclusion.subject === subject);
+  return [about.flatMap(({ servers }) => servers.flatMap((name) => named('firewall-drops', name)))];
+}
+
+/** A mount waits for bricks that are down, even if the volume can do without them after Gluster's timeout. */
+function bricksBehindMount(subject: string, cluster: Cluster): Suspects {
+  const [machine = '', path] = subject.split(/:(.*)/s);
+  const sections = serverNamed(cluster, machine)?.state.report.sections;
+  const mounted = seen(sections?.mounts)?.find(({ mountPoint }) => mountPoint === path)?.volume;
+  const declared = seen(sections?.configuration)?.parts.mounts?.mounts.find(({ at }) => at === path)?.volume;
+  const volume = volumeByName(cluster, mounted ?? declared ?? '');
+  if (volume === undefined) return [];
+  const isBeyond = ({ code, servers: part }: MeshConclusion) =>
+    code === 'network-split' &&
+    bricksOf(volume).some(
+      ({ server }) => server && part.includes(server.name) !== part.includes(machine as ServerName),
+    );
+  return [
+    [
+      ...concludeMesh(cluster).filter(isBeyond),
+      ...volume.subvolumes.flatMap(({ index }) =>
+        named('subvolume-down', `${volume.volume.name}/${index + 1}`),
+      ),
+      ...bricksOf(volume).flatMap(({ brick }) => named('brick-down', brickSpec(brick))),
+    ],
+  ];
+}
+
+interface PlacedBrick {
+  readonly volume: ClusterVolume;
+  readonly member: ClusterBrick;
+}
+
+const bricksBySpec = memoize(
+  ({ volumes }: Cluster): ReadonlyMap<string, PlacedBrick> =>
+    new Map(
+      volumes.flatMap((volume) =>
+        bricksOf(volume).map((member) => [brickSpec(member.brick), { volume, member }] as const),
+      ),
+    ),
+);
