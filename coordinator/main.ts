@@ -76,7 +76,12 @@ await runDaemon({
     const apiUrl = await openApi(config.http, {
       // The page is beside this program, both in packages and in the source tree.
       dashboard: await readDashboard(join(import.meta.dirname, 'dashboard/dist')),
-      ...{ coordination, store, clock: systemClock, log, stack, exposeProcess: meters.expose },
+      coordination,
+      store,
+      clock: systemClock,
+      log,
+      stack,
+      exposeProcess: meters.expose,
       ownCertificate: async () => certificate,
       onCertificate: coordinator.setCertificate,
     });

@@ -56,7 +56,9 @@ export async function openApi(config: CoordinatorConfig['http'], edges: ApiEdges
   if (certificate !== null && config.tls !== undefined) {
     edges.onCertificate(isUsable ? certificate.certificatePem : null);
     const following = followCertificate({
-      ...{ first: certificate, clock, log },
+      first: certificate,
+      clock,
+      log,
       read: async () => (await readCertificate()) ?? certificate,
       show(newer) {
         if (api.server instanceof Server)

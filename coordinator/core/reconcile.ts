@@ -117,7 +117,12 @@ export function decide(state: State, cluster: Cluster): Decided {
 
   const changed = [...plans.values()].filter((record) => state.plans.get(record.plan.id) !== record);
   return {
-    ...{ current, conclusions, waiting: declared.waiting, message, wakes, orders },
+    current,
+    conclusions,
+    waiting: declared.waiting,
+    message,
+    wakes,
+    orders,
     plans: sortedByText(changed, (record) => record.plan.id),
     ...crossingsOf(state, cluster, conclusions),
   };

@@ -91,7 +91,10 @@ function listingIn(output: string, source: string): Listing {
   const { disks, price } = checkAnswer(Answer, answer, source);
   return {
     disks: disks.map(({ ready = true, serial = null, device = null, ...disk }) => ({
-      ...{ ...disk, isReady: ready, serial, device },
+      ...disk,
+      isReady: ready,
+      serial,
+      device,
     })),
     price: price ?? null,
   };

@@ -54,7 +54,13 @@ export interface BusAuthority {
 
 /** NATS treats a missing limit as 0. */
 const unlimited = {
-  ...{ subs: -1, data: -1, payload: -1, conn: -1, leaf: -1, imports: -1, exports: -1 },
+  subs: -1,
+  data: -1,
+  payload: -1,
+  conn: -1,
+  leaf: -1,
+  imports: -1,
+  exports: -1,
   wildcards: true,
 };
 

@@ -66,8 +66,12 @@ export async function serveJoins(options: JoinServerOptions): Promise<() => Prom
 
   const server = createServer(
     {
-      ...{ cert: certificate.certificatePem, key: certificate.keyPem, minVersion: 'TLSv1.3' },
-      ...{ requestTimeout: requestLimitMs, headersTimeout: requestLimitMs, handshakeTimeout: requestLimitMs },
+      cert: certificate.certificatePem,
+      key: certificate.keyPem,
+      minVersion: 'TLSv1.3',
+      requestTimeout: requestLimitMs,
+      headersTimeout: requestLimitMs,
+      handshakeTimeout: requestLimitMs,
     },
     (request, response) => void answer(request, response),
   );

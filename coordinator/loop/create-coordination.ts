@@ -127,7 +127,9 @@ export function createCoordination(edges: {
       const changedAt = request.isFrozen === before.isFrozen ? before.changedAt : now;
       const { maintenance } = before;
       const intent = {
-        ...{ ...request, freezeReason: request.isFrozen ? request.freezeReason : null, changedAt },
+        ...request,
+        freezeReason: request.isFrozen ? request.freezeReason : null,
+        changedAt,
         ...(maintenance === undefined ? {} : { maintenance }),
       };
       const message = `${describeChange(before, intent)} by ${who}`;

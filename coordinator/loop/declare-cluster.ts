@@ -77,7 +77,8 @@ export function createDeclaring({ live, clock, commit }: RequestEdges) {
     const tooLarge = whyTooLarge(cluster);
     const sentences = [...inUse, ...(tooLarge === null ? [] : [tooLarge])];
     const declared = {
-      ...{ ...state, declaration: { cluster, changedAt: now } },
+      ...state,
+      declaration: { cluster, changedAt: now },
       policies: new Map([...state.policies, ...policies.map((each) => [each.volume, each.policy] as const)]),
     };
     const { sharing, ...ofShares } = declaredShares(declared, view, cluster.shares);
@@ -101,8 +102,11 @@ export function createDeclaring({ live, clock, commit }: RequestEdges) {
       ...shown.problems,
     ];
     return {
-      ...{ changes, policies, ...(sharing !== undefined && { sharing }) },
-      ...{ pieces: shown.pieces, consents: consentsIn(shown) },
+      changes,
+      policies,
+      ...(sharing !== undefined && { sharing }),
+      pieces: shown.pieces,
+      consents: consentsIn(shown),
       // The hash includes the changes. If another declaration was applied meanwhile, this one would revert it, so the hashes must differ.
       hash: sha256Hex(canonicalJson([shown.hash, changes.map(({ sentence }) => sentence)])),
       refusals: [
@@ -137,7 +141,10 @@ export function createDeclaring({ live, clock, commit }: RequestEdges) {
       if (more > 0) sentences.push(`and ${more} more`);
       const message = `declared by ${who}: ${sentences.join('; ') || 'no changes'}`;
       commit({
-        ...{ plans: proposals, policies: preview.policies, declaration, ...(sharing && { sharing }) },
+        plans: proposals,
+        policies: preview.policies,
+        declaration,
+        ...(sharing && { sharing }),
         journal: [
           { at: now, plan: null, event: 'cluster-declared', message },
           ...preview.policies.map((each) => entryOfPolicy(live.view(), each, who, now)),
@@ -183,7 +190,8 @@ function unsaidRemovals(
     ...gone
       .filter((name) => !remove.includes(name))
       .map((name) => ({
-        ...{ pointer: null, removal: name },
+        pointer: null,
+        removal: name,
         sentence: `${name} is missing in the file. To confirm its removal, add: --remove ${name}`,
       })),
     // A confirmation that is not needed is harmless, so the same request can be repeated.

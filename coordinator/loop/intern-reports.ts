@@ -66,7 +66,9 @@ function createPool<K, T extends object>(keyOf: (item: T) => K): (items: T[]) =>
 export function internBeat(beat: Beat, before: Beat): Beat {
   const { sequence, sentAt } = beat;
   return {
-    ...{ ...before, sequence, sentAt },
+    ...before,
+    sequence,
+    sentAt,
     filesystems: reuse(beat.filesystems, before.filesystems),
     bricks: reuse(beat.bricks, before.bricks),
   };

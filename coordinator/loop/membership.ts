@@ -155,8 +155,12 @@ export function createMembership(edges: {
         throw new MortarError('conflict', `there are ${mostTokens} join tokens already; revoke some`);
       const secret = randomBytes(16).toString('base64url');
       const token: JoinToken = {
-        ...{ hash: sha256Hex(secret), server, usesLeft: uses },
-        ...{ expiresAt: now + ttlMs, madeAt: now, madeBy: who },
+        hash: sha256Hex(secret),
+        server,
+        usesLeft: uses,
+        expiresAt: now + ttlMs,
+        madeAt: now,
+        madeBy: who,
       };
       const message = `a join token for ${server ?? 'any new server'} was created by ${who}`;
       const ended = gone.map((each) => ({ ...each, usesLeft: 0 }));

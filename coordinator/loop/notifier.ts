@@ -68,7 +68,12 @@ export function createNotifier(edges: {
       const asked = [...queues].filter(([each]) => name === null || each === name);
       if (asked.length === 0) throw new MortarError('not-found', describeMissing(name, [...queues.keys()]));
       const news: News = {
-        ...{ event: 'test', severity: 'info', code: 'test', subject: 'test', remedy: null, place: '/' },
+        event: 'test',
+        severity: 'info',
+        code: 'test',
+        subject: 'test',
+        remedy: null,
+        place: '/',
         sentence: 'this is a test: notifications of Mortar arrive here',
         at: clock.now(),
       };

@@ -117,8 +117,13 @@ export function createDeliveryQueue(edges: {
   goOn();
   return {
     state: (): Notified => ({
-      ...{ name, address: target.address, waiting: waiting.length, ...counts },
-      ...{ deliveredAt, failingSince, problem },
+      name,
+      address: target.address,
+      waiting: waiting.length,
+      ...counts,
+      deliveredAt,
+      failingSince,
+      problem,
     }),
     /** Adds a notification at the end. If there are too many, the oldest of the least severe ones is dropped. */
     add(notification: Notification): void {

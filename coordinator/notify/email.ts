@@ -24,25 +24,25 @@ export function createEmail(
     async deliver(notification) {
       const pass = password_file === undefined ? password : await readSecret(password_file);
       const transport = createTransport({
-        ...{
-          host,
-          port,
-          secure: tls === 'always',
-          requireTLS: tls === 'starttls',
-          ignoreTLS: tls === 'never',
-        },
+        host,
+        port,
+        secure: tls === 'always',
+        requireTLS: tls === 'starttls',
+        ignoreTLS: tls === 'never',
         ...(user !== undefined && { auth: { user, pass } }),
-        ...{ connectionTimeout: silenceMs, greetingTimeout: silenceMs, socketTimeout: silenceMs },
-        ...{ dnsTimeout: silenceMs, disableFileAccess: true, disableUrlAccess: true },
+        connectionTimeout: silenceMs,
+        greetingTimeout: silenceMs,
+        socketTimeout: silenceMs,
+        dnsTimeout: silenceMs,
+        disableFileAccess: true,
+        disableUrlAccess: true,
       });
       try {
         const { rejected } = await transport.sendMail({
-          ...{
-            from,
-            to,
-            subject: `[mortar] ${subjectOf(notification)}`,
-            text: `${textOf(notification, page)}\n`,
-          },
+          from,
+          to,
+          subject: `[mortar] ${subjectOf(notification)}`,
+          text: `${textOf(notification, page)}\n`,
           // The ID is the same for each attempt, so a mail program shows duplicates once.
           messageId: `<${notification.id}@mortar>`,
           date: new Date(notification.at),

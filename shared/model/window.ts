@@ -12,8 +12,11 @@ export function windowOf(days: string, to: string) {
   return Type.Object(
     {
       days: Type.Array(OneOf(weekdays), {
-        ...{ minItems: 1, maxItems: 7, uniqueItems: true },
-        ...{ 'x-kind': 'weekdays', description: days },
+        minItems: 1,
+        maxItems: 7,
+        uniqueItems: true,
+        'x-kind': 'weekdays',
+        description: days,
       }),
       from: Type.String({
         pattern: `^${timeOfDay}$`,

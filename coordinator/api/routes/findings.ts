@@ -76,7 +76,9 @@ export function addFindingRoutes(api: Api, coordination: Coordination): void {
     body: Strict({
       subject: Type.Optional(Subject),
       forMs: Type.Integer({
-        ...{ minimum: 1, maximum: longestMuteMs, 'x-kind': 'milliseconds' },
+        minimum: 1,
+        maximum: longestMuteMs,
+        'x-kind': 'milliseconds',
         description: 'At most 90 days.',
       }),
       reason: Type.Optional(Type.String({ minLength: 1, maxLength: 1000 })),

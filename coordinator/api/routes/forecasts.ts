@@ -41,7 +41,8 @@ export function addForecastRoutes(api: Api, coordination: Coordination): void {
     querystring: Strict({
       days: Type.Optional(
         Type.Integer({
-          ...{ minimum: 1, maximum: 366 },
+          minimum: 1,
+          maximum: 366,
           description: `Days of history; default: ${daysInMemory}. The more subvolumes, the fewer points before that.`,
         }),
       ),
@@ -113,7 +114,11 @@ export function addForecastRoutes(api: Api, coordination: Coordination): void {
         await nextTurn();
       }
       return {
-        ...{ volume: name, from, to, stepMs, subvolumes: histories },
+        volume: name,
+        from,
+        to,
+        stepMs,
+        subvolumes: histories,
         quota: quota.kind === 'set' && query.subvolume === undefined ? pointsOf(quotaKey(volume.id)) : null,
       };
     },

@@ -15,7 +15,9 @@ import { type PageQuery, pageQuery, readCursor } from '../views/page.ts';
 const Time = (description: string) =>
   Type.Optional(
     Type.Integer({
-      ...{ minimum: 0, maximum: 8.64e15, 'x-kind': 'moment' },
+      minimum: 0,
+      maximum: 8.64e15,
+      'x-kind': 'moment',
       description: `${description}, as a date or in ms since 1970.`,
     }),
   );

@@ -47,7 +47,9 @@ export function addMaintenanceRoutes(api: Api, coordination: Coordination): void
       'Start the maintenance of servers, one at a time: plans are paused, and expected findings are muted',
     body: Strict({
       servers: Type.Array(ServerName, {
-        ...{ minItems: 1, maxItems: 1000, uniqueItems: true },
+        minItems: 1,
+        maxItems: 1000,
+        uniqueItems: true,
         description: 'In this order; the next server follows when the last one is online and healed.',
       }),
       limitMs: Type.Optional(

@@ -18,7 +18,9 @@ import { ShareView, viewShares } from '../views/share-view.ts';
 
 const params = Strict({ name: ShareName });
 const sizeBytes = Type.Integer({
-  ...{ minimum: 1, maximum: Number.MAX_SAFE_INTEGER, 'x-kind': 'bytes' },
+  minimum: 1,
+  maximum: Number.MAX_SAFE_INTEGER,
+  'x-kind': 'bytes',
   description: 'How much its clients can write.',
 });
 const allow = Type.Array(Type.String({ minLength: 1, maxLength: 64, 'x-kind': 'network' }), {

@@ -144,7 +144,9 @@ export function* exposeCluster(snapshot: Snapshot): Generator<string> {
   yield exposeGauges(
     cluster.servers,
     ({ name, zone, state, gluster }) => ({
-      ...{ server: name, zone: zone ?? '', agent_version: state.report.agentVersion },
+      server: name,
+      zone: zone ?? '',
+      agent_version: state.report.agentVersion,
       gluster_version: gluster?.version ?? '',
     }),
     { mortar_server_info: info('Zone and versions of the server') },
@@ -166,7 +168,9 @@ export function* exposeCluster(snapshot: Snapshot): Generator<string> {
   yield exposeGauges(
     cluster.volumes,
     ({ volume }) => ({
-      ...{ volume: volume.name, kind: volume.kind, mode: policyOf(state, volume.name).mode },
+      volume: volume.name,
+      kind: volume.kind,
+      mode: policyOf(state, volume.name).mode,
       decision: decisions.find((decision) => decision.volume === volume.name)?.kind ?? '',
     }),
     { mortar_volume_info: info('Kind, policy mode and current decision of the volume') },

@@ -87,7 +87,9 @@ export function viewDeclarationPreview(preview: DeclarationPreview): Declaration
   return {
     changes: [...preview.changes],
     work: preview.pieces.map(({ subject, sentence, plan, waitsFor }) => ({
-      ...{ subject, sentence, waitsFor: [...waitsFor] },
+      subject,
+      sentence,
+      waitsFor: [...waitsFor],
       steps: plan?.steps.map(describeStep) ?? [],
     })),
     hash: preview.hash,

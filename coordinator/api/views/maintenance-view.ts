@@ -37,7 +37,12 @@ export const MaintenanceView = Type.Object({
   /** The effects of its absence on volumes and clients. Empty while the server is offline. */
   effects: sentences,
   /** `next` are the remaining servers, `total` is the number at the start. */
-  ...{ startedAt, endsAt, reason, by, next, total },
+  startedAt,
+  endsAt,
+  reason,
+  by,
+  next,
+  total,
   /** Findings caused by the maintenance. They are muted until it ends. */
   findings: Type.Array(Consequence),
 });
@@ -56,7 +61,12 @@ export function viewMaintenance({ state, cluster, findings }: Snapshot): Mainten
     sentence: describe(maintenance, progress),
     reasons: [...progress.reasons],
     effects: isUp ? viewOutage(state, cluster, server).effects : [],
-    ...{ startedAt, endsAt, reason, by, next, total },
+    startedAt,
+    endsAt,
+    reason,
+    by,
+    next,
+    total,
     findings: findings
       .filter(({ expected }) => expected !== undefined)
       .map(({ code, severity, subject, sentence }) => ({ code, severity, subject, sentence })),

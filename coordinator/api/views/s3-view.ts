@@ -16,7 +16,8 @@ const { name, createdAt, createdBy } = ShareKey.properties;
 export const ShareKeyView = Type.Object({
   name,
   accessKey: Type.String({ description: 'The access key of S3, and the user of Swift.' }),
-  ...{ createdAt, createdBy },
+  createdAt,
+  createdBy,
 });
 export type ShareKeyView = Static<typeof ShareKeyView>;
 
@@ -89,7 +90,10 @@ const gatewayOf = memoize(({ state, cluster }: Snapshot) => {
   // The stored configuration does not have the last change before the next activation.
   const isCurrent = taken?.hash === wantedContent(state, name, volumes).hash;
   return {
-    ...{ name, part, isCurrent, hasNewestKeys: isCurrent && part?.state === 'applied' },
+    name,
+    part,
+    isCurrent,
+    hasNewestKeys: isCurrent && part?.state === 'applied',
     // Clients trust the operator's. That of Mortar is unknown until the service has started.
     certificate: declared.s3?.certificate === undefined ? (part?.certificate ?? undefined) : null,
     unserved: unservedVolumes(declared, state.shares, volumes),

@@ -158,8 +158,11 @@ export function countBricks(bricks: readonly Brick[]): Static<typeof BrickCounts
 
 /** For agents that do not support the section yet. */
 const notReported: FailedSection = {
-  ...{ kind: 'failed', failedAt: 0, lastSeenAt: null },
-  ...{ code: 'unsupported', message: 'this version of the agent does not collect it' },
+  kind: 'failed',
+  failedAt: 0,
+  lastSeenAt: null,
+  code: 'unsupported',
+  message: 'this version of the agent does not collect it',
 };
 
 function viewSection(name: SectionName, { state }: ClusterServer, now: number): SectionView {

@@ -21,7 +21,10 @@ import { S3View, viewS3 } from './s3-view.ts';
 const { name, volume, allow, nfs } = Share.properties;
 
 export const ShareView = Type.Object({
-  ...{ name, volume, allow, nfs },
+  name,
+  volume,
+  allow,
+  nfs,
   sizeBytes: Type.Integer(),
   /** Null while it is unknown. */
   usedBytes: Nullable(Type.Integer()),
@@ -65,7 +68,8 @@ export function viewShares(snapshot: Snapshot): ShareView[] {
     const nfs = share.nfs && state.declaration !== null ? nfsMount(state.declaration.cluster, share) : null;
     return {
       ...settings,
-      ...{ sizeBytes: size, usedBytes: use?.usedBytes ?? null },
+      sizeBytes: size,
+      usedBytes: use?.usedBytes ?? null,
       fullAt: real === undefined ? null : shareFullAt(snapshot, real, share),
       ...(isReady ? ({ state: 'ready', reason: null } as const) : whyNotReady(snapshot, share)),
       mounts: real === undefined ? [] : [glusterMount(real, share), ...(nfs === null ? [] : [nfs])],

@@ -118,7 +118,8 @@ const Shares = Strict({
   }),
   size: Amount('how much its clients can write, such as "2TiB"'),
   used: Type.String({
-    ...{ maxLength: 32, default: '0' },
+    maxLength: 32,
+    default: '0',
     description:
       'the data in the share when its volume is created, such as "1TiB", or "50%" of its size (default 0)',
   }),
@@ -128,13 +129,15 @@ const Shares = Strict({
 const Losses = Strict({
   server: Type.Optional(
     Type.String({
-      ...{ maxLength: 253, 'x-kind': 'host-name' },
+      maxLength: 253,
+      'x-kind': 'host-name',
       description: 'the name of the server that is lost',
     }),
   ),
   zone: Type.Optional(
     Type.String({
-      ...{ maxLength: 255, 'x-kind': 'zone' },
+      maxLength: 255,
+      'x-kind': 'zone',
       description: 'the zone whose servers are all lost, such as "dc1"',
     }),
   ),

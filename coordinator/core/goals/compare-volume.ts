@@ -91,7 +91,9 @@ export function compareVolume(
   const isRefused = ({ option }: WantedOption): boolean => refused.some((each) => each.option === option);
   return {
     options: differing.filter((each) => !isShard(each) && !isEarly(each) && !isRefused(each)),
-    ...{ needsStart, told, refused },
+    needsStart,
+    told,
+    refused,
   };
 }
 

@@ -30,9 +30,14 @@ type NoRoom = { readonly missing: string; readonly candidates: Candidate[] };
 export function creationOf(declared: DeclaredVolume): GoalOf<'create-volume'> {
   const { replicaCount, arbiterCount, disperseCount, redundancyCount } = typeOf(declared);
   return {
-    ...{ kind: 'create-volume', volume: declared.name },
-    ...{ replicaCount, arbiterCount, disperseCount, redundancyCount },
-    ...{ sizeBytes: sizeOf(declared), subvolumes: declared.subvolumes ?? null },
+    kind: 'create-volume',
+    volume: declared.name,
+    replicaCount,
+    arbiterCount,
+    disperseCount,
+    redundancyCount,
+    sizeBytes: sizeOf(declared),
+    subvolumes: declared.subvolumes ?? null,
   };
 }
 
@@ -124,8 +129,13 @@ function stepsOf(
   return [
     ...placeSteps(bricks),
     {
-      ...{ kind: 'create-volume', server, volume },
-      ...{ replicaCount, arbiterCount, disperseCount, redundancyCount },
+      kind: 'create-volume',
+      server,
+      volume,
+      replicaCount,
+      arbiterCount,
+      disperseCount,
+      redundancyCount,
       bricks: bricks.map((brick) => ({ host: brick.server, path: brick.path })),
       expectedBytes,
     },

@@ -19,11 +19,20 @@ export function volumeToBe(
   const { replicaCount, arbiterCount, disperseCount, redundancyCount } = counts;
   return {
     volume: {
-      ...{ id: noId, name, kind: kindOf(counts), status: 'created', bricks: [], unsupported: [] },
+      id: noId,
+      name,
+      kind: kindOf(counts),
+      status: 'created',
+      bricks: [],
+      unsupported: [],
       options: Object.fromEntries(options.map(({ option, value }) => [option, value])),
-      ...{ replicaCount, arbiterCount, disperseCount, redundancyCount },
+      replicaCount,
+      arbiterCount,
+      disperseCount,
+      redundancyCount,
       rebalance: { taskId: null, status: 'not-started', failures: 0, skipped: 0 },
-      ...{ version: null, checksum: null },
+      version: null,
+      checksum: null,
     },
     knownBy: [server],
     isConsistent: true,

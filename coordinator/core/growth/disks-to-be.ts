@@ -67,16 +67,20 @@ export function withDisks(cluster: Cluster, disks: readonly NewDisk[]): Cluster 
   const slots = disks.flatMap(({ server, mountPoint, sizeBytes }, index): ClusterSlot[] => {
     const owner = cluster.servers.find(({ name }) => name === server);
     const slot: Slot = {
-      ...{ path: mountPoint, mountPoint, tags: [], problem: null, entries: [] },
+      path: mountPoint,
+      mountPoint,
+      tags: [],
+      problem: null,
+      entries: [],
       disk: {
-        ...{
-          device: '/dev/new' as AbsolutePath,
-          hasPartition: false,
-          state: 'blank',
-          sentence: 'a new disk',
-        },
+        device: '/dev/new' as AbsolutePath,
+        hasPartition: false,
+        state: 'blank',
+        sentence: 'a new disk',
         // No real device has the major number 0.
-        ...{ deviceNumber: `0:${cluster.slots.length + index}`, sizeBytes, serial: null },
+        deviceNumber: `0:${cluster.slots.length + index}`,
+        sizeBytes,
+        serial: null,
       },
     };
     const filesystem = filesystemToBe(slot);

@@ -126,8 +126,11 @@ function whyNotNow(growth: Growth, disks: readonly DiskInUse[], smallest: number
 /** `volume` after its disks have at least `sizeBytes`, and its filesystems fill them. Mortar formats disks with XFS. */
 function enlarged(volume: ClusterVolume, disks: readonly DiskInUse[], sizeBytes: number): ClusterVolume {
   const steps = disks.map(({ disk, filesystem }) => ({
-    ...{ server: disk.server, mountPoint: disk.mountPoint, type: 'xfs' as const },
-    ...{ sizeBytesBefore: filesystem.sizeBytes, deviceBytes: Math.max(sizeBytes, disk.sizeBytes) },
+    server: disk.server,
+    mountPoint: disk.mountPoint,
+    type: 'xfs' as const,
+    sizeBytesBefore: filesystem.sizeBytes,
+    deviceBytes: Math.max(sizeBytes, disk.sizeBytes),
   }));
   return withGrownFilesystems(volume, steps);
 }

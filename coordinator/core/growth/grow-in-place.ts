@@ -124,8 +124,11 @@ export function withGrownFilesystems(whole: ClusterVolume, steps: readonly Enlar
     // The number of inodes is proportional to the size.
     const more = Math.floor((inodes * gain) / Math.max(1, sizeBytes));
     const larger = {
-      ...{ ...filesystem, sizeBytes: sizeBytes + gain, freeBytes: freeBytes + gain },
-      ...{ inodes: inodes + more, inodesFree: inodesFree + more },
+      ...filesystem,
+      sizeBytes: sizeBytes + gain,
+      freeBytes: freeBytes + gain,
+      inodes: inodes + more,
+      inodesFree: inodesFree + more,
     };
     return { ...member, filesystem: larger, ...brickSpace(volume, larger, sharedBy) };
   };

@@ -61,7 +61,9 @@ export function spreadOf(fills: readonly { readonly percent: number }[]): Spread
   const mean = values.reduce((sum, value) => sum + value, 0) / values.length;
   const variance = values.reduce((sum, value) => sum + (value - mean) ** 2, 0) / values.length;
   return {
-    ...{ least: Math.min(...values), mean: rounded(mean), most: Math.max(...values) },
+    least: Math.min(...values),
+    mean: rounded(mean),
+    most: Math.max(...values),
     deviation: rounded(Math.sqrt(variance)),
   };
 }
@@ -81,7 +83,9 @@ function fillsBy<T extends Filled>(items: readonly T[], nameOf: (item: T) => str
     });
   }
   return sortedByText(groups, ([name]) => name).map(([name, { sizeBytes, usedBytes }]) => ({
-    ...{ name, usedBytes, sizeBytes },
+    name,
+    usedBytes,
+    sizeBytes,
     percent: sizeBytes === 0 ? 0 : rounded((100 * usedBytes) / sizeBytes),
   }));
 }

@@ -20,7 +20,12 @@ export function glusterVolume(
 ): Volume {
   const isDisperse = kind === 'disperse';
   return {
-    ...{ id, name, kind, status: 'started', bricks, unsupported: [] },
+    id,
+    name,
+    kind,
+    status: 'started',
+    bricks,
+    unsupported: [],
     options: {
       // The value after every plan that moves files (plans/move-steps.ts).
       'cluster.lookup-optimize': 'off',
@@ -34,7 +39,9 @@ export function glusterVolume(
     rebalance: {
       taskId: rebalances === 0 ? null : `task-${rebalances}`,
       status: rebalances === 0 ? 'not-started' : 'completed',
-      ...{ failures: 0, skipped: 0, bytes: movedBytes },
+      failures: 0,
+      skipped: 0,
+      bytes: movedBytes,
     },
     version: 2 + bricks.length + rebalances,
     checksum: 1000 + bricks.length + rebalances,

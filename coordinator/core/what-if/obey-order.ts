@@ -20,8 +20,14 @@ export function obeyOrder(pool: SyntheticPool, order: Order, now: number): Outco
   const { id, plan, stepIndex, server } = order;
   apply(pool, order.step);
   return {
-    ...{ orderId: id, plan, stepIndex, server },
-    ...{ kind: 'done', message: 'done', beganAt: now, endedAt: now },
+    orderId: id,
+    plan,
+    stepIndex,
+    server,
+    kind: 'done',
+    message: 'done',
+    beganAt: now,
+    endedAt: now,
   };
 }
 

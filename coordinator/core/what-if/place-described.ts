@@ -81,7 +81,9 @@ function place(
 ): Sized {
   const { name, subvolumes } = volume;
   const asked = {
-    ...{ name, shape: shapeOfDescribed(volume), pool: membersOf(cluster) },
+    name,
+    shape: shapeOfDescribed(volume),
+    pool: membersOf(cluster),
     ...(subvolumes === null ? {} : { subvolumes }),
   };
   const ground = {

@@ -48,16 +48,16 @@ interface Life {
 export function simulate(described: DescribedCluster): Outlook {
   const life: Life = {
     pool: createPool(described),
-    ...{
-      samples: createSampleLog(),
-      growths: [],
-      rebalances: [],
-      stops: createStopLog(),
-      started: new Map(),
-      fullOn: new Map(),
-      sharesFullOn: new Map(),
-    },
-    ...{ memory: noMemory, seen: null, isWaiting: false },
+    samples: createSampleLog(),
+    growths: [],
+    rebalances: [],
+    stops: createStopLog(),
+    started: new Map(),
+    fullOn: new Map(),
+    sharesFullOn: new Map(),
+    memory: noMemory,
+    seen: null,
+    isWaiting: false,
   };
   makeVolumes(life, 0, described.startAt);
   const atStart = balanceOf(look(life, described.startAt));
@@ -168,7 +168,8 @@ function growthFrom(record: PlanRecord, at: number, day: number): Growth {
   return {
     ...aboutPlan(record, at, day),
     subvolumesAdded: plan.after.subvolumes - plan.before.subvolumes,
-    ...{ before: plan.before, after: plan.after },
+    before: plan.before,
+    after: plan.after,
     bricks: bricksToAdd(plan).map(({ host, path }) => `${host}:${path}`),
   };
 }
@@ -190,17 +191,16 @@ function outlookOf(life: Life, atStart: Balance): Outlook {
   });
   const shares = sharesOf(life);
   const told = {
-    ...{
-      startAt,
-      days,
-      volumes,
-      shares,
-      subvolumes: subvolumesOf(life),
-      growths,
-      rebalances,
-      stops: stops.all(),
-    },
-    ...{ atStart, atEnd: balanceOf(cluster) },
+    startAt,
+    days,
+    volumes,
+    shares,
+    subvolumes: subvolumesOf(life),
+    growths,
+    rebalances,
+    stops: stops.all(),
+    atStart,
+    atEnd: balanceOf(cluster),
   };
   const isFine =
     told.stops.length === 0 && [...volumes, ...shares].every(({ fullOnDay }) => fullOnDay === null);
@@ -211,7 +211,9 @@ function sharesOf({ pool, sharesFullOn }: Life): ShareOutlook[] {
   return pool.described.volumes.flatMap((described) => {
     const volume = pool.volumes.find((each) => each.described === described);
     return described.shares.map(({ name, sizeBytes, usedBytes }, at) => ({
-      ...{ name, volume: described.name, sizeBytes },
+      name,
+      volume: described.name,
+      sizeBytes,
       usedAtStart: volume === undefined ? null : usedBytes,
       usedAtEnd: volume?.shares[at]?.usedBytes ?? null,
       fullOnDay: sharesFullOn.get(name) ?? null,
@@ -228,9 +230,15 @@ function subvolumesOf({ pool, growths }: Life): PlacedSubvolume[] {
           volume === described.name && index >= before.subvolumes && index < after.subvolumes,
       );
       return {
-        ...{ volume: described.name, index, sizeBytes, sinceDay: growth?.day ?? described.fromDay },
+        volume: described.name,
+        index,
+        sizeBytes,
+        sinceDay: growth?.day ?? described.fromDay,
         bricks: bricks.map(({ brick: { host, path, isArbiter } }) => ({
-          ...{ zone: zones.get(host) ?? null, server: host, path, isArbiter },
+          zone: zones.get(host) ?? null,
+          server: host,
+          path,
+          isArbiter,
         })),
       };
     }),

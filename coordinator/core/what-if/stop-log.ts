@@ -34,21 +34,36 @@ export function createStopLog(): StopLog {
       if (kind !== 'no-room' && kind !== 'blocked') return;
       open.set(volume, stops.length);
       stops.push({
-        ...{ volume, kind, fromDay: day, untilDay: null },
-        ...{ sentence, reasons, candidates: lookAtSlots() },
+        volume,
+        kind,
+        fromDay: day,
+        untilDay: null,
+        sentence,
+        reasons,
+        candidates: lookAtSlots(),
       });
     },
     refuse({ volume, sentence, candidates }, day) {
       stops.push({
-        ...{ volume, kind: 'unplaced', fromDay: day, untilDay: null },
-        ...{ sentence, reasons: [sentence], candidates },
+        volume,
+        kind: 'unplaced',
+        fromDay: day,
+        untilDay: null,
+        sentence,
+        reasons: [sentence],
+        candidates,
       });
     },
     fail({ plan, message }, day) {
       const sentence = message ?? `${plan.id} failed`;
       stops.push({
-        ...{ volume: present(volumeOf(plan.goal), plan.id), kind: 'failed', fromDay: day, untilDay: day },
-        ...{ sentence, reasons: [sentence], candidates: plan.candidates },
+        volume: present(volumeOf(plan.goal), plan.id),
+        kind: 'failed',
+        fromDay: day,
+        untilDay: day,
+        sentence,
+        reasons: [sentence],
+        candidates: plan.candidates,
       });
     },
     all: () => [...stops],

@@ -153,9 +153,17 @@ const sameNames = memoizeList((names: readonly NameResolution[]) => [...names]);
 
 /** Only disks for bricks can fill up; this filesystem always has space. */
 const rootFilesystem: Filesystem = {
-  ...{ mountPoint: '/' as AbsolutePath, device: '/dev/root', deviceNumber: '8:255', type: 'ext4' },
-  ...{ options: ['rw'], isReadOnly: false, isRoot: true, sizeBytes: 2 ** 36, freeBytes: 2 ** 35 },
-  ...{ inodes: 0, inodesFree: 0 },
+  mountPoint: '/' as AbsolutePath,
+  device: '/dev/root',
+  deviceNumber: '8:255',
+  type: 'ext4',
+  options: ['rw'],
+  isReadOnly: false,
+  isRoot: true,
+  sizeBytes: 2 ** 36,
+  freeBytes: 2 ** 35,
+  inodes: 0,
+  inodesFree: 0,
 };
 
 const reportOf = (server: SyntheticServer, shared: Shared): Report =>
@@ -169,11 +177,20 @@ const reportAt = memoizeLast((server: SyntheticServer, shared: Shared, revision:
   const gluster: Gluster = { uuid: server.uuid, version: '11.1', opVersion: 110_000, peers, volumes };
   const { length } = server.disks;
   return {
-    ...{ server: server.name, run: `run-of-${server.name}`, sequence: 0, sentAt: 0, agentVersion: version },
-    ...{ zone: server.zone, epoch: 0 },
+    server: server.name,
+    run: `run-of-${server.name}`,
+    sequence: 0,
+    sentAt: 0,
+    agentVersion: version,
+    zone: server.zone,
+    epoch: 0,
     sections: {
-      ...{ filesystems: seen(filesystemsOn(server, length)), slots: seen(slotsOn(server, revision, length)) },
-      ...{ gluster: seen(gluster), bricks: seen(bricks), ports: seen(portsOf(bricks)), names: seen(names) },
+      filesystems: seen(filesystemsOn(server, length)),
+      slots: seen(slotsOn(server, revision, length)),
+      gluster: seen(gluster),
+      bricks: seen(bricks),
+      ports: seen(portsOf(bricks)),
+      names: seen(names),
     },
   };
 });
@@ -184,17 +201,28 @@ const filesystemsOn = memoizeLast((server: SyntheticServer, _disks: number): Fil
   ...server.disks.map(
     (disk, index): Filesystem => ({
       mountPoint: disk.path,
-      ...{ device: `/dev/disk${index + 1}`, deviceNumber: `8:${index}`, type: 'xfs', options: ['rw'] },
-      ...{ isReadOnly: false, isRoot: false, sizeBytes: disk.sizeBytes, freeBytes: freeBytesOf(disk) },
+      device: `/dev/disk${index + 1}`,
+      deviceNumber: `8:${index}`,
+      type: 'xfs',
+      options: ['rw'],
+      isReadOnly: false,
+      isRoot: false,
+      sizeBytes: disk.sizeBytes,
+      freeBytes: freeBytesOf(disk),
       // Files are described only by their size, so inodes are not counted.
-      ...{ inodes: 0, inodesFree: 0 },
+      inodes: 0,
+      inodesFree: 0,
     }),
   ),
 ]);
 
 const slotsOn = memoizeLast((server: SyntheticServer, _revision: number, _disks: number): Slot[] =>
   server.disks.map(({ path, tags, directories }) => ({
-    ...{ path, mountPoint: path, tags: [...tags], problem: null, entries: [...directories] },
+    path,
+    mountPoint: path,
+    tags: [...tags],
+    problem: null,
+    entries: [...directories],
   })),
 );
 
@@ -202,7 +230,11 @@ const sameBricks = memoizeList((bricks: readonly Brick[]) => [...bricks]);
 
 const portsOf = memoize((bricks: readonly Brick[]) =>
   bricks.map(({ port, pid }) => ({
-    ...{ protocol: 'tcp' as const, address: '0.0.0.0', port: port ?? 1, pid, process: 'glusterfsd' },
+    protocol: 'tcp' as const,
+    address: '0.0.0.0',
+    port: port ?? 1,
+    pid,
+    process: 'glusterfsd',
   })),
 );
 
@@ -220,9 +252,15 @@ function bricksByServer(volumes: readonly Volume[]): Map<HostName, Brick[]> {
 
 const brickAt = memoizeLast(
   ({ path }: VolumeBrick, volumeId: VolumeId, volume: VolumeName, index: number): Brick => ({
-    ...{ volume, volumeId, path, isUp: true, pid: 100 + index },
-    ...{ port: 49_152 + index, mountPoint: slotPathOf(path) },
-    ...{ hasVolumeId: true, pendingHeals: 0 },
+    volume,
+    volumeId,
+    path,
+    isUp: true,
+    pid: 100 + index,
+    port: 49_152 + index,
+    mountPoint: slotPathOf(path),
+    hasVolumeId: true,
+    pendingHeals: 0,
   }),
 );
 
@@ -248,7 +286,14 @@ export function viewsOf(names: readonly ServerName[], now: number): ReadonlyMap<
 
 function readingOf(server: ServerName, now: number): SeenReading {
   return {
-    ...{ server, address: null, reach: 'answers', result: 'open', probedAt: now, answeredAt: now },
-    ...{ helpers: { reached: 0, failed: 0 }, open: [], closed: [] },
+    server,
+    address: null,
+    reach: 'answers',
+    result: 'open',
+    probedAt: now,
+    answeredAt: now,
+    helpers: { reached: 0, failed: 0 },
+    open: [],
+    closed: [],
   };
 }

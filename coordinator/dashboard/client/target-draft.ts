@@ -36,9 +36,19 @@ export const eventLabels: Readonly<Record<NewsEvent, string>> = {
 export const allEvents = Object.keys(eventLabels) as NewsEvent[];
 
 export const emptyDraft: TargetDraft = {
-  ...{ kind: 'chat', severity: 'warning', events: allEvents, codes: '' },
-  ...{ url: '', secret: '', password: '' },
-  ...{ host: '', port: '', tls: 'starttls', user: '', from: '', to: '' },
+  kind: 'chat',
+  severity: 'warning',
+  events: allEvents,
+  codes: '',
+  url: '',
+  secret: '',
+  password: '',
+  host: '',
+  port: '',
+  tls: 'starttls',
+  user: '',
+  from: '',
+  to: '',
 };
 
 export function draftOf({ webhook, email }: ShownTarget): TargetDraft {
@@ -55,8 +65,17 @@ export function draftOf({ webhook, email }: ShownTarget): TargetDraft {
   if (email === undefined) return emptyDraft;
   const { severity, events, codes = [], host, port, tls, user = '', from, to } = email;
   return {
-    ...{ ...emptyDraft, kind: 'email', severity, events, host, tls, user, from },
-    ...{ port: port === undefined ? '' : String(port), to: to.join(', '), codes: codes.join(', ') },
+    ...emptyDraft,
+    kind: 'email',
+    severity,
+    events,
+    host,
+    tls,
+    user,
+    from,
+    port: port === undefined ? '' : String(port),
+    to: to.join(', '),
+    codes: codes.join(', '),
   };
 }
 
@@ -71,7 +90,11 @@ export function settingsIn(draft: TargetDraft): TargetChange {
   }
   return {
     email: {
-      ...{ ...wanted, host: host.trim(), tls, from: from.trim(), to: wordsIn(to) },
+      ...wanted,
+      host: host.trim(),
+      tls,
+      from: from.trim(),
+      to: wordsIn(to),
       ...given({ user: user.trim(), password }),
       ...(port.trim() !== '' && { port: Number(port) }),
     },

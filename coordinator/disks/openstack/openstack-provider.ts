@@ -86,7 +86,9 @@ function createWork({ client, clock, volumeType }: Edges & { client: CloudClient
   async function make({ name, server, sizeBytes }: WantedDisk, instance: Instance): Promise<Volume | null> {
     const zone = instance['OS-EXT-AZ:availability_zone'];
     const id = await createVolume(client, {
-      ...{ name, size: gibibytesIn(sizeBytes), metadata: { [ownerKey]: server } },
+      name,
+      size: gibibytesIn(sizeBytes),
+      metadata: { [ownerKey]: server },
       ...(volumeType !== null && { volume_type: volumeType }),
       // Many clouds attach volumes only within a zone.
       ...(zone !== undefined && (await readZones(client)).includes(zone) && { availability_zone: zone }),
@@ -166,7 +168,11 @@ function orderOf({ created_at, id }: Volume): string {
 
 function listed({ id, name, metadata, size, status }: Volume) {
   return {
-    ...{ name: name ?? id, server: metadata[ownerKey] ?? '', sizeBytes: size * gibibyte },
-    ...{ isReady: status === 'in-use', serial: id.slice(0, serialChars), device: null },
+    name: name ?? id,
+    server: metadata[ownerKey] ?? '',
+    sizeBytes: size * gibibyte,
+    isReady: status === 'in-use',
+    serial: id.slice(0, serialChars),
+    device: null,
   };
 }

@@ -65,7 +65,11 @@ function send(
 ): Promise<IncomingMessage> {
   const text = body === undefined ? '' : JSON.stringify(body);
   const options: RequestOptions = {
-    ...{ method, signal, agent: false, host: hostFromUrl(url.hostname), port: url.port },
+    method,
+    signal,
+    agent: false,
+    host: hostFromUrl(url.hostname),
+    port: url.port,
     path: `${url.pathname}${url.search}`,
     headers: {
       accept: 'application/json',
