@@ -135,7 +135,10 @@ async function startWriter(
   const list = `/var/tmp/written-${volume}.jsonl`;
   const write = async (bytes: number, perSecond: number): Promise<{ error: string | null; file?: string }> =>
     JSON.parse(await client.sh(`${program} write ${directory} ${list} ${bytes} ${perSecond}`));
-  await client.sh(`mkdir ${directory}`);
+  // The client may still have to reconnect to a brick that was restarted.
+  await client.sh(
+    `for n in $(seq 30); do mkdir -p ${directory} && break; sleep 1; done; test -d ${directory}`,
+  );
   const before = await write(bytesBefore, 1e9);
   const meanwhile = before.error === null ? write(mostBytes, bytesPerSecond) : Promise.resolve(before);
   return {
