@@ -29,6 +29,8 @@ export class ReleaseStack {
    * not prevent the release of the others. A second call does nothing.
    */
   async release(): Promise<MortarError[]> {
+    // Otherwise it would take parts from a first call in progress, which could then end before they are released.
+    if (this.#isReleased) return this.#lateErrors.splice(0);
     this.#isReleased = true;
     const errors: MortarError[] = [];
     for (let entry = this.#entries.pop(); entry; entry = this.#entries.pop()) {

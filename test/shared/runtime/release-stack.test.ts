@@ -44,3 +44,17 @@ describe('ReleaseStack', () => {
     expect(await stack.release()).toEqual([]);
   });
 });
+
+test('the first release waits for all parts, even if a second one begins meanwhile', async () => {
+  const stack = new ReleaseStack();
+  let isRemoved = false;
+  stack.defer('the directory', async () => {
+    await new Promise((resolve) => setImmediate(resolve));
+    isRemoved = true;
+  });
+  stack.defer('the start', () => {});
+  const first = stack.release();
+  void stack.release();
+  await first;
+  expect(isRemoved).toBe(true);
+});
