@@ -12,8 +12,8 @@ export interface KnownVolume {
 export interface MortarVolume extends KnownVolume {
   /** The space that clients can use; null if Mortar does not know it. */
   readonly space: { readonly sizeBytes: number; readonly freeBytes: number } | null;
-  /** The free bytes of its subvolumes together, without regard to a quota; infinite if one of them is unknown. */
-  readonly bricksFreeBytes: number;
+  /** The free bytes of its subvolumes together, without regard to a quota; null if one of them is unknown. */
+  readonly bricksFreeBytes: number | null;
 }
 
 export interface Views {
@@ -72,7 +72,9 @@ function compareSpace({ cluster, clients, mortar, findings }: Views): string[] {
     const hasQuota = cluster.volumes.some(
       ({ name, quotaDirectory }) => name === known.name && quotaDirectory === '/',
     );
-    const writableBytes = hasQuota ? Math.min(client.freeBytes, known.bricksFreeBytes) : client.freeBytes;
+    const writableBytes = hasQuota
+      ? Math.min(client.freeBytes, known.bricksFreeBytes ?? freeBytes)
+      : client.freeBytes;
     return isNear(sizeBytes, client.sizeBytes) && isNear(freeBytes, writableBytes)
       ? []
       : [

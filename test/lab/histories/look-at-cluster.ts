@@ -68,6 +68,8 @@ function viewOf({ name, subvolumes, space }: VolumeView): MortarVolume {
     name,
     bricks: inOrder.flatMap(({ bricks }) => bricks.map(specOf)),
     space,
-    bricksFreeBytes: subvolumes.reduce((sum, { freeBytes }) => sum + (freeBytes ?? Infinity), 0),
+    bricksFreeBytes: subvolumes.some(({ freeBytes }) => freeBytes === null)
+      ? null
+      : subvolumes.reduce((sum, { freeBytes }) => sum + (freeBytes ?? 0), 0),
   };
 }
