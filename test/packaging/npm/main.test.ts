@@ -55,9 +55,10 @@ describe.each([
         ...{ directory, nats: { host: '127.0.0.1', port: await freePort() } },
         ...{ joinPort: await freePort(), httpPort: await freePort() },
       });
-      const env = { ...envOf(version), ...prefix, MORTAR_URL: coordinator.url };
+      const env = { ...envOf(version), MORTAR_URL: coordinator.url };
+      const [command, ...start] = isGlobal ? [join(programs, 'mortar')] : ['npx', '--no', '--', 'mortar'];
       const mortar = async (...words: string[]) =>
-        (await run('npx', ['--no', '--', 'mortar', ...words], { cwd: folder, env })).stdout;
+        (await run(command, [...start, ...words], { cwd: folder, env })).stdout;
       const config = join(directory, 'agent.toml');
       const lines = [
         'name = "gluster1"',
