@@ -25,7 +25,7 @@ export const mutations: readonly Mutation[] = [
     find: '.map((progress) => latestPossibleEnd(progressNow(progress, state, now).deadline ?? 0));',
     replace: '.map(({ orderedAt }) => (orderedAt ?? 0) + 10_000);',
     laws: ['2', '12'],
-    foundBy: 526,
+    foundBy: 70,
   },
   {
     name: 'a change is acknowledged before it is saved',
