@@ -242,7 +242,7 @@ export const mutations: readonly Mutation[] = [
     find: 'return at < steadySince || at > now + mostAheadMs ? steadySince : at;',
     replace: 'return at;',
     laws: ['7', '8'],
-    foundBy: 537,
+    foundBy: 428,
   },
   {
     name: 'a plan takes its order for over when the clock has jumped',
