@@ -177,7 +177,7 @@ export const mutations: readonly Mutation[] = [
     find: 'if (planned === throttle) return [];',
     replace: 'return [];',
     laws: ['throttle'],
-    foundBy: 365,
+    foundBy: 883,
   },
   {
     name: 'after a restore a coordinator stays below an epoch that a server has obeyed',
