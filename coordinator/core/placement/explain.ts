@@ -4,6 +4,7 @@ import type { Candidate } from '../../../shared/model/plan.ts';
 import { isBlankDisk } from '../../../shared/model/slot.ts';
 import type { ClusterSlot } from '../cluster/cluster.ts';
 import { listed } from '../cluster/wording.ts';
+import { describeDisconnected } from '../membership/disconnected.ts';
 import type { Chosen } from './choose-sets.ts';
 import { expectedOn, type Search } from './partial-set.ts';
 import { freeFor, type PlacementGround, type PlacementRequest } from './placement-request.ts';
@@ -121,7 +122,11 @@ export function whatIsMissing({ tree, judge, request, sets, partingLevel }: Foun
       ? `no ${what} has one`
       : `only ${listed(places)} ${places.length === 1 ? 'has' : 'have'} one`;
   const left = sets.length === 0 ? '' : ' left';
-  return `${subjectOf(request, sets.length)} needs ${needsOf(request, what)}, but ${has}${lacksData ? ' for data' : ''}${left}`;
+  const offered = `${has}${lacksData ? ' for data' : ''}${left}`;
+  // The slots of servers that do not see each other are not usable, so more disks would not help.
+  const [gap] = describeDisconnected(request.pool);
+  const cause = gap === undefined ? '' : ` while ${gap}`;
+  return `${subjectOf(request, sets.length)} needs ${needsOf(request, what)}, but ${offered}${cause}`;
 }
 
 function subjectOf({ volume, fixed, firstNumber }: PlacementRequest, chosen: number): string {

@@ -103,6 +103,10 @@ describe('a slot', () => {
       },
     }));
     expect(verdictOn({}, { change })).toBe(`refused: ${observer} sees ${observed} as disconnected`);
+    const servers = alikeServers(2, { b1: {}, b2: {} });
+    expect(place({ servers, volumes: { vol1: replica2 } }, 1, { change }).missing).toContain(
+      `, but no server has one while ${observer} sees ${observed} as disconnected`,
+    );
   });
 
   test('of a server outside of the pool is refused', () => {
