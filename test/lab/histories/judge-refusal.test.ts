@@ -35,6 +35,11 @@ test.each<{ reason: string; isTrueIn: Cluster; isFalseIn: Cluster }>([
     isFalseIn: clusterWith({}),
   },
   {
+    reason: 'the other bricks of its subvolume that are up (none) do not have all files of gluster1:/a',
+    isTrueIn: { ...clusterWith({ shape: 'replica 2' }), wound: { server: 3, disk: null } },
+    isFalseIn: { ...clusterWith({}), wound: { server: 3, disk: null } },
+  },
+  {
     reason: 'its quota of 300 MiB has only 177 MiB left: more bricks do not help, a higher quota does',
     isTrueIn: clusterWith({ quotaDirectory: '/' }),
     isFalseIn: clusterWith({ quotaDirectory: '/kept' }),

@@ -27,6 +27,11 @@ const truths: readonly Truth[] = [
     words: /is up, and .* has too few copies/,
     isTrue: ({ shape }) => shape !== 'replica 3' && shape !== 'distribute',
   },
+  // An arbiter has no content, and fragments alone are no file.
+  {
+    words: /^the other bricks .* do not have all files of/,
+    isTrue: ({ shape }, { wound }) => wound !== null && shape !== 'replica 3',
+  },
   { words: /is sharded/, isTrue: ({ options }) => options['features.shard'] === 'on' },
   {
     words: /^its quota of .* more bricks do not help/,

@@ -17,9 +17,9 @@ export interface Played {
   readonly faults: readonly string[];
 }
 
-/** Gluster refuses a command while another one runs, or until bricks have signed in to a restarted glusterd, so it is repeated. */
+/** Gluster refuses a command while another one runs, or until a restarted glusterd has started its volumes, so it is repeated. */
 const busy =
-  /Another transaction|Locking failed|Unlocking failed|in progress|not connected|is (probably )?down|Found stopped brick/i;
+  /Another transaction|Locking failed|Unlocking failed|in progress|not connected|is (probably )?down|Found stopped brick|needs to be started/i;
 const busyMs = 30_000;
 const commandMs = 90_000;
 
