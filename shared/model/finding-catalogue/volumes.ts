@@ -65,7 +65,7 @@ const stuck = {
 const withoutSlots: Advice = {
   cause: 'The volume should be expanded, but there are not enough free slots on different servers.',
   remedy:
-    'Mount new disks on as many servers as the finding says. Add the mount point of each to /etc/mortar/agent.toml there, as [[slots]] with a path, and restart mortar-privileged and mortar-agent. A new server must also be in the pool: gluster peer probe NEW-SERVER. Or let a disk provider create the disks: see [disks] in man mortar-coordinator.toml. To see why each slot was rejected: mortar grow VOLUME --dry-run -o wide.',
+    'Mount new disks; mortar health shows how many servers need one. On each of these servers, add the mount point to /etc/mortar/agent.toml as the path of a [[slots]] entry, and restart mortar-privileged and mortar-agent. A new server must also be in the pool: gluster peer probe NEW-SERVER. Or let a disk provider create the disks: see [disks] in man mortar-coordinator.toml. To see why each slot was rejected: mortar grow VOLUME --dry-run -o wide.',
 };
 
 const atLimit: Advice = {
@@ -125,9 +125,9 @@ export const aboutVolumes = {
   'files-hidden': {
     severity: 'warning',
     cause:
-      'A rebalance or a removal of bricks was started with a gluster command. The option cluster.lookup-optimize was on, which is the default. Mortar turns this option off before moving files; the gluster command leaves it on.',
+      'A rebalance or a removal of bricks was started with a gluster command. The option cluster.lookup-optimize was on, which is the default. With this option, clients do not find some of the moved files. Mortar turns it off before moving files; the gluster command leaves it on.',
     remedy:
-      'Turn the option off: clients then find all files that exist. With GlusterFS 11, some files may have been deleted: compare the volume with a backup. Run: gluster volume set VOLUME cluster.lookup-optimize off',
+      'With GlusterFS 11, some files may have been deleted: compare the volume with a backup. To make the hidden files visible again, turn the option off. Run: gluster volume set VOLUME cluster.lookup-optimize off',
   },
   'volume-diverged': {
     severity: 'critical',
