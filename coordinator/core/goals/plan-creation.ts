@@ -75,7 +75,7 @@ function placeCreation({ state, cluster, volume, policy }: VolumeContext, declar
   const shape = shapeOf(volume.volume);
   const ground = {
     cluster,
-    reserved: reservationsFor(volume.volume, state.plans.values(), undefined),
+    reserved: reservationsFor(cluster, volume.volume, state.plans.values(), undefined),
     ...rulesOf(policy, volume.volume),
     ...(tags.length > 0 && { allowTags: [...tags] }),
   };

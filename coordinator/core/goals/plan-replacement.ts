@@ -67,7 +67,7 @@ export function groundOf(input: ReplacementInput): PlacementInput {
   return {
     cluster,
     volume,
-    reserved: [...reservationsFor(volume.volume, state.plans.values(), undefined), ...taken],
+    reserved: [...reservationsFor(cluster, volume.volume, state.plans.values(), undefined), ...taken],
     minFreePercent: 0,
     ...placement,
     excludeServers: [...placement.excludeServers, ...(leaving === undefined ? [] : [leaving])],

@@ -9,7 +9,7 @@ import type { Step } from '../../../shared/model/step.ts';
 import { type Cluster, type ClusterVolume, type Subvolume, serverNamed } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { type BrickInSet, isNeededWhileAlive } from '../membership/brick-in-set.ts';
-import type { Reservation } from '../placement/reservations.ts';
+import { contentOf, type Reservation } from '../placement/reservations.ts';
 import { lowersLimit, restoresLimit } from '../plans/free-disk-limit.ts';
 import type { PlanFor } from '../plans/goal-rule.ts';
 import { contextOf } from '../plans/policy-of.ts';
@@ -40,11 +40,12 @@ export function placeMoves(
     const isWhole = isNeededWhileAlive(cluster, volume, found);
     if (isWhole) moved.add(set);
     const replacement = isWhole ? planSuccession(input) : planReplacement(input);
-    const bytes = Math.max(0, ...(set?.bricks ?? []).map(({ heldBytes }) => heldBytes ?? 0));
-    for (const step of replacement.steps ?? []) {
-      if (step.kind !== 'make-brick-directory') continue;
-      const { server, mountPoint } = step;
-      taken.push({ server, mountPoint, volume: name, bytes, isProposal: false });
+    const held = Math.max(0, ...(set?.bricks ?? []).map(({ heldBytes }) => heldBytes ?? 0));
+    const chosen =
+      replacement.steps === null ? [] : replacement.placement.sets.flatMap((each) => each.bricks);
+    for (const { server, slot, isArbiter } of chosen) {
+      const bytes = contentOf(held, isArbiter);
+      taken.push({ server, mountPoint: slot.slot.mountPoint, volume: name, bytes, isProposal: false });
     }
     return replacement;
   });

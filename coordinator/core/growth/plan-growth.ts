@@ -94,7 +94,7 @@ function inputOf({ state, cluster, volume, policy, proposal, isExplained }: Grow
   return {
     cluster,
     volume,
-    reserved: reservationsFor(volume.volume, state.plans.values(), proposal),
+    reserved: reservationsFor(cluster, volume.volume, state.plans.values(), proposal),
     ...rulesOf(policy, volume.volume),
     isExplained: (sets) => sets > 0 || isExplained === true,
     ...(isExplained === false && { mostOthers: mostNotChosen }),

@@ -4,9 +4,12 @@
 import { compareText, sortedByText } from '../../../shared/lib/compare-text.ts';
 import { concerns, type NewBrick, placeOf, volumeOf, volumesOf } from '../../../shared/model/goal.ts';
 import { isUnderWay, type Plan, type PlanRecord } from '../../../shared/model/plan.ts';
-import type { Step, StepKind } from '../../../shared/model/step.ts';
+import type { Step, StepKind, StepOf } from '../../../shared/model/step.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
-import { brickSpec } from '../cluster/cluster.ts';
+import { brickSpec, type Cluster, type ClusterVolume, volumeById } from '../cluster/cluster.ts';
+import { findBrick } from '../membership/brick-in-set.ts';
+import { shapeOf } from './brick-set.ts';
+import { arbiterShare } from './slot-eligibility.ts';
 
 export interface Reservation {
   readonly server: string;
@@ -25,26 +28,32 @@ export interface Reservation {
  * Otherwise two proposals could displace each other forever.
  */
 export function reservationsFor(
+  cluster: Cluster,
   volume: Volume,
   records: Iterable<PlanRecord>,
   own: PlanRecord | undefined,
 ): Reservation[] {
   return sortedByText(records, ({ plan }) => plan.id).flatMap((record) => {
     const { plan, status } = record;
-    if (isUnderWay(status)) return placesOf(record, false);
+    if (isUnderWay(status)) return placesOf(record, false, cluster);
     if (status !== 'proposed' || concerns(plan.goal, volume.id)) return [];
     // A declared volume keeps its place against later plans.
     const isFirm = plan.goal.kind === 'create-volume';
-    return own === undefined || isOlder(plan, own.plan) ? placesOf(record, !isFirm) : [];
+    return own === undefined || isOlder(plan, own.plan) ? placesOf(record, !isFirm, cluster) : [];
   });
 }
 
 /** The places of all bricks that plans will still create, for any volume. */
-export function plannedPlaces(records: Iterable<PlanRecord>): Reservation[] {
+export function plannedPlaces(records: Iterable<PlanRecord>, cluster?: Cluster): Reservation[] {
   return [...records].flatMap((record) => {
     const isProposal = record.status === 'proposed';
-    return isProposal || isUnderWay(record.status) ? placesOf(record, isProposal) : [];
+    return isProposal || isUnderWay(record.status) ? placesOf(record, isProposal, cluster) : [];
   });
+}
+
+/** The expected content of a brick in a subvolume whose data bricks hold `bytes` each. */
+export function contentOf(bytes: number, isArbiter: boolean): number {
+  return Math.round(isArbiter ? bytes * arbiterShare : bytes);
 }
 
 /** Plans of one activation have the same time; they were written in the order of their volumes. */
@@ -60,12 +69,12 @@ function subjectOf({ goal }: Plan): string {
 const filling: ReadonlySet<StepKind> = new Set(['heal', 'remove-brick-commit']);
 
 /** The places of the bricks that the plan has yet to create or to fill, with their expected content. */
-function placesOf({ plan, steps }: PlanRecord, isProposal: boolean): Reservation[] {
+function placesOf({ plan, steps }: PlanRecord, isProposal: boolean, cluster?: Cluster): Reservation[] {
   const filled = plan.steps.findLastIndex(
     ({ kind }, at) => filling.has(kind) && steps[at]?.status === 'done',
   );
   const other = { volume: subjectOf(plan), bytes: bytesOfAdded(plan) };
-  const bricks = new Map(plan.steps.flatMap((step) => bricksMadeBy(step, other.bytes)));
+  const bricks = new Map(plan.steps.flatMap((step) => bricksMadeBy(step, plan, cluster)));
   return plan.steps.slice(filled + 1).flatMap((step) => {
     if (step.kind !== 'make-brick-directory') return [];
     const { server, mountPoint, path } = step;
@@ -74,21 +83,39 @@ function placesOf({ plan, steps }: PlanRecord, isProposal: boolean): Reservation
   });
 }
 
-/** The bricks that a step creates, by place, with their expected content; `addedBytes` is that of a brick in a new subvolume. */
-function bricksMadeBy(step: Step, addedBytes: number): [string, Pick<Reservation, 'volume' | 'bytes'>][] {
-  const made = (brick: NewBrick, bytes: number): ReturnType<typeof bricksMadeBy>[number] => [
+type MadeBrick = [place: string, content: Pick<Reservation, 'volume' | 'bytes'>];
+
+/** The bricks that a step of `plan` creates. Bricks of an unknown volume count as full copies. */
+function bricksMadeBy(step: Step, plan: Plan, cluster?: Cluster): MadeBrick[] {
+  if (step.kind !== 'create-volume' && step.kind !== 'replace-brick' && step.kind !== 'add-brick') return [];
+  const made = (brick: NewBrick, bytes: number, isArbiter: boolean): MadeBrick => [
     brickSpec(placeOf(brick)),
-    { volume: 'volume' in step ? step.volume : '', bytes },
+    { volume: step.volume, bytes: contentOf(bytes, isArbiter) },
   ];
-  if (step.kind === 'replace-brick') return [made(step.new, step.expectedBytes)];
-  if (step.kind === 'add-brick') return step.bricks.map((brick) => made(brick, addedBytes));
-  if (step.kind !== 'create-volume') return [];
-  const { arbiterCount, replicaCount, expectedBytes } = step;
-  const isArbiter = (index: number) => arbiterCount > 0 && index % replicaCount === replicaCount - 1;
-  return step.bricks.map((brick, index) => made(brick, isArbiter(index) ? 0 : expectedBytes));
+  if (step.kind === 'create-volume') {
+    const { arbiterCount, replicaCount, expectedBytes } = step;
+    const isArbiter = (index: number) => arbiterCount > 0 && index % replicaCount === replicaCount - 1;
+    return step.bricks.map((brick, index) => made(brick, expectedBytes, isArbiter(index)));
+  }
+  const volume = cluster && volumeById(cluster, step.volumeId);
+  if (step.kind === 'replace-brick') {
+    const found = volume && (findBrick(volume, step.old) ?? findBrick(volume, step.new));
+    return [made(step.new, step.expectedBytes, found?.member.brick.isArbiter === true)];
+  }
+  if (volume === undefined) return step.bricks.map((brick) => made(brick, bytesOfAdded(plan), false));
+  const { members, data, dataBricks } = shapeOf(volume.volume);
+  const bytes = (bytesTakenOver(step, plan, volume) ?? bytesOfAdded(plan)) / dataBricks;
+  return step.bricks.map((brick, index) => made(brick, bytes, index % members >= data));
 }
 
-/** The expected content of a brick in a new subvolume: its share if the files were spread evenly afterwards. */
+/** The content of the subvolume that the plan removes after it has added one by `step`; null if there is none, or if it is unknown. */
+function bytesTakenOver(step: StepOf<'add-brick'>, { steps }: Plan, volume: ClusterVolume): number | null {
+  const removal = steps.slice(steps.indexOf(step)).find((later) => later.kind === 'remove-brick-start');
+  const old = removal?.bricks[0] && findBrick(volume, removal.bricks[0]);
+  return old === undefined ? null : (volume.subvolumes[old.index]?.heldBytes ?? null);
+}
+
+/** The expected content of a new subvolume: its share if the files were spread evenly afterwards. */
 function bytesOfAdded({ before, after }: Plan): number {
   const added = after.subvolumes - before.subvolumes;
   const used = after.sizeBytes === 0 ? 0 : 1 - after.freeBytes / after.sizeBytes;
