@@ -27,6 +27,7 @@ import {
 import type { Growth } from '../growth/size-growth.ts';
 import { whyTooEarly } from '../growth/too-early.ts';
 import { whyBricksAddNothing } from '../growth/weigh-quota.ts';
+import type { RecordFor } from '../plans/goal-rule.ts';
 import { newestOpen } from '../plans/stored-plans.ts';
 import { decideDisks } from './decide-disks.ts';
 import { decideRebalance, noDeviceGrown } from './decide-rebalance.ts';
@@ -128,14 +129,20 @@ function whetherRebalanced(question: Question): Answer | null {
   const isGrowthWanted =
     whyNot === null || (whyBricksAddNothing(volume, policy) ?? whyTooEarly(question, level)) === null;
   if (balancing.whyNotEnough !== null && isGrowthWanted) return null;
-  const inPlace = planInPlace({ ...question, before: space, trigger: describeCrossing(question) });
-  if (inPlace !== null) return waiting(question, waitForGrowth(question)) ?? answerGrowth(question, inPlace);
-  return decideRebalance(question, whyNot ?? 'a rebalance is sufficient');
+  const proposal = earlierPlanOf(question);
+  const inPlace = planInPlace({ ...question, before: space, trigger: describeCrossing(question), proposal });
+  if (inPlace === null) return decideRebalance(question, whyNot ?? 'a rebalance is sufficient');
+  const refused = whetherRefused(question, inPlace, proposal);
+  if (refused !== null) return withRelief(question, refused);
+  return waiting(question, waitForGrowth(question)) ?? answerGrowth(question, inPlace);
 }
 
-/** New bricks. If none are available, a rebalance at least uses the existing space. */
 function whetherGrown(question: Question): Answer {
-  const growth = waiting(question, waitForGrowth(question)) ?? whetherPlanned(question);
+  return withRelief(question, waiting(question, waitForGrowth(question)) ?? whetherPlanned(question));
+}
+
+/** If `growth` gives the volume no space, a rebalance at least uses the existing space. */
+function withRelief(question: Question, growth: Answer): Answer {
   const isUrgent = question.crossings.emergencySince !== null;
   const isHeldBack =
     growth.kind === 'no-room' || growth.kind === 'blocked' || (isUrgent && growth.kind === 'waiting');
@@ -172,7 +179,7 @@ function waitForGrowth(question: Question): Wait | null {
 }
 
 function whetherPlanned(question: Question): Answer {
-  const { state, volume, balancing, now } = question;
+  const { volume, balancing } = question;
   const trigger = describeCrossing(question);
   if (volume.space === null) return { kind: 'blocked', sentence: `${trigger}, but its space is unknown` };
   // A single subvolume cannot be rebalanced.
@@ -181,16 +188,27 @@ function whetherPlanned(question: Question): Answer {
       ? []
       : [noDeviceGrown, `a rebalance alone is not planned: ${balancing.whyNot ?? balancing.whyNotEnough}`];
   const wanted = { ...question, before: volume.space, trigger, others };
-  // An operator's refusal holds as long as the cancelled plan would. A plan that an operator requests is an open proposal instead.
-  const growths = plansOfKind(state, volume.volume, 'grow');
-  const proposal = newestOpen(growths) ?? refusalsAmong(growths, now)[0];
+  const proposal = earlierPlanOf(question);
   const growth = planGrowth({ ...wanted, proposal });
   if (growth.kind !== 'planned') return answerNoGrowth(wanted, growth);
-  if (proposal?.status !== 'cancelled' || growth.plan !== proposal.plan)
-    return answerGrowth(question, growth);
-  const { id, reasons, candidates } = proposal.plan;
-  const { words, endsAt } = waitAfterCancel(proposal, volume.volume);
-  const sentence = `${trigger}; ${id}, which would expand it, ${words}`;
+  return whetherRefused(question, growth, proposal) ?? answerGrowth(question, growth);
+}
+
+/** The open proposal, or else the growth that an operator has refused. The refusal holds as long as the cancelled plan would. */
+function earlierPlanOf({ state, volume, now }: Question): RecordFor<'grow'> | undefined {
+  const growths = plansOfKind(state, volume.volume, 'grow');
+  return newestOpen(growths) ?? refusalsAmong(growths, now)[0];
+}
+
+function whetherRefused(
+  question: Question,
+  { plan }: PlannedGrowth,
+  earlier?: RecordFor<'grow'>,
+): Answer | null {
+  if (earlier?.status !== 'cancelled' || plan !== earlier.plan) return null;
+  const { id, reasons, candidates } = plan;
+  const { words, endsAt } = waitAfterCancel(earlier, question.volume.volume);
+  const sentence = `${describeCrossing(question)}; ${id}, which would expand it, ${words}`;
   return { kind: 'waiting', sentence, reasons, candidates, wakeAt: endsAt };
 }
 

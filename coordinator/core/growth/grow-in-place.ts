@@ -3,14 +3,14 @@
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import type { Filesystem } from '../../../shared/model/filesystem.ts';
 import type { AbsolutePath } from '../../../shared/model/names.ts';
-import { growableTypes, type StepOf } from '../../../shared/model/step.ts';
+import { growableTypes, type Step, type StepOf } from '../../../shared/model/step.ts';
 import { dataBricksPerSubvolume } from '../../../shared/model/volume.ts';
 import { xfsOverheadBytes } from '../cluster/blank-disk.ts';
 import { brickSpace } from '../cluster/brick-space.ts';
 import { bricksOf, type ClusterBrick, type ClusterVolume } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { fullestOf, spaceOf, viewSubvolume } from '../cluster/volume-space.ts';
-import type { PlanFor } from '../plans/goal-rule.ts';
+import type { PlanFor, RecordFor } from '../plans/goal-rule.ts';
 import { writePlan } from '../plans/write-plan.ts';
 import { plansOfKind } from './past-growths.ts';
 import { type Growth, judgeGrowthsPerDay } from './size-growth.ts';
@@ -96,15 +96,20 @@ function wasTried(state: State, { volume }: ClusterVolume, wanted: GrowFilesyste
   return plansOfKind(state, volume, 'grow').some(
     ({ status, plan, steps }) =>
       (status === 'done' || status === 'failed') &&
-      plan.steps.some(
-        (step, index) =>
-          step.kind === 'grow-filesystem' &&
-          steps[index]?.attempts !== 0 &&
-          step.server === wanted.server &&
-          step.mountPoint === wanted.mountPoint &&
-          step.deviceBytes === wanted.deviceBytes,
-      ),
+      plan.steps.some((step, index) => steps[index]?.attempts !== 0 && isSameGrowth(step, wanted)),
   );
+}
+
+/** Whether `plan` only grows filesystems that a cancelled plan would have grown, for example after it was cancelled halfway. */
+export function isRestOfCancelled({ steps }: PlanFor<'grow'>, { status, plan }: RecordFor<'grow'>): boolean {
+  return (
+    status === 'cancelled' && steps.every((step) => plan.steps.some((other) => isSameGrowth(step, other)))
+  );
+}
+
+function isSameGrowth(a: Step, b: Step): boolean {
+  if (a.kind !== 'grow-filesystem' || b.kind !== 'grow-filesystem') return false;
+  return a.server === b.server && a.mountPoint === b.mountPoint && a.deviceBytes === b.deviceBytes;
 }
 
 /** `whole` after these filesystems have grown to the size of their devices. */

@@ -24,7 +24,7 @@ import { mostNotChosen } from '../plans/propose-plan.ts';
 import { describeViolation } from '../plans/violation.ts';
 import { growthSteps, writePlan } from '../plans/write-plan.ts';
 import { fillRateOf, lasts } from './fill-rate.ts';
-import { growInPlace } from './grow-in-place.ts';
+import { growInPlace, isRestOfCancelled } from './grow-in-place.ts';
 import { whyLittleGain } from './judge-balance.ts';
 import { crossedLevels } from './level.ts';
 import { openProposal } from './past-growths.ts';
@@ -146,7 +146,7 @@ export function planInPlace(growth: Growth): PlannedGrowth | null {
   const plan = growInPlace(growth);
   if (plan === null) return null;
   const { proposal = openProposal(growth.state, growth.volume.volume) } = growth;
-  if (proposal?.plan.hash === plan.hash)
+  if (proposal !== undefined && (proposal.plan.hash === plan.hash || isRestOfCancelled(plan, proposal)))
     return { kind: 'planned', plan: proposal.plan, limits: [], changed: null };
   const changed = 'a filesystem can be expanded in place, which comes first';
   return { kind: 'planned', plan, limits: [], changed: proposal?.status === 'proposed' ? changed : null };

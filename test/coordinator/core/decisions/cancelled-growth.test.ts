@@ -1,10 +1,12 @@
 // A growth that a person cancelled, proposed or running, is not begun again while nothing else would be planned.
 import { describe, expect, test } from 'vitest';
+import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { cancelPlan, endPlan } from '../../../../coordinator/core/execution/cancel-plan.ts';
 import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts';
-import type { Policy } from '../../../../shared/model/policy.ts';
-import { buildState, type ClusterSpec, morning } from '../../../support/cluster-builder.ts';
-import { cluster, crossing, decide } from '../../../support/decided-growth.ts';
+import type { VolumeName } from '../../../../shared/model/names.ts';
+import { defaultPolicy, type Policy } from '../../../../shared/model/policy.ts';
+import { alikeServers, buildState, type ClusterSpec, morning } from '../../../support/cluster-builder.ts';
+import { cluster, crossing, decide, uneven } from '../../../support/decided-growth.ts';
 
 describe('a growth that was cancelled', () => {
   const weekMs = 7 * 86_400_000;
@@ -53,5 +55,48 @@ describe('a growth that was cancelled', () => {
     const record = endPlan(proposePlan(plan), 'it is no longer valid', morning);
     const rest = { plans: new Map([[plan.id, record]]) };
     expect(decide(cluster(12.35), {}, { rest }).decision.kind).toBe('proposed');
+  });
+});
+
+describe('a growth in place that was cancelled', () => {
+  const policy: Partial<Policy> = { balance: { ...defaultPolicy.balance, mode: 'plan' } };
+  const grownDevices = (freePercent: number, deviceGiB = 200) =>
+    alikeServers(2, { b1: { freePercent, deviceGiB }, b2: { freePercent: 90 } });
+  const unevenWith = (servers: ClusterSpec['servers']): ClusterSpec => ({ ...uneven(12, 90), servers });
+  const afterCancel = (before: ClusterSpec, after: ClusterSpec, rest: Partial<State> = {}) => {
+    const { plan } = decide(before, policy);
+    if (plan?.steps[0]?.kind !== 'grow-filesystem') throw new Error('no growth in place');
+    const proposed = buildState(before, { rest: { plans: new Map([[plan.id, proposePlan(plan)]]) } });
+    const change = cancelPlan(proposed, plan.id, 'ada', morning - 1000);
+    if (!change.ok) throw new Error(change.sentence);
+    return decide(after, policy, { rest: { ...rest, plans: new Map([[plan.id, change.record]]) } });
+  };
+  const refused = {
+    plan: null,
+    decision: { kind: 'waiting', sentence: expect.stringMatching(/was cancelled by ada.*mortar grow vol1$/) },
+  };
+  const single = { ...cluster(12), servers: grownDevices(12) };
+
+  test.each([
+    ['new bricks', single],
+    ['a rebalance', unevenWith(grownDevices(12))],
+  ])('is not proposed again where it comes before %s', (_, spec) => {
+    expect(afterCancel(spec, spec)).toMatchObject(refused);
+  });
+
+  test('halfway is not continued by another plan', () => {
+    const servers = { ...single.servers, gluster1: { b1: { sizeGiB: 200, freePercent: 56 }, b2: {} } };
+    expect(afterCancel(single, { ...single, servers })).toMatchObject(refused);
+  });
+
+  test('is proposed again when the devices have grown further', () => {
+    const { plan } = afterCancel(unevenWith(grownDevices(12)), unevenWith(grownDevices(12, 300)));
+    expect(plan?.steps[0]).toMatchObject({ kind: 'grow-filesystem' });
+  });
+
+  test('leaves an emergency to a rebalance', () => {
+    const spec = unevenWith(grownDevices(2));
+    const emergencySince = new Map([['vol1' as VolumeName, morning - 60_000]]);
+    expect(afterCancel(spec, spec, { emergencySince }).plan?.goal.kind).toBe('rebalance');
   });
 });
