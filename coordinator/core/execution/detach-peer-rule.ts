@@ -4,6 +4,7 @@ import type { StepOf } from '../../../shared/model/step.ts';
 import { brickSpec, type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
 import { describeUnread, unreadOn } from '../cluster/unread.ts';
 import { listed, listNames } from '../cluster/wording.ts';
+import { whyNotDetachable } from '../gates/detach-gate.ts';
 import { closedPoolGates, hiddenFrom } from '../gates/pool-gates.ts';
 import { hasPeer, poolWith } from '../membership/pool.ts';
 import { changeByCommand, partial, type StepRule, unknown } from './step-rule.ts';
@@ -17,7 +18,9 @@ export const detachPeerRule: StepRule<'detach-peer'> = {
     const members = staying(step, cluster);
     if (members.length === 0) return unknown(`${step.server} is offline`);
     const silent = members.filter(({ isFresh }) => !isFresh);
-    if (silent.length > 0) return unknown(`no recent data from ${listNames(silent)}`);
+    if (silent.length > 0) {
+      return unknown(whyNotDetachable(cluster, step.peer) ?? `no recent data from ${listNames(silent)}`);
+    }
     const unread = unreadOn(members, 'peer').find(({ entry }) => (entry.id ?? step.peer) === step.peer);
     if (unread !== undefined) return unknown(describeUnread(unread.server.name, unread.entry));
     const knowing = members.filter((member) => hasPeer(member, step.peer));
@@ -37,7 +40,9 @@ export const detachPeerRule: StepRule<'detach-peer'> = {
     const members = pool.filter(({ uuid }) => uuid !== step.peer);
     const names = members.map(({ name }) => name);
     const closed = closedPoolGates({ cluster, members, names });
-    return closed[0] ?? hiddenFrom({ cluster, members: pool })[0] ?? null;
+    return (
+      whyNotDetachable(cluster, step.peer) ?? closed[0] ?? hiddenFrom({ cluster, members: pool })[0] ?? null
+    );
   },
 };
 

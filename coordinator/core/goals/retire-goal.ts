@@ -9,6 +9,7 @@ import { brickSpec, type Cluster, type ClusterServer, serverNamed } from '../clu
 import type { State } from '../cluster/state.ts';
 import { noSuchServer } from '../cluster/unknown-names.ts';
 import { ongoing } from '../execution/concurrent-plans.ts';
+import { whyNotDetachable } from '../gates/detach-gate.ts';
 import { closedGatesOfPoolItself, hiddenFrom } from '../gates/pool-gates.ts';
 import { closedReplacementGates } from '../gates/replacement-gates.ts';
 import { closedSuccessionGates } from '../gates/shrink-gates.ts';
@@ -125,7 +126,9 @@ function gatesNow(state: State, cluster: Cluster, goal: GoalOf<'retire'>): strin
     const givenUp = deadMembers(members).find(({ uuid }) => uuid === goal.peer);
     const needed = members.filter((member) => member !== givenUp);
     const names = needed.map(({ name }) => name);
-    return closedGatesOfPoolItself({ cluster, members: needed, names, ...ongoing(state, cluster) });
+    const closed = closedGatesOfPoolItself({ cluster, members: needed, names, ...ongoing(state, cluster) });
+    const deadlock = whyNotDetachable(cluster, goal.peer);
+    return deadlock === null ? closed : [deadlock, ...closed];
   }
   const all = bricks.flatMap(({ volume, found }) => {
     const input = { cluster, volume, ...ongoing(state, cluster) };
