@@ -15,7 +15,7 @@ import type { RecordFor } from './goal-rule.ts';
 
 /**
  * What has changed since the plan of `record` was written, in one sentence; null if it still holds. `count` is the number of subvolumes that
- * would be added now, `input` the start of a new placement.
+ * would be added now, `input` the start of a new placement. A growth in place comes here only if it would not be planned again.
  */
 export function whyNoLongerHolds(
   { plan, status }: RecordFor<'grow'>,
@@ -29,6 +29,8 @@ export function whyNoLongerHolds(
   const leftovers = new Set(status === 'cancelled' ? bricks.map(brickSpec) : []);
   const [violation] = checkGrowth(plan, { cluster, volume, policy, leftovers });
   if (violation !== undefined) return violation.sentence;
+  if (bricks.length === 0)
+    return `the filesystems of ${volume.volume.name} would no longer be expanded in place`;
   const planned = bricks.length / shapeOf(volume.volume).members;
   if (planned === count) return whySlotUnusable(bricks, input);
   return `${volume.volume.name} would now be expanded by ${counted(count, 'subvolume')}, and the plan adds ${planned}`;
