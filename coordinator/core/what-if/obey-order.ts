@@ -5,6 +5,7 @@ import type { VolumeId } from '../../../shared/model/names.ts';
 import type { Order, Outcome } from '../../../shared/model/order.ts';
 import type { PlanRecord } from '../../../shared/model/plan.ts';
 import type { Step } from '../../../shared/model/step.ts';
+import type { Advance } from '../execution/advance-plan.ts';
 import { waitsForWindow } from '../execution/step-rules.ts';
 import {
   addSubvolume,
@@ -32,15 +33,17 @@ export function obeyOrder(pool: SyntheticPool, order: Order, now: number): Outco
 }
 
 /**
- * Obeys `order` of an expansion at `now` (ms since 1970), and all steps after it. Returns `record` with them done: the core would only find that
- * each has succeeded, by a new view of the cluster. It still decides about steps that may have to wait for a maintenance window.
+ * Obeys the order of an expansion at `now` (ms since 1970), and all steps after it. Returns its record with them done: the core would only find
+ * that each has succeeded, by a new view of the cluster. It still decides about steps that may have to wait for a maintenance window. Null if
+ * the plan is not a running expansion, or has ordered nothing.
  */
 export function obeyExpansion(
   pool: SyntheticPool,
-  { stepIndex: first }: Order,
-  record: PlanRecord,
+  { record, orders: [order] }: Advance,
   now: number,
-): PlanRecord {
+): PlanRecord | null {
+  if (order === undefined || record.plan.goal.kind !== 'grow' || record.status !== 'running') return null;
+  const first = order.stepIndex;
   const steps = [...record.steps];
   for (const [index, step] of record.plan.steps.entries()) {
     const progress = steps[index];

@@ -96,7 +96,8 @@ function carryOn(pool: SyntheticPool, before: Memory, look: Look, ended: PlanRec
     if (running === undefined) break;
     const { state, cluster } = look(memory);
     const { now } = cluster;
-    const { record, orders } = advancePlan(state, cluster, running, now);
+    const advance = advancePlan(state, cluster, running, now);
+    const { record, orders } = advance;
     if (record.status === 'done') {
       ended.push(record);
       memory = withPlan(memory, record);
@@ -105,8 +106,9 @@ function carryOn(pool: SyntheticPool, before: Memory, look: Look, ended: PlanRec
     // The core itself lets a plan wait or fail.
     const [order] = orders;
     if (order === undefined) break;
-    if (record.plan.goal.kind === 'grow' && record.status === 'running') {
-      memory = withPlan(memory, obeyExpansion(pool, order, record, now));
+    const expanded = obeyExpansion(pool, advance, now);
+    if (expanded !== null) {
+      memory = withPlan(memory, expanded);
       continue;
     }
     const outcomes = new Map(memory.outcomes).set(order.id, obeyOrder(pool, order, now));
@@ -150,7 +152,11 @@ function approveDue(pool: SyntheticPool, before: Memory, look: Look): Memory | n
     if (memory !== null && (!isExpansion || disks.some((disk) => changed.has(disk)))) break;
     const change = approvePlan(state, { id: plan.id, hash: plan.hash, who: 'an operator' }, now, cluster);
     if (!change.ok) continue;
-    const record = isExpansion ? expand(pool, { state, cluster }, change.record) : change.record;
+    const started = { ...state, ...withPlan(state, change.record) };
+    const expanded = isExpansion
+      ? obeyExpansion(pool, advancePlan(started, cluster, change.record, now), now)
+      : null;
+    const record = expanded ?? change.record;
     memory = withPlan(memory ?? before, record);
     for (const disk of disks) changed.add(disk);
     if (record.steps.some(({ status }) => status !== 'done')) break;
@@ -162,17 +168,4 @@ function approveDue(pool: SyntheticPool, before: Memory, look: Look): Memory | n
 function disksOf(plan: Plan, cluster: Cluster): string[] {
   const own = cluster.volumes.find(({ volume }) => concerns(plan.goal, volume.id))?.volume.bricks ?? [];
   return [...own, ...bricksToAdd(plan)].map(({ host, path }) => `${host}:${slotPathOf(path)}`);
-}
-
-/** Carries out the steps of an approved expansion that need not wait. */
-function expand(
-  pool: SyntheticPool,
-  { state, cluster }: Omit<Seen, 'revision'>,
-  approved: PlanRecord,
-): PlanRecord {
-  const { now } = cluster;
-  const { record, orders } = advancePlan({ ...state, ...withPlan(state, approved) }, cluster, approved, now);
-  const [order] = orders;
-  const hasStarted = order !== undefined && record.status === 'running';
-  return hasStarted ? obeyExpansion(pool, order, record, now) : approved;
 }
