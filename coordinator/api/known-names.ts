@@ -7,6 +7,7 @@ import { machinesOf, ownerOfAlias } from '../../shared/model/declared-cluster.ts
 import type { FindingCode } from '../../shared/model/finding.ts';
 import type { PlanId } from '../../shared/model/names.ts';
 import type { Policy } from '../../shared/model/policy.ts';
+import { noSuchTag } from '../../shared/model/unknown-tag.ts';
 import { brickSpec, bricksOf } from '../core/cluster/cluster.ts';
 import { isDeclaredVolume, noSuchServer, noSuchVolume } from '../core/cluster/unknown-names.ts';
 import type { Snapshot } from '../loop/coordination.ts';
@@ -82,7 +83,7 @@ export function refuseUnknownPlaces(
     if (missing !== undefined)
       throw new MortarError(
         'bad-input',
-        `placement.${field}: no slot has the tag ${missing}${didYouMean(missing, tags)}\nTags are set in /etc/mortar/agent.toml of each server`,
+        `placement.${field}: ${noSuchTag(missing, tags)}\nTags are set in /etc/mortar/agent.toml of each server`,
       );
   }
 }

@@ -1,7 +1,8 @@
 // Warns about tags that no slot has. Files and scripts may name them before their servers exist, so they are not refused there.
-import { didYouMean } from '../../shared/lib/did-you-mean.ts';
+
 import { MortarError } from '../../shared/lib/errors.ts';
 import type { Policy } from '../../shared/model/policy.ts';
+import { noSuchTag } from '../../shared/model/unknown-tag.ts';
 import type { SlotView } from '../api/views/slot-view.ts';
 import type { Run } from './run.ts';
 import { warn } from './terminal.ts';
@@ -18,7 +19,7 @@ export function describeUnknownTags(
 ): string[] {
   const known = new Set(slots.flatMap((slot) => slot.tags));
   const unknown = new Set(tags).difference(known);
-  return [...unknown].map((tag) => `no slot has the tag ${tag}${didYouMean(tag, [...known])}`);
+  return [...unknown].map((tag) => noSuchTag(tag, [...known]));
 }
 
 /**

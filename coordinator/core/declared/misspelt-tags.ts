@@ -4,6 +4,7 @@ import type { DeclarationProblem } from '../../../shared/model/declaration-probl
 import type { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
 import { defaultPolicy } from '../../../shared/model/policy.ts';
 import { readPolicyTable } from '../../../shared/model/policy-table.ts';
+import { noSuchTag } from '../../../shared/model/unknown-tag.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 
 /** The misspelt tags of the volumes in `declared`, for their first bricks and in their policies. */
@@ -16,11 +17,9 @@ export function misspeltTags({ volumes }: DeclaredCluster, { slots }: Cluster): 
       ['policy', [...allowTags, ...excludeTags]],
     ];
     return places.flatMap(([place, all]) =>
-      all.flatMap((tag): DeclarationProblem[] => {
-        const meant = known.includes(tag) ? null : misspeltFor(tag, known);
-        const sentence = `no slot has the tag ${tag}; did you mean ${meant}?`;
-        return meant === null ? [] : [{ pointer: `/volumes/${index}/${place}`, sentence }];
-      }),
+      all
+        .filter((tag) => !known.includes(tag) && misspeltFor(tag, known) !== null)
+        .map((tag) => ({ pointer: `/volumes/${index}/${place}`, sentence: noSuchTag(tag, known) })),
     );
   });
 }
