@@ -12,11 +12,9 @@ import { shareProblems } from './declared-shares.ts';
 import { volumeProblems } from './declared-volumes.ts';
 import { whyNoNetwork } from './share-clients.ts';
 
-export type DeclarationProblem = PlacedProblem;
-
 /** Returns all problems of `cluster`. Empty if it can be applied. */
-export function declarationProblems(cluster: DeclaredCluster): DeclarationProblem[] {
-  const problems: DeclarationProblem[] = [];
+export function declarationProblems(cluster: DeclaredCluster): PlacedProblem[] {
+  const problems: PlacedProblem[] = [];
   /** The first owner of each name and address. */
   const names = new Map<string, string>();
   const addresses = new Map<string, string>();
@@ -63,7 +61,7 @@ export function declarationProblems(cluster: DeclaredCluster): DeclarationProble
   ];
 }
 
-function firewallProblems({ firewall, servers, clients }: DeclaredCluster): DeclarationProblem[] {
+function firewallProblems({ firewall, servers, clients }: DeclaredCluster): PlacedProblem[] {
   const machines = new Set([...servers, ...clients].map(({ name }) => name));
   const allowed = (firewall?.allow ?? []).flatMap((text, index) =>
     problemAt(`/firewall/allow/${index}`, whyNoNetwork(text)),

@@ -1,9 +1,10 @@
 // cluster.toml: parses it, with the position of each error, and writes one for an existing cluster.
 import { stringify } from 'smol-toml';
 import { describeError } from '../lib/errors.ts';
+import type { PlacedProblem } from '../lib/json-pointer.ts';
 import { isRecord } from '../lib/merge-patch.ts';
 import { looksLikeJson, parseJson } from '../lib/parse-json.ts';
-import { type DeclarationProblem, declarationProblems } from '../model/declaration-problems.ts';
+import { declarationProblems } from '../model/declaration-problems.ts';
 import { DeclaredCluster } from '../model/declared-cluster.ts';
 import {
   ConfigError,
@@ -21,9 +22,9 @@ export interface ClusterToml {
   /** How sizes of volumes without a unit were read; null if there are none. */
   readonly warning: string | null;
   /** Returns an error that lists `problems` with line and column. */
-  refuse(problems: readonly DeclarationProblem[]): ConfigError;
+  refuse(problems: readonly PlacedProblem[]): ConfigError;
   /** Returns the sentence of `problem` with its line, column and key. */
-  locate(problem: DeclarationProblem): string;
+  locate(problem: PlacedProblem): string;
 }
 
 /** What stands beside the cluster in the output of `mortar export --json` and in `GET /v1/cluster/declared`. */
@@ -41,7 +42,7 @@ export function parseClusterToml(path: string, text: string): ClusterToml {
 export function readClusterFile(parsed: ParsedFile): ClusterToml {
   const file = withoutFrame(parsed);
   const cluster = checkConfig(file, DeclaredCluster);
-  const refuse = (problems: readonly DeclarationProblem[]): ConfigError =>
+  const refuse = (problems: readonly PlacedProblem[]): ConfigError =>
     configError(file, problems.map(withKey));
   const problems = declarationProblems(cluster);
   if (problems.length > 0) throw refuse(problems);

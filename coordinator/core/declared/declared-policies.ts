@@ -1,7 +1,7 @@
 // The policies that a declaration sets. Each policy is stored in one place only. Applying a declaration sets it there once and does not
 // keep it in the declaration, so a later `mortar policy` takes precedence.
 import { didYouMean } from '../../../shared/lib/did-you-mean.ts';
-import type { DeclarationProblem } from '../../../shared/model/declaration-problems.ts';
+import type { PlacedProblem } from '../../../shared/lib/json-pointer.ts';
 import { type DeclaredCluster, machinesOf, ownerOfAlias } from '../../../shared/model/declared-cluster.ts';
 import { describeAlias, type VolumeName } from '../../../shared/model/names.ts';
 import { type Policy, policyProblems } from '../../../shared/model/policy.ts';
@@ -17,14 +17,14 @@ export interface DeclaredPolicies {
   /** The same as readable changes, one for each policy. */
   readonly changes: readonly DeclarationChange[];
   /** Why such a declaration is refused. */
-  readonly problems: readonly DeclarationProblem[];
+  readonly problems: readonly PlacedProblem[];
 }
 
 /** The policies that `cluster` would change in `state`. Its settings were already checked one by one. */
 export function declaredPolicies(state: State, cluster: DeclaredCluster): DeclaredPolicies {
   const policies: { volume: VolumeName; policy: Policy }[] = [];
   const changes: DeclarationChange[] = [];
-  const problems: DeclarationProblem[] = [];
+  const problems: PlacedProblem[] = [];
   for (const [index, { name: volume, policy: table }] of cluster.volumes.entries()) {
     if (table === undefined) continue;
     const before = policyOf(state, volume);

@@ -1,8 +1,8 @@
 // The shares that a declaration sets. Like policies, they are stored in one place only: applying a declaration creates and changes them, and
 // does not keep them in the declaration. Shares that are not in the file are left alone.
 import { formatExactBytes, formatSizes } from '../../../shared/lib/bytes.ts';
+import type { PlacedProblem } from '../../../shared/lib/json-pointer.ts';
 import { isSameJson } from '../../../shared/lib/same-json.ts';
-import type { DeclarationProblem } from '../../../shared/model/declaration-problems.ts';
 import type { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
 import { type DeclaredShare, shareOf } from '../../../shared/model/declared-shares.ts';
 import { exportIdOf } from '../../../shared/model/export-ids.ts';
@@ -20,7 +20,7 @@ export interface DeclaredSharing {
   /** One readable change for each share. */
   readonly changes: readonly DeclarationChange[];
   /** Why such a declaration is refused. */
-  readonly problems: readonly DeclarationProblem[];
+  readonly problems: readonly PlacedProblem[];
 }
 
 /** What `shares` would change in `state`, which has the new declaration. They were already checked one by one. */
@@ -31,7 +31,7 @@ export function declaredShares(
 ): DeclaredSharing {
   let after: ShareIntents | undefined;
   const changes: DeclarationChange[] = [];
-  const problems: DeclarationProblem[] = [];
+  const problems: PlacedProblem[] = [];
   for (const [index, share] of shares.map(shareOf).entries()) {
     const { name, volume, keys, exportId, ...settings } = share;
     const now = after === undefined ? state : { ...state, shares: after.shares, shareChanges: after.changes };

@@ -1,7 +1,8 @@
 // Lists what is declared but not done yet, except for names and firewall rules: disks, the pool, volumes and their options. Each piece that
 // can be done is a request for a goal, like those of operators. Applying the declaration is the approval.
+
+import type { PlacedProblem } from '../../../shared/lib/json-pointer.ts';
 import { pointerOf } from '../../../shared/lib/json-pointer.ts';
-import type { DeclarationProblem } from '../../../shared/model/declaration-problems.ts';
 import type { Declaration } from '../../../shared/model/declared-cluster.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
@@ -21,7 +22,7 @@ export interface DeclaredWork {
   /** The difference. */
   readonly sentence: string;
   /** Why it is impossible, however long it waits. Such a declaration is refused. */
-  readonly obstacles: readonly DeclarationProblem[];
+  readonly obstacles: readonly PlacedProblem[];
 }
 
 /** All pieces in the order in which they must be done, including those of shares that are not declared. */

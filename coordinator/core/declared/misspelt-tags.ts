@@ -1,6 +1,6 @@
 // Refuses declared tags that differ by a few letters from one that slots have. Others may belong to servers that have not joined yet.
 import { misspeltFor } from '../../../shared/lib/did-you-mean.ts';
-import type { DeclarationProblem } from '../../../shared/model/declaration-problems.ts';
+import type { PlacedProblem } from '../../../shared/lib/json-pointer.ts';
 import type { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
 import { defaultPolicy } from '../../../shared/model/policy.ts';
 import { readPolicyTable } from '../../../shared/model/policy-table.ts';
@@ -8,7 +8,7 @@ import { noSuchTag } from '../../../shared/model/unknown-tag.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 
 /** The misspelt tags of the volumes in `declared`, for their first bricks and in their policies. */
-export function misspeltTags({ volumes }: DeclaredCluster, { slots }: Cluster): DeclarationProblem[] {
+export function misspeltTags({ volumes }: DeclaredCluster, { slots }: Cluster): PlacedProblem[] {
   const known = [...new Set(slots.flatMap(({ tags }) => tags))];
   return volumes.flatMap(({ tags = [], policy = {} }, index) => {
     const { allowTags, excludeTags } = readPolicyTable(defaultPolicy, policy).policy.placement;

@@ -1,13 +1,14 @@
 // Finds declared mount points that would cover a brick or a slot. This depends on the reports of the machines, so it is checked when a
 // declaration is submitted, not from the file alone.
+
+import type { PlacedProblem } from '../../../shared/lib/json-pointer.ts';
 import { isWithin } from '../../../shared/lib/mount-table.ts';
-import type { DeclarationProblem } from '../../../shared/model/declaration-problems.ts';
 import type { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
 import { slotsOf } from '../../../shared/model/declared-disks.ts';
 import { seen } from '../../../shared/model/section.ts';
 import { type Cluster, serverNamed } from '../cluster/cluster.ts';
 
-export function mountObstacles(declared: DeclaredCluster, cluster: Cluster): DeclarationProblem[] {
+export function mountObstacles(declared: DeclaredCluster, cluster: Cluster): PlacedProblem[] {
   return (declared.mounts ?? []).flatMap(({ on, at }, index) =>
     on.flatMap((machine) => {
       const server = serverNamed(cluster, machine);

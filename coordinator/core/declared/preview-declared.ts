@@ -2,7 +2,7 @@
 // declaration approves exactly these plans, by hash.
 import { canonicalJson } from '../../../shared/lib/canonical-json.ts';
 import { sha256Hex } from '../../../shared/lib/hash.ts';
-import type { DeclarationProblem } from '../../../shared/model/declaration-problems.ts';
+import type { PlacedProblem } from '../../../shared/lib/json-pointer.ts';
 import type { Declaration } from '../../../shared/model/declared-cluster.ts';
 import { slotsOf } from '../../../shared/model/declared-disks.ts';
 import type { Plan } from '../../../shared/model/plan.ts';
@@ -34,7 +34,7 @@ export interface DeclaredPiece {
 export interface DeclaredPreview {
   readonly pieces: readonly DeclaredPiece[];
   /** Why such a declaration is refused. */
-  readonly problems: readonly DeclarationProblem[];
+  readonly problems: readonly PlacedProblem[];
   /** SHA-256 over the declaration, the plans and the new disks. */
   readonly hash: string;
 }
@@ -52,7 +52,7 @@ export function previewDeclared(state: State, now: number): DeclaredPreview {
   const cluster = viewCluster(state, now);
   let outlook: Outlook = { state, cluster, awaitsDisks: null };
   const pieces: DeclaredPiece[] = [];
-  const problems: DeclarationProblem[] = [];
+  const problems: PlacedProblem[] = [];
   for (const work of declaredWork(state, cluster)) {
     problems.push(...work.obstacles);
     const found = pieceOf(outlook, work, problems);
@@ -102,7 +102,7 @@ function withFirstDisks(
 function pieceOf(
   { state, cluster }: Outlook,
   { request, subject, sentence }: DeclaredWork,
-  problems: DeclarationProblem[],
+  problems: PlacedProblem[],
 ): DeclaredPiece {
   const found = request === null ? null : previewIn(state, cluster, request);
   if (found === null || 'notFound' in found) return { subject, sentence, plan: null, waitsFor: [] };

@@ -4,7 +4,7 @@
 
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { canonicalJson } from '../../../shared/lib/canonical-json.ts';
-import type { DeclarationProblem } from '../../../shared/model/declaration-problems.ts';
+import type { PlacedProblem } from '../../../shared/lib/json-pointer.ts';
 import type { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
 import { type DeclaredDisk, describeDisk, slotsOf } from '../../../shared/model/declared-disks.ts';
 import { hasMarksOf, type SeenDisk } from '../../../shared/model/disk.ts';
@@ -21,14 +21,14 @@ export function refusedDisks(
   before: DeclaredCluster | null,
   after: DeclaredCluster,
   cluster: Cluster,
-): DeclarationProblem[] {
+): PlacedProblem[] {
   const known = new Set((before?.servers ?? []).flatMap(({ name, disks = [] }) => disks.map(keyOf(name))));
   return after.servers.flatMap(({ name, disks = [] }, index) => {
     const server = serverNamed(cluster, name);
     const inventory = seen(server?.state.report.sections.inventory);
     if (server?.isFresh !== true || inventory === null) return [];
     const meant = disks.map((disk) => fitting(disk, inventory));
-    return disks.flatMap((disk, at): DeclarationProblem[] => {
+    return disks.flatMap((disk, at): PlacedProblem[] => {
       if (known.has(keyOf(name)(disk))) return [];
       const pointer = `/servers/${index}/disks/${at}`;
       const twin = meant.findIndex(

@@ -3,7 +3,7 @@
 // reported.
 import { isLoopbackAddress } from '../../../shared/lib/ip-address.ts';
 import { isWithinNetwork, parseNetwork } from '../../../shared/lib/ip-network.ts';
-import type { DeclarationProblem } from '../../../shared/model/declaration-problems.ts';
+import type { PlacedProblem } from '../../../shared/lib/json-pointer.ts';
 import { type DeclaredCluster, machinesOf, namesOf } from '../../../shared/model/declared-cluster.ts';
 import { seen } from '../../../shared/model/section.ts';
 import { type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
@@ -12,7 +12,7 @@ import { compileFirewall } from '../configuration/compile-firewall.ts';
 import type { DeclarationChange } from './compare-declarations.ts';
 
 export interface ShutOut {
-  readonly problems: readonly DeclarationProblem[];
+  readonly problems: readonly PlacedProblem[];
   readonly changes: readonly DeclarationChange[];
 }
 
