@@ -7,7 +7,7 @@ import {
   rulesOf,
   transactionOf,
 } from '../../agent/privileged/configuration/firewall/firewall-rules.ts';
-import { compileFirewall } from '../../coordinator/core/configuration/compile-firewall.ts';
+import { compileFirewall } from '../../coordinator/core/configuration/firewall-allow-list.ts';
 import { present } from '../../shared/lib/assert.ts';
 import type { DeclaredFirewall } from '../../shared/model/declared-firewall.ts';
 import type { ServerName } from '../../shared/model/names.ts';

@@ -141,7 +141,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'the window holds only what starts automatically',
-    file: 'coordinator/core/execution/next-transition.ts',
+    file: 'coordinator/core/execution/advance-step.ts',
     find: "return waitForWindow(seen) ?? { kind: 'order' };",
     replace: "return { kind: 'order' };",
     laws: ['window'],

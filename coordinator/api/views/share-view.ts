@@ -10,8 +10,8 @@ import { bricksOf, type ClusterVolume, serverNamed } from '../../core/cluster/cl
 import { shareUseOf } from '../../core/cluster/share-use.ts';
 import { listed } from '../../core/cluster/wording.ts';
 import { wantedContent } from '../../core/configuration/compile-bundles.ts';
-import { blockedClients } from '../../core/configuration/compile-firewall.ts';
 import { mountableVolumes } from '../../core/configuration/compile-mounts.ts';
+import { blockedClients } from '../../core/configuration/firewall-allow-list.ts';
 import { describeFailure, shareFailures } from '../../core/declared/why-shares-wait.ts';
 import { admits } from '../../core/membership/share-access.ts';
 import type { Snapshot } from '../../loop/coordination.ts';

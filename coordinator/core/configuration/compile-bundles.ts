@@ -19,7 +19,6 @@ import type { Share } from '../../../shared/model/share.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { offeredDisks } from '../cluster/disk-supply.ts';
 import type { State } from '../cluster/state.ts';
-import { compileFirewall } from './compile-firewall.ts';
 import {
   charsOfMount,
   compileMounts,
@@ -29,6 +28,7 @@ import {
 } from './compile-mounts.ts';
 import { compileNfs, mostNfsChars } from './compile-nfs.ts';
 import { compileS3, mostS3Chars, withS3Mounts } from './compile-s3.ts';
+import { compileFirewall } from './firewall-allow-list.ts';
 
 /** Each declaration increases the generation by one, so a server that claims to be this far ahead is not credible. */
 const mostGenerationsAhead = 1_000_000;

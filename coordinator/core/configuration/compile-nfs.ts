@@ -5,8 +5,8 @@ import type { DeclaredCluster } from '../../../shared/model/declared-cluster.ts'
 import { exportIdOf } from '../../../shared/model/export-ids.ts';
 import type { FloatingContent, NfsContent, NfsExport } from '../../../shared/model/nfs-content.ts';
 import { filesOfShare, type Share } from '../../../shared/model/share.ts';
-import { outermost } from './compile-firewall.ts';
 import { type MountableVolumes, unknownVolumes, volumeNamed } from './compile-mounts.ts';
+import { outermost } from './firewall-allow-list.ts';
 
 const highestPriority = 200;
 /**

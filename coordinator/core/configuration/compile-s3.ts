@@ -7,9 +7,9 @@ import type { VolumeName } from '../../../shared/model/names.ts';
 import { mountPointForS3, type S3Content, type S3Share } from '../../../shared/model/s3-content.ts';
 import type { Share } from '../../../shared/model/share.ts';
 import { whyUnsafeForObjects } from '../membership/whole-volume.ts';
-import { outermost } from './compile-firewall.ts';
 import { charsOfMount, type MountableVolumes, volumeNamed } from './compile-mounts.ts';
 import { fittingIn } from './compile-nfs.ts';
+import { outermost } from './firewall-allow-list.ts';
 
 /** The maximum number of characters that the parts for S3 add to the configuration of the gateway: enough for 200 shares with a key each. */
 export const mostS3Chars = 60_000;

@@ -7,6 +7,7 @@ import type { Plan } from '../../../shared/model/plan.ts';
 import { type Policy, policyObstacles } from '../../../shared/model/policy.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
+import { whyTooEarly } from '../growth/defer-growth.ts';
 import {
   type Crossings,
   type Wait,
@@ -25,7 +26,6 @@ import {
   planInPlace,
 } from '../growth/plan-growth.ts';
 import type { Growth } from '../growth/size-growth.ts';
-import { whyTooEarly } from '../growth/too-early.ts';
 import { whyBricksAddNothing } from '../growth/weigh-quota.ts';
 import type { RecordFor } from '../plans/goal-rule.ts';
 import { newestOpen } from '../plans/stored-plans.ts';

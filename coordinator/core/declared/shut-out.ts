@@ -8,7 +8,7 @@ import { type DeclaredCluster, machinesOf, namesOf } from '../../../shared/model
 import { seen } from '../../../shared/model/section.ts';
 import { type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
 import { listed } from '../cluster/wording.ts';
-import { compileFirewall } from '../configuration/compile-firewall.ts';
+import { compileFirewall } from '../configuration/firewall-allow-list.ts';
 import type { DeclarationChange } from './compare-declarations.ts';
 
 export interface ShutOut {

@@ -13,14 +13,14 @@ import { withPresentAccess } from '../membership/share-access.ts';
 import { hasLoweredLimit } from '../plans/free-disk-limit.ts';
 import { isOfSession } from '../plans/session-steps.ts';
 import { withAddedBricks } from './added-bricks.ts';
+import { nextTransition, whilePaused } from './advance-step.ts';
 import { whyAfterOthers } from './concurrent-plans.ts';
 import { isForgotten } from './heal-rule.ts';
 import { mayRunUntil, progressNow } from './latest-possible-end.ts';
-import { nextTransition } from './next-transition.ts';
 import { whyPaused } from './pause-plan.ts';
+import { withTimeout } from './retry-and-timeout.ts';
 import { giveOrder, withRedone, withStep } from './step-progress.ts';
 import { beginStop, stepsToStop, waitForNews, withFailedStop, withQuiet } from './stop-plan.ts';
-import { whilePaused, withTimeout } from './transition.ts';
 import { filesMoved } from './volume-task.ts';
 
 export interface Advance {

@@ -6,11 +6,11 @@ import type { StepProgress } from '../../../shared/model/plan.ts';
 import type { StepKind } from '../../../shared/model/step.ts';
 import { changesSeenAt } from '../cluster/server-clock.ts';
 import { listed } from '../cluster/wording.ts';
+import type { ObservedStep } from './advance-step.ts';
 import { latestPossibleEnd, mayRunUntil, onThisClock } from './latest-possible-end.ts';
-import type { ObservedStep } from './next-transition.ts';
+import { afterFailure, afterRefusal } from './retry-and-timeout.ts';
 import { epochOf } from './step-progress.ts';
-import type { StepObservation, StepRule } from './step-rule.ts';
-import { afterFailure, afterRefusal, type Transition } from './transition.ts';
+import type { StepObservation, StepRule, Transition } from './step-rule.ts';
 
 /** How often a step is ordered without a known end before the plan fails. A restarted coordinator repeats an order too. */
 const mostLostAttempts = 5;

@@ -28,6 +28,23 @@ export type StepObservation =
   /** A server that would show it is offline. */
   | { readonly kind: 'unknown'; readonly sentence: string };
 
+/** What follows for the current step of a plan. */
+export type Transition =
+  | { readonly kind: 'done'; readonly message: string | null }
+  | { readonly kind: 'fail'; readonly sentence: string }
+  | { readonly kind: 'order' }
+  | {
+      readonly kind: 'retry';
+      readonly at: number;
+      readonly message: string;
+      /** The failed task, which no longer counts as ours. */
+      readonly taskIdBefore?: string;
+    }
+  /** Nothing to do before `until`; null waits for a new report, within the limits of withTimeout. */
+  | { readonly kind: 'wait'; readonly message: string | null; readonly until: number | null }
+  /** Gluster is working on it (`hasBegun`: on a task of its own), or an operator must do something first, without a time limit. */
+  | { readonly kind: 'watch'; readonly message: string; readonly hasBegun?: true };
+
 export const partial = (sentence: string): StepObservation => ({ kind: 'partial', sentence });
 export const running = (sentence: string): StepObservation => ({ kind: 'running', sentence });
 export const failed = (sentence: string): StepObservation => ({ kind: 'failed', sentence });

@@ -10,8 +10,8 @@ import { listNames } from '../cluster/wording.ts';
 import { hasLoweredLimit, restoresLimit } from '../plans/free-disk-limit.ts';
 import { untouchedStep } from '../plans/propose-plan.ts';
 import { onThisClock } from './latest-possible-end.ts';
+import type { Transition } from './step-rule.ts';
 import { ruleOf } from './step-rules.ts';
-import type { Transition } from './transition.ts';
 
 /**
  * The steps that stop the unfinished work of `record` and restore the limit that it has lowered (free-disk-limit.ts); empty if there is

@@ -8,10 +8,10 @@ import type { ClusterVolume } from '../cluster/cluster.ts';
 import { freeInodesPercentOf } from '../cluster/volume-space.ts';
 import { inPercent } from '../cluster/wording.ts';
 import type { VolumeFacts } from '../plans/policy-of.ts';
+import { whyTooEarly } from './defer-growth.ts';
 import { fillRateOf, forecastLevel, judgeTrigger, lasts, lastsForLeadTime } from './fill-rate.ts';
 import { type Crossed, crossedLevels, type Level } from './level.ts';
 import { freePercentOf, hasFreeBytes } from './size-growth.ts';
-import { whyTooEarly } from './too-early.ts';
 import { whyBricksAddNothing } from './weigh-quota.ts';
 
 export interface Weighed {

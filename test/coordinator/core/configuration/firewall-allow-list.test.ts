@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { contentFor } from '../../../../coordinator/core/configuration/compile-bundles.ts';
-import { compileFirewall } from '../../../../coordinator/core/configuration/compile-firewall.ts';
+import { compileFirewall } from '../../../../coordinator/core/configuration/firewall-allow-list.ts';
 import {
   formatNetwork,
   isWithinNetwork,

@@ -9,9 +9,9 @@ import type { State } from '../cluster/state.ts';
 import { atTime } from '../cluster/wording.ts';
 import { policyOf } from '../plans/policy-of.ts';
 import { afterOrder, sentenceOf } from './after-order.ts';
-import { failed, type StepObservation, type StepRule } from './step-rule.ts';
+import { afterFailure, longestRestMs } from './retry-and-timeout.ts';
+import { failed, type StepObservation, type StepRule, type Transition } from './step-rule.ts';
 import { ruleOf, waitsForWindow } from './step-rules.ts';
-import { afterFailure, longestRestMs, type Transition } from './transition.ts';
 
 interface StepInput<K extends StepKind> {
   readonly state: State;
@@ -50,6 +50,13 @@ export function nextTransition<K extends StepKind>(
   if (observed.kind === 'shown') return { kind: 'done', message: observed.note };
   if (observed.kind === 'failed') return afterFailure(observed, progress, now);
   return beforeOrder(seen);
+}
+
+/** The transition of a plan that is held: nothing is ordered, and no wait times out. */
+export function whilePaused(transition: Transition, hold: string): Transition {
+  return transition.kind === 'order' || transition.kind === 'retry'
+    ? { kind: 'wait', message: `on hold: ${hold}`, until: null }
+    : transition;
 }
 
 /**

@@ -1,6 +1,6 @@
 // Long work begins within the maintenance window of its volume, also after a manual approval; running work continues. A deleted volume ends it.
 import { describe, expect, test } from 'vitest';
-import { nextTransition } from '../../../../coordinator/core/execution/next-transition.ts';
+import { nextTransition } from '../../../../coordinator/core/execution/advance-step.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { Dropped } from '../../../../shared/model/dropped.ts';
 import type { ServerName, VolumeName } from '../../../../shared/model/names.ts';

@@ -1,7 +1,7 @@
 // The rests between attempts at a Gluster that would not: longer each time, never in step with other programs, and bounded.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { afterFailure, afterRefusal } from '../../../../coordinator/core/execution/transition.ts';
+import { afterFailure, afterRefusal } from '../../../../coordinator/core/execution/retry-and-timeout.ts';
 import { untouchedStep } from '../../../../coordinator/core/plans/propose-plan.ts';
 import type { PlanId, ServerName } from '../../../../shared/model/names.ts';
 

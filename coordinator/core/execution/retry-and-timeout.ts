@@ -1,4 +1,4 @@
-// The possible transitions of a plan's current step, the delays before a retry, and how long the step waits for other servers.
+// The delays before a step is retried, and how long it waits for other servers.
 
 import { sha256Hex } from '../../../shared/lib/hash.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';
@@ -6,7 +6,7 @@ import type { Outcome } from '../../../shared/model/order.ts';
 import type { StepProgress } from '../../../shared/model/plan.ts';
 import type { State } from '../cluster/state.ts';
 import { onThisClock } from './latest-possible-end.ts';
-import type { StepObservation } from './step-rule.ts';
+import type { StepObservation, Transition } from './step-rule.ts';
 
 /** Longest delay between two attempts at a busy Gluster, without its jitter. */
 const longestBackOffMs = 30_000;
@@ -25,22 +25,6 @@ export const longestRestMs = longestBackOffMs * (1 + jitterShare);
  * layout the volume fills up despite its new bricks.
  */
 const mostFailedTasks = 3;
-
-export type Transition =
-  | { readonly kind: 'done'; readonly message: string | null }
-  | { readonly kind: 'fail'; readonly sentence: string }
-  | { readonly kind: 'order' }
-  | {
-      readonly kind: 'retry';
-      readonly at: number;
-      readonly message: string;
-      /** The failed task, which no longer counts as ours. */
-      readonly taskIdBefore?: string;
-    }
-  /** Nothing to do before `until`; null waits for a new report, within the limits of withTimeout. */
-  | { readonly kind: 'wait'; readonly message: string | null; readonly until: number | null }
-  /** Gluster is working on it (`hasBegun`: on a task of its own), or an operator must do something first, without a time limit. */
-  | { readonly kind: 'watch'; readonly message: string; readonly hasBegun?: true };
 
 /** After a failed task: starts another one if that is safe, up to a limit. */
 export function afterFailure(
@@ -66,13 +50,6 @@ export function afterRefusal(outcome: Outcome, progress: StepProgress, now: numb
 function restAfter(orderId: string, leastMs: number): number {
   const share = Number.parseInt(sha256Hex(orderId).slice(0, 8), 16) / 2 ** 32;
   return leastMs + Math.round(leastMs * jitterShare * share);
-}
-
-/** The transition of a plan that is held: nothing is ordered, and no wait times out. */
-export function whilePaused(transition: Transition, hold: string): Transition {
-  return transition.kind === 'order' || transition.kind === 'retry'
-    ? { kind: 'wait', message: `on hold: ${hold}`, until: null }
-    : transition;
 }
 
 /** Longer than a server needs to boot and check its disks. */
