@@ -4,42 +4,17 @@
 import { counted } from '../../../shared/lib/counted.ts';
 import type { ExplainedDecision } from '../../../shared/model/decision.ts';
 import type { Plan } from '../../../shared/model/plan.ts';
-import { type Policy, policyObstacles } from '../../../shared/model/policy.ts';
+import { policyObstacles } from '../../../shared/model/policy.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { whyTooEarly } from '../growth/defer-growth.ts';
-import {
-  type Crossings,
-  type Wait,
-  waitAfterLast,
-  waitForNewSizes,
-  waitForWindow,
-} from '../growth/hold-and-cooldown.ts';
-import { judgeBalance } from '../growth/judge-balance.ts';
-import { crossedLevels } from '../growth/level.ts';
-import { openProposal, plansOfKind, refusalsAmong } from '../growth/past-growths.ts';
-import {
-  gatesOfGrowth,
-  type NoGrowth,
-  type PlannedGrowth,
-  planGrowth,
-  planInPlace,
-} from '../growth/plan-growth.ts';
-import type { Growth } from '../growth/size-growth.ts';
+import { type Crossings, waitForNewSizes } from '../growth/hold-and-cooldown.ts';
+import { openProposal } from '../growth/past-growths.ts';
+import { gatesOfGrowth } from '../growth/plan-growth.ts';
 import { whyBricksAddNothing } from '../growth/weigh-quota.ts';
-import type { RecordFor } from '../plans/goal-rule.ts';
-import { newestOpen } from '../plans/stored-plans.ts';
-import { decideDisks } from './decide-disks.ts';
-import { decideRebalance, noDeviceGrown } from './decide-rebalance.ts';
-import {
-  type Answer,
-  blocked,
-  describeCrossing,
-  type Question,
-  type VolumeQuestion,
-  waitAfterCancel,
-  waiting,
-} from './question.ts';
+import { decideBricks, decideInPlace } from './decide-bricks.ts';
+import { decideRebalance } from './decide-rebalance.ts';
+import { type Answer, blocked, type Question, type VolumeQuestion, waiting } from './question.ts';
 import { answerAlone, askAbout } from './volume-questions.ts';
 
 export interface GrowthConclusion extends Crossings {
@@ -75,7 +50,7 @@ export function decideGrowth(
     whetherAllowed(question) ??
     waiting(question, waitForNewSizes(state, cluster, volume.volume)) ??
     whetherRebalanced(question) ??
-    whetherGrown(question);
+    decideBricks(question);
   return conclude(own, answer);
 }
 
@@ -129,104 +104,5 @@ function whetherRebalanced(question: Question): Answer | null {
   const isGrowthWanted =
     whyNot === null || (whyBricksAddNothing(volume, policy) ?? whyTooEarly(question, level)) === null;
   if (balancing.whyNotEnough !== null && isGrowthWanted) return null;
-  const proposal = earlierPlanOf(question);
-  const inPlace = planInPlace({ ...question, before: space, trigger: describeCrossing(question), proposal });
-  if (inPlace === null) return decideRebalance(question, whyNot ?? 'a rebalance is sufficient');
-  const refused = whetherRefused(question, inPlace, proposal);
-  if (refused !== null) return withRelief(question, refused);
-  return waiting(question, waitForGrowth(question)) ?? answerGrowth(question, inPlace);
-}
-
-function whetherGrown(question: Question): Answer {
-  return withRelief(question, waiting(question, waitForGrowth(question)) ?? whetherPlanned(question));
-}
-
-/** If `growth` gives the volume no space, a rebalance at least uses the existing space. */
-function withRelief(question: Question, growth: Answer): Answer {
-  const isUrgent = question.crossings.emergencySince !== null;
-  const isHeldBack =
-    growth.kind === 'no-room' || growth.kind === 'blocked' || (isUrgent && growth.kind === 'waiting');
-  const relief = isHeldBack ? reliefOf(question) : null;
-  if (relief === null) return growth;
-  const rebalance = decideRebalance(relief, growth.reasons?.[0] ?? growth.sentence);
-  if (rebalance.plan !== undefined) return { ...growth, ...rebalance };
-  const wakeAt = growth.wakeAt ?? rebalance.wakeAt ?? null;
-  // What prevents both is said once.
-  if (rebalance.isRebalanceUseful !== true) return { ...growth, wakeAt };
-  const reasons = [...(growth.reasons ?? []), rebalance.sentence];
-  return { ...growth, reasons, isRebalanceUseful: true, wakeAt };
-}
-
-/**
- * The question whether to move files off the fullest subvolume; null if that would not relieve it. The growth may be wanted for inodes or
- * shares, while space is low, too.
- */
-function reliefOf(question: Question): Question | null {
-  const { state, volume, policy, balancing } = question;
-  if (balancing.whyNot === null) return question;
-  const level = crossedLevels(volume, policy).find(({ by }) => by === 'percent' || by === 'bytes');
-  if (level === undefined) return null;
-  // An operator may request what the policy does not plan.
-  const allowing: Policy = { ...policy, balance: { ...policy.balance, mode: 'plan' } };
-  const relief = judgeBalance({ state, volume, policy: allowing }, level);
-  return relief.whyNot === null ? { ...question, level, balancing: relief } : null;
-}
-
-function waitForGrowth(question: Question): Wait | null {
-  const { policy, now } = question;
-  // The maintenance window applies only to automatic growths. An approving operator decides about the time.
-  return waitAfterLast('expansion', question) ?? (policy.mode === 'auto' ? waitForWindow(policy, now) : null);
-}
-
-function whetherPlanned(question: Question): Answer {
-  const { volume, balancing } = question;
-  const trigger = describeCrossing(question);
-  if (volume.space === null) return { kind: 'blocked', sentence: `${trigger}, but its space is unknown` };
-  // A single subvolume cannot be rebalanced.
-  const others =
-    volume.subvolumes.length === 1
-      ? []
-      : [noDeviceGrown, `a rebalance alone is not planned: ${balancing.whyNot ?? balancing.whyNotEnough}`];
-  const wanted = { ...question, before: volume.space, trigger, others };
-  const proposal = earlierPlanOf(question);
-  const growth = planGrowth({ ...wanted, proposal });
-  if (growth.kind !== 'planned') return answerNoGrowth(wanted, growth);
-  return whetherRefused(question, growth, proposal) ?? answerGrowth(question, growth);
-}
-
-/** The open proposal, or else the growth that an operator has refused. The refusal holds as long as the cancelled plan would. */
-function earlierPlanOf({ state, volume, now }: Question): RecordFor<'grow'> | undefined {
-  const growths = plansOfKind(state, volume.volume, 'grow');
-  return newestOpen(growths) ?? refusalsAmong(growths, now)[0];
-}
-
-function whetherRefused(
-  question: Question,
-  { plan }: PlannedGrowth,
-  earlier?: RecordFor<'grow'>,
-): Answer | null {
-  if (earlier?.status !== 'cancelled' || plan !== earlier.plan) return null;
-  const { id, reasons, candidates } = plan;
-  const { words, endsAt } = waitAfterCancel(earlier, question.volume.volume);
-  const sentence = `${describeCrossing(question)}; ${id}, which would expand it, ${words}`;
-  return { kind: 'waiting', sentence, reasons, candidates, wakeAt: endsAt };
-}
-
-function answerNoGrowth(wanted: Growth, growth: NoGrowth): Answer {
-  const { kind, reasons, candidates, limits, limitEndsAt: wakeAt, changed } = growth;
-  const common = { reasons, candidates, limits, changed, wakeAt };
-  const what = kind === 'no-room' ? 'there is no room to expand it' : 'it cannot be expanded';
-  const sentence = `${wanted.trigger}, but ${what}: ${reasons[0]}`;
-  if (kind === 'no-room') return decideDisks(wanted, { ...common, kind, sentence });
-  return { ...common, kind: 'blocked', sentence };
-}
-
-function answerGrowth(question: Question, { plan, limits, changed }: PlannedGrowth): Answer {
-  const crossing = describeCrossing(question);
-  const isAuto = question.policy.mode === 'auto';
-  const sentence = isAuto
-    ? `${crossing}: ${plan.id} expands it`
-    : `${crossing}; the plan to expand it is pending approval: ${plan.id}`;
-  const { reasons, candidates } = plan;
-  return { kind: isAuto ? 'growing' : 'proposed', sentence, reasons, candidates, plan, limits, changed };
+  return decideInPlace(question, space) ?? decideRebalance(question, whyNot ?? 'a rebalance is sufficient');
 }

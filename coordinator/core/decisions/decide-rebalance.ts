@@ -1,11 +1,13 @@
 // Moves files off a subvolume that needs space while others have some. The plan is proposed, or runs automatically if the policy allows it.
 
-import { balanceWindowOf } from '../../../shared/model/policy.ts';
+import { balanceWindowOf, type Policy } from '../../../shared/model/policy.ts';
 import { isRetirement } from '../execution/concurrent-plans.ts';
 import { whyHealing } from '../gates/volume-gates.ts';
 import { planRebalance } from '../goals/plan-rebalance.ts';
 import { checkRebalance } from '../goals/rebalance-goal.ts';
 import { waitAfterLast, waitAfterRefusal, waitForWindow } from '../growth/hold-and-cooldown.ts';
+import { judgeBalance } from '../growth/judge-balance.ts';
+import { crossedLevels } from '../growth/level.ts';
 import { openRebalance } from '../growth/past-rebalances.ts';
 import { runningPlans } from '../plans/stored-plans.ts';
 import { describeViolation } from '../plans/violation.ts';
@@ -63,4 +65,35 @@ export function decideRebalance(question: Question, whyNoBricks: string): Answer
     needsApproval: !isAuto,
     ...(change && { changed: change.sentence }),
   };
+}
+
+/** If `growth` gives the volume no space, a rebalance at least uses the existing space. */
+export function withRelief(question: Question, growth: Answer): Answer {
+  const isUrgent = question.crossings.emergencySince !== null;
+  const isHeldBack =
+    growth.kind === 'no-room' || growth.kind === 'blocked' || (isUrgent && growth.kind === 'waiting');
+  const relief = isHeldBack ? reliefOf(question) : null;
+  if (relief === null) return growth;
+  const rebalance = decideRebalance(relief, growth.reasons?.[0] ?? growth.sentence);
+  if (rebalance.plan !== undefined) return { ...growth, ...rebalance };
+  const wakeAt = growth.wakeAt ?? rebalance.wakeAt ?? null;
+  // What prevents both is said once.
+  if (rebalance.isRebalanceUseful !== true) return { ...growth, wakeAt };
+  const reasons = [...(growth.reasons ?? []), rebalance.sentence];
+  return { ...growth, reasons, isRebalanceUseful: true, wakeAt };
+}
+
+/**
+ * The question whether to move files off the fullest subvolume; null if that would not relieve it. The growth may be wanted for inodes or
+ * shares, while space is low, too.
+ */
+function reliefOf(question: Question): Question | null {
+  const { state, volume, policy, balancing } = question;
+  if (balancing.whyNot === null) return question;
+  const level = crossedLevels(volume, policy).find(({ by }) => by === 'percent' || by === 'bytes');
+  if (level === undefined) return null;
+  // An operator may request what the policy does not plan.
+  const allowing: Policy = { ...policy, balance: { ...policy.balance, mode: 'plan' } };
+  const relief = judgeBalance({ state, volume, policy: allowing }, level);
+  return relief.whyNot === null ? { ...question, level, balancing: relief } : null;
 }

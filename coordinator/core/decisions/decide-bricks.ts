@@ -1,0 +1,87 @@
+// Gives a volume more space on bricks: by growing the filesystems under them, or by new ones. The plan is proposed, or runs automatically if
+// the policy allows it.
+
+import type { Space } from '../../../shared/model/plan.ts';
+import { type Wait, waitAfterLast, waitForWindow } from '../growth/hold-and-cooldown.ts';
+import { plansOfKind, refusalsAmong } from '../growth/past-growths.ts';
+import { type NoGrowth, type PlannedGrowth, planGrowth, planInPlace } from '../growth/plan-growth.ts';
+import type { Growth } from '../growth/size-growth.ts';
+import type { RecordFor } from '../plans/goal-rule.ts';
+import { newestOpen } from '../plans/stored-plans.ts';
+import { decideDisks } from './decide-disks.ts';
+import { noDeviceGrown, withRelief } from './decide-rebalance.ts';
+import { type Answer, describeCrossing, type Question, waitAfterCancel, waiting } from './question.ts';
+
+/** The decision to grow the filesystems of a volume with the space `before`, or to wait; null if none can be grown. */
+export function decideInPlace(question: Question, before: Space): Answer | null {
+  const proposal = earlierPlanOf(question);
+  const growth = planInPlace({ ...question, before, trigger: describeCrossing(question), proposal });
+  if (growth === null) return null;
+  const refused = whetherRefused(question, growth, proposal);
+  if (refused !== null) return withRelief(question, refused);
+  return waiting(question, waitForGrowth(question)) ?? answerGrowth(question, growth);
+}
+
+/** The decision to expand the volume, in place if possible and else by new bricks, or why it is not expanded now. */
+export function decideBricks(question: Question): Answer {
+  return withRelief(question, waiting(question, waitForGrowth(question)) ?? whetherPlanned(question));
+}
+
+function waitForGrowth(question: Question): Wait | null {
+  const { policy, now } = question;
+  // The maintenance window applies only to automatic growths. An approving operator decides about the time.
+  return waitAfterLast('expansion', question) ?? (policy.mode === 'auto' ? waitForWindow(policy, now) : null);
+}
+
+function whetherPlanned(question: Question): Answer {
+  const { volume, balancing } = question;
+  const trigger = describeCrossing(question);
+  if (volume.space === null) return { kind: 'blocked', sentence: `${trigger}, but its space is unknown` };
+  // A single subvolume cannot be rebalanced.
+  const others =
+    volume.subvolumes.length === 1
+      ? []
+      : [noDeviceGrown, `a rebalance alone is not planned: ${balancing.whyNot ?? balancing.whyNotEnough}`];
+  const wanted = { ...question, before: volume.space, trigger, others };
+  const proposal = earlierPlanOf(question);
+  const growth = planGrowth({ ...wanted, proposal });
+  if (growth.kind !== 'planned') return answerNoGrowth(wanted, growth);
+  return whetherRefused(question, growth, proposal) ?? answerGrowth(question, growth);
+}
+
+/** The open proposal, or else the growth that an operator has refused. The refusal holds as long as the cancelled plan would. */
+function earlierPlanOf({ state, volume, now }: Question): RecordFor<'grow'> | undefined {
+  const growths = plansOfKind(state, volume.volume, 'grow');
+  return newestOpen(growths) ?? refusalsAmong(growths, now)[0];
+}
+
+function whetherRefused(
+  question: Question,
+  { plan }: PlannedGrowth,
+  earlier?: RecordFor<'grow'>,
+): Answer | null {
+  if (earlier?.status !== 'cancelled' || plan !== earlier.plan) return null;
+  const { id, reasons, candidates } = plan;
+  const { words, endsAt } = waitAfterCancel(earlier, question.volume.volume);
+  const sentence = `${describeCrossing(question)}; ${id}, which would expand it, ${words}`;
+  return { kind: 'waiting', sentence, reasons, candidates, wakeAt: endsAt };
+}
+
+function answerNoGrowth(wanted: Growth, growth: NoGrowth): Answer {
+  const { kind, reasons, candidates, limits, limitEndsAt: wakeAt, changed } = growth;
+  const common = { reasons, candidates, limits, changed, wakeAt };
+  const what = kind === 'no-room' ? 'there is no room to expand it' : 'it cannot be expanded';
+  const sentence = `${wanted.trigger}, but ${what}: ${reasons[0]}`;
+  if (kind === 'no-room') return decideDisks(wanted, { ...common, kind, sentence });
+  return { ...common, kind: 'blocked', sentence };
+}
+
+function answerGrowth(question: Question, { plan, limits, changed }: PlannedGrowth): Answer {
+  const crossing = describeCrossing(question);
+  const isAuto = question.policy.mode === 'auto';
+  const sentence = isAuto
+    ? `${crossing}: ${plan.id} expands it`
+    : `${crossing}; the plan to expand it is pending approval: ${plan.id}`;
+  const { reasons, candidates } = plan;
+  return { kind: isAuto ? 'growing' : 'proposed', sentence, reasons, candidates, plan, limits, changed };
+}
