@@ -12,7 +12,6 @@ import { describeVolumeType } from '../../../shared/model/volume-type.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { declaredOptions, type WantedOption } from '../cluster/declared-options.ts';
 import type { State } from '../cluster/state.ts';
-import { spaceAfter } from '../growth/size-growth.ts';
 import { allowOption, joinAllowLists } from '../membership/allow-list.ts';
 import { poolOf } from '../membership/pool.ts';
 import { type BrickSet, shapeOf } from '../placement/brick-set.ts';
@@ -21,7 +20,7 @@ import { rulesOf } from '../placement/placement-request.ts';
 import { reservationsFor } from '../placement/reservations.ts';
 import type { PlanFor } from '../plans/goal-rule.ts';
 import { contextOf, type VolumeContext } from '../plans/policy-of.ts';
-import { noSpace, placeSteps, writePlan } from '../plans/write-plan.ts';
+import { placeSteps, writePlan } from '../plans/write-plan.ts';
 import { volumeToBe } from './volume-to-be.ts';
 
 type NoRoom = { readonly missing: string; readonly candidates: Candidate[] };
@@ -52,10 +51,9 @@ export function planCreation(
   const options = optionsOf(state, declared);
   const volume = volumeToBe(declared.name, goal, server, options);
   const { placement, sizeBytes } = placeCreation(contextOf(state, cluster, volume), declared);
-  const { sets, missing, candidates } = placement;
+  const { sets, added: after, missing, candidates } = placement;
   if (missing !== null) return { missing, candidates };
   const shape = shapeOf(volume.volume);
-  const after = spaceAfter(noSpace, shape.members, sets);
   const expectedBytes = Math.ceil(sizeBytes / sets.length / shape.dataBricks);
   const reasons = [
     `${goal.volume} is declared as ${describeDeclared(goal)}`,

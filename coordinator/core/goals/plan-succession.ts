@@ -1,6 +1,7 @@
 // Moves a whole subvolume to new bricks without ever reducing the number of copies: a new subvolume joins the volume, the files move, and
 // only then the old one leaves. Replacing a live brick would drop its copy at once.
 import { formatBytes } from '../../../shared/lib/bytes.ts';
+import type { Space } from '../../../shared/model/plan.ts';
 import type { Step } from '../../../shared/model/step.ts';
 import { brickSpec, type ClusterVolume, type Subvolume } from '../cluster/cluster.ts';
 import { type Room, whyNoRoom } from '../gates/shrink-gates.ts';
@@ -27,8 +28,11 @@ export function planSuccession(input: ReplacementInput): Replacement {
   const ground = groundOf(input);
   const placement = placeBricks(ground, requestCopy(ground, members, bytes));
   const [set] = placement.sets;
-  const missing = set === undefined || old === undefined ? placement.missing : whyFull(volume, old, set);
-  const steps = set === undefined || old === undefined || missing !== null ? null : stepsFor(input, old, set);
+  const rest = restWith(volume, old, placement.added);
+  const missing =
+    set === undefined || old === undefined ? placement.missing : whyNoRoom(volume.volume.name, [old], rest);
+  const steps =
+    set === undefined || old === undefined || missing !== null ? null : stepsFor(input, old, set, rest);
   const name = `subvolume ${found.index + 1} of ${volume.volume.name}`;
   return {
     steps,
@@ -54,21 +58,17 @@ function hintOf({ volume, subvolumes }: ClusterVolume, old: Subvolume | undefine
   return `. Its files also fit on the other subvolumes; to move them there: mortar shrink ${volume.name} --subvolume ${old.index + 1}`;
 }
 
-function whyFull(volume: ClusterVolume, old: Subvolume, set: BrickSet): string | null {
-  return whyNoRoom(volume.volume.name, [old], restWith(volume, old, set));
-}
-
 /** Gluster spreads the files over all remaining subvolumes, not over the new one alone. */
-function restWith({ subvolumes }: ClusterVolume, old: Subvolume, set: BrickSet): Room[] {
-  return [...subvolumes.filter((one) => one !== old), { index: subvolumes.length, ...set }];
+function restWith({ subvolumes }: ClusterVolume, old: Subvolume | undefined, added: Space): Room[] {
+  return [...subvolumes.filter((one) => one !== old), { index: subvolumes.length, ...added }];
 }
 
-function stepsFor(input: ReplacementInput, old: Subvolume, set: BrickSet): Step[] {
+function stepsFor(input: ReplacementInput, old: Subvolume, set: BrickSet, rest: readonly Room[]): Step[] {
   const { volume, leaving } = input;
   const server = serversOf(volume).find((each) => each.isFresh && each.name !== leaving)?.name;
   if (server === undefined) return [];
   const count = volume.volume.bricks.length + set.bricks.length;
-  const removal = removalSteps(old, restWith(volume, old, set), input, count, server);
+  const removal = removalSteps(old, rest, input, count, server);
   if (removal === null) return [];
   return [...addSteps(input, set.bricks, server), layoutStep(volume.volume, server), ...removal];
 }

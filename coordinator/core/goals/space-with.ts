@@ -8,8 +8,8 @@ import { brickSpace } from '../cluster/brick-space.ts';
 import { brickSpec, type Cluster, type ClusterVolume, type Subvolume } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
 import { viewSubvolume } from '../cluster/volume-space.ts';
+import { noSpace } from '../placement/brick-set.ts';
 import { exchangesOf } from '../plans/exchanges.ts';
-import { noSpace } from '../plans/write-plan.ts';
 
 /** The space of the volumes together, with the new bricks of `steps` in place of the old ones. */
 export function spaceWith(

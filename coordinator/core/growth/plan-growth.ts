@@ -13,7 +13,7 @@ import { whatIsNotTold } from '../gates/unsupported-volume.ts';
 import { closedGrowthGates, whyHealing } from '../gates/volume-gates.ts';
 import { whyAddDiverges } from '../membership/allow-list.ts';
 import { brickHost } from '../membership/brick-host.ts';
-import { shapeOf } from '../placement/brick-set.ts';
+import { addSpace, shapeOf } from '../placement/brick-set.ts';
 import { type PlacementInput, rulesOf } from '../placement/placement-request.ts';
 import { reservationsFor } from '../placement/reservations.ts';
 import { checkGrowth } from '../plans/check-growth.ts';
@@ -28,7 +28,7 @@ import { growInPlace, isRestOfCancelled } from './grow-in-place.ts';
 import { whyLittleGain } from './judge-balance.ts';
 import { crossedLevels } from './level.ts';
 import { openProposal } from './past-growths.ts';
-import { describeTarget, freePercentOf, type Growth, sizeGrowth, spaceAfter } from './size-growth.ts';
+import { describeTarget, freePercentOf, type Growth, sizeGrowth } from './size-growth.ts';
 import { whyBricksAddNothing } from './weigh-quota.ts';
 
 export type GrowthPlan = PlannedGrowth | NoGrowth;
@@ -112,7 +112,7 @@ function planBricks(growth: Growth, changed: string | null): GrowthPlan {
     if (limits.length > 0) return { ...outcome, kind: 'limited', reasons: limits };
     return { ...outcome, kind: 'no-room', reasons: [missing ?? 'no slot can take a brick'] };
   }
-  const after = spaceAfter(before, shapeOf(volume).members, sets);
+  const after = addSpace(before, placement.added);
   const ending = endingOf(growth, after);
   const bricks = sets.flatMap((set) => set.bricks);
   const servers = [...new Set(bricks.map(({ server }) => server))];

@@ -7,7 +7,7 @@ import type { Space } from '../../../shared/model/plan.ts';
 import { aimPercentOf, type Policy } from '../../../shared/model/policy.ts';
 import type { ClusterSlot } from '../cluster/cluster.ts';
 import { atTime } from '../cluster/wording.ts';
-import { type SetSpace, shapeOf } from '../placement/brick-set.ts';
+import { addSpace, shapeOf } from '../placement/brick-set.ts';
 import { type Placement, placeSubvolumes } from '../placement/place-bricks.ts';
 import type { PlacementInput } from '../placement/placement-request.ts';
 import type { RecordFor } from '../plans/goal-rule.ts';
@@ -62,11 +62,11 @@ export function sizeGrowth(growth: Growth, input: PlacementInput): GrowthSize {
     ...input,
     count: Math.min(mostByBricks, Math.max(1, Math.floor(mostBricks / members))),
     mostBytes: maxSizeBytes === null ? Number.POSITIVE_INFINITY : maxSizeBytes - before.sizeBytes,
-    isEnough: (sets) => isEnough(spaceAfter(before, members, sets)),
+    isEnough: (added) => isEnough(addSpace(before, added)),
     whyLeft: (slot) => whyTooLarge(slot, growth),
   });
   const limits = daily === null ? [] : [daily.sentence];
-  const after = spaceAfter(before, members, placement.sets);
+  const after = addSpace(before, placement.added);
   const isShort = placement.sets.length === 0 || !isEnough(after);
   if (daily === null && placement.sets.length === mostByBricks && isShort) {
     const has = `${name} has ${counted(bricks.length, 'brick')}`;
@@ -87,16 +87,6 @@ function whyTooLarge(
   const sizeBytes = before.sizeBytes + bytes;
   if (policy.limits.maxSizeBytes === null || sizeBytes <= policy.limits.maxSizeBytes) return null;
   return `but with a subvolume of such bricks ${sizeLimit(volume.name, sizeBytes, policy)}`;
-}
-
-/** The space of a volume after new subvolumes of `bricksPerSet` bricks are added to `before`. */
-export function spaceAfter(before: Space, bricksPerSet: number, sets: readonly SetSpace[]): Space {
-  return {
-    subvolumes: before.subvolumes + sets.length,
-    bricks: before.bricks + sets.length * bricksPerSet,
-    sizeBytes: sets.reduce((sum, set) => sum + set.sizeBytes, before.sizeBytes),
-    freeBytes: sets.reduce((sum, set) => sum + set.freeBytes, before.freeBytes),
-  };
 }
 
 /** Free space in percent; 0 for a volume without a size. */

@@ -1,4 +1,4 @@
-// The shape of a volume's subvolumes, and a planned one: its bricks in Gluster's order, and the space that it will add.
+// The shape of a volume's subvolumes, and planned ones: their bricks in Gluster's order, and the space that they add.
 import type { AbsolutePath, ServerName, VolumeName } from '../../../shared/model/names.ts';
 import type { Space } from '../../../shared/model/plan.ts';
 import { dataBricksPerSubvolume, subvolumeSize, type Volume } from '../../../shared/model/volume.ts';
@@ -20,11 +20,20 @@ export interface ChosenBrick {
   readonly isArbiter: boolean;
 }
 
-export type SetSpace = Pick<Space, 'sizeBytes' | 'freeBytes'>;
-
-export interface BrickSet extends SetSpace {
+export interface BrickSet {
   /** The arbiter is last. */
   readonly bricks: readonly ChosenBrick[];
+}
+
+export const noSpace: Space = { subvolumes: 0, bricks: 0, sizeBytes: 0, freeBytes: 0 };
+
+export function addSpace(before: Space, added: Space): Space {
+  return {
+    subvolumes: before.subvolumes + added.subvolumes,
+    bricks: before.bricks + added.bricks,
+    sizeBytes: before.sizeBytes + added.sizeBytes,
+    freeBytes: before.freeBytes + added.freeBytes,
+  };
 }
 
 /** The shape of the volume's subvolumes. Gluster expands a volume only by whole subvolumes of this shape. */

@@ -1,7 +1,8 @@
 // Chooses several subvolumes in turn: each takes the best remaining slots, and its expected content counts for the next. If this gives too
 // few sets (for example with two slots on one server and one each on two others), the search is repeated with the maximum possible number
 // as its goal.
-import type { SetSpace } from './brick-set.ts';
+import type { Space } from '../../../shared/model/plan.ts';
+import { addSpace, noSpace } from './brick-set.ts';
 import { chooseSet, type SlotSet } from './choose-set.ts';
 import { addCopyset } from './copysets.ts';
 import { type Budget, expectedOn, type Search } from './partial-set.ts';
@@ -14,14 +15,16 @@ export interface Wanted {
   readonly count: number;
   /** The maximum capacity of all sets together, in bytes of files; unlimited by default. */
   readonly mostBytes?: number;
-  /** Whether the sets so far are enough although they are fewer than `count`. */
-  readonly isEnough?: (sets: readonly SetSpace[]) => boolean;
+  /** Whether the space of the sets so far is enough although they are fewer than `count`. */
+  readonly isEnough?: (added: Space) => boolean;
 }
 
 export interface Chosen {
-  readonly sets: readonly (SlotSet & SetSpace)[];
+  readonly sets: readonly SlotSet[];
+  /** The space of these sets together. */
+  readonly added: Space;
   /** The space of the next set, if it is too large for `mostBytes`; null if that is not what ended the search. */
-  readonly beyond: SetSpace | null;
+  readonly beyond: Space | null;
   /** Whether the slots ran out before there were enough sets. */
   readonly isShort: boolean;
 }
@@ -60,9 +63,10 @@ export function chooseSets(search: Search, wanted: Wanted): Chosen {
 function chooseInTurn(search: Search, wanted: Wanted, plan: { room: Room; most: number } | null): Chosen {
   const { request, partingLevel } = search;
   const { data, arbiters } = request.missing;
-  let { mostBytes = Number.POSITIVE_INFINITY } = wanted;
+  const { mostBytes = Number.POSITIVE_INFINITY } = wanted;
   const taken = new Set<TreeLeaf>();
-  const sets: (SlotSet & SetSpace)[] = [];
+  const sets: SlotSet[] = [];
+  let added = noSpace;
   for (let left = plan?.most ?? wanted.count; left > 0; left -= 1) {
     const cap = plan && {
       data: budgetFor(plan.room.data, data, left),
@@ -70,22 +74,21 @@ function chooseInTurn(search: Search, wanted: Wanted, plan: { room: Room; most: 
     };
     const chooseWithin = (bytes: number): SlotSet | null =>
       chooseSet({ ...search, taken, cap, mostBrickBytes: bytes / request.shape.dataBricks });
-    const set = chooseWithin(mostBytes);
+    const set = chooseWithin(mostBytes - added.sizeBytes);
     if (set === null) {
       const beyond = mostBytes < Number.POSITIVE_INFINITY ? chooseWithin(Number.POSITIVE_INFINITY) : null;
-      return { sets, beyond: beyond && spaceOf(beyond, request), isShort: beyond === null };
+      return { sets, added, beyond: beyond && spaceOf(beyond, request), isShort: beyond === null };
     }
-    const space = spaceOf(set, request);
-    sets.push({ ...set, ...space });
-    mostBytes -= space.sizeBytes;
+    sets.push(set);
+    added = addSpace(added, spaceOf(set, request));
     keep(search, set);
-    if (wanted.isEnough?.(sets) === true) return { sets, beyond: null, isShort: false };
+    if (wanted.isEnough?.(added) === true) return { sets, added, beyond: null, isShort: false };
     for (const { leaf, fits } of [...set.data, ...set.arbiters]) {
       taken.add(leaf);
       if (plan !== null) countSlot(plan.room, placeOf(leaf.server, partingLevel), fits, -1);
     }
   }
-  return { sets, beyond: null, isShort: sets.length < wanted.count };
+  return { sets, added, beyond: null, isShort: sets.length < wanted.count };
 }
 
 /** Reserves the expected content of the set, and counts its servers as a copyset. */
@@ -142,10 +145,12 @@ function roomByPlace({ tree, judge, partingLevel, fixed }: Search): Room {
 }
 
 /** The space that a set will add: that of its smallest data member, times its data bricks. */
-function spaceOf({ data }: SlotSet, request: PlacementRequest): SetSpace {
-  const { dataBricks } = request.shape;
-  if (data.length === 0) return { sizeBytes: 0, freeBytes: 0 };
+function spaceOf({ data }: SlotSet, request: PlacementRequest): Space {
+  const { members, dataBricks } = request.shape;
+  if (data.length === 0) return { ...noSpace, subvolumes: 1, bricks: members };
   return {
+    subvolumes: 1,
+    bricks: members,
     sizeBytes: Math.min(...data.map(({ slot }) => slot.filesystem?.sizeBytes ?? 0)) * dataBricks,
     freeBytes: Math.min(...data.map(({ slot }) => freeFor(request, slot))) * dataBricks,
   };

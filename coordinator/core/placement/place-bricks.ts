@@ -1,10 +1,10 @@
 // Places bricks for growths, new volumes and replacements, all with the same search. The hard rules are in slot-eligibility.ts, the ranking in
 // choose-set.ts, the expected bytes in placement-request.ts.
 
-import type { Candidate, Plan } from '../../../shared/model/plan.ts';
+import type { Candidate, Plan, Space } from '../../../shared/model/plan.ts';
 import type { ClusterBrick } from '../cluster/cluster.ts';
 import { indexOf } from '../cluster/cluster-index.ts';
-import { type BrickSet, freeDirectory, type SetSpace } from './brick-set.ts';
+import { type BrickSet, freeDirectory } from './brick-set.ts';
 import { chooseSets, type Wanted } from './choose-sets.ts';
 import { scatterWidthOf } from './copysets.ts';
 import { type Found, listCandidates, whatIsMissing } from './explain.ts';
@@ -32,12 +32,14 @@ import {
 export interface Placement {
   /** The bricks of each subvolume, in Gluster's order; for a replacement the one brick. */
   readonly sets: readonly BrickSet[];
+  /** The space of these sets together, as new subvolumes. */
+  readonly added: Space;
   /** Every slot of the cluster, with its verdict and reason; empty if not requested. */
   readonly candidates: Candidate[];
   /** Why there are fewer sets than wanted; null if there are enough. */
   readonly missing: string | null;
   /** The space of the next set, if it was too large for the request; null if that did not end the search. */
-  readonly beyond: SetSpace | null;
+  readonly beyond: Space | null;
   /** The number of different sets of servers that hold subvolumes, over all volumes. */
   readonly copysets: Plan['copysets'];
   /** The largest number of other servers that one server shares subvolumes with. */
@@ -115,14 +117,14 @@ function search(tree: ZoneTree, ground: PlacementGround, request: PlacementReque
 
 function setsOf(found: Found): Pick<Placement, 'sets' | 'missing'> {
   const { volume, firstNumber } = found.request;
-  const sets = found.sets.map(({ data, arbiters, sizeBytes, freeBytes }, index) => {
+  const sets = found.sets.map(({ data, arbiters }, index) => {
     const bricks = [...data, ...arbiters].map(({ slot }, at) => ({
       server: slot.server,
       slot,
       path: freeDirectory(slot, volume, firstNumber + index),
       isArbiter: at >= data.length,
     }));
-    return { bricks, sizeBytes, freeBytes };
+    return { bricks };
   });
   return { sets, missing: found.isShort ? whatIsMissing(found) : null };
 }
@@ -133,6 +135,7 @@ function explain(found: Found, ground: PlacementGround): Placement {
   const scatterWidth = copysets.size === copysetsBefore ? scatterWidthBefore : scatterWidthOf(copysets);
   return {
     ...setsOf(found),
+    added: found.added,
     beyond: found.beyond,
     candidates: ground.isExplained?.(found.sets.length) === false ? [] : listCandidates(found, ground),
     copysets: { before: copysetsBefore, after: copysets.size },

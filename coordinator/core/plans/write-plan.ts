@@ -12,7 +12,7 @@ import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { utcDigits } from '../cluster/utc-digits.ts';
 import { brickHost } from '../membership/brick-host.ts';
-import type { ChosenBrick } from '../placement/brick-set.ts';
+import { type ChosenBrick, noSpace } from '../placement/brick-set.ts';
 import { copysetsOf, scatterWidthOf } from '../placement/copysets.ts';
 import { serversOf } from '../view/view-volumes.ts';
 import type { PlanWith } from './goal-rule.ts';
@@ -31,8 +31,6 @@ export interface PlanNotes {
   /** The considered slots and the effect of their choice; left out if no brick is placed. */
   readonly placement?: Pick<Plan, 'candidates' | 'copysets' | 'scatterWidth'> | undefined;
 }
-
-export const noSpace: Space = { subvolumes: 0, bricks: 0, sizeBytes: 0, freeBytes: 0 };
 
 /** The first word in the ids of plans. */
 const prefixes: { readonly [K in GoalKind]: string } = {

@@ -32,7 +32,7 @@ export function placeDescribed(
   const reserved: Reservation[] = [];
   return volumes.flatMap((volume) => {
     const { placement, sizeBytes } = place(cluster, volume, reserved, false);
-    const { sets, missing } = placement;
+    const { sets, added, missing } = placement;
     const refuse = (sentence: string): Unplaced[] => {
       const { candidates } = place(cluster, volume, reserved, true).placement;
       return [{ volume: volume.name, sentence, candidates }];
@@ -41,12 +41,10 @@ export function placeDescribed(
       const room = sets.length === 0 ? '' : `there is room for ${counted(sets.length, 'subvolume')}, and `;
       return refuse(`${volume.name} cannot be placed: ${room}${missing}`);
     }
-    const offered = sets.reduce((sum, set) => sum + set.sizeBytes, 0);
-    const used = usedBytes(volume, offered);
-    const free = sets.reduce((sum, set) => sum + set.freeBytes, 0);
-    if (used > free) {
+    const used = usedBytes(volume, added.sizeBytes);
+    if (used > added.freeBytes) {
       return refuse(
-        `${volume.name} needs ${formatBytes(used)}, but its subvolumes have only ${formatBytes(free)} free`,
+        `${volume.name} needs ${formatBytes(used)}, but its subvolumes have only ${formatBytes(added.freeBytes)} free`,
       );
     }
     const bytes = Math.ceil(sizeBytes / sets.length / shapeOfDescribed(volume).dataBricks);

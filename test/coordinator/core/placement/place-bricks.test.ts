@@ -181,7 +181,9 @@ describe('a subvolume', () => {
 
   test('is as large as its smallest member', () => {
     const servers = { gluster1: { b1: {}, b2: { sizeGiB: 200 } }, gluster2: { b1: {}, b2: { sizeGiB: 60 } } };
-    expect(place({ servers, volumes: { vol1: replica2 } }).sets[0]).toMatchObject({
+    expect(place({ servers, volumes: { vol1: replica2 } }).added).toEqual({
+      subvolumes: 1,
+      bricks: 2,
       sizeBytes: 60 * 1024 ** 3,
       freeBytes: 57 * 1024 ** 3,
     });
@@ -276,7 +278,7 @@ test('a dispersed subvolume takes as many servers as it has members', () => {
     servers: alikeServers(6, { b1: {}, b2: {} }),
     volumes: { vol1: { kind: 'disperse', members: 6, redundancy: 2, bricks } },
   };
-  const { sets } = place(cluster);
+  const { sets, added } = place(cluster);
   expect(sets[0]?.bricks.map((brick) => brick.server)).toEqual([1, 2, 3, 4, 5, 6].map((n) => `gluster${n}`));
-  expect(sets[0]?.sizeBytes).toBe(400 * 1024 ** 3);
+  expect(added.sizeBytes).toBe(400 * 1024 ** 3);
 });
