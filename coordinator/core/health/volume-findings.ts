@@ -13,6 +13,7 @@ import type { State } from '../cluster/state.ts';
 import { freshReportsOf } from '../cluster/volume-reports.ts';
 import { freeInodesPercentOf, knownPartOf } from '../cluster/volume-space.ts';
 import { inPercent, listed } from '../cluster/wording.ts';
+import { whyNotStarted } from '../decisions/approve-plan.ts';
 import type { GrowthConclusion } from '../decisions/decide-growth.ts';
 import { whyNeverMoved } from '../gates/rebalance-gates.ts';
 import { areInodesEven } from '../gates/spread-evenly.ts';
@@ -43,7 +44,7 @@ export function volumeFindings(
   return [
     ...cluster.volumes.flatMap((volume) => [
       ...findDivergence(state, cluster, volume),
-      ...findFull(state, volume, conclusions, cluster.now),
+      ...findFull(state, cluster, volume, conclusions),
       ...findLowQuota(state, volume),
       ...findRemoval(state, volume),
       ...findUnsupported(volume),
@@ -119,9 +120,9 @@ function oddOneOf(all: readonly (readonly [server: string, generation: string])[
 
 function findFull(
   state: State,
+  cluster: Cluster,
   whole: ClusterVolume,
   conclusions: readonly GrowthConclusion[],
-  now: number,
 ): Finding[] {
   const { name } = whole.volume;
   const policy = policyOf(state, name);
@@ -134,9 +135,7 @@ function findFull(
   const conclusion = conclusions.find(({ decision }) => decision.volume === name);
   const decision = conclusion?.decision;
   const planned = detailsOfPlan(state, decision?.plan);
-  // A reached limit has a finding of its own.
-  const isHeldBack = decision?.kind === 'blocked' && conclusion?.limits.length === 0;
-  const obstacle = isHeldBack ? decision.reasons[0] : undefined;
+  const obstacle = conclusion && whyHeldBack(state, cluster, conclusion);
   // The version of an offline server is unknown, which is no lasting obstacle.
   const whyStaying = isSeen ? whyNeverMoved(whole, state.declaration?.cluster ?? null) : null;
   /** A rebalance adds no space for shares. */
@@ -153,7 +152,8 @@ function findFull(
       return obstacle ? { as: obstacle } : {};
     }
     if (whyStaying !== null) return { as: 'unmovable' };
-    return { as: lastRefusedRebalance(state, whole.volume, now) === undefined ? 'unbalanced' : 'cancelled' };
+    const isRefused = lastRefusedRebalance(state, whole.volume, cluster.now) !== undefined;
+    return { as: isRefused ? 'cancelled' : 'unbalanced' };
   };
   const found = (code: 'volume-full' | 'volume-low-on-space', words: string, by: Trigger): Finding[] => {
     const details = detailsFor(by);
@@ -173,6 +173,19 @@ function findFull(
   const needsNothing = isSeen ? decision?.kind === 'nothing-to-do' : hasEnough;
   if (crossed === undefined || (needsNothing && !hasEmptierSubvolume(lastKnown))) return [];
   return found('volume-low-on-space', crossed.words, crossed.by);
+}
+
+/** What prevents a change of the volume, unless it has a finding of its own, as a reached limit does. */
+function whyHeldBack(
+  state: State,
+  cluster: Cluster,
+  { decision, limits }: GrowthConclusion,
+): string | undefined {
+  if (decision.kind === 'blocked') return limits.length === 0 ? decision.reasons[0] : undefined;
+  // These decisions do not check an open proposal.
+  const isUnchecked = decision.kind === 'off' || decision.kind === 'waiting';
+  const record = isUnchecked && decision.plan !== null ? state.plans.get(decision.plan) : undefined;
+  return record?.status === 'proposed' ? (whyNotStarted(state, cluster, record) ?? undefined) : undefined;
 }
 
 /** The advice for a volume whose current plan `id` gives it space, or null. */
