@@ -41,7 +41,7 @@ export type SlotView = Static<typeof SlotView>;
 
 /** Returns slots with the space of their filesystems and the planned bricks. */
 export function viewSlots(slots: readonly ClusterSlot[], { state, cluster }: Snapshot): SlotView[] {
-  const planned = Map.groupBy(plannedPlaces(state.plans.values()), keyOf);
+  const planned = Map.groupBy(plannedPlaces(state.plans.values(), cluster), keyOf);
   const volumes = new Map(cluster.volumes.map(({ volume }) => [volume.name, volume]));
   return slots.map((slot) => ({
     ...viewSlot(slot),

@@ -44,7 +44,7 @@ export function reservationsFor(
 }
 
 /** The places of all bricks that plans will still create, for any volume. */
-export function plannedPlaces(records: Iterable<PlanRecord>, cluster?: Cluster): Reservation[] {
+export function plannedPlaces(records: Iterable<PlanRecord>, cluster: Cluster): Reservation[] {
   return [...records].flatMap((record) => {
     const isProposal = record.status === 'proposed';
     return isProposal || isUnderWay(record.status) ? placesOf(record, isProposal, cluster) : [];
@@ -69,7 +69,7 @@ function subjectOf({ goal }: Plan): string {
 const filling: ReadonlySet<StepKind> = new Set(['heal', 'remove-brick-commit']);
 
 /** The places of the bricks that the plan has yet to create or to fill, with their expected content. */
-function placesOf({ plan, steps }: PlanRecord, isProposal: boolean, cluster?: Cluster): Reservation[] {
+function placesOf({ plan, steps }: PlanRecord, isProposal: boolean, cluster: Cluster): Reservation[] {
   const filled = plan.steps.findLastIndex(
     ({ kind }, at) => filling.has(kind) && steps[at]?.status === 'done',
   );
@@ -86,7 +86,7 @@ function placesOf({ plan, steps }: PlanRecord, isProposal: boolean, cluster?: Cl
 type MadeBrick = [place: string, content: Pick<Reservation, 'volume' | 'bytes'>];
 
 /** The bricks that a step of `plan` creates. Bricks of an unknown volume count as full copies. */
-function bricksMadeBy(step: Step, plan: Plan, cluster?: Cluster): MadeBrick[] {
+function bricksMadeBy(step: Step, plan: Plan, cluster: Cluster): MadeBrick[] {
   if (step.kind !== 'create-volume' && step.kind !== 'replace-brick' && step.kind !== 'add-brick') return [];
   const made = (brick: NewBrick, bytes: number, isArbiter: boolean): MadeBrick => [
     brickSpec(placeOf(brick)),
@@ -97,7 +97,7 @@ function bricksMadeBy(step: Step, plan: Plan, cluster?: Cluster): MadeBrick[] {
     const isArbiter = (index: number) => arbiterCount > 0 && index % replicaCount === replicaCount - 1;
     return step.bricks.map((brick, index) => made(brick, expectedBytes, isArbiter(index)));
   }
-  const volume = cluster && volumeById(cluster, step.volumeId);
+  const volume = volumeById(cluster, step.volumeId);
   if (step.kind === 'replace-brick') {
     const found = volume && (findBrick(volume, step.old) ?? findBrick(volume, step.new));
     return [made(step.new, step.expectedBytes, found?.member.brick.isArbiter === true)];
