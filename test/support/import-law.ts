@@ -56,7 +56,7 @@ const laws: Law[] = [
       ...['types of coordinator/api', 'types of shared/model', 'shared/lib', 'preact', 'uplot'],
       ...[
         'access-roles',
-        'causes-among',
+        'root-causes',
         'describe-part',
         'end-of-finding',
         'part-kinds',

@@ -1,7 +1,7 @@
 // `mortar health`: shows the status in one line, and the findings. The exit code contains the status for monitoring.
 import { counted } from '../../../shared/lib/counted.ts';
-import { causesAmong } from '../../../shared/model/causes-among.ts';
 import type { ListedFinding } from '../../../shared/model/finding.ts';
+import { causesAmong } from '../../../shared/model/root-causes.ts';
 import { splitRemedy } from '../../../shared/model/split-remedy.ts';
 import type { HealthView } from '../../api/views/health-view.ts';
 import { unbroken } from '../fold.ts';

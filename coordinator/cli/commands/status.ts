@@ -1,7 +1,7 @@
 // `mortar status`: shows the whole cluster on one screen, whatever its size: findings, servers with problems, usage, and current plans with
 // their remaining time.
 import { counted } from '../../../shared/lib/counted.ts';
-import { causesAmong } from '../../../shared/model/causes-among.ts';
+import { causesAmong } from '../../../shared/model/root-causes.ts';
 import type { HealthView } from '../../api/views/health-view.ts';
 import type { PlanSummary, PlanView } from '../../api/views/plan-view.ts';
 import type { ServerSummary } from '../../api/views/server-view.ts';

@@ -1,6 +1,7 @@
 // All findings, most severe first, and the mutes.
-import { causesAmong } from '../../../shared/model/causes-among.ts';
+
 import type { Mute } from '../../../shared/model/mute.ts';
+import { causesAmong } from '../../../shared/model/root-causes.ts';
 import { questions } from '../client/questions.ts';
 import { linkTo, useFilters } from '../client/route.ts';
 import { useAnswer } from '../client/use-answer.ts';

@@ -1,5 +1,5 @@
 // One server: findings, slots, bricks, mounts, and the age of its data.
-import { causesAmong } from '../../../shared/model/causes-among.ts';
+import { causesAmong } from '../../../shared/model/root-causes.ts';
 import type { BrickView } from '../../api/views/brick-view.ts';
 import type { MountView } from '../../api/views/mount-view.ts';
 import type { ServerView } from '../../api/views/server-view.ts';
