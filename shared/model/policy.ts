@@ -27,14 +27,14 @@ export const Policy = Strict({
   }),
   level: Strict({
     freePercent: percent(
-      'Threshold: expand when the fullest subvolume has less free space than this. If the volume as a whole has enough free space, it is rebalanced instead. The expansion waits if at least a week of history shows that 10% or more will still be free in four weeks. Why 20: it leaves time to expand before 10%, below which GlusterFS places files on other subvolumes (cluster.min-free-disk). One full brick makes mkdir fail on the whole volume',
+      'Threshold: expand when the fullest subvolume has less free space than this. If the volume as a whole has enough free space, it is rebalanced instead. With a week of history or more, Mortar also looks four weeks ahead. If at least 10% will still be free then, the expansion waits. Why 20: it leaves time to expand. Below 10% free, GlusterFS places files on other subvolumes (cluster.min-free-disk). One full brick makes mkdir fail on the whole volume',
     ),
     freeBytes: Nullable(
       Type.Integer({
         minimum: 1,
         'x-kind': 'byte-count',
         description:
-          'The same threshold in bytes. Mortar acts when one of the two is crossed. If the average free space of the subvolumes is still above the threshold, the volume is rebalanced. Otherwise, it is expanded until the average reaches the threshold. The disk of a new brick must have at least `level.freeBytes` free. For a dispersed volume, divide that value by the number of data bricks. Why no default: the right number depends on the size of the disks',
+          'The same threshold in bytes. Mortar acts when either threshold is crossed. If the average free space of the subvolumes is still above the threshold, the volume is rebalanced. Otherwise, it is expanded until the average reaches the threshold. The disk of a new brick must have at least `level.freeBytes` free. In a dispersed volume, the disk needs only that value divided by the number of data bricks. Why no default: the right number depends on the size of the disks',
       }),
     ),
     freeInodesPercent: percent(
@@ -98,7 +98,7 @@ export const Policy = Strict({
         minimum: 0,
         maximum: 1000,
         description:
-          'Maximum number of expansions started within 24 hours, including failed ones; `mode=auto` requires it. Why 4: the default cooldown allows no more. The limit also stops a plan that keeps failing',
+          'Maximum number of expansions started within 24 hours, including failed ones. `mode=auto` does not allow `none`. Why 4: the default cooldown allows no more. The limit also stops a plan that keeps failing',
       }),
     ),
   }),
@@ -138,14 +138,14 @@ export const Policy = Strict({
   balance: Strict({
     mode: OneOf(balanceModes, {
       description:
-        'Whether Mortar moves files from a full subvolume to emptier ones. With `balance.mode=auto`, an expansion ends with a rebalance if a subvolume would still have too little free space. The main setting `mode` decides whether other rebalances are planned and need approval. With `balance.mode=plan`, a rebalance always needs approval, and expansions do not end with one. With `balance.mode=off`, Mortar plans no rebalance. Why `auto`: one full subvolume makes writes and mkdir fail although the volume has space. If a policy with `mode=auto` was saved before this setting existed, it gets `balance.mode=plan`',
+        'Whether Mortar moves files from a full subvolume to emptier ones. `off`: Mortar plans no rebalance. `plan`: a rebalance always needs approval, and is never added to an expansion. `auto`: like an expansion, a rebalance is planned and approved according to the main setting `mode`. It is also added to an expansion if a subvolume would still have too little free space. Why `auto`: one full subvolume makes writes and mkdir fail although the volume has space. If a policy with `mode=auto` was saved before this setting existed, it gets `balance.mode=plan`',
     }),
     minDifferencePercent: percent(
       'Rebalance only if the fullest subvolume gains at least this many percentage points of free space. If it has less free than `emergency.freePercent`, one point is enough. Why 10: a rebalance reads every directory, and a smaller gain is used up soon',
     ),
     intervalSeconds: seconds(
       31_536_000,
-      'Minimum time from the end of one rebalance, even a failed one, to the start of the next. The rebalance at the end of an expansion does not wait. In an emergency, neither does one that relieves the fullest subvolume. Why 604800 (7d): the effect shows in a week of use, and files that cannot move are not tried again every day',
+      'Minimum time from the end of one rebalance, even a failed one, to the start of the next. The rebalance at the end of an expansion does not wait. In an emergency, a rebalance may start early to relieve the fullest subvolume. Why 604800 (7d): the effect shows in a week of use, and files that cannot move are not tried again every day',
     ),
     window: Nullable(
       windowOf(
@@ -160,7 +160,7 @@ export const Policy = Strict({
       maximum: mostPromisedPercent,
       'x-kind': 'percent',
       description:
-        'How much of the free space of the volume may be promised to shares, in percent. Each share counts with its unused part: its size minus its usage. At 100, all shares can be filled completely. A higher value promises clients more than the volume has free. While this limit is exceeded, shares cannot be created or enlarged, and the volume is expanded',
+        'How much of the free space of the volume may be promised to shares, in percent. Each share counts with its unused part: its size minus its usage. At 100, all shares can be filled completely. A higher value promises clients more than the volume has free. While more is promised than this setting allows, shares cannot be created or enlarged, and the volume is expanded',
     }),
   }),
   rebalance: OneOf(rebalanceKinds, {
