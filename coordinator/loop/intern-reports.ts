@@ -1,7 +1,8 @@
-// Stores equal parts of reports only once. Each glusterd of a pool lists all its volumes and peers. With a thousand servers these lists
-// would fill the memory, and comparing them would take most of each activation.
+// Stores equal parts of reports only once. Each glusterd of a pool lists all its volumes and peers, and each agent resolves all their names.
+// With a thousand servers these lists would fill the memory, and comparing them would take most of each activation.
 import { isSameJson } from '../../shared/lib/same-json.ts';
-import type { Peer } from '../../shared/model/gluster.ts';
+import type { Gluster, Peer } from '../../shared/model/gluster.ts';
+import type { NameResolution } from '../../shared/model/network.ts';
 import type { Beat, Report } from '../../shared/model/report.ts';
 import type { Section } from '../../shared/model/section.ts';
 import type { Volume } from '../../shared/model/volume.ts';
@@ -10,23 +11,31 @@ import type { Volume } from '../../shared/model/volume.ts';
 const mostKept = 20_000;
 
 /**
- * Returns a function that replaces the volumes and peers of a report by equal ones from earlier reports, and each section by the one in
- * `before`, the last report of the same server, if it is repeated. Conclusions from a repeated value can be kept.
+ * Returns a function that replaces the volumes, peers and resolved names of a report by equal ones from earlier reports, and each section by
+ * the one in `before`, the last report of the same server, if it is repeated. Conclusions from a repeated value can be kept.
  */
 export function createInterning(): (report: Report, before?: Report) => Report {
   const shareVolumes = createPool(({ id }: Volume) => id);
   const sharePeers = createPool(({ uuid }: Peer) => uuid);
-  const withShared = (report: Report): Report => {
-    const { gluster } = report.sections;
-    if (gluster.kind !== 'seen') return report;
-    const { peers, volumes } = gluster.value;
-    const value = { ...gluster.value, peers: sharePeers(peers), volumes: shareVolumes(volumes) };
-    return { ...report, sections: { ...report.sections, gluster: { ...gluster, value } } };
-  };
+  const shareNames = createPool(({ name }: NameResolution) => name);
+  const shareGluster = (gluster: Gluster): Gluster => ({
+    ...gluster,
+    peers: sharePeers(gluster.peers),
+    volumes: shareVolumes(gluster.volumes),
+  });
   return (report, before) => {
-    const shared = withShared(report);
-    return before === undefined ? shared : { ...shared, sections: repeat(shared.sections, before.sections) };
+    const { gluster, names } = report.sections;
+    const shared = {
+      ...report.sections,
+      gluster: mapSeen(gluster, shareGluster),
+      names: mapSeen(names, shareNames),
+    };
+    return { ...report, sections: before === undefined ? shared : repeat(shared, before.sections) };
   };
+}
+
+function mapSeen<T>(section: Section<T>, change: (value: T) => T): Section<T> {
+  return section.kind === 'seen' ? { ...section, value: change(section.value) } : section;
 }
 
 /** `sections`, with the values of `before` where they are equal. */

@@ -1,8 +1,10 @@
 // What several servers say alike is kept once; what differs, and whose report it is, stays as it was said.
 import { expect, test } from 'vitest';
 import { createInterning, internBeat } from '../../../coordinator/loop/intern-reports.ts';
+import { present } from '../../../shared/lib/assert.ts';
 import type { Gluster } from '../../../shared/model/gluster.ts';
 import type { AbsolutePath } from '../../../shared/model/names.ts';
+import type { NameResolution } from '../../../shared/model/network.ts';
 import type { Beat, Report } from '../../../shared/model/report.ts';
 import { alikeServers, buildState, seenValue } from '../../support/cluster-builder.ts';
 import { sampleBeat } from '../../support/sample-report.ts';
@@ -28,6 +30,26 @@ test('volumes that all servers tell alike are one value, and each report says wh
   const shared = reports().map((report) => share(report));
   expect(shared).toEqual(reports());
   expect(new Set(shared.map((report) => glusterOf(report).volumes)).size).toBe(1);
+});
+
+test('names that servers resolve alike are one value, and a different address stays', () => {
+  const share = createInterning();
+  const all = reports();
+  const resolve = (name: string, address: string): NameResolution => ({
+    name,
+    addresses: [address],
+    error: null,
+    isLocal: false,
+    isLoopback: false,
+  });
+  const [first, second] = ['10.0.0.2', '10.9.9.9'].map((address, at) => {
+    const report = present(all[at], 'a report');
+    const value = [resolve('gluster1', '10.0.0.1'), resolve('gluster2', address)];
+    const names = { kind: 'seen' as const, seenAt: report.sentAt, value };
+    return seenValue(share({ ...report, sections: { ...report.sections, names } }).sections.names);
+  });
+  expect(second?.[0]).toBe(first?.[0]);
+  expect([first?.[1]?.addresses, second?.[1]?.addresses]).toEqual([['10.0.0.2'], ['10.9.9.9']]);
 });
 
 test('what a server repeats is one value, and what has changed in its next report counts', () => {
