@@ -33,6 +33,7 @@ import { createCoordination } from './loop/create-coordination.ts';
 import { createDailyBackup } from './loop/daily-backup.ts';
 import { createFindingJournal } from './loop/finding-journal.ts';
 import { createFindingTracker } from './loop/finding-tracker.ts';
+import { createInterning } from './loop/intern-reports.ts';
 import { createLiveState } from './loop/live-state.ts';
 import { type Authority, createMembership } from './loop/membership.ts';
 import { createMessageHandlers } from './loop/message-handlers.ts';
@@ -74,7 +75,7 @@ export interface CoordinatorEdges {
 /** Creates a coordinator. The API uses `coordination`; `start` begins to listen and to decide. */
 export function createCoordinator(edges: CoordinatorEdges) {
   const { bus, clock, log, store, dropped } = edges;
-  const reports = store.loadReports();
+  const reports = store.loadReports(createInterning());
   const history = createSampleHistory({ store, clock, drop: dropped.drop });
   const intents = store.load();
   const isDeclarationLost = intents.leftOut.some(({ kind }) => kind === 'declaration');

@@ -75,11 +75,12 @@ export function openReportCache(path: string, log: Log) {
       // In memory they would take space and never be read.
       if (problem === null) attempt(() => putAll.immediate(reports));
     },
-    loadReports(): StoredReport[] {
+    /** Passes each report through `intern` before it reads the next, because all of a large pool do not fit in memory. */
+    loadReports(intern: (report: Report) => Report = (report) => report): StoredReport[] {
       const reports: StoredReport[] = [];
-      for (const row of select.all()) {
+      for (const row of select.iterate()) {
         const report = readReport(row.report);
-        if ('value' in report) reports.push({ report: report.value, reportAt: row.report_at });
+        if ('value' in report) reports.push({ report: intern(report.value), reportAt: row.report_at });
         else
           log.info(
             { path, server: row.server, problem: report.problem },

@@ -248,6 +248,8 @@ describe('the rest', () => {
       { report: sampleReport('gluster1'), reportAt: 11 },
       { report: sampleReport('gluster2'), reportAt: 12 },
     ]);
+    const interned = sampleReport('gluster1');
+    expect(store.loadReports(() => interned)[0]?.report).toBe(interned);
   });
 });
 
