@@ -1,6 +1,6 @@
 // Wires the coordinator. Incoming messages update the state in memory and request an activation; its results are saved first, then sent.
 // Creating a coordinator reads the store and takes a new epoch; only `start` listens and decides.
-import { describeError, errorCodeOf } from '../shared/lib/errors.ts';
+import { errorCodeOf } from '../shared/lib/errors.ts';
 import type { Bundle } from '../shared/model/bundle.ts';
 import type { Order } from '../shared/model/order.ts';
 import type { Report } from '../shared/model/report.ts';
@@ -16,12 +16,9 @@ import type { Bus } from '../shared/runtime/bus.ts';
 import type { Clock } from '../shared/runtime/clock.ts';
 import type { DroppedMessages } from '../shared/runtime/dropped-messages.ts';
 import type { Log } from '../shared/runtime/log.ts';
-import { createPeriodic } from '../shared/runtime/periodic.ts';
 import type { ReleaseStack } from '../shared/runtime/release-stack.ts';
-import { makeRoster } from './core/membership/mesh/make-roster.ts';
-import { missedServers } from './core/membership/mesh/missed-servers.ts';
 import { concludedIn } from './core/notifications/new-notifications.ts';
-import { isFresh, viewCluster } from './core/view/view-cluster.ts';
+import { isFresh } from './core/view/view-cluster.ts';
 import { createDisks, type DiskSetup } from './disks/create-disks.ts';
 import { createReportAsker } from './link/ask-for-reports.ts';
 import { createBundlePusher } from './link/push-bundles.ts';
@@ -31,7 +28,6 @@ import { createRosterSender } from './link/send-roster.ts';
 import { createActivation } from './loop/activate.ts';
 import { createCoordination } from './loop/create-coordination.ts';
 import { createDailyBackup } from './loop/daily-backup.ts';
-import { createFindingJournal } from './loop/finding-journal.ts';
 import { createFindingTracker } from './loop/finding-tracker.ts';
 import { createInterning } from './loop/intern-reports.ts';
 import { createLiveState } from './loop/live-state.ts';
@@ -39,21 +35,12 @@ import { type Authority, createMembership } from './loop/membership.ts';
 import { createMessageHandlers } from './loop/message-handlers.ts';
 import { createMoving } from './loop/move-coordinator.ts';
 import { createNotifier } from './loop/notifier.ts';
+import { createPeriodicJobs } from './loop/periodic-jobs.ts';
 import { createReportKeeper } from './loop/report-keeper.ts';
 import { createSampleHistory } from './loop/sample-history.ts';
 import { createSelfMonitor } from './loop/self-monitor.ts';
 import { watchClock } from './loop/watch-clock.ts';
 import type { Store } from './store/open-store.ts';
-
-/** How often changed reports and the start times of findings are written to the cache. */
-const saveCacheEveryMs = 1_000;
-/** The median of 60 samples an hour tolerates many outliers. More samples would enlarge the history without a better forecast. */
-const sampleEveryMs = 60_000;
-const recordFindingsEveryMs = 10_000;
-/** The roster has the new port of a restarted brick within this time. */
-const rosterEveryMs = 2_000;
-/** How often the coordinator checks for missing beats. */
-const missEveryMs = 1_000;
 
 export interface CoordinatorEdges {
   bus: Bus;
@@ -84,11 +71,16 @@ export function createCoordinator(edges: CoordinatorEdges) {
   const conclude = () => (activation.latest() === null ? null : concludedIn(coordination.snapshot()));
   const notifier = createNotifier({ store, clock, log, look: conclude });
   const monitor = createSelfMonitor({
-    ...{ bus, store, clock, log, leftOut: () => [...intents.leftOut, ...notifier.unread()] },
+    bus,
+    store,
+    clock,
+    log,
+    leftOut: () => [...intents.leftOut, ...notifier.unread()],
     onChange: () => activation.activate(),
   });
   const disks = createDisks({
-    ...{ setup: edges.disks ?? null, clock },
+    setup: edges.disks ?? null,
+    clock,
     known: (name) => live.view().providedDisks?.get(name),
     save(disk) {
       store.save({ providedDisks: [disk] });
@@ -117,7 +109,8 @@ export function createCoordinator(edges: CoordinatorEdges) {
   const mesh = createRosterSender({ bus, clock, drop: dropped.drop });
   const push = createBundlePusher({ bus, clock, drop: dropped.drop, sign });
   const activation = createActivation({
-    ...{ ...edges, live },
+    ...edges,
+    live,
     send: (orders) => send(disks.take(orders)),
     takeCharge() {
       if (epoch !== null) return;
@@ -132,7 +125,11 @@ export function createCoordinator(edges: CoordinatorEdges) {
     },
   });
   const membership = createMembership({
-    ...{ store, clock, log, authority: edges.authority, orderKey: () => keys.publicPem },
+    store,
+    clock,
+    log,
+    authority: edges.authority,
+    orderKey: () => keys.publicPem,
     isKnown: (server) => live.view().servers.has(server),
     isHeard(server) {
       const known = live.view().servers.get(server);
@@ -150,7 +147,10 @@ export function createCoordinator(edges: CoordinatorEdges) {
     },
   });
   const moving = createMoving({
-    ...{ authority: edges.authority, live, store, clock },
+    authority: edges.authority,
+    live,
+    store,
+    clock,
     ask: () => asker.ask(),
   });
   const coordination = createCoordination({
@@ -188,37 +188,7 @@ export function createCoordinator(edges: CoordinatorEdges) {
     settleDisk: disks.settle,
   });
 
-  const periodicJobs = [
-    {
-      periodMs: saveCacheEveryMs,
-      task() {
-        reportKeeper.saveSome();
-        findings.save();
-      },
-      failure: 'the reports were not saved',
-    },
-    {
-      periodMs: sampleEveryMs,
-      // A failed sample is not repeated, because forecasts tolerate gaps.
-      task: () => history.sample(live.view()),
-      failure: 'no sample was taken',
-    },
-    {
-      periodMs: recordFindingsEveryMs,
-      task: createFindingJournal({ store, clock, look }),
-      failure: 'the findings were not recorded in the journal',
-    },
-    {
-      periodMs: rosterEveryMs,
-      task: () => mesh.sendRoster(makeRoster(viewCluster(live.view(), clock.now()), live.view().epoch)),
-      failure: 'the mesh was not told',
-    },
-    {
-      periodMs: missEveryMs,
-      task: () => mesh.miss(missedServers(live.view(), clock.now(), missEveryMs)),
-      failure: 'the mesh was not told',
-    },
-  ];
+  const jobs = createPeriodicJobs({ live, store, clock, log, look, reportKeeper, findings, history, mesh });
 
   /** A message that cannot be saved now is treated as not received: agents send it again. */
   function orEnd<T>(handle: (message: T) => void): (message: T) => void {
@@ -254,12 +224,6 @@ export function createCoordinator(edges: CoordinatorEdges) {
         reportKeeper.saveRest();
         findings.save();
       });
-      const jobs = periodicJobs.map(({ periodMs, task, failure }) =>
-        createPeriodic({
-          ...{ clock, periodMs, task },
-          onError: (error) => log.warn({ error: describeError(error) }, failure),
-        }),
-      );
       for (const job of jobs) job.start();
       stack.defer('the periodic jobs', () => Promise.all(jobs.map((job) => job.stop())));
       notifier.start(stack);

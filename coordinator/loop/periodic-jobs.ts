@@ -1,0 +1,84 @@
+// The work that the coordinator does at intervals, beside its activations. A job that fails is logged, and runs again at its next turn.
+import { describeError } from '../../shared/lib/errors.ts';
+import type { ServerName } from '../../shared/model/names.ts';
+import type { Roster } from '../../shared/model/roster.ts';
+import type { Clock } from '../../shared/runtime/clock.ts';
+import type { Log } from '../../shared/runtime/log.ts';
+import { createPeriodic, type Periodic } from '../../shared/runtime/periodic.ts';
+import type { State } from '../core/cluster/state.ts';
+import { makeRoster } from '../core/membership/mesh/make-roster.ts';
+import { missedServers } from '../core/membership/mesh/missed-servers.ts';
+import { viewCluster } from '../core/view/view-cluster.ts';
+import type { Store } from '../store/open-store.ts';
+import type { Snapshot } from './coordination.ts';
+import { createFindingJournal } from './finding-journal.ts';
+import type { FindingTracker } from './finding-tracker.ts';
+import type { LiveState } from './live-state.ts';
+import type { ReportKeeper } from './report-keeper.ts';
+
+/** How often changed reports and the start times of findings are written to the cache. */
+const saveCacheEveryMs = 1_000;
+/** The median of 60 samples an hour tolerates many outliers. More samples would enlarge the history without a better forecast. */
+const sampleEveryMs = 60_000;
+const recordFindingsEveryMs = 10_000;
+/** The roster has the new port of a restarted brick within this time. */
+const rosterEveryMs = 2_000;
+/** How often the coordinator checks for missing beats. */
+const missEveryMs = 1_000;
+
+interface JobEdges {
+  live: Pick<LiveState, 'view'>;
+  store: Pick<Store, 'save'>;
+  clock: Clock;
+  log: Log;
+  /** Returns null before the first conclusions. */
+  look: () => Snapshot | null;
+  reportKeeper: Pick<ReportKeeper, 'saveSome'>;
+  findings: Pick<FindingTracker, 'save'>;
+  history: { sample(state: State): void };
+  mesh: { sendRoster(roster: Roster): void; miss(servers: readonly ServerName[]): void };
+}
+
+/** Returns the jobs, which are not started yet. */
+export function createPeriodicJobs(edges: JobEdges): Periodic[] {
+  const { live, store, clock, log, look, reportKeeper, findings, history, mesh } = edges;
+  const jobs = [
+    {
+      periodMs: saveCacheEveryMs,
+      task() {
+        reportKeeper.saveSome();
+        findings.save();
+      },
+      failure: 'the reports were not saved',
+    },
+    {
+      periodMs: sampleEveryMs,
+      // A failed sample is not repeated, because forecasts tolerate gaps.
+      task: () => history.sample(live.view()),
+      failure: 'no sample was taken',
+    },
+    {
+      periodMs: recordFindingsEveryMs,
+      task: createFindingJournal({ store, clock, look }),
+      failure: 'the findings were not recorded in the journal',
+    },
+    {
+      periodMs: rosterEveryMs,
+      task: () => mesh.sendRoster(makeRoster(viewCluster(live.view(), clock.now()), live.view().epoch)),
+      failure: 'the mesh was not told',
+    },
+    {
+      periodMs: missEveryMs,
+      task: () => mesh.miss(missedServers(live.view(), clock.now(), missEveryMs)),
+      failure: 'the mesh was not told',
+    },
+  ];
+  return jobs.map(({ periodMs, task, failure }) =>
+    createPeriodic({
+      clock,
+      periodMs,
+      task,
+      onError: (error) => log.warn({ error: describeError(error) }, failure),
+    }),
+  );
+}
