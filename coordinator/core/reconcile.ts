@@ -7,7 +7,7 @@ import type { Order } from '../../shared/model/order.ts';
 import { isUnderWay, type Plan, type PlanRecord } from '../../shared/model/plan.ts';
 import { followMissing } from './cluster/brick-up.ts';
 import type { Cluster } from './cluster/cluster.ts';
-import { freshBeatMs, freshReportMs, type Reconciliation, type State } from './cluster/state.ts';
+import type { Reconciliation, State } from './cluster/state.ts';
 import { compileBundles } from './configuration/compile-bundles.ts';
 import { behindSince, pendingBundles } from './configuration/pending-bundles.ts';
 import { endObsoleteProposals, startPlan } from './decisions/approve-plan.ts';
@@ -25,7 +25,7 @@ import { followMaintenance } from './maintenance/follow-maintenance.ts';
 import { policyOf } from './plans/policy-of.ts';
 import { proposePlan } from './plans/propose-plan.ts';
 import { runningPlans } from './plans/stored-plans.ts';
-import { viewCluster } from './view/view-cluster.ts';
+import { freshUntil, viewCluster } from './view/view-cluster.ts';
 
 /** The part of an activation that changes the pool. */
 interface Decided extends Pick<Reconciliation, 'plans' | 'orders' | 'crossedSince' | 'emergencySince'> {
@@ -57,7 +57,7 @@ export function reconcile(state: State, now: number): Reconciliation {
     missingSince: followMissing(state.missingSince, cluster),
     ...(sharing === undefined ? {} : { sharing }),
     ...(current.intent === state.intent ? {} : { followed: { intent: current.intent, message } }),
-    wakeAt: earliest([...wakes, ...staleTimes(cluster)]),
+    wakeAt: earliest([...wakes, staleAt(cluster)]),
   };
 }
 
@@ -195,11 +195,10 @@ export function crossingsOf(
   return { crossedSince: follow('crossedSince'), emergencySince: follow('emergencySince') };
 }
 
-/** When each online server becomes stale unless it sends a message. */
-function staleTimes(cluster: Cluster): number[] {
-  return cluster.servers
-    .filter((server) => server.isFresh)
-    .map(({ state }) => Math.min(state.reportAt + freshReportMs, (state.beatAt ?? 0) + freshBeatMs) + 1);
+/** When the first online server becomes stale unless it sends a message; null if none is online. */
+function staleAt({ servers }: Cluster): number | null {
+  const until = freshUntil(servers);
+  return Number.isFinite(until) ? until + 1 : null;
 }
 
 function earliest(times: readonly (number | null)[]): number | null {

@@ -4,6 +4,7 @@ import { memoize, memoizeLast, memoizeList } from '../../../shared/lib/memoize.t
 import type { Gluster } from '../../../shared/model/gluster.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { ClusterServer } from './cluster.ts';
+import { collectChanged } from './collect-changed.ts';
 
 export interface Member extends Pick<ClusterServer, 'name' | 'role'> {
   readonly gluster: Gluster;
@@ -11,11 +12,11 @@ export interface Member extends Pick<ClusterServer, 'name' | 'role'> {
 
 /** The online ones of `servers` that have a glusterd, in the same order. */
 export const membersAmong = memoize((servers: readonly ClusterServer[]): readonly Member[] =>
-  sameList(
-    servers.flatMap(({ name, role, isFresh, gluster }) =>
-      isFresh && gluster !== null ? memberOf(gluster, name, role) : [],
-    ),
-  ),
+  sameList(membersOf(servers)),
+);
+
+const membersOf = collectChanged(({ name, role, isFresh, gluster }: ClusterServer) =>
+  isFresh && gluster !== null ? memberOf(gluster, name, role) : null,
 );
 
 const sameList = memoizeList((members: readonly Member[]) => members);

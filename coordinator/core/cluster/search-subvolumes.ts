@@ -15,5 +15,8 @@ export function searchSubvolumes<T>(
     const found = group.flatMap((subvolume) => search(subvolume, volume));
     return found.length === 0 ? none : found;
   });
-  return ({ volume, subvolumes }) => foundIn(volume, subvolumes).flat();
+  return ({ volume, subvolumes }) =>
+    foundIn(volume, subvolumes)
+      .filter((found) => found !== none)
+      .flat();
 }

@@ -2,10 +2,11 @@
 // to the loopback address. Findings show all of them; a gate checks those of one pool.
 
 import { compareText, sortedByText } from '../../../shared/lib/compare-text.ts';
-import { memoize, memoizeLast, memoizeList } from '../../../shared/lib/memoize.ts';
+import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
 import type { NameResolution } from '../../../shared/model/network.ts';
 import { seen } from '../../../shared/model/section.ts';
-import type { Cluster } from '../cluster/cluster.ts';
+import type { Cluster, ClusterServer } from '../cluster/cluster.ts';
+import { collectChanged } from '../cluster/collect-changed.ts';
 import { listed } from '../cluster/wording.ts';
 
 export interface NameProblem {
@@ -22,19 +23,21 @@ interface Resolved {
 }
 
 /** The problems with the names that online servers resolve; cached until one of them resolves a name differently. */
-export const findNameProblems = memoize((cluster: Cluster): readonly NameProblem[] => {
-  const fresh = cluster.servers.filter(({ isFresh }) => isFresh);
-  const lists = sameLists(fresh.map(({ state }) => seen(state.report.sections.names) ?? noNames));
-  return problemsAmong(lists, ...fresh.map(({ name }) => name));
-});
+export const findNameProblems = memoize(({ servers }: Cluster): readonly NameProblem[] =>
+  problemsAmong(resolutionsOf(servers), onlineNames(servers)),
+);
 
 type Names = readonly NameResolution[];
 const noNames: Names = [];
-const sameLists = memoizeList((lists: readonly Names[]) => lists);
+
+const resolutionsOf = collectChanged(({ isFresh, state }: ClusterServer): Names | null =>
+  isFresh ? (seen(state.report.sections.names) ?? noNames) : null,
+);
+const onlineNames = collectChanged(({ isFresh, name }: ClusterServer) => (isFresh ? name : null));
 
 /** The problems in `lists`, which `observers` have reported in that order. */
 const problemsAmong = memoizeLast(
-  (lists: readonly Names[], ...observers: string[]): readonly NameProblem[] => {
+  (lists: readonly Names[], observers: readonly string[]): readonly NameProblem[] => {
     const answers = new Map<string, Resolved[]>();
     // Servers that share one list are processed once.
     const alike = Map.groupBy(observers.keys(), (at) => lists[at] ?? noNames);

@@ -7,6 +7,7 @@ import type { Gluster } from '../../../shared/model/gluster.ts';
 import type { PeerUuid, ServerName } from '../../../shared/model/names.ts';
 import type { Volume, VolumeBrick } from '../../../shared/model/volume.ts';
 import type { ClusterBrick, ClusterServer } from '../cluster/cluster.ts';
+import { collectChanged } from '../cluster/collect-changed.ts';
 import { findUnread } from '../cluster/unread.ts';
 import { unclaimedPeers } from '../membership/unclaimed-peers.ts';
 
@@ -32,24 +33,23 @@ export interface Owners {
 }
 
 export function ownersAmong(servers: readonly ClusterServer[], dead: ReadonlySet<ServerName>): Owners {
-  const ownerOf = (server: ClusterServer): Owner => toOwner(server, dead.has(server.name));
-  const glusters: Gluster[] = [];
-  const contents: (Owner | null)[] = [];
-  for (const server of servers) {
-    if (server.gluster === null) continue;
-    glusters.push(server.gluster);
-    contents.push(ownerOf(server));
-  }
-  const { places, disputed } = placesByUuid(glusters);
+  const { places, disputed } = placesByUuid(glustersOf(servers));
+  const contents: (Owner | null)[] = [...ownersWithGluster(servers, dead)];
   for (const place of disputed) contents[place] = null;
   const unclaimed = unclaimedPeers(servers);
   if (unclaimed.size === 0) return { places, contents };
   const more = new Map(places);
   for (const [uuid, server] of unclaimed) {
-    if (server !== null) more.set(uuid, contents.push(ownerOf(server)) - 1);
+    if (server !== null) more.set(uuid, contents.push(toOwner(server, dead.has(server.name))) - 1);
   }
   return { places: more, contents };
 }
+
+const glustersOf = collectChanged(({ gluster }: ClusterServer) => gluster);
+
+const ownersWithGluster = collectChanged((server: ClusterServer, dead: ReadonlySet<ServerName>) =>
+  server.gluster === null ? null : toOwner(server, dead.has(server.name)),
+);
 
 /** The place of the first glusterd with each UUID, and those places whose UUID others have too. */
 const placesByUuid = memoizeList((glusters: readonly Gluster[]) => {

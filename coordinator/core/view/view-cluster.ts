@@ -1,7 +1,7 @@
 // Combines the reports of all servers into a Cluster (cluster.ts). A server is fresh only if both its report and its beat are recent. The
 // last data of an offline server is still shown, so code that makes changes must check `isFresh`.
 
-import { sortedByText, valuesByKey } from '../../../shared/lib/compare-text.ts';
+import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
 import type { Brick } from '../../../shared/model/brick.ts';
 import type { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
@@ -11,6 +11,7 @@ import { isUnderWay } from '../../../shared/model/plan.ts';
 import type { Beat } from '../../../shared/model/report.ts';
 import { type Section, seen } from '../../../shared/model/section.ts';
 import type { Cluster, ClusterServer, ClusterVolume } from '../cluster/cluster.ts';
+import { collectChanged } from '../cluster/collect-changed.ts';
 import { roleOf } from '../cluster/role.ts';
 import type { SeenView } from '../cluster/seen-view.ts';
 import { ageOf } from '../cluster/server-clock.ts';
@@ -19,6 +20,7 @@ import { isUseKnown } from '../cluster/share-use.ts';
 import { freshBeatMs, freshReportMs, type ServerState, type State } from '../cluster/state.ts';
 import { findDead } from '../membership/mesh/find-gone.ts';
 import { ownersAmong } from './brick-places.ts';
+import { mapInNameOrder } from './in-name-order.ts';
 import { viewSlots } from './view-slots.ts';
 import { viewVolumes } from './view-volumes.ts';
 
@@ -27,10 +29,7 @@ import { viewVolumes } from './view-volumes.ts';
  * in `state`.
  */
 export function viewCluster(state: State, now: number): Cluster {
-  const declared = state.declaration?.cluster ?? null;
-  const servers = valuesByKey(state.servers).map((server) =>
-    viewServer(server, declared, state.views.get(server.name) ?? null, isFresh(server, now)),
-  );
+  const servers = viewServers(state, now);
   const dead = findDead(servers, now);
   const owners = ownersAmong(servers, dead);
   const volumes = viewVolumes(servers, owners, { now, missingSince: state.missingSince });
@@ -42,6 +41,36 @@ export function viewCluster(state: State, now: number): Cluster {
     volumes: state.shares.length === 0 ? volumes : withPromises(volumes, state.shares),
   };
 }
+
+/** The servers of the last cluster, and what they were viewed with. */
+let last: Pick<Cluster, 'servers' | 'now'> & { readonly declared: DeclaredCluster | null } = {
+  servers: [],
+  now: 0,
+  declared: null,
+};
+
+/** Sorted by name. An online server without news is taken from the last cluster, so that its messages need not be read. */
+function viewServers(state: State, now: number): readonly ClusterServer[] {
+  const declared = state.declaration?.cluster ?? null;
+  const isValid = last.declared === declared && last.now <= now && now <= freshUntil(last.servers);
+  const before = isValid ? last.servers : [];
+  const servers = mapInNameOrder(state, (server, view, at) => {
+    const known = before[at];
+    if (known?.state === server && known.view === view && known.isFresh) return known;
+    return viewServer(server, declared, view, isFresh(server, now));
+  });
+  last = { servers, now, declared };
+  return servers;
+}
+
+/** The last time at which all online `servers` are still fresh without a new message; infinite if none is online. */
+export function freshUntil(servers: readonly ClusterServer[]): number {
+  return Math.min(...endsOfFreshness(servers));
+}
+
+const endsOfFreshness = collectChanged(({ isFresh, state }: ClusterServer) =>
+  isFresh ? Math.min(state.reportAt + freshReportMs, (state.beatAt ?? 0) + freshBeatMs) : null,
+);
 
 function retiringServers({ plans }: State): ReadonlySet<string> {
   const records = [...plans.values()].filter(({ status }) => isUnderWay(status));

@@ -2,12 +2,13 @@
 import { compareText, sortedByText } from '../../../shared/lib/compare-text.ts';
 import { memoize, memoizeLast, memoizeList } from '../../../shared/lib/memoize.ts';
 import type { Filesystem } from '../../../shared/model/filesystem.ts';
-import type { ServerName, VolumeName } from '../../../shared/model/names.ts';
+import type { PeerUuid, ServerName, VolumeName } from '../../../shared/model/names.ts';
 import { seen } from '../../../shared/model/section.ts';
 import type { Slot } from '../../../shared/model/slot.ts';
 import { subvolumesOf, type Volume, type VolumeBrick } from '../../../shared/model/volume.ts';
 import { filesystemToBe } from '../cluster/blank-disk.ts';
 import type { ClusterServer, ClusterSlot, ClusterVolume } from '../cluster/cluster.ts';
+import { searchChanged } from '../cluster/collect-changed.ts';
 import { filesystemOf, type Inventory, inventoryOf, type Owners } from './brick-places.ts';
 
 /** The bricks of one volume on one peer, as glusterd lists them. */
@@ -20,22 +21,38 @@ export function viewSlots(
   { places, contents }: Owners,
 ): ClusterSlot[] {
   const byPeer = bricksByPeer(volumes.map(({ volume }) => volume));
-  const byServer = new Map<ServerName, readonly PeerBricks[]>();
-  for (const [uuid, place] of places) {
-    const name = contents[place]?.server.name;
-    const bricks = byPeer.get(uuid);
-    if (name === undefined || bricks === undefined) continue;
-    const others = byServer.get(name);
-    byServer.set(name, others === undefined ? bricks : [...others, ...bricks]);
-  }
-  return servers.flatMap((server) => {
+  const names = contents.map((owner) => owner?.server.name);
+  return slotsOf(servers, bricksByServer(places, byPeer, ...names));
+}
+
+const slotsOf = searchChanged(
+  (server: ClusterServer, byServer: ReadonlyMap<ServerName, readonly PeerBricks[]>) => {
     const { name, isFresh, tags, bricks, filesystems, state } = server;
     const slots = seen(state.report.sections.slots) ?? [];
     if (slots.length === 0) return [];
     const inventory = inventoryOf(bricks, filesystems);
     return slotsOn(slots, name, isFresh, tags, inventory, ...(byServer.get(name) ?? []));
-  });
-}
+  },
+);
+
+/** `names` has the server for each of the `places`. Cached: beats change none of this. */
+const bricksByServer = memoizeLast(
+  (
+    places: Owners['places'],
+    byPeer: ReadonlyMap<PeerUuid | undefined, readonly PeerBricks[]>,
+    ...names: readonly (ServerName | undefined)[]
+  ) => {
+    const byServer = new Map<ServerName, readonly PeerBricks[]>();
+    for (const [uuid, place] of places) {
+      const name = names[place];
+      const bricks = byPeer.get(uuid);
+      if (name === undefined || bricks === undefined) continue;
+      const others = byServer.get(name);
+      byServer.set(name, others === undefined ? bricks : [...others, ...bricks]);
+    }
+    return byServer;
+  },
+);
 
 /** A list for each volume with bricks on the peer. */
 const bricksByPeer = memoizeList((volumes: readonly Volume[]) =>

@@ -14,7 +14,7 @@ import {
 } from '../../../shared/model/volume.ts';
 import { brickSpace, unknownSpace } from '../cluster/brick-space.ts';
 import { isBrickUp, type PoolCondition } from '../cluster/brick-up.ts';
-import { bricksOf, type ClusterBrick, type ClusterServer, type ClusterVolume } from '../cluster/cluster.ts';
+import type { ClusterBrick, ClusterServer, ClusterVolume } from '../cluster/cluster.ts';
 import { quotaOf } from '../cluster/volume-quota.ts';
 import { type MergedVolume, mergeVolumes } from '../cluster/volume-reports.ts';
 import { fullestOf, mountedSpace, spaceOf, viewSubvolume } from '../cluster/volume-space.ts';
@@ -109,6 +109,9 @@ const bricksByPeer = memoize(
 
 /** The servers of the volume's bricks, each once, sorted by name, without bricks on unknown servers. */
 export function serversOf(volume: ClusterVolume): ClusterServer[] {
-  const servers = new Set(bricksOf(volume).flatMap(({ server }) => server ?? []));
+  const servers = new Set<ClusterServer>();
+  for (const { bricks } of volume.subvolumes) {
+    for (const { server } of bricks) if (server !== null) servers.add(server);
+  }
   return sortedByText(servers, ({ name }) => name);
 }

@@ -1,8 +1,12 @@
 // What is kept from one activation to the next changes no conclusion: a copy of the same state, of which nothing is known yet, gives the same.
+import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { State } from '../../../coordinator/core/cluster/state.ts';
+import type { Cluster } from '../../../coordinator/core/cluster/cluster.ts';
+import type { Reconciliation, State } from '../../../coordinator/core/cluster/state.ts';
 import { reconcile } from '../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../coordinator/core/view/view-cluster.ts';
+import { present } from '../../../shared/lib/assert.ts';
+import type { ServerName } from '../../../shared/model/names.ts';
 import type { Report } from '../../../shared/model/report.ts';
 import { beatOf } from '../../support/beat-of.ts';
 import {
@@ -14,6 +18,8 @@ import {
   seenValue,
 } from '../../support/cluster-builder.ts';
 import { emptyLiveState } from '../../support/empty-live-state.ts';
+import { meshViews, unreachable, viewMessage } from '../../support/mesh-views.ts';
+import { randomCases } from '../../support/random-cases.ts';
 
 /** `home` has two bricks on one filesystem. */
 const cluster: ClusterSpec = {
@@ -75,10 +81,32 @@ const story: readonly (readonly [seconds: number, change: Change, offline?: stri
   [1, same],
 ];
 
-test('every activation concludes what one without memory would', () => {
+/** Runs activations one after the other. Their copies are only concluded at the end, because each conclusion replaces what was kept. */
+function createActivations() {
   const live = emptyLiveState();
+  const done: { copy: State; now: number; viewed: Cluster; concluded: Reconciliation }[] = [];
+  return {
+    live,
+    activate(now: number): void {
+      const state = live.view();
+      const concluded = reconcile(state, now);
+      done.push({ copy: structuredClone(state), now, viewed: viewCluster(state, now), concluded });
+      live.adopt(concluded);
+    },
+    /** Returns the codes of all findings. */
+    compareWithCopies(): string[] {
+      for (const [at, { copy, now, viewed, concluded }] of done.entries()) {
+        expect(viewed, `step ${at}`).toEqual(viewCluster(copy, now));
+        expect(concluded, `step ${at}`).toEqual(reconcile(copy, now));
+      }
+      return done.flatMap(({ concluded }) => concluded.findings.map(({ code }) => code));
+    },
+  };
+}
+
+test('every activation concludes what one without memory would', () => {
+  const { live, activate, compareWithCopies } = createActivations();
   let now = morning;
-  const codes = new Set<string>();
   for (const [at, [seconds, change, offline]] of story.entries()) {
     now += 1_000 * seconds;
     for (const { report } of buildState(cluster, { now, change }).servers.values()) {
@@ -87,16 +115,10 @@ test('every activation concludes what one without memory would', () => {
       live.takeReport(told, now);
       live.takeBeat(beatOf(told), now);
     }
-    const state: State = live.view();
-    const copy = structuredClone(state);
-    const concluded = reconcile(state, now);
-    expect(viewCluster(state, now), `step ${at}`).toEqual(viewCluster(copy, now));
-    expect(concluded, `step ${at}`).toEqual(reconcile(copy, now));
-    live.adopt(concluded);
-    for (const { code } of concluded.findings) codes.add(code);
+    activate(now);
   }
   // The story has what it is about.
-  expect([...codes]).toEqual(
+  expect(compareWithCopies()).toEqual(
     expect.arrayContaining([
       'brick-down',
       'server-silent',
@@ -104,6 +126,39 @@ test('every activation concludes what one without memory would', () => {
       'peer-disconnected',
       'name-disagrees',
     ]),
+  );
+});
+
+const names = ['gluster3', 'gluster1', 'gluster2'] as ServerName[];
+
+/** The time since the step before, which is negative if the clock was set back, and the news of one server. */
+const anyStep = fc.record({
+  waitMs: fc.constantFrom(0, 0, 0, 1, 1_000, 4_000, 10_000, 66_000, -1),
+  server: fc.constantFrom(...names),
+  news: fc.constantFrom('none', 'report', 'report', 'beat', 'view', 'failed-probes', 'removal'),
+  change: fc.constantFrom(same, withoutFilms, withFullDisk, withDownBrick, withDoubts, withOtherNames),
+});
+
+test('also if only one server has news, or only the time has passed', () => {
+  fc.assert(
+    fc.property(fc.array(anyStep, { minLength: 20, maxLength: 40 }), (steps) => {
+      const { live, activate, compareWithCopies } = createActivations();
+      let now = morning;
+      for (const [at, { waitMs, server, news, change }] of steps.entries()) {
+        now += waitMs;
+        const { report } = present(buildState(cluster, { now, change }).servers.get(server), 'the server');
+        const told = { ...report, sequence: 2 * at + 1 };
+        const views = meshViews(names, () => (news === 'view' ? {} : unreachable()));
+        const view = { ...present(views.get(server), 'the view'), sequence: at };
+        if (news === 'report') live.takeReport(told, now);
+        if (news === 'report' || news === 'beat') live.takeBeat(beatOf(told), now);
+        if (news === 'view' || news === 'failed-probes') live.takeView(viewMessage(view, morning), now);
+        if (news === 'removal') live.forget(server, now);
+        activate(now);
+      }
+      compareWithCopies();
+    }),
+    { numRuns: randomCases(25) },
   );
 });
 

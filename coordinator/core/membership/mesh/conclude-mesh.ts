@@ -3,11 +3,12 @@
 import { memoize, memoizeList } from '../../../../shared/lib/memoize.ts';
 import type { FindingCode } from '../../../../shared/model/finding.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
-import type { Cluster } from '../../cluster/cluster.ts';
+import type { Cluster, ClusterServer } from '../../cluster/cluster.ts';
+import { collectChanged } from '../../cluster/collect-changed.ts';
 import { type Addresses, addressesIn, type SeenView } from '../../cluster/seen-view.ts';
 import { freshReportMs } from '../../cluster/state.ts';
 import { withRules } from './blocking-rules.ts';
-import { type Evidence, gatherEvidence, isSilent } from './evidence.ts';
+import { type Evidence, gatherEvidence, isAnySilent } from './evidence.ts';
 import { findBlocks } from './find-blocks.ts';
 import { findClosedBricks } from './find-closed-bricks.ts';
 import { findGone } from './find-gone.ts';
@@ -58,17 +59,14 @@ function describeMisled({ observer, name, address, expected, leadsTo }: Misled):
  * to be drawn from thousands of probe results.
  */
 function isCalm({ servers, now }: Cluster): boolean {
-  if (servers.some((server) => isSilent(server, now))) return false;
-  return isPoolCalm(
-    servers.flatMap(({ view }) => (view === null || now - view.heardAt > freshReportMs ? [] : view)),
-  );
+  if (isAnySilent(servers, now)) return false;
+  const views = viewsOf(servers).filter(({ heardAt }) => now - heardAt <= freshReportMs);
+  return withFailures(views).length === 0 && doAddressesAgree(addressesOf(views));
 }
 
-const isPoolCalm = memoizeList(
-  (views: readonly SeenView[]): boolean =>
-    views.every(isViewCalm) &&
-    doAddressesAgree(views.map(({ addresses, readings }) => addresses ?? addressesIn(readings))),
-);
+const viewsOf = collectChanged(({ view }: ClusterServer) => view);
+const withFailures = collectChanged((view: SeenView) => (isViewCalm(view) ? null : view));
+const addressesOf = collectChanged(({ addresses, readings }: SeenView) => addresses ?? addressesIn(readings));
 
 const isViewCalm = memoize(({ readings }: SeenView): boolean => {
   for (const { reach, closed } of readings.values()) {

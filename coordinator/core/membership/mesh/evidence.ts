@@ -5,6 +5,7 @@ import { sortedByText } from '../../../../shared/lib/compare-text.ts';
 import { memoizeLast } from '../../../../shared/lib/memoize.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
 import type { Cluster, ClusterServer } from '../../cluster/cluster.ts';
+import { collectChanged } from '../../cluster/collect-changed.ts';
 import type { SeenReading } from '../../cluster/seen-view.ts';
 import { freshReportMs } from '../../cluster/state.ts';
 import { findMisled, type Misled } from './find-misled.ts';
@@ -67,6 +68,12 @@ const gather = memoizeLast((servers: readonly ClusterServer[], now: number): Evi
   }
   return { heard, silentSince, about: new Map(sortedByText(about, ([target]) => target)), own, misled };
 });
+
+export function isAnySilent(servers: readonly ClusterServer[], now: number): boolean {
+  return heardTimes(servers).some((at) => now - at >= silenceMs);
+}
+
+const heardTimes = collectChanged(heardAt);
 
 export function isSilent(server: ClusterServer, now: number): boolean {
   return now - heardAt(server) >= silenceMs;

@@ -5,7 +5,7 @@ import type { ServerName } from '../../../../shared/model/names.ts';
 import type { ClusterServer } from '../../cluster/cluster.ts';
 import { atTime, listed } from '../../cluster/wording.ts';
 import type { MeshConclusion } from './conclude-mesh.ts';
-import { type Evidence, gatherEvidence, isSilent, type Witness } from './evidence.ts';
+import { type Evidence, gatherEvidence, isAnySilent, type Witness } from './evidence.ts';
 
 /** The number of servers that must have failed to reach it, because one or two of them may be faulty themselves. */
 const leastWitnesses = 3;
@@ -16,9 +16,11 @@ const togetherMs = 3_000;
 
 /** The servers among `servers` that are offline and that no server can reach. */
 export function findDead(servers: readonly ClusterServer[], now: number): ReadonlySet<ServerName> {
-  const isOnline = !servers.some((server) => isSilent(server, now));
-  return isOnline ? new Set() : findGone(gatherEvidence({ servers, now })).dead;
+  return isAnySilent(servers, now) ? findGone(gatherEvidence({ servers, now })).dead : noServers;
 }
+
+/** One set, so that everything that is cached with it stays valid. */
+const noServers: ReadonlySet<ServerName> = new Set();
 
 export function findGone(evidence: Evidence): { conclusions: MeshConclusion[]; dead: Set<ServerName> } {
   const conclusions: MeshConclusion[] = [];

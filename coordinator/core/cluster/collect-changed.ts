@@ -1,0 +1,67 @@
+// Derives a list from the servers of a cluster, or from their parts. Most of them have no news between two activations, and to read
+// thousands of objects takes longer than the rest of an activation, so only those that have changed are read.
+import { haveSameItems, keepLast } from '../../../shared/lib/memoize.ts';
+
+/**
+ * Returns a function that lists what `pick` returns for each item, without nulls. `pick` must be pure. It is not called for an item that had
+ * the same place in the last call, unless the number of items or a further argument has changed. If the results are the same, so is the
+ * returned list.
+ */
+export function collectChanged<T extends object, O extends readonly unknown[], V>(
+  pick: (item: T, ...others: O) => V | null,
+): (items: readonly T[], ...others: O) => readonly V[] {
+  let last: Collected<T, V> = { items: [], others: [], picked: [], found: [] };
+  return (items, ...others) => {
+    const pickAt = (at: number) => pick(items[at] as T, ...others);
+    const isComparable = items.length === last.items.length && haveSameItems(others, last.others);
+    const picked = isComparable
+      ? renewed(last.picked, changedPlaces(items, last.items), pickAt)
+      : items.map((_, at) => pickAt(at));
+    const found = picked === last.picked ? last.found : picked.filter((value) => value !== null);
+    last = { items, others, picked, found: haveSameItems(found, last.found) ? last.found : found };
+    return last.found;
+  };
+}
+
+interface Collected<T, V> {
+  readonly items: readonly T[];
+  readonly others: readonly unknown[];
+  /** One for each item. */
+  readonly picked: readonly (V | null)[];
+  readonly found: readonly V[];
+}
+
+/** Cached, because many lists are derived from the same servers. */
+const changedPlaces = keepLast((items: readonly object[], before: readonly object[]): readonly number[] => {
+  const places: number[] = [];
+  for (let at = 0; at < items.length; at += 1) if (items[at] !== before[at]) places.push(at);
+  return places;
+});
+
+/** `values` with those of `valueAt` at these places; the same list if they are the same. */
+function renewed<V>(
+  values: readonly V[],
+  places: readonly number[],
+  valueAt: (at: number) => V,
+): readonly V[] {
+  let copy: V[] | undefined;
+  for (const at of places) {
+    const value = valueAt(at);
+    if (value === values[at]) continue;
+    copy ??= [...values];
+    copy[at] = value;
+  }
+  return copy ?? values;
+}
+
+/** The same for a `search` that finds any number of results in an item. */
+export function searchChanged<T extends object, O extends readonly unknown[], V>(
+  search: (item: T, ...others: O) => readonly V[],
+): (items: readonly T[], ...others: O) => V[] {
+  const listsIn = collectChanged((item: T, ...others: O) => {
+    const found = search(item, ...others);
+    return found.length === 0 ? null : found;
+  });
+  // Many times faster than `flat`.
+  return (items, ...others) => ([] as V[]).concat(...listsIn(items, ...others));
+}
