@@ -65,3 +65,9 @@ export function searchChanged<T extends object, O extends readonly unknown[], V>
   // Many times faster than `flat`.
   return (items, ...others) => ([] as V[]).concat(...listsIn(items, ...others));
 }
+
+/** Returns a function that makes a set: the last one for the same items, so that everything that is cached with it stays valid. */
+export function keepSet<T>(): (items: Iterable<T>) => ReadonlySet<T> {
+  const setOf = keepLast((...items: readonly T[]) => new Set(items));
+  return (items) => setOf(...items);
+}

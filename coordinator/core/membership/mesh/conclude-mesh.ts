@@ -1,18 +1,16 @@
 // Draws conclusions from the views of all servers, in sentences. Larger causes come first and include their consequences: a connection is
 // not reported as blocked if a dead server or a split network explains it.
-import { memoize, memoizeList } from '../../../../shared/lib/memoize.ts';
+import { memoize } from '../../../../shared/lib/memoize.ts';
 import type { FindingCode } from '../../../../shared/model/finding.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
-import type { Cluster, ClusterServer } from '../../cluster/cluster.ts';
-import { collectChanged } from '../../cluster/collect-changed.ts';
-import { type Addresses, addressesIn, type SeenView } from '../../cluster/seen-view.ts';
-import { freshReportMs } from '../../cluster/state.ts';
+import type { Cluster } from '../../cluster/cluster.ts';
 import { withRules } from './blocking-rules.ts';
-import { type Evidence, gatherEvidence, isAnySilent } from './evidence.ts';
+import { gatherDoubts } from './doubts.ts';
+import type { Evidence } from './evidence.ts';
 import { findBlocks } from './find-blocks.ts';
 import { findClosedBricks } from './find-closed-bricks.ts';
 import { findGone } from './find-gone.ts';
-import { isLoopback, type Misled } from './find-misled.ts';
+import type { Misled } from './find-misled.ts';
 import { findSplit } from './find-split.ts';
 
 export interface MeshConclusion {
@@ -23,9 +21,10 @@ export interface MeshConclusion {
   readonly sentence: string;
 }
 
-export const concludeMesh = memoize((cluster: Cluster): readonly MeshConclusion[] =>
-  isCalm(cluster) ? [] : conclude(cluster, gatherEvidence(cluster)),
-);
+export const concludeMesh = memoize((cluster: Cluster): readonly MeshConclusion[] => {
+  const evidence = gatherDoubts(cluster);
+  return evidence === null ? [] : conclude(cluster, evidence);
+});
 
 function conclude(cluster: Cluster, evidence: Evidence): MeshConclusion[] {
   const gone = findGone(evidence);
@@ -53,37 +52,3 @@ function describeMisled({ observer, name, address, expected, leadsTo }: Misled):
   const sentence = `on ${observer}, the name ${name} resolves to ${address}${whose} instead of ${expected}`;
   return { code: 'name-disagrees', subject: name, servers: [name, observer], sentence };
 }
-
-/**
- * Whether no server is offline, no probe has failed, and all servers know the same address of each, as nearly always. Then no conclusion has
- * to be drawn from thousands of probe results.
- */
-function isCalm({ servers, now }: Cluster): boolean {
-  if (isAnySilent(servers, now)) return false;
-  const views = viewsOf(servers).filter(({ heardAt }) => now - heardAt <= freshReportMs);
-  return withFailures(views).length === 0 && doAddressesAgree(addressesOf(views));
-}
-
-const viewsOf = collectChanged(({ view }: ClusterServer) => view);
-const withFailures = collectChanged((view: SeenView) => (isViewCalm(view) ? null : view));
-const addressesOf = collectChanged(({ addresses, readings }: SeenView) => addresses ?? addressesIn(readings));
-
-const isViewCalm = memoize(({ readings }: SeenView): boolean => {
-  for (const { reach, closed } of readings.values()) {
-    if (reach === 'unreachable' || closed.length > 0) return false;
-  }
-  return true;
-});
-
-const doAddressesAgree = memoizeList((all: readonly Addresses[]): boolean => {
-  const known = new Map<ServerName, string>();
-  for (const addresses of all) {
-    for (const [server, address] of addresses) {
-      if (isLoopback(address)) continue;
-      const other = known.get(server);
-      if (other === undefined) known.set(server, address);
-      else if (other !== address) return false;
-    }
-  }
-  return true;
-});

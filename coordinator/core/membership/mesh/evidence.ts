@@ -6,7 +6,7 @@ import { memoizeLast } from '../../../../shared/lib/memoize.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
 import type { Cluster, ClusterServer } from '../../cluster/cluster.ts';
 import { collectChanged } from '../../cluster/collect-changed.ts';
-import type { SeenReading } from '../../cluster/seen-view.ts';
+import type { SeenReading, SeenView } from '../../cluster/seen-view.ts';
 import { freshReportMs } from '../../cluster/state.ts';
 import { findMisled, type Misled } from './find-misled.ts';
 
@@ -35,19 +35,29 @@ export function gatherEvidence({ servers, now }: Pick<Cluster, 'servers' | 'now'
   return gather(servers, now);
 }
 
-const gather = memoizeLast((servers: readonly ClusterServer[], now: number): Evidence => {
+const gather = memoizeLast(
+  (servers: readonly ClusterServer[], now: number): Evidence => gatherFrom(servers, now, () => true),
+);
+
+/** The same with the readings of only some views. */
+export function gatherFrom(
+  servers: readonly ClusterServer[],
+  now: number,
+  isWanted: (view: SeenView) => boolean,
+): Evidence {
   const known = new Set(servers.map(({ name }) => name));
   const heard = new Set<ServerName>();
   const silentSince = new Map<ServerName, number>();
   const testimonies: Witness[] = [];
   for (const server of servers) {
-    const { name: observer } = server;
+    const { name: observer, view } = server;
     if (isSilent(server, now)) {
       silentSince.set(observer, heardAt(server));
       continue;
     }
     heard.add(observer);
-    for (const reading of freshReadings(server, now)) {
+    if (view === null || !isWanted(view) || !isCurrent(view, now)) continue;
+    for (const reading of view.readings.values()) {
       if (known.has(reading.server)) testimonies.push({ observer, reading });
     }
   }
@@ -67,15 +77,17 @@ const gather = memoizeLast((servers: readonly ClusterServer[], now: number): Evi
     else witnesses.push(witness);
   }
   return { heard, silentSince, about: new Map(sortedByText(about, ([target]) => target)), own, misled };
-});
+}
 
-export function isAnySilent(servers: readonly ClusterServer[], now: number): boolean {
-  return heardTimes(servers).some((at) => now - at >= silenceMs);
+/** The names of the silent ones of `servers`, in their order. */
+export function silentAmong(servers: readonly ClusterServer[], now: number): ServerName[] {
+  if (now - Math.min(...heardTimes(servers)) < silenceMs) return [];
+  return servers.filter((server) => isSilent(server, now)).map(({ name }) => name);
 }
 
 const heardTimes = collectChanged(heardAt);
 
-export function isSilent(server: ClusterServer, now: number): boolean {
+function isSilent(server: ClusterServer, now: number): boolean {
   return now - heardAt(server) >= silenceMs;
 }
 
@@ -84,7 +96,7 @@ export function heardAt({ state, view }: ClusterServer): number {
   return Math.max(state.reportAt, state.beatAt ?? 0, view?.heardAt ?? 0);
 }
 
-/** The readings in a server's newest view; empty if two full views are missing since. */
-export function freshReadings({ view }: ClusterServer, now: number): Iterable<SeenReading> {
-  return view === null || now - view.heardAt > freshReportMs ? [] : view.readings.values();
+/** Whether a view still counts. It does not if two full views are missing since. */
+export function isCurrent({ heardAt }: SeenView, now: number): boolean {
+  return now - heardAt <= freshReportMs;
 }

@@ -3,9 +3,11 @@
 import { sortedByText } from '../../../../shared/lib/compare-text.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
 import type { ClusterServer } from '../../cluster/cluster.ts';
+import { keepSet } from '../../cluster/collect-changed.ts';
 import { atTime, listed } from '../../cluster/wording.ts';
 import type { MeshConclusion } from './conclude-mesh.ts';
-import { type Evidence, gatherEvidence, isAnySilent, type Witness } from './evidence.ts';
+import { gatherDoubts } from './doubts.ts';
+import { type Evidence, silentAmong, type Witness } from './evidence.ts';
 
 /** The number of servers that must have failed to reach it, because one or two of them may be faulty themselves. */
 const leastWitnesses = 3;
@@ -16,11 +18,11 @@ const togetherMs = 3_000;
 
 /** The servers among `servers` that are offline and that no server can reach. */
 export function findDead(servers: readonly ClusterServer[], now: number): ReadonlySet<ServerName> {
-  return isAnySilent(servers, now) ? findGone(gatherEvidence({ servers, now })).dead : noServers;
+  const evidence = silentAmong(servers, now).length === 0 ? null : gatherDoubts({ servers, now });
+  return setOf(evidence === null ? [] : findGone(evidence).dead);
 }
 
-/** One set, so that everything that is cached with it stays valid. */
-const noServers: ReadonlySet<ServerName> = new Set();
+const setOf = keepSet<ServerName>();
 
 export function findGone(evidence: Evidence): { conclusions: MeshConclusion[]; dead: Set<ServerName> } {
   const conclusions: MeshConclusion[] = [];

@@ -5,8 +5,10 @@ import { memoize } from '../../../../shared/lib/memoize.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
 import { glusterdPort, mostInFullMesh } from '../../../../shared/model/roster.ts';
 import type { Cluster, ClusterServer } from '../../cluster/cluster.ts';
+import type { SeenView } from '../../cluster/seen-view.ts';
 import { listNames } from '../../cluster/wording.ts';
-import { freshReadings, gatherEvidence } from './evidence.ts';
+import { gatherDoubts } from './doubts.ts';
+import { isCurrent } from './evidence.ts';
 import { closedPorts } from './find-closed-bricks.ts';
 
 export interface UnreachablePair {
@@ -25,7 +27,8 @@ export function unreachablePairs(cluster: Cluster, servers: ReadonlySet<ServerNa
 
 /** Cached, because it reads all bricks of the cluster, and the gates of each volume ask for it. */
 const allUnreachable = memoize((cluster: Cluster): readonly UnreachablePair[] => {
-  const evidence = gatherEvidence(cluster);
+  const evidence = gatherDoubts(cluster);
+  if (evidence === null) return [];
   const toGlusterd = [...evidence.about]
     .flatMap(([to, witnesses]) => witnesses.map(({ observer, reading }) => ({ from: observer, to, reading })))
     .concat([...evidence.own].map(([server, reading]) => ({ from: server, to: server, reading })))
@@ -42,29 +45,27 @@ const allUnreachable = memoize((cluster: Cluster): readonly UnreachablePair[] =>
  * is still investigating a failure. In a large cluster every agent reports only on the servers that it watches.
  */
 export function whyReachUnknown(cluster: Cluster, servers: readonly ClusterServer[]): string | null {
-  const reached = reachedBy(cluster);
-  const blind = servers.filter(({ name }) => (reached.get(name)?.size ?? 0) === 0);
+  const reachedBy = ({ view }: ClusterServer): ReadonlySet<ServerName> =>
+    view !== null && isCurrent(view, cluster.now) ? reachedIn(view) : new Set();
+  const blind = servers.filter((server) => reachedBy(server).size === 0);
   const [first] = blind;
   if (first !== undefined) {
     return `${listNames(blind)} ${blind.length === 1 ? 'has' : 'have'} not sent probe results yet; if this persists, update mortar-agent there, or run "mortar-agent doctor" on ${first.name}`;
   }
   const isFull = cluster.servers.filter(({ role }) => role === 'server').length <= mostInFullMesh;
-  for (const { name } of isFull ? servers : []) {
-    const untried = servers.filter((other) => reached.get(name)?.has(other.name) !== true);
+  for (const server of isFull ? servers : []) {
+    const { name } = server;
+    const untried = servers.filter((other) => !reachedBy(server).has(other.name));
     if (untried.length > 0)
       return `${name} has not yet probed ${listNames(untried)}; if this persists, run "mortar-agent doctor" on ${name}`;
   }
   return null;
 }
 
-/** The servers for which each server has a conclusive probe result. */
-const reachedBy = memoize(
-  (cluster: Cluster): ReadonlyMap<ServerName, ReadonlySet<ServerName>> =>
-    new Map(
-      cluster.servers.map((server) => {
-        const readings = [...freshReadings(server, cluster.now)];
-        const known = readings.filter(({ reach, answeredAt }) => reach !== 'suspect' || answeredAt !== null);
-        return [server.name, new Set(known.map((reading) => reading.server))];
-      }),
-    ),
-);
+/** The servers for which a view has a conclusive probe result. */
+const reachedIn = memoize(({ readings }: SeenView): ReadonlySet<ServerName> => {
+  const known = [...readings.values()].filter(
+    ({ reach, answeredAt }) => reach !== 'suspect' || answeredAt !== null,
+  );
+  return new Set(known.map(({ server }) => server));
+});

@@ -1,7 +1,11 @@
 // Lists that are derived from other lists: only changed items are read, and the result is always that of reading all of them.
 import fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
-import { collectChanged, searchChanged } from '../../../../coordinator/core/cluster/collect-changed.ts';
+import {
+  collectChanged,
+  keepSet,
+  searchChanged,
+} from '../../../../coordinator/core/cluster/collect-changed.ts';
 
 interface Item {
   readonly size: number;
@@ -42,4 +46,11 @@ test('gives the result of reading everything, whatever was asked before', () => 
       }
     }),
   );
+});
+
+test('keeps a set until its items change', () => {
+  const setOf = keepSet<number>();
+  const first = setOf([1, 2]);
+  expect(setOf(new Set([1, 2]))).toBe(first);
+  expect(setOf([1, 3])).toEqual(new Set([1, 3]));
 });

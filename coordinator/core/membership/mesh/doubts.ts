@@ -1,0 +1,61 @@
+// Selects the views that conclusions need. A large cluster has thousands of probe results, and nearly always all of them are good, or only
+// those about offline servers have failed. Then the views without such servers cannot change any conclusion.
+import { memoize, memoizeLast, memoizeList } from '../../../../shared/lib/memoize.ts';
+import type { ServerName } from '../../../../shared/model/names.ts';
+import type { Cluster, ClusterServer } from '../../cluster/cluster.ts';
+import { collectChanged, keepSet } from '../../cluster/collect-changed.ts';
+import { type Addresses, addressesIn, type SeenView } from '../../cluster/seen-view.ts';
+import { type Evidence, gatherEvidence, gatherFrom, isCurrent, silentAmong } from './evidence.ts';
+import { isLoopback } from './find-misled.ts';
+
+/**
+ * Evidence that leads to the same conclusions as all of it; cached. Null if there are none to draw: no server is offline, no probe has failed,
+ * and all servers know the same address of each.
+ */
+export function gatherDoubts({ servers, now }: Pick<Cluster, 'servers' | 'now'>): Evidence | null {
+  return gather(servers, now);
+}
+
+const gather = memoizeLast((servers: readonly ClusterServer[], now: number): Evidence | null => {
+  const silent = setOf(silentAmong(servers, now));
+  const views = viewsOf(servers).filter((view) => isCurrent(view, now));
+  if (withOtherFailures(views, silent).length > 0 || !doAddressesAgree(addressesOf(views))) {
+    return gatherEvidence({ servers, now });
+  }
+  if (silent.size === 0) return null;
+  const witnesses = new Set(withReadingsOf(views, silent));
+  return gatherFrom(servers, now, (view) => witnesses.has(view));
+});
+
+const setOf = keepSet<ServerName>();
+const viewsOf = collectChanged(({ view }: ClusterServer) => view);
+
+const withOtherFailures = collectChanged((view: SeenView, silent: ReadonlySet<ServerName>) =>
+  failedIn(view).every((server) => silent.has(server)) ? null : view,
+);
+
+/** The servers that are unreachable or have a closed port. */
+const failedIn = memoize(({ readings }: SeenView): readonly ServerName[] =>
+  [...readings.values()]
+    .filter(({ reach, closed }) => reach === 'unreachable' || closed.length > 0)
+    .map(({ server }) => server),
+);
+
+const withReadingsOf = collectChanged((view: SeenView, servers: ReadonlySet<ServerName>) =>
+  servers.isDisjointFrom(view.readings) ? null : view,
+);
+
+const addressesOf = collectChanged(({ addresses, readings }: SeenView) => addresses ?? addressesIn(readings));
+
+const doAddressesAgree = memoizeList((all: readonly Addresses[]): boolean => {
+  const known = new Map<ServerName, string>();
+  for (const addresses of all) {
+    for (const [server, address] of addresses) {
+      if (isLoopback(address)) continue;
+      const other = known.get(server);
+      if (other === undefined) known.set(server, address);
+      else if (other !== address) return false;
+    }
+  }
+  return true;
+});
