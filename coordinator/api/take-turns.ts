@@ -67,12 +67,13 @@ export function takeTurns(api: Pick<Api, 'addHook'>, { enqueue }: Turns = turns)
 
   api.addHook('onRequest', ({ socket }, { raw }, done) => {
     const line = lines.get(socket);
-    const before = line?.last;
-    if (line === undefined || before === undefined || before.closed) {
+    if (line === undefined) {
       lines.set(socket, { last: raw, waiting: 0 });
       return enqueue(done);
     }
+    const before = line.last;
     line.last = raw;
+    if (before.closed) return enqueue(done);
     line.waiting += 1;
     if (line.waiting > mostAhead) return void socket.destroy();
     before.once('close', () => {
