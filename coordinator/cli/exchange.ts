@@ -77,7 +77,11 @@ function accountName(): string | undefined {
 }
 
 async function placeOf(url: URL, fingerprint: string | null, signal: AbortSignal): Promise<RequestOptions> {
-  if (url.protocol === 'unix:') return { socketPath: decodeURIComponent(url.pathname) };
+  if (url.protocol === 'unix:') {
+    // With `socketPath`, Node would check whether "localhost" is an IPv6 address, and compiling that pattern takes 5 ms.
+    const path = decodeURIComponent(url.pathname);
+    return { createConnection: () => process.getBuiltinModule('node:net').connect({ path }) };
+  }
   const [host, port] = [
     hostFromUrl(url.hostname),
     Number(url.port || (url.protocol === 'https:' ? 443 : 80)),

@@ -9,6 +9,23 @@ import { watch } from './watch.ts';
 /** Receives the arguments and the options of its command. */
 type ApiAction<Args extends unknown[]> = (run: Run, ...args: Args) => Promise<void>;
 
+// Created once, because each start builds all commands. Their values are stored in the command that is called.
+const apiOptions = [
+  oneOf(new Option('-o, --output <format>', 'Output format; wide has all details'), formats),
+  jsonOption(),
+  new Option('--url <url>', 'Coordinator URL (default: the coordinator on this host)').env('MORTAR_URL'),
+  new Option('--fingerprint <sha256>', 'Certificate fingerprint, if no trusted CA signed it').env(
+    'MORTAR_FINGERPRINT',
+  ),
+  new Option('--context <name>', "Cluster in your configuration; see 'mortar contexts'"),
+];
+const choiceOptions = [
+  new Option('--sort <columns>', 'Sort by columns, such as free or -size,volume'),
+  new Option('--filter <condition>', 'Only matching rows, such as "free<20%"; repeatable').argParser(collect),
+  new Option('--columns <columns>', 'Only these columns, separated by commas'),
+  new Option('--no-headers', 'Omit the column titles'),
+];
+
 export class MortarCommand extends Command {
   readonly terminal: Terminal;
 
@@ -23,30 +40,13 @@ export class MortarCommand extends Command {
 
   /** Adds a command that needs a coordinator. `usage` is its name and arguments in commander's notation. */
   apiCommand(usage: string, summary: string, settings: CommandOptions = {}): MortarCommand {
-    const options = [
-      oneOf(new Option('-o, --output <format>', 'Output format; wide has all details'), formats),
-      jsonOption(),
-      new Option('--url <url>', 'Coordinator URL (default: the coordinator on this host)').env('MORTAR_URL'),
-      new Option('--fingerprint <sha256>', 'Certificate fingerprint, if no trusted CA signed it').env(
-        'MORTAR_FINGERPRINT',
-      ),
-      new Option('--context <name>', "Cluster in your configuration; see 'mortar contexts'"),
-    ];
-    return this.command(usage, settings).description(summary).addOptions(sharedOptions, options);
+    return this.command(usage, settings).description(summary).addOptions(sharedOptions, apiOptions);
   }
 
   /** Adds a command that prints a list. It is the default of a group, so `mortar token` lists tokens. */
   listCommand(usage: string, summary: string): MortarCommand {
-    const options = [
-      new Option('--sort <columns>', 'Sort by columns, such as free or -size,volume'),
-      new Option('--filter <condition>', 'Only matching rows, such as "free<20%"; repeatable').argParser(
-        collect,
-      ),
-      new Option('--columns <columns>', 'Only these columns, separated by commas'),
-      new Option('--no-headers', 'Omit the column titles'),
-    ];
     const isDefault = this.parent !== null;
-    return this.apiCommand(usage, summary, { isDefault }).addOptions(listOptions, options);
+    return this.apiCommand(usage, summary, { isDefault }).addOptions(listOptions, choiceOptions);
   }
 
   /** Makes this command run `act` with a client of its coordinator. */

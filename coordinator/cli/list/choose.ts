@@ -13,8 +13,14 @@ export interface Choice {
   readonly columns?: string | undefined;
 }
 
+/** Created at its first use, because that takes a tenth of the start of the command. */
+let collator: Intl.Collator | undefined;
+
 /** Compares names. Numbers in them count as numbers, so gluster2 comes before gluster10. */
-export const compareNames = new Intl.Collator('en', { numeric: true }).compare;
+export function compareNames(a: string, b: string): number {
+  collator ??= new Intl.Collator('en', { numeric: true });
+  return collator.compare(a, b);
+}
 
 /** Returns the items that match all conditions, in the wanted order. Throws MortarError('bad-input') for an unknown column or value. */
 export function chooseItems<Item>(

@@ -24,3 +24,9 @@ test('no HTTP and no TLS, which take longer than everything else together', () =
   expect(loaded).toContain('node:path');
   expect(loaded.filter((url) => /^node:(http|https|tls|crypto)$/.test(url))).toEqual([]);
 });
+
+test('no rules for sorting names, unless there are names to sort', () => {
+  const withoutCollator = 'data:text/javascript,delete Intl.Collator';
+  const { status } = spawnSync(process.execPath, ['--import', withoutCollator, program, '--help']);
+  expect(status).toBe(0);
+});
