@@ -30,6 +30,7 @@ const forbidden: Row[] = [
   ['coordinator/core/a.ts', 'coordinator/store/b.ts'],
   ['coordinator/core/a.ts', 'node:crypto'],
   ['coordinator/core/a.ts', 'typebox'],
+  ['coordinator/core/cluster/a.ts', 'coordinator/core/without-a-rank/b.ts'],
   ['coordinator/store/a.ts', 'coordinator/core/b.ts'],
   ['coordinator/store/a.ts', 'coordinator/loop/b.ts'],
   ['coordinator/store/a.ts', 'shared/protocol/b.ts'],

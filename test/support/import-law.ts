@@ -9,7 +9,7 @@ import { type Import, isPackage, type Source, type SourceTree } from './source-t
  */
 type Law = { folder: string; except?: string[]; only?: string[]; never?: string[] };
 
-/** The folders of the core from the bottom to the top. Each may import those before it, and none of those after it. */
+/** The folders of the core from the bottom to the top. Each may import those before it, and no other folder of the core. */
 const coreFolders = [
   ...['forecast', 'cluster', 'membership', 'view', 'gates', 'placement', 'plans', 'execution', 'growth'],
   ...['configuration', 'goals', 'decisions', 'declared', 'health', 'maintenance', 'notifications'],
@@ -17,7 +17,7 @@ const coreFolders = [
 ].map((name) => `coordinator/core/${name}`);
 
 const laws: Law[] = [
-  ...coreFolders.map((folder, at) => ({ folder, never: coreFolders.slice(at + 1) })),
+  ...coreFolders.map((folder, at) => ({ folder, only: [...coreFolders.slice(0, at), 'shared'] })),
   { folder: 'shared/lib', only: ['node:crypto'] },
   { folder: 'shared/model', only: ['shared/lib', 'typebox'] },
   { folder: 'shared/protocol', only: ['shared/model', 'shared/lib', 'typebox', 'node:crypto', 'node:zlib'] },
