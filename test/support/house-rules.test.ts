@@ -60,7 +60,7 @@ const breaks: [rule: string, change: Record<string, string | null>, found: strin
     `${core}: uses Math.random`,
   ],
   ['the core is pure', { [core]: '// Adds.\nawait 1;' }, `${core}: uses await`],
-  ['the core is pure', { [core]: '// Adds.\nexport const add = new Date(0);' }, `${core}: uses new Date`],
+  ['the core is pure', { [core]: '// Adds.\nexport const add = new Date();' }, `${core}: uses new Date()`],
   ['the core is pure', { [core]: '// Adds.\nconsole.log(1);' }, `${core}: uses console`],
   ['the core is pure', { [core]: '// Adds.\nexport const add = process.env;' }, `${core}: uses process`],
   [

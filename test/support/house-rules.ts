@@ -23,7 +23,7 @@ const bannedNames = 'index utils util helpers helper common manager service base
 
 /** Sources of time, randomness or I/O, which pure modules must not use. */
 const impure = [
-  ...['Date.now', 'new Date', 'performance', 'setTimeout', 'setInterval', 'setImmediate', 'queueMicrotask'],
+  ...['Date.now', 'new Date()', 'performance', 'setTimeout', 'setInterval', 'setImmediate', 'queueMicrotask'],
   ...['Math.random', 'randomBytes', 'randomInt', 'randomUUID', 'crypto'],
   ...['console', 'process', 'fetch', 'globalThis'],
 ];

@@ -48,7 +48,8 @@ test('an import in a comment or in a string is none', () => {
 
 const uses: { text: string; use: string; isUsed: boolean }[] = [
   { text: 'const x = Date.now();', use: 'Date.now', isUsed: true },
-  { text: 'const x = new Date(0);', use: 'new Date', isUsed: true },
+  { text: 'const x = new Date();', use: 'new Date()', isUsed: true },
+  { text: 'const x = new Date(0);', use: 'new Date()', isUsed: false },
   { text: 'const x = async () => { await y; };', use: 'await', isUsed: true },
   { text: 'const x = async () => { for await (const z of y) z(); };', use: 'await', isUsed: true },
   { text: "console.log('x');", use: 'console', isUsed: true },

@@ -104,7 +104,8 @@ function note(node: Node, source: Source): void {
   if (typeof node.value === 'string' && from === null) source.mentions.push(node.value);
   if (node.type === 'AwaitExpression' || node.await === true) source.uses.add('await');
   if (node.type === 'Identifier') source.uses.add(String(node.name));
-  if (node.type === 'NewExpression') source.uses.add(`new ${nameOf(node.callee)}`);
+  if (node.type === 'NewExpression' && (node.arguments as unknown[]).length === 0)
+    source.uses.add(`new ${nameOf(node.callee)}()`);
   if (node.type === 'MemberExpression') source.uses.add(`${nameOf(node.object)}.${nameOf(node.property)}`);
 }
 

@@ -1,7 +1,6 @@
 // Formats percentages, lists and times for sentences (sizes and durations: shared/lib). The result does not depend on the machine's locale
 // or time zone.
 import { brickSpec, type ClusterBrick } from './cluster.ts';
-import { utcDigits } from './utc-digits.ts';
 
 /** `12.3%`: one decimal, rounded down, so 19.99% does not read as "20.0%, below 20%". */
 export function inPercent(percent: number): string {
@@ -25,7 +24,11 @@ export function listBricks(members: readonly ClusterBrick[]): string {
   return listed(members.map(({ brick }) => brickSpec(brick)));
 }
 
+/** Date throws for times that an agent with a broken clock may report. */
+const lastTime = Date.UTC(9999, 11, 31, 23, 59, 59);
+
 /** A time in UTC, to the second: `2026-11-21 10:45:00Z`. `time` is ms since 1970. */
 export function atTime(time: number): string {
-  return utcDigits(time).replace(/^(....)(..)(..)(..)(..)(..)$/, '$1-$2-$3 $4:$5:$6Z');
+  const text = new Date(Math.min(Math.max(0, time), lastTime)).toISOString();
+  return `${text.slice(0, 10)} ${text.slice(11, 19)}Z`;
 }

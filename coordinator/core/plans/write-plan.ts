@@ -10,7 +10,7 @@ import type { Step, StepOf } from '../../../shared/model/step.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
-import { utcDigits } from '../cluster/utc-digits.ts';
+import { atTime } from '../cluster/wording.ts';
 import { brickHost } from '../membership/brick-host.ts';
 import { type ChosenBrick, noSpace } from '../placement/brick-set.ts';
 import { copysetsOf, scatterWidthOf } from '../placement/copysets.ts';
@@ -158,7 +158,7 @@ const longestName = 100;
 function freeId(goal: Goal, now: number, taken: { has(id: PlanId): boolean }): PlanId {
   const subject = volumeOf(goal) ?? ('server' in goal ? goal.server.replaceAll('.', '-') : null);
   const name = subject === null ? prefixes[goal.kind] : `${prefixes[goal.kind]}-${subject}`;
-  const digits = utcDigits(now);
+  const digits = atTime(now).replaceAll(/\D/g, '');
   const id = `${name.slice(0, longestName)}-${digits.slice(0, 8)}t${digits.slice(8)}z`;
   let free = id;
   for (let n = 2; taken.has(free as PlanId); n += 1) free = `${id}-${n}`;
