@@ -25,7 +25,8 @@ import { followMaintenance } from './maintenance/follow-maintenance.ts';
 import { policyOf } from './plans/policy-of.ts';
 import { proposePlan } from './plans/propose-plan.ts';
 import { runningPlans } from './plans/stored-plans.ts';
-import { freshUntil, viewCluster } from './view/view-cluster.ts';
+import { freshUntil } from './view/server-online.ts';
+import { viewCluster } from './view/view-cluster.ts';
 
 /** The part of an activation that changes the pool. */
 interface Decided extends Pick<Reconciliation, 'plans' | 'orders' | 'crossedSince' | 'emergencySince'> {

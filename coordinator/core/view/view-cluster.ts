@@ -1,5 +1,5 @@
-// Combines the reports of all servers into a Cluster (cluster.ts). A server is fresh only if both its report and its beat are recent. The
-// last data of an offline server is still shown, so code that makes changes must check `isFresh`.
+// Combines the reports of all servers into a Cluster (cluster.ts). The last data of an offline server is still shown, so code that makes
+// changes must check `isFresh`.
 
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
@@ -11,16 +11,16 @@ import { isUnderWay } from '../../../shared/model/plan.ts';
 import type { Beat } from '../../../shared/model/report.ts';
 import { type Section, seen } from '../../../shared/model/section.ts';
 import type { Cluster, ClusterServer, ClusterVolume } from '../cluster/cluster.ts';
-import { collectChanged } from '../cluster/collect-changed.ts';
 import { roleOf } from '../cluster/role.ts';
 import type { SeenView } from '../cluster/seen-view.ts';
 import { ageOf } from '../cluster/server-clock.ts';
 import { promisesAmong } from '../cluster/share-promises.ts';
 import { isUseKnown } from '../cluster/share-use.ts';
-import { freshBeatMs, freshReportMs, type ServerState, type State } from '../cluster/state.ts';
+import type { ServerState, State } from '../cluster/state.ts';
 import { findDead } from '../membership/mesh/find-gone.ts';
 import { ownersAmong } from './brick-places.ts';
 import { mapInNameOrder } from './in-name-order.ts';
+import { freshUntil, isFresh } from './server-online.ts';
 import { viewSlots } from './view-slots.ts';
 import { viewVolumes } from './view-volumes.ts';
 
@@ -63,15 +63,6 @@ function viewServers(state: State, now: number): readonly ClusterServer[] {
   return servers;
 }
 
-/** The last time at which all online `servers` are still fresh without a new message; infinite if none is online. */
-export function freshUntil(servers: readonly ClusterServer[]): number {
-  return Math.min(...endsOfFreshness(servers));
-}
-
-const endsOfFreshness = collectChanged(({ isFresh, state }: ClusterServer) =>
-  isFresh ? Math.min(state.reportAt + freshReportMs, (state.beatAt ?? 0) + freshBeatMs) : null,
-);
-
 function retiringServers({ plans }: State): ReadonlySet<string> {
   const records = [...plans.values()].filter(({ status }) => isUnderWay(status));
   return new Set(records.flatMap(({ plan: { goal } }) => (goal.kind === 'retire' ? goal.server : [])));
@@ -88,20 +79,6 @@ function withPromises(volumes: readonly ClusterVolume[], shares: State['shares']
   );
   const promisesOf = promisesAmong([...known.keys()], [...known.values()].flat());
   return volumes.map((volume) => (known.has(volume) ? { ...volume, promised: promisesOf(volume) } : volume));
-}
-
-/**
- * Whether a message that arrived at `at` is at most `limitMs` old. Times in the future do not count: the clock was set back by an unknown
- * time, and the next beat corrects this.
- */
-function isYoung(at: number | null, limitMs: number, now: number): boolean {
-  return at !== null && at <= now && now - at <= limitMs;
-}
-
-/** Whether report and beat belong to the same run and are both recent. */
-export function isFresh({ report, reportAt, beat, beatAt }: ServerState, now: number): boolean {
-  const isBeating = beat?.run === report.run && isYoung(beatAt, freshBeatMs, now);
-  return isBeating && isYoung(reportAt, freshReportMs, now);
 }
 
 /** Cached: a server without new messages is the same object in successive clusters. */
