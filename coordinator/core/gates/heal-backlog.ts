@@ -1,6 +1,7 @@
-// Finds the bricks of a set with pending heals, from the number of marks in their heal indices.
+// Finds the bricks with pending heals, which block most changes, from the number of marks in their heal indices.
 import type { VolumeKind } from '../../../shared/model/volume.ts';
-import type { ClusterBrick } from '../cluster/cluster.ts';
+import type { ClusterBrick, ClusterVolume } from '../cluster/cluster.ts';
+import { listBricks } from '../cluster/wording.ts';
 
 /** The difference between the indices of such a set that is normal without pending heals. */
 const marksInFlight = 64;
@@ -82,4 +83,28 @@ function healsOf(member: ClusterBrick): number {
 /** Agents of an earlier version do not report this. Then only the difference of all marks counts. */
 function lingeringOf(member: ClusterBrick): number {
   return member.seen?.lingeringHeals ?? 0;
+}
+
+/** The pending or unknown heals among `bricks` of the volume, in one sentence; null if there are none. */
+export function whyHealsPending(
+  { volume: { kind }, subvolumes }: ClusterVolume,
+  bricks: readonly ClusterBrick[],
+): string | null {
+  if (kind === 'distribute') return null;
+  const sets = subvolumes.map((subvolume) => {
+    const left = subvolume.bricks.filter((member) => bricks.includes(member));
+    return { left, isSharing: left.length < subvolume.bricks.length };
+  });
+  const pending = sets.flatMap(({ left, isSharing }) => healBacklog(kind, left, isSharing));
+  const unknown = sets.flatMap(({ left, isSharing }) => unknownBacklog(kind, left, isSharing));
+  if (pending.length > 0)
+    return `${listBricks(pending)} ${pending.length === 1 ? 'has' : 'have'} pending heals`;
+  return unknown.length === 0 ? null : describeUnknownBacklog(unknown);
+}
+
+export function describeUnknownBacklog(members: readonly ClusterBrick[]): string {
+  const unread = members.filter(({ seen }) => seen?.pendingHeals == null);
+  return unread.length > 0
+    ? `the number of pending heals on ${listBricks(unread)} is unknown`
+    : `${listBricks(members)} may have pending heals; Mortar knows for certain within two minutes`;
 }

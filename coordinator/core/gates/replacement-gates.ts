@@ -12,11 +12,17 @@ import { allowCommand, allowOption, withPeerNames } from '../membership/allow-li
 import { type BrickInSet, livenessOf, toleratedLosses } from '../membership/brick-in-set.ts';
 import { deadMembers, poolOf } from '../membership/pool.ts';
 import { closedOf, type GateName, type Gates, gateTable } from './gate-table.ts';
-import { hasOnlyCopies, healBacklog, marksApart, mayStart, unknownBacklog } from './heal-backlog.ts';
+import {
+  describeUnknownBacklog,
+  hasOnlyCopies,
+  healBacklog,
+  marksApart,
+  mayStart,
+  unknownBacklog,
+} from './heal-backlog.ts';
 import { whyUnsupported } from './unsupported-volume.ts';
 import {
   closedGates,
-  describeUnknownBacklog,
   type GateInput,
   type IgnoredMembers,
   questionOf,

@@ -21,7 +21,7 @@ import { differInAllowListAlone } from '../membership/allow-list.ts';
 import { type PoolMember, poolOf } from '../membership/pool.ts';
 import { serversOf } from '../view/view-volumes.ts';
 import { closedOf, type GateName, type Gates, gateTable } from './gate-table.ts';
-import { healBacklog, unknownBacklog } from './heal-backlog.ts';
+import { whyHealsPending } from './heal-backlog.ts';
 import { closedPoolGates, type PoolQuestion } from './pool-gates.ts';
 import { whyUnsupported } from './unsupported-volume.ts';
 
@@ -133,21 +133,7 @@ export const volumeGates: Gates<GateName<'volume'>, VolumeQuestion> = {
 
   'no-removal-open': ({ volume: { volume } }) => whyRemovalOpen(volume),
 
-  'heals-done': (question) => {
-    const { volume } = question;
-    const { kind } = volume.volume;
-    if (kind === 'distribute') return null;
-    const bricks = observed(question);
-    const sets = volume.subvolumes.map((subvolume) => {
-      const left = subvolume.bricks.filter((member) => bricks.includes(member));
-      return { left, isSharing: left.length < subvolume.bricks.length };
-    });
-    const pending = sets.flatMap(({ left, isSharing }) => healBacklog(kind, left, isSharing));
-    const unknown = sets.flatMap(({ left, isSharing }) => unknownBacklog(kind, left, isSharing));
-    if (pending.length > 0)
-      return `${listBricks(pending)} ${pending.length === 1 ? 'has' : 'have'} pending heals`;
-    return unknown.length === 0 ? null : describeUnknownBacklog(unknown);
-  },
+  'heals-done': (question) => whyHealsPending(question.volume, observed(question)),
 };
 
 /** Why files of the volume must not move between its subvolumes yet: pending heals. Null if there are none. */
@@ -241,13 +227,6 @@ function observed({ bricks }: VolumeQuestion): ClusterBrick[] {
   return bricks.filter(
     ({ server }) => server?.isFresh === true && seen(server.state.report.sections.bricks) !== null,
   );
-}
-
-export function describeUnknownBacklog(members: readonly ClusterBrick[]): string {
-  const unread = members.filter(({ seen }) => seen?.pendingHeals == null);
-  return unread.length > 0
-    ? `the number of pending heals on ${listBricks(unread)} is unknown`
-    : `${listBricks(members)} may have pending heals; Mortar knows for certain within two minutes`;
 }
 
 /** The unfinished removal of bricks, in one sentence, or null. */
