@@ -1,10 +1,8 @@
 // The interface of the loop for the API and other callers. Queries are answered from memory. Changes are saved durably before the call
 // returns, so a crash cannot undo an acknowledged change.
 
-import type { ErrorCode } from '../../shared/lib/errors.ts';
 import type { Decision } from '../../shared/model/decision.ts';
 import type { ListedFinding } from '../../shared/model/finding.ts';
-import type { PlanRecord } from '../../shared/model/plan.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';
 import type { Cluster } from '../core/cluster/cluster.ts';
 import type { State } from '../core/cluster/state.ts';
@@ -20,11 +18,6 @@ export interface Snapshot {
   /** ms since 1970; ages are relative to this time. */
   readonly now: number;
 }
-
-/** The updated record, or one sentence for each reason of a refusal. */
-export type Answer =
-  | { readonly kind: 'accepted'; readonly record: PlanRecord }
-  | { readonly kind: 'refused'; readonly code: ErrorCode; readonly reasons: readonly string[] };
 
 export type Coordination = ReturnType<typeof createCoordination>;
 

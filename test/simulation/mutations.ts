@@ -30,8 +30,8 @@ export const mutations: readonly Mutation[] = [
   {
     name: 'a change is acknowledged before it is saved',
     file: 'coordinator/loop/create-coordination.ts',
-    find: 'store.save({ plans: [record], journal: [entry] });',
-    replace: '',
+    find: 'store.save(change);',
+    replace: 'if (change.plans === undefined) store.save(change);',
     laws: ['5', '9'],
     foundBy: 21,
   },
@@ -62,8 +62,8 @@ export const mutations: readonly Mutation[] = [
   {
     name: 'a policy is acknowledged before it is saved',
     file: 'coordinator/loop/create-coordination.ts',
-    find: 'store.save({ policies: [{ volume, policy }], journal: [entry] });',
-    replace: '',
+    find: 'store.save(change);',
+    replace: 'if (change.policies === undefined) store.save(change);',
     laws: ['9'],
     foundBy: 1,
   },

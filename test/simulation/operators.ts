@@ -2,7 +2,8 @@
 // random, but most actions follow right after the coordinator has saved something, which is the most critical moment.
 import { requireVersion, withVersion } from '../../coordinator/api/versions.ts';
 import type { PlanRequest } from '../../coordinator/core/plans/plan-request.ts';
-import type { Answer, Coordination } from '../../coordinator/loop/coordination.ts';
+import type { Coordination } from '../../coordinator/loop/coordination.ts';
+import type { PlanAnswer } from '../../coordinator/loop/plan-requests.ts';
 import { describeError } from '../../shared/lib/errors.ts';
 import { volumesOf } from '../../shared/model/goal.ts';
 import type { PlanId, ServerName, VolumeName } from '../../shared/model/names.ts';
@@ -53,11 +54,11 @@ export function createOperators(edges: OperatorEdges): Operators {
 
   function ask(
     intent: Intent,
-    call: (coordination: Coordination) => Answer | null,
+    call: (coordination: Coordination) => PlanAnswer | null,
   ): 'accepted' | 'refused' | 'none' {
     const found = api();
     if (found === null) return 'none';
-    let answer: Answer | null;
+    let answer: PlanAnswer | null;
     try {
       answer = call(found.coordination);
     } catch (error) {
@@ -266,7 +267,7 @@ export function createOperators(edges: OperatorEdges): Operators {
 }
 
 /** Returns null if the coordinator died of the call or refused it. */
-function attempt(call: () => Answer): Answer | null {
+function attempt(call: () => PlanAnswer): PlanAnswer | null {
   try {
     return call();
   } catch {

@@ -8,7 +8,8 @@ import { isUnderWay, Plan, type PlanRecord, type PlanStatus } from '../../../sha
 import { planStatuses } from '../../../shared/model/plan-statuses.ts';
 import { OneOf, Strict } from '../../../shared/model/schema.ts';
 import type { PlanRequest } from '../../core/plans/plan-request.ts';
-import type { Answer, Coordination, Snapshot } from '../../loop/coordination.ts';
+import type { Coordination, Snapshot } from '../../loop/coordination.ts';
+import type { PlanAnswer } from '../../loop/plan-requests.ts';
 import { RefusedError } from '../errors.ts';
 import { foundBy, noSuchPlan } from '../known-names.ts';
 import { readLog } from '../read-log.ts';
@@ -161,7 +162,7 @@ function findPlan(snapshot: Snapshot, id: PlanId): PlanRecord {
   return record;
 }
 
-function recordOf(answer: Answer): PlanRecord {
+function recordOf(answer: PlanAnswer): PlanRecord {
   if (answer.kind === 'refused') throw new RefusedError(answer);
   return answer.record;
 }

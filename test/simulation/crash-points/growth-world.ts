@@ -1,6 +1,7 @@
 // A cluster without random faults, with one volume that needs a single expansion. An operator performs the actions of a story as soon as
 // they are possible, and repeats them until they are acknowledged.
-import type { Answer, Coordination } from '../../../coordinator/loop/coordination.ts';
+import type { Coordination } from '../../../coordinator/loop/coordination.ts';
+import type { PlanAnswer } from '../../../coordinator/loop/plan-requests.ts';
 import type { VolumeName } from '../../../shared/model/names.ts';
 import type { PlanRecord } from '../../../shared/model/plan.ts';
 import { defaultPolicy } from '../../../shared/model/policy.ts';
@@ -159,7 +160,7 @@ function createOperator(story: Story, cluster: SimulatedCluster, now: () => numb
   let ended: PlanRecord | null = null;
 
   /** Returns whether the request was acknowledged; a coordinator that dies during the request has promised nothing. */
-  function ask(call: (to: Coordination) => Answer | undefined): boolean {
+  function ask(call: (to: Coordination) => PlanAnswer | undefined): boolean {
     const found = cluster.api();
     if (found === null) return false;
     try {

@@ -1,0 +1,39 @@
+// Handles API requests that change a policy, or freeze the cluster. Each change is saved before it is acknowledged.
+
+import type { ClusterIntent, ClusterRequest } from '../../shared/model/cluster-intent.ts';
+import type { VolumeName } from '../../shared/model/names.ts';
+import type { Policy } from '../../shared/model/policy.ts';
+import type { RequestEdges } from './coordination.ts';
+import { entryOfPolicy } from './journal-entries.ts';
+
+export function createPolicyRequests({ live, clock, commit }: RequestEdges) {
+  return {
+    /** The caller has validated the policy. */
+    setPolicy(volume: VolumeName, policy: Policy, who: string): void {
+      const entry = entryOfPolicy(live.view(), { volume, policy }, who, clock.now());
+      commit({ policies: [{ volume, policy }], journal: [entry] });
+    },
+    /** Sets the default policy and the freeze, which the caller has validated. Returns the resulting settings. */
+    setCluster(request: ClusterRequest, who: string): ClusterIntent {
+      const now = clock.now();
+      const before = live.view().intent;
+      const changedAt = request.isFrozen === before.isFrozen ? before.changedAt : now;
+      const { maintenance } = before;
+      const intent = {
+        ...request,
+        freezeReason: request.isFrozen ? request.freezeReason : null,
+        changedAt,
+        ...(maintenance === undefined ? {} : { maintenance }),
+      };
+      const message = `${describeChange(before, intent)} by ${who}`;
+      commit({ intent, journal: [{ at: now, plan: null, event: 'cluster-set', message }] });
+      return intent;
+    },
+  };
+}
+
+function describeChange(before: ClusterIntent, after: ClusterIntent): string {
+  if (before.isFrozen !== after.isFrozen)
+    return after.isFrozen ? 'the cluster was frozen' : 'the cluster was thawed';
+  return 'the cluster’s default policy was set';
+}
