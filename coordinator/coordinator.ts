@@ -36,7 +36,7 @@ import { createMessageHandlers } from './loop/message-handlers.ts';
 import { createMoving } from './loop/move-coordinator.ts';
 import { createNotifier } from './loop/notifier.ts';
 import { createPeriodicJobs } from './loop/periodic-jobs.ts';
-import { createReportKeeper } from './loop/report-keeper.ts';
+import { createReportSaver } from './loop/report-saver.ts';
 import { createSampleHistory } from './loop/sample-history.ts';
 import { createSelfMonitor } from './loop/self-monitor.ts';
 import { watchClock } from './loop/watch-clock.ts';
@@ -56,7 +56,7 @@ export interface CoordinatorEdges {
   /** Called once if an activation fails. No further decisions are made, and the process should exit. */
   onFailure: (error: unknown) => void;
   /** Called after each activation with its duration in ms. */
-  alive: (tookMs: number) => void;
+  onActivated: (tookMs: number) => void;
 }
 
 /** Creates a coordinator. The API uses `coordination`; `start` begins to listen and to decide. */
@@ -173,7 +173,7 @@ export function createCoordinator(edges: CoordinatorEdges) {
       for (const server of live.view().servers.keys()) bus.publish(subjects.bundle(server), notice);
     },
   });
-  const reportKeeper = createReportKeeper({ live, store, clock });
+  const reportSaver = createReportSaver({ live, store, clock });
   const asker = createReportAsker({ bus, clock, epoch: () => live.view().epoch, place: moving.place });
 
   const handlers = createMessageHandlers({
@@ -181,14 +181,14 @@ export function createCoordinator(edges: CoordinatorEdges) {
     store,
     clock,
     activate: () => activation.activate(),
-    keepReport: reportKeeper.keep,
+    keepReport: reportSaver.keep,
     drop: dropped.drop,
-    missReport: asker.missReport,
+    noteUnknownServer: asker.noteUnknownServer,
     answerView: mesh.answer,
     settleDisk: disks.settle,
   });
 
-  const jobs = createPeriodicJobs({ live, store, clock, log, look, reportKeeper, findings, history, mesh });
+  const jobs = createPeriodicJobs({ live, store, clock, log, look, reportSaver, findings, history, mesh });
 
   /** A message that cannot be saved now is treated as not received: agents send it again. */
   function orEnd<T>(handle: (message: T) => void): (message: T) => void {
@@ -221,7 +221,7 @@ export function createCoordinator(edges: CoordinatorEdges) {
       });
       stack.defer('the bus’s messages', end);
       stack.defer('the report cache', () => {
-        reportKeeper.saveRest();
+        reportSaver.saveRest();
         findings.save();
       });
       for (const job of jobs) job.start();

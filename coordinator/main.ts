@@ -57,7 +57,7 @@ await runDaemon({
       authority,
       disks: config.disks && openDisks(config.disks),
       onFailure: endProcess,
-      alive(tookMs) {
+      onActivated(tookMs) {
         meters.activated(tookMs);
         firstConclusion.resolve();
         systemd.notifyAlive();

@@ -17,8 +17,8 @@ import { addDashboardRoutes, type DashboardFile } from './dashboard-files.ts';
 import { completeDocument, documentHead } from './document.ts';
 import { answerClientError, requestPath, sendError, sendProblem } from './errors.ts';
 import { guardAccess } from './guard-access.ts';
-import { keepAnswers } from './keep-answers.ts';
 import { limitRequests, limitWarnings, type RequestLimits } from './limit-requests.ts';
+import { cacheResponses } from './response-cache.ts';
 import { addAccessRoutes } from './routes/access.ts';
 import { addBackupRoutes } from './routes/backups.ts';
 import { addBrickRoutes } from './routes/bricks.ts';
@@ -165,7 +165,7 @@ export function buildApi({ hostNames = [hostname()], ...options }: ApiOptions): 
   guardAccess(api, { ...access, recognise, log });
   limitRequests(api, access.now, options.limits);
   takeTurns(api);
-  keepAnswers(api, coordination);
+  cacheResponses(api, coordination);
   void api.register(async (scope: Api) => {
     answerUnknownPaths(scope, log);
     for (const add of routes) add(scope, coordination, access);

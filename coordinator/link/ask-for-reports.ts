@@ -39,7 +39,7 @@ export function createReportAsker({
   return {
     ask,
     /** Called for each beat of an unknown server. Asks unless the last request was sent too recently. */
-    missReport(): void {
+    noteUnknownServer(): void {
       const now = clock.elapsed();
       if (now - missedAt >= settledMs) restMs = firstRestMs;
       missedAt = now;

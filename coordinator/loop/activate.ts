@@ -54,7 +54,7 @@ export function createActivation(edges: {
   push: (bundles: readonly Bundle[]) => void;
   onFailure: (error: unknown) => void;
   /** Called after each activation, with its duration in ms. */
-  alive: (tookMs: number) => void;
+  onActivated: (tookMs: number) => void;
 }): Activation {
   const { live, store, clock, log } = edges;
   let timer: Timer | null = null;
@@ -128,7 +128,7 @@ export function createActivation(edges: {
     }
 
     const tookMs = clock.elapsed() - beganAt;
-    edges.alive(tookMs);
+    edges.onActivated(tookMs);
     restMs = Math.max(leastRestMs, tookMs * restFactor);
     earliestAt = clock.now() + restMs;
     const hasChanged = isSaved && (plans.length > 0 || orders.length > 0);

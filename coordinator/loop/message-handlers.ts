@@ -23,7 +23,7 @@ import type { LiveState } from './live-state.ts';
 const mostEpochsAhead = 1_000_000;
 
 /**
- * `drop` counts ignored messages, `missReport` is called for each beat of an unknown server, and `answerView` receives
+ * `drop` counts ignored messages, `noteUnknownServer` is called for each beat of an unknown server, and `answerView` receives
  * each new view of a known one.
  */
 export function createMessageHandlers(edges: {
@@ -33,7 +33,7 @@ export function createMessageHandlers(edges: {
   activate: () => void;
   keepReport: (server: ServerName) => void;
   drop: DroppedMessages['drop'];
-  missReport: () => void;
+  noteUnknownServer: () => void;
   answerView: (view: View) => void;
   /** Receives each successful step that concerned a provided disk, before its outcome is saved. */
   settleDisk: (step: StepOf<'provide-disk'>) => void;
@@ -64,7 +64,7 @@ export function createMessageHandlers(edges: {
     },
     beat(beat: Beat): void {
       const taken = live.takeBeat(beat, clock.now());
-      if (taken === 'unknown') edges.missReport();
+      if (taken === 'unknown') edges.noteUnknownServer();
       if (taken === true) edges.activate();
     },
     view(view: View): void {

@@ -14,7 +14,7 @@ import type { Snapshot } from './coordination.ts';
 import { createFindingJournal } from './finding-journal.ts';
 import type { FindingTracker } from './finding-tracker.ts';
 import type { LiveState } from './live-state.ts';
-import type { ReportKeeper } from './report-keeper.ts';
+import type { ReportSaver } from './report-saver.ts';
 
 /** How often changed reports and the start times of findings are written to the cache. */
 const saveCacheEveryMs = 1_000;
@@ -33,7 +33,7 @@ interface JobEdges {
   log: Log;
   /** Returns null before the first conclusions. */
   look: () => Snapshot | null;
-  reportKeeper: Pick<ReportKeeper, 'saveSome'>;
+  reportSaver: Pick<ReportSaver, 'saveSome'>;
   findings: Pick<FindingTracker, 'save'>;
   history: { sample(state: State): void };
   mesh: { sendRoster(roster: Roster): void; miss(servers: readonly ServerName[]): void };
@@ -41,12 +41,12 @@ interface JobEdges {
 
 /** Returns the jobs, which are not started yet. */
 export function createPeriodicJobs(edges: JobEdges): Periodic[] {
-  const { live, store, clock, log, look, reportKeeper, findings, history, mesh } = edges;
+  const { live, store, clock, log, look, reportSaver, findings, history, mesh } = edges;
   const jobs = [
     {
       periodMs: saveCacheEveryMs,
       task() {
-        reportKeeper.saveSome();
+        reportSaver.saveSome();
         findings.save();
       },
       failure: 'the reports were not saved',

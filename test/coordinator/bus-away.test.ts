@@ -38,7 +38,7 @@ test.each<[string, strike: (nats: NatsServerProcess) => unknown, heal: (nats: Na
     const store = openStore({ directory: ':memory:', log });
     const told: string[] = [];
     const coordinator = createCoordinator({
-      ...{ bus, clock, log, store, authority: openAuthority, alive() {} },
+      ...{ bus, clock, log, store, authority: openAuthority, onActivated() {} },
       dropped: createDroppedMessages(log, clock.now),
       onFailure(error) {
         throw error;

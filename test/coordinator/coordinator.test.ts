@@ -54,7 +54,7 @@ async function start(cluster: ClusterSpec, ticket?: string) {
   };
   const { coordination, start } = createCoordinator({
     ...{ bus: memory.connect(), clock, log, dropped: createDroppedMessages(log, clock.now) },
-    ...{ store: openStore({ directory: ':memory:', log }), authority: openAuthority, alive() {} },
+    ...{ store: openStore({ directory: ':memory:', log }), authority: openAuthority, onActivated() {} },
     onFailure(error) {
       throw error;
     },

@@ -52,7 +52,7 @@ export function runCoordinator(process: SimulatedProcess, edges: CoordinatorEdge
       if (!edges.isDiskFailing()) history.tell({ kind: 'bug', process: process.name, error });
       process.kill('after a failed activation');
     },
-    alive() {},
+    onActivated() {},
   });
   // Never released, because a killed process releases nothing.
   void coordinator.start(new ReleaseStack());

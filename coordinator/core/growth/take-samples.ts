@@ -9,7 +9,7 @@ import { quotaKey, type SubvolumeKey, shareKey, subvolumeKey } from '../cluster/
 import { viewSubvolume } from '../cluster/volume-space.ts';
 import type { Sample } from '../forecast/sample.ts';
 
-/** The maximum number of subvolumes with a history. No real pool has that many; it prevents invented volumes from filling the memory. */
+/** The most subvolumes that are sampled at one time. No real pool has that many, but an agent could invent them. */
 export const mostSubvolumes = 20_000;
 
 export interface Samples {

@@ -4,17 +4,17 @@ import { compareText } from '../../../shared/lib/compare-text.ts';
 import { memoizeLast } from '../../../shared/lib/memoize.ts';
 import { bestFirst, type Choice, mayAdd, type PartialSet } from './partial-set.ts';
 import type { PlacementRequest } from './placement-request.ts';
-import { isUsable, type Role, type SlotJudge, type UsableSlot } from './slot-eligibility.ts';
+import { type BrickRole, isUsable, type SlotJudge, type UsableSlot } from './slot-eligibility.ts';
 import { fillWith, placeOf, type TreeNode, type ZoneTree } from './zone-tree.ts';
 
 /** By what fits on them, each list from the smallest slot to the largest. */
-type Offers = Readonly<Record<Role, readonly UsableSlot[]>>;
+type Offers = Readonly<Record<BrickRole, readonly UsableSlot[]>>;
 
 /**
  * At most `most` of the smallest slots that fit exactly this role, one in each place of the parting level. Places without a slot for data
  * come first, then the fullest: the set's data cannot use the place of its arbiter, so the arbiter should block the least useful one.
  */
-export function* arbiterPicks(choice: Choice, fits: Role, most: number): Generator<UsableSlot, void> {
+export function* arbiterPicks(choice: Choice, fits: BrickRole, most: number): Generator<UsableSlot, void> {
   const offers = offersOf(choice.judge, choice.tree);
   const smallest = new Map<TreeNode, UsableSlot>();
   for (const pick of offers[fits]) {

@@ -12,7 +12,7 @@ import {
   startSet,
 } from './partial-set.ts';
 import type { PlacementRequest } from './placement-request.ts';
-import { isUsable, type Role, type UsableSlot } from './slot-eligibility.ts';
+import { type BrickRole, isUsable, type UsableSlot } from './slot-eligibility.ts';
 import { fillWith, type TreeNode } from './zone-tree.ts';
 
 /** 2 percentage points: less than the usual distance between thresholds and targets, and enough for sets to be reused. */
@@ -160,7 +160,7 @@ function chooseWithArbiters(choice: Choice): SlotSet | null {
 }
 
 /** Places arbiters on slots for `fits`, then the data. */
-function arbitersFirst(choice: Choice, fits: Role): SlotSet | null {
+function arbitersFirst(choice: Choice, fits: BrickRole): SlotSet | null {
   const count = choice.request.missing.arbiters;
   let arbiters: UsableSlot[] = [];
   for (const pick of arbiterPicks(choice, fits, mostArbiterTrials + count - 1)) {

@@ -7,7 +7,7 @@ import { chooseSet, type SlotSet } from './choose-set.ts';
 import { addCopyset } from './copysets.ts';
 import { type Budget, expectedOn, type Search } from './partial-set.ts';
 import { freeFor, type PlacementRequest } from './placement-request.ts';
-import type { Role, UsableSlot } from './slot-eligibility.ts';
+import type { BrickRole, UsableSlot } from './slot-eligibility.ts';
 import { placeOf, reserve, rollBack, type TreeLeaf, type TreeNode } from './zone-tree.ts';
 
 /** How many sets to choose. */
@@ -93,7 +93,7 @@ function chooseInTurn(search: Search, wanted: Wanted, plan: { room: Room; most: 
 
 /** Reserves the expected content of the set, and counts its servers as a copyset. */
 function keep({ request, tree, fixed }: Search, { data, arbiters }: SlotSet): void {
-  const expect = ({ leaf }: UsableSlot, role: Role): void =>
+  const expect = ({ leaf }: UsableSlot, role: BrickRole): void =>
     reserve(tree, leaf, expectedOn(request, role, leaf.sizeBytes));
   for (const pick of data) expect(pick, 'data');
   for (const pick of arbiters) expect(pick, 'arbiter');
@@ -102,7 +102,7 @@ function keep({ request, tree, fixed }: Search, { data, arbiters }: SlotSet): vo
   if (key !== null) tree.undo.push(() => tree.copysets.delete(key));
 }
 
-function countSlot({ data, all }: Room, place: TreeNode, fits: Role, by: number): void {
+function countSlot({ data, all }: Room, place: TreeNode, fits: BrickRole, by: number): void {
   all.set(place, (all.get(place) ?? 0) + by);
   if (fits === 'data') data.set(place, (data.get(place) ?? 0) + by);
 }

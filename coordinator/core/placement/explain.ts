@@ -8,7 +8,7 @@ import { describeDisconnected } from '../membership/disconnected.ts';
 import type { Chosen } from './choose-sets.ts';
 import { expectedOn, type Search } from './partial-set.ts';
 import { freeFor, type PlacementGround, type PlacementRequest } from './placement-request.ts';
-import type { Role, SlotVerdict } from './slot-eligibility.ts';
+import type { BrickRole, SlotVerdict } from './slot-eligibility.ts';
 import { fillWith, placeOf, type TreeNode } from './zone-tree.ts';
 
 /** A finished search. */
@@ -20,7 +20,7 @@ export interface Found extends Search, Chosen {
 /** The number and the role of the brick that a chosen slot gets. */
 interface Assignment {
   readonly subvolume: number;
-  readonly role: Role;
+  readonly role: BrickRole;
 }
 
 /** The chosen slots and the first `ground.mostOthers` of the others, in the cluster's order. */

@@ -1,7 +1,7 @@
 // A set while it is being chosen: the places of its members, including remaining ones, and whether another member may be added by law 3 and
 // by the needs of later sets.
 import type { PlacementRequest } from './placement-request.ts';
-import { arbiterShare, type Role, type SlotJudge, type UsableSlot } from './slot-eligibility.ts';
+import { arbiterShare, type BrickRole, type SlotJudge, type UsableSlot } from './slot-eligibility.ts';
 import { placeOf, type TreeLeaf, type TreeNode, type ZoneTree } from './zone-tree.ts';
 
 /** What stays the same while the sets of one request are chosen. */
@@ -66,7 +66,7 @@ export function mayAdd(choice: Choice, partial: PartialSet, { leaf: { server }, 
 }
 
 /** Whether a brick on a slot for `fits` must not be in `node`, because of law 3 or the cap. */
-export function isBlocked(choice: Choice, partial: PartialSet, node: TreeNode, fits: Role): boolean {
+export function isBlocked(choice: Choice, partial: PartialSet, node: TreeNode, fits: BrickRole): boolean {
   const { partingLevel, cap } = choice;
   const isPlace = node.level === partingLevel;
   if ((isPlace || node.server !== null) && (partial.members.get(node) ?? 0) > 0) return true;
@@ -82,7 +82,7 @@ function countMember({ members }: PartialSet, server: TreeNode): void {
 }
 
 /** The expected content of a brick in that role, in bytes. */
-export function expectedOn(request: PlacementRequest, role: Role, sizeBytes: number): number {
+export function expectedOn(request: PlacementRequest, role: BrickRole, sizeBytes: number): number {
   const whole = Math.round(request.expectedBytes * (role === 'arbiter' ? arbiterShare : 1));
   // For a growing volume a smaller brick gets proportionally less; a content given in bytes is fixed.
   if (request.mustHoldBytes > 0 || request.likeBytes === null) return whole;

@@ -30,18 +30,18 @@ export const arbiterShare = 0.01;
 /** A report lists at most this many entries of a slot. With that many, a name may be taken without being listed. */
 const mostEntries = 1000;
 
-export type Role = 'data' | 'arbiter';
+export type BrickRole = 'data' | 'arbiter';
 
 export interface SlotVerdict extends TreeSlot {
   /** What fits on the slot. A slot for data also fits an arbiter. */
-  readonly fits: Role | 'nothing';
+  readonly fits: BrickRole | 'nothing';
   /** Why nothing fits, or only an arbiter. */
   readonly reason: string;
 }
 
 export interface UsableSlot extends SlotVerdict {
   readonly leaf: TreeLeaf;
-  readonly fits: Role;
+  readonly fits: BrickRole;
 }
 
 export function isUsable(verdict: SlotVerdict): verdict is UsableSlot {

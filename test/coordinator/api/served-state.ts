@@ -91,7 +91,7 @@ export async function serveState(
     },
     push() {},
     follow: findings.follow,
-    alive() {},
+    onActivated() {},
     onFailure(error) {
       throw error;
     },

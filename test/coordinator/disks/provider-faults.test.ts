@@ -112,7 +112,7 @@ function createWorld(fault?: { call: Call; kind: Fault; count: number }, blind?:
   async function start() {
     const coordinator = createCoordinator({
       ...{ bus: memory.connect(), clock, log, store, dropped: createDroppedMessages(log, clock.now) },
-      ...{ authority: openAuthority, alive() {}, disks: { provider, limits } },
+      ...{ authority: openAuthority, onActivated() {}, disks: { provider, limits } },
       onFailure(error) {
         throw error;
       },

@@ -13,7 +13,7 @@ function setUp() {
   const asker = createReportAsker({ bus: memory.connect(), clock, epoch: () => 1, place: () => null });
   const beatFor = async (seconds: number) => {
     for (let second = 0; second < seconds; second += 1) {
-      asker.missReport();
+      asker.noteUnknownServer();
       await clock.advance(1_000);
     }
   };

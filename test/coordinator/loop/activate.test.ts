@@ -25,7 +25,7 @@ test.each([
     onFailure(error) {
       throw error;
     },
-    alive() {
+    onActivated() {
       times += 1;
     },
   });

@@ -40,7 +40,7 @@ function setUp() {
     },
     keepReport: () => {},
     drop: (sender, problem) => dropped.push(`${sender}: ${problem}`),
-    missReport: () => {},
+    noteUnknownServer: () => {},
     answerView: ({ server }) => answered.push(server),
     settleDisk: () => {},
   });

@@ -47,7 +47,7 @@ const { coordination, start } = createCoordinator({
   onFailure(error) {
     throw error;
   },
-  alive: (tookMs) => {
+  onActivated: (tookMs) => {
     meters.activated(tookMs);
     concluded.resolve();
   },

@@ -7,7 +7,7 @@ import type { Api } from './typed-instance.ts';
 declare module 'fastify' {
   interface FastifyRequest {
     /** Where to cache the response. Null if it is not cacheable, or already cached. */
-    keepIn: Map<string, Answer> | null;
+    cacheIn: Map<string, CachedResponse> | null;
   }
   interface FastifyContextConfig {
     /** The response depends only on the URL and the snapshot, so all callers get the same one. */
@@ -16,7 +16,7 @@ declare module 'fastify' {
 }
 
 /** Responses for further URLs are not cached, so clients cannot fill the memory with invented ones. */
-const mostKept = 100;
+const mostCached = 100;
 
 /** Strict clients may get an error for the same URL. */
 function keyOf(request: FastifyRequest): string {
@@ -24,7 +24,7 @@ function keyOf(request: FastifyRequest): string {
 }
 
 /** A response as it was sent. */
-interface Answer {
+interface CachedResponse {
   /** Names and values alternate, which is the fastest form for Node. */
   readonly headers: string[];
   /** All callers share this buffer. */
@@ -32,9 +32,9 @@ interface Answer {
 }
 
 /** Caches the responses of routes marked with `isShared` until `coordination` has a newer snapshot. */
-export function keepAnswers(api: Api, coordination: Pick<Coordination, 'snapshot'>): void {
-  const answers = new WeakMap<Snapshot, Map<string, Answer>>();
-  api.decorateRequest('keepIn', null);
+export function cacheResponses(api: Api, coordination: Pick<Coordination, 'snapshot'>): void {
+  const answers = new WeakMap<Snapshot, Map<string, CachedResponse>>();
+  api.decorateRequest('cacheIn', null);
   api.addHook('onRoute', (route) => {
     if (route.config?.isShared !== true || route.method !== 'GET') return;
     // After the caller's role was checked, and before work that is only needed for a new response.
@@ -44,22 +44,22 @@ export function keepAnswers(api: Api, coordination: Pick<Coordination, 'snapshot
 
   const answerAgain: preParsingHookHandler = (request, reply, _payload, done) => {
     const snapshot = coordination.snapshot();
-    const kept = answers.get(snapshot) ?? new Map<string, Answer>();
-    const known = kept.get(keyOf(request));
+    const cached = answers.get(snapshot) ?? new Map<string, CachedResponse>();
+    const known = cached.get(keyOf(request));
     if (known !== undefined) {
       reply.hijack();
       reply.raw.writeHead(200, known.headers).end(known.body);
       return;
     }
-    answers.set(snapshot, kept);
-    if (kept.size < mostKept) request.keepIn = kept;
+    answers.set(snapshot, cached);
+    if (cached.size < mostCached) request.cacheIn = cached;
     done();
   };
   const keep: onSendHookHandler = (request, reply, payload, done) => {
-    if (reply.statusCode === 200 && request.keepIn !== null) {
+    if (reply.statusCode === 200 && request.cacheIn !== null) {
       const body = Buffer.from(payload as string);
       const headers = { ...reply.getHeaders(), 'content-length': body.length };
-      request.keepIn.set(keyOf(request), { headers: Object.entries(headers).flat().map(String), body });
+      request.cacheIn.set(keyOf(request), { headers: Object.entries(headers).flat().map(String), body });
     }
     done();
   };

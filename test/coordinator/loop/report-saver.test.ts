@@ -1,7 +1,7 @@
 // What is written of many reports in one turn, and who comes first.
 import { beforeEach, expect, test } from 'vitest';
 import type { LiveState } from '../../../coordinator/loop/live-state.ts';
-import { createReportKeeper, type ReportKeeper } from '../../../coordinator/loop/report-keeper.ts';
+import { createReportSaver, type ReportSaver } from '../../../coordinator/loop/report-saver.ts';
 import type { StoredReport } from '../../../coordinator/store/store.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import { emptyLiveState } from '../../support/empty-live-state.ts';
@@ -9,13 +9,13 @@ import { sampleReport } from '../../support/sample-report.ts';
 
 let written: string[];
 let live: LiveState;
-let keeper: ReportKeeper;
+let saver: ReportSaver;
 
 beforeEach(() => {
   written = [];
   live = emptyLiveState();
   let now = 1_000;
-  keeper = createReportKeeper({
+  saver = createReportSaver({
     live,
     clock: { now: () => now },
     store: {
@@ -32,24 +32,24 @@ beforeEach(() => {
 
 function report(server: string, at: number): void {
   live.takeReport(sampleReport(server), at);
-  keeper.keep(server as ServerName);
+  saver.keep(server as ServerName);
 }
 
 test('a turn writes for a moment, and the next one goes on', () => {
-  keeper.saveSome();
+  saver.saveSome();
   expect(written).toEqual(['gluster1 1', 'gluster2 1', 'gluster3 1']);
-  keeper.saveSome();
+  saver.saveSome();
   expect(written.slice(3)).toEqual(['gluster4 1']);
 });
 
 test('a newer report takes the place of the older one, also in the queue', () => {
   report('gluster1', 2);
-  keeper.saveSome();
+  saver.saveSome();
   expect(written).toEqual(['gluster1 2', 'gluster2 1', 'gluster3 1']);
 });
 
 test('the last turn is a long one, and what was forgotten is not in it', () => {
   live.forget('gluster2' as ServerName, 0);
-  keeper.saveRest();
+  saver.saveRest();
   expect(written).toEqual(['gluster1 1', 'gluster3 1', 'gluster4 1']);
 });

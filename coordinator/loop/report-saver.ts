@@ -12,10 +12,10 @@ const longestTurnMs = 10;
 /** The time limit for the last write, ms: the whole shutdown has 10 s. */
 const longestEndMs = 1_000;
 
-export type ReportKeeper = ReturnType<typeof createReportKeeper>;
+export type ReportSaver = ReturnType<typeof createReportSaver>;
 
-/** A keeper without unsaved reports. It writes the reports in `live`, where servers share equal parts. */
-export function createReportKeeper({
+/** A saver without unsaved reports. It writes the reports in `live`, where servers share equal parts. */
+export function createReportSaver({
   live,
   store,
   clock,
