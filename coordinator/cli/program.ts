@@ -116,7 +116,7 @@ const commands: Record<string, readonly ((program: MortarCommand) => void)[]> = 
     addMoveCommand,
     addNatsConfigCommand,
   ],
-  'Set up this command': [addContextsCommand, addCompletionCommand],
+  'Set up the mortar command': [addContextsCommand, addCompletionCommand],
 };
 
 /** Commands that show something in detail and not in a list with `--sort`. */

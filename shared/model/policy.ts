@@ -23,22 +23,22 @@ export const balanceModes = ['off', 'plan', 'auto'] as const;
 export const Policy = Strict({
   mode: OneOf(policyModes, {
     description:
-      '`off` only monitors, `plan` creates plans that need approval, `auto` also carries them out. In every mode, an operator can request and approve plans. Why `plan`: a new installation should propose, not act',
+      '`off` only monitors, `plan` creates plans that need approval, `auto` also carries them out. In every mode, an operator can request and approve plans. Reason for the default: a new installation should propose, not act',
   }),
   level: Strict({
     freePercent: percent(
-      'Threshold: expand when the fullest subvolume has less free space than this. If the volume as a whole has enough free space, it is rebalanced instead. With a week of history or more, Mortar also looks four weeks ahead. If at least 10% will still be free then, the expansion waits. Why 20: it leaves time to expand. Below 10% free, GlusterFS places files on other subvolumes (cluster.min-free-disk). One full brick makes mkdir fail on the whole volume',
+      'Threshold: expand when the fullest subvolume has less free space than this. If the volume as a whole has enough free space, it is rebalanced instead. The expansion is postponed if at least 10% will still be free in four weeks. This forecast needs at least a week of history. Reason for the default: it leaves time to expand. Below 10% free, GlusterFS places files on other subvolumes (cluster.min-free-disk). One full brick makes mkdir fail on the whole volume',
     ),
     freeBytes: Nullable(
       Type.Integer({
         minimum: 1,
         'x-kind': 'byte-count',
         description:
-          'The same threshold in bytes. Mortar acts when either threshold is crossed. If the average free space of the subvolumes is still above the threshold, the volume is rebalanced. Otherwise, it is expanded until the average reaches the threshold. The disk of a new brick must have at least `level.freeBytes` free. In a dispersed volume, the disk needs only that value divided by the number of data bricks. Why no default: the right number depends on the size of the disks',
+          'The same threshold in bytes. Mortar acts when either threshold is crossed. If the average free space of the subvolumes is still above the threshold, the volume is rebalanced. Otherwise, it is expanded until the average reaches the threshold. The disk of a new brick must have at least `level.freeBytes` free. In a dispersed volume, the disk needs only that value divided by the number of data bricks. There is no default, because the right number depends on the size of the disks',
       }),
     ),
     freeInodesPercent: percent(
-      'The same threshold for inodes, including those of arbiters. Filesystems without a fixed number of inodes are ignored. New bricks are placed only on disks with at least this percentage of free inodes. Why 10: arbiters and ext4 bricks with many small files run out of inodes first',
+      'The same threshold for inodes, including those of arbiters. Filesystems without a fixed number of inodes are ignored. New bricks are placed only on disks with at least this percentage of free inodes. Reason for the default: arbiters and ext4 bricks with many small files run out of inodes first',
     ),
   }),
   forecast: Nullable(
@@ -48,33 +48,33 @@ export const Policy = Strict({
         maximum: 8760,
         'x-kind': 'hours',
         description:
-          'Expand when the fullest subvolume will be full within this time, even if no threshold is crossed yet. Why 72: a plan from Friday evening can still be approved on Monday. `forecast=none` uses only the thresholds',
+          'Expand when the fullest subvolume will be full within this time, even if no threshold is crossed yet. Reason for the default: a plan from Friday evening can still be approved on Monday. `forecast=none` uses only the thresholds',
       }),
       minHistoryHours: Type.Number({
         minimum: 1,
         maximum: 8760,
         'x-kind': 'hours',
         description:
-          'Minimum history for a forecast. Why 24: it covers one nightly clean-up, so that the growth of one day is not taken for a trend',
+          'Minimum history for a forecast. Reason for the default: it covers one nightly clean-up, so that the growth of one day is not taken for a trend',
       }),
     }),
   ),
   holdSeconds: seconds(
     604_800,
-    'How long the threshold must stay crossed before a plan is created. Why 300, as in AWS RDS: a single bad sample or a large temporary file should not cause an expansion',
+    'How long the threshold must stay crossed before a plan is created. The default follows AWS RDS: a single bad sample or a large temporary file should not cause an expansion',
   ),
   cooldownSeconds: seconds(
     2_592_000,
-    'Minimum time from the end of one expansion, even a failed one, to the next. Why 21600 (6h), as in AWS RDS: new files reach the new bricks before the volume is judged again. Without a cooldown, a volume can expand to its limit within minutes',
+    'Minimum time from the end of one expansion, even a failed one, to the next. The default (6h) follows AWS RDS: new files reach the new bricks before the volume is judged again. Without a cooldown, a volume can expand to its limit within minutes',
   ),
   target: Strict({
     freePercent: percent(
-      'An expansion adds subvolumes until more than this is free. Maximum: 95. Why 40: it is twice the default threshold, so expansions stay rare',
+      'An expansion adds subvolumes until more than this is free. Maximum: 95. Reason for the default: it is twice the default threshold, so expansions stay rare',
     ),
   }),
   emergency: Strict({
     freePercent: percent(
-      'Below this free space, the hold time is only 10s, and one expansion may start during the cooldown. 0 disables this. Why 5: a volume can fill up during the cooldown, and at 0% writes fail',
+      'Below this free space, the hold time is only 10s, and one expansion may start during the cooldown. 0 disables this. Reason for the default: a volume can fill up during the cooldown, and at 0% writes fail',
     ),
   }),
   limits: Strict({
@@ -83,7 +83,7 @@ export const Policy = Strict({
         minimum: 1,
         maximum: 10_000,
         description:
-          'Maximum number of bricks. `mode=auto` requires this or a maximum size (`limits.maxSizeBytes`). Why no default: without `mode=auto`, an operator approves each plan',
+          'Maximum number of bricks. `mode=auto` requires this or a maximum size (`limits.maxSizeBytes`). The other modes need no limit, because an operator approves each plan',
       }),
     ),
     maxSizeBytes: Nullable(
@@ -98,7 +98,7 @@ export const Policy = Strict({
         minimum: 0,
         maximum: 1000,
         description:
-          'Maximum number of expansions started within 24 hours, including failed ones. `mode=auto` does not allow `none`. Why 4: the default cooldown allows no more. The limit also stops a plan that keeps failing',
+          'Maximum number of expansions started within 24 hours, including failed ones. This limit stops a plan that keeps failing, and `mode=auto` requires it. Reason for the default: four default cooldowns fill a day',
       }),
     ),
   }),
@@ -106,7 +106,7 @@ export const Policy = Strict({
   longWork: Strict({
     outsideWindow: OneOf(outsideWindowKinds, {
       description:
-        'What a running plan does if its next step is long work (a fix-layout, or moving files) and the window is closed: `wait` until it opens, or `start` at once. In an emergency it starts at once. Work in progress continues when the window closes, because GlusterFS cannot resume it. Heals never wait, because a copy is missing until they are done. Why `wait`: long work loads all disks of the volume for hours',
+        'What a running plan does if its next step is long work (a fix-layout, or moving files) and the window is closed: `wait` until it opens, or `start` at once. In an emergency it starts at once. Work in progress continues when the window closes, because GlusterFS cannot resume it. Heals never wait, because a copy is missing until they are done. Reason for the default: long work loads all disks of the volume for hours',
     }),
     throttle: Nullable(
       OneOf(throttles, {
@@ -138,14 +138,14 @@ export const Policy = Strict({
   balance: Strict({
     mode: OneOf(balanceModes, {
       description:
-        'Whether Mortar moves files from a full subvolume to emptier ones. `off`: Mortar plans no rebalance. `plan`: a rebalance always needs approval, and is never added to an expansion. `auto`: like an expansion, a rebalance is planned and approved according to the main setting `mode`. It is also added to an expansion if a subvolume would still have too little free space. Why `auto`: one full subvolume makes writes and mkdir fail although the volume has space. If a policy with `mode=auto` was saved before this setting existed, it gets `balance.mode=plan`',
+        'Whether Mortar moves files from a full subvolume to emptier ones. `off`: Mortar plans no rebalance. `plan`: a rebalance always needs approval, and is never added to an expansion. `auto`: like an expansion, a rebalance is planned and approved according to the main setting `mode`. It is also added to an expansion if a subvolume would still have too little free space. Reason for the default: one full subvolume makes writes and mkdir fail although the volume has space. If a policy with `mode=auto` was saved before this setting existed, it gets `balance.mode=plan`',
     }),
     minDifferencePercent: percent(
-      'Rebalance only if the fullest subvolume gains at least this many percentage points of free space. If it has less free than `emergency.freePercent`, one point is enough. Why 10: a rebalance reads every directory, and a smaller gain is used up soon',
+      'Rebalance only if the fullest subvolume gains at least this many percentage points of free space. If it has less free than `emergency.freePercent`, one point is enough. Reason for the default: a rebalance reads every directory, and a smaller gain is used up soon',
     ),
     intervalSeconds: seconds(
       31_536_000,
-      'Minimum time from the end of one rebalance, even a failed one, to the start of the next. The rebalance at the end of an expansion does not wait. In an emergency, a rebalance may start early to relieve the fullest subvolume. Why 604800 (7d): the effect shows in a week of use, and files that cannot move are not tried again every day',
+      'Minimum time from the end of one rebalance, even a failed one, to the start of the next. The rebalance at the end of an expansion does not wait. In an emergency, a rebalance may start early to relieve the fullest subvolume. Reason for the default (7d): the effect shows in a week of use, and files that cannot move are not tried again every day',
     ),
     window: Nullable(
       windowOf(

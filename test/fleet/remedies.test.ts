@@ -59,7 +59,7 @@ test('a volume that finds no free disk grows when each server has one more', asy
   };
   take(0.97);
   fill('films', 0.9);
-  expect(await found('no-room-to-grow films')).toContain('Mount new disks on as many servers');
+  expect(await found('no-room-to-grow films')).toContain('Mount new disks');
   take(0);
   await isWell();
 });

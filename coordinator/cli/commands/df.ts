@@ -16,7 +16,7 @@ interface Capacity {
 }
 
 export function addDfCommand(program: MortarCommand): void {
-  const summary = 'Show total capacity, and by volume and zone';
+  const summary = 'Show capacity: total, per volume and per zone';
   program.listCommand('df', summary).watchAction(async (run) => {
     const [volumes, slots, servers] = await Promise.all([
       run.client.list<VolumeSummary>('/v1/volumes'),

@@ -28,7 +28,7 @@ function withJournalFilter(command: MortarCommand): MortarCommand {
 }
 
 export function addJournalCommand(program: MortarCommand): void {
-  const summary = 'Show decisions, orders and their results';
+  const summary = 'Show decisions, orders sent to agents, and results';
   withPeriod(withJournalFilter(program.listCommand('journal', summary))).apiAction(
     async (run, { plan, volume, server, event }: JournalFilter) => {
       const query = { plan, volume, server, event };

@@ -11,7 +11,7 @@ interface Moved {
 
 export function addMoveCommand(program: MortarCommand): void {
   program
-    .apiCommand('move <address>', 'Tell servers a new address, and stop this coordinator')
+    .apiCommand('move <address>', 'Point servers to a new coordinator and stop this one')
     .option('--force', 'Stop it even if some servers do not know the address')
     .apiAction(async (run, address: string, { force }: { force?: true }) => {
       const moved = await run.client.send<Moved>('POST', '/v1/move', { address });

@@ -118,7 +118,7 @@ function renderPlan(plan: PlanView, width: number | null): string {
     `approved: ${describeApproval(plan)}`,
     ...plan.reasons.map((reason) => `reason: ${reason}`),
     ...(plan.job === null ? [] : [describeJob(plan.job)]),
-    ...(plan.status === 'proposed' ? [`hash, for mortar plan approve --hash: ${plan.hash}`] : []),
+    ...(plan.status === 'proposed' ? [`hash: ${plan.hash} (for mortar plan approve --hash)`] : []),
   ];
   const steps = renderTable(
     [

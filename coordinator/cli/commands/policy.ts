@@ -99,7 +99,7 @@ function renderPolicy(
 ): string {
   const rows = settingsOf(policy).map(([key, value]) => [key, value, inWords(key, value)]);
   const table = renderTable(
-    [{ title: 'KEY' }, { title: 'VALUE', canShrink: true }, { title: 'EQUALS' }],
+    [{ title: 'KEY' }, { title: 'VALUE', canShrink: true }, { title: 'WITH UNIT' }],
     rows,
     width,
   );

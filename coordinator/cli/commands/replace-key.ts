@@ -2,11 +2,13 @@
 import type { MortarCommand } from '../mortar-command.ts';
 
 export function addReplaceKeyCommand(program: MortarCommand): void {
-  program.apiCommand('replace-key', 'Replace the key that signs orders').apiAction(async (run) => {
-    run.show(
-      await run.client.send('POST', '/v1/signing-key', {}),
-      () =>
-        'Orders are signed with a new key. Offline servers trust the old key until their next order. Existing backups contain the old key. To create a new one: mortar backup\n',
-    );
-  });
+  program
+    .apiCommand('replace-key', 'Replace the key that signs orders sent to agents')
+    .apiAction(async (run) => {
+      run.show(
+        await run.client.send('POST', '/v1/signing-key', {}),
+        () =>
+          'Orders are signed with a new key. Offline servers trust the old key until their next order. Existing backups contain the old key. To create a new one: mortar backup\n',
+      );
+    });
 }

@@ -72,7 +72,7 @@ export function renderVolume(volume: VolumeView, width: number | null, isWide: b
     `${volume.name}: ${kindOf(volume)}, ${volume.status}, ${counted(shape.subvolumes, 'subvolume')}, ${counted(shape.bricks, 'brick')}`,
     `space: ${size(space?.freeBytes ?? null)} free of ${size(space?.sizeBytes ?? null)}`,
     ...(quota == null ? [] : [`quota: ${size(quota.usedBytes)} used of ${size(quota.limitBytes)}`]),
-    `policy: ${policy.mode}, threshold ${policy.level.freePercent}% free, target ${policy.target.freePercent}% free${volume.isDefaultPolicy ? ' (default policy)' : ''}`,
+    `policy: mode ${policy.mode}, threshold ${policy.level.freePercent}% free, target ${policy.target.freePercent}% free${volume.isDefaultPolicy ? ' (default policy)' : ''}`,
     ...troubleOf(volume).map((trouble) => `state: ${trouble} (${volume.condition?.sentence})`),
     ...consistencyOf(volume),
   ];

@@ -49,7 +49,7 @@ export function ClusterFigures({ health: { counts }, capacity, first }: Props) {
           ),
         },
         {
-          name: 'First volume full in',
+          name: 'Time until a volume is full',
           value: <FullWhen fullAt={first?.fullAt ?? null} />,
           note:
             first === null || first.fullAt === null ? (

@@ -63,7 +63,8 @@ function Planned({ bricks }: { bricks: SlotView['planned'] }) {
       {bricks.map(({ volume, bytes, isProposal }) => (
         <div key={volume}>
           New brick of <a href={linkTo('volumes', volume)}>{volume}</a>
-          {isProposal && ', if approved'}. Other plans count <Size bytes={bytes} /> for it.
+          {isProposal && ', if approved'}. Expected usage: <Size bytes={bytes} /> (considered when placing
+          other bricks).
         </div>
       ))}
     </>

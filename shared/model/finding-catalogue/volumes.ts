@@ -45,7 +45,7 @@ const planned = {
 const heldBack: Advice = {
   cause: 'The volume needs space, but GlusterFS could damage files if it was expanded or rebalanced now.',
   remedy:
-    'Fix what blocks the expansion. Mortar then starts or proposes it automatically. If nothing happens, see what still blocks it. Run: mortar volumes VOLUME',
+    'Fix the problem that blocks the expansion. Mortar then starts or proposes the expansion automatically. If it does not, list the remaining problems. Run: mortar volumes VOLUME',
 };
 
 /** By the code of the finding that names the obstacle and what to do. */
@@ -65,7 +65,7 @@ const stuck = {
 const withoutSlots: Advice = {
   cause: 'The volume should be expanded, but there are not enough free slots on different servers.',
   remedy:
-    'Mount new disks; mortar health shows how many servers need one. On each of these servers, add the mount point to /etc/mortar/agent.toml as the path of a [[slots]] entry, and restart mortar-privileged and mortar-agent. A new server must also be in the pool: gluster peer probe NEW-SERVER. Or let a disk provider create the disks: see [disks] in man mortar-coordinator.toml. To see why each slot was rejected: mortar grow VOLUME --dry-run -o wide.',
+    'Mount new disks; mortar health shows how many servers need one. On each of these servers, add a [[slots]] entry to /etc/mortar/agent.toml. Set its path to the mount point. Then restart mortar-privileged and mortar-agent. A new server must also be in the pool: gluster peer probe NEW-SERVER. Or let a disk provider create the disks: see [disks] in man mortar-coordinator.toml. To see why each slot was rejected: mortar grow VOLUME --dry-run -o wide.',
 };
 
 const atLimit: Advice = {
@@ -127,7 +127,7 @@ export const aboutVolumes = {
     cause:
       'A rebalance or a removal of bricks was started with a gluster command. The option cluster.lookup-optimize was on, which is the default. With this option, clients do not find some of the moved files. Mortar turns it off before moving files; the gluster command leaves it on.',
     remedy:
-      'With GlusterFS 11, some files may have been deleted: compare the volume with a backup. To make the hidden files visible again, turn the option off. Run: gluster volume set VOLUME cluster.lookup-optimize off',
+      'GlusterFS 11 may also have deleted files during the move: compare the volume with a backup. To make the hidden files visible again, turn the option off. Run: gluster volume set VOLUME cluster.lookup-optimize off',
   },
   'volume-diverged': {
     severity: 'critical',
@@ -210,7 +210,7 @@ export const aboutVolumes = {
   'quota-low': {
     severity: 'warning',
     cause:
-      'The quota on the root of the volume has less free space than the threshold of the policy. The bricks still have space.',
+      'The space left in the root quota of the volume is below the policy threshold. The bricks still have space.',
     remedy:
       'Raise the quota before it is used up; more bricks do not help. Run: gluster volume quota VOLUME limit-usage / SIZE',
   },

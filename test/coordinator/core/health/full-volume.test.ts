@@ -97,5 +97,5 @@ test('the remedy approves a proposal only while that is possible', () => {
       ({ code }) => code === 'volume-low-on-space',
     )?.remedy;
   expect(remedyWith({})).toContain('mortar plan approve');
-  expect(remedyWith(silent)).toMatch(/^Fix what blocks the expansion/);
+  expect(remedyWith(silent)).toMatch(/^Fix the problem that blocks the expansion/);
 });
