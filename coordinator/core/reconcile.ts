@@ -20,7 +20,7 @@ import { endPlan } from './execution/cancel-plan.ts';
 import { isChangingPool, plansInTurn } from './execution/concurrent-plans.ts';
 import { ordersToSend, unreadOutUntil } from './execution/orders-to-send.ts';
 import { isEmergency, judgeLevel } from './growth/level.ts';
-import { findFindings } from './health/find-findings.ts';
+import { collectFindings } from './health/collect-findings.ts';
 import { followMaintenance } from './maintenance/follow-maintenance.ts';
 import { policyOf } from './plans/policy-of.ts';
 import { proposePlan } from './plans/propose-plan.ts';
@@ -49,7 +49,7 @@ export function reconcile(state: State, now: number): Reconciliation {
   const behind = behindSince(state.behindSince, configurations, cluster);
   return {
     ...changes,
-    findings: findFindings(current, cluster, conclusions, waiting),
+    findings: collectFindings(current, cluster, conclusions, waiting),
     decisions: conclusions.map((conclusion) => conclusion.decision),
     ordersToSend: ordersToSend(current, now),
     configurations: configurations.filter((each) => state.configurations.get(each.server) !== each),

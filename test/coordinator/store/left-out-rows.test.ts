@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import Database from 'better-sqlite3';
 import { expect, test } from 'vitest';
 import { soundCondition } from '../../../coordinator/core/cluster/own-condition.ts';
-import { findFindings } from '../../../coordinator/core/health/find-findings.ts';
+import { collectFindings } from '../../../coordinator/core/health/collect-findings.ts';
 import { viewCluster } from '../../../coordinator/core/view/view-cluster.ts';
 import { openStore } from '../../../coordinator/store/open-store.ts';
 import type { StoredIntents } from '../../../coordinator/store/store.ts';
@@ -58,7 +58,7 @@ function loadAfter(sql: string) {
 function sentencesAbout({ policies, intent, leftOut }: StoredIntents, now = morning): string[] {
   const rest = { policies, intent, own: { ...soundCondition, leftOut } };
   const state = buildState({ servers: {}, volumes: {} }, { rest });
-  return findFindings(state, viewCluster(state, now), [], [])
+  return collectFindings(state, viewCluster(state, now), [], [])
     .filter(({ code }) => code === 'stored-row-unknown')
     .map(({ sentence }) => sentence);
 }

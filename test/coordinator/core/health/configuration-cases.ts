@@ -1,4 +1,4 @@
-// Cases of find-findings.test.ts about pushed configurations, and the state that they begin from: three servers that have taken
+// Cases of collect-findings.test.ts about pushed configurations, and the state that they begin from: three servers that have taken
 // what is declared for them.
 
 import type { State } from '../../../../coordinator/core/cluster/state.ts';

@@ -1,4 +1,4 @@
-// Cases of find-findings.test.ts about what is declared of Gluster and cannot be made so, and about clones.
+// Cases of collect-findings.test.ts about what is declared of Gluster and cannot be made so, and about clones.
 import { alikeServers, buildState, morning, onServer, seenValue } from '../../../support/cluster-builder.ts';
 import { declare } from '../../../support/declare.ts';
 import { declaring } from '../../../support/declaring.ts';

@@ -1,4 +1,4 @@
-// Cases of find-findings.test.ts about rules of firewalls of any origin: those that surely drop what Gluster needs, and those
+// Cases of collect-findings.test.ts about rules of firewalls of any origin: those that surely drop what Gluster needs, and those
 // that only may, which are named where the mesh finds a way blocked and nowhere else.
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import type { FirewallBlock } from '../../../../shared/model/firewall.ts';

@@ -1,4 +1,4 @@
-// Cases of find-findings.test.ts about volumes that are mounted, or should be.
+// Cases of collect-findings.test.ts about volumes that are mounted, or should be.
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import type { MountsState } from '../../../../shared/model/configuration-state.ts';
 import type { GlusterMount } from '../../../../shared/model/gluster-mount.ts';

@@ -29,7 +29,7 @@ import { volumeFindings } from './volume-findings.ts';
  * All findings about `cluster`, which is the view of `state`, and about the `waiting` parts of the declaration, sorted by severity, code
  * and subject.
  */
-export function findFindings(
+export function collectFindings(
   state: State,
   cluster: Cluster,
   conclusions: readonly GrowthConclusion[],
