@@ -44,12 +44,13 @@ export async function findUnit(at: string, edges: UnitEdges): Promise<FoundUnit>
   return { kind: 'none' };
 }
 
-/** Returns all units that Mortar wrote for volumes, by name. */
-export async function findOwnUnits(edges: UnitEdges): Promise<OwnUnit[]> {
+/** Returns the units that Mortar wrote for volumes, by name: all of them, or those for the mount points `places`. */
+export async function findOwnUnits(edges: UnitEdges, places?: ReadonlySet<string>): Promise<OwnUnit[]> {
   const files = (await unlessMissing(edges.filesystem.readdir(edges.unitDirectory))) ?? [];
   const names = files.filter((each) => each.endsWith('.mount')).sort();
   const units: OwnUnit[] = [];
   for (const name of names.slice(0, mostUnits)) {
+    if (places !== undefined && !places.has(mountPointOf(name) ?? '')) continue;
     const unit = await readOwn(name, edges);
     if (unit !== null) units.push(unit);
   }

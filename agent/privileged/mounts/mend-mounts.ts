@@ -1,5 +1,6 @@
 // Remounts Mortar's mounts that failed or no longer respond. The delay grows with each attempt, and a hanging client is only replaced a few
 // times per hour. Mounts of others are never touched.
+import type { BundleMount } from '../../../shared/model/bundle.ts';
 import type { GlusterMount } from '../../../shared/model/gluster-mount.ts';
 import type { HostEdges } from '../host-edges.ts';
 import { type Attempts, decideMending, noAttempts, type Trouble } from './decide-mending.ts';
@@ -12,6 +13,8 @@ const toldMs = 3_600_000;
 export interface Mender {
   /** Repairs those of `mounts` that need it, given the responses of all mounts. */
   mend(mounts: readonly SurveyedMount[], watched: readonly WatchedMount[]): Promise<void>;
+  /** Whether `mend` has nothing to do, because all `mounts` respond and none was repaired lately. */
+  isIdle(mounts: readonly BundleMount[], watched: readonly WatchedMount[]): boolean;
   /** The last repair of the mount on `at`, for an hour. */
   mendedAt(at: string): GlusterMount['mended'];
   /** Resets the delays after a new declaration. */
@@ -75,6 +78,11 @@ export function createMender(edges: Pick<HostEdges, 'clock' | 'log' | 'systemctl
         after.set(at, await mendOne(surveyed, byPlace.get(at)));
       }
       attempts = after;
+    },
+    isIdle(mounts, watched) {
+      const responds = ({ at }: BundleMount) =>
+        watched.some(({ mountPoint, answer }) => mountPoint === at && answer === 'answers');
+      return mounts.every(responds) && attempts.values().every(({ count }) => count === 0);
     },
     mendedAt(at) {
       const told = mended.get(at) ?? null;

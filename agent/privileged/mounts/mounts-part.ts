@@ -54,6 +54,7 @@ export function createMountsPart(edges: MountsEdges): MountsPart {
   async function mend(): Promise<void> {
     if (wantedNow === null || wantedNow.mounts.length === 0) return;
     const watched = await watch.look();
+    if (mender.isIdle(wantedNow.mounts, watched)) return;
     const { declared } = await surveyMounts(wantedNow.mounts, edges);
     await mender.mend(declared, watched);
   }
@@ -135,7 +136,8 @@ export function createMountsPart(edges: MountsEdges): MountsPart {
       const watched = await watch.look();
       // The repairs use the same probes, each of which costs a process.
       periodic.trigger();
-      const own = new Set((await findOwnUnits(edges)).map(({ at }) => at));
+      const places = new Set<string>(watched.map(({ mountPoint }) => mountPoint));
+      const own = new Set((await findOwnUnits(edges, places)).map(({ at }) => at));
       return watched.map((each) => ({
         ...each,
         isOwn: own.has(each.mountPoint),
