@@ -24,6 +24,7 @@ import {
 } from './link/identity.ts';
 import { runJoin } from './link/join.ts';
 import { createRenewal } from './link/renew.ts';
+import { withHostsCache } from './mesh/hosts-cache.ts';
 import { connectByTcp } from './mesh/tcp-probe.ts';
 import { systemFiles } from './observe/files.ts';
 import { systemResolver } from './observe/names.ts';
@@ -85,6 +86,7 @@ void runDaemon({
       clock: systemClock,
       files: systemFiles,
       resolver: systemResolver,
+      meshResolver: withHostsCache(systemResolver, systemClock),
       connectTcp: connectByTcp,
       random: Math.random,
       run: randomUUID(),
