@@ -1,8 +1,9 @@
 // Reads local files for the observers. Reads that a failed disk can block use Node's thread pool, so they block one thread and not the
 // agent. Nothing here writes.
 import { readFileSync } from 'node:fs';
-import { opendir, readFile, stat, statfs } from 'node:fs/promises';
+import { opendir, readFile } from 'node:fs/promises';
 import { systemCodeOf } from '../../shared/lib/errors.ts';
+import { stat, statfs } from '../../shared/runtime/file-calls.ts';
 import { unlessMissing } from '../../shared/runtime/files.ts';
 
 export interface Space {

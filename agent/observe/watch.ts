@@ -95,9 +95,10 @@ export function createWatch(edges: WatchEdges): (beat: Beat) => Promise<Set<Sect
 
   return async (beat) => {
     const names = new Set<SectionName>();
-    for (const sign of signs) {
-      // An unreadable sign counts as a state of its own, so entering or leaving it is a change.
-      const now = await sign.read().catch(errorCodeOf);
+    // An unreadable sign counts as a state of its own, so entering or leaving it is a change.
+    const states = await Promise.all(signs.map((sign) => sign.read().catch(errorCodeOf)));
+    for (const [index, sign] of signs.entries()) {
+      const now = states[index];
       if (last.has(sign) && last.get(sign) !== now) for (const name of sign.tells) names.add(name);
       last.set(sign, now);
     }

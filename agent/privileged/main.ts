@@ -1,10 +1,10 @@
 #!/usr/bin/env node
 // mortar-privileged, the only process that runs as root. Creates the real edges and passes them on. Usage: main.ts [--config FILE]
-import { statfs } from 'node:fs/promises';
 import { glusterdStore } from '../../shared/model/gluster.ts';
 import { agentConfigPath } from '../../shared/protocol/agent-config.ts';
 import { systemClock } from '../../shared/runtime/clock.ts';
 import { configPathOf } from '../../shared/runtime/daemon-arguments.ts';
+import { statfs } from '../../shared/runtime/file-calls.ts';
 import { systemFilesystem } from '../../shared/runtime/filesystem.ts';
 import { runDaemon } from '../../shared/runtime/lifecycle.ts';
 import { createLogger } from '../../shared/runtime/logger.ts';

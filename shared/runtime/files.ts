@@ -118,21 +118,19 @@ export async function readFileBytes(
 }
 
 /** Most files are this small, and Node allocates small buffers from a pool, which is faster. */
-const smallChunkBytes = 4_000;
-const largeChunkBytes = 65_536;
+const firstBufferBytes = 4_000;
 
+/** Fills one buffer, because files in /proc return only a page for each read. */
 async function readAll(path: string, file: OpenFile, maxBytes: number): Promise<Buffer> {
-  const chunks: Buffer[] = [];
+  let buffer = Buffer.allocUnsafe(firstBufferBytes);
   let sizeBytes = 0;
-  let chunkBytes = smallChunkBytes;
   for (;;) {
-    const { bytesRead, buffer } = await file.read(Buffer.allocUnsafe(chunkBytes), 0, chunkBytes, null);
-    if (bytesRead === 0) return Buffer.concat(chunks);
+    const { bytesRead } = await file.read(buffer, sizeBytes, buffer.length - sizeBytes, null);
+    if (bytesRead === 0) return buffer.subarray(0, sizeBytes);
     sizeBytes += bytesRead;
     if (sizeBytes > maxBytes)
       throw new MortarError('too-large', `${path} has more than ${formatBytes(maxBytes)}`);
-    chunks.push(buffer.subarray(0, bytesRead));
-    if (bytesRead === chunkBytes) chunkBytes = largeChunkBytes;
+    if (sizeBytes === buffer.length) buffer = Buffer.concat([buffer], Math.min(4 * sizeBytes, maxBytes + 1));
   }
 }
 

@@ -1,8 +1,9 @@
 // The interface for local files. Each function is a call of Node with at most one side effect, so a simulation can replace it and stop a
 // process between any two calls. It has only the functions that Mortar needs.
 import { randomUUID } from 'node:crypto';
-import { readdirSync, readFileSync, realpathSync } from 'node:fs';
-import { lstat, mkdir, open, opendir, readdir, realpath, rename, rm, rmdir } from 'node:fs/promises';
+import { closeSync, openSync, readSync } from 'node:fs';
+import { mkdir, open, opendir, rename, rm, rmdir } from 'node:fs/promises';
+import { isInMemory, lstat, readdir, realpath } from './file-calls.ts';
 
 /** An open file. Written data survives a crash of the process, and after `sync` also a power failure. */
 export interface OpenFile {
@@ -57,18 +58,12 @@ export interface Filesystem {
   randomName(): string;
 }
 
-/**
- * Files that the kernel creates from memory, so that reading them never blocks. The thread pool would cost ten times as much. Other files of
- * /proc can block: those of a process that hangs on its disk.
- */
-const kernelFiles = /^\/sys\/|^\/proc\/(self\/mountinfo|swaps)$/;
-
 export const systemFilesystem: Filesystem = {
   open: async (path, flags, mode) =>
-    flags === 'r' && kernelFiles.test(path) ? openKernelFile(path) : open(path, flags, mode),
+    flags === 'r' && isInMemory(path) ? openInMemory(path) : open(path, flags, mode),
   lstat,
-  realpath: async (path) => (kernelFiles.test(path) ? realpathSync(path) : realpath(path)),
-  readdir: async (path) => (kernelFiles.test(path) ? readdirSync(path) : readdir(path)),
+  realpath,
+  readdir,
   opendir,
   mkdir,
   rename,
@@ -77,21 +72,19 @@ export const systemFilesystem: Filesystem = {
   randomName: randomUUID,
 };
 
-function openKernelFile(path: string): OpenFile {
-  const content = readFileSync(path);
-  let position = 0;
+function openInMemory(path: string): OpenFile {
+  const descriptor = openSync(path, 'r');
   const refuse = () => Promise.reject(new Error(`${path} is open for reading`));
   return {
-    async read(buffer, offset, length) {
-      const bytesRead = content.copy(buffer, offset, position, position + length);
-      position += bytesRead;
-      return { bytesRead, buffer };
-    },
+    read: async (buffer, offset, length) => ({
+      bytesRead: readSync(descriptor, buffer, offset, length, null),
+      buffer,
+    }),
     writeFile: refuse,
     appendFile: refuse,
     chmod: refuse,
     sync: refuse,
     datasync: refuse,
-    close: async () => {},
+    close: async () => closeSync(descriptor),
   };
 }

@@ -1,7 +1,6 @@
 // Reads some entries of a brick: their inodes, Gluster's extended attributes, and their gfid links. External programs do this, because they
 // can run at the lowest CPU and I/O priority, unlike a thread of this process, and have a time limit on a hanging disk. No file is opened,
 // so no timestamps change.
-import { join } from 'node:path';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';
 import type { Entry, LinkState } from './judge-entry.ts';
@@ -26,15 +25,15 @@ export async function lookAtEntries(
   paths: readonly string[],
   runCommand: RunCommand,
 ): Promise<Entry[]> {
-  const named = paths.filter((path) => !isLinkPath(path)).map((path) => join(root, path));
+  const named = paths.filter((path) => !isLinkPath(path)).map((path) => `${root}/${path}`);
   const noted = await readAttributes(named, runCommand);
   const links = [...noted.values()].flatMap(({ gfid }) => linksOf(root, gfid));
-  const stats = await readStats([...paths.map((path) => join(root, path)), ...links], runCommand);
+  const stats = await readStats([...paths.map((path) => `${root}/${path}`), ...links], runCommand);
   return paths.flatMap((path): Entry[] => {
-    const stat = stats.get(join(root, path));
+    const stat = stats.get(`${root}/${path}`);
     if (stat === undefined) return [];
     if (isLinkPath(path)) return [{ path, ...stat, place: 'links' }];
-    const attributes = noted.get(join(root, path));
+    const attributes = noted.get(`${root}/${path}`);
     if (attributes === undefined) return [{ path, ...stat, place: 'names', identity: null }];
     const link = judgeLink(root, attributes.gfid, stat, stats);
     return [{ path, ...stat, place: 'names', identity: { ...attributes, link } }];
@@ -108,5 +107,5 @@ function judgeLink(
 }
 
 function linkPath(root: string, gfid: string): string {
-  return join(root, '.glusterfs', gfid.slice(0, 2), gfid.slice(2, 4), gfid);
+  return `${root}/.glusterfs/${gfid.slice(0, 2)}/${gfid.slice(2, 4)}/${gfid}`;
 }

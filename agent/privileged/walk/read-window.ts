@@ -1,8 +1,9 @@
 // Reads a part of a directory, with a time limit because a hanging disk would block the thread forever. The directory is closed before the
 // function returns.
-import { opendir, readdir } from 'node:fs/promises';
-import { join } from 'node:path';
+import type { Dirent } from 'node:fs';
+import { opendir } from 'node:fs/promises';
 import { systemCodeOf } from '../../../shared/lib/errors.ts';
+import { readEntries } from '../../../shared/runtime/file-calls.ts';
 import type { OneAtATime } from '../../../shared/runtime/one-at-a-time.ts';
 import type { Listed, ReadWindow } from './walk-tree.ts';
 
@@ -15,7 +16,7 @@ const bufferSize = 1_024;
 export function readWindowsBelow(root: string, oneAtATime: OneAtATime): ReadWindow {
   return (directory, from, count) =>
     oneAtATime.run(`the walk of ${root}`, answerLimitMs, () =>
-      readWindow(join(root, directory), from, count),
+      readWindow(`${root}/${directory}`, from, count),
     );
 }
 
@@ -23,23 +24,25 @@ export function readWindowsBelow(root: string, oneAtATime: OneAtATime): ReadWind
 const linkDirectory = /\/\.glusterfs\/[0-9a-f]{2}(\/[0-9a-f]{2})?$/;
 
 async function readWindow(path: string, from: number, count: number): Promise<Listed[]> {
-  const listed: Listed[] = [];
-  let index = 0;
   try {
-    const isSmall = linkDirectory.test(path);
-    const entries = isSmall
-      ? await readdir(path, { withFileTypes: true })
-      : await opendir(path, { bufferSize });
-    for await (const entry of entries) {
-      index += 1;
-      if (index <= from) continue;
-      listed.push({ name: entry.name, isDirectory: entry.isDirectory() });
-      if (listed.length === count) break;
-    }
+    const entries = linkDirectory.test(path)
+      ? (await readEntries(path)).slice(from, from + count)
+      : await readPart(path, from, count);
+    return entries.map((entry) => ({ name: entry.name, isDirectory: entry.isDirectory() }));
   } catch (error) {
     // It was deleted, or replaced by a file.
     if (['ENOENT', 'ENOTDIR'].includes(systemCodeOf(error) ?? '')) return [];
     throw error;
   }
-  return listed;
+}
+
+async function readPart(path: string, from: number, count: number): Promise<Dirent[]> {
+  const entries: Dirent[] = [];
+  let index = 0;
+  for await (const entry of await opendir(path, { bufferSize })) {
+    index += 1;
+    if (index > from) entries.push(entry);
+    if (entries.length === count) break;
+  }
+  return entries;
 }
