@@ -43,6 +43,15 @@ test('only the views that have an offline server are read', () => {
   expect(new Set(witnesses.map(({ observer }) => observer))).toEqual(new Set(['gluster1']));
 });
 
+test.each<[string, ReturnType<ChangeReading>]>([
+  ['cannot reach an online server', unreachable()],
+  ['finds one of its ports closed', { closed: [{ port: 50_000, result: 'timeout' }] }],
+  ['knows another address of it', { address: '10.0.0.99' }],
+])('all views are read if one server %s', (_, reading) => {
+  const cluster = clusterOf((from, to) => (from === 'gluster1' && to === 'gluster2' ? reading : {}));
+  expect(gatherDoubts(cluster)).toBe(gatherEvidence(cluster));
+});
+
 test('the conclusions are those from all views', () => {
   const good = [{}, null, null, { reach: 'suspect', result: 'timeout' }] as const;
   const bad = [unreachable(), unreachable(1), { closed: [{ port: 50_000, result: 'timeout' as const }] }];
