@@ -1,13 +1,14 @@
 // The gates of a rebalance, in addition to those of every change: other subvolumes must exist, and Gluster must not damage or hide files
 // while they move.
 
+import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import type { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
 import { losesDataInRebalance } from '../../../shared/model/gluster.ts';
 import { isOptionOn, type Volume } from '../../../shared/model/volume.ts';
 import type { ClusterVolume } from '../cluster/cluster.ts';
 import { declaredOptions } from '../cluster/declared-options.ts';
+import { searchSubvolumes } from '../cluster/search-subvolumes.ts';
 import { listed } from '../cluster/wording.ts';
-import { serversOf } from '../view/view-volumes.ts';
 import { closedOf, type GateName, type Gates, gateTable } from './gate-table.ts';
 import { spreadEvenly } from './spread-evenly.ts';
 import { whyUnsupported } from './unsupported-volume.ts';
@@ -80,15 +81,21 @@ export function whyNoDataMove(volume: ClusterVolume): string | null {
 
 /** Why the Gluster version of a server makes moving files of `volume` unsafe, in one sentence; null if all versions are safe. */
 function whyVersionUnsafe(volume: ClusterVolume): string | null {
-  const unsafe = serversOf(volume).filter(
-    ({ gluster }) => gluster === null || losesDataInRebalance(gluster.version),
-  );
+  const unsafe = sortedByText(new Set(unsafeServersIn(volume)), ({ name }) => name);
   if (unsafe.length === 0) return null;
   const versions = unsafe.map(
     ({ name, gluster }) => `${name} runs Gluster ${gluster?.version ?? 'of unknown version'}`,
   );
   return `${listed(versions)}, and a full rebalance on 11.0 can delete files`;
 }
+
+const unsafeServersIn = searchSubvolumes(({ bricks }) =>
+  bricks.flatMap(({ server }) =>
+    server !== null && (server.gluster === null || losesDataInRebalance(server.gluster.version))
+      ? [server]
+      : [],
+  ),
+);
 
 /**
  * Whether clients would not find some files of `volume` after files have moved. Each command that moves files marks the new layout of a

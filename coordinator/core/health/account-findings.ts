@@ -8,7 +8,8 @@ import type { ServerName } from '../../../shared/model/names.ts';
 import type { NfsMount } from '../../../shared/model/nfs-mount.ts';
 import { mountPointForS3 } from '../../../shared/model/s3-content.ts';
 import { seen } from '../../../shared/model/section.ts';
-import type { Cluster } from '../cluster/cluster.ts';
+import type { Cluster, ClusterServer } from '../cluster/cluster.ts';
+import { collectChanged } from '../cluster/collect-changed.ts';
 import type { State } from '../cluster/state.ts';
 import { listed } from '../cluster/wording.ts';
 import { directoriesBehind, type ExportedShares, exportedShares } from './exported-shares.ts';
@@ -32,14 +33,14 @@ export function accountFindings(
   state: Pick<State, 'declaration' | 'shares'>,
   cluster: Cluster,
 ): readonly Finding[] {
-  const exported = exportedShares(state, cluster);
-  const machines = cluster.servers.flatMap(({ name, isFresh, state: { report } }) => {
-    const { accounts, mounts, nfsMounts } = report.sections;
-    const known = isFresh ? seen(accounts) : null;
-    return known === null ? [] : machineOf(known, name, seen(mounts), seen(nfsMounts), exported);
-  });
-  return findAmong(machines);
+  return findAmong(machinesOf(cluster.servers, exportedShares(state, cluster)));
 }
+
+const machinesOf = collectChanged(({ name, isFresh, state }: ClusterServer, exported: ExportedShares) => {
+  const { accounts, mounts, nfsMounts } = state.report.sections;
+  const known = isFresh ? seen(accounts) : null;
+  return known && machineOf(known, name, seen(mounts), seen(nfsMounts), exported);
+});
 
 /** The same object until the accounts, the mounts or the exported shares change. */
 const machineOf = memoizeLast(

@@ -8,7 +8,14 @@ import type { ServerName } from '../../../shared/model/names.ts';
 import type { Report } from '../../../shared/model/report.ts';
 import { seen } from '../../../shared/model/section.ts';
 import type { Slot } from '../../../shared/model/slot.ts';
-import { brickSpec, bricksOf, type Cluster, type ClusterBrick } from '../cluster/cluster.ts';
+import {
+  brickSpec,
+  bricksOf,
+  type Cluster,
+  type ClusterBrick,
+  type ClusterServer,
+} from '../cluster/cluster.ts';
+import { collectChanged, searchChanged } from '../cluster/collect-changed.ts';
 import { offeredDisks } from '../cluster/disk-supply.ts';
 import { searchSubvolumes } from '../cluster/search-subvolumes.ts';
 import type { State } from '../cluster/state.ts';
@@ -19,22 +26,27 @@ import { makeFinding } from './make-finding.ts';
 /** One finding for each filesystem, however many bricks are on it. Provided disks have their own findings until they are mounted. */
 export function diskFindings(state: State, cluster: Cluster): Finding[] {
   const provided = offeredDisks(state);
-  const fresh = cluster.servers.filter(({ isFresh }) => isFresh);
   const isAwaited = (server: ServerName, { path, problem }: RefusedSlot): boolean =>
     problem.code === 'disk-refused' &&
     provided.some((disk) => disk.server === server && disk.mountPoint === path);
   return [
-    ...fresh
-      .filter((server) => server.role === 'server' && isStoreFull(server))
-      .map(({ name }) => makeFinding('store-full', name, describeFullStores([name]))),
-    ...findReadOnly(cluster.volumes.flatMap(readOnlyIn)),
-    ...fresh.flatMap(({ name, state: { report } }) =>
-      refusedSlots(report)
-        .filter((slot) => !isAwaited(name, slot))
-        .map((slot) => describeRefused(cluster, name, slot)),
+    ...withFullStore(cluster.servers).map((name) =>
+      makeFinding('store-full', name, describeFullStores([name])),
     ),
+    ...findReadOnly(cluster.volumes.flatMap(readOnlyIn)),
+    ...refusedOn(cluster.servers)
+      .filter(({ name, slot }) => !isAwaited(name, slot))
+      .map(({ name, slot }) => describeRefused(cluster, name, slot)),
   ];
 }
+
+const withFullStore = collectChanged((server: ClusterServer) =>
+  server.isFresh && server.role === 'server' && isStoreFull(server) ? server.name : null,
+);
+
+const refusedOn = searchChanged(({ name, isFresh, state }: ClusterServer) =>
+  isFresh ? refusedSlots(state.report).map((slot) => ({ name, slot })) : [],
+);
 
 const readOnlyIn = searchSubvolumes(({ bricks }) =>
   bricks.filter(({ server, filesystem }) => server?.isFresh === true && filesystem?.isReadOnly === true),

@@ -5,7 +5,8 @@ import { machinesOf } from '../../../shared/model/declared-cluster.ts';
 import type { Finding } from '../../../shared/model/finding.ts';
 import type { FirewallBlock } from '../../../shared/model/firewall.ts';
 import { seen } from '../../../shared/model/section.ts';
-import type { Cluster } from '../cluster/cluster.ts';
+import type { Cluster, ClusterServer } from '../cluster/cluster.ts';
+import { collectChanged } from '../cluster/collect-changed.ts';
 import type { State } from '../cluster/state.ts';
 import { listed } from '../cluster/wording.ts';
 import { describeBlock } from '../membership/mesh/blocking-rules.ts';
@@ -46,11 +47,7 @@ const mostNamed = 3;
  * connection is blocked.
  */
 export function firewallFindings(state: State, cluster: Cluster): Finding[] {
-  const dropping = cluster.servers.flatMap(({ name, isFresh, state: { report } }) => {
-    const blocks = isFresh ? seen(report.sections.firewall)?.blocks : undefined;
-    const certain = blocks?.filter(({ isCertain }) => isCertain) ?? [];
-    return certain.length === 0 ? [] : [{ name, certain }];
-  });
+  const dropping = withCertainBlocks(cluster.servers);
   if (dropping.length === 0) return [];
   const names = namesByAddress(state, cluster);
   return dropping.map(({ name, certain }) => {
@@ -62,6 +59,12 @@ export function firewallFindings(state: State, cluster: Cluster): Finding[] {
     return makeFinding('firewall-drops', name, sentence);
   });
 }
+
+const withCertainBlocks = collectChanged(({ name, isFresh, state: { report } }: ClusterServer) => {
+  const blocks = isFresh ? seen(report.sections.firewall)?.blocks : undefined;
+  const certain = blocks?.filter(({ isCertain }) => isCertain) ?? [];
+  return certain.length === 0 ? null : { name, certain };
+});
 
 function describeTraffic({ way, ports, peers }: FirewallBlock, names: ReadonlyMap<string, string>): string {
   const to = `port${ports.length === 1 ? '' : 's'} ${listed(ports.map(String))}`;

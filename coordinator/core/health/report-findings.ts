@@ -8,7 +8,8 @@ import type { Finding } from '../../../shared/model/finding.ts';
 import { type Report, type SectionName, sectionValues } from '../../../shared/model/report.ts';
 import { isWithoutRoot, seen } from '../../../shared/model/section.ts';
 import { isOptionOn } from '../../../shared/model/volume.ts';
-import type { Cluster } from '../cluster/cluster.ts';
+import type { Cluster, ClusterServer } from '../cluster/cluster.ts';
+import { searchChanged } from '../cluster/collect-changed.ts';
 import type { Role } from '../cluster/role.ts';
 import { atTime, listed } from '../cluster/wording.ts';
 import { silentDiskFindings } from './disk-findings.ts';
@@ -16,8 +17,12 @@ import { makeFinding } from './make-finding.ts';
 import { mountFindings } from './mount-findings.ts';
 
 export function reportFindings({ servers }: Cluster): Finding[] {
-  return servers.flatMap(({ isFresh, state, role }) => (isFresh ? findIn(state.report, role) : []));
+  return findInReports(servers);
 }
+
+const findInReports = searchChanged(({ isFresh, state, role }: ClusterServer) =>
+  isFresh ? findIn(state.report, role) : [],
+);
 
 const findIn = memoizeLast((report: Report, role: Role): readonly Finding[] => [
   ...findFailedSections(report, role),

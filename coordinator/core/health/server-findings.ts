@@ -4,6 +4,7 @@ import { version } from '../../../shared/lib/version.ts';
 import type { Finding } from '../../../shared/model/finding.ts';
 import { mostRosterServers } from '../../../shared/model/roster.ts';
 import type { Cluster, ClusterServer } from '../cluster/cluster.ts';
+import { collectChanged } from '../cluster/collect-changed.ts';
 import { lateBy } from '../cluster/server-clock.ts';
 import { freshBeatMs, freshReportMs, returnWindowMs, type State } from '../cluster/state.ts';
 import { atTime, listNames } from '../cluster/wording.ts';
@@ -13,7 +14,9 @@ import { droppedFinding } from './report-findings.ts';
 export function serverFindings(state: State, cluster: Cluster): Finding[] {
   const fresh = cluster.servers.filter((server) => server.isFresh);
   return [
-    ...cluster.servers.flatMap((server) => findSilence(server, cluster.now)),
+    ...cluster.servers
+      .filter(({ isFresh }) => !isFresh)
+      .flatMap((server) => findSilence(server, cluster.now)),
     ...findOtherVersions(fresh),
     ...findWrongClocks(fresh),
     ...findUnwatched(cluster),
@@ -23,7 +26,6 @@ export function serverFindings(state: State, cluster: Cluster): Finding[] {
 }
 
 function findSilence(server: ClusterServer, now: number): Finding[] {
-  if (server.isFresh) return [];
   const { name, state } = server;
   const code = server.role === 'client' ? 'client-silent' : 'server-silent';
   const newest = Math.max(state.reportAt, state.beatAt ?? 0);
@@ -51,10 +53,13 @@ function findClonedAgents({ returnedRuns }: State, now: number): Finding[] {
   });
 }
 
+const withOtherVersion = collectChanged((server: ClusterServer) =>
+  server.state.report.agentVersion === version ? null : server,
+);
+
 /** One finding for each other version, with all its servers: an update proceeds from server to server. */
 function findOtherVersions(fresh: readonly ClusterServer[]): Finding[] {
-  const others = fresh.filter(({ state }) => state.report.agentVersion !== version);
-  const byVersion = Map.groupBy(others, ({ state }) => state.report.agentVersion);
+  const byVersion = Map.groupBy(withOtherVersion(fresh), ({ state }) => state.report.agentVersion);
   return [...byVersion].map(([other, servers]) => {
     const sentence = `Mortar ${other} runs on ${listNames(servers)}, but ${version} on the coordinator host`;
     return makeFinding('versions-differ', other, sentence);
@@ -66,8 +71,14 @@ function findOtherVersions(fresh: readonly ClusterServer[]): Finding[] {
  */
 const wrongMs = 1_000;
 
+const withDoubtfulClock = collectChanged((server: ClusterServer) =>
+  Math.abs(lateBy(server.state)) < wrongMs / 2 ? null : server,
+);
+
 /** One finding for each machine whose clock differs from most others. No clock is trusted by default, not even the coordinator's. */
 function findWrongClocks(fresh: readonly ClusterServer[]): Finding[] {
+  // Nearly always, all clocks are too close to the coordinator's to differ from each other.
+  if (withDoubtfulClock(fresh).length === 0) return [];
   const heard = fresh.map(({ name, state }) => ({ name, where: name, lateMs: lateBy(state) }));
   const clocks = [{ name: 'coordinator', where: 'the coordinator host', lateMs: 0 }, ...heard];
   const sorted = clocks.map(({ lateMs }) => lateMs).sort((a, b) => a - b);
