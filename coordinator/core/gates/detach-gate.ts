@@ -4,19 +4,32 @@ import type { PeerUuid } from '../../../shared/model/names.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { listed } from '../cluster/wording.ts';
 import { deadMembers, poolWith } from '../membership/pool.ts';
+import { hiddenFrom } from './pool-gates.ts';
+import { whyUnsupported } from './unsupported-volume.ts';
+
+/** GlusterFS may list a peer under any text, and the command is pasted into a shell of root. */
+const plainName = /^\w[\w.:%-]*$/;
 
 /** Why dead servers without bricks keep `peer` in its pool, with the way out; null if there are none. Servers with bricks are retired first. */
 export function whyNotDetachable(cluster: Cluster, peer: PeerUuid): string | null {
   const pool = poolWith(cluster, peer);
-  const holdsBricks = (uuid: PeerUuid): boolean =>
-    cluster.volumes.some(({ volume }) => volume.bricks.some((brick) => brick.peer === uuid));
-  const dead = deadMembers(pool).filter(({ uuid }) => uuid !== peer && !holdsBricks(uuid));
+  const dead = deadMembers(pool).filter(({ uuid }) => uuid !== peer && !mayHoldData(cluster, uuid));
   const online = pool.find(({ uuid, server }) => uuid !== peer && server?.isFresh === true);
   if (dead.length === 0 || online === undefined) return null;
-  const commands = dead.map(({ uuid, name }) => {
-    const known = online.server?.gluster?.peers.find((each) => each.uuid === uuid);
-    return `gluster peer detach ${known?.hostNames[0] ?? name} force`;
-  });
+  const peers = online.server?.gluster?.peers ?? [];
+  const hosts = dead.map(({ uuid, name }) => peers.find((each) => each.uuid === uuid)?.hostNames[0] ?? name);
+  if (!hosts.every((host) => plainName.test(host))) return null;
+  const detach = hosts.map((host) => `gluster peer detach ${host} force`).join(' && ');
+  const forget = dead.flatMap(({ server }) => (server === null ? [] : `mortar forget ${server.name}`));
+  const then = forget.length === 0 ? '' : `. Then, on the coordinator: ${forget.join(' && ')}`;
   const [is, it] = dead.length === 1 ? ['is', 'it'] : ['are', 'they'];
-  return `${listed(dead.map(({ name }) => name))} ${is} offline, and GlusterFS detaches a server only while all others are online. If ${it} ${is} lost, run on ${online.name}: ${commands.join(' && ')}`;
+  return `${listed(dead.map(({ name }) => name))} ${is} offline, and GlusterFS detaches a server only while all others are online. If ${it} ${is} lost, run on ${online.name}: ${detach}${then}`;
+}
+
+/** A volume that cannot be read, or has unsupported parts, may have data on any server. */
+function mayHoldData(cluster: Cluster, peer: PeerUuid): boolean {
+  if (hiddenFrom({ cluster, members: poolWith(cluster, peer) }).length > 0) return true;
+  return cluster.volumes.some(
+    ({ volume }) => whyUnsupported(volume) !== null || volume.bricks.some((brick) => brick.peer === peer),
+  );
 }

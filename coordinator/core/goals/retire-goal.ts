@@ -127,7 +127,9 @@ function gatesNow(state: State, cluster: Cluster, goal: GoalOf<'retire'>): strin
     const needed = members.filter((member) => member !== givenUp);
     const names = needed.map(({ name }) => name);
     const closed = closedGatesOfPoolItself({ cluster, members: needed, names, ...ongoing(state, cluster) });
-    const deadlock = whyNotDetachable(cluster, goal.peer);
+    // While this server is online, the dead ones can be retired first. One in maintenance is expected back.
+    const mayBeStuck = givenUp !== undefined && state.intent.maintenance === undefined;
+    const deadlock = mayBeStuck ? whyNotDetachable(cluster, goal.peer) : null;
     return deadlock === null ? closed : [deadlock, ...closed];
   }
   const all = bricks.flatMap(({ volume, found }) => {

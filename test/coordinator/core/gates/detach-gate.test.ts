@@ -34,6 +34,15 @@ function dead(...names: string[]): StateSpec {
   };
 }
 
+/** gluster3 and gluster4 are dead, and every glusterd reports `change`. */
+function bothDeadWith(change: Parameters<typeof gluster>[0]): StateSpec {
+  const both = dead('gluster3', 'gluster4');
+  return {
+    ...both,
+    change: (report) => onServer(report.server, gluster(change))(both.change?.(report) ?? report),
+  };
+}
+
 function retire(spec: StateSpec, cluster = pool) {
   const request = { kind: 'retire', server: 'gluster3' as ServerName } as const;
   const found = previewRequest(buildState(cluster, spec), request, morning);
@@ -43,17 +52,18 @@ function retire(spec: StateSpec, cluster = pool) {
 
 const wayOut =
   'gluster4 is offline, and GlusterFS detaches a server only while all others are online. If it is lost, run on gluster1: gluster peer detach gluster4 force';
+const thenForget = '. Then, on the coordinator: mortar forget gluster4';
 
 test('the refusal names the command that detaches the other dead server', () => {
   expect(retire(dead('gluster3', 'gluster4')).decision).toMatchObject({
     kind: 'blocked',
-    sentence: `gluster3 cannot be retired now: ${wayOut}`,
+    sentence: `gluster3 cannot be retired now: ${wayOut}${thenForget}`,
   });
 });
 
 test('it names one command for each of several', () => {
   expect(retire(dead('gluster3', 'gluster4', 'gluster5')).decision.sentence).toMatch(
-    /If they are lost, run on gluster1: gluster peer detach gluster4 force && gluster peer detach gluster5 force$/,
+    /If they are lost, run on gluster1: gluster peer detach gluster4 force && gluster peer detach gluster5 force\. Then, .*: mortar forget gluster4 && mortar forget gluster5$/,
   );
 });
 
@@ -64,6 +74,24 @@ test('the retirement is possible after that command', () => {
 
 test.each<[string, StateSpec]>([
   ['has bricks', dead('gluster3', 'gluster2')],
+  ['can be retired itself', dead('gluster4')],
+  [
+    'may have a brick of a volume that cannot be read',
+    bothDeadWith(() => ({ unread: [{ kind: 'volume', id: null, name: 'vol9', problem: 'it is damaged' }] })),
+  ],
+  [
+    'may have an unsupported part of a volume',
+    bothDeadWith(({ volumes }) => ({
+      volumes: volumes.map((volume) => ({
+        ...volume,
+        unsupported: [{ what: 'a thin arbiter', host: 'gluster4' }],
+      })),
+    })),
+  ],
+  [
+    'has a name that a shell would split',
+    bothDeadWith(({ peers }) => ({ peers: peers.map((peer) => ({ ...peer, hostNames: ['a; b'] })) })),
+  ],
   [
     'is still connected to its peers',
     { ...dead('gluster3'), silentMs: { gluster3: 600_000, gluster4: 600_000 } },
@@ -85,5 +113,5 @@ test.each<[string, string[]]>([
   const servers = new Map([...state.servers].filter(([name]) => !unknown.includes(name)));
   const { orders, plans: changed } = reconcile({ ...state, servers }, morning);
   expect(orders).toEqual([]);
-  expect(changed[0]?.steps[0]?.message).toBe(`waiting: ${wayOut}`);
+  expect(changed[0]?.steps[0]?.message).toBe(`waiting: ${wayOut}${unknown.length === 0 ? thenForget : ''}`);
 });
