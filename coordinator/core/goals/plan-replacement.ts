@@ -49,9 +49,10 @@ export function planReplacement(input: ReplacementInput): Replacement {
       : `${brickSpec(found.member.brick)} moves to another server or slot`;
   const steps = chosen === undefined ? null : stepsFor(input, chosen, expectedBytes);
   const naming = chosen === undefined ? null : brickHost(cluster, volume.volume, chosen.server).note;
+  const healed = found.member.brick.isArbiter ? 'the file names and attributes' : formatBytes(expectedBytes);
   const reasons = [
     why,
-    `${formatBytes(expectedBytes)} of ${volume.volume.name} will be healed to the new brick`,
+    `${healed} of ${volume.volume.name} will be healed to the new brick`,
     warnOfFill(input),
     warnOfLoss(input),
     naming,

@@ -123,7 +123,7 @@ export function whatIsMissing({ tree, judge, request, sets, partingLevel }: Foun
       : `only ${listed(places)} ${places.length === 1 ? 'has' : 'have'} one`;
   const left = sets.length === 0 ? '' : ' left';
   const offered = `${has}${lacksData ? ' for data' : ''}${left}`;
-  // The slots of servers that do not see each other are not usable, so more disks would not help.
+  // The slots of servers that do not see each other are not usable, however much space they have.
   const [gap] = describeDisconnected(request.pool);
   const cause = gap === undefined ? '' : ` while ${gap}`;
   return `${subjectOf(request, sets.length)} needs ${needsOf(request, what)}, but ${offered}${cause}`;

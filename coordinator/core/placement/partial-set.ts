@@ -1,7 +1,7 @@
 // A set while it is being chosen: the places of its members, including remaining ones, and whether another member may be added by law 3 and
 // by the needs of later sets.
 import type { PlacementRequest } from './placement-request.ts';
-import { arbiterShare, type BrickRole, type SlotJudge, type UsableSlot } from './slot-eligibility.ts';
+import { type BrickRole, contentOf, type SlotJudge, type UsableSlot } from './slot-eligibility.ts';
 import { placeOf, type TreeLeaf, type TreeNode, type ZoneTree } from './zone-tree.ts';
 
 /** What stays the same while the sets of one request are chosen. */
@@ -83,7 +83,7 @@ function countMember({ members }: PartialSet, server: TreeNode): void {
 
 /** The expected content of a brick in that role, in bytes. */
 export function expectedOn(request: PlacementRequest, role: BrickRole, sizeBytes: number): number {
-  const whole = Math.round(request.expectedBytes * (role === 'arbiter' ? arbiterShare : 1));
+  const whole = contentOf(request.expectedBytes, role === 'arbiter');
   // For a growing volume a smaller brick gets proportionally less; a content given in bytes is fixed.
   if (request.mustHoldBytes > 0 || request.likeBytes === null) return whole;
   return Math.round(whole * Math.min(1, sizeBytes / request.likeBytes));

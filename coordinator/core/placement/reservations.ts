@@ -9,7 +9,7 @@ import type { Volume } from '../../../shared/model/volume.ts';
 import { brickSpec, type Cluster, type ClusterVolume, volumeById } from '../cluster/cluster.ts';
 import { findBrick } from '../membership/brick-in-set.ts';
 import { shapeOf } from './brick-set.ts';
-import { arbiterShare } from './slot-eligibility.ts';
+import { contentOf } from './slot-eligibility.ts';
 
 export interface Reservation {
   readonly server: string;
@@ -49,11 +49,6 @@ export function plannedPlaces(records: Iterable<PlanRecord>, cluster: Cluster): 
     const isProposal = record.status === 'proposed';
     return isProposal || isUnderWay(record.status) ? placesOf(record, isProposal, cluster) : [];
   });
-}
-
-/** The expected content of a brick in a subvolume whose data bricks hold `bytes` each. */
-export function contentOf(bytes: number, isArbiter: boolean): number {
-  return Math.round(isArbiter ? bytes * arbiterShare : bytes);
 }
 
 /** Plans of one activation have the same time; they were written in the order of their volumes. */

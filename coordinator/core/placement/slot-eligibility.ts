@@ -27,6 +27,11 @@ import {
 const smallestDataShare = 0.5;
 export const arbiterShare = 0.01;
 
+/** The expected content of a brick in a subvolume whose data bricks hold `bytes` each. */
+export function contentOf(bytes: number, isArbiter: boolean): number {
+  return Math.round(isArbiter ? bytes * arbiterShare : bytes);
+}
+
 /** A report lists at most this many entries of a slot. With that many, a name may be taken without being listed. */
 const mostEntries = 1000;
 
@@ -247,8 +252,7 @@ function judgeSize(place: TreeSlot, rules: Rules): SlotVerdict {
   const sizes = `its filesystem has ${formatBytes(size)}, but the smallest data brick of ${volume} has ${formatBytes(likeBytes ?? 0)}`;
   const reason = isLarge ? (unfit ?? '') : sizes;
   const least = (likeBytes ?? mustHoldBytes) * arbiterShare;
-  const holdsArbiter =
-    size >= least && whyFull(place, rules, Math.round(mustHoldBytes * arbiterShare)) === null;
+  const holdsArbiter = size >= least && whyFull(place, rules, contentOf(mustHoldBytes, true)) === null;
   if (shape.arbiters > 0 && holdsArbiter)
     return { slot: place.slot, leaf: place.leaf, fits: 'arbiter', reason };
   return refused(place, isLarge ? reason : `${sizes}, and a new one needs at least half of that`);
