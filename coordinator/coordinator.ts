@@ -181,7 +181,7 @@ export function createCoordinator(edges: CoordinatorEdges) {
     store,
     clock,
     activate: () => activation.activate(),
-    keepReport: reportSaver.keep,
+    markUnsaved: reportSaver.markUnsaved,
     drop: dropped.drop,
     noteUnknownServer: asker.noteUnknownServer,
     answerView: mesh.answer,

@@ -31,7 +31,7 @@ export function createMessageHandlers(edges: {
   store: Store;
   clock: Clock;
   activate: () => void;
-  keepReport: (server: ServerName) => void;
+  markUnsaved: (server: ServerName) => void;
   drop: DroppedMessages['drop'];
   noteUnknownServer: () => void;
   answerView: (view: View) => void;
@@ -58,7 +58,7 @@ export function createMessageHandlers(edges: {
       const taken = live.takeReport(report, now);
       if (taken === 'too-many') edges.drop('new servers', `${report.server} is one server too many`, 'limit');
       if (taken !== true) return;
-      edges.keepReport(report.server);
+      edges.markUnsaved(report.server);
       if (isTaken(report, live.view())) live.setEpoch(store.takeEpoch((report.epoch ?? 0) + 1));
       edges.activate();
     },

@@ -44,7 +44,7 @@ export function createReportSaver({
 
   return {
     /** Marks the newest report of `server` as unsaved. A server that is already marked keeps its position. */
-    keep: (server: ServerName): void => void unsaved.add(server),
+    markUnsaved: (server: ServerName): void => void unsaved.add(server),
     /** Writes for a short time: at least one report, if there are any. */
     saveSome: (): void => save(longestTurnMs),
     /** Writes the remaining reports, for at most a second. */

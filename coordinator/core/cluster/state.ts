@@ -40,7 +40,7 @@ export interface State {
    */
   readonly steadySince: number;
   readonly servers: ReadonlyMap<ServerName, ServerState>;
-  /** What the agent of each server reports about the others. */
+  /** What the agent of each server reports about the others, by the `server` of the view. */
   readonly views: ReadonlyMap<ServerName, SeenView>;
   readonly policies: ReadonlyMap<VolumeName, Policy>;
   /** The default policy, and whether all changes are frozen. */

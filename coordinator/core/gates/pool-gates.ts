@@ -7,7 +7,7 @@ import { type ClusterServer, serverNamed } from '../cluster/cluster.ts';
 import { describeUnread, hiddenVolumes, unreadOn } from '../cluster/unread.ts';
 import { listed } from '../cluster/wording.ts';
 import { describeDisconnected } from '../membership/disconnected.ts';
-import { gatherDoubts } from '../membership/mesh/doubts.ts';
+import { relevantEvidence } from '../membership/mesh/relevant-evidence.ts';
 import { unreachablePairs } from '../membership/mesh/unreachable-pairs.ts';
 import { findNameProblems } from '../membership/name-problems.ts';
 import type { PoolMember } from '../membership/pool.ts';
@@ -57,7 +57,7 @@ export const poolGates: Gates<GateName<'pool'>, PoolQuestion> = {
         ([target, pairs]) => `${listed(pairs.map(({ from }) => from))} cannot reach ${target}`,
       ),
       // The address belongs to another machine.
-      ...(gatherDoubts(cluster)?.misled ?? []).flatMap(({ observer, name, address }) =>
+      ...(relevantEvidence(cluster)?.misled ?? []).flatMap(({ observer, name, address }) =>
         staying.has(observer) && staying.has(name) ? [`${observer} resolves ${name} to ${address}`] : [],
       ),
     ];

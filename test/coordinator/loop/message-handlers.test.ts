@@ -38,7 +38,7 @@ function setUp() {
     activate: () => {
       activations += 1;
     },
-    keepReport: () => {},
+    markUnsaved: () => {},
     drop: (sender, problem) => dropped.push(`${sender}: ${problem}`),
     noteUnknownServer: () => {},
     answerView: ({ server }) => answered.push(server),

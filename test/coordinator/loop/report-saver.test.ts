@@ -32,7 +32,7 @@ beforeEach(() => {
 
 function report(server: string, at: number): void {
   live.takeReport(sampleReport(server), at);
-  saver.keep(server as ServerName);
+  saver.markUnsaved(server as ServerName);
 }
 
 test('a turn writes for a moment, and the next one goes on', () => {

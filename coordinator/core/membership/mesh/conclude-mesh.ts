@@ -5,13 +5,13 @@ import type { FindingCode } from '../../../../shared/model/finding.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { withRules } from './blocking-rules.ts';
-import { gatherDoubts } from './doubts.ts';
 import type { Evidence } from './evidence.ts';
 import { findBlocks } from './find-blocks.ts';
 import { findClosedBricks } from './find-closed-bricks.ts';
 import { findGone } from './find-gone.ts';
 import type { Misled } from './find-misled.ts';
 import { findSplit } from './find-split.ts';
+import { relevantEvidence } from './relevant-evidence.ts';
 
 export interface MeshConclusion {
   readonly code: FindingCode;
@@ -22,7 +22,7 @@ export interface MeshConclusion {
 }
 
 export const concludeMesh = memoize((cluster: Cluster): readonly MeshConclusion[] => {
-  const evidence = gatherDoubts(cluster);
+  const evidence = relevantEvidence(cluster);
   return evidence === null ? [] : conclude(cluster, evidence);
 });
 

@@ -6,8 +6,8 @@ import type { ClusterServer } from '../../cluster/cluster.ts';
 import { keepSet } from '../../cluster/collect-changed.ts';
 import { atTime, listed } from '../../cluster/wording.ts';
 import type { MeshConclusion } from './conclude-mesh.ts';
-import { gatherDoubts } from './doubts.ts';
 import { type Evidence, silentAmong, type Witness } from './evidence.ts';
+import { relevantEvidence } from './relevant-evidence.ts';
 
 /** The number of servers that must have failed to reach it, because one or two of them may be faulty themselves. */
 const leastWitnesses = 3;
@@ -18,7 +18,7 @@ const togetherMs = 3_000;
 
 /** The servers among `servers` that are offline and that no server can reach. */
 export function findDead(servers: readonly ClusterServer[], now: number): ReadonlySet<ServerName> {
-  const evidence = silentAmong(servers, now).length === 0 ? null : gatherDoubts({ servers, now });
+  const evidence = silentAmong(servers, now).length === 0 ? null : relevantEvidence({ servers, now });
   return setOf(evidence === null ? [] : findGone(evidence).dead);
 }
 

@@ -7,9 +7,9 @@ import { glusterdPort, mostInFullMesh } from '../../../../shared/model/roster.ts
 import type { Cluster, ClusterServer } from '../../cluster/cluster.ts';
 import type { SeenView } from '../../cluster/seen-view.ts';
 import { listNames } from '../../cluster/wording.ts';
-import { gatherDoubts } from './doubts.ts';
 import { isCurrent } from './evidence.ts';
 import { closedPorts } from './find-closed-bricks.ts';
+import { relevantEvidence } from './relevant-evidence.ts';
 
 export interface UnreachablePair {
   readonly from: ServerName;
@@ -27,7 +27,7 @@ export function unreachablePairs(cluster: Cluster, servers: ReadonlySet<ServerNa
 
 /** Cached, because it reads all bricks of the cluster, and the gates of each volume ask for it. */
 const allUnreachable = memoize((cluster: Cluster): readonly UnreachablePair[] => {
-  const evidence = gatherDoubts(cluster);
+  const evidence = relevantEvidence(cluster);
   if (evidence === null) return [];
   const toGlusterd = [...evidence.about]
     .flatMap(([to, witnesses]) => witnesses.map(({ observer, reading }) => ({ from: observer, to, reading })))

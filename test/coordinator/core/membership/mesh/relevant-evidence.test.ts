@@ -2,11 +2,11 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Cluster } from '../../../../../coordinator/core/cluster/cluster.ts';
-import { gatherDoubts } from '../../../../../coordinator/core/membership/mesh/doubts.ts';
 import { type Evidence, gatherEvidence } from '../../../../../coordinator/core/membership/mesh/evidence.ts';
 import { findBlocks } from '../../../../../coordinator/core/membership/mesh/find-blocks.ts';
 import { findGone } from '../../../../../coordinator/core/membership/mesh/find-gone.ts';
 import { findSplit } from '../../../../../coordinator/core/membership/mesh/find-split.ts';
+import { relevantEvidence } from '../../../../../coordinator/core/membership/mesh/relevant-evidence.ts';
 import { viewCluster } from '../../../../../coordinator/core/view/view-cluster.ts';
 import type { ServerName } from '../../../../../shared/model/names.ts';
 import { alikeServers, buildState, morning } from '../../../../support/cluster-builder.ts';
@@ -29,9 +29,9 @@ function conclusionsFrom(evidence: Evidence) {
 
 test('there are none while all is well, but as soon as the same servers are silent', () => {
   const cluster = clusterOf(() => ({}));
-  expect(gatherDoubts(cluster)).toBeNull();
-  expect(gatherDoubts({ ...cluster, now: morning + 4_000 })?.silentSince.size).toBe(count);
-  expect(gatherDoubts(cluster)).toBeNull();
+  expect(relevantEvidence(cluster)).toBeNull();
+  expect(relevantEvidence({ ...cluster, now: morning + 4_000 })?.silentSince.size).toBe(count);
+  expect(relevantEvidence(cluster)).toBeNull();
 });
 
 test('only the views that have an offline server are read', () => {
@@ -39,7 +39,7 @@ test('only the views that have an offline server are read', () => {
     (from, to) => (to === 'gluster3' && from !== 'gluster1' ? null : {}),
     ['gluster3'],
   );
-  const witnesses = [...(gatherDoubts(cluster)?.about.values() ?? [])].flat();
+  const witnesses = [...(relevantEvidence(cluster)?.about.values() ?? [])].flat();
   expect(new Set(witnesses.map(({ observer }) => observer))).toEqual(new Set(['gluster1']));
 });
 
@@ -49,7 +49,7 @@ test.each<[string, ReturnType<ChangeReading>]>([
   ['knows another address of it', { address: '10.0.0.99' }],
 ])('all views are read if one server %s', (_, reading) => {
   const cluster = clusterOf((from, to) => (from === 'gluster1' && to === 'gluster2' ? reading : {}));
-  expect(gatherDoubts(cluster)).toBe(gatherEvidence(cluster));
+  expect(relevantEvidence(cluster)).toBe(gatherEvidence(cluster));
 });
 
 test('the conclusions are those from all views', () => {
@@ -68,7 +68,7 @@ test('the conclusions are those from all views', () => {
       }, offline);
       const all = gatherEvidence(cluster);
       const nothing = { ...all, silentSince: new Map(), about: new Map(), own: new Map(), misled: [] };
-      expect(conclusionsFrom(gatherDoubts(cluster) ?? nothing)).toEqual(conclusionsFrom(all));
+      expect(conclusionsFrom(relevantEvidence(cluster) ?? nothing)).toEqual(conclusionsFrom(all));
     }),
   );
 });

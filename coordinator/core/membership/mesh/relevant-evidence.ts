@@ -12,7 +12,7 @@ import { isLoopback } from './find-misled.ts';
  * Evidence that leads to the same conclusions as all of it; cached. Null if there are none to draw: no server is offline, no probe has failed,
  * and all servers know the same address of each.
  */
-export function gatherDoubts({ servers, now }: Pick<Cluster, 'servers' | 'now'>): Evidence | null {
+export function relevantEvidence({ servers, now }: Pick<Cluster, 'servers' | 'now'>): Evidence | null {
   return gather(servers, now);
 }
 
