@@ -28,11 +28,12 @@ export function createTcpProbe(resolver: Resolver, connectTo: TcpConnect, clock:
   const lookups = createOneAtATime(clock, mostLookups);
   /** Probes of two ports of one server share a lookup. */
   const underWay = new Map<string, Promise<string | null>>();
+  /** Lookups within their time limit. Further ones wait, because a refused lookup would count as a failure of its server. */
+  const running = new Set<Promise<unknown>>();
 
-  function addressOf(name: string): Promise<string | null> {
-    const known = underWay.get(name);
-    if (known !== undefined) return known;
-    const found = lookups
+  async function lookUp(name: string): Promise<string | null> {
+    while (running.size >= mostLookups) await Promise.race(running);
+    const found: Promise<string | null> = lookups
       .run(`the resolver for ${name}`, lookupLimitMs, () => resolver.lookup(name))
       // A failed lookup is a result of the probe, not an error.
       .then(
@@ -40,7 +41,15 @@ export function createTcpProbe(resolver: Resolver, connectTo: TcpConnect, clock:
         (addresses) => addresses.toSorted()[0] ?? null,
         () => null,
       )
-      .finally(() => underWay.delete(name));
+      .finally(() => running.delete(found));
+    running.add(found);
+    return found;
+  }
+
+  function addressOf(name: string): Promise<string | null> {
+    const known = underWay.get(name);
+    if (known !== undefined) return known;
+    const found = lookUp(name).finally(() => underWay.delete(name));
     underWay.set(name, found);
     return found;
   }

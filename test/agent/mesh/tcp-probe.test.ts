@@ -50,6 +50,14 @@ test('of several addresses it always takes the same one, and two ports of a name
   ]);
 });
 
+test('more names than can be resolved at a time wait for their turn', async () => {
+  const names = Array.from({ length: 12 }, (_, index) => `g${index}`);
+  const known = resolver(Object.fromEntries(names.map((name) => [name, ['10.0.0.1']])));
+  const probe = createTcpProbe(known, async () => 'open', systemClock);
+  const outcomes = await Promise.all(names.map((name) => probe(name, 1, 100)));
+  expect(outcomes.map(({ result }) => result)).toEqual(names.map(() => 'open'));
+});
+
 test('a resolver that hangs is asked for four names at most, and the name counts as none', async () => {
   let asked = 0;
   const hanging: Resolver = {
