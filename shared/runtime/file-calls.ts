@@ -1,4 +1,4 @@
-// The calls that read local files all the time. Waking a thread of the pool costs ten times as much as a read, so files in memory are read
+// The calls that read local files all the time. Waking a thread of the pool costs more than the read itself, so files in memory are read
 // synchronously. The others use Node's callback functions, which cost less than those of `node:fs/promises`.
 import * as fs from 'node:fs';
 import { promisify } from 'node:util';
