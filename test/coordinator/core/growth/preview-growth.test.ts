@@ -155,7 +155,7 @@ test('without room because a peer is cut off names the peer first', () => {
   );
   expect(decision.reasons).toEqual([
     'gluster1 sees gluster2 as disconnected',
-    'a new subvolume of vol1 needs 2 different servers with a usable slot each, but no server has one',
+    'a new subvolume of vol1 needs 2 different servers with a usable slot each, but no server has one while gluster1 sees gluster2 as disconnected',
   ]);
 });
 
