@@ -15,7 +15,7 @@ import { mapAtMost } from '../../../shared/runtime/map-at-most.ts';
 import type { HostEdges } from '../host-edges.ts';
 import { expectGlusterd, readStore, type StoredBrick, type StoredVolume } from '../read-store.ts';
 import { type ReplicaEdges, readReplicas } from '../replication/read-worker.ts';
-import { findBrickProcess } from './find-brick-process.ts';
+import { findBrickProcess } from './gluster-processes.ts';
 import type { HealMarks } from './heal-marks.ts';
 import {
   type BrickAttributes,

@@ -21,8 +21,9 @@ import {
   type StoredVolume,
   type StoreEdges,
 } from '../read-store.ts';
+import { isQuotaDaemonUp, type ProcessEdges } from './gluster-processes.ts';
 
-export interface GlusterEdges extends StoreEdges {
+export interface GlusterEdges extends StoreEdges, ProcessEdges {
   gluster: Pick<GlusterCli, 'readState' | 'knownVersion'>;
   storeDirectory: string;
 }
@@ -47,7 +48,9 @@ export async function lookAtGluster(edges: GlusterEdges): Promise<Gluster> {
     const state = await gluster.readState();
     const store = await readStore(edges, storeDirectory);
     if (look === mostLooks || !isChanging(state, store)) {
-      return fitting(validGluster, glusterIn(version, state, store));
+      // Only get-state lists the services. A pid file that cannot be read must not hide the volumes.
+      const isQuotaServed = state.isQuotaServed ?? (await isQuotaDaemonUp(edges).catch(() => null));
+      return fitting(validGluster, glusterIn(version, { ...state, isQuotaServed }, store));
     }
     await wait(clock, changingDelayMs);
   }

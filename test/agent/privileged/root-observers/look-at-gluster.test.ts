@@ -1,5 +1,5 @@
 // What get-state and the store tell together, from captures of both versions.
-import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { parseGetState, type StateVolume } from '../../../../agent/privileged/gluster/parse-get-state.ts';
@@ -23,7 +23,8 @@ function edgesOf(fixture: string, change = (text: string) => text) {
   const whole = parseGetState(change(glusterFixture(fixture)));
   const state = { ...whole, volumes: whole.volumes.filter(({ name }) => name === 'rep'), problem: null };
   const gluster = { readState: async () => state, knownVersion: async () => '10.3' };
-  return { filesystem: systemFilesystem, clock: systemClock, storeDirectory, gluster };
+  const directories = { storeDirectory, runDirectory: storeDirectory, procDirectory: storeDirectory };
+  return { filesystem: systemFilesystem, clock: systemClock, ...directories, gluster };
 }
 
 test('a volume is told with its shape, its peers’ ids and its generation', async () => {
@@ -192,6 +193,22 @@ test('a volume with a name of 255 characters and a brick on an address of IPv6 i
   expect(seen.volumes).toMatchObject([
     { name, bricks: [{ host: 'fx1' }, { host: 'fd00::2' }, { host: 'fx3' }] },
   ]);
+});
+
+test.each<[string, Record<string, string>, boolean | undefined]>([
+  ['runs', { 'quotad/quotad.pid': '77\n', '77/cmdline': 'glusterfs\0--volfile-id\0gluster/quotad\0' }, true],
+  ['was killed', { 'quotad/quotad.pid': '77\n' }, false],
+  ['has left its PID to another program', { 'quotad/quotad.pid': '77\n', '77/cmdline': 'sshd\0' }, false],
+  ['was never started', {}, undefined],
+])('without get-state, the pid file shows that the quota daemon %s', async (_, files, isQuotaServed) => {
+  for (const [path, text] of Object.entries(files)) {
+    mkdirSync(join(storeDirectory, path, '..'), { recursive: true });
+    writeFileSync(join(storeDirectory, path), text);
+  }
+  const edges = edgesOf('get-state-started.txt');
+  const readState = async () => ({ ...(await edges.gluster.readState()), isQuotaServed: null });
+  const seen = await lookAtGluster({ ...edges, gluster: { ...edges.gluster, readState } });
+  expect(seen.isQuotaServed).toBe(isQuotaServed);
 });
 
 test('why get-state fails is told beside what was read elsewhere', async () => {

@@ -1,5 +1,5 @@
-// Finds the process of a brick from the pid file written by glusterd, after checking that the process belongs to this brick. After a crash
-// the PID may belong to another process. With brick multiplexing one process serves many bricks but names only the first, so any glusterfsd
+// Finds the processes of bricks and of the quota daemon from the pid files that glusterd writes. After a crash the PID may belong to another
+// process, so its command line is checked. With brick multiplexing one process serves many bricks but names only the first, so any glusterfsd
 // is accepted.
 import { join } from 'node:path';
 import { MortarError, systemCodeOf } from '../../../shared/lib/errors.ts';
@@ -21,25 +21,40 @@ export interface BrickPlace {
   path: string;
 }
 
+export type ProcessEdges = Pick<HostEdges, 'filesystem' | 'runDirectory' | 'procDirectory'>;
+
 /** Returns the running process of `brick`, or null if there is none. Throws MortarError if that is unknown. */
 export async function findBrickProcess(
   brick: BrickPlace,
   isMultiplexed: boolean,
-  {
-    filesystem,
-    runDirectory,
-    procDirectory,
-  }: Pick<HostEdges, 'filesystem' | 'runDirectory' | 'procDirectory'>,
+  edges: ProcessEdges,
 ): Promise<BrickProcess | null> {
   const pidFile = `${brick.host}${brick.path.replaceAll('/', '-')}.pid`;
-  const text = await readOrEmpty(filesystem, join(runDirectory, 'vols', brick.volume, pidFile));
-  if (!/^[1-9][0-9]{0,9}\s*$/.test(text)) return null;
-  const pid = Number(text);
-  const words = (await readOrEmpty(filesystem, join(procDirectory, `${pid}`, 'cmdline'))).split('\0');
+  const found = await readProcess(join('vols', brick.volume, pidFile), edges);
+  if (found === null) return null;
+  const { pid, words } = found;
   if (!(words[0] ?? '').endsWith('glusterfsd')) return null;
   if (!isMultiplexed && wordAfter(words, '--brick-name') !== brick.path) return null;
   const port = Number(wordAfter(words, '--brick-port') ?? Number.NaN);
   return { pid, port: Number.isInteger(port) && port > 0 && port < 65_536 ? port : null };
+}
+
+/** Whether the quota daemon runs; null if glusterd has not started one. Throws MortarError if its files cannot be read. */
+export async function isQuotaDaemonUp(edges: ProcessEdges): Promise<boolean | null> {
+  const found = await readProcess('quotad/quotad.pid', edges);
+  return found && wordAfter(found.words, '--volfile-id') === 'gluster/quotad';
+}
+
+/** The PID in `pidFile` with its command line, which is empty if the process has ended; null if the file has no PID. */
+async function readProcess(
+  pidFile: string,
+  { filesystem, runDirectory, procDirectory }: ProcessEdges,
+): Promise<{ pid: number; words: string[] } | null> {
+  const text = await readOrEmpty(filesystem, join(runDirectory, pidFile));
+  if (!/^[1-9][0-9]{0,9}\s*$/.test(text)) return null;
+  const pid = Number(text);
+  const commandLine = await readOrEmpty(filesystem, join(procDirectory, `${pid}`, 'cmdline'));
+  return { pid, words: commandLine.split('\0') };
 }
 
 function wordAfter(words: readonly string[], option: string): string | undefined {
