@@ -109,6 +109,8 @@ export const suspectsOf: Partial<Record<FindingCode, (subject: string, cluster: 
           ...named('peer-identity-changed', name),
           ...named('store-full', name),
         ]),
+        // Its remedy must come first: the one for a diverged volume restarts glusterd, which the peers would then reject.
+        ...named('allow-lists-differ', subject),
         ...(first === undefined || first === volume ? [] : named('volume-diverged', first.volume.name)),
       ],
     ];

@@ -21,6 +21,7 @@ import {
   buildState,
   type ClusterSpec,
   morning,
+  onServer,
   type StateSpec,
 } from '../../../support/cluster-builder.ts';
 import { declare } from '../../../support/declare.ts';
@@ -117,6 +118,17 @@ describe('after a replacement', () => {
         'allow-lists-differ',
         `auth.allow of vol1 differs between the servers: the peers will reject the next server on which glusterd restarts. Run first: gluster volume set vol1 auth.allow '${addresses},gluster2,gluster3,gluster1'`,
       ],
+    ]);
+  });
+
+  test('a further difference between the servers is listed as a consequence', () => {
+    const other = gluster(({ volumes }) => ({
+      volumes: volumes.map((volume) => ({ ...volume, options: { ...volume.options, 'nfs.disable': 'on' } })),
+    }));
+    const change = (report: Report) => onServer('gluster1', other)(afterReplacement()(report));
+    const { findings } = reconcile(buildState(spec(addresses), { change }), morning);
+    expect(findings.find(({ code }) => code === 'volume-diverged')?.causedBy).toEqual([
+      { code: 'allow-lists-differ', subject: 'vol1' },
     ]);
   });
 
