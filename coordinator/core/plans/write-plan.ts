@@ -1,6 +1,7 @@
 // Writes plans, whose steps leave no choice to the servers. New subvolumes first get every blank disk and brick directory, then join the
 // volume by one add-brick. A crash between two steps leaves either empty directories, which the next plan avoids, or a larger volume that
 // only lacks the new layout of its old directories.
+import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { compareText } from '../../../shared/lib/compare-text.ts';
 import { type Goal, type GoalKind, type NewBrick, volumeOf } from '../../../shared/model/goal.ts';
 import type { PlanId, ServerName } from '../../../shared/model/names.ts';
@@ -8,7 +9,7 @@ import type { Plan, Space } from '../../../shared/model/plan.ts';
 import { isBlankDisk, type Slot } from '../../../shared/model/slot.ts';
 import type { Step, StepOf } from '../../../shared/model/step.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
-import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
+import { type Cluster, type ClusterVolume, volumeByName } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { atTime } from '../cluster/wording.ts';
 import { brickHost } from '../membership/brick-host.ts';
@@ -64,13 +65,23 @@ export function writePlan<G extends Goal>(
     writtenAt: cluster.now,
     hash: hashPlan({ goal, steps: [...steps] }),
     steps: [...steps],
-    reasons: [...reasons],
+    reasons: [...reasons, ...quotaNote(cluster, goal, Math.max(before.sizeBytes, after.sizeBytes))],
     candidates: placement?.candidates ?? [],
     before,
     after,
     copysets: placement?.copysets ?? unchanged(copysetsOf(cluster).size),
     scatterWidth: placement?.scatterWidth ?? unchanged(scatterWidthOf(copysetsOf(cluster))),
   };
+}
+
+/** A plan states the sizes of disks, but `df` shows a smaller quota on the root instead. */
+function quotaNote(cluster: Cluster, goal: Goal, sizeBytes: number): string[] {
+  const name = volumeOf(goal);
+  const quota = name === null ? undefined : volumeByName(cluster, name)?.quota;
+  if (quota?.kind !== 'set' || quota.limitBytes >= sizeBytes) return [];
+  return [
+    `these sizes are those of the disks: the quota of ${name} limits clients to ${formatBytes(quota.limitBytes)}`,
+  ];
 }
 
 /** The server that receives the orders for a volume: the first one that is online. */

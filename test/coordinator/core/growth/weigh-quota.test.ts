@@ -77,3 +77,11 @@ test('a person who asks for the growth is told as well', () => {
   expect(shown?.plan).toBe(null);
   expect(shown?.decision.sentence).toContain(`its quota of 40 GiB has only 2 GiB left: ${raise}`);
 });
+
+test.each([
+  [150, ['these sizes are those of the disks: the quota of vol1 limits clients to 150 GiB']],
+  [1000, []],
+])('a plan to expand to 200 GiB names a quota of %d GiB only if it is smaller', (limitGiB, notes) => {
+  const { plan } = decide(withQuota(12.35, limitGiB, 87), {});
+  expect(plan?.reasons.filter((reason) => reason.includes('quota'))).toEqual(notes);
+});
