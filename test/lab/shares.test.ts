@@ -81,7 +81,11 @@ for (const distribution of triedDistributions()) {
         const { items } = await mortar.get('/v1/shares');
         return items[0].usedBytes > 50 * MiB;
       });
+      const findFull = async () => (await mortar.get('/v1/findings?code=share-full')).items[0] ?? null;
+      const { remedy } = await mortar.until('the finding of the full share', findFull);
+      expect(remedy).toContain('mortar share resize photos ');
       expect(await run('share', 'resize', 'photos', '160MiB')).toMatchObject({ code: 0 });
+      await mortar.until('the finding to end', async () => (await findFull()) === null);
       expect(await fill(100)).toBe(100 * MiB);
     });
 
