@@ -35,8 +35,6 @@ export interface AgentEdges extends ObserverEdges {
   dropped: DroppedMessages;
   /** Connects to other servers; null disables the mesh. */
   connectTcp: TcpConnect | null;
-  /** Resolves names for the mesh, if `resolver` is too expensive for that. */
-  meshResolver?: ObserverEdges['resolver'];
   privileged: PrivilegedClient;
   /** Follows the coordinator when it moves to another machine. */
   following: Following;
@@ -84,7 +82,7 @@ export function createAgent(edges: AgentEdges): Agent {
     runMesh({
       ...link,
       origin: createOrigins(config.name, run, clock),
-      probe: createTcpProbe(edges.meshResolver ?? resolver, connectTcp, clock),
+      probe: createTcpProbe(resolver, connectTcp, clock),
       onTrouble: () => lookForRules(observation, clock),
       onError,
     });

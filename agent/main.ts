@@ -24,7 +24,6 @@ import {
 } from './link/identity.ts';
 import { runJoin } from './link/join.ts';
 import { createRenewal } from './link/renew.ts';
-import { withHostsCache } from './mesh/hosts-cache.ts';
 import { connectByTcp } from './mesh/tcp-probe.ts';
 import { systemFiles } from './observe/files.ts';
 import { systemResolver } from './observe/names.ts';
@@ -86,7 +85,6 @@ void runDaemon({
       clock: systemClock,
       files: systemFiles,
       resolver: systemResolver,
-      meshResolver: withHostsCache(systemResolver, systemClock),
       connectTcp: connectByTcp,
       random: Math.random,
       run: randomUUID(),

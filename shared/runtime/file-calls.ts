@@ -5,9 +5,11 @@ import { promisify } from 'node:util';
 
 /**
  * Files that never block a reader: those that the kernel creates from memory, and the notes of glusterd and udev on tmpfs.
- * Other files of /proc can block, if their process hangs on its disk. Volumes may be mounted in other places of /run.
+ * Other files of /proc can block, if their process hangs on its disk. Volumes may be mounted in other places of /run. A virtio disk is asked
+ * for its serial number.
  */
-const inMemory = /^\/(sys\/|proc\/(self\/mountinfo|swaps)$|run\/(gluster\/vols|udev\/data)(\/|$))/;
+const inMemory =
+  /^\/(sys\/(?!.*\/serial$)|proc\/(self\/mountinfo|swaps)$|run\/(gluster\/vols|udev\/data)(\/|$))/;
 
 export function isInMemory(path: string): boolean {
   return inMemory.test(path);

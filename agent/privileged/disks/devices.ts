@@ -28,11 +28,7 @@ export interface Devices {
 export const systemDevices: Devices = {
   async numberAt(path) {
     try {
-      // The nodes of /dev are in memory, and the inventory asks for each of them.
-      const status = /^\/dev\/[^/]+$/.test(path)
-        ? statSync(path, { bigint: true, throwIfNoEntry: false })
-        : await stat(path, { bigint: true });
-      if (status === undefined) return 'missing';
+      const status = await stat(path, { bigint: true });
       return status.isBlockDevice() ? numberOf(status.rdev) : 'no-device';
     } catch (error) {
       if (['ENOENT', 'ENOTDIR'].includes(systemCodeOf(error) ?? '')) return 'missing';

@@ -11,6 +11,7 @@ test.each([
   ['/proc/500/cmdline', false],
   ['/run/gluster/films_quota_list', false],
   ['/run/gluster/vols_quota_list', false],
+  ['/sys/block/vda/serial', false],
   ['/system/brick', false],
   ['/bricks/b1/sys/file', false],
 ])('%s is in memory: %s', (path, expected) => {
