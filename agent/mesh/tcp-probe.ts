@@ -28,13 +28,25 @@ export function createTcpProbe(resolver: Resolver, connectTo: TcpConnect, clock:
   const lookups = createOneAtATime(clock, mostLookups);
   /** Probes of two ports of one server share a lookup. */
   const underWay = new Map<string, Promise<string | null>>();
-  /** Lookups within their time limit. Further ones wait, because a refused lookup would count as a failure of its server. */
+  /** Lookups within their time limit. */
   const running = new Set<Promise<unknown>>();
+  /** These and the lookups that hang. */
+  let unfinished = 0;
+
+  async function resolve(name: string): Promise<string[]> {
+    unfinished += 1;
+    try {
+      return await resolver.lookup(name);
+    } finally {
+      unfinished -= 1;
+    }
+  }
 
   async function lookUp(name: string): Promise<string | null> {
-    while (running.size >= mostLookups) await Promise.race(running);
+    // A refused lookup would count as a failure of its server, so it waits while a place may become free.
+    while (unfinished >= mostLookups && running.size > 0) await Promise.race(running);
     const found: Promise<string | null> = lookups
-      .run(`the resolver for ${name}`, lookupLimitMs, () => resolver.lookup(name))
+      .run(`the resolver for ${name}`, lookupLimitMs, () => resolve(name))
       // A failed lookup is a result of the probe, not an error.
       .then(
         // Always uses the same address, because the resolver may change their order.

@@ -1,6 +1,7 @@
 // Real connections on the loopback, and a resolver that says what a test wants. Silence needs a firewall: that is in test/lab/mesh.test.ts.
 import { once } from 'node:events';
 import { createServer, type Server, type Socket } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { connectByTcp, createTcpProbe } from '../../../agent/mesh/tcp-probe.ts';
 import type { Resolver } from '../../../agent/observe/names.ts';
@@ -56,6 +57,17 @@ test('more names than can be resolved at a time wait for their turn', async () =
   const probe = createTcpProbe(known, async () => 'open', systemClock);
   const outcomes = await Promise.all(names.map((name) => probe(name, 1, 100)));
   expect(outcomes.map(({ result }) => result)).toEqual(names.map(() => 'open'));
+});
+
+test('a name that hangs in the resolver fails no other one', async () => {
+  const slow: Resolver = {
+    lookup: (name) => (name === 'hangs' ? new Promise(() => {}) : sleep(1, ['10.0.0.1'])),
+    localAddresses: () => new Set(),
+  };
+  const probe = createTcpProbe(slow, async () => 'open', systemClock);
+  expect(await probe('hangs', 1, 100)).toMatchObject({ result: 'no-name' });
+  const outcomes = await Promise.all(Array.from({ length: 12 }, (_, index) => probe(`g${index}`, 1, 100)));
+  expect(new Set(outcomes.map(({ result }) => result))).toEqual(new Set(['open']));
 });
 
 test('a resolver that hangs is asked for four names at most, and the name counts as none', async () => {
