@@ -17,8 +17,8 @@ import { createRulesConfirmer } from './link/confirm-rules.ts';
 import type { Following } from './link/follow-coordinator.ts';
 import { takeOrders } from './link/orders.ts';
 import { createOrigins } from './link/origin.ts';
+import { createReportSchedule } from './link/report-schedule.ts';
 import { writeReport } from './link/report-writer.ts';
-import { createReporter } from './link/reporter.ts';
 import { steadyContent } from './link/steady-content.ts';
 import { subscribeTo } from './link/subscribe.ts';
 import { type RunningMesh, runMesh } from './mesh/run-mesh.ts';
@@ -73,7 +73,13 @@ export function createAgent(edges: AgentEdges): Agent {
   let epoch: number | null = null;
 
   const observation = observeServer(edges, privileged.look, onSection);
-  const reporter = createReporter({ clock, random, lookAtAll: () => lookAt(sectionNames), publish, onError });
+  const schedule = createReportSchedule({
+    clock,
+    random,
+    lookAtAll: () => lookAt(sectionNames),
+    publish,
+    onError,
+  });
   const takeBeat = createBeats({ ...observation, origin });
   const takeSigns = createWatch({ ...observation, resolver, clock });
   const everySecond = createPeriodic({ clock, periodMs: beatPeriodMs, task: beatAndWatch, onError });
@@ -102,9 +108,9 @@ export function createAgent(edges: AgentEdges): Agent {
     if (hasFailed(now)) log.warn({ section: name, code: now.code }, now.message);
     else if (now.kind === 'seen' && before.kind === 'failed') {
       log.info({ section: name }, `${name} is collected again`);
-      if (epoch === null) void askEpoch().then(reporter.reportSoon);
+      if (epoch === null) void askEpoch().then(schedule.reportSoon);
     }
-    reporter.reportSoon();
+    schedule.reportSoon();
     updateStatus();
     void observation.look(dependentSections[name] ?? []);
   }
@@ -114,7 +120,7 @@ export function createAgent(edges: AgentEdges): Agent {
   }
 
   function lookAndReport(names: readonly SectionName[]): void {
-    void lookAt(names).then(reporter.reportSoon);
+    void lookAt(names).then(schedule.reportSoon);
   }
 
   async function askEpoch(): Promise<void> {
@@ -155,7 +161,7 @@ export function createAgent(edges: AgentEdges): Agent {
 
   /** A coordinator that has just started makes no changes until it knows the connectivity of the servers too. */
   function reportAgain(): void {
-    reporter.reportWithin(spreadMs);
+    schedule.reportWithin(spreadMs);
     mesh?.sayAll();
   }
 
@@ -194,13 +200,13 @@ export function createAgent(edges: AgentEdges): Agent {
       everySecond.start();
       mesh?.start();
       confirmer.start();
-      await reporter.start();
+      await schedule.start();
       const limit = clock.after(firstReportLimitMs, firstReport.resolve);
       await firstReport.promise;
       limit.cancel();
     },
     async stop() {
-      reporter.stop();
+      schedule.stop();
       for (const stopListening of unsubscribe) stopListening();
       confirmer.stop();
       await everySecond.stop();

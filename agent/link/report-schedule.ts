@@ -2,7 +2,7 @@
 // not keep reporting together.
 import type { Clock, Timer } from '../../shared/runtime/clock.ts';
 
-export interface Reporter {
+export interface ReportSchedule {
   /** Starts periodic reports with one right away. Resolves when that one was published. */
   start(): Promise<void>;
   /** Call after a change. Reports in 20 ms, or in 200 ms if a report has just been sent. */
@@ -12,7 +12,7 @@ export interface Reporter {
   stop(): void;
 }
 
-export interface ReporterEdges {
+export interface ReportScheduleEdges {
   clock: Clock;
   /** 0 to 1. */
   random: () => number;
@@ -34,8 +34,8 @@ const burstMs = 200;
 /** A healthy glusterd may not respond for 10 s; the periodic report does not wait for it that long. */
 const lookLimitMs = 3_000;
 
-/** Creates the reporter; it does nothing before `start`. */
-export function createReporter(edges: ReporterEdges): Reporter {
+/** Creates the schedule; it does nothing before `start`. */
+export function createReportSchedule(edges: ReportScheduleEdges): ReportSchedule {
   const { clock, random, lookAtAll, publish, onError } = edges;
   let periodic: Timer | null = null;
   let soon: Timer | null = null;

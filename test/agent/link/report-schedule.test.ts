@@ -1,13 +1,13 @@
 // When reports go out. The clock stands still unless a test moves it.
 import { expect, test } from 'vitest';
-import { createReporter } from '../../../agent/link/reporter.ts';
+import { createReportSchedule } from '../../../agent/link/report-schedule.ts';
 import { createManualClock } from '../../support/manual-clock.ts';
 
 function report(options: { random?: number; lookAtAll?: () => Promise<void>; publish?: () => void } = {}) {
   const clock = createManualClock(0);
   const publishedAt: number[] = [];
   const errors: unknown[] = [];
-  const reporter = createReporter({
+  const schedule = createReportSchedule({
     clock,
     random: () => options.random ?? 0.5,
     lookAtAll: options.lookAtAll ?? (async () => {}),
@@ -17,7 +17,7 @@ function report(options: { random?: number; lookAtAll?: () => Promise<void>; pub
     },
     onError: (error) => errors.push(error),
   });
-  return { clock, reporter, publishedAt, errors };
+  return { clock, schedule, publishedAt, errors };
 }
 
 test.each([
@@ -27,30 +27,30 @@ test.each([
 ])(
   'without a change a report goes out every 30 s, by chance 10 %% sooner or later: the %s',
   async (_, random, expected) => {
-    const { clock, reporter, publishedAt } = report({ random });
-    await reporter.start();
+    const { clock, schedule, publishedAt } = report({ random });
+    await schedule.start();
     await clock.advance(expected[2]!);
     expect(publishedAt).toEqual(expected);
   },
 );
 
 test('a change is reported with all that comes in the 20 ms after it', async () => {
-  const { clock, reporter, publishedAt } = report();
-  await reporter.start();
+  const { clock, schedule, publishedAt } = report();
+  await schedule.start();
   await clock.advance(1_000);
-  reporter.reportSoon();
+  schedule.reportSoon();
   await clock.advance(19);
-  reporter.reportSoon();
+  schedule.reportSoon();
   await clock.advance(500);
   expect(publishedAt).toEqual([0, 1_020]);
 });
 
 test('a storm of changes is a report each 200 ms', async () => {
-  const { clock, reporter, publishedAt } = report();
-  await reporter.start();
+  const { clock, schedule, publishedAt } = report();
+  await schedule.start();
   await clock.advance(1_000);
   for (let turn = 0; turn < 50; turn += 1) {
-    reporter.reportSoon();
+    schedule.reportSoon();
     await clock.advance(10);
   }
   await clock.advance(1_000);
@@ -59,10 +59,10 @@ test('a storm of changes is a report each 200 ms', async () => {
 
 test('what is seen before the first report has no report of its own', async () => {
   const looked = Promise.withResolvers<void>();
-  const { clock, reporter, publishedAt } = report({ lookAtAll: () => looked.promise });
-  reporter.reportSoon();
-  const started = reporter.start();
-  reporter.reportSoon();
+  const { clock, schedule, publishedAt } = report({ lookAtAll: () => looked.promise });
+  schedule.reportSoon();
+  const started = schedule.start();
+  schedule.reportSoon();
   await clock.advance(500);
   expect(publishedAt).toEqual([]);
   looked.resolve();
@@ -71,29 +71,29 @@ test('what is seen before the first report has no report of its own', async () =
 });
 
 test('a look that takes long does not keep the report back', async () => {
-  const { clock, reporter, publishedAt } = report({ lookAtAll: () => new Promise(() => {}) });
-  void reporter.start();
+  const { clock, schedule, publishedAt } = report({ lookAtAll: () => new Promise(() => {}) });
+  void schedule.start();
   await clock.advance(40_000);
   expect(publishedAt).toEqual([3_000, 33_000]);
 });
 
 test('an asked report goes out at a moment of chance within the spread, once', async () => {
-  const { clock, reporter, publishedAt } = report({ random: 0.25 });
-  await reporter.start();
+  const { clock, schedule, publishedAt } = report({ random: 0.25 });
+  await schedule.start();
   await clock.advance(5_000);
-  for (let turn = 0; turn < 100; turn += 1) reporter.reportWithin(400);
+  for (let turn = 0; turn < 100; turn += 1) schedule.reportWithin(400);
   await clock.advance(1_000);
   expect(publishedAt).toEqual([0, 5_100]);
 });
 
 test('a report that cannot be published is told, and the next one comes anyway', async () => {
   let isFailing = true;
-  const { clock, reporter, publishedAt, errors } = report({
+  const { clock, schedule, publishedAt, errors } = report({
     publish() {
       if (isFailing) throw new Error('too large');
     },
   });
-  await reporter.start();
+  await schedule.start();
   isFailing = false;
   await clock.advance(30_000);
   expect(errors).toHaveLength(1);
@@ -101,23 +101,23 @@ test('a report that cannot be published is told, and the next one comes anyway',
 });
 
 test('a clock that is set back by an hour keeps no change waiting', async () => {
-  const { clock, reporter, publishedAt } = report();
+  const { clock, schedule, publishedAt } = report();
   await clock.advance(3_600_000);
-  await reporter.start();
+  await schedule.start();
   clock.set(0);
-  reporter.reportSoon();
+  schedule.reportSoon();
   await clock.advance(200);
   expect(publishedAt).toHaveLength(2);
 });
 
 test('after its stop nothing goes out', async () => {
-  const { clock, reporter, publishedAt } = report();
-  await reporter.start();
-  reporter.reportWithin(100);
-  reporter.reportSoon();
-  reporter.stop();
-  reporter.reportSoon();
-  reporter.reportWithin(100);
+  const { clock, schedule, publishedAt } = report();
+  await schedule.start();
+  schedule.reportWithin(100);
+  schedule.reportSoon();
+  schedule.stop();
+  schedule.reportSoon();
+  schedule.reportWithin(100);
   await clock.advance(100_000);
   expect(publishedAt).toEqual([0]);
   expect(clock.pending()).toBe(0);
