@@ -110,9 +110,12 @@ export function createCoordinatorProcess(options: CoordinatorOptions): Coordinat
       child = started;
       let lastOutput = '';
       let hasEnded = false;
-      started.once('close', () => (hasEnded = true));
+      started.once('close', () => {
+        hasEnded = true;
+        log.end();
+      });
       for (const output of [started.stdout, started.stderr]) {
-        output.on('data', (chunk: Buffer) => (lastOutput = chunk.toString())).pipe(log);
+        output.on('data', (chunk: Buffer) => (lastOutput = chunk.toString())).pipe(log, { end: false });
       }
       await coordinator.until(
         'the coordinator to answer',
