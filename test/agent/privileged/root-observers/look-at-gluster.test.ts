@@ -239,7 +239,7 @@ describe('a machine without glusterd', () => {
 
   test('says so by a code of its own, and does not ask for a version', async () => {
     const gluster = { readState: fail, knownVersion: fail };
-    const edges = { filesystem: systemFilesystem, clock: systemClock, storeDirectory: nowhere, gluster };
+    const edges = { ...edgesOf('get-state-started.txt'), storeDirectory: nowhere, gluster };
     await expect(lookAtGluster(edges)).rejects.toMatchObject({ code: 'not-installed' });
   });
 
