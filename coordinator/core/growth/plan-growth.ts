@@ -18,7 +18,7 @@ import { type PlacementInput, rulesOf } from '../placement/placement-request.ts'
 import { reservationsFor } from '../placement/reservations.ts';
 import { checkGrowth } from '../plans/check-growth.ts';
 import type { PlanFor } from '../plans/goal-rule.ts';
-import { whyNoLongerHolds } from '../plans/plan-holds.ts';
+import { whyNoLongerHolds } from '../plans/plan-validity.ts';
 import type { VolumeContext } from '../plans/policy-of.ts';
 import { mostNotChosen } from '../plans/propose-plan.ts';
 import { describeViolation } from '../plans/violation.ts';

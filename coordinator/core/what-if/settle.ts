@@ -7,7 +7,7 @@ import { isUnderWay, type Plan, type PlanRecord } from '../../../shared/model/pl
 import type { Cluster } from '../cluster/cluster.ts';
 import { approvePlan } from '../decisions/approve-plan.ts';
 import { advancePlan } from '../execution/advance-plan.ts';
-import { bricksToAdd } from '../plans/plan-holds.ts';
+import { bricksToAdd } from '../plans/plan-validity.ts';
 import { runningPlans } from '../plans/stored-plans.ts';
 import { crossingsOf, decide } from '../reconcile.ts';
 import { viewCluster } from '../view/view-cluster.ts';

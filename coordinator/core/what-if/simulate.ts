@@ -9,7 +9,7 @@ import { type Candidate, isUnderWay, type PlanRecord, type Space } from '../../.
 import type { ShareName } from '../../../shared/model/share.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { decideGrowth } from '../decisions/decide-growth.ts';
-import { bricksToAdd } from '../plans/plan-holds.ts';
+import { bricksToAdd } from '../plans/plan-validity.ts';
 import { viewCluster } from '../view/view-cluster.ts';
 import { type Balance, balanceOf } from './balance.ts';
 import type { DescribedCluster } from './described-cluster.ts';
