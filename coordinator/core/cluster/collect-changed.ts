@@ -3,9 +3,9 @@
 import { haveSameItems, keepLast } from '../../../shared/lib/memoize.ts';
 
 /**
- * Returns a function that lists what `pick` returns for each item, without nulls. `pick` must be pure, and lists must not change. It is not called for an item that had
- * the same place in the last call, unless the number of items or a further argument has changed. If the results are the same, so is the
- * returned list.
+ * Returns a function that lists what `pick` returns for each item, without nulls. `pick` must be pure, and a list must not be changed later.
+ * `pick` is not called for an item that had the same place in the last call, unless the number of items or a further argument has changed.
+ * If the results are the same, so is the returned list.
  */
 export function collectChanged<T extends object, O extends readonly unknown[], V>(
   pick: (item: T, ...others: O) => V | null,
