@@ -13,7 +13,12 @@ const plainName = /^\w[\w.:%-]*$/;
 /** Why dead servers without bricks keep `peer` in its pool, with the way out; null if there are none. Servers with bricks are retired first. */
 export function whyNotDetachable(cluster: Cluster, peer: PeerUuid): string | null {
   const pool = poolWith(cluster, peer);
-  const dead = deadMembers(pool).filter(({ uuid }) => uuid !== peer && !mayHoldData(cluster, uuid));
+  const volumes = cluster.volumes.map(({ volume }) => volume);
+  // A volume that cannot be read, or has unsupported parts, may have data on any server.
+  if (hiddenFrom({ cluster, members: pool }).length > 0) return null;
+  if (volumes.some((volume) => whyUnsupported(volume) !== null)) return null;
+  const holders = new Set(volumes.flatMap(({ bricks }) => bricks.map((brick) => brick.peer)));
+  const dead = deadMembers(pool).filter(({ uuid }) => uuid !== peer && !holders.has(uuid));
   const online = pool.find(({ uuid, server }) => uuid !== peer && server?.isFresh === true);
   if (dead.length === 0 || online === undefined) return null;
   const peers = online.server?.gluster?.peers ?? [];
@@ -24,12 +29,4 @@ export function whyNotDetachable(cluster: Cluster, peer: PeerUuid): string | nul
   const then = forget.length === 0 ? '' : `. Then, on the coordinator: ${forget.join(' && ')}`;
   const [is, it] = dead.length === 1 ? ['is', 'it'] : ['are', 'they'];
   return `${listed(dead.map(({ name }) => name))} ${is} offline, and GlusterFS detaches a server only while all others are online. If ${it} ${is} lost, run on ${online.name}: ${detach}${then}`;
-}
-
-/** A volume that cannot be read, or has unsupported parts, may have data on any server. */
-function mayHoldData(cluster: Cluster, peer: PeerUuid): boolean {
-  if (hiddenFrom({ cluster, members: poolWith(cluster, peer) }).length > 0) return true;
-  return cluster.volumes.some(
-    ({ volume }) => whyUnsupported(volume) !== null || volume.bricks.some((brick) => brick.peer === peer),
-  );
 }
