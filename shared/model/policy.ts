@@ -138,7 +138,7 @@ export const Policy = Strict({
   balance: Strict({
     mode: OneOf(balanceModes, {
       description:
-        'Whether Mortar moves files from a full subvolume to emptier ones. `off`: Mortar plans no rebalance. `plan`: a rebalance always needs approval, and is never added to an expansion. `auto`: like an expansion, a rebalance is planned and approved according to the main setting `mode`. It is also added to an expansion if a subvolume would still have too little free space. Reason for the default: one full subvolume makes writes and mkdir fail although the volume has space. If a policy with `mode=auto` was saved before this setting existed, it gets `balance.mode=plan`',
+        'Whether Mortar moves files from a full subvolume to emptier ones. `off`: Mortar plans no rebalance. `plan`: a rebalance always needs approval, and is never added to an expansion. `auto`: like an expansion, a rebalance is planned and approved according to the main setting `mode`. It is also added to an expansion if a subvolume would still have too little free space. Reason for the default: one full subvolume makes writes and mkdir fail although the volume has space. Use `plan` if programs append to files without a lock: GlusterFS can repeat such a write while it moves the file. If a policy with `mode=auto` was saved before this setting existed, it gets `balance.mode=plan`',
     }),
     minDifferencePercent: percent(
       'Rebalance only if the fullest subvolume gains at least this many percentage points of free space. If it has less free than `emergency.freePercent`, one point is enough. Reason for the default: a rebalance reads every directory, and a smaller gain is used up soon',

@@ -4,6 +4,7 @@
 import { createCipheriv, createHash } from 'node:crypto';
 import {
   closeSync,
+  constants,
   existsSync,
   fsyncSync,
   mkdirSync,
@@ -60,7 +61,7 @@ async function write(
   const append = (file: string, bytes: number): void => {
     const from = sizes[file] ?? 0;
     const isWritten = attempt(`${from === 0 ? 'create' : 'append to'} ${file}`, () =>
-      appendTo(join(into, file), contentOf(file, from, bytes)),
+      writeAt(join(into, file), from, contentOf(file, from, bytes)),
     );
     if (!isWritten) return;
     sizes[file] = from + bytes;
@@ -89,10 +90,11 @@ async function write(
   return written;
 }
 
-function appendTo(path: string, data: Buffer): void {
-  const descriptor = openSync(path, 'a');
+/** Names the position, because GlusterFS can repeat a write in append mode while it moves the file (appends.test.ts). */
+function writeAt(path: string, position: number, data: Buffer): void {
+  const descriptor = openSync(path, constants.O_WRONLY | constants.O_CREAT);
   try {
-    for (let at = 0; at < data.length; at += writeSync(descriptor, data, at));
+    for (let at = 0; at < data.length; at += writeSync(descriptor, data, at, undefined, position + at));
     fsyncSync(descriptor);
   } finally {
     closeSync(descriptor);

@@ -88,7 +88,7 @@ export function turnsOptionOff(step: Step): boolean {
   return step.kind === 'set-option' && step.option === 'cluster.lookup-optimize' && step.value === 'off';
 }
 
-function movesFiles(step: Step): step is Extract<Step, { kind: 'rebalance' | 'remove-brick-start' }> {
+export function movesFiles(step: Step): step is Extract<Step, { kind: 'rebalance' | 'remove-brick-start' }> {
   return step.kind === 'rebalance' || step.kind === 'remove-brick-start';
 }
 

@@ -7,6 +7,7 @@ import type { Volume } from '../../../shared/model/volume.ts';
 import type { Subvolume } from '../cluster/cluster.ts';
 import { areFilesHidden, lookupOption } from '../gates/rebalance-gates.ts';
 import { type Room, spreadOver } from '../gates/shrink-gates.ts';
+import { movesFiles } from './check-move.ts';
 import { isLimitInTheWay, withLowerLimit } from './free-disk-limit.ts';
 import type { VolumeInCluster } from './policy-of.ts';
 
@@ -15,6 +16,16 @@ export function optionNote(volume: Volume): string[] {
   const note =
     'cluster.lookup-optimize is turned off first and stays off: while it is on, clients do not find some of the files that have moved';
   return areFilesHidden(volume) ? [note] : [];
+}
+
+/**
+ * The plan's warning if `steps` move files. While a file moves, a client sends each write to both copies. With O_APPEND, the new copy
+ * appends it even if the rebalance has already copied it. No option prevents this, and the servers cannot tell which files are at risk.
+ */
+export function appendNote(steps: readonly Step[]): string[] {
+  const note =
+    'if a program appends to a file while it moves, GlusterFS can store that write twice: pause programs that append without a lock, such as loggers';
+  return steps.some(movesFiles) ? [note] : [];
 }
 
 /** The step that turns off cluster.lookup-optimize of `volume`; empty if it is off. */

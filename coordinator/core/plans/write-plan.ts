@@ -18,7 +18,7 @@ import { copysetsOf, scatterWidthOf } from '../placement/copysets.ts';
 import { serversOf } from '../view/view-volumes.ts';
 import type { PlanWith } from './goal-rule.ts';
 import { hashPlan } from './hash-plan.ts';
-import { moveSteps } from './move-steps.ts';
+import { appendNote, moveSteps } from './move-steps.ts';
 import type { VolumeInCluster } from './policy-of.ts';
 import { stepsForNewServers } from './session-steps.ts';
 
@@ -65,7 +65,11 @@ export function writePlan<G extends Goal>(
     writtenAt: cluster.now,
     hash: hashPlan({ goal, steps: [...steps] }),
     steps: [...steps],
-    reasons: [...reasons, ...quotaNote(cluster, goal, Math.max(before.sizeBytes, after.sizeBytes))],
+    reasons: [
+      ...reasons,
+      ...appendNote(steps),
+      ...quotaNote(cluster, goal, Math.max(before.sizeBytes, after.sizeBytes)),
+    ],
     candidates: placement?.candidates ?? [],
     before,
     after,

@@ -52,6 +52,14 @@ describe('a preview', () => {
     expect(words(preview(off, { throttle: 'lazy' }).plan!)).toEqual(['lazy', 'rebalance']);
   });
 
+  test.each([
+    [false, 1],
+    [true, 0],
+  ])('warns of appended files only if files move (layout only: %s)', (isLayoutOnly, count) => {
+    const { reasons } = preview(uneven, { isLayoutOnly }).plan!;
+    expect(reasons.filter((reason) => reason.includes('can store that write twice'))).toHaveLength(count);
+  });
+
   test('of the layout alone moves nothing and has no balance', () => {
     const { plan } = preview(uneven, { isLayoutOnly: true });
     expect(words(plan!)).toEqual(['fix-layout']);
