@@ -222,6 +222,7 @@ export default defineConfig({
           exclude: [mainPathTest, openstackTest, ...labAlone],
           // Each has a lab of its own, and often waits for its servers. Three of them keep two cores busy.
           maxWorkers: 3,
+          globalSetup: 'test/lab/bundle-agent.ts',
           ...labLimits,
           sequence: { groupOrder: 3 },
         },

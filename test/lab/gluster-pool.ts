@@ -5,7 +5,9 @@ import { waitFor } from './wait.ts';
 
 /** Starts glusterd on all servers and enables it at boot. */
 export async function startGluster(servers: readonly Server[]): Promise<void> {
-  await Promise.all(servers.map((server) => server.sh('systemctl enable --quiet --now glusterd')));
+  await Promise.all(
+    servers.map((server) => server.sh('systemctl enable --quiet --no-reload --now glusterd')),
+  );
 }
 
 /** Probes all servers into one pool under their canonical names, and waits until each server sees all others connected. */

@@ -3,9 +3,9 @@
 import type { ChildProcess } from 'node:child_process';
 import { readFile, realpath } from 'node:fs/promises';
 import { join } from 'node:path';
-import { bundlePrograms } from '../../packaging/bundle.ts';
 import { MortarError } from '../../shared/lib/errors.ts';
 import { type Answer, type Api, createCoordinatorProcess } from '../support/coordinator-process.ts';
+import { bundleAgent } from './bundle-agent.ts';
 import { diskPath } from './disks.ts';
 import { formPool, startGluster } from './gluster-pool.ts';
 import { createLab, type Lab, type LabOptions } from './lab.ts';
@@ -73,14 +73,16 @@ export async function startMortarLab(options: MortarLabOptions): Promise<MortarL
   await lab.start();
   const mortar = mortarOn(lab, slots, options);
   try {
-    await Promise.all([
+    const [bundles] = await Promise.all([
+      bundleAgent(join(mortar.directory, 'bundle')),
       mortar.startCoordinator(),
       prepareServers(lab.servers.slice(0, lab.servers.length - (options.clients ?? 0)), options, slots),
       ...lab.servers.slice(lab.servers.length - (options.clients ?? 0)).map(removeGlusterd),
-      bundlePrograms(['agent', 'privileged'], join(mortar.directory, 'bundle')),
     ]);
     const { body } = await mortar.send('POST', '/v1/join-tokens', { uses: lab.servers.length });
-    await Promise.all(lab.servers.map((server) => installAgent(server, mortar, body.token, options)));
+    await Promise.all(
+      lab.servers.map((server) => installAgent(server, mortar, { token: body.token, bundles }, options)),
+    );
     await mortar.until('every server to be fresh', async () => {
       const { items } = await mortar.get('/v1/servers');
       return (
@@ -148,7 +150,7 @@ async function removeGlusterd(server: Server): Promise<void> {
 async function installAgent(
   server: Server,
   mortar: MortarLab,
-  token: string,
+  { token, bundles }: { token: string; bundles: string },
   { zones, blankSlots = [], diskSizeBytes = 1024 ** 3, agentLines = [], clients = 0 }: MortarLabOptions,
 ): Promise<void> {
   const zone = zones?.[server.index - 1];
@@ -166,7 +168,7 @@ async function installAgent(
   ];
   await server.writeFile('/etc/mortar/agent.toml', `${config.join('\n')}\n`);
   for (const file of ['agent.mjs', 'privileged.mjs']) {
-    await server.writeFile(`/usr/lib/mortar/${file}`, await readFile(join(mortar.directory, 'bundle', file)));
+    await server.writeFile(`/usr/lib/mortar/${file}`, await readFile(join(bundles, file)));
   }
   for (const file of ['s3.py', 's3.conf'])
     await server.writeFile(`/usr/lib/mortar/${file}`, await readFile(join(root, 'agent/s3', file)));
@@ -181,7 +183,7 @@ async function installAgent(
   await server.sh(
     `systemd-tmpfiles --create mortar-agent.conf &&
      /usr/lib/mortar/bin/node /usr/lib/mortar/agent.mjs join ${token} &&
-     systemctl daemon-reload && systemctl enable --quiet --now mortar-privileged mortar-agent`,
+     systemctl enable --quiet --no-reload --now mortar-privileged mortar-agent`,
   );
 }
 

@@ -20,7 +20,20 @@ export function prepareRoot(record: LabRecord, index: number): void {
   writeFileSync(join(etc, 'hostname'), `${serverName(index)}\n`);
   writeFileSync(join(etc, 'machine-id'), `${randomBytes(16).toString('hex')}\n`);
   writeFileSync(join(etc, 'lab-address'), `ADDRESS=${serverAddress(record.subnet, index)}/24\n`);
+  maskGenerators(etc);
   if (record.disks > 0) watchDisks(etc);
+}
+
+/** They find nothing to do in a container, but take most of the time of each boot and reload of systemd. That of fstab is needed. */
+const idleGenerators = [
+  ...['cryptsetup', 'debug', 'getty', 'gpt-auto', 'hibernate-resume', 'integritysetup', 'rc-local'],
+  ...['run', 'ssh', 'system-update', 'sysv', 'tpm2', 'veritysetup'],
+];
+
+function maskGenerators(etc: string): void {
+  const directory = join(etc, 'systemd/system-generators');
+  mkdirSync(directory, { recursive: true });
+  for (const name of idleGenerators) symlinkSync('/dev/null', join(directory, `systemd-${name}-generator`));
 }
 
 /** Lists all servers by their canonical names; none of them has a 127.* address. */

@@ -77,10 +77,11 @@ export function openServer(record: LabRecord, index: number) {
         tries=500
         until [ -e "/dev/disk/by-uuid/$uuid" ] || [ $((tries -= 1)) = 0 ]; do sleep 0.01; done
         unit=$(systemd-escape --path --suffix=mount "$2")
+        # A reload is slow, and systemd finds a new unit without it.
+        [ -e "/etc/systemd/system/$unit" ] && reload= || reload=--no-reload
         printf '[Unit]\\nBefore=glusterd.service\\n[Mount]\\nWhat=UUID=%s\\nWhere=%s\\nType=xfs\\n[Install]\\nWantedBy=local-fs.target\\n' \\
           "$uuid" "$2" >"/etc/systemd/system/$unit"
-        systemctl daemon-reload
-        systemctl enable --quiet --now "$unit"`;
+        systemctl enable --quiet $reload --now "$unit"`;
       const command = ['sh', '-euc', script, 'sh', diskPath(n), mountPoint];
       mustHaveSucceeded([`${name}: format`, diskPath(n)], await run(command));
     },
