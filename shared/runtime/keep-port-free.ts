@@ -2,6 +2,7 @@
 // closed.
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Server, Socket } from 'node:net';
+import { memoize } from '../lib/memoize.ts';
 
 /** The total size of responses that clients have not read yet. Enough for about a hundred large ones. */
 const mostUnreadBytes = 128 * 1024 ** 2;
@@ -9,7 +10,9 @@ const mostUnreadBytes = 128 * 1024 ** 2;
 interface Connection {
   readonly socket: Socket;
   /** The newest response. Null before the first request. */
-  readonly response: ServerResponse | null;
+  response: ServerResponse | null;
+  /** Higher for a later connect or request. */
+  usedAt: number;
 }
 
 const lasting = new WeakSet<ServerResponse>();
@@ -21,14 +24,18 @@ export function keepConnection(response: ServerResponse): void {
 
 /** Limits the connections of `server` (HTTP or HTTPS) to `most`. */
 export function keepPortFree(server: Server, most: number): void {
-  /** Ordered by the time of the last request. */
   const connections = new Map<unknown, Connection>();
+  const connectionOf = memoize((socket: Socket) => connections.get(keyOf(socket)));
+  let uses = 0;
 
   function giveWay(): void {
-    for (const { socket, response } of connections.values()) {
+    let oldest: Connection | undefined;
+    for (const connection of connections.values()) {
+      const { response, usedAt } = connection;
       if (response !== null && !response.closed && lasting.has(response)) continue;
-      return void socket.destroy();
+      if (oldest === undefined || usedAt < oldest.usedAt) oldest = connection;
     }
+    oldest?.socket.destroy();
   }
 
   function cutOffUnread(): void {
@@ -46,16 +53,15 @@ export function keepPortFree(server: Server, most: number): void {
 
   server.on('connection', (socket: Socket) => {
     const key = keyOf(socket);
-    connections.set(key, { socket, response: null });
+    connections.set(key, { socket, response: null, usedAt: uses++ });
     socket.once('close', () => connections.delete(key));
     if (connections.size > most) giveWay();
   });
   server.on('request', (request: IncomingMessage, response: ServerResponse) => {
-    const key = keyOf(request.socket);
-    const known = connections.get(key);
-    if (known === undefined) return;
-    connections.delete(key);
-    connections.set(key, { ...known, response });
+    const connection = connectionOf(request.socket);
+    if (connection === undefined) return;
+    connection.response = response;
+    connection.usedAt = uses++;
     if (connections.size > most / 10) cutOffUnread();
   });
 }
