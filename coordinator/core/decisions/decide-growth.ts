@@ -13,7 +13,7 @@ import { openProposal } from '../growth/past-growths.ts';
 import { gatesOfGrowth } from '../growth/plan-growth.ts';
 import { whyBricksAddNothing } from '../growth/weigh-quota.ts';
 import { decideBricks, decideInPlace } from './decide-bricks.ts';
-import { decideRebalance } from './decide-rebalance.ts';
+import { decideRebalance, withoutBricks } from './decide-rebalance.ts';
 import { type Answer, blocked, type Question, type VolumeQuestion, waiting } from './question.ts';
 import { answerAlone, askAbout } from './volume-questions.ts';
 
@@ -104,5 +104,6 @@ function whetherRebalanced(question: Question): Answer | null {
   const isGrowthWanted =
     whyNot === null || (whyBricksAddNothing(volume, policy) ?? whyTooEarly(question, level)) === null;
   if (balancing.whyNotEnough !== null && isGrowthWanted) return null;
-  return decideInPlace(question, space) ?? decideRebalance(question, whyNot ?? 'a rebalance is sufficient');
+  const alternatives = withoutBricks(whyNot ?? 'a rebalance is sufficient');
+  return decideInPlace(question, space) ?? decideRebalance(question, alternatives);
 }

@@ -15,8 +15,13 @@ import { type Answer, blocked, describeCrossing, type Question, waiting } from '
 
 export const noDeviceGrown = 'no filesystem can be expanded in place';
 
-/** The decision to rebalance the volume instead of adding bricks, or to wait. */
-export function decideRebalance(question: Question, whyNoBricks: string): Answer {
+/** The reasons of a rebalance for which no filesystem can grow and, because of `why`, no bricks are added. */
+export function withoutBricks(why: string): string[] {
+  return [noDeviceGrown, `no new bricks: ${why}`];
+}
+
+/** The decision to rebalance the volume, or to wait. `alternatives` say why it is not expanded instead. */
+export function decideRebalance(question: Question, alternatives: readonly string[]): Answer {
   const { state, cluster, volume, policy, crossings, now } = question;
   const { name, id } = volume.volume;
   const crossing = describeCrossing(question);
@@ -51,7 +56,7 @@ export function decideRebalance(question: Question, whyNoBricks: string): Answer
   // A speed that an operator asked for needs an approval.
   const mayKeep = open !== undefined && !(isAuto && open.goal.throttle !== null);
   const [change] = open === undefined ? [] : checkRebalance(open, question);
-  const reasons = [crossing, noDeviceGrown, `no new bricks: ${whyNoBricks}`];
+  const reasons = [crossing, ...alternatives];
   const plan = mayKeep && change === undefined ? open : planRebalance(question, goal, reasons);
   const [violation] = checkRebalance(plan, question).map(describeViolation);
   if (violation !== undefined) return blocked(question, 'cannot be rebalanced', [violation]);
@@ -68,13 +73,15 @@ export function decideRebalance(question: Question, whyNoBricks: string): Answer
 }
 
 /** If `growth` gives the volume no space, a rebalance at least uses the existing space. */
-export function withRelief(question: Question, growth: Answer): Answer {
+export function withRelief(question: Question, growth: Answer, explain: (why: string) => string[]): Answer {
   const isUrgent = question.crossings.emergencySince !== null;
   const isHeldBack =
     growth.kind === 'no-room' || growth.kind === 'blocked' || (isUrgent && growth.kind === 'waiting');
   const relief = isHeldBack ? reliefOf(question) : null;
   if (relief === null) return growth;
-  const rebalance = decideRebalance(relief, growth.reasons?.[0] ?? growth.sentence);
+  // The reasons of a growth that waits are those of its plan, not of the wait.
+  const why = growth.kind === 'waiting' ? growth.sentence : (growth.reasons?.[0] ?? growth.sentence);
+  const rebalance = decideRebalance(relief, explain(why));
   if (rebalance.plan !== undefined) return { ...growth, ...rebalance };
   const wakeAt = growth.wakeAt ?? rebalance.wakeAt ?? null;
   // What prevents both is said once.

@@ -97,6 +97,8 @@ describe('a growth in place that was cancelled', () => {
   test('leaves an emergency to a rebalance', () => {
     const spec = unevenWith(grownDevices(2));
     const emergencySince = new Map([['vol1' as VolumeName, morning - 60_000]]);
-    expect(afterCancel(spec, spec, { emergencySince }).plan?.goal.kind).toBe('rebalance');
+    const { plan } = afterCancel(spec, spec, { emergencySince });
+    expect(plan?.goal.kind).toBe('rebalance');
+    expect(plan?.reasons[1]).toMatch(/^no expansion in place: .*was cancelled by ada/);
   });
 });
