@@ -71,9 +71,10 @@ for (const distribution of distributions) {
           return JSON.parse(answer);
         };
         const slowBytes = 20 * slowBytesPerSecond;
-        expect(await write(thisCase.fastBytes, 1e9)).toMatchObject({ error: null });
+        // Before the expansion can start: it does not protect directories that are created in its last second.
         const directories = [1, 2, 3, 4, 5, 6, 7, 8].map((n) => `${mountPoint}/site/${n}/a/b`).join(' ');
         await writer.sh(`mkdir -p ${directories}; chown -R 33:33 ${mountPoint}/site`);
+        expect(await write(thisCase.fastBytes, 1e9)).toMatchObject({ error: null });
         const lookingUp = writer.sh(lookUp(directories), { timeoutMs: planLimitMs });
         expect(await write(slowBytes, slowBytesPerSecond)).toMatchObject({ error: null });
         const grown = await mortar.until('the growth to end', async () => {
@@ -98,11 +99,10 @@ for (const distribution of distributions) {
           `/usr/lib/mortar/bin/node /usr/lib/mortar/test/writer.ts verify ${mountPoint} /root/${name}.jsonl`,
         );
         expect(JSON.parse(verified)).toMatchObject({ wrong: 0 });
-        expect(await writer.sh(`find ${mountPoint}/site -printf '%U:%G %m\\n' | sort -u`)).toBe(
-          '33:33 755\n',
-        );
 
         const { journal } = await mortar.get(`/v1/plans/${grown.id}`);
+        const modes = await writer.sh(`find ${mountPoint}/site -printf '%U:%G %m\\n' | sort -u`);
+        expect(modes, JSON.stringify(journal.items)).toBe('33:33 755\n');
         const events = journal.items.map((entry: { event: string }) => entry.event);
         expect(events).toEqual(
           expect.arrayContaining([
