@@ -7,9 +7,11 @@ import { tmpdir } from 'node:os';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { createProgressReporter } from './test/support/progress-reporter.ts';
+import { slowTests } from './test/support/slow-tests.ts';
 import { testPart } from './test/support/test-part.ts';
 
 const part = testPart();
+const isQuick = process.env.MORTAR_TEST_QUICK === '1';
 
 /** What the runner (test/run.ts) wants to know afterwards; without it vitest was started by hand, and tells everything. */
 const reportFile = process.env.MORTAR_TEST_REPORT;
@@ -36,19 +38,6 @@ function findRandomTests(): string[] {
   const counts = /\b(randomCases|spreadCases|killEverywhere)\(/;
   return globSync(everyTest).filter((file) => counts.test(readFileSync(file, 'utf8')));
 }
-
-/** More than half of the time of all unit tests: they start and kill programs, fill disks, or go through many cases. `npm run check` leaves them out. */
-const slowTests = [
-  'test/agent/{main,doctor/doctor}.test.ts',
-  'test/agent/privileged/{root-observers/look-at-inventory,orders/obey-order,walk/start-walker}.test.ts',
-  'test/agent/privileged/{mounts,verbs}/**',
-  'test/coordinator/{bus-away,coordinator,full-disk,remedies}.test.ts',
-  'test/coordinator/api/{fairness,fuzz}.test.ts',
-  'test/coordinator/{cli/what-if,cli/what-if/size-limits,core/laws,core/what-if/simulate,store/crash}.test.ts',
-  'test/coordinator/link/{bus-authority,join-server,nats-server}.test.ts',
-  'test/shared/runtime/{lifecycle,nats-bus,run-command}.test.ts',
-  'test/simulation/**',
-];
 
 /**
  * Where unit tests keep their files: in memory where there is 1 GiB of it for that. They kill programs and never the machine, so what
@@ -122,8 +111,8 @@ export default defineConfig({
           // Half of the work of these files would be to load the same modules again for each of them.
           isolate: false,
           env: { ...env, TMPDIR: scratchDirectory() },
-          // Vitest leaves one core free by default, and many of these tests wait for a child process.
-          maxWorkers: 3,
+          // Vitest leaves one core free by default, and the slow tests often wait for a child process.
+          maxWorkers: isQuick ? 2 : 3,
           include: part === 'rest' ? findRandomTests() : [everyTest],
           exclude: [
             ...[
@@ -134,7 +123,7 @@ export default defineConfig({
               npmTest,
               ...fleetTests,
             ],
-            ...(process.env.MORTAR_TEST_QUICK === '1' ? slowTests : []),
+            ...(isQuick ? slowTests : []),
           ],
           // Seconds at most, and many times that on a machine that is busy with other work.
           testTimeout: 120_000,

@@ -1,0 +1,33 @@
+// The unit tests that `npm run check` leaves out. They start and kill programs, fill disks, or go through many cases, and take five sixths
+// of the time of all unit tests. Add a file that takes more than a second.
+
+const ofAgent = [
+  '{main,doctor/doctor,mesh/tcp-probe}.test.ts',
+  'privileged/{gluster-cli,disks/judge-disk,gluster/damaged-output,nfs/nfs-part}.test.ts',
+  'privileged/{orders/journal,orders/obey-order,walk/start-walker}.test.ts',
+  'privileged/root-observers/look-at-{bricks,gluster,inventory}.test.ts',
+  'privileged/{mounts,verbs}/**',
+];
+
+const ofCoordinator = [
+  '{bus-away,coordinator,full-disk,remedies}.test.ts',
+  'api/{events,fairness,fuzz,lists,maintenance,openapi,routes}.test.ts',
+  'cli/{backup,cluster-toml,commands,two-people,typed-values,unknown-tags,watch}.test.ts',
+  'cli/{what-if,what-if/size-limits}.test.ts',
+  'core/{laws,decisions/traps,declared/why-shares-wait,growth/a-year,what-if/simulate}.test.ts',
+  'core/execution/{any-sequence,concurrent-plans,grow-while-retiring}.test.ts',
+  'core/{goals/create-volume,goals/replacing,placement/random-clusters,placement/random-shapes}.test.ts',
+  'disks/{external-program,provider-faults,openstack/cloud-client}.test.ts',
+  'link/{bus-authority,join-server,nats-server}.test.ts',
+  'loop/membership.test.ts',
+  'store/{crash,damaged-cache,journal,open-store,restore-backup}.test.ts',
+];
+
+/** Patterns from the root of the repository. */
+export const slowTests: readonly string[] = [
+  ...ofAgent.map((pattern) => `test/agent/${pattern}`),
+  ...ofCoordinator.map((pattern) => `test/coordinator/${pattern}`),
+  'test/shared/runtime/{daemon-arguments,lifecycle,nats-bus,run-command,write-out}.test.ts',
+  'test/{packaging/bundle,support/end-with-run}.test.ts',
+  'test/simulation/**',
+];
