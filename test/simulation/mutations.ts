@@ -258,7 +258,7 @@ export const mutations: readonly Mutation[] = [
     find: "'names-agree': ['gluster', 'names'],",
     replace: "'names-agree': ['gluster'],",
     laws: ['6'],
-    foundBy: 49,
+    foundBy: 80,
   },
   {
     name: 'the gate of the ports is open where reachability is unknown',
@@ -282,7 +282,7 @@ export const mutations: readonly Mutation[] = [
     find: 'pauseMs = restMs;',
     replace: 'pauseMs = 0;',
     laws: ['load'],
-    foundBy: 92,
+    foundBy: 103,
   },
   {
     name: 'histories are kept of what is gone',
