@@ -18,7 +18,8 @@ const rest: readonly Stage[] = [
     hasSources: false,
     tests: [
       { part: 'rest', projects: ['unit', 'simulation'], isComputing: true, isRepeated: true },
-      { part: 'rest', projects: ['browser', 'prometheus', 'npm', 'fleet'], isRepeated: true },
+      { part: 'rest', projects: ['browser'], isRepeated: true },
+      { part: 'rest', projects: ['prometheus', 'npm', 'fleet'], isRepeated: true },
     ],
   },
   { hasSources: false, tests: [{ part: 'rest', projects: ['lab', 'lab-alone'], isRepeated: true }] },
