@@ -50,12 +50,11 @@ test.skipIf(!canMount())(
       ...unshare,
       'sh',
       '-c',
-      `mount -t tmpfs -o size=${diskBytes} none ${disk} && echo ready && cat`,
+      `mount -t tmpfs -o size=${diskBytes} none ${disk} && echo $$ && cat`,
     ];
     const keeper = spawn(program, args, { stdio: ['pipe', 'pipe', 'inherit'] });
     onTestFinished(() => void keeper.kill('SIGKILL'));
-    await once(keeper.stdout, 'data');
-    const [inside] = execFileSync('pgrep', ['-P', String(keeper.pid)], { encoding: 'utf8' }).split('\n');
+    const inside = Number(String(await once(keeper.stdout, 'data')));
     const seen = `/proc/${inside}/root${disk}`;
 
     const enter = [

@@ -128,7 +128,7 @@ const cases: Case[] = [
       mountPoint: '/disk',
       path: '/disk/vol1',
     },
-    ...{ setup: 'mkdir $M/disk; mount --bind / $M/disk', ...refused, message: /on the root filesystem/ },
+    ...{ setup: 'mkdir $M/disk; mount --rbind / $M/disk', ...refused, message: /on the root filesystem/ },
   },
   {
     ...{ name: 'a read-only mount', ...plain, setup: 'mount -o remount,ro $M', path: '/vol1' },
