@@ -121,7 +121,8 @@ test.skipIf(!canMount())(
     await until(async () => (await freeze(true)).status === 200);
     await until(async () => !(await codes()).includes('coordinator-cannot-save'));
     // More space than was there at first: without a larger disk it stays low.
-    execFileSync('nsenter', [...enter.slice(1), 'mount', '-o', 'remount,size=1G', disk]);
+    const enlarge = ['mount', '--options-mode=ignore', '-o', 'remount,size=1G', disk];
+    execFileSync('nsenter', [...enter.slice(1), ...enlarge]);
     await until(async () => !(await codes()).includes('coordinator-disk-low'));
     expect(second.exitCode).toBeNull();
   },

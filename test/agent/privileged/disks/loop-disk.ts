@@ -1,7 +1,7 @@
 // A disk for a test: a sparse file behind a loop device. It is detached as soon as it is attached, which the kernel then
 // does when the last who has it open is gone: this process, however it ends.
 import { spawnSync } from 'node:child_process';
-import { closeSync, ftruncateSync, mkdtempSync, openSync, rmSync, truncateSync } from 'node:fs';
+import { closeSync, mkdtempSync, openSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
@@ -11,30 +11,34 @@ export interface LoopDisk {
   close(): void;
 }
 
-/** Whether this process may make loop devices, and has the programs that look at them. */
+/** Whether this process may make loop devices, which root cannot in most containers, and has the programs that look at them. */
 export function canMakeLoopDisks(): boolean {
-  if (process.getuid?.() !== 0) return false;
-  return ['losetup --find', 'wipefs --version', 'blkid --version'].every((line) => {
-    const [file = '', ...args] = line.split(' ');
-    return spawnSync(file, args, { env: { PATH: '/usr/sbin:/usr/bin:/sbin:/bin' } }).status === 0;
-  });
+  try {
+    for (const program of ['wipefs', 'blkid']) run(program, '--version');
+    makeLoopDisk(1024 ** 2).close();
+    return true;
+  } catch {
+    return false;
+  }
 }
 
 /** A blank disk of `sizeBytes`; every read of a broken one fails. */
 export function makeLoopDisk(sizeBytes: number, isBroken = false): LoopDisk {
   const directory = mkdtempSync(join(tmpdir(), 'mortar-loop-'));
   const file = join(directory, 'disk.img');
-  const image = openSync(file, 'w');
-  ftruncateSync(image, sizeBytes);
-  closeSync(image);
-  // Reads past the end of the file fail, on older kernels only with direct I/O.
-  const direct = isBroken ? ['--direct-io=on'] : [];
-  const device = run('losetup', '--find', '--show', '--partscan', ...direct, file).trim();
-  if (isBroken) truncateSync(file);
-  const handle = openSync(device, 'r');
-  run('losetup', '--detach', device);
-  rmSync(directory, { recursive: true });
-  return { device, close: () => closeSync(handle) };
+  try {
+    writeFileSync(file, '');
+    truncateSync(file, sizeBytes);
+    // Reads past the end of the file fail, on older kernels only with direct I/O.
+    const direct = isBroken ? ['--direct-io=on'] : [];
+    const device = run('losetup', '--find', '--show', '--partscan', ...direct, file).trim();
+    if (isBroken) truncateSync(file);
+    const handle = openSync(device, 'r');
+    run('losetup', '--detach', device);
+    return { device, close: () => closeSync(handle) };
+  } finally {
+    rmSync(directory, { recursive: true });
+  }
 }
 
 /** What a program of the machine says; throws with its words when it fails. */

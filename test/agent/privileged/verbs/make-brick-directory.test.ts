@@ -131,7 +131,12 @@ const cases: Case[] = [
     ...{ setup: 'mkdir $M/disk; mount --rbind / $M/disk', ...refused, message: /on the root filesystem/ },
   },
   {
-    ...{ name: 'a read-only mount', ...plain, setup: 'mount -o remount,ro $M', path: '/vol1' },
+    ...{
+      name: 'a read-only mount',
+      ...plain,
+      setup: 'mount --options-mode=ignore -o remount,ro $M',
+      path: '/vol1',
+    },
     ...{ ...refused, message: /read-only/ },
   },
   {
@@ -174,8 +179,7 @@ const cases: Case[] = [
     ...{
       name: 'a full filesystem',
       ...plain,
-      setup:
-        'mount -o remount,nr_inodes=1 $M || true; i=0; while mkdir $M/$i 2>/dev/null && [ $i -lt 5 ]; do i=$((i+1)); done; mount -o remount,nr_inodes=$(($(ls $M | wc -l)+1)) $M',
+      setup: 'mount -t tmpfs -o mode=0755,nr_inodes=1 tmpfs $M',
     },
     ...{ path: '/vol1', first: 'failed', second: 'failed', mode: null, message: /ENOSPC|no space/ },
   },

@@ -10,11 +10,12 @@ import type { StepEdges } from '../../../../agent/privileged/verbs/verb.ts';
 import type { AbsolutePath, ServerName } from '../../../../shared/model/names.ts';
 import type { Command } from '../../../../shared/runtime/run-command.ts';
 import { runCommand } from '../../../../shared/runtime/run-command.ts';
+import { canMakeLoopDisks } from '../disks/loop-disk.ts';
 
 const mebibyte = 1024 ** 2;
 const { LVM_DIRECTORY = '/usr/sbin', LD_LIBRARY_PATH = '' } = process.env;
 const lvm = join(LVM_DIRECTORY, 'lvm');
-const isPossible = existsSync(lvm) && process.getuid?.() === 0;
+const isPossible = existsSync(lvm) && canMakeLoopDisks();
 const group = `mortar-test-${process.pid}`;
 
 describe.skipIf(!isPossible)('a logical volume', () => {
