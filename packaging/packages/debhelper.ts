@@ -1,5 +1,5 @@
 // Builds Debian packages with debhelper. If the machine lacks debhelper, it is unpacked into the cache of this tree, so the build needs no
-// root and does not change the machine. dpkg-dev, make and perl must be installed, as on every machine that builds packages.
+// root and does not change the machine.
 import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { readdir, rename } from 'node:fs/promises';
@@ -13,6 +13,13 @@ const cached = join(import.meta.dirname, '../../.cache/debian/debhelper');
 /** make, debhelper and dpkg print some kilobytes per package. */
 const maxBuffer = 16 * 1024 * 1024;
 
+/** The programs that must be installed, with their Debian packages. */
+export const buildTools: Readonly<Record<string, string>> = {
+  'dpkg-buildpackage': 'dpkg-dev',
+  make: 'make',
+  man: 'man-db',
+};
+
 export const architectures = ['amd64', 'arm64'] as const;
 export type Architecture = (typeof architectures)[number];
 export const ownArchitecture: Architecture = process.arch === 'arm64' ? 'arm64' : 'amd64';
@@ -23,6 +30,13 @@ export interface BuildOptions {
   outDirectory: string;
   /** `none` for packages that are only tested, because xz needs a minute for Node. */
   compression: 'xz' | 'none';
+}
+
+/** Returns one sentence with the command that installs the missing `buildTools`; null if none is missing. */
+export function missingForBuild(directory = '/usr/bin'): string | null {
+  const missing = Object.entries(buildTools).filter(([program]) => !existsSync(join(directory, program)));
+  if (missing.length === 0) return null;
+  return `Programs that build packages are missing: apt install ${missing.map(([, name]) => name).join(' ')}`;
 }
 
 /**

@@ -4,20 +4,22 @@ import { statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { formatBytes } from '../../shared/lib/bytes.ts';
 import { buildPrograms, buildRuntime } from './build-packages.ts';
-import { architectures, ownArchitecture } from './debhelper.ts';
+import { architectures, missingForBuild, ownArchitecture } from './debhelper.ts';
 
 const outDirectory = join(import.meta.dirname, '../../dist');
 const named = process.argv.length > 2 ? process.argv.slice(2) : [ownArchitecture];
 const unknown = named.filter((name) => !architectures.some((one) => one === name));
+const say = (line: string) => process.stderr.write(`${line}\n`);
 
-if (unknown.length > 0) {
-  process.stderr.write(
-    `There are packages for ${architectures.join(' and ')}, and none for ${unknown.join(', ')}.\n`,
-  );
+const problem =
+  unknown.length > 0
+    ? `There are packages for ${architectures.join(' and ')}, and none for ${unknown.join(', ')}.`
+    : missingForBuild();
+if (problem !== null) {
+  say(problem);
   process.exit(1);
 }
 
-const say = (line: string) => process.stderr.write(`${line}\n`);
 say('building mortar-agent, mortar-coordinator and mortar-cli');
 const packages = await buildPrograms(outDirectory);
 for (const architecture of architectures.filter((one) => named.includes(one))) {

@@ -3,6 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { missingForBuild } from '../../../packaging/packages/debhelper.ts';
 import { version } from '../../../shared/lib/version.ts';
 
 const root = join(import.meta.dirname, '../../..');
@@ -15,6 +16,10 @@ test('a processor that there are no packages for is named, and nothing is built'
     { encoding: 'utf8' },
   );
   expect([status, stderr]).toEqual([1, 'There are packages for amd64 and arm64, and none for sparc.\n']);
+});
+
+test('missing programs are named with the command that installs them', () => {
+  expect(missingForBuild(import.meta.dirname)).toMatch(/: apt install dpkg-dev make man-db$/);
 });
 
 test('the changelogs begin with the versions that are packed', () => {
