@@ -1,5 +1,7 @@
 // npm test, npm run test:rest, npm run test:all: run.ts main|rest|all [FILTER …]. With a filter, which goes to vitest as it is, all tests
 // of the files that it names run, whichever part they belong to.
+import { describeError } from '../shared/lib/errors.ts';
+import { installTools, missingForLab, testTools } from './lab/requirements.ts';
 import { checkFigures } from './support/check-figures.ts';
 import { runChecks, type Stage } from './support/run-checks.ts';
 
@@ -24,6 +26,10 @@ const rest: readonly Stage[] = [
   },
   { hasSources: false, tests: [{ part: 'rest', projects: ['lab', 'lab-alone'], isRepeated: true }] },
 ];
+
+const say = (line: string): void => void process.stdout.write(`${line}\n`);
+// If this fails, only the tests that need the programs fail.
+if (missingForLab() === null) await installTools(say, testTools).catch((error) => say(describeError(error)));
 
 const [part = '', ...args] = process.argv.slice(2);
 const stages: Record<string, readonly Stage[]> = { main: [main], rest, all: [main, ...rest] };

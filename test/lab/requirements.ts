@@ -1,13 +1,17 @@
 // Checks the requirements of a lab on this machine. Missing Debian packages are installed; anything else is reported in one sentence.
 import { accessSync, constants, existsSync, readFileSync, statfsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { buildTools } from '../../packaging/packages/debhelper.ts';
 import { withFileLock } from './file-lock.ts';
 import { installPackages } from './install-packages.ts';
 import { labRoot } from './lab-record.ts';
 import { runCommandSync, toolPath } from './run-command.ts';
 
-/** Programs that a lab runs on the machine itself, with their Debian packages. */
-const tools: Record<string, string> = {
+/** Programs with their Debian packages. */
+type Tools = Readonly<Record<string, string>>;
+
+/** What a lab runs on the machine itself. */
+const tools: Tools = {
   'systemd-nspawn': 'systemd-container',
   debootstrap: 'debootstrap',
   ip: 'iproute2',
@@ -17,6 +21,8 @@ const tools: Record<string, string> = {
   flock: 'util-linux',
   losetup: 'mount',
 };
+/** What tests need besides those, on a machine that can run labs: they build packages, and format loop devices. */
+export const testTools: Tools = { ...tools, ...buildTools, 'mkfs.ext4': 'e2fsprogs' };
 /** Kernel filesystems that servers mount, built in or as modules. */
 const filesystems = ['overlay', 'xfs', 'fuse'];
 /** CAP_SYS_ADMIN (capabilities(7)), without which root cannot mount anything, as in most containers. */
@@ -35,7 +41,7 @@ export function missingForLab(
   if (asker.uid !== 0) return `the lab needs root, and this runs as user ${asker.uid}`;
   if (!hasCapability(capSysAdmin))
     return 'the lab needs the right to mount (CAP_SYS_ADMIN), which root lacks in this container';
-  const lacking = missingTools();
+  const lacking = missingTools(tools);
   if (lacking.length > 0 && !hasTool('apt-get')) {
     return `the lab needs ${lacking.join(', ')}, and there is no apt-get to install it with`;
   }
@@ -51,20 +57,21 @@ export function missingForLab(
 }
 
 /** Installs the missing tools from Debian's packages, only once for parallel runs. Throws `command-failed` with the output of apt. */
-export async function installTools(say: (line: string) => void): Promise<void> {
-  if (missingTools().length > 0) await withFileLock(join(labRoot(), 'tools.lock'), () => installMissing(say));
+export async function installTools(say: (line: string) => void, needed = tools): Promise<void> {
+  if (missingTools(needed).length === 0) return;
+  await withFileLock(join(labRoot(), 'tools.lock'), () => installMissing(say, needed));
 }
 
-async function installMissing(say: (line: string) => void): Promise<void> {
-  const missing = missingTools();
+async function installMissing(say: (line: string) => void, needed: Tools): Promise<void> {
+  const missing = missingTools(needed);
   if (missing.length === 0) return;
-  const wanted = [...new Set(missing.map((tool) => tools[tool] ?? tool)), 'debian-archive-keyring'];
+  const wanted = [...new Set(missing.map((tool) => needed[tool] ?? tool)), 'debian-archive-keyring'];
   say(`installing ${wanted.join(', ')}`);
   await installPackages(wanted);
 }
 
-function missingTools(): string[] {
-  return Object.keys(tools).filter((tool) => !hasTool(tool));
+function missingTools(needed: Tools): string[] {
+  return Object.keys(needed).filter((tool) => !hasTool(tool));
 }
 
 function hasTool(tool: string): boolean {
