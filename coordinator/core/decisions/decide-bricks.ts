@@ -9,7 +9,7 @@ import type { Growth } from '../growth/size-growth.ts';
 import type { RecordFor } from '../plans/goal-rule.ts';
 import { newestOpen } from '../plans/stored-plans.ts';
 import { decideDisks } from './decide-disks.ts';
-import { noDeviceGrown, withoutBricks, withRelief } from './decide-rebalance.ts';
+import { noDeviceGrown, withRelief } from './decide-rebalance.ts';
 import { type Answer, describeCrossing, type Question, waitAfterCancel, waiting } from './question.ts';
 
 /** The decision to grow the filesystems of a volume with the space `before`, or to wait; null if none can be grown. */
@@ -18,14 +18,13 @@ export function decideInPlace(question: Question, before: Space): Answer | null 
   const growth = planInPlace({ ...question, before, trigger: describeCrossing(question), proposal });
   if (growth === null) return null;
   const refused = whetherRefused(question, growth, proposal);
-  if (refused !== null) return withRelief(question, refused, (why) => [`no expansion in place: ${why}`]);
+  if (refused !== null) return withRelief(question, refused);
   return waiting(question, waitForGrowth(question)) ?? answerGrowth(question, growth);
 }
 
 /** The decision to expand the volume, in place if possible and else by new bricks, or why it is not expanded now. */
 export function decideBricks(question: Question): Answer {
-  const growth = waiting(question, waitForGrowth(question)) ?? whetherPlanned(question);
-  return withRelief(question, growth, withoutBricks);
+  return withRelief(question, waiting(question, waitForGrowth(question)) ?? whetherPlanned(question));
 }
 
 function waitForGrowth(question: Question): Wait | null {

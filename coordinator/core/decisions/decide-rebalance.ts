@@ -73,21 +73,25 @@ export function decideRebalance(question: Question, alternatives: readonly strin
 }
 
 /** If `growth` gives the volume no space, a rebalance at least uses the existing space. */
-export function withRelief(question: Question, growth: Answer, explain: (why: string) => string[]): Answer {
+export function withRelief(question: Question, growth: Answer): Answer {
   const isUrgent = question.crossings.emergencySince !== null;
   const isHeldBack =
     growth.kind === 'no-room' || growth.kind === 'blocked' || (isUrgent && growth.kind === 'waiting');
   const relief = isHeldBack ? reliefOf(question) : null;
   if (relief === null) return growth;
-  // The reasons of a growth that waits are those of its plan, not of the wait.
-  const why = growth.kind === 'waiting' ? growth.sentence : (growth.reasons?.[0] ?? growth.sentence);
-  const rebalance = decideRebalance(relief, explain(why));
+  const rebalance = decideRebalance(relief, whyNotGrown(question, growth));
   if (rebalance.plan !== undefined) return { ...growth, ...rebalance };
   const wakeAt = growth.wakeAt ?? rebalance.wakeAt ?? null;
   // What prevents both is said once.
   if (rebalance.isRebalanceUseful !== true) return { ...growth, wakeAt };
   const reasons = [...(growth.reasons ?? []), rebalance.sentence];
   return { ...growth, reasons, isRebalanceUseful: true, wakeAt };
+}
+
+function whyNotGrown(question: Question, { kind, sentence, reasons }: Answer): string[] {
+  if (kind !== 'waiting') return withoutBricks(reasons?.[0] ?? sentence);
+  // It may be a growth in place that waits. The rebalance names the crossing itself.
+  return [`no expansion now: ${sentence.replace(`${describeCrossing(question)}; `, '')}`];
 }
 
 /**

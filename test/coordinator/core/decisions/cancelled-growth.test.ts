@@ -94,11 +94,16 @@ describe('a growth in place that was cancelled', () => {
     expect(plan?.steps[0]).toMatchObject({ kind: 'grow-filesystem' });
   });
 
-  test('leaves an emergency to a rebalance', () => {
-    const spec = unevenWith(grownDevices(2));
+  test.each([
+    ['is enough', 90],
+    ['only helps', 25],
+  ])('leaves an emergency to a rebalance that %s', (_, freePercent) => {
+    const spec = unevenWith(alikeServers(2, { b1: { freePercent: 2, deviceGiB: 200 }, b2: { freePercent } }));
     const emergencySince = new Map([['vol1' as VolumeName, morning - 60_000]]);
     const { plan } = afterCancel(spec, spec, { emergencySince });
     expect(plan?.goal.kind).toBe('rebalance');
-    expect(plan?.reasons[1]).toMatch(/^no expansion in place: .*was cancelled by ada/);
+    expect(plan?.reasons[1]).toMatch(
+      /^no expansion now: grow-\S+, which would expand it, was cancelled by ada/,
+    );
   });
 });

@@ -243,7 +243,7 @@ test('a full subvolume is relieved while its expansion waits for the maintenance
   const { decision } = decide(uneven(0.5, 32), policy, { rest });
   expect(decision.kind).toBe('changing');
   expect(decision.reasons).toContainEqual(
-    expect.stringMatching(/^no new bricks: vol1 has .*maintenance window/),
+    expect.stringMatching(/^no expansion now: waiting for its maintenance window/),
   );
 });
 
