@@ -25,7 +25,6 @@ export function keepConnection(response: ServerResponse): void {
 /** Limits the connections of `server` (HTTP or HTTPS) to `most`. */
 export function keepPortFree(server: Server, most: number): void {
   const connections = new Map<unknown, Connection>();
-  const connectionOf = memoize((socket: Socket) => connections.get(keyOf(socket)));
   let uses = 0;
 
   function giveWay(): void {
@@ -58,7 +57,7 @@ export function keepPortFree(server: Server, most: number): void {
     if (connections.size > most) giveWay();
   });
   server.on('request', (request: IncomingMessage, response: ServerResponse) => {
-    const connection = connectionOf(request.socket);
+    const connection = connections.get(keyOf(request.socket));
     if (connection === undefined) return;
     connection.response = response;
     connection.usedAt = uses++;
@@ -67,6 +66,6 @@ export function keepPortFree(server: Server, most: number): void {
 }
 
 /** Returns a common key for a TCP connection and the TLS socket on it, which are two objects. */
-function keyOf(socket: Socket): unknown {
-  return socket.remotePort === undefined ? socket : `${socket.remoteAddress} ${socket.remotePort}`;
-}
+const keyOf = memoize((socket: Socket): unknown =>
+  socket.remotePort === undefined ? socket : `${socket.remoteAddress} ${socket.remotePort}`,
+);
