@@ -21,8 +21,8 @@ const tools: Tools = {
   flock: 'util-linux',
   losetup: 'mount',
 };
-/** What tests need besides those, on a machine that can run labs: they build packages, and format loop devices. */
-export const testTools: Tools = { ...tools, ...buildTools, 'mkfs.ext4': 'e2fsprogs' };
+/** What the tests need for building packages and formatting loop devices. */
+export const testTools: Tools = { ...buildTools, 'mkfs.ext4': 'e2fsprogs' };
 /** Kernel filesystems that servers mount, built in or as modules. */
 const filesystems = ['overlay', 'xfs', 'fuse'];
 /** CAP_SYS_ADMIN (capabilities(7)), without which root cannot mount anything, as in most containers. */

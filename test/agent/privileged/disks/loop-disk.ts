@@ -14,7 +14,7 @@ export interface LoopDisk {
 /** Whether this process may make loop devices, which root cannot in most containers, and has the programs that look at them. */
 export function canMakeLoopDisks(): boolean {
   try {
-    for (const program of ['wipefs', 'blkid']) run(program, '--version');
+    for (const program of ['wipefs', 'blkid', 'mkfs.ext4']) run(program, '-V');
     makeLoopDisk(1024 ** 2).close();
     return true;
   } catch {
