@@ -73,6 +73,7 @@ const longestLabs = [
   's3',
   'rebalance',
   'tampering',
+  'appends',
 ];
 
 class LongestFirst extends BaseSequencer {

@@ -138,7 +138,7 @@ export const Policy = Strict({
   balance: Strict({
     mode: OneOf(balanceModes, {
       description:
-        'Whether Mortar moves files from a full subvolume to emptier ones. `off`: Mortar plans no rebalance. `plan`: a rebalance always needs approval, and is never added to an expansion. `auto`: like an expansion, a rebalance is planned and approved according to the main setting `mode`. It is also added to an expansion if a subvolume would still have too little free space. Reason for the default: one full subvolume makes writes and mkdir fail although the volume has space. Use `plan` if programs append to files without a lock: GlusterFS can repeat such a write while it moves the file. If a policy with `mode=auto` was saved before this setting existed, it gets `balance.mode=plan`',
+        'Whether Mortar moves files from a full subvolume to emptier ones. `off`: Mortar plans no rebalance. `plan`: a rebalance always needs approval, and is never added to an expansion. `auto`: like an expansion, a rebalance is planned and approved according to the main setting `mode`. It is also added to an expansion if a subvolume would still have too little free space. Reason for the default: one full subvolume makes writes and mkdir fail although the volume has space. If programs append to files, use `plan` and pause them during each rebalance: GlusterFS can repeat an append while it moves the file. If a policy with `mode=auto` was saved before this setting existed, it gets `balance.mode=plan`',
     }),
     minDifferencePercent: percent(
       'Rebalance only if the fullest subvolume gains at least this many percentage points of free space. If it has less free than `emergency.freePercent`, one point is enough. Reason for the default: a rebalance reads every directory, and a smaller gain is used up soon',
@@ -165,7 +165,7 @@ export const Policy = Strict({
   }),
   rebalance: OneOf(rebalanceKinds, {
     description:
-      'Last step of an expansion. `layout`: a fix-layout, without which existing directories do not use the new bricks; files move only if `balance.mode` allows it and a subvolume needs space. `data`: a full rebalance, which loads the disks for hours. `none`: nothing. Files are never moved in sharded volumes or on GlusterFS 11.0, because a rebalance can damage them there. Before files move, cluster.lookup-optimize is turned off, and it stays off: while it is on, clients do not find some of the files written during the rebalance',
+      'Last step of an expansion. `layout`: a fix-layout, without which existing directories do not use the new bricks; files move only if `balance.mode` allows it and a subvolume needs space. `data`: a full rebalance, which loads the disks for hours and can repeat appends to the files that it moves. `none`: nothing. Files are never moved in sharded volumes or on GlusterFS 11.0, because a rebalance can damage them there. Before files move, cluster.lookup-optimize is turned off, and it stays off: while it is on, clients do not find some of the files written during the rebalance',
   }),
 });
 export type Policy = Static<typeof Policy>;

@@ -1,4 +1,4 @@
-// A program that runs on a lab server. It uses a directory as applications do: it creates files, appends to old ones and makes
+// A program that runs on a lab server. It uses a directory as applications do: it creates files, extends old ones and makes
 // directories. It ends only at the 20th error. Usage: busy-client.ts write DIR LIST FILL_PERCENT BYTES_PER_SECOND, until the
 // volume is that full or the file LIST.stop exists | busy-client.ts verify DIR LIST.
 import { createCipheriv, createHash } from 'node:crypto';

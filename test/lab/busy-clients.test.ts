@@ -1,4 +1,4 @@
-// Clients on two real servers create files, append to old ones and make directories while a volume fills to 90% and expands twice. With
+// Clients on two real servers create files, extend old ones and make directories while a volume fills to 90% and expands twice. With
 // Mortar no call fails. In the same run with bricks added by hand, calls fail although the volume has space, which proves the test.
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { defaultPolicy, type Policy } from '../../shared/model/policy.ts';

@@ -24,7 +24,7 @@ export function prepareRoot(record: LabRecord, index: number): void {
   if (record.disks > 0) watchDisks(etc);
 }
 
-/** They find nothing to do in a container, but take most of the time of each boot and reload of systemd. That of fstab is needed. */
+/** All generators of systemd except that for fstab. They find nothing to do in a container, but take most of the time of each reload. */
 const idleGenerators = [
   ...['cryptsetup', 'debug', 'getty', 'gpt-auto', 'hibernate-resume', 'integritysetup', 'rc-local'],
   ...['run', 'ssh', 'system-update', 'sysv', 'tpm2', 'veritysetup'],

@@ -24,7 +24,7 @@ export function optionNote(volume: Volume): string[] {
  */
 export function appendNote(steps: readonly Step[]): string[] {
   const note =
-    'if a program appends to a file while it moves, GlusterFS can store that write twice: pause programs that append without a lock, such as loggers';
+    'if a program appends to a file that is being moved, GlusterFS can store that write twice: pause such programs, for example loggers';
   return steps.some(movesFiles) ? [note] : [];
 }
 
