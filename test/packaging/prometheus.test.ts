@@ -19,7 +19,7 @@ import { createMemoryBus } from '../support/memory-bus.ts';
 import { freePort } from '../support/nats-server-process.ts';
 
 const shipped = join(import.meta.dirname, '../../packaging/prometheus');
-const programs = join(import.meta.dirname, '../../.cache/debian/prometheus');
+const cache = join(import.meta.dirname, '../../.cache/debian');
 const read = (name: string) => readFile(join(shipped, name), 'utf8');
 
 const stack = new ReleaseStack();
@@ -27,11 +27,20 @@ let directory: string;
 let url: string;
 let metrics: string;
 let seenAt: number;
+let programs: { prometheus: string; promtool: string };
+
+/** Returns the directory with the programs of a Debian package. */
+async function unpack(packageName: string): Promise<string> {
+  const target = join(cache, packageName);
+  if (!existsSync(target)) await unpackDebianPackage({ packageName, withLibraries: false }, target);
+  return join(target, 'usr/bin');
+}
 
 beforeAll(async () => {
-  if (!existsSync(programs)) {
-    await unpackDebianPackage({ packageName: 'prometheus', withLibraries: false }, programs);
-  }
+  const unpacked = await unpack('prometheus');
+  // Debian 13 has promtool in a package of its own.
+  const tools = existsSync(join(unpacked, 'promtool')) ? unpacked : await unpack('promtool');
+  programs = { prometheus: join(unpacked, 'prometheus'), promtool: join(tools, 'promtool') };
   directory = await mkdtemp(join(tmpdir(), 'mortar-prometheus-'));
   stack.defer('the directory', () => rm(directory, { recursive: true }));
   await cp(shipped, directory, { recursive: true });
@@ -52,7 +61,7 @@ beforeAll(async () => {
   const address = `127.0.0.1:${await freePort()}`;
   url = `http://${address}`;
   const options = ['--config.file=prometheus.yml', '--storage.tsdb.path=data', '--log.level=error'];
-  const program = join(programs, 'usr/bin/prometheus');
+  const program = programs.prometheus;
   const prometheus = spawn(program, [...options, `--web.listen-address=${address}`], {
     cwd: directory,
     stdio: 'inherit',
@@ -134,8 +143,7 @@ async function countSeries(expression: string): Promise<number> {
 /** Resolves when promtool finds nothing wrong; else the error has what it said. */
 function promtool(args: string[], input = ''): Promise<void> {
   return new Promise((resolve, reject) => {
-    const program = join(programs, 'usr/bin/promtool');
-    const child = execFile(program, args, { cwd: directory }, (error, stdout, stderr) =>
+    const child = execFile(programs.promtool, args, { cwd: directory }, (error, stdout, stderr) =>
       error === null ? resolve() : reject(new Error(stdout + stderr)),
     );
     child.stdin?.end(input);
