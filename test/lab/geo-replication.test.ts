@@ -61,25 +61,17 @@ describeLab(`geo-replication on ${distribution}`, () => {
     server.sh(
       `cd /mnt/${volume}; find . -type f -not -path './.trashcan/*' -exec sha256sum {} + | sort -k 2`,
     );
-  const untilEqual = () =>
-    mortar.until(
-      'equal contents',
-      async () => (await sumsOf(one, 'films')) === (await sumsOf(other, 'copy')),
-      planLimitMs,
-    );
+  const areEqual = async () => (await sumsOf(one, 'films')) === (await sumsOf(other, 'copy'));
+  const untilEqual = () => mortar.until('equal contents', areEqual, planLimitMs);
   const replica = async () => (await mortar.get('/v1/volumes/films')).replicas[0];
-  /** Waits for the finding, and returns what is printed about it. */
-  const explain = (code: string) =>
-    mortar.until(
-      code,
-      async () => {
-        const { stdout } = await runMortar(['findings', code, session], { url: mortar.url });
-        return stdout.includes(`${session}, since`) && stdout.split('\n').map((line) => line.trim());
-      },
-      planLimitMs,
-    );
+  /** Returns what is printed about the finding, or false if there is none. */
+  async function printed(code: string): Promise<string[] | false> {
+    const { stdout } = await runMortar(['findings', code, session], { url: mortar.url });
+    return stdout.includes(`${session}, since`) && stdout.split('\n').map((line) => line.trim());
+  }
+  const explain = (code: string) => mortar.until(code, () => printed(code), planLimitMs);
 
-  test('the command sets up a session that copies old and new files', async () => {
+  test('the command sets up a session that copies old files, and new ones unless a finding says otherwise', async () => {
     await write('old');
     const wanted = ['geo-replicate', 'films', target, '--from', one.name];
     const { stdout } = await mortar.until('the plan', async () => {
@@ -90,7 +82,13 @@ describeLab(`geo-replication on ${distribution}`, () => {
     const approval = /mortar (plan approve .+)$/m.exec(stdout)?.[1]?.split(' ') ?? [];
     expect(await runMortar([...approval, '--wait'], { url: mortar.url })).toMatchObject({ code: 0 });
     await write('new');
-    await untilEqual();
+    // By chance, GlusterFS never tells a new worker of later changes. Mortar must report that, and the next test's remedy copies them.
+    await mortar.until(
+      'equal contents, or the finding',
+      async () => (await areEqual()) || printed('replication-behind'),
+      planLimitMs,
+    );
+    expect(await sumsOf(other, 'copy/old')).toBe(await sumsOf(one, 'films/old'));
     expect(await replica()).toMatchObject({ target, state: 'active' });
   });
 
