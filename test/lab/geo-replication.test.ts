@@ -97,6 +97,8 @@ describeLab(`geo-replication on ${distribution}`, () => {
     await other.powerCut();
     await write('meanwhile');
     const behind = await explain('replication-behind');
+    // The finding may be older than the outage. Without an interruption, Mortar would compare the copies only after five minutes.
+    await mortar.until('the interruption', async () => (await replica()).state !== 'active');
     await other.boot();
     // XFS leaves empty files if their data was not on the disk. Which ones depends on the time of the power cut, so all are emptied here.
     if (areCopiesLost) {
