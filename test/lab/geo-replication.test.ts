@@ -89,15 +89,18 @@ describeLab(`geo-replication on ${distribution}`, () => {
       planLimitMs,
     );
     expect(await sumsOf(other, 'copy/old')).toBe(await sumsOf(one, 'films/old'));
-    expect(await replica()).toMatchObject({ target, state: 'active' });
+    await mortar.until('an active session', async () => (await replica()).state === 'active');
+    expect(await replica()).toMatchObject({ target });
   });
 
-  test('a session that falls behind while the other cluster has no power is found, and the remedies make it catch up', async () => {
+  test('a session that falls behind while the other cluster has no power is found, and the remedies make it catch up', {
+    timeout: 4 * planLimitMs,
+  }, async () => {
     await other.sh('sync --file-system /bricks/b1');
     await other.powerCut();
     await write('meanwhile');
     const behind = await explain('replication-behind');
-    // The finding may be older than the outage. Without an interruption, Mortar would compare the copies only after five minutes.
+    // The finding may be older than the outage.
     await mortar.until('the interruption', async () => (await replica()).state !== 'active');
     await other.boot();
     // XFS leaves empty files if their data was not on the disk. Which ones depends on the time of the power cut, so all are emptied here.
@@ -110,14 +113,14 @@ describeLab(`geo-replication on ${distribution}`, () => {
     await followRemedy(mortar, session, behind);
     if (areCopiesLost) await followRemedy(mortar, session, await explain('replica-differs'));
     await untilEqual();
-    // Agents look at their bricks every 30 seconds.
+    // Agents look at their bricks every 30 seconds. If a comparison had no file, as after a stalled worker, the next is five minutes later.
     const recovered = await mortar.until(
       'the findings to end',
       async () => {
         const found = await replica();
         return found.findings.length === 0 && found.check?.files > 0 && found;
       },
-      planLimitMs,
+      2 * planLimitMs,
     );
     expect(recovered).toMatchObject({ state: 'active', behindSince: null, check: { differing: [] } });
   });
