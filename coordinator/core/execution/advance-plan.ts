@@ -10,6 +10,7 @@ import type { State } from '../cluster/state.ts';
 import { freshReportsOf } from '../cluster/volume-reports.ts';
 import { allowOption } from '../membership/allow-list.ts';
 import { withPresentAccess } from '../membership/share-access.ts';
+import { movesFiles } from '../plans/check-move.ts';
 import { hasLoweredLimit } from '../plans/free-disk-limit.ts';
 import { isOfSession } from '../plans/session-steps.ts';
 import { withAddedBricks } from './added-bricks.ts';
@@ -111,8 +112,7 @@ export function advancePlan(state: State, cluster: Cluster, record: PlanRecord, 
 
 /** The bytes that a finished move of files has moved. The servers lose this figure when the volume's next task starts. */
 function movedBy(step: Step, cluster: Cluster): { movedBytes?: number } {
-  const isMove = step.kind === 'rebalance' || step.kind === 'remove-brick-start';
-  const bytes = isMove ? filesMoved(step, cluster, null)?.bytes : null;
+  const bytes = movesFiles(step) ? filesMoved(step, cluster, null)?.bytes : null;
   return bytes == null ? {} : { movedBytes: bytes };
 }
 
