@@ -9,6 +9,7 @@ import { createLocalHealth } from './local-health.ts';
 import { chooseNeighbours } from './neighbours.ts';
 import { createNews } from './news.ts';
 import { createOutstanding, mostToEach } from './outstanding.ts';
+import { type LastTick, tickAfter } from './pace.ts';
 import { createRounds } from './rounds.ts';
 import { sample } from './sample.ts';
 import { failuresNeeded, helpersAsked, isOver, suspect, testify } from './suspicion.ts';
@@ -25,8 +26,10 @@ export type MeshAction =
   | { kind: 'view'; view: Pick<View, 'isFull' | 'roster' | 'slowness' | 'readings'> };
 
 export interface Mesh {
-  /** Call every `tickMs`. */
+  /** Call every `tickMs`, or every `quietTickMs` for as long as `isQuiet` holds. */
   tick(now: number): MeshAction[];
+  /** Whether only the normal round is left to do. */
+  isQuiet(now: number): boolean;
   setRoster(roster: Roster, now: number): void;
   /** Takes the result of the probe `id`; `address` is what the name resolved to. */
   probed(id: number, result: ProbeResult, address: string | null, now: number): MeshAction[];
@@ -42,16 +45,10 @@ export interface Mesh {
   sayAll(now: number): void;
 }
 
-/** In a cluster of thirty, each tick probes one server, so a round takes six seconds. */
-export const tickMs = 200;
-/** If there are servers besides the neighbours, one server is probed every so many ticks. */
-const ticksWithOthers = 2;
 /** Within this time the kernel sends a SYN twice (the second after 1 s, RFC 6298). A response within the same building takes 1 ms. */
 export const probeTimeoutMs = 1_200;
 /** Minimum time between two probes of one server in the round; in a small cluster the round would be faster than needed. */
 const roundRestMs = 2_500;
-/** A tick that is later than this means that the process was paused and may have missed responses. */
-const pauseMs = 1_000;
 /** Maximum number of suspicions at a time: all neighbours. More failures add no information. */
 const mostSuspicions = 32;
 /** Maximum number of rumours that wait for a probe. Others are covered by the normal round. */
@@ -80,10 +77,10 @@ export function createMesh({ self, random }: { self: ServerName; random: () => n
   let urgent: ServerName[] = [];
   /** Servers whose state other agents have asked for. */
   const awaited = new Set<ServerName>();
-  let lastTickAt: number | null = null;
-  let turn = 0;
+  let lastTick: LastTick | null = null;
 
   const suspects = () => [...watched.values()].filter(({ suspicion }) => suspicion !== null);
+  const isQuiet = (now: number) => urgent.length === 0 && !news.isWaiting(now) && suspects().length === 0;
 
   function probe(
     target: ServerName,
@@ -104,19 +101,17 @@ export function createMesh({ self, random }: { self: ServerName; random: () => n
     return fresh;
   }
 
-  function probeNext(now: number): MeshAction[] {
+  function probeNext(turns: number, now: number): MeshAction[] {
     const troubled = [...watched.values()].filter(isInTrouble).map(({ server }) => server);
-    turn = (turn + 1) % (rounds.hasOthers() ? ticksWithOthers : 1);
-    const round = turn === 0 ? rounds.next(troubled.slice(0, mostSuspicions)) : null;
-    const probedAt = round === null ? undefined : watched.get(round)?.probedAt;
-    const next = probedAt !== undefined && now - probedAt < roundRestMs ? null : round;
+    const hasRested = (name: ServerName) => now - (watched.get(name)?.probedAt ?? -Infinity) >= roundRestMs;
+    const next = rounds.next(turns, troubled.slice(0, mostSuspicions)).filter(hasRested);
     // Servers from rumours are probed in addition to the round, so the round still finds other problems.
-    return [urgent.shift() ?? null, next].flatMap((target) => probeServer(target, now));
+    return [...urgent.splice(0, 1), ...next].flatMap((target) => probeServer(target, now));
   }
 
   /** Probes glusterd and one of the brick ports. */
-  function probeServer(target: ServerName | null, now: number): MeshAction[] {
-    const server = target === null ? undefined : roster.get(target);
+  function probeServer(target: ServerName, now: number): MeshAction[] {
+    const server = roster.get(target);
     if (server === undefined) return [];
     const state = stateOf(server);
     const port = server.ports[state.turn++ % server.ports.length];
@@ -127,10 +122,7 @@ export function createMesh({ self, random }: { self: ServerName; random: () => n
     ];
   }
 
-  function notePause(now: number): void {
-    const gapMs = lastTickAt === null ? 0 : now - lastTickAt;
-    lastTickAt = now;
-    if (gapMs < tickMs + pauseMs) return;
+  function notePause(gapMs: number): void {
     health.failed();
     outstanding.doubtAll();
     for (const { suspicion } of suspects()) if (suspicion !== null) suspicion.since += gapMs;
@@ -193,6 +185,8 @@ export function createMesh({ self, random }: { self: ServerName; random: () => n
     // If the next probe clears a suspicion, the local network is probably slow.
     if (state.suspicion === null) health.succeeded();
     else health.failed();
+    // Its brick ports failed because the whole server did.
+    if (state.reach === 'unreachable') state.bricks.clear();
     state.answeredAt = now;
     state.reach = 'answers';
     state.suspicion = null;
@@ -215,6 +209,7 @@ export function createMesh({ self, random }: { self: ServerName; random: () => n
   }
 
   return {
+    isQuiet,
     neighbours: () => neighbours,
     sayAll: (now) => news.sayAll(now),
     setRoster(next, now) {
@@ -234,9 +229,11 @@ export function createMesh({ self, random }: { self: ServerName; random: () => n
       news.beginAnew(now);
     },
     tick(now) {
-      notePause(now);
-      const actions = [...suspects().flatMap((state) => judge(state, now)), ...probeNext(now)];
+      const { turns, pausedMs } = tickAfter(lastTick, now);
+      if (pausedMs > 0) notePause(pausedMs);
+      const actions = [...suspects().flatMap((state) => judge(state, now)), ...probeNext(turns, now)];
       const draft = news.due(watched, now);
+      lastTick = { at: now, wasQuiet: isQuiet(now) };
       if (draft === null) return actions;
       if (draft.isFull) forget();
       const view = { ...draft, roster: generation, slowness: health.slowness() };

@@ -28,6 +28,8 @@ export interface News {
   beginAnew(now: number): void;
   /** Makes a full view due at `now`. */
   sayAll(now: number): void;
+  /** Whether a view is due at `now`, or a change is still to be sent. */
+  isWaiting(now: number): boolean;
   /** Returns the view due at `now`, or null. */
   due(watched: ReadonlyMap<ServerName, Watched>, now: number): ViewDraft | null;
   /** Time of the last full view but one. Servers that were not probed since are no longer included. */
@@ -76,6 +78,7 @@ export function createNews(random: () => number): News {
     sayAll(now) {
       nextFullAt = now;
     },
+    isWaiting: (now) => toSay.size > 0 || now >= nextFullAt,
     due(watched, now) {
       if (now >= nextFullAt) return full(watched, now);
       if (now - spokeAt < gatherMs) return null;

@@ -4,14 +4,14 @@ import type { ServerName } from '../../shared/model/names.ts';
 
 /** One probe in this many goes to a server that is not a neighbour. */
 export const othersEvery = 5;
+/** If there are servers besides the neighbours, one server is probed every so many turns. */
+const turnsWithOthers = 2;
 
 export interface Rounds {
   /** Replaces `neighbours` and `others`, and continues from the current position if possible. */
   set(neighbours: readonly ServerName[], others: readonly ServerName[]): void;
-  /** Whether there are servers besides the neighbours. */
-  hasOthers(): boolean;
-  /** Returns the next server, or null if there is none. `extra` are other servers with problems, which take turns with the neighbours. */
-  next(extra: readonly ServerName[]): ServerName | null;
+  /** Returns the servers of the next `turns`, each once. `extra` are other servers with problems, which take turns with the neighbours. */
+  next(turns: number, extra: readonly ServerName[]): ServerName[];
 }
 
 export function createRounds(): Rounds {
@@ -19,7 +19,17 @@ export function createRounds(): Rounds {
   let others: readonly ServerName[] = [];
   let cycle: ServerName[] = [];
   let lastOther: ServerName | null = null;
+  let turn = 0;
   let count = 0;
+
+  function nextServer(extra: readonly ServerName[]): ServerName | null {
+    turn = (turn + 1) % (others.length > 0 ? turnsWithOthers : 1);
+    if (turn !== 0) return null;
+    count += 1;
+    if (others.length > 0 && count % othersEvery === 0) return nextOther();
+    if (cycle.length === 0) cycle = [...new Set([...neighbours, ...extra])];
+    return cycle.shift() ?? null;
+  }
 
   function nextOther(): ServerName | null {
     const at = lastOther === null ? -1 : others.indexOf(lastOther);
@@ -34,12 +44,9 @@ export function createRounds(): Rounds {
       const known = new Set(neighbours);
       cycle = cycle.filter((name) => known.has(name));
     },
-    hasOthers: () => others.length > 0,
-    next(extra) {
-      count += 1;
-      if (others.length > 0 && count % othersEvery === 0) return nextOther();
-      if (cycle.length === 0) cycle = [...new Set([...neighbours, ...extra])];
-      return cycle.shift() ?? null;
+    next(turns, extra) {
+      const servers = new Set(Array.from({ length: turns }, () => nextServer(extra)));
+      return [...servers].filter((server) => server !== null);
     },
   };
 }

@@ -8,7 +8,8 @@ import type { Clock } from '../../shared/runtime/clock.ts';
 import { createPeriodic } from '../../shared/runtime/periodic.ts';
 import type { Origin } from '../link/origin.ts';
 import { type LinkEdges, subscribeTo } from '../link/subscribe.ts';
-import { createMesh, type MeshAction, tickMs } from './mesh.ts';
+import { createMesh, type MeshAction } from './mesh.ts';
+import { quietTickMs, tickMs } from './pace.ts';
 import type { TcpProbe } from './tcp-probe.ts';
 
 export interface MeshEdges extends LinkEdges {
@@ -43,6 +44,8 @@ export function runMesh(edges: MeshEdges): RunningMesh {
   let epoch = 0;
   let isContested = false;
   let isRunning = false;
+  /** Whether the next tick is that of a quiet mesh. */
+  let isResting = false;
 
   function act(actions: readonly MeshAction[]): void {
     for (const action of isRunning ? actions : []) {
@@ -67,6 +70,13 @@ export function runMesh(edges: MeshEdges): RunningMesh {
           break;
       }
     }
+    wakeIfNeeded();
+  }
+
+  function wakeIfNeeded(): void {
+    if (!isResting || mesh.isQuiet(now())) return;
+    isResting = false;
+    ticks.trigger();
   }
 
   async function tryPort(action: Extract<MeshAction, { kind: 'probe' }>): Promise<void> {
@@ -87,6 +97,7 @@ export function runMesh(edges: MeshEdges): RunningMesh {
     return subscribeTo(edges, kind, fromEverybody[kind](about), (body, subject) => {
       if (isFrom(subject, body.server)) handle(body);
       else dropped.drop(subject, `names ${body.server}, which did not send it`);
+      wakeIfNeeded();
     });
   }
 
@@ -111,7 +122,10 @@ export function runMesh(edges: MeshEdges): RunningMesh {
 
   const ticks = createPeriodic({
     clock,
-    periodMs: tickMs,
+    periodMs() {
+      isResting = mesh.isQuiet(now());
+      return isResting ? quietTickMs : tickMs;
+    },
     task: () => act(mesh.tick(now())),
     onError: edges.onError,
   });
@@ -130,7 +144,10 @@ export function runMesh(edges: MeshEdges): RunningMesh {
       );
       ticks.start();
     },
-    sayAll: () => mesh.sayAll(now()),
+    sayAll() {
+      mesh.sayAll(now());
+      wakeIfNeeded();
+    },
     neighbours: mesh.neighbours,
     contestedEpoch: () => (isContested ? epoch : null),
     async stop() {

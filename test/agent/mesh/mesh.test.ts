@@ -1,6 +1,7 @@
 // One agent's mesh in a world of a few lines: which ports answer is a function, helpers say what they are told to say.
 import { describe, expect, test } from 'vitest';
-import { createMesh, type MeshAction, probeTimeoutMs, tickMs } from '../../../agent/mesh/mesh.ts';
+import { createMesh, type MeshAction, probeTimeoutMs } from '../../../agent/mesh/mesh.ts';
+import { tickMs } from '../../../agent/mesh/pace.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import { glusterdPort, type Roster } from '../../../shared/model/roster.ts';
 import { mostReadings, type ProbeResult, type Reading } from '../../../shared/model/view.ts';
@@ -140,6 +141,17 @@ describe('a server that does not answer', () => {
     agent.here.port = () => 'open';
     agent.pass(3_000);
     expect(agent.readings.get('g3')).toMatchObject({ reach: 'answers', helpers: { reached: 0, failed: 0 } });
+  });
+
+  test('has no closed brick port when it answers again', () => {
+    const ports = Array.from({ length: 24 }, (_, index) => 49_152 + index);
+    const agent = live(rosterOf([rosterServer(0), rosterServer(1, { ports }), rosterServer(2)]));
+    agent.pass(10_000);
+    agent.here.port = (target) => (target === 'g1' ? 'timeout' : 'open');
+    agent.pass(10_000);
+    agent.here.port = () => 'open';
+    agent.pass(5_000);
+    expect(agent.readings.get('g1')).toMatchObject({ reach: 'answers', closed: [] });
   });
 
   test.each<[ProbeResult, Reading['reach']]>([

@@ -8,12 +8,12 @@ import { named } from './rosters.ts';
 const names = (from: number, count: number) =>
   Array.from({ length: count }, (_, index) => named(from + index));
 
-test('each neighbour comes round in a quarter more turns than there are neighbours, each other one in five times as many', () => {
+test('each neighbour comes round in a quarter more probes than there are neighbours, each other one in five times as many', () => {
   fc.assert(
     fc.property(fc.integer({ min: 1, max: 30 }), fc.nat(60), (near, far) => {
       const rounds = createRounds();
       rounds.set(names(0, near), names(100, far));
-      const turnsOf = (count: number) => Array.from({ length: count }, () => rounds.next([]));
+      const turnsOf = (count: number) => rounds.next(far > 0 ? 2 * count : count, []);
       const soon = new Set(turnsOf(Math.ceil((near * 5) / 4) + 1));
       for (const name of names(0, near)) expect(soon).toContain(name);
       const all = new Set(turnsOf(othersEvery * Math.max(near, far) + othersEvery));
@@ -25,22 +25,26 @@ test('each neighbour comes round in a quarter more turns than there are neighbou
 test('a new roster goes on where the old one was', () => {
   const rounds = createRounds();
   rounds.set([], names(0, 10));
-  const seen: unknown[] = [];
-  for (let turn = 0; turn < 20; turn += 1) seen.push(rounds.next([]));
+  const first = rounds.next(40, []);
   rounds.set([], names(0, 12));
-  for (let turn = 0; turn < 40; turn += 1) seen.push(rounds.next([]));
-  expect(seen.filter((name) => name !== null)).toEqual(names(0, 12));
+  expect([...first, ...rounds.next(80, [])]).toEqual(names(0, 12));
 });
 
 test('others in trouble get a turn with the neighbours', () => {
   const rounds = createRounds();
   rounds.set(names(0, 2), names(100, 50));
-  const seen = Array.from({ length: 4 }, () => rounds.next([named(140)]));
+  const seen = Array.from({ length: 8 }, () => rounds.next(1, [named(140)])).flat();
   expect(seen).toEqual([named(0), named(1), named(140), named(0)]);
 });
 
 test('without servers none is next', () => {
-  expect(createRounds().next([])).toBe(null);
+  expect(createRounds().next(5, [])).toEqual([]);
+});
+
+test('more turns than servers name each server once', () => {
+  const rounds = createRounds();
+  rounds.set(names(0, 3), []);
+  expect(rounds.next(5, [])).toEqual(names(0, 3));
 });
 
 test('a sample has different items, as many as wanted and there are', () => {

@@ -27,6 +27,7 @@ function run(count: number) {
   const { log } = recordLog();
   const dropped = createDroppedMessages(log, clock.now);
   const result = { of: (_from: ServerName, _to: string): ProbeResult => 'open' };
+  const probes: { from: ServerName; to: string; at: number }[] = [];
   const meshes: RunningMesh[] = Array.from({ length: count }, (_, index) => {
     const server = named(index);
     let sequence = 0;
@@ -37,7 +38,10 @@ function run(count: number) {
       dropped,
       random: () => 0.4,
       origin: () => ({ server, run: 'a-random-name', sequence: sequence++, sentAt: 0 }),
-      probe: async (name) => ({ result: result.of(server, name), address: `10.0.0.${name.slice(1)}` }),
+      async probe(name) {
+        probes.push({ from: server, to: name, at: clock.now() });
+        return { result: result.of(server, name), address: `10.0.0.${name.slice(1)}` };
+      },
       onTrouble: () => {},
       onError: (error) => expect.fail(String(error)),
     });
@@ -48,7 +52,7 @@ function run(count: number) {
       server === undefined ? subjects.roster() : subjects.rosterOf(server),
       encodeMessage('roster', roster),
     );
-  return { clock, views, heard, result, meshes, tell, dropped, coordinator };
+  return { clock, probes, views, heard, result, meshes, tell, dropped, coordinator };
 }
 
 test('an agent without a roster says that it has none, and probes no server', async () => {
@@ -90,6 +94,47 @@ test('a server that no other reaches is a rumour among those that watch it', asy
   );
   expect([...new Set(unreachable)].sort()).toEqual(['g0', 'g1', 'g2', 'g3']);
   for (const mesh of meshes) await mesh.stop();
+});
+
+test('a quiet mesh wakes once a second, and still probes thirty servers in six', async () => {
+  const { clock, probes, meshes, tell } = run(1);
+  tell(rosterOf(30));
+  await clock.advance(20_000);
+  probes.length = 0;
+  await clock.advance(6_000);
+  expect(new Set(probes.map(({ at }) => at)).size).toBe(6);
+  expect(new Set(probes.map(({ to }) => to)).size).toBe(30);
+  await meshes[0]?.stop();
+});
+
+test('a failed probe ends the quiet at once: the suspect is probed five times a second', async () => {
+  const { clock, probes, result, meshes, tell } = run(1);
+  tell(rosterOf(30));
+  await clock.advance(20_000);
+  probes.length = 0;
+  result.of = (_, to) => (to === 'g2' ? 'no-route' : 'open');
+  await clock.advance(7_000);
+  const times = probes.filter(({ to }) => to === 'g2').map(({ at }) => at);
+  expect(times.slice(0, 5).map((at) => at - times[0]!)).toEqual([0, 0, 200, 400, 600]);
+  await meshes[0]?.stop();
+});
+
+test('a rumour or a new connection to the bus does not wait for the end of the quiet', async () => {
+  const { clock, probes, views, meshes, tell, coordinator } = run(1);
+  tell(rosterOf(30));
+  await clock.advance(20_100);
+  const target = probes.at(-15)!.to as ServerName;
+  probes.length = 0;
+  const rumour = encodeMessage('rumour', { server: named(29), target });
+  coordinator.publish(subjects.rumour(target, named(29)), rumour);
+  await clock.advance(1);
+  expect(probes.map(({ to }) => to)).toContain(target);
+  await clock.advance(2_500);
+  views.length = 0;
+  meshes[0]?.sayAll();
+  await clock.advance(1);
+  expect(views).toMatchObject([{ isFull: true }]);
+  await meshes[0]?.stop();
 });
 
 test('the roster of a coordinator that was replaced is not taken any more', async () => {

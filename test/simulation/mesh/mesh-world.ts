@@ -1,6 +1,7 @@
 // A cluster of agents that only run their meshes, and a coordinator that only draws conclusions from them, both with the real code. Beats,
 // views and requests use a bus with the same packet loss as the network.
-import { createMesh, type Mesh, type MeshAction, tickMs } from '../../../agent/mesh/mesh.ts';
+import { createMesh, type Mesh, type MeshAction } from '../../../agent/mesh/mesh.ts';
+import { quietTickMs, tickMs } from '../../../agent/mesh/pace.ts';
 import { mergeView, type SeenView } from '../../../coordinator/core/cluster/seen-view.ts';
 import type { State } from '../../../coordinator/core/cluster/state.ts';
 import {
@@ -143,10 +144,16 @@ export function createMeshWorld({ count, seed }: { count: number; seed: number |
     });
   }
 
-  function tick(server: ServerName): void {
+  /** Like the agent, it leaves out the ticks that a quiet mesh does not need. */
+  function tick(server: ServerName, restsUntil = 0): void {
     onAgent(server, () => {
-      act(server, meshOf(server).tick(timeline.now()));
-      timeline.after(tickMs, () => tick(server));
+      const [mesh, now] = [meshOf(server), timeline.now()];
+      let until = restsUntil;
+      if (now >= until || !mesh.isQuiet(now)) {
+        act(server, mesh.tick(now));
+        until = mesh.isQuiet(now) ? now + quietTickMs : 0;
+      }
+      timeline.after(tickMs, () => tick(server, until));
     });
   }
 
