@@ -20,6 +20,7 @@ import { placement } from './placement.ts';
 import { type BenchResult, jsonOf, tableOf } from './print.ts';
 import { scale } from './scale.ts';
 import { start } from './start.ts';
+import { throughput } from './throughput.ts';
 import { whatIf } from './what-if.ts';
 import { year } from './year.ts';
 
@@ -40,6 +41,7 @@ const benches: Bench[] = [
   packages,
   scale,
   chaos,
+  throughput,
 ];
 
 const options = ['--json', '--check', '--record'];
