@@ -9,11 +9,11 @@ import { createLocalHealth } from './local-health.ts';
 import { chooseNeighbours } from './neighbours.ts';
 import { createNews } from './news.ts';
 import { createOutstanding, mostToEach } from './outstanding.ts';
-import { type LastTick, tickAfter } from './pace.ts';
+import { isPause, tickMs, turnsIn } from './pace.ts';
 import { createRounds } from './rounds.ts';
 import { sample } from './sample.ts';
 import { failuresNeeded, helpersAsked, isOver, suspect, testify } from './suspicion.ts';
-import { isInTrouble, learnBrick, type Watched, watch } from './watched.ts';
+import { closedOf, isInTrouble, learnBrick, type Watched, watch } from './watched.ts';
 
 export type MeshAction =
   /** Connect to a port of a server and pass the result to `probed`. */
@@ -77,10 +77,9 @@ export function createMesh({ self, random }: { self: ServerName; random: () => n
   let urgent: ServerName[] = [];
   /** Servers whose state other agents have asked for. */
   const awaited = new Set<ServerName>();
-  let lastTick: LastTick | null = null;
+  let lastTickAt: number | null = null;
 
   const suspects = () => [...watched.values()].filter(({ suspicion }) => suspicion !== null);
-  const isQuiet = (now: number) => urgent.length === 0 && !news.isWaiting(now) && suspects().length === 0;
 
   function probe(
     target: ServerName,
@@ -185,13 +184,13 @@ export function createMesh({ self, random }: { self: ServerName; random: () => n
     // If the next probe clears a suspicion, the local network is probably slow.
     if (state.suspicion === null) health.succeeded();
     else health.failed();
-    // Its brick ports failed because the whole server did.
-    if (state.reach === 'unreachable') state.bricks.clear();
+    // Its brick ports may have failed with the whole server, and their next turn can be minutes away.
+    const ports = state.reach === 'answers' ? [] : closedOf(state);
     state.answeredAt = now;
     state.reach = 'answers';
     state.suspicion = null;
     state.helpers = { reached: 0, failed: 0 };
-    return [];
+    return ports.flatMap(({ port }) => probe(state.server, port, now));
   }
 
   function brickFailuresNeeded(): number {
@@ -209,7 +208,7 @@ export function createMesh({ self, random }: { self: ServerName; random: () => n
   }
 
   return {
-    isQuiet,
+    isQuiet: (now) => urgent.length === 0 && !news.isWaiting(now) && suspects().length === 0,
     neighbours: () => neighbours,
     sayAll: (now) => news.sayAll(now),
     setRoster(next, now) {
@@ -229,11 +228,14 @@ export function createMesh({ self, random }: { self: ServerName; random: () => n
       news.beginAnew(now);
     },
     tick(now) {
-      const { turns, pausedMs } = tickAfter(lastTick, now);
-      if (pausedMs > 0) notePause(pausedMs);
-      const actions = [...suspects().flatMap((state) => judge(state, now)), ...probeNext(turns, now)];
+      const gapMs = lastTickAt === null ? tickMs : now - lastTickAt;
+      lastTickAt = now;
+      if (isPause(gapMs)) notePause(gapMs);
+      const turns = turnsIn(gapMs);
+      // Two probes at the same moment would fail for the same reason, and count twice.
+      const judged = turns === 0 ? [] : suspects();
+      const actions = [...judged.flatMap((state) => judge(state, now)), ...probeNext(turns, now)];
       const draft = news.due(watched, now);
-      lastTick = { at: now, wasQuiet: isQuiet(now) };
       if (draft === null) return actions;
       if (draft.isFull) forget();
       const view = { ...draft, roster: generation, slowness: health.slowness() };

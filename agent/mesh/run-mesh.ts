@@ -44,8 +44,8 @@ export function runMesh(edges: MeshEdges): RunningMesh {
   let epoch = 0;
   let isContested = false;
   let isRunning = false;
-  /** Whether the next tick is that of a quiet mesh. */
-  let isResting = false;
+  /** Whether the timer waits for the tick of a quiet mesh. */
+  let isAsleep = false;
 
   function act(actions: readonly MeshAction[]): void {
     for (const action of isRunning ? actions : []) {
@@ -74,9 +74,7 @@ export function runMesh(edges: MeshEdges): RunningMesh {
   }
 
   function wakeIfNeeded(): void {
-    if (!isResting || mesh.isQuiet(now())) return;
-    isResting = false;
-    ticks.trigger();
+    if (isAsleep && !mesh.isQuiet(now())) ticks.trigger();
   }
 
   async function tryPort(action: Extract<MeshAction, { kind: 'probe' }>): Promise<void> {
@@ -118,15 +116,19 @@ export function runMesh(edges: MeshEdges): RunningMesh {
       const end = hearFrom('rumour', name, (rumour) => mesh.rumoured(rumour.server, rumour.target, now()));
       rumours.set(name, end);
     }
+    wakeIfNeeded();
   }
 
   const ticks = createPeriodic({
     clock,
     periodMs() {
-      isResting = mesh.isQuiet(now());
-      return isResting ? quietTickMs : tickMs;
+      isAsleep = mesh.isQuiet(now());
+      return isAsleep ? quietTickMs : tickMs;
     },
-    task: () => act(mesh.tick(now())),
+    task() {
+      isAsleep = false;
+      act(mesh.tick(now()));
+    },
     onError: edges.onError,
   });
 

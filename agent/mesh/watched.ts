@@ -90,7 +90,8 @@ export function newsOf(watched: Watched): string | null {
   return JSON.stringify([reach, how, address, closedOf(watched)]);
 }
 
-function closedOf({ bricks }: Watched): Reading['closed'] {
+/** Returns the brick ports that count as closed. */
+export function closedOf({ bricks }: Watched): Reading['closed'] {
   return [...bricks].filter(([, { isClosed }]) => isClosed).map(([port, { result }]) => ({ port, result }));
 }
 

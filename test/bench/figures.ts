@@ -9,7 +9,7 @@ export const figuresPage = 'packaging/documentation/guide/figures.md';
 const head = ['Figure', 'Value', 'Measured beside it', 'Ratio', 'Command', 'Hardware'];
 /** Even on a quiet machine, ratios differ this much from run to run. */
 const leastNoise = 0.25;
-/** Of these more is better, of everything else less. */
+/** Units in which a higher value is better. */
 const unitsOfSpeed: ReadonlySet<string> = new Set(['/s', 'MiB/s']);
 
 /** `page` with the rows of `results` in its table. Lines of the same benches are replaced, all others stay. */

@@ -1,5 +1,6 @@
-// What the agent takes from a server under full load, for one hour. The agent runs and stands still in turns of a few seconds, so the
-// changing speed of the machine affects both sides alike. Work that became due meanwhile is done in the agent's next turn, and counts against it.
+// What the agent takes from a server under full load, for one hour. The agent is alternately run and stopped for ten seconds, so the changing
+// speed of the machine affects both sides alike. Its work of every 30 seconds is all done in the half in which it runs, so the loss is rather
+// too high than too low.
 import type { MortarLab } from '../lab/mortar.ts';
 import type { Server } from '../lab/server.ts';
 import type { Bench, BenchRow } from './bench.ts';
@@ -25,7 +26,7 @@ export const throughput: Bench = {
     const { mortar, server } = await startFullServer(say);
     const rates: Record<Side, number[]> = { with: [], without: [] };
     try {
-      await pauseOthers(mortar, server);
+      await stopOthers(mortar, server);
       await startLoad(server);
       for (let block = 1; block <= blocks; block += 1) {
         const rate = await measureBlock(server);
@@ -42,19 +43,19 @@ export const throughput: Bench = {
 };
 
 /** The coordinator and the other agents share the cores of this machine, but would not share those of a real server. The bus keeps running. */
-async function pauseOthers(mortar: MortarLab, measured: Server): Promise<void> {
+async function stopOthers(mortar: MortarLab, measured: Server): Promise<void> {
   mortar.coordinator().kill('SIGSTOP');
   const others = mortar.lab.servers.filter((server) => server !== measured);
   await Promise.all(others.map((server) => server.sh('systemctl stop mortar-agent mortar-privileged')));
 }
 
-/** Each worker writes its file through the mount, syncs it and reads it again, without a pause. */
+/** Each worker writes its file through the mount, syncs it and reads it again, without a pause. If one fails, all end. */
 async function startLoad(server: Server): Promise<void> {
   await server.writeFile(
     '/run/load',
     `for file in $(seq -f /mnt/films/load%g ${workers}); do
        while dd if=/dev/zero of=$file bs=128k count=${fileMebibytes * 8} conv=notrunc,fsync status=none &&
-         dd if=$file of=/dev/null bs=128k iflag=direct status=none; do :; done &
+         dd if=$file of=/dev/null bs=128k iflag=direct status=none; do :; done && kill $$ &
      done; wait`,
   );
   await server.sh('systemd-run --quiet --unit load sh /run/load');
@@ -63,13 +64,13 @@ async function startLoad(server: Server): Promise<void> {
 /** Returns MiB/s. All data that is written or read passes through the client process, so the bytes that it has read count both. */
 async function measureBlock(server: Server): Promise<Record<Side, number>> {
   const script = `
-    agent=$(systemctl show -p MainPID --value mortar-agent mortar-privileged)
     client=$(pgrep -f '^/usr/sbin/glusterfs .* /mnt/films$')
     count() { read -r _ bytes </proc/$client/io; read -r seconds _ </proc/uptime; echo $bytes $seconds; }
     for round in $(seq ${roundsPerBlock}); do for signal in CONT STOP STOP CONT; do
-      kill -$signal $agent; printf '%s ' $signal $(count); sleep ${turnSeconds}; count
+      systemctl kill --signal=$signal mortar-agent mortar-privileged
+      printf '%s ' $signal $(count); sleep ${turnSeconds}; count
     done; done
-    systemctl is-active --quiet load`;
+    for unit in load mortar-agent mortar-privileged; do systemctl is-active --quiet $unit; done`;
   const turns = (await server.sh(script, { timeoutMs: blockLimitMs })).trim().split('\n');
   return { with: rateOf(turns, 'CONT'), without: rateOf(turns, 'STOP') };
 }
@@ -96,7 +97,7 @@ function rowOf(rates: Record<Side, number[]>): BenchRow {
     besides: { what: 'without it', samples: { unit: 'MiB/s', values: rates.without } },
     goal: {
       sentence: `less than ${mostLossPercent}% lost (${mean.toFixed(2)}%, standard error ${error.toFixed(2)})`,
-      isMet: mean < mostLossPercent,
+      isMet: mean + 2 * error < mostLossPercent,
     },
   };
 }

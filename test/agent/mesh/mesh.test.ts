@@ -143,12 +143,15 @@ describe('a server that does not answer', () => {
     expect(agent.readings.get('g3')).toMatchObject({ reach: 'answers', helpers: { reached: 0, failed: 0 } });
   });
 
-  test('has no closed brick port when it answers again', () => {
+  test.each<[ProbeResult, number]>([
+    ['timeout', 10_000],
+    ['no-route', 3_000],
+  ])('has no closed brick port when it answers again (%s for %i ms)', (result, outageMs) => {
     const ports = Array.from({ length: 24 }, (_, index) => 49_152 + index);
     const agent = live(rosterOf([rosterServer(0), rosterServer(1, { ports }), rosterServer(2)]));
     agent.pass(10_000);
-    agent.here.port = (target) => (target === 'g1' ? 'timeout' : 'open');
-    agent.pass(10_000);
+    agent.here.port = (target) => (target === 'g1' ? result : 'open');
+    agent.pass(outageMs);
     agent.here.port = () => 'open';
     agent.pass(5_000);
     expect(agent.readings.get('g1')).toMatchObject({ reach: 'answers', closed: [] });

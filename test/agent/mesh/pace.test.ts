@@ -1,20 +1,15 @@
 // How many turns a tick has, and when it is so late that the process must have been paused.
 import { expect, test } from 'vitest';
-import { tickAfter } from '../../../agent/mesh/pace.ts';
-
-test('the first tick has one turn', () => {
-  expect(tickAfter(null, 5_000)).toEqual({ turns: 1, pausedMs: 0 });
-});
+import { isPause, turnsIn } from '../../../agent/mesh/pace.ts';
 
 test.each([
-  { wasQuiet: false, gapMs: 200, turns: 1, pausedMs: 0 },
-  { wasQuiet: false, gapMs: 1_199, turns: 1, pausedMs: 0 },
-  { wasQuiet: false, gapMs: 1_200, turns: 1, pausedMs: 1_200 },
-  { wasQuiet: true, gapMs: 10, turns: 0, pausedMs: 0 },
-  { wasQuiet: true, gapMs: 590, turns: 3, pausedMs: 0 },
-  { wasQuiet: true, gapMs: 999, turns: 5, pausedMs: 0 },
-  { wasQuiet: true, gapMs: 1_999, turns: 5, pausedMs: 0 },
-  { wasQuiet: true, gapMs: 60_000, turns: 5, pausedMs: 60_000 },
-])('$gapMs ms after a tick (quiet: $wasQuiet) there are $turns turns', ({ wasQuiet, gapMs, ...tick }) => {
-  expect(tickAfter({ at: 5_000, wasQuiet }, 5_000 + gapMs)).toEqual(tick);
+  [10, 0, false],
+  [200, 1, false],
+  [590, 3, false],
+  [999, 5, false],
+  [1_199, 5, false],
+  [1_200, 5, true],
+  [60_000, 5, true],
+])('a gap of %i ms has %i turns (a pause: %s)', (gapMs, turns, wasPaused) => {
+  expect([turnsIn(gapMs), isPause(gapMs)]).toEqual([turns, wasPaused]);
 });

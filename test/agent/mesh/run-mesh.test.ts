@@ -115,7 +115,7 @@ test('a failed probe ends the quiet at once: the suspect is probed five times a 
   result.of = (_, to) => (to === 'g2' ? 'no-route' : 'open');
   await clock.advance(7_000);
   const times = probes.filter(({ to }) => to === 'g2').map(({ at }) => at);
-  expect(times.slice(0, 5).map((at) => at - times[0]!)).toEqual([0, 0, 200, 400, 600]);
+  expect(times.slice(0, 5).map((at) => at - times[0]!)).toEqual([0, 200, 400, 600, 800]);
   await meshes[0]?.stop();
 });
 

@@ -144,7 +144,7 @@ export function createMeshWorld({ count, seed }: { count: number; seed: number |
     });
   }
 
-  /** Like the agent, it leaves out the ticks that a quiet mesh does not need. */
+  /** Leaves out the ticks that a quiet mesh does not need. The agent wakes at once when the quiet ends; this is up to one tick slower. */
   function tick(server: ServerName, restsUntil = 0): void {
     onAgent(server, () => {
       const [mesh, now] = [meshOf(server), timeline.now()];
