@@ -25,7 +25,7 @@ export const mutations: readonly Mutation[] = [
     find: '.map((progress) => latestPossibleEnd(progressNow(progress, state, now).deadline ?? 0));',
     replace: '.map(({ orderedAt }) => (orderedAt ?? 0) + 10_000);',
     laws: ['2', '12'],
-    foundBy: 70,
+    foundBy: 24,
   },
   {
     name: 'a change is acknowledged before it is saved',
@@ -57,7 +57,7 @@ export const mutations: readonly Mutation[] = [
     find: 'if (most === null || starts.length < most) return null;',
     replace: 'if (most === null || starts.length < 1000) return null;',
     laws: ['limits'],
-    foundBy: 546,
+    foundBy: 93,
   },
   {
     name: 'a policy is acknowledged before it is saved',
@@ -105,7 +105,7 @@ export const mutations: readonly Mutation[] = [
     find: 'if (line === undefined) return null;',
     replace: 'return null;',
     laws: ['4'],
-    foundBy: 316,
+    foundBy: 71,
   },
   {
     name: 'what looked blank is formatted by force',
@@ -145,7 +145,7 @@ export const mutations: readonly Mutation[] = [
     find: "return waitForWindow(seen) ?? { kind: 'order' };",
     replace: "return { kind: 'order' };",
     laws: ['window'],
-    foundBy: 473,
+    foundBy: 144,
   },
   {
     name: 'a growth starts automatically whatever the window says',
