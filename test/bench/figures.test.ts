@@ -28,8 +28,8 @@ test('the lines of a bench that was measured are replaced, and everything else s
   const recorded = recordFigures(page, [result([4])], '2 cores');
   const lines = recorded.split('\n');
   expect(lines.slice(4, 6)).toEqual([
-    '| two: time | 5 ms | nothing: 5 ms | 1.00 × | `npm run bench -- two` | old |',
     '| one: time | 4 ms | nothing: 2 ms | 2.00 × | `npm run bench -- one` | 2 cores |',
+    '| two: time | 5 ms | nothing: 5 ms | 1.00 × | `npm run bench -- two` | old |',
   ]);
   expect([lines[0], ...lines.slice(6)]).toEqual(['# Figures', '', 'The end.', '']);
   expect(recordFigures(recorded, [result([4])], '2 cores')).toBe(recorded);
@@ -46,6 +46,11 @@ test.each<[string, BenchResult, string[]]>([
     ['one: time is 4 ms: the goal is at most 3 ms'],
   ],
   ['unknown to the page', result([60], { what: 'memory' }), []],
+  [
+    'known only beside another reference',
+    result([60], { besides: { what: 'something', samples: { unit: 'ms', values: [2] } } }),
+    [],
+  ],
   ['a higher rate', result([6], {}, '/s'), []],
   ['a lower rate', result([2], {}, '/s'), ['one: time is 2 /s: 1.00 × nothing, and 2 × on the page']],
 ])('a figure that is %s', (_, measured, sentences) => {

@@ -1,5 +1,6 @@
 // The guide's page of figures: a table with one line for each row of a bench. Measurements are written into it, and later ones are compared
 // with it by their ratio to what was measured beside them, which depends little on the machine.
+import { sortedByText } from '../../shared/lib/compare-text.ts';
 import { type BenchRow, ratioOf, spreadOf } from './bench.ts';
 import { type BenchResult, figure, ratio } from './print.ts';
 
@@ -12,7 +13,7 @@ const leastNoise = 0.25;
 /** Units in which a higher value is better. */
 const unitsOfSpeed: ReadonlySet<string> = new Set(['/s', 'MiB/s']);
 
-/** `page` with the rows of `results` in its table. Lines of the same benches are replaced, all others stay. */
+/** `page` with the rows of `results` in its table, sorted by bench. Lines of the same benches are replaced, all others stay. */
 export function recordFigures(page: string, results: readonly BenchResult[], hardware: string): string {
   const names = new Set(results.map(({ bench }) => bench.name));
   const measured = results.flatMap(({ bench, rows }) =>
@@ -25,10 +26,10 @@ export function recordFigures(page: string, results: readonly BenchResult[], har
       hardware,
     ]),
   );
-  const kept = cellsIn(page).filter(([name = '']) => !names.has(name.split(':', 1)[0] ?? ''));
-  const lines = [head, head.map(() => '---'), ...kept, ...measured].map(
-    (cells) => `| ${cells.join(' | ')} |`,
-  );
+  const benchOf = ([name = '']: readonly string[]): string => name.split(':', 1)[0] ?? '';
+  const kept = cellsIn(page).filter((cells) => !names.has(benchOf(cells)));
+  const body = sortedByText([...kept, ...measured], benchOf);
+  const lines = [head, head.map(() => '---'), ...body].map((cells) => `| ${cells.join(' | ')} |`);
   const [before = ''] = page.split(/^\|/m, 1);
   const after = page.slice(page.lastIndexOf('\n|')).split('\n').slice(2).join('\n');
   return `${before}${lines.join('\n')}\n${after}`;
@@ -37,12 +38,15 @@ export function recordFigures(page: string, results: readonly BenchResult[], har
 /** One sentence for each figure in `results` that misses its goal, or is worse than on the page by more than the noise. */
 export function worseFigures(page: string, results: readonly BenchResult[]): string[] {
   const known = new Map(
-    cellsIn(page).map(([name = '', , , recorded = '']) => [name, Number.parseFloat(recorded)]),
+    cellsIn(page).map(([name = '', , beside = '', recorded = '']) => [
+      keyOf(name, beside.slice(0, beside.lastIndexOf(': '))),
+      Number.parseFloat(recorded),
+    ]),
   );
   return results.flatMap(({ bench, rows }) =>
     rows.flatMap((row) => {
       const name = nameOf(bench.name, row);
-      const before = known.get(name) ?? Number.NaN;
+      const before = known.get(keyOf(name, row.besides.what)) ?? Number.NaN;
       const goal = row.goal?.isMet === false ? [`the goal is ${row.goal.sentence}`] : [];
       const worse = isWorse(row, before)
         ? [`${ratio(row)} ${row.besides.what}, and ${before} × on the page`]
@@ -51,6 +55,11 @@ export function worseFigures(page: string, results: readonly BenchResult[]): str
       return reasons.length === 0 ? [] : [`${name} is ${figure(row.samples)}: ${reasons.join('; ')}`];
     }),
   );
+}
+
+/** One figure may have several lines, each with another reference. */
+function keyOf(name: string, reference: string): string {
+  return `${name} | ${reference}`;
 }
 
 function isWorse(row: BenchRow, before: number): boolean {

@@ -44,13 +44,11 @@ function rowsBeside(name: string, mine: Results, theirs: Results): BenchRow[] {
     samples: { unit, values: valuesOf(mine) },
     besides: { what: name, samples: { unit, values: valuesOf(theirs) } },
   });
-  const full = row('full disks where there was a day’s warning', 'in all', (results) => [
-    fullOf(results, true),
-  ]);
+  const full = row('full disks despite a day of warning', 'in all', (results) => [fullOf(results, true)]);
   const burst = row('full disks in bursts of hours', 'in all', (results) => [fullOf(results, false)]);
-  const needless = row('needless growths', 'per 100 volume-months', (results) => [needlessOf(results)]);
+  const needless = row('needless expansions', 'per 100 volume-months', (results) => [needlessOf(results)]);
   const added = row('subvolumes added', 'per 100 volume-months', (results) => [addedOf(results)]);
-  const lead = row('from the word to 90 %', 'h', (results) => leadsOf(results));
+  const lead = row('time from the decision to 90% full', 'h', (results) => leadsOf(results));
   return [
     { ...full, goal: { sentence: 'none', isMet: fullOf(mine, true) === 0 } },
     { ...burst, goal: null },

@@ -126,16 +126,16 @@ async function countLocks(servers: readonly Server[]): Promise<number> {
 
 function rowsOf(mine: Cost, gluster: Cost): BenchRow[] {
   const row = (what: string, unit: string, pick: (cost: Cost) => number[]): BenchRow => ({
-    ...{ group: 'one question', what, samples: { unit, values: pick(mine) }, goal: null },
+    ...{ group: 'one health check', what, samples: { unit, values: pick(mine) }, goal: null },
     besides: { what: 'status and heal info', samples: { unit, values: pick(gluster) } },
   });
   const locks = row('cluster-wide locks, on all servers', '', ({ locks }) => locks);
   const isMet = spreadOf(locks.samples).most === 0;
-  const group = 'gluster volume set, while each server asks again and again';
+  const group = 'gluster volume set, while each server checks continuously';
   return [
     row('time', 'ms', ({ ms }) => ms),
     { ...locks, goal: { sentence: 'none', isMet } },
     { ...row('refused', '%', ({ refusedPercent }) => [refusedPercent]), group },
-    { ...row('time of those that were not', 'ms', ({ changeMs }) => changeMs), group },
+    { ...row('time if accepted', 'ms', ({ changeMs }) => changeMs), group },
   ];
 }

@@ -89,7 +89,7 @@ function rowsOf(count: number, deathMs: readonly number[], quiet: Quiet): BenchR
   return [
     {
       group,
-      what: 'from a death to its conclusion',
+      what: 'from the failure of a server to its finding',
       samples: { unit: 'ms', values: deathMs },
       besides: rival,
       goal: {
@@ -97,8 +97,14 @@ function rowsOf(count: number, deathMs: readonly number[], quiet: Quiet): BenchR
         isMet: Math.max(...deathMs) <= mostDeathMs,
       },
     },
-    row('messages that an agent sends', '1/s', quiet.messagesSent, serf.packets, 'serf at 30, packets'),
-    row('their bytes', 'B/s', quiet.messageBytesSent, serf.bytes, 'serf at 30'),
-    row('with the packets of all probes', 'B/s', quiet.bytesSent, serf.bytes, 'serf at 30'),
+    row(
+      'messages that an agent sends',
+      '1/s',
+      quiet.messagesSent,
+      serf.packets,
+      'packets of serf with 30 members',
+    ),
+    row('bytes of these messages', 'B/s', quiet.messageBytesSent, serf.bytes, 'serf with 30 members'),
+    row('bytes of messages and probes', 'B/s', quiet.bytesSent, serf.bytes, 'serf with 30 members'),
   ];
 }

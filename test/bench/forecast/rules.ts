@@ -24,7 +24,7 @@ export interface NamedRule {
 
 /** A plain level: less than 20 % free, as in many a cron job. */
 export const levelRule: NamedRule = {
-  name: 'a level of 20 % free',
+  name: 'a threshold of 20% free',
   create: () => (seen) =>
     freeOf(wholeOf(seen)) < defaultPolicy.level.freePercent ? missingToTarget(seen) : 0,
 };

@@ -56,9 +56,9 @@ export async function compare(tree: Tree): Promise<BenchRow[]> {
     row('fill of the fullest server', '%', 'most', 'no fuller than by CRUSH'),
     row('standard deviation over servers', 'points', 'deviation', 'no more uneven than by CRUSH'),
     row('sets that could not be placed or do not fit', 'sets', 'failed', 'no more than by CRUSH'),
-    row('a server more: moved by `rebalance data` (CRUSH: at once)', '% of bytes', 'moved', null),
-    row('a server more: its fill when that has moved', '%', 'newcomer', null),
-    row(`${setsPerTree} sets`, 'ms', 'tookMs', null),
+    row('data moved to a new server by `rebalance data`', '% of bytes', 'moved', null),
+    row('fill of the new server after that', '%', 'newcomer', null),
+    row(`time for ${setsPerTree} sets`, 'ms', 'tookMs', null),
   ];
 }
 

@@ -75,11 +75,11 @@ export async function measureLarge(): Promise<BenchRow[]> {
     mostMs: number | null,
   ) => rowOf(what, times[key], [other[0], times[other[1]]], mostMs);
   return [
-    row('the cluster viewed', 'view', ['its reports parsed, without glusterd’s part', 'read'], 100),
-    row('one growth planned and checked, the first in a cluster', 'first', ['that plan as JSON', 'json'], 50),
-    row('one growth planned and checked', 'later', ['that plan as JSON', 'json'], 50),
-    row('a preview, from the reports on', 'preview', ['the cluster viewed', 'view'], null),
-    row('an activation where nothing is to do', 'quiet', ['the cluster viewed', 'view'], 250),
+    row('building the view', 'view', ['parsing its reports without the gluster section', 'read'], 100),
+    row('planning and checking the first expansion', 'first', ['that plan as JSON', 'json'], 50),
+    row('planning and checking a later expansion', 'later', ['that plan as JSON', 'json'], 50),
+    row('a preview, including the view', 'preview', ['building the view', 'view'], null),
+    row('an idle activation', 'quiet', ['building the view', 'view'], 250),
     row('1000 placements', 'places', ['crushtool', 'crush'], 2000),
   ];
 }

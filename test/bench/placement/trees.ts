@@ -1,4 +1,4 @@
-// The trees on which placements are compared: equal disks, unlike disks, and racks.
+// The trees on which placements are compared: equal disks, unequal disks, and racks.
 import { tebibyte } from '../../support/large-cluster.ts';
 import type { Tree } from './crush.ts';
 
@@ -25,9 +25,9 @@ const unlike = [
 
 export const trees: readonly Tree[] = [
   treeOf('30 servers, equal disks', 30, 0, () => [10, 10, 10, 10]),
-  treeOf('30 servers, unlike disks', 30, 0, (server) => unlike[server % 4] ?? []),
+  treeOf('30 servers, unequal disks', 30, 0, (server) => unlike[server % 4] ?? []),
   treeOf('60 servers in 6 racks, equal disks', 60, 6, () => [10, 10, 10, 10]),
-  treeOf('60 servers in 6 racks, unlike disks', 60, 6, (server) => unlike[(server >> 1) % 4] ?? []),
+  treeOf('60 servers in 6 racks, unequal disks', 60, 6, (server) => unlike[(server >> 1) % 4] ?? []),
 ];
 
 /** The bytes of all disks. */
