@@ -55,6 +55,8 @@ const mostSuspicions = 32;
 const mostUrgent = 16;
 /** glusterd still responds in this case, so the network is an unlikely cause. */
 const leastBrickFailures = 2;
+/** Maximum number of closed brick ports that are probed when their server is back. An outage only closes a few. */
+const mostClosedRetried = 8;
 /** A rumour does not trigger a probe if the server was probed within this time. */
 const rumourRestMs = 1_000;
 
@@ -185,12 +187,12 @@ export function createMesh({ self, random }: { self: ServerName; random: () => n
     if (state.suspicion === null) health.succeeded();
     else health.failed();
     // Its brick ports may have failed with the whole server, and their next turn can be minutes away.
-    const ports = state.reach === 'answers' ? [] : closedOf(state);
+    const closed = state.reach === 'answers' ? [] : closedOf(state).slice(0, mostClosedRetried);
     state.answeredAt = now;
     state.reach = 'answers';
     state.suspicion = null;
     state.helpers = { reached: 0, failed: 0 };
-    return ports.flatMap(({ port }) => probe(state.server, port, now));
+    return closed.flatMap(({ port }) => probe(state.server, port, now));
   }
 
   function brickFailuresNeeded(): number {

@@ -5,7 +5,10 @@
 export const tickMs = 200;
 /** The time between two ticks while the mesh is quiet. */
 export const quietTickMs = 1_000;
-/** After this time without a tick, the process was paused and may have missed responses. */
+/**
+ * After this time without a tick, running probes may have timed out only because the process was paused. A quiet tick that is merely late
+ * counts too. The price is that failures of running probes are ignored, and are found in the next round.
+ */
 const pauseMs = 1_200;
 
 /** Returns the number of turns in the `gapMs` since the last tick. Turns that a pause has skipped are not made up for. */

@@ -14,7 +14,7 @@ export interface BenchRow {
   readonly samples: Samples;
   /** What it is compared with, measured in the same run. */
   readonly besides: { readonly what: string; readonly samples: Samples };
-  /** The goal in words and whether the medians meet it; null where there is none. */
+  /** The goal in words and whether the samples meet it; null where there is none. */
   readonly goal: { readonly sentence: string; readonly isMet: boolean } | null;
 }
 

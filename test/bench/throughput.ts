@@ -1,6 +1,6 @@
-// What the agent takes from a server under full load, for one hour. The agent is alternately run and stopped for ten seconds, so the changing
-// speed of the machine affects both sides alike. Its work of every 30 seconds is all done in the half in which it runs, so the loss is rather
-// too high than too low.
+// The throughput that the agent costs a server under full load, over one hour. The agent is alternately run and stopped for ten seconds, so
+// the changing speed of the machine affects both sides alike. Stopping it distorts its work in both directions: the reads of every 30 seconds
+// all fall into the half in which it runs, and a brick walk that was interrupted rests longer.
 import type { MortarLab } from '../lab/mortar.ts';
 import type { Server } from '../lab/server.ts';
 import type { Bench, BenchRow } from './bench.ts';
@@ -96,7 +96,7 @@ function rowOf(rates: Record<Side, number[]>): BenchRow {
     samples: { unit: 'MiB/s', values: rates.with },
     besides: { what: 'without it', samples: { unit: 'MiB/s', values: rates.without } },
     goal: {
-      sentence: `less than ${mostLossPercent}% lost (${mean.toFixed(2)}%, standard error ${error.toFixed(2)})`,
+      sentence: `less than ${mostLossPercent}% lost, with two standard errors (${mean.toFixed(2)}%, standard error ${error.toFixed(2)})`,
       isMet: mean + 2 * error < mostLossPercent,
     },
   };

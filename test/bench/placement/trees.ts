@@ -16,7 +16,7 @@ export function treeOf(
   return { name, servers };
 }
 
-const unlike = [
+const unequal = [
   [4, 4, 8, 8],
   [16, 16],
   [8, 8, 8, 8, 8, 8],
@@ -25,9 +25,9 @@ const unlike = [
 
 export const trees: readonly Tree[] = [
   treeOf('30 servers, equal disks', 30, 0, () => [10, 10, 10, 10]),
-  treeOf('30 servers, unequal disks', 30, 0, (server) => unlike[server % 4] ?? []),
+  treeOf('30 servers, unequal disks', 30, 0, (server) => unequal[server % 4] ?? []),
   treeOf('60 servers in 6 racks, equal disks', 60, 6, () => [10, 10, 10, 10]),
-  treeOf('60 servers in 6 racks, unequal disks', 60, 6, (server) => unlike[(server >> 1) % 4] ?? []),
+  treeOf('60 servers in 6 racks, unequal disks', 60, 6, (server) => unequal[(server >> 1) % 4] ?? []),
 ];
 
 /** The bytes of all disks. */
