@@ -96,6 +96,15 @@ export async function startMortarLab(options: MortarLabOptions): Promise<MortarL
   }
 }
 
+/** Resolves when the coordinator knows the space of a volume that was created by hand, and that all its bricks are up. */
+export async function untilReported(mortar: MortarLab, volume: string, bricks: number): Promise<void> {
+  await mortar.until(`${volume} to be reported`, async () => {
+    const { items } = await mortar.get('/v1/volumes');
+    const found = items.find(({ name }: { name: string }) => name === volume);
+    return found?.space != null && found.bricksUp.up === bricks;
+  });
+}
+
 /** Creates a plan and approves it. Resolves with the plan once it is done; the error of another end has its steps. */
 export async function carryOut(
   mortar: MortarLab,

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { runMortar } from '../coordinator/cli/run-mortar.ts';
 import type { Answer } from '../support/coordinator-process.ts';
 import { describeLab } from './describe-lab.ts';
-import { carryOut, type MortarLab, planLimitMs, startMortarLab } from './mortar.ts';
+import { carryOut, type MortarLab, planLimitMs, startMortarLab, untilReported } from './mortar.ts';
 import { installOptional, provideOptional } from './optional-packages.ts';
 import { printedMount } from './printed-mount.ts';
 import type { Server } from './server.ts';
@@ -43,6 +43,7 @@ for (const distribution of triedDistributions()) {
       await other.sh(`gluster --mode=script volume create films replica 3 ${bricks}`);
       await other.sh('gluster --mode=script volume start films');
       await Promise.all([other, client].map((server) => installOptional(server)));
+      await untilReported(mortar, 'films', 3);
     });
     afterAll(() => mortar?.stop());
 

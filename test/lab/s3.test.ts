@@ -6,7 +6,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { runMortar } from '../coordinator/cli/run-mortar.ts';
 import type { Answer } from '../support/coordinator-process.ts';
 import { describeLab } from './describe-lab.ts';
-import { type MortarLab, startMortarLab } from './mortar.ts';
+import { type MortarLab, startMortarLab, untilReported } from './mortar.ts';
 import { installOptional, provideOptional } from './optional-packages.ts';
 import { printedMount } from './printed-mount.ts';
 import type { Server } from './server.ts';
@@ -55,6 +55,7 @@ for (const distribution of triedDistributions()) {
       await gateway.sh('gluster --mode=script volume create films gluster1:/bricks/b1/films');
       await gateway.sh('gluster --mode=script volume start films');
       await installOptional(client);
+      await untilReported(mortar, 'films', 1);
     });
     afterAll(() => mortar?.stop());
 

@@ -3,7 +3,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type Ended, runMortar } from '../coordinator/cli/run-mortar.ts';
 import { describeLab } from './describe-lab.ts';
-import { type MortarLab, startMortarLab } from './mortar.ts';
+import { type MortarLab, startMortarLab, untilReported } from './mortar.ts';
 import type { Server } from './server.ts';
 import { triedDistributions } from './tried-distributions.ts';
 
@@ -24,10 +24,7 @@ for (const distribution of triedDistributions()) {
       const bricks = ['b1', 'b2'].flatMap((slot) => [1, 2].map((n) => `gluster${n}:/bricks/${slot}/films`));
       await first.sh(`gluster --mode=script volume create films replica 2 ${bricks.join(' ')}`);
       await first.sh('gluster --mode=script volume start films');
-      await mortar.until('the volume to be reported', async () => {
-        const { items } = await mortar.get('/v1/volumes');
-        return items[0]?.space != null && items[0].bricksUp.up === 4;
-      });
+      await untilReported(mortar, 'films', 4);
     });
     afterAll(() => mortar?.stop());
 

@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { describeLab } from './describe-lab.ts';
 import { distributions } from './lab-record.ts';
-import { carryOut, type MortarLab, startMortarLab } from './mortar.ts';
+import { carryOut, type MortarLab, startMortarLab, untilReported } from './mortar.ts';
 import { triedDistributions } from './tried-distributions.ts';
 
 const mebibyte = 1024 ** 2;
@@ -33,10 +33,7 @@ for (const distribution of distributions) {
       await first.sh(`gluster --mode=script volume create ${name} ${words} ${specs.join(' ')}`);
       await first.sh(`gluster --mode=script volume start ${name}`);
       await first.sh(`mkdir -p ${mountPoint}; mount -t glusterfs ${first.name}:/${name} ${mountPoint}`);
-      await mortar.until('the volume to be known', async () => {
-        const volume = await mortar.get(`/v1/volumes/${name}`);
-        return volume.space != null && volume.bricksUp.up === specs.length;
-      });
+      await untilReported(mortar, name, specs.length);
       const list = `/root/${name}.jsonl`;
       return {
         write: (bytes: number, bytesPerSecond: number) =>
