@@ -28,7 +28,11 @@ export const concludeMesh = memoize((cluster: Cluster): readonly MeshConclusion[
 
 function conclude(cluster: Cluster, evidence: Evidence): MeshConclusion[] {
   const gone = findGone(evidence);
-  const split = findSplit(evidence);
+  // An agent without readings has just started. After a reboot, the others have not probed its server again yet.
+  const starting = new Set(
+    cluster.servers.filter(({ view }) => view?.readings.size === 0).map(({ name }) => name),
+  );
+  const split = findSplit({ ...evidence, heard: evidence.heard.difference(starting) });
   const isExplained = (observer: ServerName, target: ServerName): boolean => {
     const [one, other] = [split.partOf.get(observer), split.partOf.get(target)];
     return gone.dead.has(target) || (one !== undefined && other !== undefined && one !== other);
@@ -40,7 +44,10 @@ function conclude(cluster: Cluster, evidence: Evidence): MeshConclusion[] {
   const conclusions = [
     ...gone.conclusions,
     ...split.conclusions,
-    ...findBlocks(evidence, (observer, target) => isExplained(observer, target) || isOpen(target)),
+    ...findBlocks(
+      evidence,
+      (observer, target) => isExplained(observer, target) || isOpen(target) || starting.has(target),
+    ),
     ...findClosedBricks(cluster, evidence),
     ...evidence.misled.map(describeMisled),
   ];

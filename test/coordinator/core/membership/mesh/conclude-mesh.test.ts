@@ -51,6 +51,12 @@ test('a server that reaches no server is one conclusion and not eleven', () => {
   ]);
 });
 
+test('a server that has just booted is neither cut off nor blocked, although the others have not reached it yet', () => {
+  const toBooted = (to: string) => (to === 'gluster3' ? unreachable() : {});
+  expect(told((from, to) => (from === 'gluster3' ? null : toBooted(to)))).toEqual([]);
+  expect(told((from, to) => (from === 'gluster3' ? {} : toBooted(to)))).toEqual(['path-blocked gluster3']);
+});
+
 test('servers that died one after the other are not one cut', () => {
   const isDead = (name: string) => name === 'gluster3' || name === 'gluster7';
   expect(
