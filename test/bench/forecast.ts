@@ -18,6 +18,7 @@ type Results = ReadonlyMap<Family, readonly Result[]>;
 export const forecast: Bench = {
   name: 'forecast',
   question: 'Which rule grows volumes in time, and how often for nothing?',
+  isUnchecked: true,
   async run(say) {
     const mine = resultsOf(mortarRule, say);
     return rivals.flatMap((rule) => rowsBeside(rule.name, mine, resultsOf(rule, say)));
