@@ -48,6 +48,8 @@ describeLab('servers in maintenance', () => {
     const writing = client.sh(`${program} write ${mountPoint} ${list} ${200 * mebibyte} ${mebibyte / 4}`, {
       timeoutMs: limitMs,
     });
+    // If the test fails before it waits for the writer, the end of the lab kills it.
+    writing.catch(() => {});
 
     const words = ['maintenance', '--all', '--reason', 'a new kernel', '--run', restart];
     const command = spawn(process.execPath, ['coordinator/cli/main.ts', ...words, '--url', mortar.url]);

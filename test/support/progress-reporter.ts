@@ -1,9 +1,11 @@
-// Prints the progress of the tests twice a minute, in addition to a reporter that only prints failures.
-import type { Reporter, TestModule } from 'vitest/node';
+// Prints the progress of the tests twice a minute, and the cause of each failure at once. Vitest's own reporter keeps the
+// details for the end of the run, which a stopped run never reaches.
+import type { Reporter, TestCase, TestModule } from 'vitest/node';
 
 const everyMs = 30_000;
 /** More names do not fit on a line, and that many files at once only compute. */
-const mostNamed = 3;
+const mostNamed = 4;
+const longestMessage = 1_000;
 
 export function createProgressReporter(say: (line: string) => void): Reporter {
   const beganAt = performance.now();
@@ -26,6 +28,12 @@ export function createProgressReporter(say: (line: string) => void): Reporter {
     },
     onTestModuleStart(file: TestModule) {
       running.set(file.relativeModuleId, performance.now());
+    },
+    onTestCaseResult(test: TestCase) {
+      const { state, errors = [] } = test.result();
+      if (state !== 'failed') return;
+      for (const { message } of errors)
+        say(`failed: ${test.module.relativeModuleId}: ${test.name}: ${message.slice(0, longestMessage)}`);
     },
     onTestModuleEnd(file: TestModule) {
       running.delete(file.relativeModuleId);
