@@ -60,20 +60,10 @@ const labAlone = ['lab', 'leftovers', 'storm', 'format-disk'].map((name) => `tes
 
 /** Those that take longest begin first, so that at the end none of them runs alone. */
 const longestLabs = [
-  'remedies',
-  'maintenance',
-  'packages',
-  'disk-provider',
-  'nfs',
-  'replace-brick',
-  'growth',
-  'histories',
-  'busy-clients',
-  'geo-replication',
-  's3',
-  'rebalance',
-  'tampering',
-  'appends',
+  ...['remedies', 'nfs', 'replace-brick', 'maintenance', 'growth', 's3', 'rebalance', 'packages'],
+  ...['disk-provider', 'geo-replication', 'retire', 'gluster-contract', 'client-mounts', 'busy-clients'],
+  ...['chaos', 'configuration', 'mesh', 'histories', 'recovery', 'zones', 'shrink', 'blank-disk-growth'],
+  ...['firewall', 'tampering', 'hand-made-volumes'],
 ];
 
 class LongestFirst extends BaseSequencer {
@@ -210,8 +200,8 @@ export default defineConfig({
           env,
           include: ['test/lab/**/*.test.ts'],
           exclude: [mainPathTest, openstackTest, ...labAlone],
-          // Each has a lab of its own, and often waits for its servers. Three of them keep two cores busy.
-          maxWorkers: 3,
+          // Each has a lab of its own, and often waits for its servers. Four of them keep two cores busy.
+          maxWorkers: 4,
           globalSetup: 'test/lab/bundle-agent.ts',
           ...labLimits,
           sequence: { groupOrder: 3 },

@@ -14,7 +14,7 @@ const main: Stage = {
   ],
 };
 
-/** Everything else, and many more of the random cases. The servers of a lab need the whole machine, so those tests come last. */
+/** Everything else, and many more of the random cases. Labs that run side by side need the whole machine, so they come last. */
 const rest: readonly Stage[] = [
   {
     hasSources: false,
@@ -22,9 +22,10 @@ const rest: readonly Stage[] = [
       { part: 'rest', projects: ['unit', 'simulation'], isComputing: true, isRepeated: true },
       { part: 'rest', projects: ['browser'], isRepeated: true },
       { part: 'rest', projects: ['prometheus', 'npm', 'fleet'], isRepeated: true },
+      { part: 'rest', projects: ['lab-alone'], isRepeated: true },
     ],
   },
-  { hasSources: false, tests: [{ part: 'rest', projects: ['lab', 'lab-alone'], isRepeated: true }] },
+  { hasSources: false, tests: [{ part: 'rest', projects: ['lab'], isRepeated: true }] },
 ];
 
 const say = (line: string): void => void process.stdout.write(`${line}\n`);

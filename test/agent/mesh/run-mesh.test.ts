@@ -27,7 +27,7 @@ function run(count: number) {
   const { log } = recordLog();
   const dropped = createDroppedMessages(log, clock.now);
   const result = { of: (_from: ServerName, _to: string): ProbeResult => 'open' };
-  const probes: { from: ServerName; to: string; at: number }[] = [];
+  const probes: { to: string; at: number }[] = [];
   const meshes: RunningMesh[] = Array.from({ length: count }, (_, index) => {
     const server = named(index);
     let sequence = 0;
@@ -39,7 +39,7 @@ function run(count: number) {
       random: () => 0.4,
       origin: () => ({ server, run: 'a-random-name', sequence: sequence++, sentAt: 0 }),
       async probe(name) {
-        probes.push({ from: server, to: name, at: clock.now() });
+        probes.push({ to: name, at: clock.now() });
         return { result: result.of(server, name), address: `10.0.0.${name.slice(1)}` };
       },
       onTrouble: () => {},
