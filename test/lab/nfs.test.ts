@@ -12,7 +12,7 @@ import { installOptional, provideOptional } from './optional-packages.ts';
 import { printedMount } from './printed-mount.ts';
 import type { Server } from './server.ts';
 import { triedDistributions } from './tried-distributions.ts';
-import { writeOverNfs } from './write-over-nfs.ts';
+import { writeOverNfs, writeSteadily } from './write-over-nfs.ts';
 
 const MiB = 1024 ** 2;
 const exportManager = ['org.ganesha.nfsd', '/org/ganesha/nfsd/ExportMgr', 'org.ganesha.nfsd.exportmgr'];
@@ -84,18 +84,6 @@ for (const distribution of triedDistributions()) {
         const { stdout } = await server.run(['busctl', 'call', ...exportManager, 'ShowExports']);
         return ['mail', 'photos'].every((share) => stdout.includes(`"/mortar/films/${share}"`));
       });
-    /** Writes one small file after the other. Returns how to stop it, which returns their names: the times at which they were begun. */
-    const writeSteadily = async (from: Server): Promise<() => Promise<string[]>> => {
-      const script = `
-        while :; do
-          now=$(date +%s.%N); echo $now >/tmp/steady
-          timeout 3 nfs-cp /tmp/steady "nfs://${address}/photos/$now?version=4" >/dev/null 2>&1 && echo $now >>/run/written
-          sleep 0.1
-        done`;
-      await from.writeFile('/run/write', script);
-      await from.sh('systemd-run --quiet --unit=writer sh /run/write');
-      return async () => (await from.sh('systemctl stop writer; cat /run/written')).trim().split('\n');
-    };
     const holders = async () => {
       const running = gateways.filter((server) => server.isRunning());
       const texts = await Promise.all(running.map((server) => server.sh('ip -brief address')));
@@ -232,7 +220,7 @@ for (const distribution of triedDistributions()) {
     test('a client continues while the volume expands and every server loses power, one after the other', async () => {
       const held = await holder();
       await writes(client, 'photos');
-      const stopWriting = await writeSteadily(client);
+      const stopWriting = await writeSteadily(client, address, 'photos');
       const expansion = carryOut(mortar, '/v1/volumes/films/plans', { goal: 'grow' }, 2 * planLimitMs);
       // A power cut in the middle of add-brick can leave half of the bricks.
       for (const server of [held, ...[...gateways, other].filter((each) => each !== held)]) {
@@ -259,7 +247,12 @@ for (const distribution of triedDistributions()) {
       const { stdout } = await runMortar(['shares', 'photos'], { url: mortar.url });
       await client.sh(printedMount(stdout, 'glusterfs').command);
       const lost = `for name in hello ${names.join(' ')}; do [ "$(cat $name)" = $name ] || echo $name; done`;
-      expect(await client.sh(`cd /mnt/photos; ${lost}`)).toBe('');
+      const wrong = await client.sh(`cd /mnt/photos; ${lost}`);
+      const copies = `for file in /bricks/*/*/shares/photos/${wrong.split('\n')[0]}; do ls -ld $file; getfattr -d -m afr -e hex $file; done`;
+      const onBricks = await Promise.all(
+        [...gateways, other].map((server) => server.run(['sh', '-c', copies])),
+      );
+      expect(wrong, onBricks.map(({ stdout }) => stdout).join('')).toBe('');
       await client.sh('umount /mnt/photos');
     });
 
