@@ -80,5 +80,7 @@ test('bash gets the words without descriptions, and only what follows a colon', 
     ${script}
     COMP_LINE='mortar replace-brick films gluster1:/b'; COMP_POINT=\${#COMP_LINE}; COMP_WORDS=(mortar)
     _mortar; printf '%s\\n' "\${COMPREPLY[@]}"`;
-  expect(execFileSync('bash', ['-euc', program], { encoding: 'utf8' })).toBe('/bricks/b1\n/bricks/b2\n');
+  expect(execFileSync('bash', ['--norc', '-euc', program], { encoding: 'utf8' })).toBe(
+    '/bricks/b1\n/bricks/b2\n',
+  );
 });
