@@ -78,20 +78,11 @@ for link in /dev/disk/by-uuid/*; do
 done
 `;
 
-/**
- * glusterd runs this on each volfile that it writes. A brick serves heals and rebalances with one thread, and its other threads spin
- * while such requests wait. On a machine that several labs share, that takes a tenth of the CPU time.
- */
-const volfileFilter = `#!/bin/sh
-exec sed -i '/type performance.io-threads$/a option least-prio-threads 16' "$1"
-`;
-
 /** Files that are written to the new tree before `finishScript` runs in it. */
 export const files: Record<string, string> = {
   'etc/systemd/system/lab-network.service': networkUnit,
   'etc/systemd/system/lab-disks.service': disksUnit,
   'etc/lab-disks': disksScript,
-  'etc/lab-volfile-filter': volfileFilter,
 };
 
 /**
@@ -103,8 +94,7 @@ systemctl disable --quiet nats-server glusterd prometheus-node-exporter e2scrub_
 for timer in apt-daily apt-daily-upgrade dpkg-db-backup e2scrub_all fstrim; do
   systemctl disable --quiet $timer.timer || true
 done
-systemctl mask --quiet console-getty.service systemd-logind.service
-for version in /usr/lib/*/glusterfs/[0-9]*; do install -D /etc/lab-volfile-filter $version/filter/lab; done
+systemctl mask --quiet console-getty.service
 systemctl enable --quiet lab-network.service lab-disks.service
 useradd --system --user-group --home-dir /var/lib/mortar --shell /usr/sbin/nologin mortar
 rm -f /usr/lib/*/glusterfs/gsyncd /usr/libexec/glusterfs/gsyncd

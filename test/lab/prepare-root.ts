@@ -1,8 +1,9 @@
 // Creates the overlay layer with the files of one server on top of the base image. It is written once, before the first boot; from then on
 // it is the server's system disk.
 import { randomBytes } from 'node:crypto';
-import { existsSync, mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, globSync, mkdirSync, rmSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { present } from '../../shared/lib/assert.ts';
 import { type LabRecord, oneTo, serverDirectory, serverName } from './lab-record.ts';
 import { serverAddress } from './network.ts';
 
@@ -21,6 +22,9 @@ export function prepareRoot(record: LabRecord, index: number): void {
   writeFileSync(join(etc, 'machine-id'), `${randomBytes(16).toString('hex')}\n`);
   writeFileSync(join(etc, 'lab-address'), `ADDRESS=${serverAddress(record.subnet, index)}/24\n`);
   maskGenerators(etc);
+  maskLogins(etc);
+  if (process.env.VITEST === 'true' && process.env.MORTAR_LAB_ALL !== '1')
+    addVolfileFilter(record.image, join(directory, 'upper'));
   if (record.disks > 0) watchDisks(etc);
 }
 
@@ -34,6 +38,30 @@ function maskGenerators(etc: string): void {
   const directory = join(etc, 'systemd/system-generators');
   mkdirSync(directory, { recursive: true });
   for (const name of idleGenerators) symlinkSync('/dev/null', join(directory, `systemd-${name}-generator`));
+}
+
+/** No program of a lab needs a login session. */
+function maskLogins(etc: string): void {
+  mkdirSync(join(etc, 'systemd/system'), { recursive: true });
+  symlinkSync('/dev/null', join(etc, 'systemd/system/systemd-logind.service'));
+}
+
+/**
+ * By default a brick serves heals and rebalances with one thread, and its other threads spin while such requests wait. On a machine that
+ * several labs share, that takes about a tenth of the CPU time. This filter allows 16 threads without changing the options of a volume.
+ */
+const volfileFilter = `#!/bin/sh
+exec sed -i '/type performance.io-threads$/a option least-prio-threads 16' "$1"
+`;
+
+/** glusterd runs the programs in its directory `filter` on each volfile that it writes. */
+function addVolfileFilter(image: string, upper: string): void {
+  const [version] = globSync('usr/lib/*-linux-*/glusterfs/[0-9]*', { cwd: image });
+  const directory = join(upper, present(version, `GlusterFS in ${image}`), 'filter');
+  mkdirSync(directory, { recursive: true });
+  writeFileSync(join(directory, 'lab'), volfileFilter, { mode: 0o755 });
+  // With a newer /usr than in the image, systemd would rebuild its caches at the first boot.
+  utimesSync(join(upper, 'usr'), 0, 0);
 }
 
 /** Lists all servers by their canonical names; none of them has a 127.* address. */
