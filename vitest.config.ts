@@ -53,8 +53,8 @@ function scratchDirectory(): string {
 }
 
 /**
- * What kills labs and sees what is left of them, which the start of any other lab clears; what is told in seconds; and what
- * waits for mounts, which systemd gives up when a busy machine is slow to show a disk.
+ * These run without other labs. Some kill labs and look at the remains, which the start of another lab clears. The others print times, or
+ * wait for mounts, which systemd gives up when the disks of many servers keep it waiting.
  */
 const labAlone = ['lab', 'leftovers', 'storm', 'format-disk'].map((name) => `test/lab/${name}.test.ts`);
 

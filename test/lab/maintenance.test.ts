@@ -48,7 +48,7 @@ describeLab('servers in maintenance', () => {
     const writing = client.sh(`${program} write ${mountPoint} ${list} ${200 * mebibyte} ${mebibyte / 4}`, {
       timeoutMs: limitMs,
     });
-    // If the test fails before it waits for the writer, the end of the lab kills it.
+    // After an early failure the test does not wait for the writer, whose end would be an unhandled rejection.
     writing.catch(() => {});
 
     const words = ['maintenance', '--all', '--reason', 'a new kernel', '--run', restart];

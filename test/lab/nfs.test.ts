@@ -246,13 +246,10 @@ for (const distribution of triedDistributions()) {
       // Unlike a mount of the whole volume, that of a share does not know that the volume was expanded.
       const { stdout } = await runMortar(['shares', 'photos'], { url: mortar.url });
       await client.sh(printedMount(stdout, 'glusterfs').command);
-      const lost = `for name in hello ${names.join(' ')}; do [ "$(cat $name)" = $name ] || echo $name; done`;
-      const wrong = await client.sh(`cd /mnt/photos; ${lost}`);
-      const copies = `for file in /bricks/*/*/shares/photos/${wrong.split('\n')[0]}; do ls -ld $file; getfattr -d -m afr -e hex $file; done`;
-      const onBricks = await Promise.all(
-        [...gateways, other].map((server) => server.run(['sh', '-c', copies])),
-      );
-      expect(wrong, onBricks.map(({ stdout }) => stdout).join('')).toBe('');
+      const lost = `for name in hello ${names.join(' ')}; do
+        content=$(cat $name 2>&1); [ "$content" = $name ] || echo "$name has: $content"
+      done`;
+      expect(await client.sh(`cd /mnt/photos; ${lost}`)).toBe('');
       await client.sh('umount /mnt/photos');
     });
 

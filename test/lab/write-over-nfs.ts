@@ -55,7 +55,7 @@ export async function writeOverNfs(
 }
 
 /**
- * Writes one small file after the other. Its name and content are the time at which it was begun. Returns how to stop it, which returns
+ * Writes one small file after the other. Each has the time of its start as name and content. Returns how to stop it, which returns
  * the names of the confirmed files.
  */
 export async function writeSteadily(

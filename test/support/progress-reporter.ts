@@ -1,6 +1,6 @@
 // Prints the progress of the tests twice a minute, and the cause of each failure at once. Vitest's own reporter keeps the
 // details for the end of the run, which a stopped run never reaches.
-import type { Reporter, TestCase, TestModule } from 'vitest/node';
+import type { Reporter, TestCase, TestModule, TestSuite } from 'vitest/node';
 
 const everyMs = 30_000;
 /** More names do not fit on a line, and that many files at once only compute. */
@@ -21,6 +21,10 @@ export function createProgressReporter(say: (line: string) => void): Reporter {
     return `${seconds(beganAt)}: ${count.done} of ${count.files} test files done${failures}; running ${named.join(', ')}`;
   };
 
+  const sayErrors = (where: string, errors: readonly { message?: string }[]): void => {
+    for (const { message } of errors) say(`failed: ${where}: ${String(message).slice(0, longestMessage)}`);
+  };
+
   return {
     onTestRunStart(specifications) {
       count.files = specifications.length;
@@ -31,11 +35,13 @@ export function createProgressReporter(say: (line: string) => void): Reporter {
     },
     onTestCaseResult(test: TestCase) {
       const { state, errors = [] } = test.result();
-      if (state !== 'failed') return;
-      for (const { message } of errors)
-        say(`failed: ${test.module.relativeModuleId}: ${test.name}: ${message.slice(0, longestMessage)}`);
+      if (state === 'failed') sayErrors(`${test.module.relativeModuleId}: ${test.fullName}`, errors);
+    },
+    onTestSuiteResult(suite: TestSuite) {
+      sayErrors(`${suite.module.relativeModuleId}: ${suite.fullName}`, suite.errors());
     },
     onTestModuleEnd(file: TestModule) {
+      sayErrors(file.relativeModuleId, file.errors());
       running.delete(file.relativeModuleId);
       count.done += 1;
       if (!file.ok()) count.failed += 1;

@@ -80,6 +80,7 @@ test('bash gets the words without descriptions, and only what follows a colon', 
     ${script}
     COMP_LINE='mortar replace-brick films gluster1:/b'; COMP_POINT=\${#COMP_LINE}; COMP_WORDS=(mortar)
     _mortar; printf '%s\\n' "\${COMPREPLY[@]}"`;
+  // Bash reads the machine's bashrc if its input is a socket, as here.
   expect(execFileSync('bash', ['--norc', '-euc', program], { encoding: 'utf8' })).toBe(
     '/bricks/b1\n/bricks/b2\n',
   );
