@@ -200,7 +200,7 @@ export default defineConfig({
           env,
           include: ['test/lab/**/*.test.ts'],
           exclude: [mainPathTest, openstackTest, ...labAlone],
-          // Each has a lab of its own, and often waits for its servers. Four of them keep two cores busy.
+          // Each has a lab of its own, and often waits for its servers. Four of them use about 70% of two cores.
           maxWorkers: 4,
           globalSetup: 'test/lab/bundle-agent.ts',
           ...labLimits,

@@ -9,11 +9,12 @@ import { type MortarLab, planLimitMs, startMortarLab } from './mortar.ts';
 import type { Server } from './server.ts';
 import { triedDistributions } from './tried-distributions.ts';
 import { makeVolume, type Shape, shapes, spaceOf } from './volume.ts';
+import { wantsAllCases } from './wants-all-cases.ts';
 
 const mebibyte = 1024 ** 2;
 const diskSizeBytes = 400 * mebibyte;
 const program = '/usr/lib/mortar/test/busy-client.ts';
-const isAll = process.env.MORTAR_LAB_ALL === '1';
+const isAll = wantsAllCases();
 const tried: readonly Shape[] = isAll ? ['replica 3', 'disperse 2+1', 'distribute'] : ['replica 3'];
 /** Each client's share of a rate at which an expansion ends before the old bricks are full. */
 const slowBytesPerSecond = mebibyte;

@@ -8,6 +8,7 @@ import { startGluster } from './gluster-pool.ts';
 import { type MortarLab, planLimitMs, startMortarLab } from './mortar.ts';
 import { installOptional, provideOptional } from './optional-packages.ts';
 import type { Server } from './server.ts';
+import { wantsAllCases } from './wants-all-cases.ts';
 
 /** The lab's image has no gsyncd, which belongs to glusterfs-common. */
 const packages = ['openssh-server', 'openssh-client', 'rsync', 'glusterfs-common'];
@@ -16,7 +17,7 @@ const distribution = 'bookworm';
 const target = 'root@gluster2::copy';
 const session = `films/${target}`;
 /** Lost copies take two more minutes, because Mortar compares at most once a minute. */
-const areCopiesLost = process.env.MORTAR_LAB_ALL === '1';
+const areCopiesLost = wantsAllCases();
 
 describeLab(`geo-replication on ${distribution}`, () => {
   let mortar: MortarLab;

@@ -12,10 +12,11 @@ import { ofServers } from './remedies/of-servers.ts';
 import { ofVolumes } from './remedies/of-volumes.ts';
 import { mebibyte, type Servers } from './remedies/trouble.ts';
 import { makeVolume } from './volume.ts';
+import { wantsAllCases } from './wants-all-cases.ts';
 
 /** The order matters: some cases leave a server outside of the pool or a brick in another place, and later cases rely on that. */
 const troubles = [...ofBricks, ...ofVolumes, ...ofServers, ...ofDisks, ...ofNetwork];
-const tried = troubles.filter(({ isLong = false }) => !isLong || process.env.MORTAR_LAB_ALL === '1');
+const tried = troubles.filter(({ isLong = false }) => !isLong || wantsAllCases());
 
 describeLab('what is wrong is named by its cause, and what is said to help does', () => {
   let mortar: MortarLab;
