@@ -5,7 +5,7 @@ import { machinesOf } from '../../../shared/model/declared-cluster.ts';
 import type { Finding } from '../../../shared/model/finding.ts';
 import type { FirewallBlock } from '../../../shared/model/firewall.ts';
 import { seen } from '../../../shared/model/section.ts';
-import type { Cluster, ClusterServer } from '../cluster/cluster.ts';
+import { type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
 import { collectChanged } from '../cluster/collect-changed.ts';
 import type { State } from '../cluster/state.ts';
 import { listed } from '../cluster/wording.ts';
@@ -19,7 +19,10 @@ import { makeFinding } from './make-finding.ts';
  * that resolve to a known wrong machine.
  */
 export function withMesh(findings: readonly Finding[], cluster: Cluster): Finding[] {
-  const mesh = concludeMesh(cluster);
+  // An agent that restarts, or waits for a busy disk, misses a few beats. That harms no volume, so it is no alarm while its data is fresh.
+  const mesh = concludeMesh(cluster).filter(
+    ({ code, subject }) => code !== 'server-off-bus' || !serverNamed(cluster, subject)?.isFresh,
+  );
   const explained = new Set<string>(
     mesh
       .filter(({ code }) => code === 'server-dead' || code === 'server-off-bus' || code === 'network-split')

@@ -213,6 +213,7 @@ export const noTrouble: [string, () => [string, string, string][]][] = [
         to === 'gluster1' ? { closed: [{ port: brickPort, result: 'refused' as const }] } : {},
       ),
   ],
+  ['an agent that pauses for a few seconds', () => foundWith(() => ({}), { gluster2: 9_000 })],
   [
     'a port that is closed and no brick’s any more',
     () =>
