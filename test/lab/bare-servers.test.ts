@@ -7,6 +7,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { runMortar } from '../coordinator/cli/run-mortar.ts';
 import { describeLab } from './describe-lab.ts';
 import { type MortarLab, startMortarLab } from './mortar.ts';
+import { syncDisks } from './power-cut.ts';
 import type { Server } from './server.ts';
 
 const diskSizeBytes = 400 * 1024 ** 2;
@@ -99,7 +100,7 @@ describeLab('bare servers', () => {
   });
 
   test('are as declared again after all of them have lost their power', async () => {
-    await Promise.all([...servers, web].map((server) => server.sh('sync')));
+    await Promise.all([...servers, web].map((server) => server.sh(syncDisks)));
     await Promise.all([...servers, web].map((server) => server.powerCut()));
     await Promise.all([...servers, web].map((server) => server.boot()));
     await mortar.until(

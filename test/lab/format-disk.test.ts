@@ -8,6 +8,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { describeLab } from './describe-lab.ts';
 import { createLab } from './lab.ts';
 import { distributions } from './lab-record.ts';
+import { syncDisks } from './power-cut.ts';
 
 const diskSizeBytes = 512 * 1024 ** 2;
 const root = new URL('../..', import.meta.url).pathname;
@@ -90,7 +91,7 @@ for (const distribution of distributions) {
 
       test(`is mounted ${what} again after a power cut, with what was synced on it`, async () => {
         const server = lab.server(1);
-        await server.sh(`echo precious >${mountPoint}/file; sync`);
+        await server.sh(`echo precious >${mountPoint}/file; ${syncDisks}`);
         await server.powerCut();
         await server.boot();
         expect(await deviceOn()).toMatch(/xfs$/);

@@ -8,6 +8,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { describeLab } from './describe-lab.ts';
 import { type MortarLab, startMortarLab } from './mortar.ts';
+import { syncDisks } from './power-cut.ts';
 import { makeVolume } from './volume.ts';
 
 const mebibyte = 1024 ** 2;
@@ -22,7 +23,7 @@ const lab = `${process.execPath} test/lab/main.ts --lab ${name}`;
  * As an update does, it stops glusterd and with it the bricks, so clients are notified and do not wait for a timeout. The server stays
  * offline for as long as a real one needs to restart, so that the outage is seen.
  */
-const restart = `${lab} on $SERVER sh -c "systemctl stop glusterd; sync" && ${lab} kill $SERVER && sleep 20 && ${lab} boot $SERVER`;
+const restart = `${lab} on $SERVER sh -c "systemctl stop glusterd; ${syncDisks}" && ${lab} kill $SERVER && sleep 20 && ${lab} boot $SERVER`;
 
 describeLab('servers in maintenance', () => {
   let mortar: MortarLab;

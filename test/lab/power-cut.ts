@@ -16,6 +16,9 @@ while read -r device path type options; do
   [ "$type" != xfs ] || xfs_io -x -c shutdown "$path"
 done </proc/mounts`;
 
+/** A script that syncs the disks of a server. A plain `sync` would also sync those of all other servers and labs, which share the kernel. */
+export const syncDisks = 'findmnt -ln -t xfs -o TARGET | xargs -r sync --file-system';
+
 /** Kills the server in `directory` with this init process at once, without any shutdown. */
 export async function cutPower(directory: string, init: ProcessIdentity): Promise<void> {
   await mustRun(['nsenter', '--all', '--target', `${init.pid}`, 'sh', '-euc', loseUnsynced]);

@@ -8,6 +8,7 @@ import { buildPrograms, buildRuntime } from '../../packaging/packages/build-pack
 import { describeLab } from './describe-lab.ts';
 import { createLab, type Lab } from './lab.ts';
 import { installOptional, provideOptional } from './optional-packages.ts';
+import { syncDisks } from './power-cut.ts';
 import { type GuideBlock, readGuide } from './read-guide.ts';
 import type { Server } from './server.ts';
 import { waitFor } from './wait.ts';
@@ -104,7 +105,7 @@ describeLab('web servers with shared uploads', () => {
       async () => (await one.run(['test', '-s', '/run/uploaded'])).code === 0,
     );
     // The volume is only seconds old. Disks write by themselves what is older than 30 seconds.
-    await three.sh('sync');
+    await three.sh(syncDisks);
     await three.powerCut();
     await follow(during!);
     await three.boot();
