@@ -112,6 +112,7 @@ async function compareRates(path: string, { coordinator, bare }: Pair): Promise<
     const row = {
       what: `${path} ${name}`,
       samples: { unit: '/s', values: own },
+      isHigherBetter: true,
       besides: { what: 'bare node:http', samples: { unit: '/s', values: besides } },
     };
     const share = ratioOf({ ...row, goal: null }) ?? 0;

@@ -12,6 +12,8 @@ export interface BenchRow {
   /** What was measured, in a few words. */
   readonly what: string;
   readonly samples: Samples;
+  /** Set for figures such as a throughput. The others are costs. */
+  readonly isHigherBetter?: boolean;
   /** What it is compared with, measured in the same run. */
   readonly besides: { readonly what: string; readonly samples: Samples };
   /** The goal in words and whether the samples meet it; null where there is none. */

@@ -14,9 +14,9 @@ const page = `# Figures
 The end.
 `;
 
-function result(values: number[], row: Partial<BenchRow> = {}, unit = 'ms'): BenchResult {
-  const samples = { unit, values };
-  const besides = { what: 'nothing', samples: { unit, values: [2] } };
+function result(values: number[], row: Partial<BenchRow> = {}): BenchResult {
+  const samples = { unit: 'ms', values };
+  const besides = { what: 'nothing', samples: { unit: 'ms', values: [2] } };
   return {
     bench: { name: 'one', question: 'why?', run: async () => [] },
     rows: [{ what: 'time', samples, besides, goal: null, ...row }],
@@ -51,8 +51,12 @@ test.each<[string, BenchResult, string[]]>([
     result([60], { besides: { what: 'something', samples: { unit: 'ms', values: [2] } } }),
     [],
   ],
-  ['a higher rate', result([6], {}, '/s'), []],
-  ['a lower rate', result([2], {}, '/s'), ['one: time is 2 /s: 1.00 × nothing, and 2 × on the page']],
+  ['higher, where that is better', result([6], { isHigherBetter: true }), []],
+  [
+    'lower, where higher is better',
+    result([2], { isHigherBetter: true }),
+    ['one: time is 2 ms: 1.00 × nothing, and 2 × on the page'],
+  ],
 ])('a figure that is %s', (_, measured, sentences) => {
   expect(worseFigures(recordFigures(page, [result([4])], ''), [measured])).toEqual(sentences);
 });

@@ -10,8 +10,6 @@ export const figuresPage = 'packaging/documentation/guide/figures.md';
 const head = ['Figure', 'Value', 'Measured beside it', 'Ratio', 'Command', 'Hardware'];
 /** Even on a quiet machine, ratios differ this much from run to run. */
 const leastNoise = 0.25;
-/** Units in which a higher value is better. */
-const unitsOfSpeed: ReadonlySet<string> = new Set(['/s', 'MiB/s']);
 
 /** `page` with the rows of `results` in its table, sorted by bench. Lines of the same benches are replaced, all others stay. */
 export function recordFigures(page: string, results: readonly BenchResult[], hardware: string): string {
@@ -67,7 +65,7 @@ function isWorse(row: BenchRow, before: number): boolean {
   if (now === null || Number.isNaN(before)) return false;
   const { least, median, most } = spreadOf(row.samples);
   const noise = 1 + Math.max(leastNoise, median === 0 ? 0 : (most - least) / (2 * median));
-  return unitsOfSpeed.has(row.samples.unit) ? now * noise < before : now > before * noise;
+  return row.isHigherBetter ? now * noise < before : now > before * noise;
 }
 
 function nameOf(bench: string, { group, what }: BenchRow): string {

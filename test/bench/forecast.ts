@@ -55,7 +55,7 @@ function rowsBeside(name: string, mine: Results, theirs: Results): BenchRow[] {
     { ...burst, goal: null },
     { ...needless, goal: { sentence: 'fewer', isMet: needlessOf(mine) < needlessOf(theirs) } },
     { ...added, goal: null },
-    { ...lead, goal: null },
+    { ...lead, isHigherBetter: true, goal: null },
   ];
 }
 

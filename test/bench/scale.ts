@@ -148,10 +148,11 @@ function rowsOf(count: number, cost: Cost, before: Cost): BenchRow[] {
   // By what has arrived: a machine that is too busy for all of it must not look cheap.
   const perServer = ({ cpu, beats }: Cost) => (1_000 * cpu) / beats;
   return [
-    row('beats taken in', '/s', cost.beats, ['that are sent', count], {
-      sentence: 'all but 1 %',
-      isMet: cost.beats >= 0.99 * count,
-    }),
+    {
+      ...row('beats taken in', '/s', cost.beats, ['that are sent', count]),
+      isHigherBetter: true,
+      goal: { sentence: 'all but 1 %', isMet: cost.beats >= 0.99 * count },
+    },
     row('CPU', '% of a core', cost.cpu, ['receive, parse, check, write alone', cost.bareCpu], {
       sentence: 'at most twice that',
       isMet: cost.cpu <= 2 * cost.bareCpu,

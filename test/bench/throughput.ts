@@ -94,6 +94,7 @@ function rowOf(rates: Record<Side, number[]>): BenchRow {
   return {
     what: 'a server under full load, with the agent',
     samples: { unit: 'MiB/s', values: rates.with },
+    isHigherBetter: true,
     besides: { what: 'without it', samples: { unit: 'MiB/s', values: rates.without } },
     goal: {
       sentence: `less than ${mostLossPercent}% lost, with two standard errors (${mean.toFixed(2)}%, standard error ${error.toFixed(2)})`,

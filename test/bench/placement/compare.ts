@@ -57,7 +57,7 @@ export async function compare(tree: Tree): Promise<BenchRow[]> {
     row('standard deviation over servers', 'points', 'deviation', 'no more uneven than by CRUSH'),
     row('sets that could not be placed or do not fit', 'sets', 'failed', 'no more than by CRUSH'),
     row('data moved to a new server by `rebalance data`', '% of bytes', 'moved', null),
-    row('fill of the new server after that', '%', 'newcomer', null),
+    { ...row('fill of the new server after that', '%', 'newcomer', null), isHigherBetter: true },
     row(`time for ${setsPerTree} sets`, 'ms', 'tookMs', null),
   ];
 }
