@@ -78,6 +78,9 @@ class LongestFirst extends BaseSequencer {
   }
 }
 
+/** These limits only end a test that hangs. Tests that compute have a low priority, and take ten times as long on a busy machine. */
+const computingLimits = { testTimeout: 1_800_000, hookTimeout: 600_000 };
+
 /** Longer than any wait in them, so that the wait says what did not come. */
 const labLimits = { testTimeout: 600_000, hookTimeout: 600_000 };
 
@@ -116,9 +119,7 @@ export default defineConfig({
             ],
             ...(isQuick ? slowTests : []),
           ],
-          // Seconds at most, and many times that on a machine that is busy with other work.
-          testTimeout: 120_000,
-          hookTimeout: 120_000,
+          ...computingLimits,
         },
       },
       {
@@ -126,6 +127,7 @@ export default defineConfig({
           name: 'simulation',
           env,
           include: [part === 'main' ? seedsTest : 'test/simulation/proof/**/*.test.ts'],
+          ...computingLimits,
           // Each of them keeps all cores busy.
           fileParallelism: false,
           sequence: { groupOrder: 1 },

@@ -5,32 +5,25 @@ import { createRandom } from './random.ts';
 import { writeScenario } from './scenario.ts';
 import { runSimulation } from './simulation.ts';
 
-/** Some seconds of CPU time, and much longer on a busy machine. */
-const patient = { timeout: 120_000 };
-
 const isCalm = (seed: number) => writeScenario(createRandom(seed).stream('scenario')).faults.length === 0;
 const seeds = Array.from({ length: 100 }, (_, index) => index + 1);
 
-test(
-  'a seed is the same run each time, event for event, and another seed is another run',
-  patient,
-  async () => {
-    const seed = seeds.find((each) => !isCalm(each)) ?? 1;
-    const [one, other] = [await runSimulation(seed), await runSimulation(seed)];
-    expect(one.fingerprint).toBe(other.fingerprint);
-    expect(one.events).toBe(other.events);
-    expect((await runSimulation(seed + 1)).fingerprint).not.toBe(one.fingerprint);
-  },
-);
+test('a seed is the same run each time, event for event, and another seed is another run', async () => {
+  const seed = seeds.find((each) => !isCalm(each)) ?? 1;
+  const [one, other] = [await runSimulation(seed), await runSimulation(seed)];
+  expect(one.fingerprint).toBe(other.fingerprint);
+  expect(one.events).toBe(other.events);
+  expect((await runSimulation(seed + 1)).fingerprint).not.toBe(one.fingerprint);
+});
 
-test('what is watched is what is not watched', patient, async () => {
+test('what is watched is what is not watched', async () => {
   const lines: string[] = [];
   const watched = await runSimulation(2, (line) => lines.push(line));
   expect(watched.fingerprint).toBe((await runSimulation(2)).fingerprint);
   expect(lines.length).toBeGreaterThan(20);
 });
 
-test('without any trouble, plans are carried out and all laws are kept', patient, async () => {
+test('without any trouble, plans are carried out and all laws are kept', async () => {
   let done = 0;
   for (const seed of seeds.filter(isCalm).slice(0, 3)) {
     const run = await runSimulation(seed);

@@ -19,7 +19,6 @@ process.on('SIGUSR2', async () => { await end(); process.exit(); });
 describe.skipIf(process.platform !== 'linux')('a program that a run has started', () => {
   test.each(['SIGKILL', 'SIGTERM', 'SIGUSR2'] as const)(
     'is gone after the run was ended by %s',
-    { timeout: 120_000 },
     async (signal) => {
       const runner = spawn(process.execPath, ['--input-type=module-typescript', '--eval', run], {
         stdio: ['ignore', 'pipe', 'inherit'],

@@ -60,27 +60,23 @@ beforeAll(async () => {
   requests = fc.array(fc.oneof(...each), { minLength: 20, maxLength: 20, size: 'max' });
 });
 
-test(
-  'every request is answered as the document says, and never with a mistake of Mortar',
-  { timeout: 60_000 },
-  () =>
-    fc.assert(
-      fc.asyncProperty(requests, async (sequence) => {
-        const { api, settle } = await serveState(state);
-        for (const { operation, payload, ...request } of sequence) {
-          const answer = await api.inject({
-            ...request,
-            ...(payload === undefined ? {} : { payload }),
-            headers: { 'content-type': 'application/json' },
-          });
-          expect(answer.statusCode, answer.body).toBeLessThan(500);
-          expect(validatorOf(operation, answer).Errors(answer.json())).toEqual([]);
-          if (request.method !== 'GET' && answer.statusCode < 300) await settle();
-        }
-      }),
-      { numRuns: randomCases(50) },
-    ),
-);
+test('every request is answered as the document says, and never with a mistake of Mortar', () =>
+  fc.assert(
+    fc.asyncProperty(requests, async (sequence) => {
+      const { api, settle } = await serveState(state);
+      for (const { operation, payload, ...request } of sequence) {
+        const answer = await api.inject({
+          ...request,
+          ...(payload === undefined ? {} : { payload }),
+          headers: { 'content-type': 'application/json' },
+        });
+        expect(answer.statusCode, answer.body).toBeLessThan(500);
+        expect(validatorOf(operation, answer).Errors(answer.json())).toEqual([]);
+        if (request.method !== 'GET' && answer.statusCode < 300) await settle();
+      }
+    }),
+    { numRuns: randomCases(50) },
+  ));
 
 /** Others answer with a text, or with events that do not end. */
 function answersInJson({ responses }: Operation): boolean {

@@ -47,7 +47,7 @@ const values = fc.oneof(
   fc.string({ unit: 'grapheme-ascii', minLength: 1000, maxLength: 10_000 }),
 );
 
-test('a request without access changes nothing, whatever its headers', { timeout: 60_000 }, () =>
+test('a request without access changes nothing, whatever its headers', () =>
   fc.assert(
     fc.asyncProperty(fc.array(fc.tuple(names, values), { maxLength: 8 }), async (headers) => {
       const lines = [...usual, ...headers.map(([name, value]) => `${name}: ${value}`)];
@@ -59,8 +59,7 @@ test('a request without access changes nothing, whatever its headers', { timeout
       expect((await api.inject('/livez')).statusCode).toBe(200);
     }),
     { numRuns: randomCases(500) },
-  ),
-);
+  ));
 
 /** All that is answered to `request`, after which this side says nothing more. */
 async function exchange(request: string): Promise<string> {

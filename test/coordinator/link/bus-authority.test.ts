@@ -38,7 +38,7 @@ beforeAll(async () => {
   access = [tlsLine(certificate), ...(await authority.serverLines(join(directory, 'jwts'), []))];
   nats = await start();
   coordinator = (await connected({ user: await authority.ownUser('account') })).bus;
-}, 60_000);
+});
 afterAll(async () => {
   await coordinator?.close();
   await nats?.stop();

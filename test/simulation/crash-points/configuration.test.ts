@@ -18,7 +18,6 @@ import {
 } from './crash-world.ts';
 import type { CrashPoint } from './deed-gate.ts';
 
-const patient = { timeout: 120_000 };
 const outside = '127.0.0.1 localhost\n127.0.1.1 one\n';
 const bundleOf = (generation: number): Bundle => ({
   ...{ kind: 'bundle', server: self, epoch: generation, generation },
@@ -32,7 +31,7 @@ const [before, after] = [bundleOf(1), bundleOf(2)];
 const textWith = ({ content }: Bundle) => renderBlock(content.hosts) + outside;
 
 describe.each(losses)('with the loss of %s', (loss) => {
-  test('a bundle comes to the same end, wherever it is cut', patient, async () => {
+  test('a bundle comes to the same end, wherever it is cut', async () => {
     const calm = await carryOut(null, 'nothing');
     expect(calm.deeds.length).toBeGreaterThan(15);
     expect(calm.deeds.join()).toContain('rename to /etc/hosts');

@@ -21,7 +21,6 @@ import {
 } from './crash-world.ts';
 import type { CrashPoint } from './deed-gate.ts';
 
-const patient = { timeout: 120_000 };
 /** Enough for the limit of one trial, and for a second trial if the first one never started. */
 const longMs = 70_000;
 const bundleOf = (generation: number, allow: string): Bundle => ({
@@ -35,7 +34,7 @@ const bundleOf = (generation: number, allow: string): Bundle => ({
 const [first, second, third] = [bundleOf(1, '10.0.0.1'), bundleOf(2, '10.0.0.2'), bundleOf(3, '10.0.0.3')];
 
 describe.each(losses)('with the loss of %s', (loss) => {
-  test('rules that are not confirmed are reverted in the end, wherever it is cut', patient, async () => {
+  test('rules that are not confirmed are reverted in the end, wherever it is cut', async () => {
     const calm = await carryOut(null, 'nothing');
     expect(calm.deeds.join()).toContain('run nft -f -');
     for (const [deed, words] of spreadCases([...calm.deeds.entries()])) {

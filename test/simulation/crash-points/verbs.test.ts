@@ -3,11 +3,6 @@ import { describe, test } from 'vitest';
 import { killEverywhere } from './kill-everywhere.ts';
 import { verbExamples } from './verb-examples.ts';
 
-/** Enough for some dozens of small runs on a busy machine. */
-const patient = { timeout: 120_000 };
-
 describe.each(Object.values(verbExamples).flat())('to $name', ({ prepare }) => {
-  test('comes to the same end, wherever the process is killed', patient, () =>
-    killEverywhere(prepare, 'nothing'),
-  );
+  test('comes to the same end, wherever the process is killed', () => killEverywhere(prepare, 'nothing'));
 });

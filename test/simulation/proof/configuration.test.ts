@@ -20,7 +20,6 @@ import { signingKeys } from '../signing-keys.ts';
 import { createSimulatedCluster } from '../simulated-cluster.ts';
 import { publicKeyPath } from '../simulated-servers.ts';
 
-const patient = { timeout: 240_000 };
 const hosts = '/etc/hosts';
 const outside = '127.0.0.1 localhost\n# another program’s';
 const silent = { debug() {}, info() {}, warn() {}, error() {} };
@@ -128,39 +127,35 @@ async function live(seed: number) {
   return { bugs, texts, declared, names, repairs, generations, behind, findings, walls, ...laws };
 }
 
-test(
-  'every table of hosts and every disk is as it was declared last, whatever was lost or killed',
-  patient,
-  async () => {
-    let repairs = 0;
-    let [kept, takenBack] = [0, 0];
-    let [mounted, taken] = [0, 0];
-    for (let seed = 1; seed <= 6; seed += 1) {
-      const end = await live(seed);
-      const where = `in seed ${seed}`;
-      expect(end.bugs, where).toEqual([]);
-      const block = renderBlock(contentFor(end.declared!, end.names[0]!).content.hosts);
-      expect(end.texts, where).toEqual(end.names.map(() => block + outside));
-      expect(end.behind, where).toBe(0);
-      expect(end.generations, where).toEqual(end.names.map(() => 6));
-      expect(end.findings, where).not.toContain('configuration-behind');
-      expect(end.spoiled, where).toEqual([]);
-      expect(end.disks.neither, where).toEqual([]);
-      mounted += end.disks.mounted;
-      taken += end.disks.taken;
-      repairs += end.repairs;
-      for (const { table, said } of end.walls) {
-        // The trial of the rules may have coincided with a fault. They were reverted then, and the report says so.
-        const isKept = said?.state === 'applied' && said.unconfirmed === null;
-        if (isKept) expect(table, where).toMatch(/10\.6\.9\.0\/24/);
-        else expect(said, where).toMatchObject({ state: 'refused', reverted: { generation: 6 } });
-        if (isKept) kept += 1;
-        else takenBack += 1;
-        if (!isKept) expect(table, where).not.toMatch(/10\.6\.9\.0\/24/);
-      }
+test('every table of hosts and every disk is as it was declared last, whatever was lost or killed', async () => {
+  let repairs = 0;
+  let [kept, takenBack] = [0, 0];
+  let [mounted, taken] = [0, 0];
+  for (let seed = 1; seed <= 6; seed += 1) {
+    const end = await live(seed);
+    const where = `in seed ${seed}`;
+    expect(end.bugs, where).toEqual([]);
+    const block = renderBlock(contentFor(end.declared!, end.names[0]!).content.hosts);
+    expect(end.texts, where).toEqual(end.names.map(() => block + outside));
+    expect(end.behind, where).toBe(0);
+    expect(end.generations, where).toEqual(end.names.map(() => 6));
+    expect(end.findings, where).not.toContain('configuration-behind');
+    expect(end.spoiled, where).toEqual([]);
+    expect(end.disks.neither, where).toEqual([]);
+    mounted += end.disks.mounted;
+    taken += end.disks.taken;
+    repairs += end.repairs;
+    for (const { table, said } of end.walls) {
+      // The trial of the rules may have coincided with a fault. They were reverted then, and the report says so.
+      const isKept = said?.state === 'applied' && said.unconfirmed === null;
+      if (isKept) expect(table, where).toMatch(/10\.6\.9\.0\/24/);
+      else expect(said, where).toMatchObject({ state: 'refused', reverted: { generation: 6 } });
+      if (isKept) kept += 1;
+      else takenBack += 1;
+      if (!isKept) expect(table, where).not.toMatch(/10\.6\.9\.0\/24/);
     }
-    expect(repairs).toBeGreaterThan(6);
-    expect(kept).toBeGreaterThan(takenBack);
-    expect(Math.min(mounted, taken)).toBeGreaterThan(1);
-  },
-);
+  }
+  expect(repairs).toBeGreaterThan(6);
+  expect(kept).toBeGreaterThan(takenBack);
+  expect(Math.min(mounted, taken)).toBeGreaterThan(1);
+});

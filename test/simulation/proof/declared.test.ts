@@ -16,7 +16,6 @@ import { signingKeys } from '../signing-keys.ts';
 import { createSimulatedCluster } from '../simulated-cluster.ts';
 import { publicKeyPath } from '../simulated-servers.ts';
 
-const patient = { timeout: 120_000 };
 const silent = { debug() {}, info() {}, warn() {}, error() {} };
 const names = ['g1', 'g2', 'g3'];
 
@@ -106,7 +105,7 @@ async function live(seed: number) {
   return { bugs, left, unsound, volumes, members: world.truth.members() };
 }
 
-test('bare servers become what is declared, whatever was lost or killed', patient, async () => {
+test('bare servers become what is declared, whatever was lost or killed', async () => {
   for (let seed = 1; seed <= 8; seed += 1) {
     const end = await live(seed);
     const where = `in seed ${seed}`;

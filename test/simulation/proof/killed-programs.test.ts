@@ -5,19 +5,16 @@ import type { CrashPoint } from '../crash-points/deed-gate.ts';
 import { playGrowth, type Story, stories } from '../crash-points/growth-world.ts';
 import { type Tap, tapAgents, tapCoordinator } from '../crash-points/tap-deeds.ts';
 
-/** Enough for some dozens of expansions with thousands of events each. */
-const patient = { timeout: 600_000 };
-
 describe.each(stories)('with an operator who %s', (story) => {
   // Stories with operator actions only use one side, because the plain expansion covers both.
   const sides = story === 'approves' ? (['before', 'after'] as const) : (['before'] as const);
 
-  test('the end is the same, wherever the coordinator is killed', patient, async () => {
+  test('the end is the same, wherever the coordinator is killed', async () => {
     await killEverywhere(story, tapCoordinator, sides);
   });
 });
 
-test('a growth comes to the same end, wherever an agent is killed', patient, async () => {
+test('a growth comes to the same end, wherever an agent is killed', async () => {
   await killEverywhere('approves', tapAgents, ['before', 'after']);
 });
 

@@ -8,28 +8,22 @@ import { createRandom } from '../random.ts';
 
 const seeds = ['one', 'two', 'three', 'four', 'five'];
 
-test.each(meshFaults)(
-  'among thirty servers, $what: found within ten seconds under every seed',
-  { timeout: 120_000 },
-  (fault) => {
-    for (const seed of seeds) {
-      const { before, tookMs, after } = findFault(fault, 30, seed, 10_000);
-      expect({ seed, before, isFound: tookMs !== null, after }).toEqual({
-        seed,
-        before: [],
-        isFound: true,
-        after: fault.concluded,
-      });
-    }
-  },
-);
+test.each(meshFaults)('among thirty servers, $what: found within ten seconds under every seed', (fault) => {
+  for (const seed of seeds) {
+    const { before, tookMs, after } = findFault(fault, 30, seed, 10_000);
+    expect({ seed, before, isFound: tookMs !== null, after }).toEqual({
+      seed,
+      before: [],
+      isFound: true,
+      after: fault.concluded,
+    });
+  }
+});
 
 /** Findings that packet loss and pauses must not cause. */
 const neverBy = new Set(['server-dead', 'network-split', 'path-blocked', 'own-address-blocked']);
 
-test('in an hour of 20 % loss, in which agents stand still for up to 20 s, no server is taken for dead, and no path for blocked', {
-  timeout: 600_000,
-}, () => {
+test('in an hour of 20 % loss, in which agents stand still for up to 20 s, no server is taken for dead, and no path for blocked', () => {
   const world = createMeshWorld({ count: 30, seed: 'an hour' });
   const random = createRandom('pauses');
   world.network.loss = 0.2;
@@ -48,9 +42,7 @@ test('in an hour of 20 % loss, in which agents stand still for up to 20 s, no se
   expect(silences).toBeGreaterThan(100);
 });
 
-test('a server that dies in the middle of such an hour is still found within a minute', {
-  timeout: 120_000,
-}, () => {
+test('a server that dies in the middle of such an hour is still found within a minute', () => {
   const world = createMeshWorld({ count: 30, seed: 'a death in the noise' });
   world.network.loss = 0.2;
   world.pass(60_000);

@@ -4,12 +4,10 @@ import { losses } from '../crash-points/crash-world.ts';
 import { killEverywhere } from '../crash-points/kill-everywhere.ts';
 import { verbExamples } from '../crash-points/verb-examples.ts';
 
-/** Enough for hundreds of small runs on a busy machine. */
-const patient = { timeout: 300_000 };
 const cuts = losses.filter((loss) => loss !== 'nothing');
 
 describe.each(Object.values(verbExamples).flat())('to $name', ({ prepare }) => {
-  test.each(cuts)('comes to the same end, wherever the power is cut and takes %s along', patient, (loss) =>
+  test.each(cuts)('comes to the same end, wherever the power is cut and takes %s along', (loss) =>
     killEverywhere(prepare, loss),
   );
 });

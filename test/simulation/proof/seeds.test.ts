@@ -12,10 +12,7 @@ const { from, count } = {
   all: { from: 1, count: 500 },
 }[testPart()];
 
-test(`${count} seeds keep all laws, and many of them carry a plan out`, {
-  // Up to six minutes alone, and twice as long beside the browser tests, which have a higher priority.
-  timeout: 1_800_000,
-}, async () => {
+test(`${count} seeds keep all laws, and many of them carry a plan out`, async () => {
   const runs: Run[] = [];
   const onRun = (run: Run) => {
     runs.push(run);

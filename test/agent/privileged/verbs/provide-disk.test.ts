@@ -56,7 +56,7 @@ describe.skipIf(!isPossible)('a logical volume', () => {
     device = stdout.trim();
     await run({ file: 'pvcreate', args: [device], ...limits });
     expect(await run({ file: 'vgcreate', args: [group, device], ...limits })).toMatchObject({ code: 0 });
-  }, 60_000);
+  });
   afterAll(async () => {
     if (device !== undefined) await runCommand({ file: 'losetup', args: ['--detach', device], ...limits });
     await rm(directory, { recursive: true });
@@ -68,7 +68,7 @@ describe.skipIf(!isPossible)('a logical volume', () => {
     expect(await provide(100 * mebibyte)).toMatchObject({ kind: 'done' });
     expect(await provide(null)).toMatchObject({ kind: 'done' });
     expect(await provide(null)).toEqual({ kind: 'done', message: 'already done' });
-  }, 60_000);
+  });
 
   test('is not created without space or without its group, and the reason is LVM’s', async () => {
     const full = await provide(10_000 * mebibyte);
@@ -78,7 +78,7 @@ describe.skipIf(!isPossible)('a logical volume', () => {
     expect(missing).toMatchObject({ kind: 'busy' });
     expect(missing.message).toContain('Volume group "missing" not found');
     expect(await provide(50 * mebibyte, null)).toMatchObject({ kind: 'refused' });
-  }, 60_000);
+  });
 });
 
 test('a logical volume that has vanished is not created by an enlargement', async () => {

@@ -40,7 +40,7 @@ test('what-if takes time in proportion to the size, up to 1,000 servers with 10,
   expect(large.output).toMatch(/^1000 servers with 10 volumes, 1 day: /);
   expect(large.output.match(/^v\d +\d+ +0 /gm)).toHaveLength(10_000);
   expect(large.cpuSeconds / small.cpuSeconds).toBeLessThan(8);
-}, 600_000);
+});
 
 /** `servers` with ten disks each, and one volume that is expanded at once by almost half of its bricks. */
 function growing(servers: number): string {
@@ -53,7 +53,7 @@ test('the time of an expansion by hundreds of bricks is in proportion to their n
   const large = await runCapped(['what-if'], growing(250), 512);
   expect(large.output).toMatch(/1 expansion adds 320 subvolumes/);
   expect(large.cpuSeconds / small.cpuSeconds).toBeLessThan(4);
-}, 600_000);
+});
 
 const [server, volume] = ['[[servers]]\nnames = "s1"\n', '[[volumes]]\nname = "v"\ngrowth_per_day = "0"\n'];
 const machines = (count: number) =>

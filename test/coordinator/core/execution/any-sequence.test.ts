@@ -141,20 +141,16 @@ const numRuns = 100;
 test.each([
   ['a growth with a rebalance', growthApproved],
   ['a removal of bricks', removalApproved],
-])(
-  '%s',
-  (_, begin) => {
-    const ends = new Set<string>();
-    fc.assert(
-      fc.property(fc.array(moment, { maxLength: 25 }), (moments) => {
-        const pool = begin();
-        live(pool, moments);
-        ends.add(recordOf(pool).status);
-      }),
-      { numRuns },
-    );
-    expect([...ends].sort()).toEqual(['cancelled', 'done', 'failed']);
-    // A hundred pools with all their looks: on a machine that does other work too, that is more than the usual limit.
-  },
-  120_000,
-);
+])('%s', (_, begin) => {
+  const ends = new Set<string>();
+  fc.assert(
+    fc.property(fc.array(moment, { maxLength: 25 }), (moments) => {
+      const pool = begin();
+      live(pool, moments);
+      ends.add(recordOf(pool).status);
+    }),
+    { numRuns },
+  );
+  expect([...ends].sort()).toEqual(['cancelled', 'done', 'failed']);
+  // A hundred pools with all their looks: on a machine that does other work too, that is more than the usual limit.
+});
