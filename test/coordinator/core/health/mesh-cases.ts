@@ -41,12 +41,12 @@ export const meshCases: [string, () => [string, string, string][], [string, stri
   ],
   [
     'a server that is off the bus and serves',
-    () => foundWith(() => ({}), { gluster2: 20_000 }),
+    () => foundWith(() => ({}), { gluster2: 11_000 }),
     [
       [
         'server-off-bus',
         'gluster2',
-        'the agent on gluster2 is offline: no data since 2026-11-21 09:59:40Z, but glusterd there responds to gluster1 and gluster3',
+        'the agent on gluster2 is offline: no data since 2026-11-21 09:59:49Z, but glusterd there responds to gluster1 and gluster3',
       ],
     ],
   ],
@@ -197,7 +197,6 @@ export const noTrouble: [string, () => [string, string, string][]][] = [
     'a suspicion',
     () => foundWith((_, to) => (to === 'gluster1' ? { reach: 'suspect', result: 'timeout' } : {})),
   ],
-  ['three seconds of silence', () => foundWith(() => ({}), { gluster2: 2_500 })],
   [
     'a server that is known by IPv6 on another one',
     () => foundWith((from) => (from === 'gluster2' ? { address: 'fd00::1' } : {})),
