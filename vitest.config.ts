@@ -78,8 +78,15 @@ class LongestFirst extends BaseSequencer {
   }
 }
 
-/** These limits only end a test that hangs. Tests that compute have a low priority, and take ten times as long on a busy machine. */
-const computingLimits = { testTimeout: 1_800_000, hookTimeout: 600_000 };
+/**
+ * These limits only end a test that hangs. Tests that compute have a low priority: on a busy machine, one of 50 seconds took eight minutes.
+ * The quick check has the normal priority, and no such tests.
+ */
+const computingLimits = {
+  testTimeout: isQuick ? 120_000 : 1_800_000,
+  hookTimeout: isQuick ? 120_000 : 600_000,
+  expect: { poll: { timeout: 60_000 } },
+};
 
 /** Longer than any wait in them, so that the wait says what did not come. */
 const labLimits = { testTimeout: 600_000, hookTimeout: 600_000 };

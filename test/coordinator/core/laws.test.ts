@@ -124,7 +124,6 @@ test('a pool that is grown with whatever mishaps keeps law 3 and law 2, and ever
     },
   );
   expect(Math.min(ends.done, ends.failed)).toBeGreaterThan(0);
-  // Two hundred pools with all their turns: on a machine that does other work too, that is more than the usual limit.
 });
 
 test('no step is ordered before the one ahead of it is done', () => {

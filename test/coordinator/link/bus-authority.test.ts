@@ -75,7 +75,7 @@ async function agentOf(server: ServerName, until = soon()) {
 
 /** Resolves when `reason` was logged; a dial that is refused may say at first only that its socket was closed. */
 const saysOf = (records: readonly LogRecord[], reason: RegExp) =>
-  expect.poll(() => JSON.stringify(records), { timeout: 20_000 }).toMatch(reason);
+  expect.poll(() => JSON.stringify(records)).toMatch(reason);
 
 test('an agent is heard under its own name alone, and hears its own orders alone', async () => {
   const heard: string[] = [];
@@ -147,7 +147,7 @@ test('an agent tells nothing to a bus that has another certificate, or none', as
   ]) {
     const { log, records } = recordLog();
     const bus = await connectNatsBus({ access, name: 'test', log });
-    await expect.poll(() => records.length, { timeout: 10_000 }).toBeGreaterThan(0);
+    await expect.poll(() => records.length).toBeGreaterThan(0);
     expect(bus.isConnected()).toBe(false);
     await bus.close();
   }
@@ -161,7 +161,7 @@ test('who is revoked is off the bus at once and stays off, also after a restart;
   staying.bus.onStatus((isConnected) => losses.push(isConnected));
   await authority.revoke(accessOf({}), [one.member]);
   await whenConnected(retired.bus, false);
-  await expect.poll(() => retired.records.length, { timeout: 10_000 }).toBeGreaterThan(2);
+  await expect.poll(() => retired.records.length).toBeGreaterThan(2);
   expect(retired.bus.isConnected()).toBe(false);
   expect(losses).toEqual([]);
 

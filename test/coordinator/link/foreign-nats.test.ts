@@ -54,9 +54,7 @@ test('a member gets in, a stranger does not, and who is retired is put out', asy
   const stranger = await dial();
   try {
     await whenConnected(member.bus);
-    await expect
-      .poll(() => JSON.stringify(stranger.records), { timeout: 20_000 })
-      .toMatch(/authoriz|authentic|write after end/i);
+    await expect.poll(() => JSON.stringify(stranger.records)).toMatch(/authoriz|authentic|write after end/i);
     expect(stranger.bus.isConnected()).toBe(false);
     await authority.revoke(access, [{ publicKey, server, joinedAt: 0, retiredAt: Date.now() }]);
     await whenConnected(member.bus, false);

@@ -135,7 +135,7 @@ describe('when the NATS server comes and goes', () => {
       name: 'test',
       log,
     });
-    await expect.poll(() => records.length, { timeout: 10_000 }).toBeGreaterThan(3);
+    await expect.poll(() => records.length).toBeGreaterThan(3);
     expect(records.filter((record) => record.level === 'warn')).toHaveLength(1);
     expect(records.map((record) => JSON.stringify(record.fields)).join()).toMatch(/authorization/i);
     await bus.close();

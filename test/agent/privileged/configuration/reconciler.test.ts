@@ -2,7 +2,7 @@
 import { chmod, mkdir, mkdtemp, readdir, readFile, rm, stat, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { renderBlock } from '../../../../agent/privileged/configuration/hosts-block.ts';
 import {
   type ConfigurationReconciler,
@@ -198,10 +198,10 @@ describe('an edit by hand', () => {
     await reconciler.take(signed(makeBundle()));
     await rm(hosts);
     expect(await stateOf(reconciler)).toMatchObject({ parts: { hosts: { state: 'drifted' } } });
-    await vi.waitFor(async () => expect(await file()).toEqual(block));
+    await expect.poll(() => file()).toEqual(block);
     await rm(hosts);
     await clock.advance(40_000);
-    await vi.waitFor(async () => expect(await file()).toEqual(block));
+    await expect.poll(() => file()).toEqual(block);
   });
 });
 

@@ -1,6 +1,6 @@
 // The mounts of a machine from the first bundle to the last: written, mended, refused, and taken away.
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
-import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { MountsPart } from '../../../../agent/privileged/mounts/mounts-part.ts';
 import type { ProbeAnswer } from '../../../../agent/privileged/mounts/probe-mount.ts';
 import { type Filesystem, systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
@@ -192,7 +192,7 @@ describe('what does not answer', () => {
     systemd.endClient(films);
     machine.clock.set(machine.clock.now() + 2_000);
     await part.watched();
-    await vi.waitFor(() => expect(systemd.idOf(films)).not.toBe(mended));
+    await expect.poll(() => systemd.idOf(films)).not.toBe(mended);
   });
 
   test('is left alone where systemd does not say whether a client lives', async () => {

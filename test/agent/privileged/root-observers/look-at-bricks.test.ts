@@ -4,7 +4,7 @@ import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { readMounts } from '../../../../agent/privileged/read-mounts.ts';
 import { countHeld } from '../../../../agent/privileged/root-observers/count-held.ts';
 import { createHealMarks } from '../../../../agent/privileged/root-observers/heal-marks.ts';
@@ -158,13 +158,13 @@ describe('whether a brick is up is unknown', () => {
       procDirectory: join(root, 'proc'),
     };
     const first = lookAtBricks(hanging);
-    await vi.waitFor(() => expect(clock.pending()).toBe(1));
+    await expect.poll(() => clock.pending()).toBe(1);
     await clock.advance(5_000);
     expect(await first).toMatchObject([unknown]);
     expect(await lookAtBricks(hanging)).toMatchObject([unknown]);
     const writer = spawn('sh', ['-c', 'printf "/usr/sbin/glusterfsd" >"$0"', cmdline]);
     await new Promise((resolve) => writer.once('exit', resolve));
-    await vi.waitFor(() => expect(hanging.oneAtATime.isOutstanding(`the process of ${brick}`)).toBe(false));
+    await expect.poll(() => hanging.oneAtATime.isOutstanding(`the process of ${brick}`)).toBe(false);
   });
 });
 

@@ -152,5 +152,4 @@ test.each([
     { numRuns },
   );
   expect([...ends].sort()).toEqual(['cancelled', 'done', 'failed']);
-  // A hundred pools with all their looks: on a machine that does other work too, that is more than the usual limit.
 });
