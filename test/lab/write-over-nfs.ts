@@ -32,6 +32,8 @@ print(written)
 `;
 
 const programPath = '/run/write-over-nfs.py';
+/** Each 3.5 KB take a round trip, so 90 MiB need more than two minutes on a busy machine. */
+const writeLimitMs = 420_000;
 
 export interface NfsWrite {
   /** The bytes that the gateway accepted before an error. */
@@ -49,8 +51,8 @@ export async function writeOverNfs(
   bytes: number,
 ): Promise<NfsWrite> {
   await client.writeFile(programPath, program);
-  const script = `head -c ${bytes} /dev/zero | timeout 120 python3 ${programPath} ${address} ${share} ${name}`;
-  const { stdout, stderr } = await client.run(['sh', '-c', script]);
+  const script = `head -c ${bytes} /dev/zero | python3 ${programPath} ${address} ${share} ${name}`;
+  const { stdout, stderr } = await client.run(['sh', '-c', script], { timeoutMs: writeLimitMs });
   return { bytes: Number(stdout), error: stderr };
 }
 
