@@ -14,6 +14,8 @@ const writerProgram = '/usr/lib/mortar/bin/node /usr/lib/mortar/test/writer.ts';
 
 /** Servers need some time to shut down. */
 const endLimitMs = 60_000;
+/** The writer needs about a minute, and several times that on a busy machine. */
+const writerLimits = { timeoutMs: 1_200_000 };
 
 const policy: Policy = {
   ...eagerPolicy(12),
@@ -67,24 +69,31 @@ async function fillAndGrow(started: MortarLab, say: Say): Promise<void> {
   );
   const writing = server.sh(
     `${writerProgram} write ${mountPoint} /root/${volume}.jsonl ${1000 * mebibyte} ${16 * mebibyte}`,
+    writerLimits,
   );
-  const watching = watchSpace(started, mountPoint, writing, say);
-  const id = await started.until('a plan', async () => {
-    const { items } = await started.get<{ items: { id: string }[] }>(`/v1/plans?volume=${volume}`);
-    return items[0]?.id ?? null;
-  });
-  await followPlan(started, id, say);
-  const { error, written } = JSON.parse(await writing);
-  await watching;
+  const [result] = await Promise.all([
+    writing,
+    watchSpace(started, mountPoint, writing, say),
+    followFirstPlan(started, say),
+  ]);
+  const { error, written } = JSON.parse(result);
   say(
     `The writer wrote ${formatBytes(written)}${error === null ? ' and never saw "no space left"' : `, then: ${error}`}.`,
   );
   const after = await spaceOf(server, mountPoint);
   say(`df: ${formatBytes(after.sizeBytes)}, ${formatBytes(after.freeBytes)} free.`);
   const { files, wrong } = JSON.parse(
-    await server.sh(`${writerProgram} verify ${mountPoint} /root/${volume}.jsonl`),
+    await server.sh(`${writerProgram} verify ${mountPoint} /root/${volume}.jsonl`, writerLimits),
   );
   say(`${files} files read back, ${wrong} with a wrong checksum.`);
+}
+
+async function followFirstPlan(started: MortarLab, say: Say): Promise<void> {
+  const id = await started.until('a plan', async () => {
+    const { items } = await started.get<{ items: { id: string }[] }>(`/v1/plans?volume=${volume}`);
+    return items[0]?.id ?? null;
+  });
+  await followPlan(started, id, say);
 }
 
 async function watchSpace(
@@ -93,15 +102,13 @@ async function watchSpace(
   until: Promise<unknown>,
   say: Say,
 ): Promise<void> {
+  const over = Promise.allSettled([until]).then(() => true);
   let isOver = false;
-  void until.finally(() => {
-    isOver = true;
-  });
   while (!isOver) {
     const { sizeBytes, freeBytes } = await spaceOf(started.lab.server(1), mountPoint);
     say(
       `  ${formatBytes(freeBytes)} of ${formatBytes(sizeBytes)} free (${Math.round((100 * freeBytes) / sizeBytes)}%)`,
     );
-    await Promise.race([sleep(3_000), until]);
+    isOver = await Promise.race([sleep(3_000, false), over]);
   }
 }
