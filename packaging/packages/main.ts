@@ -20,6 +20,7 @@ if (problem !== null) {
   process.exit(1);
 }
 
+setInterval(() => say(`still building after ${Math.round(process.uptime())} s`), 30_000).unref();
 say('building mortar-agent, mortar-coordinator and mortar-cli');
 const packages = await buildPrograms(outDirectory);
 for (const architecture of architectures.filter((one) => named.includes(one))) {
