@@ -38,20 +38,21 @@ export async function runChecks(
   await offerNatsServer();
   const sources: Counts[] = [];
   const runs: VitestRun[] = [];
-  let isStopped = false;
-  for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => (isStopped = true));
+  const stopping = new AbortController();
+  const isStopped = (): boolean => stopping.signal.aborted;
+  for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => stopping.abort());
   for (const { hasSources, tests } of stages) {
-    if (isStopped) break;
+    if (isStopped()) break;
     const [checked, tested] = await Promise.all([
-      hasSources ? checkSources() : [],
-      Promise.all(tests.map((options) => runVitest(options, () => isStopped))),
+      hasSources ? checkSources(stopping.signal) : [],
+      Promise.all(tests.map((options) => runVitest(options, isStopped))),
     ]);
     sources.push(...checked);
     runs.push(...tested);
   }
   await end();
 
-  for (const line of [...describeSlowest(runs), ...(isStopped ? [] : await warn())]) say(line);
+  for (const line of [...describeSlowest(runs), ...(isStopped() ? [] : await warn())]) say(line);
   const isStrict = process.env.MORTAR_REQUIRE_LAB === '1';
   const counts = addCounts([...sources, ...runs.map((run) => countTests(run, isStrict))]);
   const all = await addEarlier(counts);
@@ -72,18 +73,22 @@ async function offerNatsServer(): Promise<void> {
 /** The next run checks only the types of what has changed, in an eighth of the time. */
 const knownTypes = ['--incremental', '--tsBuildInfoFile', '.cache/types'];
 
-async function checkSources(): Promise<Counts[]> {
+async function checkSources(signal: AbortSignal): Promise<Counts[]> {
   return Promise.all([
-    runTool('types', ['typescript/bin/tsc', '--noEmit', ...knownTypes, '--project', '.']),
-    runTool('lint', ['@biomejs/biome/bin/biome', 'ci', '--colors=off', '.']),
+    runTool('types', ['typescript/bin/tsc', '--noEmit', ...knownTypes, '--project', '.'], signal),
+    runTool('lint', ['@biomejs/biome/bin/biome', 'ci', '--colors=off', '.'], signal),
   ]);
 }
 
-/** Prints the result of the tool as soon as it has ended. */
-async function runTool(name: string, [program = '', ...args]: string[]): Promise<Counts> {
+/** Prints the result of the tool as soon as it has ended. `signal` stops it, which counts as a failure. */
+async function runTool(
+  name: string,
+  [program = '', ...args]: string[],
+  signal: AbortSignal,
+): Promise<Counts> {
   return new Promise((resolve) => {
     // 16 MB are enough for about 100,000 messages. A tool that prints more is stopped and has failed.
-    const options = { cwd: root, maxBuffer: 16 * 1024 * 1024 };
+    const options = { cwd: root, maxBuffer: 16 * 1024 * 1024, signal };
     const command = [join(root, 'node_modules', program), ...args];
     execFile(process.execPath, command, options, (error, stdout, stderr) => {
       const isGood = error === null;
