@@ -14,27 +14,18 @@ const main: Stage = {
   ],
 };
 
-/**
- * Everything else, and many more of the random cases. Labs that run side by side come last. They leave a third of the CPU time unused, which
- * is enough for the simulation.
- */
+/** Everything else, and many more of the random cases. Labs that run side by side need the whole machine, so they come last. */
 const rest: readonly Stage[] = [
   {
     hasSources: false,
     tests: [
-      { part: 'rest', projects: ['unit'], isComputing: true, isRepeated: true },
+      { part: 'rest', projects: ['unit', 'simulation'], isComputing: true, isRepeated: true },
       { part: 'rest', projects: ['browser'], isRepeated: true },
       { part: 'rest', projects: ['prometheus', 'npm', 'fleet'], isRepeated: true },
       { part: 'rest', projects: ['lab-alone'], isRepeated: true },
     ],
   },
-  {
-    hasSources: false,
-    tests: [
-      { part: 'rest', projects: ['simulation'], isComputing: true, isRepeated: true },
-      { part: 'rest', projects: ['lab'], isRepeated: true },
-    ],
-  },
+  { hasSources: false, tests: [{ part: 'rest', projects: ['lab'], isRepeated: true }] },
 ];
 
 const say = (line: string): void => void process.stdout.write(`${line}\n`);
