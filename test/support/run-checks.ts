@@ -39,20 +39,20 @@ export async function runChecks(
   const sources: Counts[] = [];
   const runs: VitestRun[] = [];
   const stopping = new AbortController();
-  const isStopped = (): boolean => stopping.signal.aborted;
-  for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => stopping.abort());
+  const { signal } = stopping;
+  for (const name of ['SIGINT', 'SIGTERM']) process.once(name, () => stopping.abort());
   for (const { hasSources, tests } of stages) {
-    if (isStopped()) break;
+    if (signal.aborted) break;
     const [checked, tested] = await Promise.all([
-      hasSources ? checkSources(stopping.signal) : [],
-      Promise.all(tests.map((options) => runVitest(options, isStopped))),
+      hasSources ? checkSources(signal) : [],
+      Promise.all(tests.map((options) => runVitest(options, signal))),
     ]);
     sources.push(...checked);
     runs.push(...tested);
   }
   await end();
 
-  for (const line of [...describeSlowest(runs), ...(isStopped() ? [] : await warn())]) say(line);
+  for (const line of [...describeSlowest(runs), ...(signal.aborted ? [] : await warn())]) say(line);
   const isStrict = process.env.MORTAR_REQUIRE_LAB === '1';
   const counts = addCounts([...sources, ...runs.map((run) => countTests(run, isStrict))]);
   const all = await addEarlier(counts);

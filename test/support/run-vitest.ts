@@ -28,11 +28,11 @@ export interface VitestOptions {
 /** If more files fail, the cause is a real error. */
 const mostRepeated = 4;
 
-/** Runs vitest, and failed files once more unless `isStopped`: one after the other, because they may have failed for lack of CPU time. */
-export async function runVitest(options: VitestOptions, isStopped: () => boolean): Promise<VitestRun> {
+/** Runs vitest, and failed files once more unless the run was stopped: one after the other, because they may have failed for lack of CPU time. */
+export async function runVitest(options: VitestOptions, signal: AbortSignal): Promise<VitestRun> {
   const run = await runOnce(options);
   const failed = failedFiles(run);
-  const mayRepeat = options.isRepeated === true && !isStopped();
+  const mayRepeat = options.isRepeated === true && !signal.aborted;
   if (!mayRepeat || failed.length === 0 || failed.length > mostRepeated) return run;
   process.stdout.write(`run once more, because they failed: ${failed.join(', ')}\n`);
   return replaceFailed(run, await runOnce({ ...options, args: ['--no-file-parallelism', ...failed] }));
