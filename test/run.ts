@@ -14,26 +14,38 @@ const main: Stage = {
   ],
 };
 
-/** Everything else, and many more of the random cases. Labs that run side by side need the whole machine, so they come last. */
-const rest: readonly Stage[] = [
-  {
-    hasSources: false,
-    tests: [
-      { part: 'rest', projects: ['unit', 'simulation'], isComputing: true, isRepeated: true },
-      { part: 'rest', projects: ['browser'], isRepeated: true },
-      { part: 'rest', projects: ['prometheus', 'npm', 'fleet'], isRepeated: true },
-      { part: 'rest', projects: ['lab-alone'], isRepeated: true },
-    ],
-  },
-  { hasSources: false, tests: [{ part: 'rest', projects: ['lab'], isRepeated: true }] },
-];
+/**
+ * What follows the main part, with many more of the random cases. The part `all` includes the main part, so that no file runs twice. Labs
+ * that run side by side need the whole machine, so they come last.
+ */
+function longStages(part: 'rest' | 'all'): Stage[] {
+  const hasMain = part === 'all';
+  return [
+    {
+      hasSources: hasMain,
+      tests: [
+        { part, projects: ['unit', 'simulation'], isComputing: true, isRepeated: true },
+        { part, projects: ['browser'], isRepeated: true },
+        { part, projects: ['prometheus', 'npm', 'fleet'], isRepeated: true },
+        { part, projects: hasMain ? ['main-path', 'lab-alone'] : ['lab-alone'], isRepeated: true },
+      ],
+    },
+    { hasSources: false, tests: [{ part, projects: ['lab'], isRepeated: true }] },
+  ];
+}
 
 const say = (line: string): void => void process.stdout.write(`${line}\n`);
-// If this fails, only the tests that need the programs fail.
-if (missingForLab() === null) await installTools(say, testTools).catch((error) => say(describeError(error)));
+const missing = missingForLab();
+// If the installation fails, only the tests that need the programs fail.
+if (missing === null) await installTools(say, testTools).catch((error) => say(describeError(error)));
+else say(`tests on real servers cannot run: ${missing}`);
 
 const [part = '', ...args] = process.argv.slice(2);
-const stages: Record<string, readonly Stage[]> = { main: [main], rest, all: [main, ...rest] };
+const stages: Record<string, readonly Stage[]> = {
+  main: [main],
+  rest: longStages('rest'),
+  all: longStages('all'),
+};
 const chosen: Stage = { hasSources: true, tests: [{ part: 'all', projects: ['*'], args }] };
 process.exitCode = await (args.length > 0
   ? runChecks([chosen])
