@@ -243,6 +243,8 @@ for (const distribution of triedDistributions()) {
       );
       expect(Math.max(...pauses)).toBeLessThan(60);
 
+      // GlusterFS refuses to mount a share while a running brick lacks its directory.
+      await healed(6);
       // Unlike a mount of the whole volume, that of a share does not know that the volume was expanded.
       const { stdout } = await runMortar(['shares', 'photos'], { url: mortar.url });
       await client.sh(printedMount(stdout, 'glusterfs').command);
