@@ -15,8 +15,8 @@ const main: Stage = {
 };
 
 /**
- * What follows the main part, with many more of the random cases. The part `all` includes the main part, so that no file runs twice. Labs
- * that run side by side need the whole machine, so they come last.
+ * The slow tests, and many more of the random cases. With `all`, also the main part, so that no file runs twice. Labs that run side by side
+ * need the whole machine, so they come last.
  */
 function longStages(part: 'rest' | 'all'): Stage[] {
   const hasMain = part === 'all';
