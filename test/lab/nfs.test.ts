@@ -169,8 +169,7 @@ for (const distribution of triedDistributions()) {
       await writes(client, 'scans');
       const full = await writeOverNfs(client, address, 'scans', 'too-large', 100 * MiB);
       process.stderr.write(`${distribution}: a share of 64 MiB accepted ${full.bytes} bytes\n`);
-      // On a busy machine, the library may lose its connection at the limit.
-      expect(full.error).not.toBe('');
+      expect(full.error).toContain('NFS4ERR_DQUOT');
       const answer = await mortar.until('the gateway to answer', async () => {
         const { code, stderr } = await copy(client, 'scans', 'one-more');
         return code === 0 ? 'accepted' : (/NFS4ERR_\w+/.exec(stderr)?.[0] ?? null);

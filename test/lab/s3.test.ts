@@ -197,7 +197,7 @@ for (const distribution of triedDistributions()) {
         await gateway.sh(`gluster --mode=script volume set films features.${option} 0`);
       // 20 MiB of the 96 MiB are objects.
       const full = await writeOverNfs(client, gateway.address, 'backups', 'large', 90 * MiB);
-      expect(full.error).not.toBe('');
+      expect(full.error).toContain('NFS4ERR_DQUOT');
       expect(full.bytes).toBeGreaterThan(60 * MiB);
       expect(full.bytes).toBeLessThan(80 * MiB);
       expect((await s3(client, 'put /tmp/sum s3://letters/refused')).stderr).toMatch(/EntityTooLarge/);

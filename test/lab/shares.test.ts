@@ -9,6 +9,28 @@ import { triedDistributions } from './tried-distributions.ts';
 
 const MiB = 1024 ** 2;
 
+/**
+ * Writes through the library that NFS-Ganesha uses. If the client merges writes, the share of 120 KiB accepts only a part
+ * of the two in the middle, and the last one overflows their buffer.
+ */
+const crossSize = `
+import ctypes, os, time
+
+gfapi = ctypes.CDLL('libgfapi.so.0')
+gfapi.glfs_new.restype = gfapi.glfs_creat.restype = ctypes.c_void_p
+volume = ctypes.c_void_p(gfapi.glfs_new(b'films'))
+gfapi.glfs_set_volfile_server(volume, b'tcp', b'gluster1', 24007)
+assert gfapi.glfs_init(volume) == 0
+file = ctypes.c_void_p(gfapi.glfs_creat(volume, b'/shares/small/file', os.O_WRONLY, 0o644))
+for size in [1000, 64000, 64000, 100000]:
+    gfapi.glfs_write(file, b'x' * size, ctypes.c_size_t(size), 0)
+time.sleep(0.5)
+assert gfapi.glfs_fsync(file, None, None) < 0, 'the size was not reached'
+gfapi.glfs_close(file)
+time.sleep(0.5)  # Another thread frees the buffer.
+os._exit(0)
+`;
+
 for (const distribution of triedDistributions()) {
   describeLab(`shares on ${distribution}`, () => {
     let mortar: MortarLab;
@@ -84,6 +106,18 @@ for (const distribution of triedDistributions()) {
       expect(await run('share', 'resize', 'photos', '160MiB')).toMatchObject({ code: 0 });
       await mortar.until('the finding to end', async () => (await findFull()) === null);
       expect(await fill(100)).toBe(100 * MiB);
+    });
+
+    test('a client survives small writes that cross the size', async () => {
+      // The test before has made the limits exact.
+      const size = ['--size', '120KiB', '--allow', web.address];
+      expect(await run('share', 'create', 'small', '--volume', 'films', ...size)).toMatchObject({ code: 0 });
+      const checkingMemory = ['env', 'LD_PRELOAD=libc_malloc_debug.so.0', 'MALLOC_CHECK_=3'];
+      expect(await web.run([...checkingMemory, 'python3', '-c', crossSize])).toMatchObject({
+        code: 0,
+        stderr: '',
+      });
+      expect(await run('share', 'delete', 'small', '--delete-files', '--wait')).toMatchObject({ code: 0 });
     });
 
     test('more clients can be allowed', async () => {

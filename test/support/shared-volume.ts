@@ -16,15 +16,17 @@ interface Settings {
   allow?: string;
   changes?: Partial<ShareChanges>;
   lookupOptimize?: 'on' | 'off';
+  aggregateSize?: string;
 }
 
 /** The volume has 100 GiB, half of them free. `seen` are the shares that its bricks report; without it, it has no quota. */
 export function stateWith(
   shares: readonly Share[],
-  { seen, allow, changes, lookupOptimize = 'off' }: Settings = {},
+  { seen, allow, changes, lookupOptimize = 'off', aggregateSize = '0' }: Settings = {},
 ): State {
   const options = {
     'cluster.lookup-optimize': lookupOptimize,
+    'performance.aggregate-size': aggregateSize,
     ...(seen === undefined ? {} : { 'features.quota': 'on' }),
     ...(allow === undefined ? {} : { 'auth.allow': allow }),
   };

@@ -8,6 +8,8 @@ import { memoize } from '../../../shared/lib/memoize.ts';
 import { type BundleMount, mostVolfileServers } from '../../../shared/model/bundle.ts';
 import { type DeclaredCluster, machinesOf, namesOf } from '../../../shared/model/declared-cluster.ts';
 import { isServerName, type ServerName } from '../../../shared/model/names.ts';
+import { mountPointForS3 } from '../../../shared/model/s3-content.ts';
+import { isOptionOn } from '../../../shared/model/volume.ts';
 import { bricksOf, type Cluster, type ClusterVolume } from '../cluster/cluster.ts';
 
 /** The size of a mount with nine servers of usual names and some options. */
@@ -23,6 +25,8 @@ export interface MountableVolume {
   readonly waits: string | null;
   /** Who may mount it: the value of auth.allow. */
   readonly allow?: string | undefined;
+  /** Set until the first share has turned quotas on. */
+  readonly lacksQuota?: boolean;
 }
 
 export interface MountableVolumes {
@@ -50,7 +54,8 @@ function describe(name: string, all: readonly ClusterVolume[]): MountableVolume 
   );
   const servers = sortedByText(new Set(hosts), (host) => host);
   const allow = first.volume.options['auth.allow'];
-  if (first.volume.status === 'started') return { servers, waits: null, allow };
+  const lacksQuota = !isOptionOn(first.volume, 'features.quota', false);
+  if (first.volume.status === 'started') return { servers, waits: null, allow, lacksQuota };
   return { servers, waits: `the volume ${name} is not started`, allow };
 }
 
@@ -66,7 +71,8 @@ export function compileMounts(
   const own = new Set<string>(itself.flatMap(namesOf));
   return declared
     .map(({ volume, at, options }): BundleMount => {
-      const { servers, waits } = volumeNamed(volume, volumes);
+      const lookUp = at === mountPointForS3(volume) ? volumeForGateway : volumeNamed;
+      const { servers, waits } = lookUp(volume, volumes);
       // The machine itself comes first: it is reachable as long as its own mounts are in use.
       const inOrder = [...servers].sort(
         (a, b) => Number(own.has(b)) - Number(own.has(a)) || compareText(a, b),
@@ -85,4 +91,12 @@ export function volumeNamed(name: string, { byName, areKnown }: MountableVolumes
     ? `there is no volume ${name} yet${meant === null ? '' : `; did you mean ${meant}?`}`
     : `no server has said yet whether there is a volume ${name}`;
   return { servers: [], waits };
+}
+
+/** Like `volumeNamed`, but a gateway also waits for the first share: it reads the options that shares need only when it mounts. */
+export function volumeForGateway(name: string, volumes: MountableVolumes): MountableVolume {
+  const volume = volumeNamed(name, volumes);
+  return volume.lacksQuota === true
+    ? { ...volume, waits: `the shares of ${name} are not set up yet` }
+    : volume;
 }

@@ -5,7 +5,7 @@ import type { DeclaredCluster } from '../../../shared/model/declared-cluster.ts'
 import { exportIdOf } from '../../../shared/model/export-ids.ts';
 import type { FloatingContent, NfsContent, NfsExport } from '../../../shared/model/nfs-content.ts';
 import { filesOfShare, type Share } from '../../../shared/model/share.ts';
-import { type MountableVolumes, unknownVolumes, volumeNamed } from './compile-mounts.ts';
+import { type MountableVolumes, unknownVolumes, volumeForGateway, volumeNamed } from './compile-mounts.ts';
 import { outermost } from './firewall-allow-list.ts';
 
 const highestPriority = 200;
@@ -34,7 +34,7 @@ function exportsOf(shares: readonly Share[], volumes: MountableVolumes): NfsExpo
   const exported = shares.filter((share) => share.nfs);
   const exports = sortedByText(exported, ({ name }) => name).map((share) => {
     const { name, volume, allow, keys } = share;
-    const { waits } = volumeNamed(volume, volumes);
+    const { waits } = volumeForGateway(volume, volumes);
     const directory = keys === undefined ? {} : { directory: filesOfShare(share) };
     return { id: exportIdOf(share), share: name, volume, allow, waits, ...directory };
   });

@@ -7,7 +7,7 @@ import type { VolumeName } from '../../../shared/model/names.ts';
 import { mountPointForS3, type S3Content, type S3Share } from '../../../shared/model/s3-content.ts';
 import type { Share } from '../../../shared/model/share.ts';
 import { whyUnsafeForObjects } from '../membership/whole-volume.ts';
-import { charsOfMount, type MountableVolumes, volumeNamed } from './compile-mounts.ts';
+import { charsOfMount, type MountableVolumes, volumeForGateway } from './compile-mounts.ts';
 import { fittingIn } from './compile-nfs.ts';
 import { outermost } from './firewall-allow-list.ts';
 
@@ -81,7 +81,7 @@ export function compileS3(
 function sharesOf(shares: readonly Share[], volumes: MountableVolumes): S3Share[] {
   return sortedByText(shares, ({ name }) => name).flatMap(({ name, volume, allow, keys }): S3Share[] => {
     if (keys === undefined) return [];
-    const { waits } = volumeNamed(volume, volumes);
+    const { waits } = volumeForGateway(volume, volumes);
     return [{ share: name, volume, allow, waits, keys: keys.map(({ name, secret }) => ({ name, secret })) }];
   });
 }

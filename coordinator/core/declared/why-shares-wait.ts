@@ -9,6 +9,7 @@ import type { State } from '../cluster/state.ts';
 import { atTime } from '../cluster/wording.ts';
 import { dueShareSteps, shareSteps } from '../goals/set-shares-goal.ts';
 import { type Attempts, mostAttempts, shareAttempts, sharePlans } from '../goals/share-attempts.ts';
+import { aggregateOption } from '../goals/share-options.ts';
 import { allowOption } from '../membership/allow-list.ts';
 
 export type Held =
@@ -65,7 +66,8 @@ export function shareFailures(
     if (failure === null) return [];
     if (step.kind === 'set-share') return [[step.share, failure]];
     // Shares are ready without the other options.
-    return setsAccess(step) ? [[null, failure]] : [];
+    const stopsMerging = step.kind === 'set-option' && step.option === aggregateOption;
+    return setsAccess(step) || stopsMerging ? [[null, failure]] : [];
   });
   const bySubject = new Map(failures);
   return (share) => bySubject.get(share) ?? bySubject.get(null) ?? null;

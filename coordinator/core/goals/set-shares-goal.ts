@@ -1,6 +1,5 @@
 // Gives the shares of a volume their directories, limits and clients, as operators requested them. Clients are admitted after their share has
 // its limit, and refused before the limit of a deleted share is removed.
-import type { ServerName } from '../../../shared/model/names.ts';
 import type { Share } from '../../../shared/model/share.ts';
 import type { Step } from '../../../shared/model/step.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
@@ -12,16 +11,16 @@ import { closedGates } from '../gates/volume-gates.ts';
 import { allowOption } from '../membership/allow-list.ts';
 import { accessToSet } from '../membership/share-access.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
-import { turnsOptionOff } from '../plans/check-move.ts';
+import { turnsLookupOptimizeOff } from '../plans/check-move.ts';
 import { checkSteps } from '../plans/check-steps.ts';
 import type { GoalRule, PlanFor, Preview } from '../plans/goal-rule.ts';
-import { stepsToFindFiles } from '../plans/move-steps.ts';
 import type { VolumeContext } from '../plans/policy-of.ts';
 import { proposedBefore } from '../plans/stored-plans.ts';
 import { brokenIf, type Violation } from '../plans/violation.ts';
 import { serverFor, spaceNow, writePlan } from '../plans/write-plan.ts';
 import { gateInputOf, obstacleOfVolume, previewOfVolume, whyAmbiguous } from './rule-parts.ts';
 import { shareAttempts } from './share-attempts.ts';
+import { lookupSteps, stepsToStopMerging } from './share-options.ts';
 
 export const setSharesGoal: GoalRule<'set-shares'> = {
   preview: previewOfVolume((context) => whyAmbiguous(context) ?? preview(context)),
@@ -86,37 +85,35 @@ function stepsFor(
     return { kind: 'set-share', ...of, share: share.name, sizeBytes: share.size, files, ...objects };
   };
   const unlimited = shares.filter((share) => limitOf(share) !== share.size);
-  const sized = unlimited.filter((share) => isPossible(sizeStep(share)));
+  const unmerging = stepsToStopMerging(state, volume.volume, server);
+  // A new share must not be mounted while clients would merge writes.
+  const isHeldBack = (share: Share) => limitOf(share) === null && !unmerging.every(isPossible);
+  const sized = unlimited.filter((share) => isPossible(sizeStep(share)) && !isHeldBack(share));
   const limited = shares.filter((share) => limitOf(share) !== null || sized.includes(share));
   const value = accessToSet(cluster, volume, limited, deleted);
   const access: Step[] = value === null ? [] : [{ kind: 'set-option', ...of, option: allowOption, value }];
-  if (!access.every(isPossible)) return sized.map(sizeStep);
+  const limits = [...(limited.length > 0 ? unmerging.filter(isPossible) : []), ...sized.map(sizeStep)];
+  if (!access.every(isPossible)) return limits;
   const ends = deleted.map((share): Step => {
     const files = share.deletesFiles ? 'delete' : 'keep';
     return { kind: 'set-share', ...of, share: share.name, sizeBytes: null, files };
   });
-  const lookups = limited.length > 0 ? lookupSteps(state, volume, server) : [];
-  return [...sized.map(sizeStep), ...access, ...[...ends, ...lookups].filter(isPossible)];
-}
-
-/**
- * A client that mounts a directory never sees the mark on the root of the volume that says whether all files are where the layout expects
- * them. With cluster.lookup-optimize, it assumes that they are: on GlusterFS 11.1, it did not find half of the older files after an
- * expansion. A declared value stays, because it would be set again.
- */
-function lookupSteps({ declaration }: State, { volume }: ClusterVolume, server: ServerName): Step[] {
-  const declared = declaration?.cluster.volumes.find(({ name }) => name === volume.name);
-  return declared?.options[lookupOption] === undefined ? stepsToFindFiles(volume, server) : [];
+  const lookups = limited.length > 0 ? lookupSteps(state, volume.volume, server) : [];
+  return [...limits, ...access, ...[...ends, ...lookups].filter(isPossible)];
 }
 
 /** Clients are admitted once, and only to shares. */
 function checkShares(plan: PlanFor<'set-shares'>, cluster: Cluster): Violation[] {
   const options = plan.steps.flatMap((step) =>
-    step.kind === 'set-option' && !turnsOptionOff(step) ? [step.option] : [],
+    step.kind === 'set-option' && !turnsLookupOptimizeOff(step) && !stopsMerging(step) ? [step.option] : [],
   );
   const isOther = options.some((option) => option !== allowOption) || options.length > 1;
-  const sentence = `shares only set ${allowOption} once, and turn ${lookupOption} off`;
+  const sentence = `shares only set ${allowOption} once, turn ${lookupOption} off, and stop the merging of writes`;
   return [...checkSteps(plan, cluster), ...brokenIf(isOther, 'form', sentence)];
+}
+
+function stopsMerging(step: Step): boolean {
+  return step.kind === 'set-option' && step.option === 'performance.aggregate-size' && step.value === '0';
 }
 
 function gatesNow(context: VolumeContext): string[] {

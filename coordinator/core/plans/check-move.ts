@@ -53,7 +53,9 @@ export function areAllChecked(
 function checkFindable(steps: readonly Step[], volume: Volume): Violation[] {
   const isOurs = (step: Step): boolean => 'volumeId' in step && step.volumeId === volume.id;
   const move = steps.findIndex((step) => isOurs(step) && movesFiles(step));
-  const isOff = steps.slice(0, Math.max(0, move)).some((step) => isOurs(step) && turnsOptionOff(step));
+  const isOff = steps
+    .slice(0, Math.max(0, move))
+    .some((step) => isOurs(step) && turnsLookupOptimizeOff(step));
   return isOff || move < 0 || !isOptionOn(volume, 'cluster.lookup-optimize', true)
     ? []
     : [broken('form', `clients would not find some files of ${volume.name} that have moved`)];
@@ -61,7 +63,7 @@ function checkFindable(steps: readonly Step[], volume: Volume): Violation[] {
 
 /** The steps without those that turn off cluster.lookup-optimize before files move. */
 export function withoutOptionOff(steps: readonly Step[]): Step[] {
-  return steps.filter((step, index) => !turnsOptionOff(step) || !steps.slice(index).some(movesFiles));
+  return steps.filter((step, index) => !turnsLookupOptimizeOff(step) || !steps.slice(index).some(movesFiles));
 }
 
 /**
@@ -84,7 +86,7 @@ export function checkLimit(steps: readonly Step[], { id, name, options }: Volume
   return [broken('form', `cluster.min-free-disk of ${name} is now ${value}, which the plan would overwrite`)];
 }
 
-export function turnsOptionOff(step: Step): boolean {
+export function turnsLookupOptimizeOff(step: Step): boolean {
   return step.kind === 'set-option' && step.option === 'cluster.lookup-optimize' && step.value === 'off';
 }
 

@@ -29,7 +29,7 @@ export function glusterVolume(
     options: {
       // The value after every plan that moves files (plans/move-steps.ts).
       'cluster.lookup-optimize': 'off',
-      ...(shares.length === 0 ? {} : { 'features.quota': 'on' }),
+      ...(shares.length === 0 ? {} : { 'features.quota': 'on', 'performance.aggregate-size': '0' }),
       ...options,
     },
     replicaCount: isDisperse ? 1 : members,

@@ -35,6 +35,7 @@ const state = buildState(
         options: {
           'features.quota': 'on',
           'cluster.lookup-optimize': 'off',
+          'performance.aggregate-size': '0',
           'auth.allow': '/(10.0.0.*|gluster1|gluster2),/shares/photos/files(10.0.5.*)',
         },
         shares: [{ name: 'photos', limitBytes: photos.size, usedBytes: 1 }],

@@ -1,13 +1,20 @@
 // The configuration of the S3 gateway, from the shares and the declaration, and what a declaration changes about it.
 import { expect, test } from 'vitest';
 import { contentFor } from '../../../../coordinator/core/configuration/compile-bundles.ts';
+import {
+  type MountableVolumes,
+  mountableVolumes,
+} from '../../../../coordinator/core/configuration/compile-mounts.ts';
 import { unservedVolumes } from '../../../../coordinator/core/configuration/compile-s3.ts';
 import { compareS3, leftOutS3 } from '../../../../coordinator/core/declared/compare-s3.ts';
+import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { DeclaredCluster } from '../../../../shared/model/declared-cluster.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
 import { withoutSecrets } from '../../../../shared/model/s3-content.ts';
 import type { Share } from '../../../../shared/model/share.ts';
+import { morning } from '../../../support/cluster-builder.ts';
 import { declare } from '../../../support/declare.ts';
+import { stateWith } from '../../../support/shared-volume.ts';
 
 const machines = declare({ alpha: '10.0.0.1', beta: '10.0.0.2' });
 const s3 = { gateway: 'alpha', port: 7483 } as NonNullable<DeclaredCluster['s3']>;
@@ -35,6 +42,21 @@ test('the gateway gets the shares with objects, their keys, and a mount of their
   const options = ['nodev', 'nosuid'];
   expect(mounts).toMatchObject([{ volume: 'films', at: '/srv/mortar-s3/films', options }]);
   expect(JSON.stringify(sent && withoutSecrets(sent))).not.toContain(key.secret);
+});
+
+test('gateways wait until the first share is set up, and declared mounts do not', () => {
+  const unprepared = mountableVolumes(viewCluster(stateWith([]), morning));
+  const nfs = { gateways: ['alpha'] };
+  const mounts = [{ volume: 'films', at: '/mnt/films', on: ['alpha'], options: [] }];
+  const declared = { ...cluster, nfs, mounts } as unknown as DeclaredCluster;
+  const exported = shares.map((share) => ({ ...share, nfs: true }));
+  const waitsIn = (of: MountableVolumes) => {
+    const { content } = contentFor(declared, 'alpha', of, exported);
+    return [...(content.mounts ?? []), ...(content.nfs?.exports ?? [])].map(({ waits }) => waits);
+  };
+  expect(waitsIn(unprepared)).toEqual([null, ...Array(3).fill('the shares of films are not set up yet')]);
+  const prepared = mountableVolumes(viewCluster(stateWith([], { seen: [] }), morning));
+  expect(waitsIn(prepared)).toEqual([null, null, null, null]);
 });
 
 test('other servers have the same configuration as without a gateway', () => {

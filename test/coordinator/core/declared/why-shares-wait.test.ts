@@ -116,3 +116,18 @@ test('an option that cannot be set is named, and is no failure of a share', () =
   expect(shareFailures(state, viewCluster(state, pool.now), photos.volume)(photos.name)).toBeNull();
   expect(sentence).toContain("cluster.lookup-optimize: Gluster's words for failed");
 });
+
+test('a new share waits until the merging of writes can be stopped, and names the option', () => {
+  pool.interfere = ({ step }) =>
+    step.kind === 'set-option' && step.option === 'performance.aggregate-size' ? 'failed' : undefined;
+  runFor(2 * minuteMs, [photos]);
+  expect(attemptsAt(photos.name)).toEqual([]);
+  expect(optionOf()).not.toContain('photos');
+  const state = stateOf(pool, rest([photos]));
+  expect(shareFailures(state, viewCluster(state, pool.now), photos.volume)(photos.name)?.why).toBe(
+    "performance.aggregate-size: Gluster's words for failed",
+  );
+  pool.interfere = () => undefined;
+  expect(runFor(5 * minuteMs, [photos])).toEqual([]);
+  expect(optionOf()).toContain('/shares/photos(10.0.5.*)');
+});

@@ -54,10 +54,30 @@ describe('the steps', () => {
     expect(reconcile(state, morning).orders).toMatchObject([{ step: { value: 'off' } }]);
   });
 
-  test('leave cluster.lookup-optimize alone if it is declared', () => {
-    const volumes = [{ name: 'films', options: { 'cluster.lookup-optimize': 'on' } }];
+  test('stop the merging of writes before a new share can be mounted', () => {
+    const state = stateWith([photos], { aggregateSize: '128KB' });
+    expect(stepsIn(state).slice(0, 2)).toEqual([
+      'set performance.aggregate-size of films to 0',
+      'set the size of the share photos of films to 10 GiB',
+    ]);
+    expect(reconcile(state, morning).orders).toMatchObject([{ step: { value: '0' } }]);
+  });
+
+  test('stop the merging of writes for existing shares', () => {
+    const state = stateWith([photos], { seen: [own], allow: set, aggregateSize: '128KB' });
+    expect(stepsIn(state)).toEqual(['set performance.aggregate-size of films to 0']);
+  });
+
+  test('leave declared options alone', () => {
+    const options = { 'cluster.lookup-optimize': 'on', 'performance.aggregate-size': '128KB' };
+    const volumes = [{ name: 'films', options }];
     const declaration = { cluster: { ...declare({}), volumes }, changedAt: 0 } as unknown as Declaration;
-    const state = stateWith([photos], { seen: [own], allow: set, lookupOptimize: 'on' });
+    const state = stateWith([photos], {
+      seen: [own],
+      allow: set,
+      lookupOptimize: 'on',
+      aggregateSize: '128KB',
+    });
     expect(stepsIn({ ...state, declaration })).toEqual([]);
   });
 

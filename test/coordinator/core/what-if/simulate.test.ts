@@ -247,9 +247,11 @@ test('a share fills by its own rate until it is full, and the volume by both', (
   const {
     volumes,
     shares: seen,
+    rebalances,
     summary,
     isFine,
   } = simulate(cluster({ days: 20, volumes: [volume('films', { shares, growth: films.growth })] }));
+  expect(rebalances).toEqual([]);
   expect(seen).toEqual([
     {
       ...{ name: 'photos', volume: 'films', sizeBytes: 2 * TiB },

@@ -1,0 +1,32 @@
+// The options that a volume with shares needs, because of faults in GlusterFS. A declared value stays, because it would be set again.
+import type { ServerName } from '../../../shared/model/names.ts';
+import type { Step } from '../../../shared/model/step.ts';
+import type { Volume } from '../../../shared/model/volume.ts';
+import type { State } from '../cluster/state.ts';
+import { lookupOption } from '../gates/rebalance-gates.ts';
+import { stepsToFindFiles } from '../plans/move-steps.ts';
+
+export const aggregateOption = 'performance.aggregate-size';
+
+/**
+ * Clients merge small writes in a buffer. If a quota accepts only a part of it, GlusterFS 10 and 11 append the next writes beyond its end.
+ * The mount then crashes, or NFS-Ganesha with all its exports. Clients read the option only when they mount.
+ */
+export function stepsToStopMerging(state: State, volume: Volume, server: ServerName): Step[] {
+  if (volume.options[aggregateOption] === '0' || isDeclared(state, volume, aggregateOption)) return [];
+  const of = { server, volume: volume.name, volumeId: volume.id };
+  return [{ kind: 'set-option', ...of, option: aggregateOption, value: '0' }];
+}
+
+/**
+ * A client that mounts a directory never sees the mark on the root of the volume that says whether all files are where the layout expects
+ * them. With cluster.lookup-optimize, it assumes that they are: on GlusterFS 11.1, it did not find half of the older files after an
+ * expansion.
+ */
+export function lookupSteps(state: State, volume: Volume, server: ServerName): Step[] {
+  return isDeclared(state, volume, lookupOption) ? [] : stepsToFindFiles(volume, server);
+}
+
+function isDeclared({ declaration }: State, volume: Volume, option: string): boolean {
+  return declaration?.cluster.volumes.find(({ name }) => name === volume.name)?.options[option] !== undefined;
+}
