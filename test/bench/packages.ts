@@ -11,8 +11,8 @@ import type { Bench, BenchRow, Samples } from './bench.ts';
 import { costOf } from './footprint.ts';
 
 const starts = 5;
-/** The loading of a program and its first looks are over by then. */
-const settleMs = 60_000;
+/** Only ends a wait that hangs. */
+const joinLimitMs = 60_000;
 const mostJoinSeconds = 5;
 
 /** The services, and which packages each of them needs beyond Debian's own. */
@@ -29,7 +29,6 @@ const neighbours = {
 export const packages: Bench = {
   name: 'packages',
   question: 'What does an installed Mortar cost beside glusterd and prometheus-node-exporter?',
-  isUnchecked: true,
   async run(say) {
     const directory = await mkdtemp(join(tmpdir(), 'mortar-bench-packages-'));
     const binds = [{ host: directory, server: '/packages', readOnly: true }];
@@ -54,7 +53,7 @@ async function installAndJoin(server: Server): Promise<BenchRow> {
   const line = (await server.sh('mortar join-token create')).trim();
   const joining = await secondsOf(async () => {
     await server.sh(line);
-    await waitFor('the server to be online', settleMs, async () =>
+    await waitFor('the server to be online', joinLimitMs, async () =>
       (await server.run(['mortar', 'servers', '--json'])).stdout.includes('"isFresh": true'),
     );
   });
@@ -97,7 +96,7 @@ async function measure(server: Server, say: (line: string) => void): Promise<Ben
     figures.set(unit, {
       'installed size': { unit: 'MiB', values: [await installedMebibytes(server, needed)] },
       'start until ready': { unit: 's', values: await startSeconds(server, unit) },
-      memory: { unit: 'MiB PSS', values: [(await costOf(server, unit)).mebibytes] },
+      'memory after the start': { unit: 'MiB PSS', values: [(await costOf(server, unit)).mebibytes] },
       'exposure, of 10': { unit: '', values: [await exposure(server, unit)] },
     });
   }
