@@ -41,6 +41,8 @@ for (const distribution of triedDistributions()) {
       address = client.address.replace(/\d+$/, '240');
       const bricks = [...gateways, other].map(({ name }) => `${name}:/bricks/b1/films`).join(' ');
       await other.sh(`gluster --mode=script volume create films replica 3 ${bricks}`);
+      // By default, what one pass of the heal misses waits ten minutes for the next.
+      await other.sh('gluster --mode=script volume set films cluster.heal-timeout 5');
       await other.sh('gluster --mode=script volume start films');
       await Promise.all([other, client].map((server) => installOptional(server)));
       await untilReported(mortar, 'films', 3);
