@@ -4,6 +4,7 @@ import { defaultPolicy, type Policy } from '../../shared/model/policy.ts';
 import { eagerPolicy } from '../lab/eager-policy.ts';
 import { type MortarLab, planLimitMs, startMortarLab } from '../lab/mortar.ts';
 import type { Server } from '../lab/server.ts';
+import { unmount } from '../lab/unmount.ts';
 import { makeVolume } from '../lab/volume.ts';
 import type { Bench, BenchRow } from './bench.ts';
 import { medianOf } from './bench.ts';
@@ -98,7 +99,7 @@ async function relieve(mortar: MortarLab, name: string, isAuto: boolean): Promis
   const relievedAt = first.sh(`until ${isAbove}; do sleep 0.05; done; date +%s%3N`).then(Number);
   const movedBytes = await (isAuto ? awaitRebalance : rebalanceByHand)(mortar, name);
   const ms = (await relievedAt) - crossedAt;
-  await first.sh(`umount ${mountPoint}
+  await first.sh(`${unmount(mountPoint)}
     gluster --mode=script volume stop ${name} && gluster --mode=script volume delete ${name}`);
   for (const server of mortar.lab.servers) await server.sh(`rm -rf ${slot}/${name}-*`);
   return { ms, movedMebibytes: movedBytes / mebibyte };

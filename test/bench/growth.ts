@@ -10,6 +10,7 @@ import { busAccessOf } from '../lab/bus-access.ts';
 import { eagerPolicy } from '../lab/eager-policy.ts';
 import { type MortarLab, startMortarLab } from '../lab/mortar.ts';
 import type { Server } from '../lab/server.ts';
+import { unmount } from '../lab/unmount.ts';
 import { makeVolume, spaceOf } from '../lab/volume.ts';
 import type { Bench, BenchRow } from './bench.ts';
 import { spreadOf } from './bench.ts';
@@ -143,7 +144,7 @@ async function timeOfCrossing(
 
 async function removeVolume(mortar: MortarLab, name: string, mountPoint: string): Promise<void> {
   const [first] = mortar.lab.servers as [Server];
-  await first.sh(`umount ${mountPoint}`);
+  await first.sh(unmount(mountPoint));
   await first.sh(`gluster --mode=script volume stop ${name} && gluster --mode=script volume delete ${name}`);
   for (const server of mortar.lab.servers) await server.sh(`rm -rf /bricks/b?/${name}-*`);
 }

@@ -8,6 +8,7 @@ import { describeLab } from './describe-lab.ts';
 import { followRemedy, readHealth } from './follow-remedy.ts';
 import { type MortarLab, startMortarLab } from './mortar.ts';
 import type { Server } from './server.ts';
+import { unmount } from './unmount.ts';
 
 const at = '/mnt/films-1';
 const unit = 'mnt-films\\x2d1.mount';
@@ -125,7 +126,7 @@ describeLab('declared mounts', () => {
   });
 
   test('what an operator unmounts is mounted again, and the edit told', async () => {
-    await second.sh(`umount ${at}`);
+    await second.sh(unmount(at));
     await mounted(second);
     await mortar.until('the repair to be told', async () => {
       const { items } = await mortar.get('/v1/findings');

@@ -6,6 +6,7 @@ import { describeLab } from './describe-lab.ts';
 import { eagerPolicy } from './eager-policy.ts';
 import { distributions } from './lab-record.ts';
 import { type MortarLab, planLimitMs, startMortarLab } from './mortar.ts';
+import { unmount } from './unmount.ts';
 import { makeVolume, type Shape, spaceOf } from './volume.ts';
 
 const mebibyte = 1024 ** 2;
@@ -94,7 +95,7 @@ for (const distribution of distributions) {
         const after = await spaceOf(writer, mountPoint);
         expect(after.sizeBytes).toBeGreaterThan(1.5 * before.sizeBytes);
         expect(thisCase.totalBytes).toBeGreaterThan(before.sizeBytes);
-        await writer.sh(`umount ${mountPoint}; mount -t glusterfs ${writer.name}:/${name} ${mountPoint}`);
+        await writer.sh(`${unmount(mountPoint)}; mount -t glusterfs ${writer.name}:/${name} ${mountPoint}`);
         const verified = await writer.sh(
           `/usr/lib/mortar/bin/node /usr/lib/mortar/test/writer.ts verify ${mountPoint} /root/${name}.jsonl`,
         );
@@ -114,7 +115,7 @@ for (const distribution of distributions) {
             'plan-ended',
           ]),
         );
-        await writer.sh(`umount ${mountPoint}`);
+        await writer.sh(unmount(mountPoint));
         // Its plans would hold up the volumes of later tests, which fill its disks.
         await mortar.send('PUT', `/v1/volumes/${name}/policy`, { ...policy, mode: 'off' });
       },

@@ -12,6 +12,7 @@ import { installOptional, provideOptional } from './optional-packages.ts';
 import { printedMount } from './printed-mount.ts';
 import type { Server } from './server.ts';
 import { triedDistributions } from './tried-distributions.ts';
+import { unmount } from './unmount.ts';
 import { writeOverNfs, writeSteadily } from './write-over-nfs.ts';
 
 const MiB = 1024 ** 2;
@@ -151,12 +152,12 @@ for (const distribution of triedDistributions()) {
       const { stdout } = await runMortar(['shares', 'photos'], { url: mortar.url });
       const { command, fstab } = printedMount(stdout, type);
       const read = 'mountpoint /mnt/photos && cat /mnt/photos/hello';
-      await client.sh(`${command}; ${read}; umount /mnt/photos; rmdir /mnt/photos`);
+      await client.sh(`${command}; ${read}; ${unmount('/mnt/photos')}; rmdir /mnt/photos`);
       await client.sh(`echo '${fstab}' >>/etc/fstab; mount -a; ${read}`);
       await client.powerCut();
       await client.boot();
       await mortar.until('the share to be mounted', () => client.sh(read));
-      await client.sh("umount /mnt/photos; sed -i '/photos/d' /etc/fstab");
+      await client.sh(`${unmount('/mnt/photos')}; sed -i '/photos/d' /etc/fstab`);
     });
 
     test('a share is full at its size, and has more room when it is larger', async () => {
@@ -253,7 +254,7 @@ for (const distribution of triedDistributions()) {
         content=$(cat $name 2>&1); [ "$content" = $name ] || echo "$name has: $content"
       done`;
       expect(await client.sh(`cd /mnt/photos; ${lost}`)).toBe('');
-      await client.sh('umount /mnt/photos');
+      await client.sh(unmount('/mnt/photos'));
     });
 
     test('without gateways, nothing of Mortar is left', async () => {

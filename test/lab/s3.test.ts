@@ -11,6 +11,7 @@ import { installOptional, provideOptional } from './optional-packages.ts';
 import { printedMount } from './printed-mount.ts';
 import type { Server } from './server.ts';
 import { triedDistributions } from './tried-distributions.ts';
+import { unmount } from './unmount.ts';
 import { writeOverNfs } from './write-over-nfs.ts';
 
 const MiB = 1024 ** 2;
@@ -227,7 +228,7 @@ for (const distribution of triedDistributions()) {
     });
 
     test('the gateway returns after a power cut, and lists the last object', async () => {
-      await client.sh('umount /mnt/backups');
+      await client.sh(unmount('/mnt/backups'));
       expect((await s3(client, 'put /tmp/sum s3://letters/last', 'desktop')).code).toBe(0);
       await gateway.powerCut();
       await gateway.boot();

@@ -13,6 +13,17 @@ import { type CommandResult, mustHaveSucceeded } from './run-command.ts';
 import { type RunOptions, runInside } from './run-inside.ts';
 import { findInit } from './running-servers.ts';
 
+/** Mortar may be running a step of its own. Like an operator, a script repeats a `gluster` command that did not get the lock. */
+const patientGluster = `gluster() (
+  for attempt in $(seq 50); do
+    code=0
+    { said=$(command gluster "$@" 2>&1 >&3) || code=$?; } 3>&1
+    case $said in *'Another transaction '* | *'Locking failed on '*) sleep 0.2 ;; *) break ;; esac
+  done
+  [ -z "$said" ] || printf '%s\\n' "$said" >&2
+  exit $code
+)`;
+
 export type Server = ReturnType<typeof openServer>;
 
 /** Returns server `index` (from 1) of the lab with this record. Does no I/O. */
@@ -30,7 +41,10 @@ export function openServer(record: LabRecord, index: number) {
   const run = async (command: readonly string[], options?: RunOptions): Promise<CommandResult> =>
     runInside(mustInit(), command, options);
   const sh = async (script: string, options?: RunOptions): Promise<string> =>
-    mustHaveSucceeded([`${name}:`, script], await run(['sh', '-euc', script], options));
+    mustHaveSucceeded(
+      [`${name}:`, script],
+      await run(['sh', '-euc', `${patientGluster}\n${script}`], options),
+    );
 
   return {
     name,

@@ -6,6 +6,7 @@ import { describeLab } from './describe-lab.ts';
 import { type MortarLab, startMortarLab, untilReported } from './mortar.ts';
 import type { Server } from './server.ts';
 import { triedDistributions } from './tried-distributions.ts';
+import { unmount } from './unmount.ts';
 
 const MiB = 1024 ** 2;
 
@@ -25,7 +26,9 @@ file = ctypes.c_void_p(gfapi.glfs_creat(volume, b'/shares/small/file', os.O_WRON
 for size in [1000, 64000, 64000, 100000]:
     gfapi.glfs_write(file, b'x' * size, ctypes.c_size_t(size), 0)
 time.sleep(0.5)
-assert gfapi.glfs_fsync(file, None, None) < 0, 'the size was not reached'
+# Bricks count the use a moment after a write, so all of these may have passed.
+is_refused = lambda: gfapi.glfs_write(file, b'x', ctypes.c_size_t(1), 0) < 0 or gfapi.glfs_fsync(file, None, None) < 0
+assert any(is_refused() for attempt in range(1000)), 'the size was not reached'
 gfapi.glfs_close(file)
 time.sleep(0.5)  # Another thread frees the buffer.
 os._exit(0)
@@ -57,10 +60,11 @@ for (const distribution of triedDistributions()) {
       expect(code === 0, 'the exit code of the command').toBe(isThere);
       return isThere;
     };
-    /** The bytes that a client could write before an error. */
-    const fill = async (mebibytes: number): Promise<number> => {
-      await web.run(['dd', 'if=/dev/zero', 'of=/mnt/photos/fill', 'bs=64k', `count=${mebibytes * 16}`]);
-      return Number(await web.sh('stat -c %s /mnt/photos/fill'));
+    /** Tries to write 100 MiB. Returns the size of the file, and the error that ended the writing. */
+    const fill = async (): Promise<{ bytes: number; error: string }> => {
+      const dd = 'dd if=/dev/zero of=/mnt/photos/fill bs=64k count=1600 status=none';
+      const { stderr } = await web.run(dd.split(' '));
+      return { bytes: Number(await web.sh('stat -c %s /mnt/photos/fill')), error: stderr };
     };
     let command: string;
 
@@ -79,7 +83,7 @@ for (const distribution of triedDistributions()) {
       const { stdout } = await run('shares', 'photos');
       const line = /^ {2}(gluster\S+ \/mnt\/photos .*)$/m.exec(stdout)?.[1] ?? '';
       await web.sh(
-        `umount /mnt/photos; echo '${line}' >>/etc/fstab; mount /mnt/photos; mountpoint /mnt/photos`,
+        `${unmount('/mnt/photos')}; echo '${line}' >>/etc/fstab; mount /mnt/photos; mountpoint /mnt/photos`,
       );
     });
 
@@ -87,15 +91,16 @@ for (const distribution of triedDistributions()) {
       await other.sh(
         'mkdir -p /mnt/films; mount -t glusterfs gluster1:/films /mnt/films; ls /mnt/films/shares',
       );
-      await other.sh('umount /mnt/films');
+      await other.sh(unmount('/mnt/films'));
     });
 
     test('it is full at its size, and has more room when it is larger', async () => {
       for (const option of ['features.hard-timeout', 'features.soft-timeout'])
         await first.sh(`gluster --mode=script volume set films ${option} 0`);
-      const written = await fill(100);
-      expect(written).toBeGreaterThan(50 * MiB);
-      expect(written).toBeLessThan(70 * MiB);
+      const { bytes, error } = await fill();
+      expect(error).toContain('Disk quota exceeded');
+      expect(bytes).toBeGreaterThan(50 * MiB);
+      expect(bytes).toBeLessThan(70 * MiB);
       await mortar.until('its use to be listed', async () => {
         const { items } = await mortar.get('/v1/shares');
         return items[0].usedBytes > 50 * MiB;
@@ -105,7 +110,7 @@ for (const distribution of triedDistributions()) {
       expect(remedy).toContain('mortar share resize photos ');
       expect(await run('share', 'resize', 'photos', '160MiB')).toMatchObject({ code: 0 });
       await mortar.until('the finding to end', async () => (await findFull()) === null);
-      expect(await fill(100)).toBe(100 * MiB);
+      expect(await fill()).toEqual({ bytes: 100 * MiB, error: '' });
     });
 
     test('a client survives small writes that cross the size', async () => {
@@ -123,11 +128,11 @@ for (const distribution of triedDistributions()) {
     test('more clients can be allowed', async () => {
       expect(await run('share', 'allow', 'photos', other.address)).toMatchObject({ code: 0 });
       expect(await isMounted(other, command)).toBe(true);
-      await other.sh('umount /mnt/photos');
+      await other.sh(unmount('/mnt/photos'));
     });
 
     test('a deleted share keeps its files, which a new share does not take by accident', async () => {
-      await web.sh('umount /mnt/photos');
+      await web.sh(unmount('/mnt/photos'));
       expect(await run('share', 'delete', 'photos')).toMatchObject({ code: 0 });
       await mortar.until('its clients to be removed', async () => {
         return !(await first.sh('gluster volume get films auth.allow')).includes('/shares/photos');

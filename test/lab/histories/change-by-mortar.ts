@@ -6,6 +6,7 @@ import { describeError } from '../../../shared/lib/errors.ts';
 import type { Random } from '../../simulation/random.ts';
 import { carryOut, type MortarLab } from '../mortar.ts';
 import type { Server } from '../server.ts';
+import { unmount } from '../unmount.ts';
 import { mountPointOf } from './client.ts';
 import {
   type Brick,
@@ -147,7 +148,7 @@ async function startWriter(
       const { error, file } = await meanwhile;
       const again = `${mountPoint}.again`;
       const mount = `mkdir ${again}; mount -t glusterfs ${spell(cluster, soundMemberOf(cluster))}:/${volume} ${again}`;
-      const read = `${program} verify ${again}/written ${list}; umount ${again} && rmdir ${again}`;
+      const read = `${program} verify ${again}/written ${list}; ${unmount(again)} && rmdir ${again}`;
       const { files, wrong, examples } = JSON.parse(await client.sh(`${mount}; ${read}`));
       return [
         ...(error === null ? [] : [`the writer of ${volume} got ${error} at ${file}`]),

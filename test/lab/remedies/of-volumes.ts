@@ -3,6 +3,7 @@ import { expect } from 'vitest';
 import { followCommand } from '../follow-remedy.ts';
 import type { MortarLab } from '../mortar.ts';
 import type { Server } from '../server.ts';
+import { unmount } from '../unmount.ts';
 import { onEach, store, type Trouble } from './trouble.ts';
 
 const onDisk = (server: Server, volume: string) => `${server.name}:/bricks/b1/${volume}`;
@@ -50,7 +51,7 @@ export const ofVolumes: readonly Trouble[] = [
     says: /df on clients shows too little space for wide: .* by 2, but its filesystem holds only 1 brick/,
     async afterwards([, , , four]) {
       const mebibytes = await four.sh(`mkdir /mnt/wide; mount -t glusterfs localhost:/wide /mnt/wide
-        df -m --output=size /mnt/wide | tail -n 1; umount /mnt/wide
+        df -m --output=size /mnt/wide | tail -n 1; ${unmount('/mnt/wide')}
         { gluster --mode=script volume stop wide; gluster --mode=script volume delete wide; } >/dev/null
         rm -r /bricks/b?/wide`);
       expect(Number(mebibytes)).toBeGreaterThan(600);
