@@ -1,7 +1,7 @@
 // `unit` needs nothing but Node; `browser` looks at the page with Chromium; `prometheus` has one query a coordinator; `fleet` runs
 // simulated fleets on the real clock; `simulation` runs hundreds of simulated clusters; `lab` boots real servers and needs root, and so
-// does `lab-alone`, one file at a time; `main-path` is the way of a new user on real servers. Which files are in them depends on the part
-// of the tests that runs.
+// do `lab-waiting` and `lab-alone`, one file at a time; `main-path` is the way of a new user on real servers. Which files are in them
+// depends on the part of the tests that runs.
 import { globSync, readFileSync, statfsSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { defineConfig } from 'vitest/config';
@@ -58,9 +58,12 @@ function scratchDirectory(): string {
  */
 const labAlone = ['lab', 'leftovers', 'storm', 'format-disk'].map((name) => `test/lab/${name}.test.ts`);
 
+/** These mostly wait for timers of Mortar and GlusterFS, so they can run in addition to the other labs. */
+const labWaiting = ['remedies', 'maintenance'].map((name) => `test/lab/${name}.test.ts`);
+
 /** Those that take longest begin first, so that at the end none of them runs alone. */
 const longestLabs = [
-  ...['remedies', 'nfs', 'replace-brick', 'maintenance', 'growth', 's3', 'rebalance', 'packages'],
+  ...['nfs', 'replace-brick', 'growth', 's3', 'rebalance', 'packages'],
   ...['disk-provider', 'geo-replication', 'retire', 'gluster-contract', 'client-mounts', 'busy-clients'],
   ...['chaos', 'configuration', 'mesh', 'histories', 'recovery', 'zones', 'shrink', 'blank-disk-growth'],
   ...['firewall', 'tampering', 'hand-made-volumes'],
@@ -208,12 +211,22 @@ export default defineConfig({
           name: 'lab',
           env,
           include: ['test/lab/**/*.test.ts'],
-          exclude: [mainPathTest, openstackTest, ...labAlone],
+          exclude: [mainPathTest, openstackTest, ...labWaiting, ...labAlone],
           // Each has a lab of its own, and often waits for its servers. Four of them use about 70% of two cores.
           maxWorkers: 4,
           globalSetup: 'test/lab/bundle-agent.ts',
           ...labLimits,
           sequence: { groupOrder: 3 },
+        },
+      },
+      {
+        test: {
+          name: 'lab-waiting',
+          env,
+          include: labWaiting,
+          ...labLimits,
+          fileParallelism: false,
+          sequence: { groupOrder: 4 },
         },
       },
       {

@@ -30,7 +30,13 @@ function longStages(part: 'rest' | 'all'): Stage[] {
         { part, projects: hasMain ? ['main-path', 'lab-alone'] : ['lab-alone'], isRepeated: true },
       ],
     },
-    { hasSources: false, tests: [{ part, projects: ['lab'], isRepeated: true }] },
+    {
+      hasSources: false,
+      tests: [
+        { part, projects: ['lab'], isRepeated: true },
+        { part, projects: ['lab-waiting'], isRepeated: true },
+      ],
+    },
   ];
 }
 
