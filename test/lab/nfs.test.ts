@@ -167,27 +167,27 @@ for (const distribution of triedDistributions()) {
         const done = await runMortar(['share', ...words], { url: mortar.url });
         expect(done, done.stderr).toMatchObject({ code: 0 });
       };
-      const options = ['--volume', 'films', '--size', '64MiB', '--allow', client.address, '--nfs'];
+      const options = ['--volume', 'films', '--size', '8MiB', '--allow', client.address, '--nfs'];
       await share('create', 'scans', ...options);
       await writes(client, 'scans');
-      const full = await writeOverNfs(client, address, 'scans', 'too-large', 100 * MiB);
-      process.stderr.write(`${distribution}: a share of 64 MiB accepted ${full.bytes} bytes\n`);
+      const full = await writeOverNfs(client, address, 'scans', 'too-large', 16 * MiB);
+      process.stderr.write(`${distribution}: a share of 8 MiB accepted ${full.bytes} bytes\n`);
       expect(full.error).toContain('NFS4ERR_DQUOT');
       const answer = await mortar.until('the gateway to answer', async () => {
         const { code, stderr } = await copy(client, 'scans', 'one-more');
         return code === 0 ? 'accepted' : (/NFS4ERR_\w+/.exec(stderr)?.[0] ?? null);
       });
       expect(answer).toBe('NFS4ERR_DQUOT');
-      expect(full.bytes).toBeGreaterThan(50 * MiB);
-      expect(full.bytes).toBeLessThan(70 * MiB);
+      expect(full.bytes).toBeGreaterThan(6 * MiB);
+      expect(full.bytes).toBeLessThan(14 * MiB);
       await mortar.until('its use to be listed', async () => {
         const { items } = await mortar.get('/v1/shares');
-        return items.some(({ name, usedBytes }: Answer) => name === 'scans' && usedBytes > 50 * MiB);
+        return items.some(({ name, usedBytes }: Answer) => name === 'scans' && usedBytes > 6 * MiB);
       });
-      await share('resize', 'scans', '128MiB');
-      const { bytes, error } = await writeOverNfs(client, address, 'scans', 'large', 30 * MiB);
+      await share('resize', 'scans', '32MiB');
+      const { bytes, error } = await writeOverNfs(client, address, 'scans', 'large', 4 * MiB);
       expect(error).toBe('');
-      expect(bytes).toBeGreaterThanOrEqual(30 * MiB);
+      expect(bytes).toBeGreaterThanOrEqual(4 * MiB);
       await share('delete', 'scans', '--delete-files', '--wait');
     });
 
@@ -236,6 +236,7 @@ for (const distribution of triedDistributions()) {
             30,
           );
       }
+      // If a power cut leaves the result of a step unknown, Mortar waits three minutes before it repeats it.
       expect(await expansion).toMatchObject({ status: 'done' });
       const names = await stopWriting();
       const times = [...names.map(Number), Date.now() / 1000];

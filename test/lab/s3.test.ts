@@ -196,13 +196,14 @@ for (const distribution of triedDistributions()) {
     test('it is full at its size, and has more room when it is larger', async () => {
       for (const option of ['hard-timeout', 'soft-timeout'])
         await gateway.sh(`gluster --mode=script volume set films features.${option} 0`);
-      // 20 MiB of the 96 MiB are objects.
-      const full = await writeOverNfs(client, gateway.address, 'backups', 'large', 90 * MiB);
+      // 20 MiB of the 96 MiB are objects, and this file leaves 8 MiB for the slow NFS client.
+      await client.sh('dd if=/dev/zero of=/mnt/backups/base bs=1M count=68 conv=fsync');
+      const full = await writeOverNfs(client, gateway.address, 'backups', 'large', 16 * MiB);
       expect(full.error).toContain('NFS4ERR_DQUOT');
-      expect(full.bytes).toBeGreaterThan(60 * MiB);
-      expect(full.bytes).toBeLessThan(80 * MiB);
+      expect(full.bytes).toBeGreaterThan(2 * MiB);
+      expect(full.bytes).toBeLessThan(14 * MiB);
       expect((await s3(client, 'put /tmp/sum s3://letters/refused')).stderr).toMatch(/EntityTooLarge/);
-      await client.sh('rm /mnt/backups/large');
+      await client.sh('rm /mnt/backups/base /mnt/backups/large');
       await client.sh('head -c 90M /dev/zero >/tmp/large');
       const put = () => s3(client, '--multipart-chunk-size-mb=15 put /tmp/large s3://photos/large');
       expect((await put()).stderr).toMatch(/EntityTooLarge/);

@@ -32,8 +32,6 @@ print(written)
 `;
 
 const programPath = '/run/write-over-nfs.py';
-/** Each 3.5 KB take a round trip, so 90 MiB need more than two minutes on a busy machine. */
-const writeLimitMs = 420_000;
 
 export interface NfsWrite {
   /** The bytes that the gateway accepted before an error. */
@@ -42,7 +40,7 @@ export interface NfsWrite {
   readonly error: string;
 }
 
-/** Writes `bytes` zeros to the new file `name` of a share, until an error. */
+/** Writes `bytes` zeros to the new file `name` of a share, until an error. This is slow: each MiB takes 300 round trips. */
 export async function writeOverNfs(
   client: Server,
   address: string,
@@ -52,7 +50,7 @@ export async function writeOverNfs(
 ): Promise<NfsWrite> {
   await client.writeFile(programPath, program);
   const script = `head -c ${bytes} /dev/zero | python3 ${programPath} ${address} ${share} ${name}`;
-  const { stdout, stderr } = await client.run(['sh', '-c', script], { timeoutMs: writeLimitMs });
+  const { stdout, stderr } = await client.run(['sh', '-c', script]);
   return { bytes: Number(stdout), error: stderr };
 }
 
