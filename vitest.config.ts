@@ -59,11 +59,11 @@ function scratchDirectory(): string {
 const labAlone = ['lab', 'leftovers', 'storm', 'format-disk'].map((name) => `test/lab/${name}.test.ts`);
 
 /** These mostly wait for timers of Mortar and GlusterFS, so they can run in addition to the other labs. */
-const labWaiting = ['remedies', 'maintenance'].map((name) => `test/lab/${name}.test.ts`);
+const labWaiting = ['remedies', 'nfs', 'maintenance'].map((name) => `test/lab/${name}.test.ts`);
 
 /** Those that take longest begin first, so that at the end none of them runs alone. */
 const longestLabs = [
-  ...['nfs', 'replace-brick', 'growth', 's3', 'rebalance', 'packages'],
+  ...['replace-brick', 'growth', 's3', 'rebalance', 'packages'],
   ...['disk-provider', 'geo-replication', 'retire', 'gluster-contract', 'client-mounts', 'busy-clients'],
   ...['chaos', 'configuration', 'mesh', 'histories', 'recovery', 'zones', 'shrink', 'blank-disk-growth'],
   ...['firewall', 'tampering', 'hand-made-volumes'],
