@@ -4,7 +4,6 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { describeLab } from './describe-lab.ts';
 import { createLab } from './lab.ts';
 import { triedDistributions } from './tried-distributions.ts';
-import { unmount } from './unmount.ts';
 import { makeVolume } from './volume.ts';
 
 const filesOfEach = 24;
@@ -58,7 +57,7 @@ for (const distribution of triedDistributions()) {
       const moved = await server.sh('find /bricks/logs-[2-9] -maxdepth 1 -type f -size +0 -printf "%f\\n"');
       expect(new Set(moved.match(/[a-z]+/g))).toEqual(new Set(['appended', 'placed']));
 
-      await server.sh(`${unmount(mountPoint)}; mount -t glusterfs ${server.name}:/logs ${mountPoint}`);
+      await server.sh(`umount ${mountPoint}; mount -t glusterfs ${server.name}:/logs ${mountPoint}`);
       const differing = (reader: string) => {
         const compare = `[ "$(seq "$last")" = "$(${reader} "$file")" ] || echo "$file"`;
         return server.sh(`cd ${mountPoint}; while read -r file last; do ${compare}; done`, {

@@ -1,7 +1,9 @@
 // Follows the remedy of a finding as an operator at a terminal would: reads the text of `mortar health` and runs the command at its end.
+
 import { MortarError } from '../../shared/lib/errors.ts';
 import { runMortar } from '../coordinator/cli/run-mortar.ts';
 import type { MortarLab } from './mortar.ts';
+import { mustHaveSucceeded } from './run-command.ts';
 
 /** The output of `mortar health`. */
 export interface Health {
@@ -44,7 +46,9 @@ export async function followRemedy(
   const servers = mortar.lab.servers.filter(({ name }) => named.includes(name));
   // The command may run on any server.
   if (servers.length === 0) servers.push(mortar.lab.server(1));
-  for (const server of servers) await server.sh(command);
+  // `server.sh` would repeat a refused `gluster` command, and a remedy must work when it is typed once.
+  for (const server of servers)
+    mustHaveSucceeded([`${server.name}:`, command], await server.run(['sh', '-euc', command]));
 }
 
 function namesIn(text: string): string[] {

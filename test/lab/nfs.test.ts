@@ -179,7 +179,7 @@ for (const distribution of triedDistributions()) {
       });
       expect(answer).toBe('NFS4ERR_DQUOT');
       expect(full.bytes).toBeGreaterThan(6 * MiB);
-      expect(full.bytes).toBeLessThan(14 * MiB);
+      expect(full.bytes).toBeLessThan(12 * MiB);
       await mortar.until('its use to be listed', async () => {
         const { items } = await mortar.get('/v1/shares');
         return items.some(({ name, usedBytes }: Answer) => name === 'scans' && usedBytes > 6 * MiB);

@@ -196,7 +196,7 @@ for (const distribution of triedDistributions()) {
     test('it is full at its size, and has more room when it is larger', async () => {
       for (const option of ['hard-timeout', 'soft-timeout'])
         await gateway.sh(`gluster --mode=script volume set films features.${option} 0`);
-      // 20 MiB of the 96 MiB are objects, and this file leaves 8 MiB for the slow NFS client.
+      // 20 MiB of the 96 MiB are objects, and the file `base` leaves 8 MiB for the slow NFS client.
       await client.sh('dd if=/dev/zero of=/mnt/backups/base bs=1M count=68 conv=fsync');
       const full = await writeOverNfs(client, gateway.address, 'backups', 'large', 16 * MiB);
       expect(full.error).toContain('NFS4ERR_DQUOT');

@@ -18,7 +18,11 @@ const patientGluster = `gluster() (
   for attempt in $(seq 50); do
     code=0
     { said=$(command gluster "$@" 2>&1 >&3) || code=$?; } 3>&1
-    case $said in *'Another transaction '* | *'Locking failed on '*) sleep 0.2 ;; *) break ;; esac
+    case $code:$said in
+      0:* | *'Commit failed'*) break ;;
+      *'Another transaction '* | *'Locking failed on '*) sleep 0.2 ;;
+      *) break ;;
+    esac
   done
   [ -z "$said" ] || printf '%s\\n' "$said" >&2
   exit $code
@@ -40,11 +44,11 @@ export function openServer(record: LabRecord, index: number) {
   // Async, so that calls to a stopped server reject and do not throw.
   const run = async (command: readonly string[], options?: RunOptions): Promise<CommandResult> =>
     runInside(mustInit(), command, options);
-  const sh = async (script: string, options?: RunOptions): Promise<string> =>
-    mustHaveSucceeded(
-      [`${name}:`, script],
-      await run(['sh', '-euc', `${patientGluster}\n${script}`], options),
-    );
+  const sh = async (script: string, options?: RunOptions): Promise<string> => {
+    // The function comes last, so that errors show the start of the script, and its own line numbers.
+    const command = ['sh', '-euc', `eval "$1"; shift; ${script}`, 'sh', patientGluster];
+    return mustHaveSucceeded([`${name}:`, script], await run(command, options));
+  };
 
   return {
     name,
