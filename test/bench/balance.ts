@@ -7,9 +7,10 @@ import type { Server } from '../lab/server.ts';
 import { unmount } from '../lab/unmount.ts';
 import { makeVolume } from '../lab/volume.ts';
 import type { Bench, BenchRow } from './bench.ts';
-import { medianOf } from './bench.ts';
+import { medianOf, withoutGoals } from './bench.ts';
 
 const runs = 7;
+const shortRuns = 3;
 const mebibyte = 1024 ** 2;
 const slot = '/bricks/b1';
 const fileBytes = 4 * mebibyte;
@@ -30,21 +31,22 @@ interface Relief {
 
 export const balance: Bench = {
   name: 'balance',
-  isUnchecked: true,
   question: 'How long is a subvolume below its threshold while another has space, and how much is moved?',
-  async run(say) {
+  async run(say, isShort) {
     const mortar = await startMortarLab({
       ...{ name: 'bench-balance', servers: 2, slots: [slot], diskSizeBytes: 400 * mebibyte, say },
     });
     try {
       const byMortar: Relief[] = [];
       const byHand: Relief[] = [];
-      for (let run = 1; run <= runs; run += 1) {
+      for (let run = 1; run <= (isShort ? shortRuns : runs); run += 1) {
         byHand.push(await relieve(mortar, `hand${run}`, false));
         byMortar.push(await relieve(mortar, `mortar${run}`, true));
         say(`  run ${run}: ${JSON.stringify({ byHand: byHand.at(-1), byMortar: byMortar.at(-1) })}`);
       }
-      return rowsOf(byMortar, byHand);
+      const rows = rowsOf(byMortar, byHand);
+      // Both sides vary too much for the goals to be judged by three runs.
+      return isShort ? withoutGoals(rows) : rows;
     } finally {
       await mortar.stop();
     }

@@ -23,12 +23,15 @@ export interface BenchRow {
 export interface Bench {
   readonly name: string;
   readonly question: string;
-  /** It takes so long that it runs only when it is named. */
+  /** It takes so long that its full form runs only when it is named. */
   readonly isOnlyByName?: boolean;
-  /** It is left out when all figures are checked, because it takes too long even in a short form. */
-  readonly isUnchecked?: boolean;
   /** Measures; `say` tells people what is going on meanwhile. With `isShort` fewer runs are enough, if there is such a form. */
   run(say: (line: string) => void, isShort?: boolean): Promise<BenchRow[]>;
+}
+
+/** For a short form with too few runs to judge the goals. Its rows are still compared with the guide. */
+export function withoutGoals(rows: readonly BenchRow[]): BenchRow[] {
+  return rows.map((row) => ({ ...row, goal: null }));
 }
 
 export interface Spread {

@@ -1,21 +1,29 @@
 // Every fault in the middle of every change, while a client keeps writing: how long until the plan has ended and the cluster
 // is whole again, beside the same change that nothing disturbs. Three labs, one after the other; it takes half an hour.
 import { type ChaosLab, startChaosLab } from '../lab/chaos/chaos-lab.ts';
-import { faultNames } from '../lab/chaos/faults.ts';
+import { type FaultName, faultNames } from '../lab/chaos/faults.ts';
 import { type ChangeName, changes, rowOf, type Suffering, suffer } from '../lab/chaos/suffer.ts';
 import type { Bench, BenchRow } from './bench.ts';
+
+interface Cases {
+  readonly changeNames: readonly ChangeName[];
+  readonly faults: readonly FaultName[];
+}
+
+const full: Cases = { changeNames: Object.keys(changes) as ChangeName[], faults: faultNames };
+const short: Cases = { changeNames: ['growth'], faults: ['coordinator'] };
 
 export const chaos: Bench = {
   name: 'chaos',
   question: 'How long is a change, and the cluster, not whole after a fault in the middle of it?',
   isOnlyByName: true,
-  isUnchecked: true,
-  async run(say) {
+  async run(say, isShort) {
     const rows: BenchRow[] = [];
-    for (const change of Object.keys(changes) as ChangeName[]) {
-      const lab = await startChaosLab({ name: `bench-chaos-${change}`, changes: faultNames.length + 1, say });
+    const { changeNames, faults } = isShort ? short : full;
+    for (const change of changeNames) {
+      const lab = await startChaosLab({ name: `bench-chaos-${change}`, changes: faults.length + 1, say });
       try {
-        rows.push(...(await sufferAll(lab, change, say)));
+        rows.push(...(await sufferAll(lab, change, faults, say)));
       } finally {
         await lab.stop();
       }
@@ -27,10 +35,11 @@ export const chaos: Bench = {
 async function sufferAll(
   lab: ChaosLab,
   change: ChangeName,
+  faults: readonly FaultName[],
   say: (line: string) => void,
 ): Promise<BenchRow[]> {
   const outcomes: Suffering[] = [];
-  for (const fault of [null, ...faultNames]) {
+  for (const fault of [null, ...faults]) {
     const outcome = await suffer(lab, change, fault);
     say(`  ${rowOf(outcome)}`);
     outcomes.push(outcome);

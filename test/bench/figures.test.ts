@@ -41,6 +41,11 @@ test.each<[string, BenchResult, string[]]>([
   ['worse', result([6]), ['one: time is 6 ms: 3.00 × nothing, and 2 × on the page']],
   ['worse, but by less than its own spread', result([3, 6, 9]), []],
   [
+    'worse, but by less than the spread of its reference',
+    result([6], { besides: { what: 'nothing', samples: { unit: 'ms', values: [1, 2, 4] } } }),
+    [],
+  ],
+  [
     'beyond its goal',
     result([4], { goal: { sentence: 'at most 3 ms', isMet: false } }),
     ['one: time is 4 ms: the goal is at most 3 ms'],

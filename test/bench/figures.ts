@@ -1,7 +1,7 @@
 // The guide's page of figures: a table with one line for each row of a bench. Measurements are written into it, and later ones are compared
 // with it by their ratio to what was measured beside them, which depends little on the machine.
 import { sortedByText } from '../../shared/lib/compare-text.ts';
-import { type BenchRow, ratioOf, spreadOf } from './bench.ts';
+import { type BenchRow, ratioOf, type Samples, spreadOf } from './bench.ts';
 import { type BenchResult, figure, ratio } from './print.ts';
 
 /** The page, from the root of the repository. */
@@ -63,9 +63,14 @@ function keyOf(name: string, reference: string): string {
 function isWorse(row: BenchRow, before: number): boolean {
   const now = ratioOf(row);
   if (now === null || Number.isNaN(before)) return false;
-  const { least, median, most } = spreadOf(row.samples);
-  const noise = 1 + Math.max(leastNoise, median === 0 ? 0 : (most - least) / (2 * median));
+  const noise = 1 + Math.max(leastNoise, noiseOf(row.samples), noiseOf(row.besides.samples));
   return row.isHigherBetter ? now * noise < before : now > before * noise;
+}
+
+/** Half of the range, as a share of the median. */
+function noiseOf(samples: Samples): number {
+  const { least, median, most } = spreadOf(samples);
+  return median === 0 ? 0 : (most - least) / (2 * median);
 }
 
 function nameOf(bench: string, { group, what }: BenchRow): string {

@@ -9,23 +9,23 @@ import { type NamedRule, rivals } from './forecast/rules.ts';
 import { days, type Family, families, givesWarning, makeTrace } from './forecast/traces.ts';
 
 /** Not those on which the rule was chosen (1 to 50): on these it was first run when it was finished. */
-const seeds = Array.from({ length: 30 }, (_, index) => 1001 + index);
+const allSeeds = Array.from({ length: 30 }, (_, index) => 1001 + index);
+const shortSeeds = allSeeds.slice(0, 2);
 const delayMs = 24 * 3_600_000;
-const months = (seeds.length * days) / 30;
 
 type Results = ReadonlyMap<Family, readonly Result[]>;
 
 export const forecast: Bench = {
   name: 'forecast',
   question: 'Which rule grows volumes in time, and how often for nothing?',
-  isUnchecked: true,
-  async run(say) {
-    const mine = resultsOf(mortarRule, say);
-    return rivals.flatMap((rule) => rowsBeside(rule.name, mine, resultsOf(rule, say)));
+  async run(say, isShort) {
+    const seeds = isShort ? shortSeeds : allSeeds;
+    const mine = resultsOf(mortarRule, seeds, say);
+    return rivals.flatMap((rule) => rowsBeside(rule.name, mine, resultsOf(rule, seeds, say)));
   },
 };
 
-function resultsOf(rule: NamedRule, say: (line: string) => void): Results {
+function resultsOf(rule: NamedRule, seeds: readonly number[], say: (line: string) => void): Results {
   const results = new Map(
     families.map((family) => [family, seeds.map((seed) => backtest(makeTrace(family, seed), rule, delayMs))]),
   );
@@ -73,8 +73,9 @@ function addedOf(results: Results): number {
 }
 
 function perVolumeMonths(results: Results, count: (result: Result) => number): number {
-  const all = [...results.values()].flat().reduce((sum, result) => sum + count(result), 0);
-  return (100 * all) / (months * families.length);
+  const all = [...results.values()].flat();
+  const months = (all.length * days) / 30;
+  return (100 * all.reduce((sum, result) => sum + count(result), 0)) / months;
 }
 
 function leadsOf(results: Results): number[] {

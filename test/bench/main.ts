@@ -55,16 +55,19 @@ if (unknown.length > 0 || args.some((arg) => arg.startsWith('-') && !options.inc
   if (unknown.length > 0) say(`No bench is called ${unknown.join(', ')}.`);
   say('npm run bench [-- NAME …] [--json] runs these, or the named ones:');
   for (const { name, question, isOnlyByName } of benches)
-    say(`  ${name.padEnd(10)} ${question}${isOnlyByName === true ? ' (only when it is named)' : ''}`);
+    say(`  ${name.padEnd(10)} ${question}${isOnlyByName === true ? ' (in full only when it is named)' : ''}`);
   say('  --check    runs a short form and lists the figures that are worse than in the guide');
   say('  --record   writes the figures into the guide');
   process.exit(args.includes('--help') ? 0 : 1);
 }
 
-const isChosen = ({ name, isOnlyByName, isUnchecked }: Bench): boolean => {
-  if (names.length > 0) return names.includes(name);
-  return isCheck ? isUnchecked !== true : isOnlyByName !== true;
-};
+if (isCheck && isRecording) {
+  say('The guide needs full measurements: use --record without --check.');
+  process.exit(1);
+}
+
+const isChosen = ({ name, isOnlyByName }: Bench): boolean =>
+  names.length > 0 ? names.includes(name) : isCheck === true || isOnlyByName !== true;
 const results: BenchResult[] = [];
 for (const bench of benches.filter(isChosen)) {
   say(`${bench.name}: ${bench.question}`);

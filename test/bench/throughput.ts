@@ -3,13 +3,14 @@
 // all fall into the half in which it runs, and a brick walk that was interrupted rests longer.
 import type { MortarLab } from '../lab/mortar.ts';
 import type { Server } from '../lab/server.ts';
-import type { Bench, BenchRow } from './bench.ts';
+import { type Bench, type BenchRow, withoutGoals } from './bench.ts';
 import { startFullServer } from './footprint/full-server.ts';
 
-const blocks = 12;
-/** Five minutes. Each round has four turns: with the agent, twice without it, and with it again. */
-const roundsPerBlock = 15;
+/** Each round has four turns: with the agent, twice without it, and with it again. */
+const full = { blocks: 12, roundsPerBlock: 15 };
+const short = { blocks: 2, roundsPerBlock: 1 };
 const turnSeconds = 5;
+/** A full block takes five minutes. */
 const blockLimitMs = 600_000;
 const workers = 8;
 const fileMebibytes = 16;
@@ -21,15 +22,15 @@ export const throughput: Bench = {
   name: 'throughput',
   question: 'How much throughput does the agent cost a server under full load?',
   isOnlyByName: true,
-  isUnchecked: true,
-  async run(say) {
+  async run(say, isShort) {
+    const { blocks, roundsPerBlock } = isShort ? short : full;
     const { mortar, server } = await startFullServer(say);
     const rates: Record<Side, number[]> = { with: [], without: [] };
     try {
       await stopOthers(mortar, server);
       await startLoad(server);
       for (let block = 1; block <= blocks; block += 1) {
-        const rate = await measureBlock(server);
+        const rate = await measureBlock(server, roundsPerBlock);
         say(`  block ${block}: ${rate.with.toFixed(1)} MiB/s with it, ${rate.without.toFixed(1)} without`);
         rates.with.push(rate.with);
         rates.without.push(rate.without);
@@ -38,7 +39,9 @@ export const throughput: Bench = {
       mortar.coordinator().kill('SIGCONT');
       await mortar.stop();
     }
-    return [rowOf(rates)];
+    const rows = [rowOf(rates)];
+    // The short form only shows a large loss.
+    return isShort ? withoutGoals(rows) : rows;
   },
 };
 
@@ -62,11 +65,11 @@ async function startLoad(server: Server): Promise<void> {
 }
 
 /** Returns MiB/s. All data that is written or read passes through the client process, so the bytes that it has read count both. */
-async function measureBlock(server: Server): Promise<Record<Side, number>> {
+async function measureBlock(server: Server, rounds: number): Promise<Record<Side, number>> {
   const script = `
     client=$(pgrep -f '^/usr/sbin/glusterfs .* /mnt/films$')
     count() { read -r _ bytes </proc/$client/io; read -r seconds _ </proc/uptime; echo $bytes $seconds; }
-    for round in $(seq ${roundsPerBlock}); do for signal in CONT STOP STOP CONT; do
+    for round in $(seq ${rounds}); do for signal in CONT STOP STOP CONT; do
       systemctl kill --signal=$signal mortar-agent mortar-privileged
       printf '%s ' $signal $(count); sleep ${turnSeconds}; count
     done; done

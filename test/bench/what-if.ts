@@ -18,9 +18,8 @@ const cases = [
 export const whatIf: Bench = {
   name: 'what-if',
   question: 'How long does a simulation of 180 days take, beside one of half the size?',
-  isUnchecked: true,
-  async run(say) {
-    return cases.map(({ what, volumesFor }) => {
+  async run(say, isShort) {
+    return (isShort ? cases.slice(0, 1) : cases).map(({ what, volumesFor }) => {
       say(`  ${what}, ${most / 2} servers`);
       const half = samplesOf(secondsFor(most / 2, volumesFor(most / 2)));
       say(`  ${what}, ${most} servers`);
