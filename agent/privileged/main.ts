@@ -14,8 +14,7 @@ import { readPrivilegedConfig } from './config.ts';
 import { systemDisks } from './disks/disk-edges.ts';
 import { probeMount } from './mounts/probe-mount.ts';
 import { createPrivileged, releaseLimitMs } from './privileged.ts';
-import { createProofOfLife } from './prove-alive.ts';
-import { readMounts } from './read-mounts.ts';
+import { createProofOfLife, useThread } from './prove-alive.ts';
 import { createSocketOwners } from './root-observers/find-socket-owners.ts';
 import { lookAtPorts } from './root-observers/look-at-ports.ts';
 import { createUnixSocket } from './socket/unix-socket.ts';
@@ -65,7 +64,7 @@ void runDaemon({
     const proof = createProofOfLife({
       clock: systemClock,
       log,
-      readMounts: () => readMounts(systemFilesystem, '/proc/self/mountinfo'),
+      useThread,
       notifyWatchdog: systemd.notifyAlive,
     });
     proof.start();

@@ -1,6 +1,6 @@
-// Proves to systemd that this process works, because it is idle most of the time. It reads the machine's mounts every few seconds, as every
-// verb does first. This needs the event loop and a free thread, which failed disks may have used up.
-
+// Proves to systemd that this process works, because it is idle most of the time. The proof needs the event loop and a free thread, as
+// every verb does. Failed disks may have used up the threads.
+import { access } from 'node:fs/promises';
 import { describeError } from '../../shared/lib/errors.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';
 import type { Log } from '../../shared/runtime/log.ts';
@@ -9,18 +9,23 @@ import { createPeriodic, type Periodic } from '../../shared/runtime/periodic.ts'
 /** systemd is notified three times within the limit of two minutes, and the last proof must not be much older. */
 const everyMs = 10_000;
 
-/** Calls `notifyWatchdog` after each successful read, once `start` was called. */
+/** Resolves when a thread of the pool has made a call that needs no disk. */
+export function useThread(): Promise<void> {
+  return access('/proc/self');
+}
+
+/** Calls `notifyWatchdog` after each success of `useThread`, once `start` was called. */
 export function createProofOfLife(edges: {
   clock: Clock;
   log: Log;
-  readMounts: () => Promise<unknown>;
+  useThread: () => Promise<unknown>;
   notifyWatchdog: () => void;
 }): Periodic {
-  const { clock, log, readMounts, notifyWatchdog } = edges;
+  const { clock, log, useThread, notifyWatchdog } = edges;
   return createPeriodic({
     clock,
     periodMs: everyMs,
-    task: () => readMounts().then(notifyWatchdog),
-    onError: (error) => log.warn({ error: describeError(error) }, 'cannot read the mounts of this host'),
+    task: () => useThread().then(notifyWatchdog),
+    onError: (error) => log.warn({ error: describeError(error) }, 'cannot check the threads of this process'),
   });
 }
