@@ -19,11 +19,22 @@ interface Place {
   readonly link: string;
 }
 
+/**
+ * Sockets of the kernel, such as those of NFS, have no owner, and each search for them reads the open files of all processes. One search is
+ * not enough, because it may miss a socket that a daemon passes to its child.
+ */
+const mostSearches = 3;
+
 export function createSocketOwners(procDirectory: string): FindSocketOwners {
   let places = new Map<number, Place>();
+  /** The number of looks at which a socket had no owner. */
+  let misses = new Map<number, number>();
   return (inodes) => {
     places = new Map([...places].filter(([inode, { link }]) => inodes.has(inode) && inodeAt(link) === inode));
-    if (places.size < inodes.size) search(procDirectory, inodes, places);
+    const unowned = () => [...inodes].filter((inode) => !places.has(inode));
+    const missesOf = (inode: number) => misses.get(inode) ?? 0;
+    if (unowned().some((inode) => missesOf(inode) < mostSearches)) search(procDirectory, inodes, places);
+    misses = new Map(unowned().map((inode) => [inode, missesOf(inode) + 1]));
     return new Map(
       [...places].map(([inode, { pid }]) => {
         const name = tryOrNull(() => readFileSync(join(procDirectory, `${pid}`, 'comm'), 'utf8')) ?? '';

@@ -22,12 +22,13 @@ export async function lookAtPorts(
   const [tcp, tcp6] = [await readTable(procDirectory, 'tcp'), await readTable(procDirectory, 'tcp6')];
   const sockets = [...parseListeningSockets(tcp, 'tcp'), ...parseListeningSockets(tcp6, 'tcp6')];
   const connections = [...parseConnections(tcp, 'tcp'), ...parseConnections(tcp6, 'tcp6')];
+  const peersOn = indexPeers(connections);
   const owners = findOwners(new Set(sockets.map((socket) => socket.inode)));
   return sockets
     .slice(0, maxPorts)
     .map(({ inode, ...socket }) => {
       const owner = owners.get(inode);
-      const connected = ofGluster.has(owner?.name) ? { connected: peersOn(socket.port, connections) } : {};
+      const connected = ofGluster.has(owner?.name) ? { connected: peersOn(socket.port) } : {};
       return { ...socket, pid: owner?.pid ?? null, process: owner?.name ?? null, ...connected };
     })
     .sort(
@@ -35,9 +36,12 @@ export async function lookAtPorts(
     );
 }
 
-function peersOn(port: number, connections: readonly Connection[]): string[] {
-  const peers = connections.filter((each) => each.port === port && !isLoopbackAddress(each.peer));
-  return [...new Set(peers.map(({ peer }) => peer))].sort(compareText).slice(0, mostConnected);
+/** Returns a function that lists the other hosts that are connected to a port. A server may have ten thousand connections. */
+function indexPeers(connections: readonly Connection[]): (port: number) => string[] {
+  const peersOf = (some: readonly Connection[]) => new Set(some.map(({ peer }) => peer));
+  const loopback = new Set([...peersOf(connections)].filter(isLoopbackAddress));
+  const byPort = Map.groupBy(connections, ({ port }) => port);
+  return (port) => [...peersOf(byPort.get(port) ?? []).difference(loopback)].sort().slice(0, mostConnected);
 }
 
 async function readTable(procDirectory: string, protocol: 'tcp' | 'tcp6'): Promise<string> {

@@ -16,41 +16,35 @@ export interface Connection {
   peer: string;
 }
 
-/** TCP_LISTEN and TCP_ESTABLISHED of the kernel's tcp_states.h. */
-const [listening, established] = ['0A', '01'];
+/** The states 0A and 01 are TCP_LISTEN and TCP_ESTABLISHED of the kernel's tcp_states.h. */
+const listeningLine = /: (\w+):(\w+) \S+ 0A(?: +\S+){5} +(\d+)/g;
+const establishedLine = /: \w+:(\w+) (\w+):\w+ 01 /g;
 
 /** Returns the listening sockets in the text of /proc/net/tcp or tcp6. Invalid lines are skipped. */
 export function parseListeningSockets(text: string, protocol: 'tcp' | 'tcp6'): ListeningSocket[] {
-  return linesIn(text, listening).flatMap((fields) => {
-    const local = endOf(fields[1], protocol);
-    const inode = Number(fields[9]);
-    return local === null || !Number.isSafeInteger(inode) ? [] : [{ protocol, ...local, inode }];
+  return [...text.matchAll(listeningLine)].flatMap(([, hexAddress = '', hexPort = '', inode]) => {
+    const address = addressOf[protocol](hexAddress);
+    const port = Number.parseInt(hexPort, 16);
+    return address !== null && port > 0 ? { protocol, address, port, inode: Number(inode) } : [];
   });
 }
 
 /** Returns the connections in the same text, whichever side opened them. */
 export function parseConnections(text: string, protocol: 'tcp' | 'tcp6'): Connection[] {
-  return linesIn(text, established).flatMap((fields) => {
-    const [local, remote] = [endOf(fields[1], protocol), endOf(fields[2], protocol)];
-    if (local === null || remote === null) return [];
-    return [{ port: local.port, peer: remote.address.replace(/^::ffff:(?=\d+\.)/, '') }];
-  });
+  // Each client has a connection to each brick, so most addresses occur many times.
+  const peers = new Map<string, string | undefined>();
+  const connections: Connection[] = [];
+  for (const [, hexPort = '', hexPeer = ''] of text.matchAll(establishedLine)) {
+    if (!peers.has(hexPeer))
+      peers.set(hexPeer, addressOf[protocol](hexPeer)?.replace(/^::ffff:(?=\d+\.)/, ''));
+    const peer = peers.get(hexPeer);
+    const port = Number.parseInt(hexPort, 16);
+    if (peer !== undefined && port > 0) connections.push({ port, peer });
+  }
+  return connections;
 }
 
-function linesIn(text: string, state: string): string[][] {
-  const lines = text.split('\n').slice(1);
-  return lines.map((line) => line.trim().split(/\s+/)).filter((fields) => fields[3] === state);
-}
-
-function endOf(
-  field: string | undefined,
-  protocol: 'tcp' | 'tcp6',
-): { address: string; port: number } | null {
-  const [hexAddress = '', hexPort = ''] = (field ?? '').split(':');
-  const port = Number.parseInt(hexPort, 16);
-  const address = protocol === 'tcp' ? addressOf4(hexAddress) : addressOf6(hexAddress);
-  return address !== null && port > 0 ? { address, port } : null;
-}
+const addressOf = { tcp: addressOf4, tcp6: addressOf6 };
 
 function addressOf4(hex: string): string | null {
   const bytes = Buffer.from(hex, 'hex');

@@ -125,7 +125,7 @@ test.each([
   expect(parseListeningSockets(text, 'tcp')).toEqual([]);
 });
 
-test('the owner of a socket is remembered as long as it holds the socket', () => {
+function createProc() {
   const proc = mkdtempSync(join(tmpdir(), 'mortar-proc-'));
   cleanups.push(() => rmSync(proc, { recursive: true }));
   const open = (pid: number, name: string, inode: number) => {
@@ -133,7 +133,11 @@ test('the owner of a socket is remembered as long as it holds the socket', () =>
     writeFileSync(join(proc, `${pid}/comm`), `${name}\n`);
     symlinkSync(`socket:[${inode}]`, join(proc, `${pid}/fd/3`));
   };
-  const find = createSocketOwners(proc);
+  return { proc, open, find: createSocketOwners(proc) };
+}
+
+test('the owner of a socket is remembered as long as it holds the socket', () => {
+  const { proc, open, find } = createProc();
   const wanted = new Set([17, 18]);
   open(5, 'sshd', 17);
   expect([...find(wanted)]).toEqual([[17, { pid: 5, name: 'sshd' }]]);
@@ -144,4 +148,13 @@ test('the owner of a socket is remembered as long as it holds the socket', () =>
   open(5, 'cron', 99);
   open(7, 'sshd', 17);
   expect(find(wanted).get(17)).toEqual({ pid: 7, name: 'sshd' });
+});
+
+test('a socket without an owner causes three searches, and a new socket another one', () => {
+  const { open, find } = createProc();
+  for (let look = 0; look < 3; look += 1) find(new Set([17]));
+  open(5, 'sshd', 17);
+  expect(find(new Set([17])).size).toBe(0);
+  open(6, 'glusterd', 18);
+  expect([...find(new Set([17, 18])).keys()]).toEqual([17, 18]);
 });
