@@ -2,34 +2,28 @@
 
 /** Resolves after `delayMs`, or as soon as `signal` aborts. */
 export function delay(delayMs: number, signal?: AbortSignal): Promise<void> {
-  return new Promise((resolve) => {
-    if (signal?.aborted) return resolve();
-    const finish = () => {
-      clearTimeout(timer);
-      signal?.removeEventListener('abort', finish);
-      resolve();
-    };
-    const timer = setTimeout(finish, delayMs);
-    signal?.addEventListener('abort', finish, { once: true });
-  });
+  return settlesWithin(new Promise<never>(() => {}), delayMs, signal);
 }
 
 /**
  * Returns the value of `promise`, or undefined if it fails, exceeds `limitMs`, or `signal` aborts first. The work behind `promise`
  * continues.
  */
-export async function settlesWithin<T>(
+export function settlesWithin<T>(
   promise: Promise<T>,
   limitMs: number,
   signal?: AbortSignal,
 ): Promise<T | undefined> {
-  const limit = new AbortController();
-  const abort = () => limit.abort();
-  signal?.addEventListener('abort', abort, { once: true });
-  if (signal?.aborted) abort();
-  const settled = promise.catch(() => undefined);
-  const value = await Promise.race([settled, delay(limitMs, limit.signal).then(() => undefined)]);
-  signal?.removeEventListener('abort', abort);
-  limit.abort();
-  return value;
+  return new Promise((resolve) => {
+    const finish = (value: T | undefined) => {
+      clearTimeout(timer);
+      signal?.removeEventListener('abort', giveUp);
+      resolve(value);
+    };
+    const giveUp = () => finish(undefined);
+    const timer = setTimeout(giveUp, limitMs);
+    signal?.addEventListener('abort', giveUp);
+    promise.then(finish, giveUp);
+    if (signal?.aborted) giveUp();
+  });
 }

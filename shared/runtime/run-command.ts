@@ -1,6 +1,7 @@
 // Runs a program with a list of arguments, never through a shell. The program gets its own process group, which is stopped as a whole:
 // `gluster` has child processes, and a remaining one would keep its lock.
-import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
+import { type ChildProcess, spawn } from 'node:child_process';
+import type { Writable } from 'node:stream';
 import { MortarError, systemCodeOf } from '../lib/errors.ts';
 import { delay, settlesWithin } from './delay.ts';
 
@@ -12,6 +13,8 @@ export interface Command {
   /** Limit for standard output and standard error together. */
   maxOutputBytes: number;
   input?: string;
+  /** For a program that prints many expected errors, each of which would wake this process. */
+  ignoresStderr?: boolean;
   /** Added to PATH and LC_ALL. The environment of this process is not inherited. */
   env?: Readonly<Record<string, string>>;
   /** Stops the command when it aborts. */
@@ -51,19 +54,23 @@ export async function runCommand(command: Command): Promise<CommandResult> {
     cwd: '/',
     env: { PATH: commandPath, LC_ALL: 'C', ...command.env },
     detached: true,
-    stdio: 'pipe',
+    stdio: [
+      command.input === undefined ? 'ignore' : 'pipe',
+      'pipe',
+      command.ignoresStderr ? 'ignore' : 'pipe',
+    ],
   });
   const output = collectOutput(child, command.maxOutputBytes);
   const exit = waitForExit(child, command);
-  feed(child, command.input);
+  if (child.stdin) feed(child.stdin, command.input);
 
-  const limit = new AbortController();
-  const cause = await Promise.race([
-    exit.then(() => 'ended' as const),
+  const end = Promise.race([
+    Promise.allSettled([exit]).then(() => 'ended' as const),
     output.tooLarge.then(() => 'too-large' as const),
-    delay(command.timeoutMs, limit.signal).then(() => 'timed-out' as const),
-    abortOf(command.signal, limit.signal).then(() => 'aborted' as const),
-  ]).finally(() => limit.abort());
+  ]);
+  const cause =
+    (await settlesWithin(end, command.timeoutMs, command.signal)) ??
+    (command.signal?.aborted ? 'aborted' : 'timed-out');
   if (cause !== 'ended' && child.pid !== undefined) await stopGroup(child.pid);
 
   const { code, signal } = cause === 'ended' ? await exit : await exitAfterStop(exit);
@@ -93,7 +100,7 @@ export function onOneLine(text: string, maxChars: number): string {
     .slice(0, maxChars);
 }
 
-function waitForExit(child: ChildProcessWithoutNullStreams, command: Command) {
+function waitForExit(child: ChildProcess, command: Command) {
   return new Promise<{ code: number | null; signal: NodeJS.Signals | null }>((resolve, reject) => {
     child.once('error', (cause) =>
       reject(new MortarError('command-failed', `cannot run ${describe(command)}`, { cause })),
@@ -107,19 +114,19 @@ async function exitAfterStop(exit: ReturnType<typeof waitForExit>) {
   return (await settlesWithin(exit, graceMs)) ?? { code: null, signal: 'SIGKILL' as const };
 }
 
-function feed(child: ChildProcessWithoutNullStreams, input: string | undefined): void {
+function feed(stdin: Writable, input: string | undefined): void {
   // It is not an error if a program does not read its input. The exit code shows the result.
-  child.stdin.on('error', () => child.stdin.destroy());
-  child.stdin.end(input ?? '');
+  stdin.on('error', () => stdin.destroy());
+  stdin.end(input);
 }
 
-function collectOutput(child: ChildProcessWithoutNullStreams, maxBytes: number) {
+function collectOutput(child: ChildProcess, maxBytes: number) {
   const chunks = { stdout: [] as Buffer[], stderr: [] as Buffer[] };
   const tooLarge = Promise.withResolvers<void>();
   const closed = new Promise<void>((resolve) => child.once('close', () => resolve()));
   let bytes = 0;
   for (const name of ['stdout', 'stderr'] as const) {
-    child[name].on('data', (chunk: Buffer) => {
+    child[name]?.on('data', (chunk: Buffer) => {
       bytes += chunk.byteLength;
       if (bytes > maxBytes) tooLarge.resolve();
       else chunks[name].push(chunk);
@@ -129,8 +136,8 @@ function collectOutput(child: ChildProcessWithoutNullStreams, maxBytes: number) 
     tooLarge: tooLarge.promise,
     async drained(): Promise<void> {
       await settlesWithin(closed, drainMs);
-      child.stdout.destroy();
-      child.stderr.destroy();
+      child.stdout?.destroy();
+      child.stderr?.destroy();
     },
     stdout: () => Buffer.concat(chunks.stdout).toString('utf8'),
     stderr: () => Buffer.concat(chunks.stderr).toString('utf8'),
@@ -159,13 +166,6 @@ function signalGroup(pid: number, signal: NodeJS.Signals | 0): boolean {
     if (['ESRCH', 'EPERM'].includes(systemCodeOf(error) ?? '')) return false;
     throw error;
   }
-}
-
-/** Resolves when `signal` aborts, if ever. Stops listening when `until` aborts. */
-function abortOf(signal: AbortSignal | undefined, until: AbortSignal): Promise<void> {
-  return new Promise((resolve) =>
-    signal?.addEventListener('abort', () => resolve(), { once: true, signal: until }),
-  );
 }
 
 function aborted(command: Command): MortarError {

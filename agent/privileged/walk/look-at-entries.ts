@@ -59,13 +59,16 @@ async function runQuietly(
   for (const part of partsOf(paths)) {
     // The kernel gives a process with this policy the lowest priority for its reads, too.
     const args = ['--idle', '0', ...command, '--', ...part];
-    const result = await runCommand({ file: 'chrt', args, timeoutMs, maxOutputBytes });
+    const result = await runCommand({ file: 'chrt', args, timeoutMs, maxOutputBytes, ignoresStderr: true });
     if (result.isTimedOut) {
       throw new MortarError('command-timed-out', `${command[0]} has not ended within ${timeoutMs / 1000}s`);
     }
-    // Exit codes 126 and 127 come from chrt, which could not start the program.
+    // Exit code 127 comes from chrt, which did not find the program.
     if (result.code === null || result.code > 1) {
-      throw new MortarError('command-failed', `${command[0]} failed: ${result.stderr.slice(0, 200)}`);
+      throw new MortarError(
+        'command-failed',
+        `${command[0]} ${result.code === 127 ? 'is not installed' : `ended with ${result.signal ?? result.code}`}`,
+      );
     }
     output += result.stdout;
   }

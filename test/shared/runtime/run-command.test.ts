@@ -45,6 +45,11 @@ describe('runCommand', () => {
     expect(await run('exit 0', { input })).toMatchObject({ code: 0 });
   });
 
+  test('ignored errors do not count as output', async () => {
+    const result = await run('echo out; seq 1000 >&2', { ignoresStderr: true, maxOutputBytes: 10 });
+    expect(result).toMatchObject({ code: 0, stdout: 'out\n', stderr: '' });
+  });
+
   test('without input the program finds the end of it', async () => {
     expect(await run('cat; echo end')).toMatchObject({ stdout: 'end\n' });
   });
