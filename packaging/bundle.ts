@@ -3,7 +3,8 @@
 // `mortar` command has further files for what few commands need (`commandParts`), because each start would have to read them.
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { build, type Metafile, type Plugin } from 'esbuild';
+import { build, type Metafile } from 'esbuild';
+import { commandPlugins } from './bundle-plugins.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 
@@ -66,22 +67,10 @@ async function bundle(
     lineLimit: 160,
     logLevel: 'error',
     metafile: true,
-    plugins: hasParts ? [withoutSubprograms] : [],
+    plugins: hasParts ? commandPlugins : [],
   });
   return packagesIn(metafile);
 }
-
-/** commander can start other programs as commands. Mortar has no such command, and loading `node:child_process` takes 10 ms each time. */
-const withoutSubprograms: Plugin = {
-  name: 'without-subprograms',
-  setup({ onResolve, onLoad }) {
-    const namespace = 'nothing';
-    onResolve({ filter: /^node:child_process$/ }, ({ importer, path }) =>
-      importer.includes('/node_modules/commander/') ? { path, namespace } : undefined,
-    );
-    onLoad({ filter: /.*/, namespace }, () => ({ contents: 'export default {};' }));
-  },
-};
 
 /** Returns the directories of the npm packages in a bundle. */
 export function packagesIn({ inputs }: Metafile): string[] {

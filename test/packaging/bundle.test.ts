@@ -53,3 +53,22 @@ test('mortar.mjs finds its parts', () => {
   // The codes are in a part.
   expect(`${complete('mortar mute server-dea').stdout}`).toMatch(/^server-dead\t/);
 });
+
+test('mortar.mjs completes a command with three files, and without the modules of other commands', () => {
+  const observer = `
+    const files = [];
+    process.getBuiltinModule('node:module').registerHooks({
+      load: (url, context, next) => (url.startsWith('file:') && files.push(url), next(url, context)),
+    });
+    process.on('exit', () => process.stderr.write(JSON.stringify({ files, modules: process.moduleLoadList })));`;
+  const args = [
+    `--import=data:text/javascript,${encodeURIComponent(observer)}`,
+    join(directory, 'mortar.mjs'),
+  ];
+  const { stderr } = spawnSync(process.execPath, [...args, 'complete', 'mortar st']);
+  const { files, modules } = JSON.parse(`${stderr}`);
+  expect(files).toHaveLength(3);
+  expect(modules).toContain('NativeModule events');
+  for (const name of ['child_process', 'worker_threads', 'fs/promises', 'os'])
+    expect(modules).not.toContain(`NativeModule ${name}`);
+});
