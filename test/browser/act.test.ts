@@ -144,8 +144,11 @@ describe.skipIf(missingForBrowser() !== null).each(looks)('an operator %s', (_, 
     await press(page, 'Create plan');
     await page.getByRole('heading', { level: 1, name: purpose }).waitFor();
     await press(page, 'Approve');
+    await expect
+      .poll(() => [...state().plans.values()].map(({ status }) => status), { timeout: 30_000 })
+      .toEqual(['running']);
+    await passTime();
     await page.getByText('approved by admin').first().waitFor();
-    expect([...state().plans.values()].map(({ status }) => status)).toEqual(['running']);
   });
 
   test('creates a share with NFS, and sees why clients cannot use that yet', async () => {

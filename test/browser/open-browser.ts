@@ -4,20 +4,22 @@ import { type Browser, chromium, type Page } from 'playwright-core';
 import { installPackages } from '../lab/install-packages.ts';
 import type { ServedPage } from './serve-page.ts';
 
-const program = '/usr/bin/chromium';
+/** The first needs less CPU time, and is installed if both are missing. */
+const programs = ['/usr/bin/chromium-headless-shell', '/usr/bin/chromium'] as const;
 
 /** Why there can be no browser here, in one sentence; null when there can. */
 export function missingForBrowser(): string | null {
-  if (existsSync(program) || process.getuid?.() === 0) return null;
+  if (programs.some(existsSync) || process.getuid?.() === 0) return null;
   return 'the page is looked at with Chromium, and "apt-get install chromium" brings it';
 }
 
 /** Starts Chromium, and installs it first where it is missing. */
 export async function openBrowser(): Promise<Browser> {
+  const found = programs.find(existsSync);
   // Fonts come with it only with recommended packages.
-  if (!existsSync(program)) await installPackages(['chromium', 'fonts-dejavu-core']);
+  if (found === undefined) await installPackages(['chromium-headless-shell', 'fonts-dejavu-core']);
   // Its own sandbox refuses to run as root, and it sees nothing here but Mortar's page.
-  return chromium.launch({ executablePath: program, args: ['--no-sandbox'] });
+  return chromium.launch({ executablePath: found ?? programs[0], args: ['--no-sandbox', '--disable-gpu'] });
 }
 
 export interface Visit {

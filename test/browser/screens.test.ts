@@ -6,7 +6,7 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { testPart } from '../support/test-part.ts';
 import { findBarriers } from './find-barriers.ts';
-import { missingForBrowser, openBrowser, type Visitor, visit } from './open-browser.ts';
+import { missingForBrowser, openBrowser, type Visit, type Visitor, visit } from './open-browser.ts';
 import { buildPage, type ServedPage, servePage } from './serve-page.ts';
 import { shownState } from './shown-cluster.ts';
 
@@ -58,21 +58,29 @@ describe.skipIf(missingForBrowser() !== null)('the page', () => {
     await served?.close();
   });
 
-  for (const [name, { address, heading }] of Object.entries(screens)) {
-    test.each(Object.entries(visitors))(`shows ${name} (%s)`, async (look, visitor) => {
-      const { page, complaints } = await visit(browser, served, address, visitor);
+  describe.each(Object.entries(visitors))('%s', (look, visitor) => {
+    let tab: Visit;
+    beforeAll(async () => {
+      tab = await visit(browser, served, '', visitor);
+    });
+    afterAll(() => tab?.page.context().close());
+
+    test.each(Object.entries(screens))('shows %s', async (name, { address, heading }) => {
+      const { page, complaints } = tab;
+      await page.goto(`${served.url}/${address}`);
+      // Each screen is also opened as a bookmark, but only once, because loading axe-core takes most of the time.
+      if (look in byDay) await page.reload();
       await page.getByRole('heading', { level: 1, name: heading }).waitFor();
       await page.locator('main:not(:has(.loading))').waitFor();
       const picture = { x: 0, y: 0, width: visitor.width ?? 1280, height: mostHigh };
       await page.screenshot({ path: join(pictures, `${name}-${look}.png`), fullPage: true, clip: picture });
-      expect(complaints).toEqual([]);
+      expect(complaints.splice(0)).toEqual([]);
       expect(await page.evaluate('document.documentElement.scrollWidth - innerWidth')).toBeLessThanOrEqual(0);
       expect(await findBarriers(page)).toEqual([]);
       // The colours of a button do not depend on the width of the window.
       if (visitor.width === undefined) expect(await findUnreadable(page)).toEqual([]);
-      await page.context().close();
     });
-  }
+  });
 });
 
 const buttons = 'main button:enabled, main a.button';
