@@ -1,7 +1,7 @@
 // `unit` needs nothing but Node; `browser` looks at the page with Chromium; `prometheus` has one query a coordinator; `fleet` runs
-// simulated fleets on the real clock; `simulation` runs hundreds of simulated clusters; `lab` boots real servers and needs root, and so
-// do `lab-waiting` and `lab-alone`, one file at a time; `main-path` is the way of a new user on real servers. Which files are in them
-// depends on the part of the tests that runs.
+// simulated fleets on the real clock; `simulation` plants bugs and kills programs in simulated clusters; `seeds` runs hundreds of random
+// ones; `lab` boots real servers and needs root, and so do `lab-waiting` and `lab-alone`, one file at a time; `main-path` is the way of
+// a new user on real servers. Which files are in them depends on the part of the tests that runs.
 import { globSync, readFileSync, statfsSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { defineConfig } from 'vitest/config';
@@ -136,11 +136,22 @@ export default defineConfig({
         test: {
           name: 'simulation',
           env,
-          include: [part === 'main' ? seedsTest : 'test/simulation/proof/**/*.test.ts'],
+          include: ['test/simulation/proof/**/*.test.ts'],
+          exclude: [seedsTest],
           ...computingLimits,
-          // Each of them keeps all cores busy.
-          fileParallelism: false,
+          maxWorkers: 3,
           sequence: { groupOrder: 1 },
+        },
+      },
+      {
+        test: {
+          name: 'seeds',
+          env,
+          include: [seedsTest],
+          // It uses the CPU time that the labs leave, so on a busy machine it ends after them.
+          testTimeout: 3 * computingLimits.testTimeout,
+          fileParallelism: false,
+          sequence: { groupOrder: 2 },
         },
       },
       {
@@ -214,7 +225,7 @@ export default defineConfig({
           exclude: [mainPathTest, openstackTest, ...labWaiting, ...labAlone],
           // Each has a lab of its own, and often waits for its servers. Four of them use about 70% of two cores.
           maxWorkers: 4,
-          globalSetup: 'test/lab/bundle-agent.ts',
+          globalSetup: 'test/lab/bundles.ts',
           ...labLimits,
           sequence: { groupOrder: 3 },
         },

@@ -9,14 +9,14 @@ import { runChecks, type Stage } from './support/run-checks.ts';
 const main: Stage = {
   hasSources: true,
   tests: [
-    { part: 'main', projects: ['unit', 'simulation'], isComputing: true, isRepeated: true },
+    { part: 'main', projects: ['unit', 'seeds'], isComputing: true, isRepeated: true },
     { part: 'main', projects: ['main-path', 'browser'], isRepeated: true },
   ],
 };
 
 /**
  * The slow tests, and many more of the random cases. With `all`, also the main part, so that no file runs twice. Labs that run side by side
- * need the whole machine, so they come last.
+ * need the whole machine, so they come last. The seeds fill the moments in which all of them wait.
  */
 function longStages(part: 'rest' | 'all'): Stage[] {
   const hasMain = part === 'all';
@@ -35,6 +35,7 @@ function longStages(part: 'rest' | 'all'): Stage[] {
       tests: [
         { part, projects: ['lab'], isRepeated: true },
         { part, projects: ['lab-waiting'], isRepeated: true },
+        { part, projects: ['seeds'], isBackground: true, isRepeated: true },
       ],
     },
   ];

@@ -59,7 +59,7 @@ describeLab('declared disks', () => {
   });
 
   test('a disk with data on it is refused with its place before anything is changed, and so is a size that two disks have', async () => {
-    const sum = () => server.sh('sha256sum </dev/vdc');
+    const sum = () => server.sh('cksum </dev/vdc');
     const before = await sum();
     const taken = `device = "/dev/vdc"\nsize = ${320 * mebibyte}\nmount = "/bricks/b2"`;
     // The first inventory may not have arrived yet.

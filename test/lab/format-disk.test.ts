@@ -153,7 +153,7 @@ for (const distribution of distributions) {
       await clear();
       const server = lab.server(1);
       await server.sh(prepare);
-      const sum = () => server.sh('sha256sum </dev/vdb');
+      const sum = () => server.sh('cksum </dev/vdb');
       const before = await sum();
       for (const hasPartition of [false, true]) {
         expect(await format(hasPartition)).toMatchObject({

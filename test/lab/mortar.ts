@@ -5,7 +5,7 @@ import { readFile, realpath } from 'node:fs/promises';
 import { join } from 'node:path';
 import { MortarError } from '../../shared/lib/errors.ts';
 import { type Answer, type Api, createCoordinatorProcess } from '../support/coordinator-process.ts';
-import { bundleAgent } from './bundle-agent.ts';
+import { bundleAgent, bundledCoordinator } from './bundles.ts';
 import { diskPath } from './disks.ts';
 import { formPool, startGluster } from './gluster-pool.ts';
 import { createLab, type Lab, type LabOptions } from './lab.ts';
@@ -203,6 +203,7 @@ function mortarOn(
 ): MortarLab {
   const directory = join(labDirectory(lab.name), 'coordinator');
   const coordinator = createCoordinatorProcess({
+    program: bundledCoordinator(),
     directory,
     nats: { host: lab.hostAddress, port: natsPort },
     // Each lab has its own subnet, whose number gives a unique port.

@@ -48,7 +48,7 @@ export interface CoordinatorProcess extends Api {
 
 export interface CoordinatorOptions {
   /** Node and the program. Default: that of this source tree. */
-  program?: readonly string[];
+  program?: readonly string[] | undefined;
   /** For its state, configuration and log. */
   directory: string;
   /** The address at which its own nats-server listens, or with `url` the address of an existing one. */

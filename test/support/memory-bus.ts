@@ -100,6 +100,10 @@ class MemoryClient implements MemoryBusClient {
 
 /** Whether `subject` matches `pattern`: `*` matches one token, `>` at the end matches one or more. */
 export function fitsSubject(subject: string, pattern: string): boolean {
+  // A simulation asks this for each message and subscription, and most pairs differ before the first wildcard.
+  const wildcardAt = pattern.search(/[*>]/);
+  if (wildcardAt < 0) return subject === pattern;
+  if (!subject.startsWith(pattern.slice(0, wildcardAt))) return false;
   const tokens = subject.split('.');
   const wanted = pattern.split('.');
   for (const [position, token] of wanted.entries()) {

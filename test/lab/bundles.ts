@@ -1,0 +1,28 @@
+// Bundles the programs for labs. This takes some seconds of a core, so vitest does it once for all labs.
+import { mkdtemp, rm, symlink } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { bundlePrograms } from '../../packaging/bundle.ts';
+
+/** Returns a directory with the bundles of the agent: that of this run of vitest, or else `directory`. */
+export async function bundleAgent(directory: string): Promise<string> {
+  const shared = process.env.MORTAR_LAB_BUNDLES;
+  if (shared === undefined) await bundlePrograms(['agent', 'privileged'], directory);
+  return shared ?? directory;
+}
+
+/** The command of the coordinator in this run of vitest, if there is one. It starts in half the time of the sources, and has no dashboard. */
+export function bundledCoordinator(): string[] | undefined {
+  const shared = process.env.MORTAR_LAB_BUNDLES;
+  return shared === undefined ? undefined : [process.execPath, join(shared, 'coordinator.mjs')];
+}
+
+/** Called by vitest before the first lab. Returns the teardown. */
+export async function setup(): Promise<() => Promise<void>> {
+  const directory = await mkdtemp(join(tmpdir(), 'mortar-bundles-'));
+  await bundlePrograms(['agent', 'privileged', 'coordinator'], directory);
+  // SQLite is not bundled.
+  await symlink(join(import.meta.dirname, '../../node_modules'), join(directory, 'node_modules'));
+  process.env.MORTAR_LAB_BUNDLES = directory;
+  return () => rm(directory, { recursive: true });
+}
