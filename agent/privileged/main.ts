@@ -14,7 +14,7 @@ import { readPrivilegedConfig } from './config.ts';
 import { systemDisks } from './disks/disk-edges.ts';
 import { probeMount } from './mounts/probe-mount.ts';
 import { createPrivileged, releaseLimitMs } from './privileged.ts';
-import { createProofOfLife, useThread } from './prove-alive.ts';
+import { createProofOfLife, probeThreadPool } from './prove-alive.ts';
 import { createSocketOwners } from './root-observers/find-socket-owners.ts';
 import { lookAtPorts } from './root-observers/look-at-ports.ts';
 import { createUnixSocket } from './socket/unix-socket.ts';
@@ -64,7 +64,7 @@ void runDaemon({
     const proof = createProofOfLife({
       clock: systemClock,
       log,
-      useThread,
+      probe: probeThreadPool,
       notifyWatchdog: systemd.notifyAlive,
     });
     proof.start();

@@ -10,22 +10,22 @@ import { createPeriodic, type Periodic } from '../../shared/runtime/periodic.ts'
 const everyMs = 10_000;
 
 /** Resolves when a thread of the pool has made a call that needs no disk. */
-export function useThread(): Promise<void> {
+export function probeThreadPool(): Promise<void> {
   return access('/proc/self');
 }
 
-/** Calls `notifyWatchdog` after each success of `useThread`, once `start` was called. */
+/** Calls `notifyWatchdog` after each successful `probe`, once `start` was called. */
 export function createProofOfLife(edges: {
   clock: Clock;
   log: Log;
-  useThread: () => Promise<unknown>;
+  probe: () => Promise<unknown>;
   notifyWatchdog: () => void;
 }): Periodic {
-  const { clock, log, useThread, notifyWatchdog } = edges;
+  const { clock, log, probe, notifyWatchdog } = edges;
   return createPeriodic({
     clock,
     periodMs: everyMs,
-    task: () => useThread().then(notifyWatchdog),
+    task: () => probe().then(notifyWatchdog),
     onError: (error) => log.warn({ error: describeError(error) }, 'cannot check the threads of this process'),
   });
 }

@@ -2,7 +2,8 @@
 
 /** Resolves after `delayMs`, or as soon as `signal` aborts. */
 export function delay(delayMs: number, signal?: AbortSignal): Promise<void> {
-  return settlesWithin(new Promise<never>(() => {}), delayMs, signal);
+  const never = new Promise<never>(() => {});
+  return settlesWithin(never, delayMs, signal);
 }
 
 /**

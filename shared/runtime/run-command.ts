@@ -13,7 +13,7 @@ export interface Command {
   /** Limit for standard output and standard error together. */
   maxOutputBytes: number;
   input?: string;
-  /** For a program that prints many expected errors, each of which would wake this process. */
+  /** Discards standard error. For a program that prints many expected errors, each of which would wake this process. */
   ignoresStderr?: boolean;
   /** Added to PATH and LC_ALL. The environment of this process is not inherited. */
   env?: Readonly<Record<string, string>>;

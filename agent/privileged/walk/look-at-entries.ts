@@ -63,12 +63,13 @@ async function runQuietly(
     if (result.isTimedOut) {
       throw new MortarError('command-timed-out', `${command[0]} has not ended within ${timeoutMs / 1000}s`);
     }
-    // Exit code 127 comes from chrt, which did not find the program.
+    // These come from chrt.
+    if (result.code === 126 || result.code === 127) {
+      throw new MortarError('command-failed', `cannot run ${command[0]}: not installed or not executable`);
+    }
     if (result.code === null || result.code > 1) {
-      throw new MortarError(
-        'command-failed',
-        `${command[0]} ${result.code === 127 ? 'is not installed' : `ended with ${result.signal ?? result.code}`}`,
-      );
+      const end = result.signal ?? `exit code ${result.code}`;
+      throw new MortarError('command-failed', `${command[0]} failed with ${end}`);
     }
     output += result.stdout;
   }

@@ -1,4 +1,4 @@
-// Who is alive: a process that reads, and not one of which a thread hangs or the reading fails.
+// The watchdog is notified only while a thread is free.
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -9,16 +9,16 @@ import { recordLog } from '../../support/log-recorder.ts';
 import { createManualClock } from '../../support/manual-clock.ts';
 
 const cases = [
-  ['reads: alive at once and each 10s', async () => {}, 4, 0],
+  ['has a free thread: alive at once and each 10s', async () => {}, 4, 0],
   ['waits for a thread: nothing is said', () => new Promise(() => {}), 0, 0],
-  ['cannot read: that is logged, and tried again', () => Promise.reject(new Error('EIO')), 0, 4],
+  ['fails the check: that is logged, and tried again', () => Promise.reject(new Error('EIO')), 0, 4],
 ] as const;
 
-test.each(cases)('a process that %s', async (_, useThread, proofs, warnings) => {
+test.each(cases)('a process that %s', async (_, probe, proofs, warnings) => {
   const clock = createManualClock();
   const { log, records } = recordLog();
   const said: string[] = [];
-  const proof = createProofOfLife({ clock, log, useThread, notifyWatchdog: () => said.push('alive') });
+  const proof = createProofOfLife({ clock, log, probe, notifyWatchdog: () => said.push('alive') });
   proof.start();
   await clock.advance(30_000);
   expect([said.length, records.length]).toEqual([proofs, warnings]);
@@ -31,9 +31,9 @@ test('the proof waits while all threads hang', () => {
   // Opening a FIFO blocks the only thread until the other end is opened.
   const script = `
     import { open, openSync } from 'node:fs';
-    import { useThread } from '${new URL('../../../agent/privileged/prove-alive.ts', import.meta.url)}';
+    import { probeThreadPool } from '${new URL('../../../agent/privileged/prove-alive.ts', import.meta.url)}';
     open('disk', 'r', () => {});
-    useThread().then(() => console.log('alive'));
+    probeThreadPool().then(() => console.log('alive'));
     setTimeout(() => { console.log('released'); openSync('disk', 'w'); }, 50);`;
   const env = { ...process.env, UV_THREADPOOL_SIZE: '1' };
   const output = execFileSync(process.execPath, ['--input-type=module', '--eval', script], { cwd, env });

@@ -36,3 +36,7 @@ describe('settlesWithin', () => {
     expect(await settlesWithin(never, forever, abort.signal)).toBeUndefined();
   });
 });
+
+test('an earlier abort wins over a value that is ready', async () => {
+  expect(await settlesWithin(Promise.resolve(1), 1_000, AbortSignal.abort())).toBeUndefined();
+});
