@@ -6,7 +6,7 @@ const root = join(import.meta.dirname, '..');
 
 /**
  * Loads each of Node's modules when one of its exports is used. An import would read all exports, and many of them load further modules.
- * The proxy is the prototype, because esbuild reads all own properties. A default import only supports reading properties.
+ * esbuild copies own properties but keeps the prototype, so the proxy is the prototype. Exports can only be read by name, not listed or set.
  */
 const lazyBuiltins: Plugin = {
   name: 'lazy-builtins',
@@ -15,6 +15,7 @@ const lazyBuiltins: Plugin = {
     onResolve({ filter: /^node:/ }, ({ kind, path }) =>
       kind === 'import-statement' ? { path, namespace } : undefined,
     );
+    onLoad({ filter: /^node:process$/, namespace }, () => ({ contents: 'export default process;' }));
     onLoad({ filter: /.*/, namespace }, ({ path }) => ({
       contents: `module.exports = Object.create(new Proxy({}, { get: (_, name) => process.getBuiltinModule('${path}')[name] }));`,
     }));

@@ -72,3 +72,14 @@ test('mortar.mjs completes a command with three files, and without the modules o
   for (const name of ['child_process', 'worker_threads', 'fs/promises', 'os'])
     expect(modules).not.toContain(`NativeModule ${name}`);
 });
+
+test.each([
+  [['--help'], 0, 'Show a summary of the cluster'],
+  [['stauts'], 1, 'stauts'],
+  [['status', '--url', 'unix:/no/such.sock'], 1, '/no/such.sock'],
+  [['apply', '-f', '/no/such.toml', '--url', 'unix:/no/such.sock'], 1, '/no/such.toml'],
+])('mortar.mjs %j exits with %i, without a stack trace', (args, code, text) => {
+  const { status, stdout, stderr } = spawnSync(process.execPath, [join(directory, 'mortar.mjs'), ...args]);
+  expect([status, `${stdout}${stderr}`]).toEqual([code, expect.stringContaining(text)]);
+  expect(`${stderr}`).not.toContain('    at ');
+});

@@ -1,5 +1,6 @@
 // `mortar maintenance`: takes servers offline one after another. The coordinator keeps the state; this command only shows it and runs the
 // maintenance command. It can be interrupted and run again at any time.
+import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { readHostName } from '../../../shared/lib/value-kinds.ts';
@@ -144,7 +145,6 @@ function finish(run: Run, last: MaintenanceView | null): void {
 }
 
 async function execute(command: string, server: string): Promise<number> {
-  const { spawn } = await import('node:child_process');
   const child = spawn('/bin/sh', ['-c', command], {
     stdio: 'inherit',
     env: { ...process.env, SERVER: server },
