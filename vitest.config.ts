@@ -148,8 +148,8 @@ export default defineConfig({
           name: 'seeds',
           env,
           include: [seedsTest],
-          // It uses the CPU time that the labs leave, so on a busy machine it ends after them.
-          testTimeout: 3 * computingLimits.testTimeout,
+          // Beside the labs it has a low priority, so on a busy machine it ends after them.
+          testTimeout: (part === 'main' ? 1 : 3) * computingLimits.testTimeout,
           fileParallelism: false,
           sequence: { groupOrder: 2 },
         },

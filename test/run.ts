@@ -16,7 +16,7 @@ const main: Stage = {
 
 /**
  * The slow tests, and many more of the random cases. With `all`, also the main part, so that no file runs twice. Labs that run side by side
- * need the whole machine, so they come last. The seeds fill the moments in which all of them wait.
+ * need the whole machine, so they come last. The seeds run beside them at a low priority.
  */
 function longStages(part: 'rest' | 'all'): Stage[] {
   const hasMain = part === 'all';

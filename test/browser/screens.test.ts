@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import type axe from 'axe-core';
 import type { Browser, Page } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { testPart } from '../support/test-part.ts';
 import { findBarriers } from './find-barriers.ts';
 import { missingForBrowser, openBrowser, type Visit, type Visitor, visit } from './open-browser.ts';
@@ -63,18 +63,22 @@ describe.skipIf(missingForBrowser() !== null)('the page', () => {
     beforeAll(async () => {
       tab = await visit(browser, served, '', visitor);
     });
+    afterEach(async () => {
+      tab.complaints.length = 0;
+      await tab.page.mouse.move(0, 0);
+    });
     afterAll(() => tab?.page.context().close());
 
     test.each(Object.entries(screens))('shows %s', async (name, { address, heading }) => {
       const { page, complaints } = tab;
       await page.goto(`${served.url}/${address}`);
-      // Each screen is also opened as a bookmark, but only once, because loading axe-core takes most of the time.
+      // Only the light look reloads each screen, because axe-core must then be loaded again.
       if (look in byDay) await page.reload();
       await page.getByRole('heading', { level: 1, name: heading }).waitFor();
       await page.locator('main:not(:has(.loading))').waitFor();
       const picture = { x: 0, y: 0, width: visitor.width ?? 1280, height: mostHigh };
       await page.screenshot({ path: join(pictures, `${name}-${look}.png`), fullPage: true, clip: picture });
-      expect(complaints.splice(0)).toEqual([]);
+      expect(complaints).toEqual([]);
       expect(await page.evaluate('document.documentElement.scrollWidth - innerWidth')).toBeLessThanOrEqual(0);
       expect(await findBarriers(page)).toEqual([]);
       // The colours of a button do not depend on the width of the window.

@@ -1,4 +1,4 @@
-// Bundles the programs for labs. This takes some seconds of a core, so vitest does it once for all labs.
+// Bundles the programs for labs. This takes some seconds of a core, so vitest does it once for the project `lab`.
 import { mkdtemp, rm, symlink } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -11,7 +11,7 @@ export async function bundleAgent(directory: string): Promise<string> {
   return shared ?? directory;
 }
 
-/** The command of the coordinator in this run of vitest, if there is one. It starts in half the time of the sources, and has no dashboard. */
+/** Returns the command of the bundled coordinator, which starts faster and has no dashboard; undefined if `setup` has not run. */
 export function bundledCoordinator(): string[] | undefined {
   const shared = process.env.MORTAR_LAB_BUNDLES;
   return shared === undefined ? undefined : [process.execPath, join(shared, 'coordinator.mjs')];

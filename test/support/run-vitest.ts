@@ -11,7 +11,7 @@ import type { TestPart } from './test-part.ts';
 
 const root = join(import.meta.dirname, '../..');
 
-/** A lower priority than servers, which must respond in time; CPU-bound tests use the remaining CPU time. */
+/** A tenth of the weight of servers and other tests, which must respond in time. */
 const computingPriority = 10;
 
 export interface VitestOptions {
@@ -19,7 +19,7 @@ export interface VitestOptions {
   readonly part: TestPart;
   /** Whether its tests are CPU-bound and do not wait for servers. */
   readonly isComputing?: boolean;
-  /** Whether it only gets the CPU time that all other programs leave, including the servers of labs. */
+  /** As `isComputing`, in a session of its own, so that the low priority also holds against the servers of labs. */
   readonly isBackground?: boolean;
   /** Excludes the slow unit tests. */
   readonly isQuick?: boolean;
@@ -82,7 +82,8 @@ async function runOnce({
  */
 async function waitFor(child: ChildProcess, hasOwnSession: boolean): Promise<number | null> {
   const interrupt = (): void => {
-    if (hasOwnSession) child.kill('SIGINT');
+    const { pid } = child;
+    if (hasOwnSession && pid !== undefined) tryOrNull(() => process.kill(-pid, 'SIGINT'));
   };
   const passOn = (): void => void child.kill('SIGTERM');
   process.on('SIGINT', interrupt).on('SIGTERM', passOn);
