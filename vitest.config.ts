@@ -1,7 +1,7 @@
 // `unit` needs nothing but Node; `browser` looks at the page with Chromium; `prometheus` has one query a coordinator; `fleet` runs
-// simulated fleets on the real clock; `simulation` plants bugs and kills programs in simulated clusters; `seeds` runs hundreds of random
-// ones; `lab` boots real servers and needs root, and so do `lab-waiting` and `lab-alone`, one file at a time; `main-path` is the way of
-// a new user on real servers. Which files are in them depends on the part of the tests that runs.
+// simulated fleets on the real clock; `simulation` runs hundreds of simulated clusters; `lab` boots real servers and needs root, and so
+// do `lab-waiting` and `lab-alone`, one file at a time; `main-path` is the way of a new user on real servers. Which files are in them
+// depends on the part of the tests that runs.
 import { globSync, readFileSync, statfsSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { defineConfig } from 'vitest/config';
@@ -136,22 +136,11 @@ export default defineConfig({
         test: {
           name: 'simulation',
           env,
-          include: ['test/simulation/proof/**/*.test.ts'],
-          exclude: [seedsTest],
+          include: [part === 'main' ? seedsTest : 'test/simulation/proof/**/*.test.ts'],
           ...computingLimits,
+          // Most of them only use one core.
           maxWorkers: 3,
           sequence: { groupOrder: 1 },
-        },
-      },
-      {
-        test: {
-          name: 'seeds',
-          env,
-          include: [seedsTest],
-          // Beside the labs it has a low priority, so on a busy machine it ends after them.
-          testTimeout: (part === 'main' ? 1 : 3) * computingLimits.testTimeout,
-          fileParallelism: false,
-          sequence: { groupOrder: 2 },
         },
       },
       {

@@ -9,14 +9,14 @@ import { runChecks, type Stage } from './support/run-checks.ts';
 const main: Stage = {
   hasSources: true,
   tests: [
-    { part: 'main', projects: ['unit', 'seeds'], isComputing: true, isRepeated: true },
+    { part: 'main', projects: ['unit', 'simulation'], isComputing: true, isRepeated: true },
     { part: 'main', projects: ['main-path', 'browser'], isRepeated: true },
   ],
 };
 
 /**
  * The slow tests, and many more of the random cases. With `all`, also the main part, so that no file runs twice. Labs that run side by side
- * need the whole machine, so they come last. The seeds run beside them at a low priority.
+ * need the whole machine, so they come last. Running the simulation beside them saves no time, even at a low priority.
  */
 function longStages(part: 'rest' | 'all'): Stage[] {
   const hasMain = part === 'all';
@@ -25,9 +25,9 @@ function longStages(part: 'rest' | 'all'): Stage[] {
       hasSources: hasMain,
       tests: [
         { part, projects: ['unit', 'simulation'], isComputing: true, isRepeated: true },
-        { part, projects: ['browser'], isRepeated: true },
         { part, projects: ['prometheus', 'npm', 'fleet'], isRepeated: true },
-        { part, projects: hasMain ? ['main-path', 'lab-alone'] : ['lab-alone'], isRepeated: true },
+        // In sequence: a lab adds an address to the machine, and Chromium then aborts its requests with ERR_NETWORK_CHANGED.
+        { part, projects: ['browser', ...(hasMain ? ['main-path'] : []), 'lab-alone'], isRepeated: true },
       ],
     },
     {
@@ -35,7 +35,6 @@ function longStages(part: 'rest' | 'all'): Stage[] {
       tests: [
         { part, projects: ['lab'], isRepeated: true },
         { part, projects: ['lab-waiting'], isRepeated: true },
-        { part, projects: ['seeds'], isBackground: true, isRepeated: true },
       ],
     },
   ];

@@ -1,17 +1,15 @@
 // Runs vitest for some projects of vitest.config.ts and reads its report.
 import { type ChildProcess, spawn } from 'node:child_process';
-import { writeFileSync } from 'node:fs';
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { setPriority, tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { tryOrNull } from '../../shared/runtime/failures.ts';
 import type { VitestRun } from './count-tests.ts';
 import { failedFiles, replaceFailed } from './repeated-files.ts';
 import type { TestPart } from './test-part.ts';
 
 const root = join(import.meta.dirname, '../..');
 
-/** A tenth of the weight of servers and other tests, which must respond in time. */
+/** A lower priority than servers, which must respond in time; CPU-bound tests use the remaining CPU time. */
 const computingPriority = 10;
 
 export interface VitestOptions {
@@ -19,8 +17,6 @@ export interface VitestOptions {
   readonly part: TestPart;
   /** Whether its tests are CPU-bound and do not wait for servers. */
   readonly isComputing?: boolean;
-  /** As `isComputing`, in a session of its own, so that the low priority also holds against the servers of labs. */
-  readonly isBackground?: boolean;
   /** Excludes the slow unit tests. */
   readonly isQuick?: boolean;
   /** Repeats failed files once, because tests with real programs may fail on a machine that stalls. Both results are shown. */
@@ -46,7 +42,6 @@ async function runOnce({
   projects,
   part,
   isComputing = false,
-  isBackground = false,
   isQuick = false,
   args = [],
 }: VitestOptions): Promise<VitestRun> {
@@ -61,16 +56,9 @@ async function runOnce({
     MORTAR_TEST_QUICK: isQuick ? '1' : '',
   };
   try {
-    const child = spawn(process.execPath, command, {
-      cwd: root,
-      stdio: 'inherit',
-      env,
-      detached: isBackground,
-    });
-    if ((isComputing || isBackground) && child.pid !== undefined) setPriority(child.pid, computingPriority);
-    // Where Linux shares the CPU between sessions (autogroup in sched(7)), the priority of a process only counts within its session.
-    if (isBackground) tryOrNull(() => writeFileSync(`/proc/${child.pid}/autogroup`, `${computingPriority}`));
-    return { exitCode: await waitFor(child, isBackground), report: await readReport(file) };
+    const child = spawn(process.execPath, command, { cwd: root, stdio: 'inherit', env });
+    if (isComputing && child.pid !== undefined) setPriority(child.pid, computingPriority);
+    return { exitCode: await waitFor(child), report: await readReport(file) };
   } finally {
     await rm(scratch, { recursive: true });
   }
@@ -78,19 +66,16 @@ async function runOnce({
 
 /**
  * Returns the exit code; null if a signal ended the child. On Ctrl-C the terminal also signals the child, so this process only waits while
- * the tests clean up and are counted. SIGTERM must be forwarded, and so must Ctrl-C to a child in its own session.
+ * the tests clean up and are counted. SIGTERM must be forwarded.
  */
-async function waitFor(child: ChildProcess, hasOwnSession: boolean): Promise<number | null> {
-  const interrupt = (): void => {
-    const { pid } = child;
-    if (hasOwnSession && pid !== undefined) tryOrNull(() => process.kill(-pid, 'SIGINT'));
-  };
+async function waitFor(child: ChildProcess): Promise<number | null> {
+  const stay = (): void => {};
   const passOn = (): void => void child.kill('SIGTERM');
-  process.on('SIGINT', interrupt).on('SIGTERM', passOn);
+  process.on('SIGINT', stay).on('SIGTERM', passOn);
   try {
     return await new Promise((resolve, reject) => child.on('error', reject).on('close', resolve));
   } finally {
-    process.off('SIGINT', interrupt).off('SIGTERM', passOn);
+    process.off('SIGINT', stay).off('SIGTERM', passOn);
   }
 }
 

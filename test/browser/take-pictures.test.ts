@@ -5,11 +5,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
-import { missingForBrowser } from '../browser/open-browser.ts';
+import { missingForBrowser } from './open-browser.ts';
 
 const program = join(import.meta.dirname, '../../packaging/documentation/pictures/main.ts');
+/** The program waits for a simulated fleet on the real clock. */
+const timeout = 600_000;
 
-test.skipIf(missingForBrowser() !== null)('show the overview and an expansion', async () => {
+test.skipIf(missingForBrowser() !== null)('show the overview and an expansion', { timeout }, async () => {
   const directory = await mkdtemp(join(tmpdir(), 'mortar-pictures-'));
   try {
     await promisify(execFile)(process.execPath, [program, directory]);
