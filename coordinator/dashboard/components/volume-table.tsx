@@ -1,7 +1,7 @@
 // Volumes with their fullest subvolume, which decides about growth.
-import { counted } from '../../../shared/lib/counted.ts';
 import type { VolumeSummary } from '../../api/views/volume-view.ts';
 import { linkTo } from '../client/route.ts';
+import { describeUse } from './describe-use.ts';
 import { FullWhen } from './quantities.tsx';
 import { sizeColumn, spaceTone, UsedPercent } from './space-bar.tsx';
 import { ConditionBadge, DecisionBadge } from './state-badges.tsx';
@@ -77,15 +77,6 @@ export function VolumeTable({ volumes, isBrief = false, ...list }: Props) {
 const mostWide = 8;
 /** More bars have no gaps, or these would be as wide as the bars. */
 const mostApart = 30;
-
-/** Returns `3 subvolumes, 20% to 70% used`. */
-export function describeUse(usedPercents: readonly (number | null)[]): string {
-  const known = usedPercents.filter((used) => used !== null);
-  if (known.length === 0) return 'usage unknown';
-  const [least, most] = [Math.min(...known), Math.max(...known)];
-  const range = least === most ? `${most}%` : `${least}% to ${most}%`;
-  return `${counted(usedPercents.length, 'subvolume')}, ${range} used`;
-}
 
 /** A small bar for each subvolume, so an imbalance is visible at once. */
 function SubvolumeBars({ usedPercents }: { usedPercents: readonly (number | null)[] }) {

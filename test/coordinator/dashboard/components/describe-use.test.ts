@@ -1,6 +1,6 @@
 // The words for the bars of a volume's subvolumes.
 import { expect, test } from 'vitest';
-import { describeUse } from '../../../../coordinator/dashboard/components/volume-table.tsx';
+import { describeUse } from '../../../../coordinator/dashboard/components/describe-use.ts';
 
 test.each<[readonly (number | null)[], string]>([
   [[70], '1 subvolume, 70% used'],
