@@ -1,7 +1,7 @@
 // `unit` needs nothing but Node; `browser` looks at the page with Chromium; `prometheus` has one query a coordinator; `fleet` runs
 // simulated fleets on the real clock; `simulation` runs hundreds of simulated clusters; `lab` boots real servers and needs root, and so
-// do `lab-waiting` and `lab-alone`, one file at a time; `main-path` is the way of a new user on real servers. Which files are in them
-// depends on the part of the tests that runs.
+// do `lab-waiting`, `lab-shared` and `lab-alone`, one file at a time; `main-path` is the way of a new user on real servers. Which files are
+// in them depends on the part of the tests that runs.
 import { globSync, readFileSync, statfsSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { defineConfig } from 'vitest/config';
@@ -61,19 +61,23 @@ const labAlone = ['lab', 'leftovers', 'storm', 'format-disk'].map((name) => `tes
 /** These mostly wait for timers of Mortar and GlusterFS, so they can run in addition to the other labs. */
 const labWaiting = ['remedies', 'nfs', 'maintenance'].map((name) => `test/lab/${name}.test.ts`);
 
+/** These use the pool of test/lab/shared-pool.ts. */
+const labShared = ['agent', 'recovery', 'space'].map((name) => `test/lab/${name}.test.ts`);
+
 /** Those that take longest begin first, so that at the end none of them runs alone. */
-const longestLabs = [
+const longestFiles = [
+  ...['seeds', 'killed-programs'],
   ...['replace-brick', 'growth', 's3', 'rebalance', 'packages'],
   ...['disk-provider', 'geo-replication', 'retire', 'gluster-contract', 'client-mounts', 'busy-clients'],
-  ...['chaos', 'configuration', 'mesh', 'histories', 'recovery', 'zones', 'shrink', 'blank-disk-growth'],
-  ...['firewall', 'tampering', 'hand-made-volumes'],
+  ...['chaos', 'configuration', 'mesh', 'histories', 'zones', 'shrink', 'blank-disk-growth'],
+  ...['firewall', 'tampering', 'hand-made-volumes', 'bare-servers', 'adoption', 'web-servers'],
 ];
 
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const rank = ({ moduleId }: TestSpecification): number => {
-      const place = longestLabs.findIndex((name) => moduleId.endsWith(`/lab/${name}.test.ts`));
-      return place < 0 ? longestLabs.length : place;
+      const place = longestFiles.indexOf(/\/(?:lab|proof)\/([^/]+)\.test\.ts$/.exec(moduleId)?.[1] ?? '');
+      return place < 0 ? longestFiles.length : place;
     };
     const groupOf = ({ project }: TestSpecification): number => project.config.sequence.groupOrder;
     const usual = await super.sort(files);
@@ -91,15 +95,17 @@ const computingLimits = {
   expect: { poll: { timeout: 60_000 } },
 };
 
+const labBundles = 'test/lab/bundles.ts';
+
 /** Longer than any wait in them, so that the wait says what did not come. */
 const labLimits = { testTimeout: 600_000, hookTimeout: 600_000 };
 
 export default defineConfig({
   test: {
-    // What one run has transformed, the next one reads.
-    fsModuleCache: true,
+    env,
+    // Node loads the sources itself, as for users. Vite's runner would transform them, and call a getter at each use of an import.
+    experimental: { viteModuleRunner: false, nodeLoader: false },
     sequence: { sequencer: LongestFirst },
-    fsModuleCachePath: '.cache/transformed',
     reporters:
       reportFile === undefined
         ? ['default']
@@ -114,7 +120,7 @@ export default defineConfig({
           name: 'unit',
           // Half of the work of these files would be to load the same modules again for each of them.
           isolate: false,
-          env: { ...env, TMPDIR: scratchDirectory() },
+          env: { TMPDIR: scratchDirectory() },
           // Vitest leaves one core free by default, and the slow tests often wait for a child process.
           maxWorkers: isQuick ? 2 : 3,
           include: part === 'rest' ? findRandomTests() : [everyTest],
@@ -135,7 +141,6 @@ export default defineConfig({
       {
         test: {
           name: 'simulation',
-          env,
           include: [part === 'main' ? seedsTest : 'test/simulation/proof/**/*.test.ts'],
           ...computingLimits,
           // Most of them only use one core.
@@ -146,7 +151,6 @@ export default defineConfig({
       {
         test: {
           name: 'browser',
-          env,
           include: [part === 'main' ? screensTest : 'test/browser/**/*.test.ts'],
           // One browser, and pages in it that are looked at one after the other.
           fileParallelism: false,
@@ -158,7 +162,6 @@ export default defineConfig({
       {
         test: {
           name: 'prometheus',
-          env,
           include: [prometheusTest],
           fileParallelism: false,
           testTimeout: 60_000,
@@ -169,7 +172,6 @@ export default defineConfig({
       {
         test: {
           name: 'npm',
-          env,
           include: [npmTest],
           testTimeout: 600_000,
           hookTimeout: 1_800_000,
@@ -179,7 +181,6 @@ export default defineConfig({
       {
         test: {
           name: 'fleet',
-          env,
           include: fleetTests,
           fileParallelism: false,
           testTimeout: 600_000,
@@ -190,7 +191,6 @@ export default defineConfig({
       {
         test: {
           name: 'main-path',
-          env,
           include: [mainPathTest],
           ...labLimits,
           fileParallelism: false,
@@ -200,7 +200,6 @@ export default defineConfig({
       {
         test: {
           name: 'openstack',
-          env,
           include: [openstackTest],
           ...labLimits,
           sequence: { groupOrder: 2 },
@@ -209,12 +208,11 @@ export default defineConfig({
       {
         test: {
           name: 'lab',
-          env,
           include: ['test/lab/**/*.test.ts'],
-          exclude: [mainPathTest, openstackTest, ...labWaiting, ...labAlone],
+          exclude: [mainPathTest, openstackTest, ...labWaiting, ...labShared, ...labAlone],
           // Each has a lab of its own, and often waits for its servers. Four of them use about 70% of two cores.
           maxWorkers: 4,
-          globalSetup: 'test/lab/bundles.ts',
+          globalSetup: labBundles,
           ...labLimits,
           sequence: { groupOrder: 3 },
         },
@@ -222,8 +220,8 @@ export default defineConfig({
       {
         test: {
           name: 'lab-waiting',
-          env,
           include: labWaiting,
+          globalSetup: labBundles,
           ...labLimits,
           fileParallelism: false,
           sequence: { groupOrder: 4 },
@@ -231,8 +229,18 @@ export default defineConfig({
       },
       {
         test: {
+          name: 'lab-shared',
+          include: labShared,
+          globalSetup: labBundles,
+          ...labLimits,
+          isolate: false,
+          fileParallelism: false,
+          sequence: { groupOrder: 5 },
+        },
+      },
+      {
+        test: {
           name: 'lab-alone',
-          env,
           include: labAlone,
           ...labLimits,
           fileParallelism: false,

@@ -34,7 +34,7 @@ function longStages(part: 'rest' | 'all'): Stage[] {
       hasSources: false,
       tests: [
         { part, projects: ['lab'], isRepeated: true },
-        { part, projects: ['lab-waiting'], isRepeated: true },
+        { part, projects: ['lab-waiting', 'lab-shared'], isRepeated: true },
       ],
     },
   ];

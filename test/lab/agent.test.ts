@@ -1,5 +1,5 @@
 // The agent on real servers with real bricks: the content and delay of its reports, and that it does not disturb Gluster.
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, expect } from 'vitest';
 import { present } from '../../shared/lib/assert.ts';
 import type { Brick } from '../../shared/model/brick.ts';
 import { seen } from '../../shared/model/section.ts';
@@ -9,8 +9,9 @@ import { subjects } from '../../shared/protocol/subjects.ts';
 import { type BusListener, listenToBus } from './bus-listener.ts';
 import { describeLab } from './describe-lab.ts';
 import { startMoreAgents } from './more-agents.ts';
-import { type MortarLab, startMortarLab } from './mortar.ts';
+import type { MortarLab } from './mortar.ts';
 import type { Server } from './server.ts';
+import { test } from './shared-pool.ts';
 
 const shapes: Record<VolumeKind, string> = {
   distribute: '',
@@ -26,8 +27,8 @@ describeLab('agents on three servers', () => {
   let one: Server;
   const names = () => mortar.lab.servers.map(({ name }) => name);
 
-  beforeAll(async () => {
-    mortar = await startMortarLab({ name: 'agent', servers: 3 });
+  test.beforeAll(async ({ pool }) => {
+    mortar = pool;
     listener = await listenToBus(mortar);
     one = mortar.lab.server(1);
     for (const kind of kinds) {
@@ -36,10 +37,7 @@ describeLab('agents on three servers', () => {
       await one.sh(`gluster --mode=script volume start ${kind}`);
     }
   });
-  afterAll(async () => {
-    await listener?.close();
-    await mortar?.stop();
-  });
+  afterAll(() => listener?.close());
 
   test('report every volume with its kind, and each its own bricks with process, port and disk', async () => {
     for (const name of names()) {
@@ -183,6 +181,8 @@ describeLab('agents on three servers', () => {
     const log = await one.sh('journalctl --unit mortar-agent --output cat --no-pager');
     expect(log.match(/dropped a message/g)).toHaveLength(1);
     expect(log).not.toContain('because of a bug');
+    // The pool would keep a finding about the dropped messages.
+    await one.sh('systemctl restart mortar-agent');
   });
 
   test('never make a `volume status` loop fail, ten of them, though each is made to look all the time', async () => {
@@ -207,6 +207,7 @@ describeLab('agents on three servers', () => {
       });
     }
     for (const server of mortar.lab.servers) await server.sh("systemctl stop stir 'mortar-more*'");
+    for (const name of more) await mortar.send('DELETE', `/v1/servers/${name}`, {});
   });
 
   test('beside another `volume status` loop the same loop does fail, so that it could have', async () => {

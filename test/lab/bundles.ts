@@ -1,4 +1,4 @@
-// Bundles the programs for labs. This takes some seconds of a core, so vitest does it once for the project `lab`.
+// Bundles the programs for labs. This takes some seconds of a core, so vitest does it once for all files of a project.
 import { mkdtemp, rm, symlink } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,9 +1,10 @@
 // An interrupted expansion on real servers must be finished by the same plan, without manual work.
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { expect } from 'vitest';
 import { defaultPolicy } from '../../shared/model/policy.ts';
 import { describeLab } from './describe-lab.ts';
 import { eagerPolicy } from './eager-policy.ts';
-import { type MortarLab, planLimitMs, startMortarLab } from './mortar.ts';
+import { planLimitMs } from './mortar.ts';
+import { test } from './shared-pool.ts';
 import { makeVolume, spaceOf } from './volume.ts';
 
 const mebibyte = 1024 ** 2;
@@ -12,13 +13,9 @@ const mebibyte = 1024 ** 2;
 const policy = { ...eagerPolicy(6), cooldownSeconds: defaultPolicy.cooldownSeconds };
 
 describeLab('a growth', () => {
-  let mortar: MortarLab;
-  beforeAll(async () => {
-    mortar = await startMortarLab({ name: 'recovery', servers: 3, diskSizeBytes: 640 * mebibyte });
-  });
-  afterAll(() => mortar?.stop());
-
-  test('is finished by its plan when a glusterd and the coordinator are killed in the middle of it', async () => {
+  test('is finished by its plan when a glusterd and the coordinator are killed in the middle of it', async ({
+    pool: mortar,
+  }) => {
     const [first, , third] = mortar.lab.servers;
     if (first === undefined || third === undefined) throw new Error('the lab has three servers');
     const { mountPoint } = await makeVolume(mortar.lab.servers, {

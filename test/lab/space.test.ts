@@ -1,9 +1,10 @@
 // Mortar and `df` on a mount must agree on size, free and used space, whatever Gluster reserves, shares or limits. Tests volumes of each
 // type on the same disks with various settings.
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { expect } from 'vitest';
 import { splitRemedy } from '../../shared/model/split-remedy.ts';
 import { describeLab } from './describe-lab.ts';
-import { type MortarLab, startMortarLab } from './mortar.ts';
+import type { MortarLab } from './mortar.ts';
+import { test } from './shared-pool.ts';
 import { makeVolume, type Shape, spaceOf } from './volume.ts';
 
 const mebibyte = 1024 ** 2;
@@ -23,10 +24,8 @@ const waitMs = 120_000;
 describeLab('what Mortar says of a volume, and what a mount shows', () => {
   let mortar: MortarLab;
 
-  beforeAll(async () => {
-    mortar = await startMortarLab({
-      ...{ name: 'space', servers: 3, diskSizeBytes: 640 * mebibyte, slots: [slot] },
-    });
+  test.beforeAll(async ({ pool }) => {
+    mortar = pool;
     const { servers } = mortar.lab;
     const [first] = servers;
     for (const [name, shape] of Object.entries(shapeOf)) {
@@ -36,7 +35,6 @@ describeLab('what Mortar says of a volume, and what a mount shows', () => {
       await first?.sh(`head -c ${fileBytes} /dev/urandom >${mountPoint}/file`);
     }
   });
-  afterAll(() => mortar?.stop());
 
   test.each<[string, (volume: string) => string]>([
     ['nothing set', () => 'true'],
