@@ -184,8 +184,9 @@ export const mutations: readonly Mutation[] = [
     file: 'coordinator/loop/message-handlers.ts',
     find: 'return epoch > own.epoch ||',
     replace: 'return epoch > own.epoch + 1000 && epoch > 0 &&',
-    laws: ['1'],
-    foundBy: null,
+    // Agents also ignore the roster of a lower epoch, so the cluster does not come to rest.
+    laws: ['1', '8'],
+    foundBy: 62734,
   },
   {
     name: 'a server is out of the pool even if others list it as a peer',
