@@ -59,7 +59,7 @@ function scratchDirectory(): string {
 const labAlone = ['lab', 'leftovers', 'storm', 'format-disk'].map((name) => `test/lab/${name}.test.ts`);
 
 /** These mostly wait for timers of Mortar and GlusterFS, so they can run in addition to the other labs. */
-const labWaiting = ['remedies', 'nfs', 'maintenance'].map((name) => `test/lab/${name}.test.ts`);
+const labWaiting = ['remedies', 'maintenance'].map((name) => `test/lab/${name}.test.ts`);
 
 /** These use the pool of test/lab/shared-pool.ts. */
 const labShared = ['agent', 'recovery', 'space'].map((name) => `test/lab/${name}.test.ts`);
@@ -67,7 +67,7 @@ const labShared = ['agent', 'recovery', 'space'].map((name) => `test/lab/${name}
 /** Those that take longest begin first, so that at the end none of them runs alone. */
 const longestFiles = [
   ...['seeds', 'killed-programs'],
-  ...['replace-brick', 'growth', 's3', 'rebalance', 'packages'],
+  ...['replace-brick', 'growth', 's3', 'rebalance', 'nfs', 'packages'],
   ...['disk-provider', 'geo-replication', 'retire', 'gluster-contract', 'client-mounts', 'busy-clients'],
   ...['chaos', 'configuration', 'mesh', 'histories', 'zones', 'shrink', 'blank-disk-growth'],
   ...['firewall', 'tampering', 'hand-made-volumes', 'bare-servers', 'adoption', 'web-servers'],
@@ -120,6 +120,8 @@ export default defineConfig({
           name: 'unit',
           // Half of the work of these files would be to load the same modules again for each of them.
           isolate: false,
+          // With few random cases, the optimising compiler costs more than it saves. A larger young heap is collected less often.
+          execArgv: ['--min-semi-space-size=64', ...(part === 'main' ? ['--no-turbofan'] : [])],
           env: { TMPDIR: scratchDirectory() },
           // Vitest leaves one core free by default, and the slow tests often wait for a child process.
           maxWorkers: isQuick ? 2 : 3,

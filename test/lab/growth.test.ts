@@ -121,6 +121,8 @@ for (const distribution of distributions) {
       },
     );
 
+    // GlusterFS has no part in this, so the lab with fewer disks is enough.
+    if (distribution !== 'trixie') return;
     test('with nothing left to grow into there is no plan, and a reason for every slot', async () => {
       const { shape, slot } = cases[distribution][0] as (typeof cases)['trixie'][0];
       const name = nameOf(shape);

@@ -6,6 +6,7 @@ import { defaultPolicy } from '../../shared/model/policy.ts';
 import { describeLab } from './describe-lab.ts';
 import { distributions } from './lab-record.ts';
 import { carryOut, type MortarLab, planLimitMs, startMortarLab } from './mortar.ts';
+import { triedDistributions } from './tried-distributions.ts';
 import { makeVolume } from './volume.ts';
 
 const mebibyte = 1024 ** 2;
@@ -76,20 +77,22 @@ for (const distribution of distributions) {
       await volume.verify();
     });
 
-    test('is balanced without a request in mode auto', async () => {
-      const volume = await makeUneven('auto', '/bricks/b2');
-      const limits = { ...defaultPolicy.limits, maxBricks: 2 };
-      const policy = { ...defaultPolicy, mode: 'auto', holdSeconds: 0, forecast: null, limits };
-      expect(await mortar.send('PUT', '/v1/volumes/auto/policy', policy)).toMatchObject({ status: 200 });
-      const find = async () => {
-        const { items } = await mortar.get('/v1/plans?volume=auto&open=false');
-        return items[0] ?? null;
-      };
-      expect(await mortar.until('the rebalance to end', find, planLimitMs)).toMatchObject({
-        ...{ goal: 'rebalance', status: 'done', approvedBy: 'policy' },
+    // When a plan starts is decided by Mortar alone, whatever the version of GlusterFS.
+    if (triedDistributions().includes(distribution))
+      test('is balanced without a request in mode auto', async () => {
+        const volume = await makeUneven('auto', '/bricks/b2');
+        const limits = { ...defaultPolicy.limits, maxBricks: 2 };
+        const policy = { ...defaultPolicy, mode: 'auto', holdSeconds: 0, forecast: null, limits };
+        expect(await mortar.send('PUT', '/v1/volumes/auto/policy', policy)).toMatchObject({ status: 200 });
+        const find = async () => {
+          const { items } = await mortar.get('/v1/plans?volume=auto&open=false');
+          return items[0] ?? null;
+        };
+        expect(await mortar.until('the rebalance to end', find, planLimitMs)).toMatchObject({
+          ...{ goal: 'rebalance', status: 'done', approvedBy: 'policy' },
+        });
+        await volume.verify();
       });
-      await volume.verify();
-    });
 
     test('is relieved although its other brick is nearly full too', async () => {
       const slot = '/bricks/b3';

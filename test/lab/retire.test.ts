@@ -55,7 +55,7 @@ for (const distribution of triedDistributions()) {
 describeLab('a live server with a brick that cannot be spared', () => {
   let mortar: MortarLab;
   beforeAll(async () => {
-    mortar = await startMortarLab({ name: 'retire-whole-set', servers: 4, diskSizeBytes: 400 * mebibyte });
+    mortar = await startMortarLab({ name: 'retire-whole-set', servers: 4, diskSizeBytes: 320 * mebibyte });
   });
   afterAll(() => mortar?.stop());
 
