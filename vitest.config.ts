@@ -65,18 +65,18 @@ const labWaiting = ['remedies', 'maintenance'].map((name) => `test/lab/${name}.t
 const labShared = ['agent', 'recovery', 'space'].map((name) => `test/lab/${name}.test.ts`);
 
 /** Those that take longest begin first, so that at the end none of them runs alone. */
-const longestFiles = [
-  ...['seeds', 'killed-programs'],
+const longestLabs = [
   ...['replace-brick', 'growth', 's3', 'rebalance', 'nfs', 'packages'],
   ...['disk-provider', 'geo-replication', 'retire', 'gluster-contract', 'client-mounts', 'busy-clients'],
   ...['chaos', 'configuration', 'mesh', 'histories', 'zones', 'shrink', 'blank-disk-growth'],
   ...['firewall', 'tampering', 'hand-made-volumes', 'bare-servers', 'adoption', 'web-servers'],
-];
+].map((name) => `test/lab/${name}.test.ts`);
+const longestFiles = [seedsTest, 'test/simulation/proof/killed-programs.test.ts', ...longestLabs];
 
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const rank = ({ moduleId }: TestSpecification): number => {
-      const place = longestFiles.indexOf(/\/(?:lab|proof)\/([^/]+)\.test\.ts$/.exec(moduleId)?.[1] ?? '');
+      const place = longestFiles.findIndex((file) => moduleId.endsWith(file));
       return place < 0 ? longestFiles.length : place;
     };
     const groupOf = ({ project }: TestSpecification): number => project.config.sequence.groupOrder;
@@ -235,6 +235,7 @@ export default defineConfig({
           include: labShared,
           globalSetup: labBundles,
           ...labLimits,
+          // To keep their pool, the files run in one process, and in a group without other files.
           isolate: false,
           fileParallelism: false,
           sequence: { groupOrder: 5 },

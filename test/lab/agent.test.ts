@@ -1,5 +1,5 @@
 // The agent on real servers with real bricks: the content and delay of its reports, and that it does not disturb Gluster.
-import { afterAll, expect } from 'vitest';
+import { afterAll, expect, onTestFinished } from 'vitest';
 import { present } from '../../shared/lib/assert.ts';
 import type { Brick } from '../../shared/model/brick.ts';
 import { seen } from '../../shared/model/section.ts';
@@ -172,21 +172,27 @@ describeLab('agents on three servers', () => {
   });
 
   test('drop garbage, log it once and beat on', async () => {
+    // A restart clears the finding about dropped messages, with which the pool could not be restored.
+    onTestFinished(async () => void (await one.sh('systemctl restart mortar-agent')));
+    const since = Math.floor(Date.now() / 1000);
     const subject = subjects.order(one.name as never);
     for (let turn = 0; turn < 3; turn += 1) {
       listener.bus.publish(subject, new Uint8Array(maxMessageBytes).fill(255));
       listener.bus.publish(subject, encodeMessage('order', { payload: 'nothing', signature: 'invalid' }));
     }
     await listener.nextBeats(one.name, 3);
-    const log = await one.sh('journalctl --unit mortar-agent --output cat --no-pager');
+    const log = await one.sh(`journalctl --unit mortar-agent --since @${since} --output cat --no-pager`);
     expect(log.match(/dropped a message/g)).toHaveLength(1);
     expect(log).not.toContain('because of a bug');
-    // The pool would keep a finding about the dropped messages.
-    await one.sh('systemctl restart mortar-agent');
   });
 
   test('never make a `volume status` loop fail, ten of them, though each is made to look all the time', async () => {
     const more = await startMoreAgents(mortar, { gluster1: 3, gluster2: 2, gluster3: 2 });
+    onTestFinished(async () => {
+      for (const server of mortar.lab.servers) await server.sh("systemctl stop 'stir*' 'mortar-more*'");
+      for (const name of more)
+        expect(await mortar.send('DELETE', `/v1/servers/${name}`, {})).toMatchObject({ status: 200 });
+    });
     for (const name of more) {
       await listener.report(name, 'glusterd seen', ({ sections }) => seen(sections.gluster) !== null);
     }
@@ -206,8 +212,6 @@ describeLab('agents on three servers', () => {
         return gluster.kind === 'seen' && beat!.sentAt - gluster.seenAt < 10_000;
       });
     }
-    for (const server of mortar.lab.servers) await server.sh("systemctl stop stir 'mortar-more*'");
-    for (const name of more) await mortar.send('DELETE', `/v1/servers/${name}`, {});
   });
 
   test('beside another `volume status` loop the same loop does fail, so that it could have', async () => {

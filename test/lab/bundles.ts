@@ -1,4 +1,4 @@
-// Bundles the programs for labs. This takes some seconds of a core, so vitest does it once for all files of a project.
+// Bundles the programs for labs. This takes some seconds of a core, so vitest does it once for each run.
 import { mkdtemp, rm, symlink } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -17,8 +17,9 @@ export function bundledCoordinator(): string[] | undefined {
   return shared === undefined ? undefined : [process.execPath, join(shared, 'coordinator.mjs')];
 }
 
-/** Called by vitest before the first lab. Returns the teardown. */
+/** Called by vitest for each project, before the first lab. Returns the teardown. */
 export async function setup(): Promise<() => Promise<void>> {
+  if (process.env.MORTAR_LAB_BUNDLES !== undefined) return async () => {};
   const directory = await mkdtemp(join(tmpdir(), 'mortar-bundles-'));
   await bundlePrograms(['agent', 'privileged', 'coordinator'], directory);
   // SQLite is not bundled.

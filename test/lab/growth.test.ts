@@ -8,6 +8,7 @@ import { distributions } from './lab-record.ts';
 import { type MortarLab, planLimitMs, startMortarLab } from './mortar.ts';
 import { unmount } from './unmount.ts';
 import { makeVolume, type Shape, spaceOf } from './volume.ts';
+import { wantsAllCases } from './wants-all-cases.ts';
 
 const mebibyte = 1024 ** 2;
 
@@ -122,49 +123,49 @@ for (const distribution of distributions) {
     );
 
     // GlusterFS has no part in this, so the lab with fewer disks is enough.
-    if (distribution !== 'trixie') return;
-    test('with nothing left to grow into there is no plan, and a reason for every slot', async () => {
-      const { shape, slot } = cases[distribution][0] as (typeof cases)['trixie'][0];
-      const name = nameOf(shape);
-      const slots = mortar.lab.servers.flatMap((server) =>
-        mortar.slots.map((path) => [server, path] as const),
-      );
-      for (const [server, path] of slots) {
-        if (path !== slot) await server.fillFilesystem(path, 20 * mebibyte);
-      }
-      const limits = { ...policy.limits, maxBricks: 30 };
-      await mortar.send('PUT', `/v1/volumes/${name}/policy`, { ...policy, limits });
-      await mortar.lab.server(1).fillFilesystem(slot, 40 * mebibyte);
+    if (distribution === 'trixie' || wantsAllCases())
+      test('with nothing left to grow into there is no plan, and a reason for every slot', async () => {
+        const { shape, slot } = cases[distribution][0] as (typeof cases)['trixie'][0];
+        const name = nameOf(shape);
+        const slots = mortar.lab.servers.flatMap((server) =>
+          mortar.slots.map((path) => [server, path] as const),
+        );
+        for (const [server, path] of slots) {
+          if (path !== slot) await server.fillFilesystem(path, 20 * mebibyte);
+        }
+        const limits = { ...policy.limits, maxBricks: 30 };
+        await mortar.send('PUT', `/v1/volumes/${name}/policy`, { ...policy, limits });
+        await mortar.lab.server(1).fillFilesystem(slot, 40 * mebibyte);
 
-      const volume = await mortar.until('the decision about full disks', async () => {
-        const answer = await mortar.get(`/v1/volumes/${name}`);
-        const { kind, candidates } = answer.decision;
-        // Until the last server has reported its full disks, they are listed as usable, but too few.
-        const areFull = candidates.every(({ verdict }: { verdict: string }) => verdict === 'refused');
-        return kind === 'no-room' && areFull && answer;
+        const volume = await mortar.until('the decision about full disks', async () => {
+          const answer = await mortar.get(`/v1/volumes/${name}`);
+          const { kind, candidates } = answer.decision;
+          // Until the last server has reported its full disks, they are listed as usable, but too few.
+          const areFull = candidates.every(({ verdict }: { verdict: string }) => verdict === 'refused');
+          return kind === 'no-room' && areFull && answer;
+        });
+        const everySlot = slots.map(([server, path]) => `${server.name}:${path}`).sort();
+        expect(refusedSlots(volume.decision.candidates)).toEqual(everySlot);
+        const preview = await mortar.send('POST', `/v1/volumes/${name}/plans`, { goal: 'grow' });
+        expect(preview.body.plan).toBeNull();
+        expect(refusedSlots(preview.body.decision.candidates)).toEqual(everySlot);
+
+        const command = [
+          'coordinator/cli/main.ts',
+          'grow',
+          name,
+          '--dry-run',
+          '-o',
+          'wide',
+          '--url',
+          mortar.url,
+        ];
+        const { status, stdout } = spawnSync(process.execPath, command, { encoding: 'utf8' });
+        expect(status).toBe(2);
+        for (const [server, path] of slots) {
+          expect(stdout).toMatch(new RegExp(`${server.name} +${path} .*refused +\\S`));
+        }
       });
-      const everySlot = slots.map(([server, path]) => `${server.name}:${path}`).sort();
-      expect(refusedSlots(volume.decision.candidates)).toEqual(everySlot);
-      const preview = await mortar.send('POST', `/v1/volumes/${name}/plans`, { goal: 'grow' });
-      expect(preview.body.plan).toBeNull();
-      expect(refusedSlots(preview.body.decision.candidates)).toEqual(everySlot);
-
-      const command = [
-        'coordinator/cli/main.ts',
-        'grow',
-        name,
-        '--dry-run',
-        '-o',
-        'wide',
-        '--url',
-        mortar.url,
-      ];
-      const { status, stdout } = spawnSync(process.execPath, command, { encoding: 'utf8' });
-      expect(status).toBe(2);
-      for (const [server, path] of slots) {
-        expect(stdout).toMatch(new RegExp(`${server.name} +${path} .*refused +\\S`));
-      }
-    });
   });
 }
 

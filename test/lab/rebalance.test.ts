@@ -77,7 +77,7 @@ for (const distribution of distributions) {
       await volume.verify();
     });
 
-    // When a plan starts is decided by Mortar alone, whatever the version of GlusterFS.
+    // The automatic start does not depend on the GlusterFS version.
     if (triedDistributions().includes(distribution))
       test('is balanced without a request in mode auto', async () => {
         const volume = await makeUneven('auto', '/bricks/b2');

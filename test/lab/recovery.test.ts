@@ -19,17 +19,17 @@ describeLab('a growth', () => {
     const [first, , third] = mortar.lab.servers;
     if (first === undefined || third === undefined) throw new Error('the lab has three servers');
     const { mountPoint } = await makeVolume(mortar.lab.servers, {
-      name: 'vol1',
+      name: 'interrupted',
       shape: 'replica 3',
       slot: '/bricks/b1',
     });
-    await mortar.until('the volume to be known', () => mortar.has('/v1/volumes/vol1'));
-    await mortar.send('PUT', '/v1/volumes/vol1/policy', policy);
+    await mortar.until('the volume to be known', () => mortar.has('/v1/volumes/interrupted'));
+    await mortar.send('PUT', '/v1/volumes/interrupted/policy', policy);
     const before = await spaceOf(first, mountPoint);
 
     // The third directory is the last one. It is followed by add-brick, which fails on some servers or is held by a gate.
     const killed = third.sh(
-      'until [ -e /bricks/b2/vol1-2 ]; do :; done; sleep 0.06; kill -9 "$(pidof glusterd)"',
+      'until [ -e /bricks/b2/interrupted-2 ]; do :; done; sleep 0.06; kill -9 "$(pidof glusterd)"',
     );
     await first.fillFilesystem('/bricks/b1', 200 * mebibyte);
     await killed;
@@ -40,7 +40,7 @@ describeLab('a growth', () => {
     const plan = await mortar.until(
       'the plan to end',
       async () => {
-        const { items } = await mortar.get('/v1/plans?volume=vol1');
+        const { items } = await mortar.get('/v1/plans?volume=interrupted');
         return (
           items.find(({ status }: { status: string }) => status === 'done' || status === 'failed') ?? null
         );
@@ -48,8 +48,8 @@ describeLab('a growth', () => {
       planLimitMs,
     );
     expect(plan).toMatchObject({ status: 'done', message: null });
-    expect((await mortar.get('/v1/plans?volume=vol1')).items).toHaveLength(1);
+    expect((await mortar.get('/v1/plans?volume=interrupted')).items).toHaveLength(1);
     expect((await spaceOf(first, mountPoint)).sizeBytes).toBeGreaterThan(1.5 * before.sizeBytes);
-    expect(await mortar.get('/v1/volumes/vol1')).toMatchObject({ isConsistent: true });
+    expect(await mortar.get('/v1/volumes/interrupted')).toMatchObject({ isConsistent: true });
   });
 });

@@ -55,6 +55,7 @@ for (const distribution of triedDistributions()) {
 describeLab('a live server with a brick that cannot be spared', () => {
   let mortar: MortarLab;
   beforeAll(async () => {
+    // The disks are small, because the test fills them and moves all data.
     mortar = await startMortarLab({ name: 'retire-whole-set', servers: 4, diskSizeBytes: 320 * mebibyte });
   });
   afterAll(() => mortar?.stop());

@@ -6,35 +6,35 @@ import { type MortarLab, startMortarLab } from './mortar.ts';
 /** Like the `test` of vitest, with the pool as `pool` in the context of tests and of `test.beforeAll`. */
 export const test = plainTest
   // biome-ignore lint/correctness/noEmptyPattern: vitest reads the dependencies of a fixture from this pattern
-  .extend('lender', { scope: 'worker' }, ({}, { onCleanup }) => {
-    const lender = createLender();
-    onCleanup(lender.stop);
-    return lender;
+  .extend('owner', { scope: 'worker' }, ({}, { onCleanup }) => {
+    const owner = createPoolOwner();
+    onCleanup(owner.stop);
+    return owner;
   })
-  .extend('pool', { scope: 'file' }, ({ lender }, { onCleanup }) => {
-    onCleanup(lender.takeBack);
-    return lender.lend();
+  .extend('pool', { scope: 'file' }, ({ owner }, { onCleanup }) => {
+    onCleanup(owner.release);
+    return owner.acquire();
   });
 
-interface Lender {
-  lend(): Promise<MortarLab>;
+interface PoolOwner {
+  acquire(): Promise<MortarLab>;
   /** Throws if the pool cannot be restored. The next file then gets a new one. */
-  takeBack(): Promise<void>;
+  release(): Promise<void>;
   stop(): Promise<void>;
 }
 
-function createLender(): Lender {
+function createPoolOwner(): PoolOwner {
   let pool: MortarLab | null = null;
   const stop = async (): Promise<void> => {
     await pool?.stop();
     pool = null;
   };
   return {
-    async lend() {
+    async acquire() {
       pool ??= await startMortarLab({ name: 'shared', servers: 3, diskSizeBytes: 640 * 1024 ** 2 });
       return pool;
     },
-    async takeBack() {
+    async release() {
       try {
         if (pool !== null) await restore(pool);
       } catch (error) {
@@ -46,12 +46,12 @@ function createLender(): Lender {
   };
 }
 
-/** Deletes all volumes and empties the slots. Resolves when the coordinator has seen that and finds nothing wrong. */
+/** Deletes all volumes and empties the slots. Resolves when the coordinator knows no volume and finds nothing wrong. */
 async function restore(pool: MortarLab): Promise<void> {
   const onAll = (script: string) => Promise.all(pool.lab.servers.map((server) => server.sh(script)));
   await onAll('umount --all --lazy --types fuse.glusterfs');
   await pool.lab.server(1).sh(`for volume in $(ls /var/lib/glusterd/vols); do
-    gluster --mode=script volume stop $volume force
+    gluster --mode=script volume stop $volume force || true
     gluster --mode=script volume delete $volume
   done`);
   await onAll(`find ${pool.slots.join(' ')} -mindepth 1 -delete`);

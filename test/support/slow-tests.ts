@@ -1,5 +1,5 @@
 // The unit tests that `npm run check` leaves out. They start and kill programs, fill disks, or go through many cases, and take five sixths
-// of the time of all unit tests. Add a file that takes more than a second.
+// of the time of all unit tests. Add a file that takes about a second or more.
 
 const ofAgent = [
   '{main,doctor/doctor,mesh/tcp-probe}.test.ts',
@@ -12,11 +12,12 @@ const ofAgent = [
 const ofCoordinator = [
   '{bus-away,coordinator,full-disk,remedies}.test.ts',
   'api/{events,fairness,fuzz,lists,maintenance,openapi,routes}.test.ts',
-  'cli/{backup,cluster-toml,commands,two-people,typed-values,unknown-tags,watch}.test.ts',
+  'cli/{backup,cluster-toml,commands,move,two-people,typed-values,unknown-tags,watch}.test.ts',
   'cli/{what-if,what-if/size-limits}.test.ts',
   'core/{laws,decisions/traps,declared/why-shares-wait,growth/a-year,what-if/simulate}.test.ts',
-  'core/execution/{any-sequence,concurrent-plans,grow-while-retiring}.test.ts',
-  'core/{goals/create-volume,goals/replacing,placement/random-clusters,placement/random-shapes}.test.ts',
+  'core/execution/{any-sequence,concurrent-plans,grow-while-retiring,rebalance-rules}.test.ts',
+  'core/goals/{create-volume,random-goals,replacing,shrinking}.test.ts',
+  'core/{health/collect-findings,placement/random-clusters,placement/random-shapes}.test.ts',
   'disks/{external-program,provider-faults,openstack/cloud-client}.test.ts',
   'link/{bus-authority,join-server,nats-server}.test.ts',
   'loop/membership.test.ts',

@@ -1,4 +1,4 @@
-// The words for the bars of a volume's subvolumes.
+// Describes the usage of a volume's subvolumes.
 import { counted } from '../../../shared/lib/counted.ts';
 
 /** Returns `3 subvolumes, 20% to 70% used`. */
