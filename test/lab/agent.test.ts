@@ -25,10 +25,13 @@ describeLab('agents on three servers', () => {
   let mortar: MortarLab;
   let listener: BusListener;
   let one: Server;
+  /** When this file got the pool, in seconds since 1970. */
+  let since: number;
   const names = () => mortar.lab.servers.map(({ name }) => name);
 
   test.beforeAll(async ({ pool }) => {
     mortar = pool;
+    since = Math.floor(Date.now() / 1000);
     listener = await listenToBus(mortar);
     one = mortar.lab.server(1);
     for (const kind of kinds) {
@@ -174,16 +177,16 @@ describeLab('agents on three servers', () => {
   test('drop garbage, log it once and beat on', async () => {
     // A restart clears the finding about dropped messages, with which the pool could not be restored.
     onTestFinished(async () => void (await one.sh('systemctl restart mortar-agent')));
-    const since = Math.floor(Date.now() / 1000);
     const subject = subjects.order(one.name as never);
     for (let turn = 0; turn < 3; turn += 1) {
       listener.bus.publish(subject, new Uint8Array(maxMessageBytes).fill(255));
       listener.bus.publish(subject, encodeMessage('order', { payload: 'nothing', signature: 'invalid' }));
     }
     await listener.nextBeats(one.name, 3);
-    const log = await one.sh(`journalctl --unit mortar-agent --since @${since} --output cat --no-pager`);
+    const readLog = 'journalctl --unit mortar-agent --output cat --no-pager';
+    const log = await one.sh(`${readLog} --since @${since}`);
     expect(log.match(/dropped a message/g)).toHaveLength(1);
-    expect(log).not.toContain('because of a bug');
+    expect(await one.sh(readLog)).not.toContain('because of a bug');
   });
 
   test('never make a `volume status` loop fail, ten of them, though each is made to look all the time', async () => {
