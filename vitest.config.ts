@@ -52,17 +52,19 @@ function scratchDirectory(): string {
   }
 }
 
+const labTest = (name: string): string => `test/lab/${name}.test.ts`;
+
 /**
  * These run without other labs. Some kill labs and look at the remains, which the start of another lab clears. The others print times, or
  * wait for mounts, which systemd gives up when the disks of many servers keep it waiting.
  */
-const labAlone = ['lab', 'leftovers', 'storm', 'format-disk'].map((name) => `test/lab/${name}.test.ts`);
+const labAlone = ['lab', 'leftovers', 'storm', 'format-disk'].map(labTest);
 
 /** These mostly wait for timers of Mortar and GlusterFS, so they can run in addition to the other labs. */
-const labWaiting = ['remedies', 'maintenance'].map((name) => `test/lab/${name}.test.ts`);
+const labWaiting = ['remedies', 'maintenance'].map(labTest);
 
 /** These use the pool of test/lab/shared-pool.ts. */
-const labShared = ['agent', 'recovery', 'space'].map((name) => `test/lab/${name}.test.ts`);
+const labShared = ['agent', 'recovery', 'space'].map(labTest);
 
 /** Those that take longest begin first, so that at the end none of them runs alone. */
 const longestLabs = [
@@ -70,7 +72,7 @@ const longestLabs = [
   ...['disk-provider', 'geo-replication', 'retire', 'gluster-contract', 'client-mounts', 'busy-clients'],
   ...['chaos', 'configuration', 'mesh', 'histories', 'zones', 'shrink', 'blank-disk-growth'],
   ...['firewall', 'tampering', 'hand-made-volumes', 'bare-servers', 'adoption', 'web-servers'],
-].map((name) => `test/lab/${name}.test.ts`);
+].map(labTest);
 const longestFiles = [seedsTest, 'test/simulation/proof/killed-programs.test.ts', ...longestLabs];
 
 class LongestFirst extends BaseSequencer {
