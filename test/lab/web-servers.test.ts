@@ -67,7 +67,7 @@ describeLab('web servers with shared uploads', () => {
   /** Repeats a command until it prints what the guide shows, as a reader does who waits for it. */
   async function type(server: Server, { script, output }: GuideBlock['commands'][number]): Promise<void> {
     const line = `cd /packages\n${adapted(script)}`;
-    const tidy = (text: string) => text.replaceAll(/ +/g, ' ').trim();
+    const tidy = (text: string) => text.replaceAll(/\s+/g, ' ').trim();
     if (output === null || output === '') {
       const stdout = await server.sh(line);
       printed = /^mortar-agent join .*$/m.exec(stdout)?.[0] ?? printed;
