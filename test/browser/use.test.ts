@@ -48,8 +48,8 @@ describe.skipIf(missingForBrowser() !== null)('who uses the page', () => {
     await passTime();
     await page.getByText('approved by admin from 127.0.0.1').first().waitFor();
     await page.getByText('in progress').first().waitFor();
-    await page.getByText('ordered: create the brick directory').waitFor();
-    expect(served.served.orders.map(({ step }) => step.kind)).toEqual(['make-brick-directory']);
+    await page.getByText('ordered: create the brick directory').first().waitFor();
+    expect(served.served.orders.map(({ step }) => step.kind)).toEqual(Array(3).fill('make-brick-directory'));
   });
 
   test('sees no action that the role forbids', async () => {

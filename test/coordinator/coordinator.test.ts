@@ -172,7 +172,7 @@ describe('a coordinator whose clock is set while an order is out', () => {
     await pass(1000);
     clock.set(clock.now() - 30 * dayMs);
     await pass(minuteMs);
-    expect(heard.at(-1)?.id).toMatch(/\.0\.2$/);
+    expect(heard.findLast(({ stepIndex }) => stepIndex === 0)?.id).toMatch(/\.0\.2$/);
   });
 
   test('by a month ahead does not take the order for over', async () => {

@@ -60,7 +60,7 @@ export function advance(
   return advancePlan(state, viewCluster(state, pool.now), recordOf(pool), pool.now);
 }
 
-/** The indices of the steps in that plan (the second directory is 1). */
-export const directory = 0;
+/** The indices of the steps in that plan (the first directory is 0). */
+export const directory = 1;
 export const addBrick = 2;
 export const fixLayout = 3;

@@ -16,7 +16,7 @@ import type { Journal } from './journal.ts';
 import type { Tickets } from './tickets.ts';
 import { createTurns } from './turns.ts';
 
-/** Maximum number of running and waiting orders. The coordinator sends one at a time per pool. */
+/** Maximum number of running and waiting orders. The coordinator sends each server one at a time. */
 const maxOrders = 8;
 /** The limit in the schema of an outcome. */
 const maxMessageChars = 4096;

@@ -1,6 +1,6 @@
 // Advances a running plan: marks steps as done by the reports, orders the next step, or waits. The current step is the first that is not
-// done, and at most one order is in flight. A sent order proves nothing, so a coordinator that was killed at any point resumes with the
-// same result.
+// done. At most one order is in flight, except for brick directories. A sent order proves nothing, so a coordinator that was killed at any
+// point resumes with the same result.
 
 import type { Order } from '../../../shared/model/order.ts';
 import { type PlanRecord, type StepProgress, stepsOf } from '../../../shared/model/plan.ts';
@@ -18,6 +18,7 @@ import { nextTransition, whilePaused } from './advance-step.ts';
 import { whyAfterOthers } from './concurrent-plans.ts';
 import { isForgotten } from './heal-rule.ts';
 import { mayRunUntil, progressNow } from './latest-possible-end.ts';
+import { orderNextDirectories, withCreatedDirectories } from './parallel-directories.ts';
 import { whyPaused } from './pause-plan.ts';
 import { withTimeout } from './retry-and-timeout.ts';
 import { giveOrder, withRedone, withStep } from './step-progress.ts';
@@ -34,6 +35,13 @@ export interface Advance {
 
 /** Advances `record`, which is running, as far as the cluster and the outcomes allow at `now` (ms since 1970). */
 export function advancePlan(state: State, cluster: Cluster, record: PlanRecord, now: number): Advance {
+  const advance = advanceInSequence(state, cluster, withCreatedDirectories(state, record, now), now);
+  if (advance.record.status !== 'running' || whyPaused(state, record) !== null) return advance;
+  const next = orderNextDirectories(state, cluster, advance.record);
+  return { ...advance, record: next.record, orders: [...advance.orders, ...next.orders] };
+}
+
+function advanceInSequence(state: State, cluster: Cluster, record: PlanRecord, now: number): Advance {
   const isStopping = record.status === 'stopping';
   const first = isStopping ? record.plan.steps.length : 0;
   const busyUntil = mayRunUntil(state, record.steps.slice(0, first), now);

@@ -104,14 +104,14 @@ function carryOn(pool: SyntheticPool, before: Memory, look: Look, ended: PlanRec
       continue;
     }
     // The core itself lets a plan wait or fail.
-    const [order] = orders;
-    if (order === undefined) break;
+    if (orders.length === 0) break;
     const expanded = obeyExpansion(pool, advance, now);
     if (expanded !== null) {
       memory = withPlan(memory, expanded);
       continue;
     }
-    const outcomes = new Map(memory.outcomes).set(order.id, obeyOrder(pool, order, now));
+    const outcomes = new Map(memory.outcomes);
+    for (const order of orders) outcomes.set(order.id, obeyOrder(pool, order, now));
     memory = { ...withPlan(memory, record), outcomes };
   }
   return memory;

@@ -10,6 +10,7 @@ import type { VolumeName } from '../../../shared/model/names.ts';
 import { isUnderWay } from '../../../shared/model/plan.ts';
 import { arbitraryCluster, brokenSets, shuffled, stepsOrdered } from '../../support/arbitrary-cluster.ts';
 import { autoPolicy, buildState, morning } from '../../support/cluster-builder.ts';
+import { countChanges, orderedSteps } from '../../support/count-changes.ts';
 import { fillingCluster } from '../../support/plan-in-flight.ts';
 import { previewGrowthAt } from '../../support/preview-growth-at.ts';
 import { expectPlans, randomCases } from '../../support/random-cases.ts';
@@ -96,15 +97,12 @@ test('a pool that is grown with whatever mishaps keeps law 3 and law 2, and ever
       let isOpen = true;
       for (let turn = 0; turn < 300 && isOpen; turn += 1) {
         const { orders } = activate(pool, { policies });
-        expect(orders.length).toBeLessThanOrEqual(1);
+        expect(countChanges(orders)).toBeLessThanOrEqual(1);
         // Only an order changes the bricks.
         if (turn === 0 || orders.length > 0) expect(brokenSets(stateOf(pool), pool.now)).toEqual([]);
         const records = [...pool.memory.plans.values()];
-        const inFlight = records.flatMap(({ plan, status, steps }) => {
-          const first = status === 'stopping' ? plan.steps.length : 0;
-          return isUnderWay(status) ? steps.slice(first).filter((step) => step.status === 'ordered') : [];
-        });
-        expect(inFlight.length).toBeLessThanOrEqual(1);
+        const inFlight = records.filter(({ status }) => isUnderWay(status)).flatMap(orderedSteps);
+        expect(countChanges(inFlight)).toBeLessThanOrEqual(1);
         isOpen = turn === 0 ? records.length > 0 : records.some(({ status }) => isUnderWay(status));
         pool.now += 35_000;
         finishRebalances(pool);

@@ -107,16 +107,16 @@ describe('a volume in mode auto whose fullest subvolume is below its level', () 
     }
   });
 
-  test('the first order goes out in the activation that sees the level crossed', () => {
+  test('the first orders go out in the activation that sees the level crossed', () => {
     const pool = createPool(clusterWith(shapes[2]![1]));
     const { orders, decisions, plans } = activate(pool, { policies: { vol1: autoPolicy } });
-    expect(orders.map((order) => [order.id, order.server, describeStep(order.step)])).toEqual([
-      [
-        '1.grow-vol1-20261121t100000z.0.1',
-        'gluster1',
-        'create the brick directory /bricks/b2/vol1-2 on gluster1',
-      ],
-    ]);
+    expect(orders.map((order) => [order.id, order.server, describeStep(order.step)])).toEqual(
+      ['gluster1', 'gluster2', 'gluster3'].map((server, index) => [
+        `1.grow-vol1-20261121t100000z.${index}.1`,
+        server,
+        `create the brick directory /bricks/b2/vol1-2 on ${server}`,
+      ]),
+    );
     expect(plans.map((record) => [record.plan.id, record.status])).toEqual([
       ['grow-vol1-20261121t100000z', 'running'],
     ]);

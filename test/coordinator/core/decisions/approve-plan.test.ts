@@ -92,12 +92,12 @@ describe('an approval', () => {
     expect(approve(at)).toMatchObject({ ok: true });
   });
 
-  test('of an approved plan leads to its first order', () => {
+  test('of an approved plan leads to its first orders', () => {
     const at = proposed();
     const change = approve(at);
     if (!change.ok) throw new Error(change.sentence);
     at.pool.memory = { ...at.pool.memory, plans: new Map([[change.record.plan.id, change.record]]) };
-    expect(activate(at.pool, { policies: { vol1: planPolicy } }).orders).toHaveLength(1);
+    expect(activate(at.pool, { policies: { vol1: planPolicy } }).orders).toHaveLength(2);
   });
 
   test.each<[string, (at: ReturnType<typeof proposed>) => PlanChange, RegExp]>([
@@ -281,11 +281,11 @@ describe('cancelling', () => {
   });
 
   test('a plan that has only made directories ends it', () => {
-    expect(cancelAfter(2)).toMatchObject({ ok: true, record: { status: 'cancelled' } });
+    expect(cancelAfter(1)).toMatchObject({ ok: true, record: { status: 'cancelled' } });
   });
 
   test('a plan whose add-brick was ordered is refused', () => {
-    expect(cancelAfter(3)).toMatchObject({ ok: false, code: 'conflict' });
+    expect(cancelAfter(2)).toMatchObject({ ok: false, code: 'conflict' });
   });
 
   test('a plan that has ended is refused', () => {

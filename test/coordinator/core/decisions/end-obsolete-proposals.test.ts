@@ -62,7 +62,7 @@ describe('a volume in mode plan', () => {
     expect(plans.map((record) => [record.plan.id, record.status, record.approvedBy])).toEqual([
       ['grow-vol1-20261121t100000z', 'running', 'policy'],
     ]);
-    expect(orders).toHaveLength(1);
+    expect(orders).toHaveLength(3);
   });
 
   test('loses its proposal when the volume has been given other bricks, even if nothing is to be done now', () => {

@@ -35,7 +35,7 @@ describe('an order in flight', () => {
   test('for a directory finishes the step with its outcome', () => {
     const { record, orders } = advance(poolAt(directory), 'done', 100);
     expect(record.steps[directory]?.status).toBe('done');
-    expect(orders.map((order) => order.stepIndex)).toEqual([1]);
+    expect(orders.map((order) => order.stepIndex)).toEqual([addBrick]);
   });
 
   test('for add-brick is not over before the reports of all servers show the bricks', () => {
@@ -119,7 +119,7 @@ describe('a busy Gluster', () => {
     const { record } = advance(at, 'busy', 0);
     expect(record.steps.slice(0, addBrick).map(({ status }) => status)).toEqual(['waiting', 'waiting']);
     at.pool.memory = { ...at.pool.memory, plans: new Map([[record.plan.id, record]]) };
-    expect(advance(at, 'busy', 1).orders.map((order) => order.id)).toEqual([`1.${record.plan.id}.0.2`]);
+    expect(advance(at, 'busy', 1).orders.map((order) => order.id.slice(-3))).toEqual(['0.2', '1.2']);
   });
 });
 
@@ -239,12 +239,12 @@ describe('a coordinator that restarts', () => {
 
 describe('a plan that cannot go on', () => {
   test.each<[string, number, StateSpec, string]>([
-    ['a server that is silent', directory, { silentMs: { gluster1: 100_000 } }, 'gluster1 is offline'],
+    ['a server that is silent', directory, { silentMs: { gluster2: 100_000 } }, 'gluster2 is offline'],
     [
       'a slot whose disk was unmounted',
       directory,
       {
-        change: onServer('gluster1', ({ slots }) => ({
+        change: onServer('gluster2', ({ slots }) => ({
           slots: {
             kind: 'seen',
             seenAt: morning,
@@ -255,14 +255,14 @@ describe('a plan that cannot go on', () => {
           },
         })),
       },
-      'the slot gluster1:/bricks/b2: nothing is mounted',
+      'the slot gluster2:/bricks/b2: nothing is mounted',
     ],
   ])('waits for %s with the reason, and for no longer than 30 min', (_, index, spec, sentence) => {
     const at = poolAt(index);
     const first = advance(at, 'unknown', 60_000, spec);
     expect(first.record.status).toBe('running');
     expect(first.record.steps[index]?.message).toMatch(
-      new RegExp(`${sentence}|waiting for a new report from gluster1`),
+      new RegExp(`${sentence}|waiting for a new report from gluster2`),
     );
     expect(first.orders).toEqual([]);
     expect(first.wakeAt).toBe(morning + 1_860_000);

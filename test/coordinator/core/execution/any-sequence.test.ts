@@ -1,4 +1,4 @@
-// For any outcome of a plan's orders, any offline servers and any requests meanwhile: one order is in flight, a plan that has
+// For any outcome of a plan's orders, any offline servers and any requests meanwhile: one change is in flight, a plan that has
 // ended stays so and orders nothing, and one that is left in peace comes to its end.
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -9,6 +9,7 @@ import { defaultClusterIntent } from '../../../../shared/model/cluster-intent.ts
 import type { Order } from '../../../../shared/model/order.ts';
 import { isUnderWay, type PlanRecord, stepsOf } from '../../../../shared/model/plan.ts';
 import type { StateSpec } from '../../../support/cluster-builder.ts';
+import { countChanges, orderedSteps } from '../../../support/count-changes.ts';
 import { fillingCluster, recordOf } from '../../../support/plan-in-flight.ts';
 import { removalApproved } from '../../../support/removal-in-flight.ts';
 import {
@@ -72,7 +73,7 @@ function look(pool: SimulatedPool, spec: StateSpec): void {
   const flying = inFlight(pool, before);
   const { orders } = activate(pool, { ...planned, ...spec });
   const after = recordOf(pool);
-  expect(orders.length).toBeLessThanOrEqual(1);
+  expect(countChanges(orders)).toBeLessThanOrEqual(1);
   for (const { plan, stepIndex, step, epoch } of orders) {
     expect(plan).toBe(before.plan.id);
     expect(['running', 'stopping']).toContain(after.status);
@@ -81,14 +82,12 @@ function look(pool: SimulatedPool, spec: StateSpec): void {
     // A coordinator that restarts replaces what the one before it had ordered.
     const others = flying.filter((other) => other.epoch === epoch && other.stepIndex !== stepIndex);
     const left = others.filter((other) => after.steps[other.stepIndex]?.status === 'ordered');
-    expect(left).toEqual([]);
+    expect(countChanges([...left, { step }])).toBe(1);
     expect(flying.some((other) => other.epoch === epoch && other.stepIndex === stepIndex)).toBe(false);
   }
   if (!isUnderWay(before.status)) expect(after).toBe(before);
   if (before.status === 'stopping') expect(['running', 'paused']).not.toContain(after.status);
-  const all = after.status === 'stopping' ? after.steps.slice(after.plan.steps.length) : after.steps;
-  if (isUnderWay(after.status))
-    expect(all.filter(({ status }) => status === 'ordered').length).toBeLessThan(2);
+  if (isUnderWay(after.status)) expect(countChanges(orderedSteps(after))).toBeLessThan(2);
 }
 
 function live(pool: SimulatedPool, moments: readonly Moment[]): void {

@@ -6,6 +6,7 @@ import type { ServerName, VolumeName } from '../../../../shared/model/names.ts';
 import type { PlanRecord } from '../../../../shared/model/plan.ts';
 import { defaultPolicy, type Policy } from '../../../../shared/model/policy.ts';
 import { alikeServers, autoPolicy, type ClusterSpec } from '../../../support/cluster-builder.ts';
+import { countChanges } from '../../../support/count-changes.ts';
 import {
   activate,
   createPool,
@@ -44,7 +45,7 @@ function whileMoving(): SimulatedPool {
 
 function pass(pool: SimulatedPool, seconds: number): void {
   for (let second = 0; second < seconds; second += 1) {
-    expect(activate(pool, { policies }).orders.length).toBeLessThan(2);
+    expect(countChanges(activate(pool, { policies }).orders)).toBeLessThan(2);
     pool.now += 1000;
   }
 }

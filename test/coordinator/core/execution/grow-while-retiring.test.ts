@@ -13,6 +13,7 @@ import {
   type ClusterSpec,
   type StateSpec,
 } from '../../../support/cluster-builder.ts';
+import { countChanges } from '../../../support/count-changes.ts';
 import { healing } from '../../../support/section-changes.ts';
 import {
   activate,
@@ -36,7 +37,7 @@ const cluster: ClusterSpec = {
 
 function pass(pool: SimulatedPool, seconds: number, spec: StateSpec): void {
   for (let second = 0; second < seconds; second += 1) {
-    expect(activate(pool, spec).orders.length).toBeLessThan(2);
+    expect(countChanges(activate(pool, spec).orders)).toBeLessThan(2);
     pool.now += 1000;
     finishRebalances(pool);
   }

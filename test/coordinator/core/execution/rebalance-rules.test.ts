@@ -141,7 +141,7 @@ test('it is not taken for an older task that is completed', () => {
 test('it is not taken for a task that another program started while the plan was waiting for add-brick', () => {
   const pool = createPool(fillingCluster);
   pool.interfere = ({ step }) => (step.kind === 'add-brick' ? 'busy' : undefined);
-  for (let transition = 0; transition <= addBrick; transition += 1) activate(pool, { policies });
+  for (let transition = 0; transition < 2; transition += 1) activate(pool, { policies });
   expect(recordOf(pool).steps[addBrick]?.status).toBe('ordered');
   pool.interfere = () => undefined;
   pool.cluster.volumes.vol1!.rebalance = { taskId: 'task-of-another', status: 'started' };

@@ -1,0 +1,81 @@
+// The directories of new bricks are created at the same time, and add-brick waits for all of them.
+import { expect, test } from 'vitest';
+import { cancelPlan } from '../../../../coordinator/core/execution/cancel-plan.ts';
+import { ordersToSend } from '../../../../coordinator/core/execution/orders-to-send.ts';
+import { assert } from '../../../../shared/lib/assert.ts';
+import { alikeServers, autoPolicy } from '../../../support/cluster-builder.ts';
+import { fillingCluster, policies, recordOf } from '../../../support/plan-in-flight.ts';
+import {
+  activate,
+  answer,
+  createPool,
+  runToEnd,
+  type SimulatedPool,
+  stateOf,
+} from '../../../support/simulated-pool.ts';
+
+/** An expansion whose two directories were ordered, with these results. Later orders succeed. */
+function ordered(...results: ReturnType<SimulatedPool['interfere']>[]): SimulatedPool {
+  const pool = createPool(fillingCluster);
+  pool.interfere = () => results.shift();
+  activate(pool, { policies });
+  return pool;
+}
+
+const statusesOf = (pool: SimulatedPool) => recordOf(pool).steps.map(({ status }) => status);
+
+test('all servers get their order at once, and add-brick follows in the next activation', () => {
+  const pool = ordered('done', 'done');
+  expect(pool.orders.map(({ server }) => server)).toEqual(['gluster1', 'gluster2']);
+  expect(activate(pool, { policies }).orders.map(({ step }) => step.kind)).toEqual(['add-brick']);
+});
+
+test('add-brick waits for the slowest server, and the plan shows which one that is', () => {
+  const pool = ordered('lost', 'done');
+  expect(activate(pool, { policies }).orders).toEqual([]);
+  expect(statusesOf(pool)).toEqual(['ordered', 'done', 'waiting', 'waiting']);
+});
+
+test('a server with two new bricks gets one order at a time', () => {
+  const servers = alikeServers(2, { b1: { freePercent: 12 }, b2: {}, b3: {} });
+  const pool = createPool({ ...fillingCluster, servers });
+  const vol1 = { ...autoPolicy, target: { freePercent: 60 } };
+  const nextSteps = () => activate(pool, { policies: { vol1 } }).orders.map(({ stepIndex }) => stepIndex);
+  expect([nextSteps(), nextSteps(), nextSteps()]).toEqual([[0, 1], [2, 3], [4]]);
+});
+
+test('only the directory that was refused is ordered again', () => {
+  const pool = ordered('done', 'refused');
+  const { status, steps } = runToEnd(pool, { policies });
+  expect([status, ...steps.map(({ attempts }) => attempts)]).toEqual(['done', 1, 2, 1, 1]);
+});
+
+test.each([
+  ['failed', 'done'],
+  ['done', 'failed'],
+] as const)('the plan fails before add-brick if the directories are %s and %s', (...results) => {
+  const pool = ordered(...results);
+  expect(runToEnd(pool, { policies }).status).toBe('failed');
+  expect(statusesOf(pool)).toEqual([...results, 'waiting', 'waiting']);
+});
+
+test('a failed plan ends only after its other orders have ended', () => {
+  const pool = ordered('failed', 'lost');
+  activate(pool, { policies });
+  expect(recordOf(pool).status).toBe('stopping');
+  answer(pool, 'done');
+  expect(runToEnd(pool, { policies }).status).toBe('failed');
+  expect(statusesOf(pool)).toEqual(['failed', 'done', 'waiting', 'waiting']);
+});
+
+test('a cancelled plan stops sending all its orders', () => {
+  const pool = ordered('lost', 'lost');
+  const wanted = () => ordersToSend(stateOf(pool), pool.now).filter(({ isWithdrawn }) => !isWithdrawn);
+  expect(wanted()).toHaveLength(2);
+  const { id } = recordOf(pool).plan;
+  const change = cancelPlan(stateOf(pool), id, 'ada', pool.now);
+  assert(change.ok, 'the plan can be cancelled');
+  pool.memory = { ...pool.memory, plans: new Map([[id, change.record]]) };
+  expect(activate(pool, { policies }).orders).toEqual([]);
+  expect(wanted()).toEqual([]);
+});
