@@ -41,7 +41,7 @@ export const mutations: readonly Mutation[] = [
     find: "if (record.status === 'paused') return record.message ?? 'paused';",
     replace: '',
     laws: ['9'],
-    foundBy: 41,
+    foundBy: 70,
   },
   {
     name: 'a freeze keeps no plan from starting',
