@@ -93,6 +93,16 @@ test('failures are listed with their file, their test and the first line of the 
   ]);
 });
 
+test('a test that passed at its second attempt is listed with its first error', () => {
+  const title = { fullName: 'a disk grows', status: 'passed', failureMessages: ['Error: too small'] };
+  const retried = { ...file('test/c.test.ts', []), assertionResults: [title] } as unknown as typeof good;
+  const counts = countTests({ exitCode: 0, report: { testResults: [retried] } }, false);
+  expect(describeFailures(counts)).toEqual([
+    'repeated after: test/c.test.ts: a disk grows: Error: too small',
+  ]);
+  expect(describeCounts(counts)).toBe('1 passed, 0 failed');
+});
+
 test('counts add up', () => {
   const counts = { passed: 1, skipped: 3, failures: ['a'], repeated: ['b'] };
   expect(addCounts([counts, counts])).toEqual({

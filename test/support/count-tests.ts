@@ -5,7 +5,7 @@ import type { JsonTestResults } from 'vitest/node';
 
 /**
  * How many tests passed and were skipped, and a line for each that failed: where, and the first line of its error. `repeated` has the
- * failures after which files ran once more.
+ * failures after which a file or a test ran once more.
  */
 export type Counts = {
   passed: number;
@@ -26,7 +26,8 @@ type TestFile = JsonTestResults['testResults'][number];
 /** Returns the counts of one vitest run. With `isStrict`, a skipped lab test counts as failed. */
 export function countTests({ exitCode, report, repeated = [] }: VitestRun, isStrict: boolean): Counts {
   const files = (report?.testResults ?? []).map((file) => countFile(file, isStrict));
-  const counts = { ...addCounts(files), repeated };
+  const sum = addCounts(files);
+  const counts = { ...sum, repeated: [...repeated, ...sum.repeated] };
   const isEmpty = counts.passed + counts.failures.length + counts.skipped === 0;
   if (counts.failures.length > 0 || (exitCode === 0 && !isEmpty)) return counts;
   const reason = isEmpty ? 'no test has run' : 'an error outside of the tests';
@@ -59,13 +60,19 @@ function countFile(file: TestFile, isStrict: boolean): Counts {
   const tests = file.assertionResults;
   const passed = tests.filter(({ status }) => status === 'passed').length;
   const failed = tests.filter(({ status }) => status === 'failed');
-  const failures = failed.map((one) => `${name}: ${one.fullName}: ${firstLine(one.failureMessages?.[0])}`);
+  const describe = ({ fullName, failureMessages }: (typeof tests)[number]): string =>
+    `${name}: ${fullName}: ${firstLine(failureMessages?.[0])}`;
+  const failures = failed.map(describe);
+  // A test with `retry` keeps the errors of its failed attempts.
+  const repeated = tests
+    .filter((one) => one.status === 'passed' && one.failureMessages?.length)
+    .map(describe);
   if (file.status === 'failed' && failures.length === 0) failures.push(`${name}: ${firstLine(file.message)}`);
 
   const skipped = tests.length - passed - failed.length;
-  if (!isStrict || !/\/test\/lab\//.test(file.name)) return { passed, skipped, failures, repeated: [] };
+  if (!isStrict || !/\/test\/lab\//.test(file.name)) return { passed, skipped, failures, repeated };
   for (let count = 0; count < skipped; count += 1) failures.push(`${name}: skipped`);
-  return { passed, skipped: 0, failures, repeated: [] };
+  return { passed, skipped: 0, failures, repeated };
 }
 
 /** Includes the seed, which is on the second line after a counterexample. */
