@@ -6,7 +6,8 @@ import type { VolumeName } from '../../shared/model/names.ts';
 import type { Order } from '../../shared/model/order.ts';
 import { isUnderWay, type Plan, type PlanRecord } from '../../shared/model/plan.ts';
 import { followMissing } from './cluster/brick-up.ts';
-import type { Cluster } from './cluster/cluster.ts';
+import type { Cluster, ClusterServer } from './cluster/cluster.ts';
+import { collectChanged } from './cluster/collect-changed.ts';
 import type { Reconciliation, State } from './cluster/state.ts';
 import { compileBundles } from './configuration/compile-bundles.ts';
 import { behindSince, pendingBundles } from './configuration/pending-bundles.ts';
@@ -141,8 +142,12 @@ function lastingEmergencies(state: State, { volumes }: Cluster): State['emergenc
 
 /** Whether a server that knows the volumes is online. Without one, no volume can be considered deleted. */
 function isPoolSeen(cluster: Cluster): boolean {
-  return cluster.servers.some((server) => server.isFresh && server.gluster !== null);
+  return onlineMembersAmong(cluster.servers).length > 0;
 }
+
+const onlineMembersAmong = collectChanged(({ name, isFresh, gluster }: ClusterServer) =>
+  isFresh && gluster !== null ? name : null,
+);
 
 /** The records that a conclusion changes: the plan that it starts or proposes, and the proposals that it replaces. */
 function adoptPlan(

@@ -12,8 +12,10 @@ export function collectChanged<T extends object, O extends readonly unknown[], V
 ): (items: readonly T[], ...others: O) => readonly V[] {
   let last: Collected<T, V> = { items: [], others: [], picked: [], found: [] };
   return (items, ...others) => {
+    const hasSameOthers = haveSameItems(others, last.others);
+    if (hasSameOthers && items === last.items) return last.found;
     const pickAt = (at: number) => pick(items[at] as T, ...others);
-    const isComparable = items.length === last.items.length && haveSameItems(others, last.others);
+    const isComparable = items.length === last.items.length && hasSameOthers;
     const picked = isComparable
       ? renewed(last.picked, changedPlaces(items, last.items), pickAt)
       : items.map((_, at) => pickAt(at));

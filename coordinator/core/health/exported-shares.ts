@@ -5,7 +5,8 @@ import type { Declaration } from '../../../shared/model/declared-cluster.ts';
 import type { NfsMount } from '../../../shared/model/nfs-mount.ts';
 import { seen } from '../../../shared/model/section.ts';
 import { filesOfShare, type Share } from '../../../shared/model/share.ts';
-import type { Cluster } from '../cluster/cluster.ts';
+import type { Cluster, ClusterServer } from '../cluster/cluster.ts';
+import { searchChanged } from '../cluster/collect-changed.ts';
 import type { State } from '../cluster/state.ts';
 
 export interface ExportedShares {
@@ -20,12 +21,12 @@ export function exportedShares(
   { shares, declaration }: Pick<State, 'shares' | 'declaration'>,
   { servers }: Pick<Cluster, 'servers'>,
 ): ExportedShares {
-  const gateways = declaration?.cluster.nfs?.gateways ?? [];
-  const reported = servers
-    .filter(({ name }) => gateways.includes(name))
-    .flatMap(({ state }) => seen(state.report.sections.addresses) ?? []);
-  return exportedAt(shares, declaration, reported.join(' '));
+  return exportedAt(shares, declaration, gatewayAddresses(servers, declaration).join(' '));
 }
+
+const gatewayAddresses = searchChanged(({ name, state }: ClusterServer, declaration: Declaration | null) =>
+  declaration?.cluster.nfs?.gateways.includes(name) ? (seen(state.report.sections.addresses) ?? []) : [],
+);
 
 const exportedAt = memoizeLast(
   (shares: readonly Share[], declaration: Declaration | null, reported: string): ExportedShares => {

@@ -12,18 +12,17 @@ import { makeFinding } from './make-finding.ts';
 import { droppedFinding } from './report-findings.ts';
 
 export function serverFindings(state: State, cluster: Cluster): Finding[] {
-  const fresh = cluster.servers.filter((server) => server.isFresh);
   return [
-    ...cluster.servers
-      .filter(({ isFresh }) => !isFresh)
-      .flatMap((server) => findSilence(server, cluster.now)),
-    ...findOtherVersions(fresh),
-    ...findWrongClocks(fresh),
+    ...offlineAmong(cluster.servers).flatMap((server) => findSilence(server, cluster.now)),
+    ...findOtherVersions(cluster),
+    ...findWrongClocks(cluster),
     ...findUnwatched(cluster),
     ...findClonedAgents(state, cluster.now),
     ...state.dropped.map((dropped) => droppedFinding(null, dropped)),
   ];
 }
+
+const offlineAmong = collectChanged((server: ClusterServer) => (server.isFresh ? null : server));
 
 function findSilence(server: ClusterServer, now: number): Finding[] {
   const { name, state } = server;
@@ -54,12 +53,12 @@ function findClonedAgents({ returnedRuns }: State, now: number): Finding[] {
 }
 
 const withOtherVersion = collectChanged((server: ClusterServer) =>
-  server.state.report.agentVersion === version ? null : server,
+  server.isFresh && server.state.report.agentVersion !== version ? server : null,
 );
 
 /** One finding for each other version, with all its servers: an update proceeds from server to server. */
-function findOtherVersions(fresh: readonly ClusterServer[]): Finding[] {
-  const byVersion = Map.groupBy(withOtherVersion(fresh), ({ state }) => state.report.agentVersion);
+function findOtherVersions(cluster: Cluster): Finding[] {
+  const byVersion = Map.groupBy(withOtherVersion(cluster.servers), ({ state }) => state.report.agentVersion);
   return [...byVersion].map(([other, servers]) => {
     const sentence = `Mortar ${other} runs on ${listNames(servers)}, but ${version} on the coordinator host`;
     return makeFinding('versions-differ', other, sentence);
@@ -72,13 +71,14 @@ function findOtherVersions(fresh: readonly ClusterServer[]): Finding[] {
 const wrongMs = 1_000;
 
 const withDoubtfulClock = collectChanged((server: ClusterServer) =>
-  Math.abs(lateBy(server.state)) < wrongMs / 2 ? null : server,
+  server.isFresh && Math.abs(lateBy(server.state)) >= wrongMs / 2 ? server : null,
 );
 
 /** One finding for each machine whose clock differs from most others. No clock is trusted by default, not even the coordinator's. */
-function findWrongClocks(fresh: readonly ClusterServer[]): Finding[] {
+function findWrongClocks({ servers }: Cluster): Finding[] {
   // Nearly always, all clocks are too close to the coordinator's to differ from each other.
-  if (withDoubtfulClock(fresh).length === 0) return [];
+  if (withDoubtfulClock(servers).length === 0) return [];
+  const fresh = servers.filter(({ isFresh }) => isFresh);
   const heard = fresh.map(({ name, state }) => ({ name, where: name, lateMs: lateBy(state) }));
   const clocks = [{ name: 'coordinator', where: 'the coordinator host', lateMs: 0 }, ...heard];
   const sorted = clocks.map(({ lateMs }) => lateMs).sort((a, b) => a - b);
@@ -91,8 +91,12 @@ function findWrongClocks(fresh: readonly ClusterServer[]): Finding[] {
   });
 }
 
+const storageServersAmong = collectChanged(({ name, role }: ClusterServer) =>
+  role === 'server' ? name : null,
+);
+
 function findUnwatched({ servers }: Cluster): Finding[] {
-  const { length } = servers.filter(({ role }) => role === 'server');
+  const { length } = storageServersAmong(servers);
   if (length <= mostRosterServers) return [];
   const sentence = `${length} servers are known, and agents monitor at most ${mostRosterServers} of them`;
   return [makeFinding('partly-seen', 'servers', sentence)];
