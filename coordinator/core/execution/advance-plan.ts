@@ -18,7 +18,7 @@ import { nextTransition, whilePaused } from './advance-step.ts';
 import { whyAfterOthers } from './concurrent-plans.ts';
 import { isForgotten } from './heal-rule.ts';
 import { mayRunUntil, progressNow } from './latest-possible-end.ts';
-import { orderNextDirectories, withCreatedDirectories } from './parallel-directories.ts';
+import { orderNextDirectories, withDirectoryOutcomes } from './parallel-directories.ts';
 import { whyPaused } from './pause-plan.ts';
 import { withTimeout } from './retry-and-timeout.ts';
 import { giveOrder, withRedone, withStep } from './step-progress.ts';
@@ -35,9 +35,11 @@ export interface Advance {
 
 /** Advances `record`, which is running, as far as the cluster and the outcomes allow at `now` (ms since 1970). */
 export function advancePlan(state: State, cluster: Cluster, record: PlanRecord, now: number): Advance {
-  const advance = advanceInSequence(state, cluster, withCreatedDirectories(state, record, now), now);
+  const advance = advanceInSequence(state, cluster, withDirectoryOutcomes(state, record, now), now);
+  if (advance.record.status === 'failed')
+    return { ...advance, record: withDirectoryOutcomes(state, advance.record, now) };
   if (advance.record.status !== 'running' || whyPaused(state, record) !== null) return advance;
-  const next = orderNextDirectories(state, cluster, advance.record);
+  const next = orderNextDirectories(state, cluster, advance.record, now);
   return { ...advance, record: next.record, orders: [...advance.orders, ...next.orders] };
 }
 

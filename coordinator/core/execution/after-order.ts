@@ -1,5 +1,5 @@
 // Decides what follows an order, as a table of its result and of what the reports show. An order without an outcome may still be running,
-// so nothing else begins meanwhile. A missing effect counts only if every witness has looked since the order ended.
+// so the pool is not changed meanwhile. A missing effect counts only if every witness has looked since the order ended.
 import { assert, present } from '../../../shared/lib/assert.ts';
 import type { Outcome } from '../../../shared/model/order.ts';
 import type { StepProgress } from '../../../shared/model/plan.ts';

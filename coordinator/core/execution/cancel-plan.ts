@@ -1,5 +1,5 @@
 // Cancels a plan, unless a change that would leave its volume half-done is in flight. New directories and added bricks stay: later plans
-// avoid the directories, and only the layout of old directories may lack the bricks. Long work is stopped first, and an order in flight is
+// avoid the directories, and only the layout of old directories may lack the bricks. Long work is stopped first, and orders in flight are
 // withdrawn.
 import type { PlanId } from '../../../shared/model/names.ts';
 import { isUnderWay, type PlanRecord } from '../../../shared/model/plan.ts';

@@ -1,11 +1,12 @@
-// Creates the directories of new bricks on all servers at the same time. They change nothing in the pool and do not depend on each other.
-// Only the first order of a directory and its success are handled here. Retries, timeouts and failures wait until it is the current step.
-import type { Order } from '../../../shared/model/order.ts';
+// Creates the directories of new bricks on several servers at the same time. They change nothing in the pool and do not depend on each other.
+// A directory can only time out or fail its plan as the current step (advance-plan.ts).
+import type { Order, Outcome } from '../../../shared/model/order.ts';
 import type { PlanRecord, StepProgress } from '../../../shared/model/plan.ts';
 import type { Step } from '../../../shared/model/step.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { nextTransition } from './advance-step.ts';
+import { afterRefusal } from './retry-and-timeout.ts';
 import { giveOrder, withStep } from './step-progress.ts';
 
 /** Limits the orders in flight, and the work of an activation. */
@@ -17,7 +18,7 @@ interface Directory {
   readonly progress: StepProgress;
 }
 
-/** The unfinished directories from the current step up to the next step of another kind. */
+/** The unfinished directories from the current step up to the next step of another kind; at most `mostAtOnce`. */
 function pendingDirectories({ plan, steps }: PlanRecord): Directory[] {
   const pending: Directory[] = [];
   for (const [stepIndex, step] of plan.steps.entries()) {
@@ -29,20 +30,36 @@ function pendingDirectories({ plan, steps }: PlanRecord): Directory[] {
   return pending;
 }
 
-/** Marks each directory as done that its server has created, so that the plan shows which server it is waiting for. */
-export function withCreatedDirectories({ outcomes }: State, record: PlanRecord, now: number): PlanRecord {
-  const done = { status: 'done', endedAt: now, retryAt: null, message: null } as const;
-  return pendingDirectories(record)
-    .filter(({ progress }) => progress.status === 'ordered')
-    .filter(({ progress }) => outcomes.get(progress.orderId ?? '')?.kind === 'done')
-    .reduce((current, { stepIndex }) => withStep(current, stepIndex, done), record);
+/** Records the outcomes of ordered directories. The plan then shows which server it is waiting for, and delays before retries overlap. */
+export function withDirectoryOutcomes({ outcomes }: State, record: PlanRecord, now: number): PlanRecord {
+  const isEnding = record.status !== 'running' && record.status !== 'paused';
+  return pendingDirectories(record).reduce((current, { stepIndex, progress }) => {
+    const outcome = outcomes.get(progress.orderId ?? '');
+    if (progress.status !== 'ordered' || outcome === undefined) return current;
+    return withStep(current, stepIndex, changeAfter(outcome, { progress, isEnding, now }));
+  }, record);
 }
 
-/** While the current step is an ordered directory, orders those that follow it, one for each server. Stops at the first that has a problem. */
+function changeAfter(
+  outcome: Outcome,
+  { progress, isEnding, now }: { progress: StepProgress; isEnding: boolean; now: number },
+): Partial<StepProgress> {
+  const { kind, message } = outcome;
+  if (kind === 'done')
+    return { status: 'done', endedAt: now, message: null, ...(progress.stalled && { stalled: null }) };
+  if (kind === 'failed') return isEnding ? { status: 'failed', endedAt: now, message } : {};
+  if (kind === 'unknown') return {};
+  if (isEnding) return { status: 'waiting', message };
+  const next = afterRefusal(outcome, progress, now);
+  return next.kind === 'retry' ? { status: 'waiting', retryAt: next.at, message } : {};
+}
+
+/** While the current step is an ordered directory, orders those that follow it, one for each server. Stops at one that may fail the plan. */
 export function orderNextDirectories(
   state: State,
   cluster: Cluster,
   record: PlanRecord,
+  now: number,
 ): { readonly record: PlanRecord; readonly orders: readonly Order[] } {
   const pending = pendingDirectories(record);
   if (pending[0]?.progress.status !== 'ordered') return { record, orders: [] };
@@ -50,9 +67,9 @@ export function orderNextDirectories(
   const busy = new Set<string>();
   let current = record;
   for (const { stepIndex, step, progress } of pending) {
-    if (state.outcomes.has(progress.orderId ?? '')) break;
-    if (progress.status === 'waiting' && !busy.has(step.server)) {
-      if (nextTransition({ state, cluster, step, progress, now: cluster.now }).kind !== 'order') break;
+    if (progress.status === 'ordered' && state.outcomes.has(progress.orderId ?? '')) break;
+    const isNext = progress.status === 'waiting' && !busy.has(step.server);
+    if (isNext && nextTransition({ state, cluster, step, progress, now }).kind === 'order') {
       const given = giveOrder(current, { stepIndex, step, epoch: state.epoch }, cluster);
       current = given.record;
       orders.push(given.order);

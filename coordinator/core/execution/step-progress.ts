@@ -63,8 +63,6 @@ export function withStep(record: PlanRecord, index: number, change: Partial<Step
 
 /** The record with the steps right before `index` set to waiting again, as far as a refusal of the step at `index` may have undone them. */
 export function withRedone(record: PlanRecord, index: number): PlanRecord {
-  // One directory does not affect another.
-  if (record.plan.steps[index]?.kind === 'make-brick-directory') return record;
   let redone = record;
   for (let at = index - 1; at >= 0; at -= 1) {
     const step = record.plan.steps[at];

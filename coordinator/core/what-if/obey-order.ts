@@ -33,7 +33,7 @@ export function obeyOrder(pool: SyntheticPool, order: Order, now: number): Outco
 }
 
 /**
- * Obeys the order of an expansion at `now` (ms since 1970), and all steps after it. Returns its record with them done: the core would only find
+ * Obeys the first order of an expansion at `now` (ms since 1970), and all steps after it. Returns its record with them done: the core would only find
  * that each has succeeded, by a new view of the cluster. It still decides about steps that may have to wait for a maintenance window. Null if
  * the plan is not a running expansion, or has ordered nothing.
  */

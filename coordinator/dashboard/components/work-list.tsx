@@ -32,7 +32,7 @@ function WorkDone({ plan: { purpose, progress, job } }: { plan: ListedPlan }) {
       />
       <p class="facts fine">
         <span>
-          step {Math.min(progress.done + 1, progress.total)} of {progress.total}
+          steps done: {progress.done} of {progress.total}
         </span>
         {job !== null && <JobFacts job={job} />}
       </p>

@@ -127,7 +127,7 @@ describe('a volume in mode auto whose fullest subvolume is below its level', () 
     });
   });
 
-  test('at most one order is in flight, whatever the number of volumes that are full', () => {
+  test('only one plan has orders in flight, whatever the number of volumes that are full', () => {
     const pool = createPool({
       servers: alikeServers(3, { b1: { freePercent: 12 }, b2: {}, b3: { freePercent: 12 }, b4: {} }),
       volumes: {

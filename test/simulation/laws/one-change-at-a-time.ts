@@ -1,6 +1,6 @@
 // Law 2: at most one change of the pool at a time. Plans run beside each other only if they change different volumes. A retirement also
 // runs beside expansions and rebalances of its own volumes, and its server leaves the pool only when no other plan is in progress. No server
-// starts an action for an order while any server is still working on another step. An order is repeated only after the previous one has
+// starts a changing command while any server still runs one for another step. An order is repeated only after the previous one has
 // ended or timed out, or in a new epoch, in which servers refuse the orders of the old one.
 import { longestRunMs } from '../../../coordinator/core/execution/latest-possible-end.ts';
 import { concerns, type GoalKind, volumesOf } from '../../../shared/model/goal.ts';

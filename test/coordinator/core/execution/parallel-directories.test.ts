@@ -3,7 +3,8 @@ import { expect, test } from 'vitest';
 import { cancelPlan } from '../../../../coordinator/core/execution/cancel-plan.ts';
 import { ordersToSend } from '../../../../coordinator/core/execution/orders-to-send.ts';
 import { assert } from '../../../../shared/lib/assert.ts';
-import { alikeServers, autoPolicy } from '../../../support/cluster-builder.ts';
+import { defaultClusterIntent } from '../../../../shared/model/cluster-intent.ts';
+import { alikeServers, autoPolicy, type StateSpec } from '../../../support/cluster-builder.ts';
 import { fillingCluster, policies, recordOf } from '../../../support/plan-in-flight.ts';
 import {
   activate,
@@ -53,10 +54,34 @@ test('only the directory that was refused is ordered again', () => {
 test.each([
   ['failed', 'done'],
   ['done', 'failed'],
+  ['failed', 'failed'],
 ] as const)('the plan fails before add-brick if the directories are %s and %s', (...results) => {
   const pool = ordered(...results);
   expect(runToEnd(pool, { policies }).status).toBe('failed');
   expect(statusesOf(pool)).toEqual([...results, 'waiting', 'waiting']);
+});
+
+test('a failed plan does not show a withdrawn directory as in progress', () => {
+  const pool = ordered('failed', 'refused');
+  runToEnd(pool, { policies });
+  expect(statusesOf(pool)).toEqual(['failed', 'waiting', 'waiting', 'waiting']);
+});
+
+test('directories that a restart has withdrawn are ordered together after one delay', () => {
+  const pool = ordered('refused', 'refused');
+  expect(activate(pool, { policies, epoch: 2 }).orders).toEqual([]);
+  pool.now += 1500;
+  expect(activate(pool, { policies, epoch: 2 }).orders).toHaveLength(2);
+});
+
+test.each<[string, StateSpec, string[]]>([
+  ['an offline server gets no order', { silentMs: { gluster2: 100_000 } }, ['gluster1']],
+  ['a frozen cluster gets no order', { rest: { intent: { ...defaultClusterIntent, isFrozen: true } } }, []],
+])('%s', (_, spec, servers) => {
+  const pool = ordered('refused', 'refused');
+  activate(pool, { policies });
+  pool.now += 1500;
+  expect(activate(pool, { policies, ...spec }).orders.map(({ server }) => server)).toEqual(servers);
 });
 
 test('a failed plan ends only after its other orders have ended', () => {
