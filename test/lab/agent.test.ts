@@ -12,6 +12,7 @@ import { startMoreAgents } from './more-agents.ts';
 import type { MortarLab } from './mortar.ts';
 import type { Server } from './server.ts';
 import { test } from './shared-pool.ts';
+import { stopMountUnit } from './unmount.ts';
 
 const shapes: Record<VolumeKind, string> = {
   distribute: '',
@@ -138,7 +139,7 @@ describeLab('agents on three servers', () => {
 
   test('refuse a slot whose disk was unmounted, and stop counting its space', async () => {
     const three = mortar.lab.server(3);
-    await three.sh('systemctl stop bricks-b2.mount');
+    await three.sh(stopMountUnit('bricks-b2.mount'));
     const { sections } = await listener.report(three.name, 'an unmounted slot', ({ sections }) =>
       (seen(sections.slots) ?? []).some((slot) => slot.problem !== null),
     );

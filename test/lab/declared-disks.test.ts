@@ -7,6 +7,7 @@ import { type Ended, runMortar } from '../coordinator/cli/run-mortar.ts';
 import { describeLab } from './describe-lab.ts';
 import { type MortarLab, startMortarLab } from './mortar.ts';
 import type { Server } from './server.ts';
+import { unmount } from './unmount.ts';
 
 const mebibyte = 1024 ** 2;
 const mountPoint = '/bricks/b1';
@@ -85,7 +86,7 @@ describeLab('declared disks', () => {
   });
 
   test('a disk that is unmounted by hand is mounted again, with what is on it', async () => {
-    await server.sh(`umount ${mountPoint}`);
+    await server.sh(unmount(mountPoint));
     await mortar.until('the mount to be there again', async () => {
       const { code, stdout } = await server.run(['cat', `${mountPoint}/file`]);
       return code === 0 && stdout === 'kept\n';

@@ -1,5 +1,9 @@
-// An agent checks each Gluster mount from time to time, and each new one at once. For that moment, the mount is busy.
+// An agent reads its disks and Gluster mounts from time to time, and at once after a change. For that moment, the mount is busy.
+
+const withRetries = (command: string): string => `timeout 30 sh -c 'until ${command}; do sleep 0.2; done'`;
 
 /** A shell command that unmounts, and tries again for 30 seconds. */
-export const unmount = (mountPoint: string): string =>
-  `timeout 30 sh -c 'until umount ${mountPoint}; do sleep 0.2; done'`;
+export const unmount = (mountPoint: string): string => withRetries(`umount ${mountPoint}`);
+
+/** Like `unmount`, but systemd knows the new state when the command ends. */
+export const stopMountUnit = (unit: string): string => withRetries(`systemctl stop ${unit}`);

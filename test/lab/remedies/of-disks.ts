@@ -1,4 +1,5 @@
 // Problems with disks.
+import { stopMountUnit, unmount } from '../unmount.ts';
 import { killBrick, store, type Trouble } from './trouble.ts';
 
 export const ofDisks: readonly Trouble[] = [
@@ -6,7 +7,7 @@ export const ofDisks: readonly Trouble[] = [
     what: 'the disk of a brick is not mounted',
     provoke: async ([, two]) => {
       await killBrick(two, 'films');
-      await two.sh('systemctl stop bricks-b1.mount');
+      await two.sh(stopMountUnit('bricks-b1.mount'));
     },
     finding: 'slot-unmounted gluster2:/bricks/b1',
     says: /the slot gluster2:\/bricks\/b1 cannot be used/,
@@ -21,7 +22,7 @@ export const ofDisks: readonly Trouble[] = [
         gluster --mode=script volume create outside ${two.name}:/srv/outside/brick
         gluster --mode=script volume start outside`);
       await killBrick(two, 'outside');
-      await two.sh('systemctl stop srv-outside.mount');
+      await two.sh(stopMountUnit('srv-outside.mount'));
     },
     finding: 'brick-unmounted gluster2:/srv/outside/brick',
     says: /the disk of the brick gluster2:\/srv\/outside\/brick of outside is not mounted/,
@@ -47,15 +48,14 @@ export const ofDisks: readonly Trouble[] = [
         cp -a ${store}/. /run/small; mount --bind /run/small ${store}`),
     finding: 'store-full gluster3',
     says: /on gluster3 glusterd cannot save changes/,
-    byHand: ([, , three]) =>
-      three.sh(`until umount ${store}; do sleep 0.1; done; umount /run/small; rmdir /run/small`),
+    byHand: ([, , three]) => three.sh(`${unmount(store)}; ${unmount('/run/small')}; rmdir /run/small`),
   },
   {
     what: 'a new disk is mounted instead of an old one',
     async provoke([, two]) {
       await killBrick(two, 'films');
       await two.sh(`device=$(findmnt -no SOURCE /bricks/b1); uuid=$(findmnt -no UUID /bricks/b1)
-        systemctl stop bricks-b1.mount; mkfs.xfs -q -f -i size=512 -m "uuid=$uuid" $device; systemctl start bricks-b1.mount`);
+        ${stopMountUnit('bricks-b1.mount')}; mkfs.xfs -q -f -i size=512 -m "uuid=$uuid" $device; systemctl start bricks-b1.mount`);
     },
     finding: 'disk-replaced gluster2:/bricks/b1/films-1',
     says: /the disk of the brick gluster2:\/bricks\/b1\/films-1 of films was replaced by an empty one/,
