@@ -4,7 +4,6 @@ import fc from 'fast-check';
 import { bricksOf } from '../../coordinator/core/cluster/cluster.ts';
 import type { State } from '../../coordinator/core/cluster/state.ts';
 import { viewCluster } from '../../coordinator/core/view/view-cluster.ts';
-import type { Order } from '../../shared/model/order.ts';
 import { subvolumesOf } from '../../shared/model/volume.ts';
 import type { ClusterSpec, VolumeSpec } from './cluster-builder.ts';
 import type { DiskSpec } from './disk-spec.ts';
@@ -135,9 +134,4 @@ export function brokenSets(state: State, now: number): string[] {
     const odd = sets.flat().length === volume.volume.bricks.length ? [] : ['an incomplete subvolume'];
     return [...doubled.map((set) => `two on one server: ${JSON.stringify(set)}`), ...shared, ...odd];
   });
-}
-
-/** Returns the attempts of each step's orders as text, in the order in which they were issued. */
-export function stepsOrdered(orders: readonly Order[]): string[] {
-  return orders.map((order) => `${order.stepIndex} ${order.step.kind}`);
 }

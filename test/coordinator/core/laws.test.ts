@@ -5,10 +5,11 @@ import { expect, test } from 'vitest';
 import { checkPlan } from '../../../coordinator/core/decisions/approve-plan.ts';
 import { reconcile } from '../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../coordinator/core/view/view-cluster.ts';
+import { present } from '../../../shared/lib/assert.ts';
 import { canonicalJson } from '../../../shared/lib/canonical-json.ts';
 import type { VolumeName } from '../../../shared/model/names.ts';
 import { isUnderWay } from '../../../shared/model/plan.ts';
-import { arbitraryCluster, brokenSets, shuffled, stepsOrdered } from '../../support/arbitrary-cluster.ts';
+import { arbitraryCluster, brokenSets, shuffled } from '../../support/arbitrary-cluster.ts';
 import { autoPolicy, buildState, morning } from '../../support/cluster-builder.ts';
 import { countChanges, orderedSteps } from '../../support/count-changes.ts';
 import { fillingCluster } from '../../support/plan-in-flight.ts';
@@ -125,20 +126,26 @@ test('a pool that is grown with whatever mishaps keeps law 3 and law 2, and ever
   expect(Math.min(ends.done, ends.failed)).toBeGreaterThan(0);
 });
 
-test('no step is ordered before the one ahead of it is done', () => {
+test('each step is ordered once, and only directories on different servers do not wait for each other', () => {
   fc.assert(
     fc.property(arbitraryCluster, (cluster) => {
       const pool = createPool(cluster);
       for (let turn = 0; turn < 40; turn += 1) {
-        activate(pool, {
+        const { orders } = activate(pool, {
           policies: { vol1: { ...autoPolicy, cooldownSeconds: 100_000, emergency: { freePercent: 0 } } },
         });
+        for (const { plan, step, stepIndex } of orders) {
+          const record = present(pool.memory.plans.get(plan), 'the plan of an order');
+          const unfinished = record.plan.steps.filter(
+            (_, index) => index < stepIndex && record.steps[index]?.status !== 'done',
+          );
+          for (const earlier of unfinished) expect(countChanges([{ step: earlier }, { step }])).toBe(1);
+        }
         pool.now += 1000;
         finishRebalances(pool);
       }
-      const steps = [...pool.memory.plans.values()].flatMap(({ plan }) => plan.steps);
-      const inOrder = steps.map((step, index) => `${index} ${step.kind}`);
-      expect(stepsOrdered(pool.orders)).toEqual(inOrder.slice(0, pool.orders.length));
+      const ordered = pool.orders.map(({ stepIndex }) => stepIndex);
+      expect(ordered).toEqual([...new Set(ordered)]);
     }),
     { numRuns: randomCases(100) },
   );

@@ -16,7 +16,7 @@ import { signingKeys } from '../signing-keys.ts';
 import { createSimulatedCluster, type SimulatedCluster } from '../simulated-cluster.ts';
 import { publicKeyPath } from '../simulated-servers.ts';
 
-/** The operator's actions besides approving the plan. They start as soon as the plan's first step is done. */
+/** The operator's actions besides approving the plan. They start as soon as the plan's first step is ordered. */
 export const stories = ['approves', 'approves and cancels', 'approves, pauses and resumes'] as const;
 export type Story = (typeof stories)[number];
 
@@ -156,6 +156,7 @@ function createOperator(story: Story, cluster: SimulatedCluster, now: () => numb
   let approvedHash: string | null = null;
   let cancelledAt: number | null = null;
   let pausedAt: number | null = null;
+  let hasBegun = false;
   let hasPaused = false;
   let ended: PlanRecord | null = null;
 
@@ -190,8 +191,8 @@ function createOperator(story: Story, cluster: SimulatedCluster, now: () => numb
     // The plan is approved, although the coordinator died before it could respond.
     approvedHash ??= plan.hash;
     if (record.endedAt !== null) ended = record;
-    const isUnderWay = record.steps[0]?.status === 'done' && ended === null;
-    if (!isUnderWay) return;
+    hasBegun ||= record.steps[0]?.status !== 'waiting';
+    if (!hasBegun || ended !== null) return;
     if (story === 'approves and cancels' && status === 'running') {
       const before = accepted();
       if (ask((to) => to.cancel(plan.id, who))) cancelledAt = before;
