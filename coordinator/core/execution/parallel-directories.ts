@@ -33,22 +33,34 @@ function pendingDirectories({ plan, steps }: PlanRecord): Directory[] {
 /** Records the outcomes of ordered directories. The plan then shows which server it is waiting for, and delays before retries overlap. */
 export function withDirectoryOutcomes({ outcomes }: State, record: PlanRecord, now: number): PlanRecord {
   const isEnding = record.status !== 'running' && record.status !== 'paused';
-  return pendingDirectories(record).reduce((current, { stepIndex, progress }) => {
+  return pendingDirectories(record).reduce((current, { stepIndex, progress }, place) => {
     const outcome = outcomes.get(progress.orderId ?? '');
     if (progress.status !== 'ordered' || outcome === undefined) return current;
-    return withStep(current, stepIndex, changeAfter(outcome, { progress, isEnding, now }));
+    return withStep(
+      current,
+      stepIndex,
+      changeAfter(outcome, { progress, isCurrent: place === 0, isEnding, now }),
+    );
   }, record);
+}
+
+interface Situation {
+  readonly progress: StepProgress;
+  /** The current step gets its message from advance-plan.ts. */
+  readonly isCurrent: boolean;
+  readonly isEnding: boolean;
+  readonly now: number;
 }
 
 function changeAfter(
   outcome: Outcome,
-  { progress, isEnding, now }: { progress: StepProgress; isEnding: boolean; now: number },
+  { progress, isCurrent, isEnding, now }: Situation,
 ): Partial<StepProgress> {
   const { kind, message } = outcome;
   if (kind === 'done')
     return { status: 'done', endedAt: now, message: null, ...(progress.stalled && { stalled: null }) };
-  if (kind === 'failed') return isEnding ? { status: 'failed', endedAt: now, message } : {};
-  if (kind === 'unknown') return {};
+  if (kind === 'failed' && isEnding) return { status: 'failed', endedAt: now, message };
+  if (kind === 'failed' || kind === 'unknown') return isCurrent ? {} : { message };
   if (isEnding) return { status: 'waiting', message };
   const next = afterRefusal(outcome, progress, now);
   return next.kind === 'retry' ? { status: 'waiting', retryAt: next.at, message } : {};

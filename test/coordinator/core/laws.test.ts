@@ -145,7 +145,7 @@ test('each step is ordered once, and only directories on different servers do no
         finishRebalances(pool);
       }
       const ordered = pool.orders.map(({ stepIndex }) => stepIndex);
-      expect(ordered).toEqual([...new Set(ordered)]);
+      expect(ordered.toSorted((one, other) => one - other)).toEqual([...ordered.keys()]);
     }),
     { numRuns: randomCases(100) },
   );

@@ -68,7 +68,7 @@ const scenario: Scenario = {
 /** An expansion takes a minute, and a killed process is restarted after three seconds. */
 const limitMs = 20 * 60_000;
 const operatorEveryMs = 100;
-/** Slow enough for an operator to act between two steps. */
+/** Slow enough for an operator to act while an order is in flight. */
 const messageMs = 150;
 const pauseMs = 10_000;
 /** Time after the end in which unwanted actions would be noticed. */

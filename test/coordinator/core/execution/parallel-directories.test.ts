@@ -37,6 +37,21 @@ test('add-brick waits for the slowest server, and the plan shows which one that 
   expect(statusesOf(pool)).toEqual(['ordered', 'done', 'waiting', 'waiting']);
 });
 
+test('the error of a directory is shown while an earlier one is still awaited', () => {
+  const pool = ordered('lost', 'failed');
+  activate(pool, { policies });
+  expect(recordOf(pool).steps[1]?.message).toBe("Gluster's words for failed");
+  expect(activate(pool, { policies }).plans).toEqual([]);
+});
+
+test('at most 32 directories are ordered at once', () => {
+  const servers = alikeServers(40, { b1: { freePercent: 12 }, b2: {} });
+  const bricks = Object.keys(servers).map((server) => `${server}:b1/vol1`);
+  const pool = createPool({ servers, volumes: { vol1: { kind: 'distribute', bricks } } });
+  const vol1 = { ...autoPolicy, target: { freePercent: 55 } };
+  expect(activate(pool, { policies: { vol1 } }).orders).toHaveLength(32);
+});
+
 test('a server with two new bricks gets one order at a time', () => {
   const servers = alikeServers(2, { b1: { freePercent: 12 }, b2: {}, b3: {} });
   const pool = createPool({ ...fillingCluster, servers });
