@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { createProgressReporter } from './test/support/progress-reporter.ts';
+import { strayErrorReporter } from './test/support/repeated-files.ts';
 import { slowTests } from './test/support/slow-tests.ts';
 import { testPart } from './test/support/test-part.ts';
 
@@ -114,8 +115,10 @@ export default defineConfig({
         : [
             'minimal',
             createProgressReporter((line) => process.stdout.write(`${line}\n`)),
+            strayErrorReporter,
             ['json', { outputFile: reportFile }],
           ],
+    // Projects of one group need the same number of workers. Each sets its own, because the default depends on the cores.
     projects: [
       {
         test: {
@@ -177,6 +180,7 @@ export default defineConfig({
         test: {
           name: 'npm',
           include: [npmTest],
+          fileParallelism: false,
           testTimeout: 600_000,
           hookTimeout: 1_800_000,
           sequence: { groupOrder: 2 },
@@ -205,6 +209,7 @@ export default defineConfig({
         test: {
           name: 'openstack',
           include: [openstackTest],
+          fileParallelism: false,
           ...labLimits,
           sequence: { groupOrder: 2 },
         },

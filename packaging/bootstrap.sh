@@ -86,10 +86,18 @@ run_npm() {
 # npm may wait forever for a large download that has stalled. It is killed then, and started once more.
 unstuck() {
   status=0
-  timeout --foreground --signal=KILL 4m "$@" || status=$?
+  run_within 4m "$@" || status=$?
   [ $status = 137 ] || return $status
   say "npm was not done after 4 minutes; trying once more, for half an hour at most"
-  timeout --foreground --signal=KILL 30m "$@"
+  run_within 30m "$@"
+}
+
+# The command runs in the background, because a shell handles no signal before its foreground command has ended.
+run_within() {
+  timeout --foreground --signal=KILL --kill-after=5s "$@" &
+  trap 'kill $! 2>/dev/null || true; wait; exit 143' TERM HUP
+  trap 'kill $! 2>/dev/null || true; wait; exit 130' INT
+  wait $!
 }
 
 # Returns the version that package.json pins on the line that starts with $1.

@@ -1,6 +1,7 @@
 // npm test, npm run test:rest, npm run test:all: run.ts main|rest|all [FILTER …]. With a filter, which goes to vitest as it is, all tests
 // of the files that it names run, whichever part they belong to.
 import { describeError } from '../shared/lib/errors.ts';
+import { missingForBrowser } from './browser/open-browser.ts';
 import { installTools, missingForLab, testTools } from './lab/requirements.ts';
 import { checkFigures } from './support/check-figures.ts';
 import { runChecks, type Stage } from './support/run-checks.ts';
@@ -41,10 +42,15 @@ function longStages(part: 'rest' | 'all'): Stage[] {
 }
 
 const say = (line: string): void => void process.stdout.write(`${line}\n`);
-const missing = missingForLab();
-// If the installation fails, only the tests that need the programs fail.
-if (missing === null) await installTools(say, testTools).catch((error) => say(describeError(error)));
-else say(`tests on real servers cannot run: ${missing}`);
+
+async function prepare(): Promise<void> {
+  const noBrowser = missingForBrowser();
+  if (noBrowser !== null) say(`tests of the dashboard cannot run: ${noBrowser}`);
+  const noLab = missingForLab();
+  // If the installation fails, only the tests that need the programs fail.
+  if (noLab === null) await installTools(say, testTools).catch((error) => say(describeError(error)));
+  else say(`tests on real servers cannot run: ${noLab}`);
+}
 
 const [part = '', ...args] = process.argv.slice(2);
 const stages: Record<string, readonly Stage[]> = {
@@ -52,7 +58,7 @@ const stages: Record<string, readonly Stage[]> = {
   rest: longStages('rest'),
   all: longStages('all'),
 };
-const chosen: Stage = { hasSources: true, tests: [{ part: 'all', projects: ['*'], args }] };
+const chosen: Stage = { hasSources: true, tests: [{ part: 'all', projects: ['!openstack'], args }] };
 process.exitCode = await (args.length > 0
-  ? runChecks([chosen])
-  : runChecks(stages[part] ?? [], part === 'all' ? checkFigures : undefined));
+  ? runChecks([chosen], { prepare })
+  : runChecks(stages[part] ?? [], { prepare, ...(part === 'all' && { warn: checkFigures }) }));

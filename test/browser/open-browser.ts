@@ -9,8 +9,9 @@ const programs = ['/usr/bin/chromium-headless-shell', '/usr/bin/chromium'] as co
 
 /** Why there can be no browser here, in one sentence; null when there can. */
 export function missingForBrowser(): string | null {
-  if (programs.some(existsSync) || process.getuid?.() === 0) return null;
-  return 'the page is looked at with Chromium, and "apt-get install chromium" brings it';
+  const canInstall = process.getuid?.() === 0 && existsSync('/usr/bin/apt-get');
+  if (programs.some(existsSync) || canInstall) return null;
+  return 'Chromium is missing; on Debian, run "apt-get install chromium" as root';
 }
 
 /** Starts Chromium, and installs it first where it is missing. */

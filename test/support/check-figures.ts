@@ -6,10 +6,10 @@ import { join } from 'node:path';
 const quickBenches = ['activation'];
 
 /** Returns one line for each figure that is worse than in the guide. */
-export function checkFigures(): Promise<string[]> {
+export function checkFigures(signal: AbortSignal): Promise<string[]> {
   const program = join(import.meta.dirname, '../bench/main.ts');
   return new Promise((resolve) => {
-    execFile(process.execPath, [program, '--check', ...quickBenches], (error, stdout, stderr) => {
+    execFile(process.execPath, [program, '--check', ...quickBenches], { signal }, (error, stdout, stderr) => {
       const isMeasured = error === null || error.code === 2;
       const lines = (isMeasured ? stdout : `not measured: ${stderr}`).trim().split('\n');
       resolve(lines.filter((line) => line !== '').map((line) => `warning: ${line}`));

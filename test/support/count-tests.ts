@@ -1,4 +1,4 @@
-// Converts vitest's report to the counts on the last line, and to a line for each failure. Everything except a passed test counts as a
+// Converts vitest's report to the counts on the last line, and to a line for each failure. Everything except a passed or skipped test is a
 // failure: a file that could not be loaded, a failed hook, an unhandled error, or a run without tests.
 import { relative } from 'node:path';
 import type { JsonTestResults } from 'vitest/node';

@@ -1,7 +1,7 @@
 // Tests which result of a repeated test file counts.
 import { expect, test } from 'vitest';
 import { countTests, type VitestRun } from './count-tests.ts';
-import { failedFiles, replaceFailed } from './repeated-files.ts';
+import { failedFiles, replaceFailed, strayErrorCode } from './repeated-files.ts';
 
 function runOf(exitCode: number, files: Record<string, string>): VitestRun {
   const testResults = Object.entries(files).map(([name, status]) => ({
@@ -40,4 +40,10 @@ test('their second results count, and those that fail again stay failed', () => 
   const good = runOf(0, { 'b.test.ts': 'passed', 'c.test.ts': 'passed' });
   expect(countTests(replaceFailed(first, good), true)).toMatchObject({ passed: 3, failures: [] });
   expect(countTests(replaceFailed(first, { exitCode: null, report: null }), true).failures).toHaveLength(1);
+});
+
+test('an unhandled error in a file that was not repeated stays a failure', () => {
+  const good = runOf(0, { 'b.test.ts': 'passed', 'c.test.ts': 'passed' });
+  const { failures } = countTests(replaceFailed({ ...first, exitCode: strayErrorCode }, good), true);
+  expect(failures).toEqual([expect.stringMatching('an error outside of the tests')]);
 });

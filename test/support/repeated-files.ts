@@ -1,8 +1,22 @@
 // Selects the failed test files for a second run, and merges the results of both runs.
 import { relative } from 'node:path';
+import type { Reporter } from 'vitest/node';
 import { countTests, type VitestRun } from './count-tests.ts';
 
 type TestFile = NonNullable<VitestRun['report']>['testResults'][number];
+
+/** The exit code after an unhandled error in a file that passed. That file is not repeated, and the JSON report lacks the error. */
+export const strayErrorCode = 3;
+
+export const strayErrorReporter: Reporter = {
+  onTestRunEnd(files, errors) {
+    const passed = files.filter((file) => file.state() === 'passed');
+    if (!errors.some((error) => passed.some(({ moduleId }) => moduleId === error.VITEST_TEST_PATH))) return;
+    process.once('exit', () => {
+      process.exitCode = strayErrorCode;
+    });
+  },
+};
 
 /** A counterexample of a random test is a fault, even if the next random cases pass. */
 function mayRepeat({ status, assertionResults }: TestFile): boolean {
@@ -20,5 +34,6 @@ export function replaceFailed(first: VitestRun, second: VitestRun): VitestRun {
   const kept = (first.report?.testResults ?? []).filter((file) => !mayRepeat(file));
   const testResults = [...kept, ...(second.report?.testResults ?? [])];
   const repeated = countTests(first, false).failures;
-  return { exitCode: second.exitCode, report: second.report && { testResults }, repeated };
+  const { exitCode } = first.exitCode === strayErrorCode ? first : second;
+  return { exitCode, report: second.report && { testResults }, repeated };
 }

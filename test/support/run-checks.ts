@@ -26,21 +26,28 @@ export interface Stage {
   readonly tests: readonly VitestOptions[];
 }
 
+interface Hooks {
+  /** Runs first. A signal does not interrupt it, so that no package stays half installed. */
+  readonly prepare?: () => Promise<void>;
+  /** Runs last, and returns warnings. */
+  readonly warn?: (signal: AbortSignal) => Promise<readonly string[]>;
+}
+
+const stopped: Counts = { passed: 0, skipped: 0, failures: ['a signal stopped the run'], repeated: [] };
+
 /**
  * Runs the stages in sequence. Prints the slowest files, what `warn` returns, the failures, and a last line with the counts. Returns the exit
- * code: 0, or 1 if anything failed. After Ctrl-C or SIGTERM, no further tests start.
+ * code: 0, or 1 if anything failed. After Ctrl-C or SIGTERM, no further tests start, and the run has failed.
  */
-export async function runChecks(
-  stages: readonly Stage[],
-  warn: () => Promise<readonly string[]> = async () => [],
-): Promise<number> {
+export async function runChecks(stages: readonly Stage[], { prepare, warn }: Hooks = {}): Promise<number> {
   const end = endWithRun();
-  await offerNatsServer();
   const sources: Counts[] = [];
   const runs: VitestRun[] = [];
   const stopping = new AbortController();
   const { signal } = stopping;
-  for (const name of ['SIGINT', 'SIGTERM']) process.once(name, () => stopping.abort());
+  for (const name of ['SIGINT', 'SIGTERM']) process.on(name, () => stopping.abort());
+  await prepare?.();
+  if (!signal.aborted) await offerNatsServer();
   for (const { hasSources, tests } of stages) {
     if (signal.aborted) break;
     const [checked, tested] = await Promise.all([
@@ -50,11 +57,13 @@ export async function runChecks(
     sources.push(...checked);
     runs.push(...tested);
   }
+  const warnings = signal.aborted || warn === undefined ? [] : await warn(signal);
   await end();
 
-  for (const line of [...describeSlowest(runs), ...(signal.aborted ? [] : await warn())]) say(line);
+  for (const line of [...describeSlowest(runs), ...warnings]) say(line);
   const isStrict = process.env.MORTAR_REQUIRE_LAB === '1';
-  const counts = addCounts([...sources, ...runs.map((run) => countTests(run, isStrict))]);
+  const tests = runs.map((run) => countTests(run, isStrict));
+  const counts = addCounts([...sources, ...tests, ...(signal.aborted ? [stopped] : [])]);
   const all = await addEarlier(counts);
   for (const line of [...describeFailures(all), describeCounts(all)]) say(line);
   return counts.failures.length === 0 ? 0 : 1;

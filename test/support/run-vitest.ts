@@ -1,5 +1,6 @@
 // Runs vitest for some projects of vitest.config.ts and reads its report.
 import { type ChildProcess, spawn } from 'node:child_process';
+import { addAbortListener, once } from 'node:events';
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { setPriority, tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -30,21 +31,21 @@ const mostRepeated = 4;
 
 /** Runs vitest, and failed files once more unless the run was stopped: one after the other, because they may have failed for lack of CPU time. */
 export async function runVitest(options: VitestOptions, signal: AbortSignal): Promise<VitestRun> {
-  const run = await runOnce(options);
+  const run = await runOnce(options, signal);
   const failed = failedFiles(run);
   const mayRepeat = options.isRepeated === true && !signal.aborted;
   if (!mayRepeat || failed.length === 0 || failed.length > mostRepeated) return run;
   process.stdout.write(`run once more, because they failed: ${failed.join(', ')}\n`);
-  return replaceFailed(run, await runOnce({ ...options, args: ['--no-file-parallelism', ...failed] }));
+  return replaceFailed(
+    run,
+    await runOnce({ ...options, args: ['--no-file-parallelism', ...failed] }, signal),
+  );
 }
 
-async function runOnce({
-  projects,
-  part,
-  isComputing = false,
-  isQuick = false,
-  args = [],
-}: VitestOptions): Promise<VitestRun> {
+async function runOnce(
+  { projects, part, isComputing = false, isQuick = false, args = [] }: VitestOptions,
+  signal: AbortSignal,
+): Promise<VitestRun> {
   const scratch = await mkdtemp(join(tmpdir(), 'mortar-tests-'));
   const file = join(scratch, 'report.json');
   const chosen = projects.map((project) => `--project=${project}`);
@@ -58,25 +59,17 @@ async function runOnce({
   try {
     const child = spawn(process.execPath, command, { cwd: root, stdio: 'inherit', env });
     if (isComputing && child.pid !== undefined) setPriority(child.pid, computingPriority);
-    return { exitCode: await waitFor(child), report: await readReport(file) };
+    return { exitCode: await waitFor(child, signal), report: await readReport(file) };
   } finally {
     await rm(scratch, { recursive: true });
   }
 }
 
-/**
- * Returns the exit code; null if a signal ended the child. On Ctrl-C the terminal also signals the child, so this process only waits while
- * the tests clean up and are counted. SIGTERM must be forwarded.
- */
-async function waitFor(child: ChildProcess): Promise<number | null> {
-  const stay = (): void => {};
-  const passOn = (): void => void child.kill('SIGTERM');
-  process.on('SIGINT', stay).on('SIGTERM', passOn);
-  try {
-    return await new Promise((resolve, reject) => child.on('error', reject).on('close', resolve));
-  } finally {
-    process.off('SIGINT', stay).off('SIGTERM', passOn);
-  }
+/** Returns the exit code; null if a signal ended the child. `signal` stops the child, which is still awaited. */
+async function waitFor(child: ChildProcess, signal: AbortSignal): Promise<number | null> {
+  addAbortListener(signal, () => child.kill('SIGTERM'));
+  const [exitCode] = await once(child, 'close');
+  return exitCode;
 }
 
 /** A crashed vitest leaves a missing or truncated report, which returns null instead of an error. */

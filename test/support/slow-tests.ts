@@ -29,6 +29,6 @@ export const slowTests: readonly string[] = [
   ...ofAgent.map((pattern) => `test/agent/${pattern}`),
   ...ofCoordinator.map((pattern) => `test/coordinator/${pattern}`),
   'test/shared/runtime/{daemon-arguments,lifecycle,nats-bus,run-command,write-out}.test.ts',
-  'test/{packaging/bundle,support/end-with-run}.test.ts',
+  'test/{packaging/bundle,support/end-with-run,vitest-config}.test.ts',
   'test/simulation/**',
 ];
