@@ -52,6 +52,21 @@ describe.skipIf(missingForBrowser() !== null)('who uses the page', () => {
     expect(served.served.orders.map(({ step }) => step.kind)).toEqual(Array(3).fill('make-brick-directory'));
   });
 
+  test('sees no step in progress in a plan that has ended', async () => {
+    const { page } = await visit(browser, served, '#/plans/grow-films-20261121t100000z');
+    await page.getByRole('button', { name: 'Approve' }).click();
+    await passTime();
+    await page.getByText('in progress').first().waitFor();
+    const headers = { authorization: `Bearer ${served.tokens.operator}` };
+    const url = '/v1/plans/grow-films-20261121t100000z/cancel';
+    await served.served.api.inject({ method: 'POST', url, payload: {}, headers });
+    // No server answers, so the plan ends when its orders have expired.
+    await served.served.clock.advance(20 * 60_000);
+    await page.reload();
+    await page.getByText('interrupted').first().waitFor();
+    expect(await page.locator('.steps').getByText('in progress').count()).toBe(0);
+  });
+
   test('sees no action that the role forbids', async () => {
     const { page } = await visit(browser, served, '', { token: served.tokens.viewer });
     await page.getByText('pending approval').first().waitFor();

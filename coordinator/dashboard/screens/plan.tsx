@@ -45,7 +45,7 @@ export function PlanScreen({ name }: { name: string }) {
             aside={<small>{`${plan.progress.done} of ${plan.progress.total} done`}</small>}
           >
             <LongWork job={plan.job} />
-            <StepLines steps={plan.steps} />
+            <StepLines steps={plan.steps} endedAt={plan.endedAt} />
           </Section>
           {plan.candidates.length > 0 && (
             <Section title="Slots">
@@ -83,33 +83,34 @@ function LongWork({ job }: Pick<PlanView, 'job'>) {
 
 type Step = PlanView['steps'][number];
 
-const tones: Readonly<Record<Step['progress']['status'], Tone>> = {
-  waiting: 'quiet',
-  ordered: 'busy',
-  done: 'good',
-  failed: 'critical',
-};
-const words: Readonly<Record<Step['progress']['status'], string>> = {
-  waiting: '',
-  ordered: 'in progress',
-  done: 'done',
-  failed: 'failed',
+/** A step is interrupted if its plan ended while it was in progress. */
+type StepStatus = Step['progress']['status'] | 'interrupted';
+
+const looks: Readonly<Record<StepStatus, { tone: Tone; words: string }>> = {
+  waiting: { tone: 'quiet', words: '' },
+  ordered: { tone: 'busy', words: 'in progress' },
+  interrupted: { tone: 'quiet', words: 'interrupted' },
+  done: { tone: 'good', words: 'done' },
+  failed: { tone: 'critical', words: 'failed' },
 };
 
-function StepLines({ steps }: { steps: readonly Step[] }) {
+function StepLines({ steps, endedAt }: Pick<PlanView, 'steps' | 'endedAt'>) {
   return (
     <ol class="steps">
-      {steps.map(({ index, description, progress }) => (
-        <li key={index} class={tones[progress.status]}>
-          <span>
-            {description}
-            {progress.message !== null && progress.status !== 'done' && <small> {progress.message}</small>}
-          </span>
-          <span class="when">
-            {words[progress.status]} <When progress={progress} />
-          </span>
-        </li>
-      ))}
+      {steps.map(({ index, description, progress }) => {
+        const status = progress.status === 'ordered' && endedAt !== null ? 'interrupted' : progress.status;
+        return (
+          <li key={index} class={looks[status].tone}>
+            <span>
+              {description}
+              {progress.message !== null && status !== 'done' && <small> {progress.message}</small>}
+            </span>
+            <span class="when">
+              {looks[status].words} {status !== 'interrupted' && <When progress={progress} />}
+            </span>
+          </li>
+        );
+      })}
     </ol>
   );
 }
