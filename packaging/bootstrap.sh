@@ -33,7 +33,7 @@ run_elsewhere() {
 set_up() {
   mkdir -p .cache
   exec 9>.cache/bootstrap.lock
-  flock 9
+  run_within 2h flock 9 || fail "another installation still holds .cache/bootstrap.lock; end it and try again"
   # npm's default pauses between retries (10 s and more) would take minutes without a network.
   export npm_config_fetch_retries=4 npm_config_fetch_retry_mintimeout=1000 npm_config_fetch_retry_maxtimeout=4000
   # `npm pack --dry-run` passes its option on.
@@ -94,10 +94,17 @@ unstuck() {
 
 # The command runs in the background, because a shell handles no signal before its foreground command has ended.
 run_within() {
-  timeout --foreground --signal=KILL --kill-after=5s "$@" &
-  trap 'kill $! 2>/dev/null || true; wait; exit 143' TERM HUP
-  trap 'kill $! 2>/dev/null || true; wait; exit 130' INT
+  timeout --signal=KILL "$@" &
+  trap 'abort 143' TERM HUP
+  trap 'abort 130' INT
   wait $!
+}
+
+# timeout leads a process group, which includes the install scripts of npm.
+abort() {
+  kill -KILL $! -$! 2>/dev/null || true
+  wait
+  exit "$1"
 }
 
 # Returns the version that package.json pins on the line that starts with $1.
