@@ -1,7 +1,7 @@
 // Tests each finding on real servers: the problem is created, the first line of `mortar health` must name its cause, and the remedy must
-// fix it exactly as printed. All cases share one pool and must restore it; after a failure a new pool is booted. Cases for other findings
+// fix it exactly as printed. Cases share a pool and must leave it healthy; after a failure a new pool is booted. Cases for other findings
 // go into remedies/.
-import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { describeLab } from './describe-lab.ts';
 import { followRemedy, isCommand, readHealth } from './follow-remedy.ts';
 import { type MortarLab, startMortarLab } from './mortar.ts';
@@ -40,19 +40,16 @@ describeLab('what is wrong is named by its cause, and what is said to help does'
   }
 
   beforeAll(start);
-  beforeEach(async () => {
-    if (isLeftWell) return;
-    await mortar.stop();
-    await start();
-  });
   afterAll(() => mortar?.stop());
 
   // Retried once, because other events on a busy machine may interfere.
   test.each(tried)(
     '$what',
     { retry: 1 },
-    async ({ provoke, finding, says, consequences = [], byHand, afterwards, isMild }) => {
+    async ({ provoke, finding, says, consequences = [], byHand, afterwards, isMild, needsNewPool }) => {
+      const isUsable = isLeftWell && needsNewPool !== true;
       isLeftWell = false;
+      if (!isUsable) await mortar.stop().then(start);
       await provoke(servers(), mortar);
       const found = await mortar.until(
         finding,

@@ -5,6 +5,8 @@ import { killBrick, store, type Trouble } from './trouble.ts';
 export const ofDisks: readonly Trouble[] = [
   {
     what: 'the disk of a brick is not mounted',
+    // Bricks of other volumes would keep the disk busy.
+    needsNewPool: true,
     provoke: async ([, two]) => {
       await killBrick(two, 'films');
       await two.sh(stopMountUnit('bricks-b1.mount'));

@@ -25,6 +25,8 @@ export interface Trouble {
    * The finding also occurs briefly in normal operation, so it only affects the health after minutes. `says` must match its own sentence.
    */
   readonly isMild?: boolean;
+  /** It cannot work with the volumes and servers that earlier cases leave. */
+  readonly needsNewPool?: boolean;
   /** Takes minutes, so it only runs with MORTAR_LAB_ALL=1. */
   readonly isLong?: boolean;
 }
