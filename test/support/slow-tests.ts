@@ -30,5 +30,5 @@ export const slowTests: readonly string[] = [
   ...ofCoordinator.map((pattern) => `test/coordinator/${pattern}`),
   'test/shared/runtime/{daemon-arguments,lifecycle,nats-bus,run-command,write-out}.test.ts',
   'test/{packaging/bundle,support/end-with-run,vitest-config}.test.ts',
-  'test/simulation/**',
+  'test/{simulation,bench/forecast}/**',
 ];

@@ -9,6 +9,7 @@ import { addSample, noHistory } from '../../../coordinator/core/forecast/fold-hi
 import { takeSamples } from '../../../coordinator/core/growth/take-samples.ts';
 import { proposePlan } from '../../../coordinator/core/plans/propose-plan.ts';
 import { viewCluster } from '../../../coordinator/core/view/view-cluster.ts';
+import { viewsOf } from '../../../coordinator/core/what-if/synthetic-state.ts';
 import { defaultClusterIntent } from '../../../shared/model/cluster-intent.ts';
 import type { PlanId, VolumeName } from '../../../shared/model/names.ts';
 import type { PlanRecord } from '../../../shared/model/plan.ts';
@@ -20,6 +21,10 @@ const volumeName = 'vol1' as VolumeName;
 const diskGiB = 1000;
 /** Slots that are free beside the bricks: more than one growth ever takes. */
 const spareDisks = 4;
+const diskPrefix = '/bricks/b';
+
+/** A beat also has the filesystem of glusterd. */
+const isDisk = ({ mountPoint }: { mountPoint: string }): boolean => mountPoint.startsWith(diskPrefix);
 
 export const mortarRule: NamedRule = {
   name: 'Mortar',
@@ -34,7 +39,8 @@ export const mortarRule: NamedRule = {
         state = { ...state, plans: ended(state.plans, running, grownAt) };
         running = null;
       }
-      state = { ...state, servers: serversAt(state, seen, at) };
+      const servers = serversAt(state, seen, at);
+      state = { ...state, servers, views: viewsOf([...servers.keys()], at) };
       const cluster = viewCluster(state, at);
       const histories = new Map(state.histories);
       for (const { key, sample } of takeSamples(cluster).samples) {
@@ -65,10 +71,13 @@ function serversAt(state: State, seen: readonly Seen[], at: number): State['serv
   const known = [...state.servers.values()][0];
   const disks = seen.length + spareDisks;
   const server =
-    known?.beat?.filesystems.length === disks ? known : ([...buildServers(seen.length)][0] as ServerState);
+    known?.beat?.filesystems.filter(isDisk).length === disks
+      ? known
+      : ([...buildServers(seen.length)][0] as ServerState);
   if (server.beat === null) throw new Error('a server was built without a beat');
   const filesystems = server.beat.filesystems.map((filesystem) => {
-    const index = Number(filesystem.mountPoint.slice('/bricks/b'.length));
+    if (!isDisk(filesystem)) return filesystem;
+    const index = Number(filesystem.mountPoint.slice(diskPrefix.length));
     const { used, size } = seen[index] ?? { used: 0, size: 1 };
     return { ...filesystem, freeBytes: Math.round(((size - used) / size) * diskGiB * 1024 ** 3) };
   });
