@@ -12,6 +12,7 @@ import { days, type Family, families, givesWarning, makeTrace } from './forecast
 const allSeeds = Array.from({ length: 30 }, (_, index) => 1001 + index);
 const shortSeeds = allSeeds.slice(0, 2);
 const delayMs = 24 * 3_600_000;
+const fullDespiteWarning = 'full disks despite a day of warning';
 
 type Results = ReadonlyMap<Family, readonly Result[]>;
 
@@ -21,7 +22,9 @@ export const forecast: Bench = {
   async run(say, isShort) {
     const seeds = isShort ? shortSeeds : allSeeds;
     const mine = resultsOf(mortarRule, seeds, say);
-    return rivals.flatMap((rule) => rowsBeside(rule.name, mine, resultsOf(rule, seeds, say)));
+    const rows = rivals.flatMap((rule) => rowsBeside(rule.name, mine, resultsOf(rule, seeds, say)));
+    // Two seeds are too few to compare rates.
+    return isShort ? rows.filter(({ what }) => what === fullDespiteWarning) : rows;
   },
 };
 
@@ -45,7 +48,7 @@ function rowsBeside(name: string, mine: Results, theirs: Results): BenchRow[] {
     samples: { unit, values: valuesOf(mine) },
     besides: { what: name, samples: { unit, values: valuesOf(theirs) } },
   });
-  const full = row('full disks despite a day of warning', 'in all', (results) => [fullOf(results, true)]);
+  const full = row(fullDespiteWarning, 'in all', (results) => [fullOf(results, true)]);
   const burst = row('full disks in bursts of hours', 'in all', (results) => [fullOf(results, false)]);
   const needless = row('needless expansions', 'per 100 volume-months', (results) => [needlessOf(results)]);
   const added = row('subvolumes added', 'per 100 volume-months', (results) => [addedOf(results)]);
