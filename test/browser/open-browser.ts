@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs';
 import { type Browser, chromium, type Page } from 'playwright-core';
 import { installPackages } from '../lab/install-packages.ts';
+import { hasTool } from '../lab/requirements.ts';
 import type { ServedPage } from './serve-page.ts';
 
 /** The first needs less CPU time, and is installed if both are missing. */
@@ -9,7 +10,7 @@ const programs = ['/usr/bin/chromium-headless-shell', '/usr/bin/chromium'] as co
 
 /** Why there can be no browser here, in one sentence; null when there can. */
 export function missingForBrowser(): string | null {
-  const canInstall = process.getuid?.() === 0 && existsSync('/usr/bin/apt-get');
+  const canInstall = process.getuid?.() === 0 && hasTool('apt-get');
   if (programs.some(existsSync) || canInstall) return null;
   return 'Chromium is missing; on Debian, run "apt-get install chromium" as root';
 }

@@ -24,6 +24,13 @@ describe.skipIf(missingForBrowser() !== null)('who uses the page', () => {
   });
   afterAll(() => browser?.close());
 
+  /** Another operator cancels the pending plan. */
+  const cancelElsewhere = async () => {
+    const headers = { authorization: `Bearer ${served.tokens.operator}` };
+    const url = '/v1/plans/grow-films-20261121t100000z/cancel';
+    await served.served.api.inject({ method: 'POST', url, payload: {}, headers });
+  };
+
   /** The loop notices, and subscribers get an event. */
   const passTime = async () => {
     await served.served.settle();
@@ -57,9 +64,7 @@ describe.skipIf(missingForBrowser() !== null)('who uses the page', () => {
     await page.getByRole('button', { name: 'Approve' }).click();
     await passTime();
     await page.getByText('in progress').first().waitFor();
-    const headers = { authorization: `Bearer ${served.tokens.operator}` };
-    const url = '/v1/plans/grow-films-20261121t100000z/cancel';
-    await served.served.api.inject({ method: 'POST', url, payload: {}, headers });
+    await cancelElsewhere();
     // No server answers, so the plan ends when its orders have expired.
     await served.served.clock.advance(20 * 60_000);
     await page.reload();
@@ -127,9 +132,7 @@ describe.skipIf(missingForBrowser() !== null)('who uses the page', () => {
   test('sees what others do without asking', async () => {
     const { page } = await visit(browser, served, '#/plans');
     await page.getByRole('cell', { name: 'pending approval', exact: true }).waitFor();
-    const headers = { authorization: `Bearer ${served.tokens.operator}` };
-    const url = '/v1/plans/grow-films-20261121t100000z/cancel';
-    await served.served.api.inject({ method: 'POST', url, payload: {}, headers });
+    await cancelElsewhere();
     await passTime();
     await page.getByRole('cell', { name: 'cancelled', exact: true }).waitFor();
   });

@@ -8,6 +8,7 @@ import { describeLab } from './describe-lab.ts';
 import { installPackages } from './install-packages.ts';
 import { createLab, type Lab } from './lab.ts';
 import { distributions } from './lab-record.ts';
+import { hasTool } from './requirements.ts';
 import { runCommand } from './run-command.ts';
 import type { Server } from './server.ts';
 import { waitFor } from './wait.ts';
@@ -38,7 +39,7 @@ describeLab('the packages', () => {
   });
 
   test('lintian has nothing against them but what is asked for here', async () => {
-    if ((await runCommand(['which', 'lintian'])).code !== 0) await installPackages(['lintian']);
+    if (!hasTool('lintian')) await installPackages(['lintian']);
     const files = ['old', '.'].flatMap((directory) => globSync(join(packages, directory, '*.deb')));
     expect(files).toHaveLength(programs.length + 1);
     // They are built without compression above, which takes a fifth of the time.

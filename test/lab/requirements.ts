@@ -74,7 +74,7 @@ function missingTools(needed: Tools): string[] {
   return Object.keys(needed).filter((tool) => !hasTool(tool));
 }
 
-function hasTool(tool: string): boolean {
+export function hasTool(tool: string): boolean {
   return toolPath.split(':').some((directory) => {
     try {
       accessSync(join(directory, tool), constants.X_OK);

@@ -18,7 +18,8 @@ export function createProgressReporter(say: (line: string) => void): Reporter {
     const seconds = (since: number) => `${Math.round((now - since) / 1000)} s`;
     const named = [...running].slice(0, mostNamed).map(([name, since]) => `${name} (${seconds(since)})`);
     const failures = count.failed === 0 ? '' : `, ${count.failed} failed`;
-    return `${seconds(beganAt)}: ${count.done} of ${count.files} test files done${failures}; running ${named.join(', ')}`;
+    const current = named.length === 0 ? '' : `; running ${named.join(', ')}`;
+    return `${seconds(beganAt)}: ${count.done} of ${count.files} test files done${failures}${current}`;
   };
 
   const sayErrors = (where: string, errors: readonly { message?: string }[]): void => {

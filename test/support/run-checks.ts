@@ -89,7 +89,7 @@ async function checkSources(signal: AbortSignal): Promise<Counts[]> {
   ]);
 }
 
-/** Prints the result of the tool as soon as it has ended. `signal` stops it, which counts as a failure. */
+/** Prints the result of the tool as soon as it has ended. A tool that `signal` has stopped has no result. */
 async function runTool(
   name: string,
   [program = '', ...args]: string[],
@@ -100,6 +100,7 @@ async function runTool(
     const options = { cwd: root, maxBuffer: 16 * 1024 * 1024, signal };
     const command = [join(root, 'node_modules', program), ...args];
     execFile(process.execPath, command, options, (error, stdout, stderr) => {
+      if (error?.name === 'AbortError') return resolve(addCounts([]));
       const isGood = error === null;
       say(`${name}: ${isGood ? 'passed' : `failed\n${stdout}${stderr}`}`);
       resolve({ passed: isGood ? 1 : 0, skipped: 0, failures: isGood ? [] : [name], repeated: [] });

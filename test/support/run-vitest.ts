@@ -67,8 +67,9 @@ async function runOnce(
 
 /** Returns the exit code; null if a signal ended the child. `signal` stops the child, which is still awaited. */
 async function waitFor(child: ChildProcess, signal: AbortSignal): Promise<number | null> {
-  addAbortListener(signal, () => child.kill('SIGTERM'));
+  const listener = addAbortListener(signal, () => child.kill('SIGTERM'));
   const [exitCode] = await once(child, 'close');
+  listener[Symbol.dispose]();
   return exitCode;
 }
 

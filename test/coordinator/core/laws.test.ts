@@ -136,6 +136,7 @@ test('each step is ordered once, and only directories on different servers do no
         });
         for (const { plan, step, stepIndex } of orders) {
           const record = present(pool.memory.plans.get(plan), 'the plan of an order');
+          expect(step.kind).toBe(record.plan.steps[stepIndex]?.kind);
           const unfinished = record.plan.steps.filter(
             (_, index) => index < stepIndex && record.steps[index]?.status !== 'done',
           );

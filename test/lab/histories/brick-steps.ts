@@ -1,5 +1,6 @@
 // Steps with single bricks and subvolumes: replacing and resetting bricks, starting and cancelling removals, and replacing disks. PURE.
 import type { Random } from '../../simulation/random.ts';
+import { unmount } from '../unmount.ts';
 import {
   type Brick,
   brickOn,
@@ -98,7 +99,7 @@ export const swapDisk: DrawStep = (cluster, random) => {
   const device = `/dev/vd${'abcdefgh'[disk]}`;
   const lines = [
     `kill $(cat /run/gluster/vols/*/*-bricks-b${disk}-*.pid)`,
-    `until umount /bricks/b${disk}; do sleep 1; done`,
+    unmount(`/bricks/b${disk}`),
     `mkfs.xfs -q -f -i size=512 -m uuid=$(blkid --probe -s UUID -o value ${device}) ${device}`,
     `systemctl start bricks-b${disk}.mount`,
   ];
