@@ -3,6 +3,7 @@
 // neither on what else it does.
 import { reconcile } from '../../coordinator/core/reconcile.ts';
 import type { LiveState } from '../../coordinator/loop/live-state.ts';
+import { hourMs } from '../../shared/lib/time.ts';
 import type { Report } from '../../shared/model/report.ts';
 import type { Reading, View } from '../../shared/model/view.ts';
 import { decodeMessage, encodeMessage } from '../../shared/protocol/messages.ts';
@@ -27,21 +28,29 @@ export const activation: Bench = {
   name: 'activation',
   question: 'What does an activation cost as the cluster grows?',
   run: async (say) =>
-    cases.map(({ count, share, mostMs }) => {
-      const row = measure(count, share, mostMs);
-      say(`  ${count} servers: ${medianOf(row.samples).toFixed(1)} ms`);
-      return row;
-    }),
+    cases.flatMap((size) =>
+      [false, true].map((isOneOffline) => {
+        const row = measure(size, isOneOffline);
+        say(`  ${row.group}: ${medianOf(row.samples).toFixed(1)} ms`);
+        return row;
+      }),
+    ),
 };
 
-function measure(count: number, share: number, mostMs: number): BenchRow {
-  const reports = fleetOf(count);
+function measure({ count, share, mostMs }: (typeof cases)[number], isOneOffline: boolean): BenchRow {
+  const fleet = fleetOf(count);
+  const reports = fleet.slice(isOneOffline ? 1 : 0);
   const live = emptyLiveState();
   let now = reports[0]?.sentAt ?? 0;
+  if (isOneOffline) live.takeReport(fleet[0] as Report, now - hourMs);
   for (const report of reports) live.takeReport(report, now);
+  const viewOf = ({ server, run }: Report, at: number): View => ({
+    ...{ server, run, sequence: now, sentAt: now, isFull: true, roster: null, slowness: 0 },
+    readings: readingsOf(fleet, at, isOneOffline),
+  });
   reports.forEach((report, at) => {
     hearBeat(live, report, now);
-    live.takeView(viewOf(reports, at, now), now);
+    live.takeView(viewOf(report, at), now);
   });
   const [activationMs, intakeMs]: [number[], number[]] = [[], []];
   const cycleMs = 1_000 * share;
@@ -50,10 +59,10 @@ function measure(count: number, share: number, mostMs: number): BenchRow {
     now += cycleMs;
     const intake = cpuMs(() => {
       for (const until = beats + count * share; beats < until; beats += 1) {
-        hearBeat(live, reports[beats % count] as Report, now);
+        hearBeat(live, reports[beats % reports.length] as Report, now);
       }
       for (const until = (count * (run + 1) * cycleMs) / viewEveryMs; views < until; views += 1) {
-        live.takeView(viewOf(reports, views % count, now), now);
+        live.takeView(viewOf(reports[views % reports.length] as Report, views % reports.length), now);
       }
     });
     // As often as they really come: the reports are the same ones again, and their age counts.
@@ -65,7 +74,7 @@ function measure(count: number, share: number, mostMs: number): BenchRow {
   }
   const samples = { unit: 'ms', values: meansOf(activationMs) };
   return {
-    group: `${count} servers`,
+    group: `${count} servers${isOneOffline ? ', one offline' : ''}`,
     what: 'an activation',
     samples,
     besides: { what: 'its messages read and checked', samples: { unit: 'ms', values: meansOf(intakeMs) } },
@@ -84,19 +93,18 @@ function hearBeat(live: LiveState, report: Report, now: number): void {
   live.takeBeat(decoded.body, now);
 }
 
-/** The view of an agent that has reached some other members of the pool. */
-function viewOf(reports: readonly Report[], at: number, now: number): View {
-  const size = Math.min(poolSize, reports.length);
-  const { server, run } = reports[at] as Report;
-  const readings = Array.from({ length: probed }, (_, next): Reading => {
-    const other = (at + 7 * next) % size;
+/** What the agent at this place has found about some other servers. Only the first server can be offline. */
+function readingsOf(fleet: readonly Report[], at: number, isOneOffline: boolean): Reading[] {
+  return Array.from({ length: probed }, (_, next): Reading => {
+    const other = (at + 7 * next) % poolSize;
     return {
-      ...{ server: (reports[other] as Report).server, address: `10.1.${other >> 8}.${other & 255}` },
-      ...{ reach: 'answers', result: 'open', probedAgoMs: 100, answeredAgoMs: 100 },
-      ...{ helpers: { reached: 0, failed: 0 }, open: [49_152], closed: [] },
+      ...{ server: (fleet[other] as Report).server, address: `10.1.${other >> 8}.${other & 255}` },
+      ...{ probedAgoMs: 100, helpers: { reached: 0, failed: 0 }, closed: [] },
+      ...(isOneOffline && other === 0
+        ? { reach: 'unreachable', result: 'timeout', answeredAgoMs: hourMs, open: [] }
+        : { reach: 'answers', result: 'open', answeredAgoMs: 100, open: [49_152] }),
     };
   });
-  return { server, run, sequence: now, sentAt: now, isFull: true, roster: null, slowness: 0, readings };
 }
 
 /** The means of ten times each: the system counts a thread's time in steps of some ms. */

@@ -8,7 +8,7 @@ import type { Space } from '../../../shared/model/plan.ts';
 import type { Slot } from '../../../shared/model/slot.ts';
 import type { Volume, VolumeBrick } from '../../../shared/model/volume.ts';
 import type { SpaceIfKnown } from './brick-space.ts';
-import { indexOf } from './cluster-index.ts';
+import { placesByName, volumesById } from './cluster-index.ts';
 import type { Role } from './role.ts';
 import type { SeenView } from './seen-view.ts';
 import type { ServerState } from './state.ts';
@@ -114,12 +114,16 @@ export interface Cluster {
   readonly retiring: ReadonlySet<string>;
 }
 
-export function serverNamed(cluster: Cluster, name: string): ClusterServer | undefined {
-  return indexOf(cluster).servers.get(name);
+export function serverNamed({ servers }: Pick<Cluster, 'servers'>, name: string): ClusterServer | undefined {
+  return servers[placesByName(servers).get(name as ServerName) ?? -1];
+}
+
+export function filesystemAt(cluster: Cluster, server: string, mountPoint: string): Filesystem | undefined {
+  return serverNamed(cluster, server)?.filesystems.find((filesystem) => filesystem.mountPoint === mountPoint);
 }
 
 export function volumeById(cluster: Cluster, id: VolumeId): ClusterVolume | undefined {
-  return indexOf(cluster).volumes.get(id);
+  return volumesById(cluster).get(id);
 }
 
 /** The first volume of that name; several pools may have one. */

@@ -1,5 +1,6 @@
 // The role of a machine in the cluster: a server, or a client that only mounts volumes. Existing bricks and slots take precedence over the
 // declaration, so no declaration can hide bricks.
+import { memoize } from '../../../shared/lib/memoize.ts';
 import type { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
 import type { Report } from '../../../shared/model/report.ts';
 import { seen } from '../../../shared/model/section.ts';
@@ -12,7 +13,14 @@ export function roleOf({ server, sections }: Report, declared: DeclaredCluster |
   const { gluster } = sections;
   const held = [seen(sections.slots), seen(sections.bricks), seen(gluster)?.peers];
   if (held.some((list) => (list?.length ?? 0) > 0)) return 'server';
-  if (declared?.clients.some(({ name }) => name === server)) return 'client';
-  if (declared?.servers.some(({ name }) => name === server)) return 'server';
-  return gluster.kind === 'failed' && gluster.code === 'not-installed' ? 'client' : 'server';
+  const lacksGlusterd = gluster.kind === 'failed' && gluster.code === 'not-installed';
+  return (declared && declaredRoles(declared).get(server)) ?? (lacksGlusterd ? 'client' : 'server');
 }
+
+const declaredRoles = memoize(
+  ({ servers, clients }: DeclaredCluster) =>
+    new Map<string, Role>([
+      ...servers.map(({ name }) => [name, 'server'] as const),
+      ...clients.map(({ name }) => [name, 'client'] as const),
+    ]),
+);

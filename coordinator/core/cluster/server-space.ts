@@ -2,7 +2,7 @@
 import { memoize } from '../../../shared/lib/memoize.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { Cluster, ClusterSlot } from './cluster.ts';
-import { indexOf } from './cluster-index.ts';
+import { slotsByServer } from './cluster-index.ts';
 
 export interface ServerSpace {
   readonly sizeBytes: number;
@@ -19,7 +19,7 @@ export function spaceOn(cluster: Cluster, names: readonly ServerName[]): ServerS
 
 const spaces = memoize(
   (cluster: Cluster): ReadonlyMap<string, ServerSpace | null> =>
-    new Map([...indexOf(cluster).slots].map(([server, slots]) => [server, spaceUnder(slots)])),
+    new Map([...slotsByServer(cluster)].map(([server, slots]) => [server, spaceUnder(slots)])),
 );
 
 function spaceUnder(slots: readonly ClusterSlot[]): ServerSpace | null {

@@ -1,5 +1,5 @@
 // The keys of stored histories: one for each subvolume of a volume, one for its quota and one for each of its shares.
-import { memoizeLast } from '../../../shared/lib/memoize.ts';
+import { memoize } from '../../../shared/lib/memoize.ts';
 import type { VolumeId } from '../../../shared/model/names.ts';
 import { pathOfShare, type Share } from '../../../shared/model/share.ts';
 import { subvolumeSize, type Volume } from '../../../shared/model/volume.ts';
@@ -15,21 +15,20 @@ interface Keyed {
 }
 
 export function subvolumeKey(volume: VolumeId, { bricks }: Keyed): SubvolumeKey {
-  const [first] = bricks;
-  return first === undefined ? (`${volume} ` as SubvolumeKey) : keyOf(first.brick, volume);
+  return keyOf(volume, bricks[0]?.brick);
 }
 
 /** The same key for the subvolume at `index` of `volume`, even if its first brick is not known. */
 export function subvolumeKeyAt(volume: Volume, index: number): SubvolumeKey {
-  const first = volume.bricks[index * subvolumeSize(volume)];
-  return subvolumeKey(volume.id, { bricks: first === undefined ? [] : [{ brick: first }] });
+  return keysOfBricks(volume)[index * subvolumeSize(volume)] ?? keyOf(volume.id, undefined);
 }
 
 /** Cached, because each activation needs the keys of all subvolumes. */
-const keyOf = memoizeLast(
-  (brick: Parameters<typeof brickSpec>[0], volume: VolumeId) =>
-    `${volume} ${brickSpec(brick)}` as SubvolumeKey,
-);
+const keysOfBricks = memoize(({ id, bricks }: Volume) => bricks.map((brick) => keyOf(id, brick)));
+
+function keyOf(volume: VolumeId, first: Parameters<typeof brickSpec>[0] | undefined): SubvolumeKey {
+  return `${volume} ${first === undefined ? '' : brickSpec(first)}` as SubvolumeKey;
+}
 
 export function quotaKey(volume: VolumeId): SubvolumeKey {
   return `${volume} quota` as SubvolumeKey;

@@ -1,12 +1,13 @@
-// Merges what the servers' glusterds report about each volume. Every activation does this for all servers and volumes, so it must be fast.
+// Merges what the servers' glusterds report about each volume. Each change of such a report repeats this for all servers and volumes.
 // Most servers report the same, which the coordinator stores as one shared value (loop/intern-reports.ts). Servers with the same value form
 // one view and are processed once, and no objects, lists or sets are created for single reports.
 import { compareText } from '../../../shared/lib/compare-text.ts';
 import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
-import type { Unread } from '../../../shared/model/gluster.ts';
+import type { Gluster, Unread } from '../../../shared/model/gluster.ts';
 import type { ServerName, VolumeId } from '../../../shared/model/names.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
 import type { ClusterServer, ClusterVolume } from './cluster.ts';
+import { collectChanged } from './collect-changed.ts';
 import { findUnread } from './unread.ts';
 
 export interface VolumeReport {
@@ -29,13 +30,18 @@ export function freshReportsOf(servers: readonly ClusterServer[], volume: Volume
   });
 }
 
+/** A server with a known glusterd. Beats do not change it. */
+interface Reporter extends Pick<ClusterServer, 'name' | 'isFresh'> {
+  readonly gluster: Gluster;
+}
+
 /** One or more servers that share one list of volumes and are all online or all offline. */
 interface PoolView {
   readonly volumes: readonly Volume[];
   /** Unreadable entries of their glusterds. A server with such entries has its own view. */
   readonly unread: readonly Unread[];
   readonly isFresh: boolean;
-  readonly servers: readonly ClusterServer[];
+  readonly servers: readonly Reporter[];
 }
 
 /** What the views report about one volume, in their order. */
@@ -48,7 +54,19 @@ interface Reports {
 
 export type MergedVolume = Pick<ClusterVolume, 'volume' | 'knownBy' | 'isConsistent'>;
 
-export function mergeVolumes(servers: readonly ClusterServer[]): MergedVolume[] {
+export function mergeVolumes(servers: readonly ClusterServer[]): readonly MergedVolume[] {
+  return merge(reportersAmong(servers));
+}
+
+const reportersAmong = collectChanged(
+  ({ gluster, name, isFresh }: ClusterServer) => gluster && toReporter(gluster, name, isFresh),
+);
+
+const toReporter = memoizeLast(
+  (gluster: Gluster, name: ServerName, isFresh: boolean): Reporter => ({ gluster, name, isFresh }),
+);
+
+const merge = memoize((servers: readonly Reporter[]): readonly MergedVolume[] => {
   const views = groupPoolViews(servers);
   // One list for all volumes that every server knows, so that they share what is cached with it.
   const allServers = namesOf(views);
@@ -66,15 +84,14 @@ export function mergeVolumes(servers: readonly ClusterServer[]): MergedVolume[] 
     const agree = isPeerOfAny(lacking, online) ? false : doAllAgree(reports.online);
     return { volume, knownBy: namesOf(reports.views), isConsistent: agree && mayBeUnread ? null : agree };
   });
-}
+});
 
-/** The views of all `servers` with a known glusterd, in the order of their first servers. */
-function groupPoolViews(servers: readonly ClusterServer[]): PoolView[] {
-  const fresh = new Map<readonly Volume[], ClusterServer[]>();
-  const silent = new Map<readonly Volume[], ClusterServer[]>();
+/** The views of `servers`, in the order of their first servers. */
+function groupPoolViews(servers: readonly Reporter[]): PoolView[] {
+  const fresh = new Map<readonly Volume[], Reporter[]>();
+  const silent = new Map<readonly Volume[], Reporter[]>();
   const views: PoolView[] = [];
   for (const server of servers) {
-    if (server.gluster === null) continue;
     const { volumes, unread = [] } = server.gluster;
     const known = server.isFresh ? fresh : silent;
     const own = unread.length === 0 ? known.get(volumes) : undefined;
@@ -158,11 +175,9 @@ function haveSameBricks(a: Volume, b: Volume): boolean {
 /** Whether a server of `views` that is not in `others` has a server of `others` in its pool. */
 function isPeerOfAny(views: readonly PoolView[], others: readonly PoolView[]): boolean {
   if (views.length === 0) return false;
-  const uuids = new Set(others.flatMap(({ servers }) => servers.map(({ gluster }) => gluster?.uuid)));
-  const isPeer = ({ gluster }: ClusterServer): boolean =>
-    gluster !== null &&
-    !uuids.has(gluster.uuid) &&
-    gluster.peers.some((peer) => peer.isMember && uuids.has(peer.uuid));
+  const uuids = new Set(others.flatMap(({ servers }) => servers.map(({ gluster }) => gluster.uuid)));
+  const isPeer = ({ gluster }: Reporter): boolean =>
+    !uuids.has(gluster.uuid) && gluster.peers.some((peer) => peer.isMember && uuids.has(peer.uuid));
   return views.some(({ servers }) => servers.some(isPeer));
 }
 

@@ -2,8 +2,8 @@
 // continue where they were interrupted, so the outcome of a command finishes the step.
 import { slotPathOf } from '../../../shared/model/goal.ts';
 import type { StepKind } from '../../../shared/model/step.ts';
-import { serverNamed } from '../cluster/cluster.ts';
-import { filesystemAt, slotAt } from '../cluster/cluster-index.ts';
+import { filesystemAt, serverNamed } from '../cluster/cluster.ts';
+import { slotAt } from '../cluster/cluster-index.ts';
 import { whyDiskNeeded } from '../gates/unused-disk.ts';
 import { failed, ownServer, type StepRule, unknown } from './step-rule.ts';
 

@@ -66,10 +66,12 @@ export function lastsForLeadTime(space: Space, policy: Policy, bytesPerDay: numb
 
 function forecastsOf({ state, volume, policy }: VolumeFacts): { subvolume: Subvolume; forecast: Forecast }[] {
   const minimumHistoryMs = (policy.forecast?.minHistoryHours ?? 24) * hourMs;
-  return volume.subvolumes.flatMap((subvolume) => {
-    const forecast = forecastSubvolume(state, volume.volume, subvolume, minimumHistoryMs);
-    return forecast === null ? [] : [{ subvolume, forecast }];
-  });
+  return volume.subvolumes
+    .map((subvolume) => {
+      const forecast = forecastSubvolume(state, volume.volume, subvolume, minimumHistoryMs);
+      return forecast && { subvolume, forecast };
+    })
+    .filter((each) => each !== null);
 }
 
 /**

@@ -4,6 +4,7 @@ import { memoize } from '../../../shared/lib/memoize.ts';
 import type { FindingCode, FindingName } from '../../../shared/model/finding.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import { isWithoutRoot, seen } from '../../../shared/model/section.ts';
+import { subvolumeSize, type Volume } from '../../../shared/model/volume.ts';
 import {
   brickSpec,
   bricksOf,
@@ -32,7 +33,7 @@ export const suspectsOf: Partial<Record<FindingCode, (subject: string, cluster: 
       .map(({ brick }) => named('brick-down', brickSpec(brick))),
 
   'brick-down': (subject, cluster) => {
-    const found = bricksBySpec(cluster).get(subject);
+    const found = findBrick(cluster, subject);
     const server = found?.member.server?.name;
     if (found === undefined || server === undefined) return [];
     const isRejected = findDoubtedPeers(cluster).some(
@@ -151,7 +152,7 @@ export const suspectsOf: Partial<Record<FindingCode, (subject: string, cluster: 
 };
 
 function troublesOfDisk(spec: string, cluster: Cluster): FindingName[] {
-  const { member } = bricksBySpec(cluster).get(spec) ?? {};
+  const { member } = findBrick(cluster, spec) ?? {};
   const place = `${member?.server?.name}:${member?.brick.path}`;
   return onTheWayTo(place, ['disk-not-answering', 'slot-unmounted', 'disk-read-only']);
 }
@@ -218,11 +219,17 @@ interface PlacedBrick {
   readonly member: ClusterBrick;
 }
 
-const bricksBySpec = memoize(
-  ({ volumes }: Cluster): ReadonlyMap<string, PlacedBrick> =>
-    new Map(
-      volumes.flatMap((volume) =>
-        bricksOf(volume).map((member) => [brickSpec(member.brick), { volume, member }] as const),
-      ),
-    ),
+function findBrick({ volumes }: Cluster, spec: string): PlacedBrick | undefined {
+  const volume = volumes.findLast((each) => placesBySpec(each.volume).has(spec));
+  if (volume === undefined) return undefined;
+  const at = placesBySpec(volume.volume).get(spec) ?? -1;
+  const size = subvolumeSize(volume.volume);
+  const member = volume.subvolumes[Math.floor(at / size)]?.bricks[at % size];
+  return member && { volume, member };
+}
+
+/** Cached with the layout, which beats do not change. */
+const placesBySpec = memoize(
+  ({ bricks }: Volume): ReadonlyMap<string, number> =>
+    new Map(bricks.map((brick, at) => [brickSpec(brick), at])),
 );

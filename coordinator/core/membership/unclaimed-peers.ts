@@ -5,6 +5,7 @@ import type { Gluster } from '../../../shared/model/gluster.ts';
 import type { PeerUuid } from '../../../shared/model/names.ts';
 import { seen } from '../../../shared/model/section.ts';
 import type { ClusterServer } from '../cluster/cluster.ts';
+import { collectChanged } from '../cluster/collect-changed.ts';
 import { type Member, membersAmong } from '../cluster/members.ts';
 import { membersListedBy } from './pool.ts';
 
@@ -17,7 +18,7 @@ export const unclaimedPeers = memoize(
     const listed = uuidsListedBy(membersAmong(servers));
     if (listed.size === 0) return new Map();
     // Only offline servers can have them.
-    const claimed = new Set(servers.map(({ gluster }) => gluster?.uuid));
+    const claimed = new Set(offlineUuids(servers));
     const unclaimed = [...listed].filter((uuid) => !claimed.has(uuid));
     if (unclaimed.length === 0) return new Map();
     const members = servers.filter(({ isFresh, gluster }) => isFresh && gluster !== null);
@@ -30,6 +31,10 @@ export const unclaimedPeers = memoize(
       }),
     );
   },
+);
+
+const offlineUuids = collectChanged(({ isFresh, gluster }: ClusterServer) =>
+  isFresh ? null : (gluster?.uuid ?? null),
 );
 
 /** The UUIDs that these members list as peers, and that none of them has. */

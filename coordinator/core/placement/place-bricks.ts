@@ -3,7 +3,7 @@
 
 import type { Candidate, Plan, Space } from '../../../shared/model/plan.ts';
 import type { ClusterBrick } from '../cluster/cluster.ts';
-import { indexOf } from '../cluster/cluster-index.ts';
+import { slotsByServer } from '../cluster/cluster-index.ts';
 import { type BrickSet, freeDirectory } from './brick-set.ts';
 import { chooseSets, type Wanted } from './choose-sets.ts';
 import { scatterWidthOf } from './copysets.ts';
@@ -150,7 +150,7 @@ function explain(found: Found, ground: PlacementGround): Placement {
  */
 function partingLevelOf(tree: ZoneTree, ground: PlacementGround, request: PlacementRequest): number {
   const { members } = request.shape;
-  const { slots } = indexOf(ground.cluster);
+  const slots = slotsByServer(ground.cluster);
   const pool = request.pool.flatMap(({ server }) => server ?? []);
   const offering = pool.filter(({ name }) =>
     slots.get(name)?.some((slot) => whyNotAllowed(slot, ground) === null),

@@ -3,7 +3,7 @@
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
 import type { Cluster, ClusterServer, ClusterSlot } from '../cluster/cluster.ts';
-import { indexOf } from '../cluster/cluster-index.ts';
+import { slotsByServer } from '../cluster/cluster-index.ts';
 import { copysetsOf, scatterWidthOf } from './copysets.ts';
 import type { PlacementGround } from './placement-request.ts';
 import type { Reservation } from './reservations.ts';
@@ -172,7 +172,7 @@ function attachLeaves(
 ): Pick<ZoneTree, 'slots' | 'leaves'> {
   const slots = new Map<string, TreeSlot[]>();
   const filesystems = new Map<string, Map<string, FilledLeaf>>();
-  for (const [name, own] of indexOf(cluster).slots) {
+  for (const [name, own] of slotsByServer(cluster)) {
     const server = servers.get(name);
     const byDevice = new Map<string, FilledLeaf>();
     slots.set(

@@ -4,8 +4,8 @@ import type { DiskState } from '../../../shared/model/disk.ts';
 import { type BrickName, slotPathOf } from '../../../shared/model/goal.ts';
 import type { Plan } from '../../../shared/model/plan.ts';
 import type { Step, StepOf } from '../../../shared/model/step.ts';
-import { brickSpec, type Cluster, serverNamed } from '../cluster/cluster.ts';
-import { filesystemAt, slotAt } from '../cluster/cluster-index.ts';
+import { brickSpec, type Cluster, filesystemAt, serverNamed } from '../cluster/cluster.ts';
+import { slotAt } from '../cluster/cluster-index.ts';
 import { broken, brokenIf, type Violation } from './violation.ts';
 
 /** Violations by the steps of `plan` that format a disk, and by bricks on disks that no step formats. */

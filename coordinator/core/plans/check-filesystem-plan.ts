@@ -3,8 +3,7 @@
 import type { Filesystem } from '../../../shared/model/filesystem.ts';
 import type { Plan } from '../../../shared/model/plan.ts';
 import type { StepOf } from '../../../shared/model/step.ts';
-import { bricksOf, type ClusterVolume, serverNamed } from '../cluster/cluster.ts';
-import { filesystemAt } from '../cluster/cluster-index.ts';
+import { bricksOf, type ClusterVolume, filesystemAt, serverNamed } from '../cluster/cluster.ts';
 import { checkLimits, sizeBy } from './check-space.ts';
 import { checkSteps } from './check-steps.ts';
 import type { PlanFor } from './goal-rule.ts';

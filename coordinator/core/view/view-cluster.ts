@@ -2,7 +2,7 @@
 // changes must check `isFresh`.
 
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
-import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
+import { keepLast, memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
 import type { Brick } from '../../../shared/model/brick.ts';
 import type { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
 import { answering } from '../../../shared/model/filesystem.ts';
@@ -33,10 +33,14 @@ export function viewCluster(state: State, now: number): Cluster {
   const dead = findDead(servers, now);
   const owners = ownersAmong(servers, dead);
   const volumes = viewVolumes(servers, owners, { now, missingSince: state.missingSince });
+  const slots = keepLast(() => viewSlots(servers, volumes, owners));
   return {
     now,
     servers,
-    slots: viewSlots(servers, volumes, owners),
+    // Built at the first use, because most activations place no brick.
+    get slots() {
+      return slots();
+    },
     retiring: retiringServers(state),
     volumes: state.shares.length === 0 ? volumes : withPromises(volumes, state.shares),
   };
@@ -90,6 +94,7 @@ const viewServer = memoizeLast(
     isFresh: boolean,
   ): ClusterServer => {
     const { name, report } = state;
+    const { gluster, filesystems, bricks } = report.sections;
     return {
       name,
       state,
@@ -99,8 +104,12 @@ const viewServer = memoizeLast(
       zone: (declared && zonesOf(declared).get(name)) ?? report.zone ?? null,
       tags: report.tags ?? none,
       role: roleOf(report, declared),
-      gluster: seen(report.sections.gluster),
-      ...contentsOf(state),
+      gluster: seen(gluster),
+      filesystems: filesystemsAfter(
+        seen(filesystems) ?? none,
+        beatAfter(filesystems, state)?.filesystems ?? none,
+      ),
+      bricks: bricksAfter(seen(bricks) ?? none, beatAfter(bricks, state)?.bricks ?? none),
     };
   },
 );
@@ -110,21 +119,12 @@ const zonesOf = memoize(
     new Map(servers.map(({ name, zone }) => [name, zone])),
 );
 
-/** The filesystems and bricks of a server, by its newest report and the beat after it. */
-function contentsOf(state: ServerState): Pick<ClusterServer, 'filesystems' | 'bricks'> {
-  const { report, reportAt, beat, beatAt } = state;
-  // Compares arrival times, because the agent's clock may jump between the two messages. Sections of a report may be up to half a minute
-  // older than the report, so beats since then are more recent.
-  const beatAfter = (section: Section<unknown>) =>
-    beat?.run === report.run && (beatAt ?? 0) >= reportAt - ageOf(section, report.sentAt) ? beat : null;
-  const { sections } = report;
-  return {
-    filesystems: filesystemsAfter(
-      seen(sections.filesystems) ?? none,
-      beatAfter(sections.filesystems)?.filesystems ?? none,
-    ),
-    bricks: bricksAfter(seen(sections.bricks) ?? none, beatAfter(sections.bricks)?.bricks ?? none),
-  };
+/**
+ * The server's beat, if it is newer than this section of its report. A section may be up to half a minute older than the report. Compares
+ * arrival times, because the agent's clock may jump between the two messages.
+ */
+function beatAfter(section: Section<unknown>, { report, reportAt, beat, beatAt }: ServerState): Beat | null {
+  return beat?.run === report.run && (beatAt ?? 0) >= reportAt - ageOf(section, report.sentAt) ? beat : null;
 }
 
 /** With those that do not respond. */

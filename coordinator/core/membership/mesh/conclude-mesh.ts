@@ -3,7 +3,8 @@
 import { memoize } from '../../../../shared/lib/memoize.ts';
 import type { FindingCode } from '../../../../shared/model/finding.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
-import type { Cluster } from '../../cluster/cluster.ts';
+import type { Cluster, ClusterServer } from '../../cluster/cluster.ts';
+import { collectChanged } from '../../cluster/collect-changed.ts';
 import { withRules } from './blocking-rules.ts';
 import type { Evidence } from './evidence.ts';
 import { findBlocks } from './find-blocks.ts';
@@ -26,13 +27,15 @@ export const concludeMesh = memoize((cluster: Cluster): readonly MeshConclusion[
   return evidence === null ? [] : conclude(cluster, evidence);
 });
 
+/** An agent without readings has just started. After a reboot, the others have not probed its server again yet. */
+const startingAmong = collectChanged(({ name, view }: ClusterServer) =>
+  view?.readings.size === 0 ? name : null,
+);
+
 function conclude(cluster: Cluster, evidence: Evidence): MeshConclusion[] {
   const gone = findGone(evidence);
-  // An agent without readings has just started. After a reboot, the others have not probed its server again yet.
-  const starting = new Set(
-    cluster.servers.filter(({ view }) => view?.readings.size === 0).map(({ name }) => name),
-  );
-  const split = findSplit({ ...evidence, heard: evidence.heard.difference(starting) });
+  const starting = new Set(startingAmong(cluster.servers));
+  const split = findSplit(evidence, starting);
   const isExplained = (observer: ServerName, target: ServerName): boolean => {
     const [one, other] = [split.partOf.get(observer), split.partOf.get(target)];
     return gone.dead.has(target) || (one !== undefined && other !== undefined && one !== other);

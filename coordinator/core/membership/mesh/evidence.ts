@@ -1,11 +1,13 @@
 // Collects the views of all online servers, grouped by the server that they are about. If a name resolves to a different machine on one
 // server, its readings are about that machine and are left out.
 
+import { present } from '../../../../shared/lib/assert.ts';
 import { sortedByText } from '../../../../shared/lib/compare-text.ts';
 import { memoizeLast } from '../../../../shared/lib/memoize.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
 import type { Cluster, ClusterServer } from '../../cluster/cluster.ts';
-import { collectChanged } from '../../cluster/collect-changed.ts';
+import { placesByName } from '../../cluster/cluster-index.ts';
+import { collectChanged, keepSet } from '../../cluster/collect-changed.ts';
 import type { SeenReading, SeenView } from '../../cluster/seen-view.ts';
 import { freshReportMs } from '../../cluster/state.ts';
 import { findMisled, type Misled } from './find-misled.ts';
@@ -25,6 +27,8 @@ export interface Evidence {
   readonly silentSince: ReadonlyMap<ServerName, number>;
   /** The readings of online servers about each other server. */
   readonly about: ReadonlyMap<ServerName, readonly Witness[]>;
+  /** Those of `about` that call their server unreachable. */
+  readonly unanswered: readonly Witness[];
   /** The readings of servers about their own address. */
   readonly own: ReadonlyMap<ServerName, SeenReading>;
   readonly misled: readonly Misled[];
@@ -36,28 +40,37 @@ export function gatherEvidence({ servers, now }: Pick<Cluster, 'servers' | 'now'
 }
 
 const gather = memoizeLast(
-  (servers: readonly ClusterServer[], now: number): Evidence => gatherFrom(servers, now, () => true),
+  (servers: readonly ClusterServer[], now: number): Evidence =>
+    gatherFrom(servers, now, currentViews(servers, now)),
 );
 
-/** The same with the readings of only some views. */
+/** The same with the readings of only some of the current views. */
 export function gatherFrom(
   servers: readonly ClusterServer[],
   now: number,
-  isWanted: (view: SeenView) => boolean,
+  views: readonly SeenView[],
 ): Evidence {
-  const known = new Set(servers.map(({ name }) => name));
-  const heard = new Set<ServerName>();
-  const silentSince = new Map<ServerName, number>();
+  const known = placesByName(servers);
+  const silent = silentAmong(servers, now);
+  const times = heardTimes(servers);
+  return {
+    heard: namesWithout(known, silent),
+    silentSince: new Map([...silent].map((name) => [name, present(times[known.get(name) ?? -1], name)])),
+    ...groupReadings(known, ...views.filter(({ server }) => !silent.has(server))),
+  };
+}
+
+type Places = ReturnType<typeof placesByName>;
+
+const namesWithout = memoizeLast((known: Places, silent: ReadonlySet<ServerName>) =>
+  new Set(known.keys()).difference(silent),
+);
+
+/** Cached, because beats do not change views. */
+const groupReadings = memoizeLast((known: Places, ...views: readonly SeenView[]) => {
   const testimonies: Witness[] = [];
-  for (const server of servers) {
-    const { name: observer, view } = server;
-    if (isSilent(server, now)) {
-      silentSince.set(observer, heardAt(server));
-      continue;
-    }
-    heard.add(observer);
-    if (view === null || !isWanted(view) || !isCurrent(view, now)) continue;
-    for (const reading of view.readings.values()) {
+  for (const { server: observer, readings } of views) {
+    for (const reading of readings.values()) {
       if (known.has(reading.server)) testimonies.push({ observer, reading });
     }
   }
@@ -65,38 +78,48 @@ export function gatherFrom(
   const isMisled = new Set(misled.map(({ observer, name }) => `${observer} ${name}`));
   const own = new Map<ServerName, SeenReading>();
   const about = new Map<ServerName, Witness[]>();
+  const unanswered: Witness[] = [];
   for (const witness of testimonies) {
     const { observer, reading } = witness;
-    if (isMisled.has(`${observer} ${reading.server}`)) continue;
+    if (misled.length > 0 && isMisled.has(`${observer} ${reading.server}`)) continue;
     if (observer === reading.server) {
       own.set(observer, reading);
       continue;
     }
+    if (reading.reach === 'unreachable') unanswered.push(witness);
     const witnesses = about.get(reading.server);
     if (witnesses === undefined) about.set(reading.server, [witness]);
     else witnesses.push(witness);
   }
-  return { heard, silentSince, about: new Map(sortedByText(about, ([target]) => target)), own, misled };
-}
+  return { about: new Map(sortedByText(about, ([target]) => target)), unanswered, own, misled };
+});
 
-/** The names of the silent ones of `servers`, in their order. */
-export function silentAmong(servers: readonly ClusterServer[], now: number): ServerName[] {
-  if (now - Math.min(...heardTimes(servers)) < silenceMs) return [];
-  return servers.filter((server) => isSilent(server, now)).map(({ name }) => name);
-}
+/** The names of the silent ones of `servers`, in their order. It is the same set while they are the same. */
+export const silentAmong = memoizeLast(
+  (servers: readonly ClusterServer[], now: number): ReadonlySet<ServerName> => {
+    const times = heardTimes(servers);
+    return setOf(servers.filter((_, at) => now - (times[at] ?? 0) >= silenceMs).map(({ name }) => name));
+  },
+);
 
+const setOf = keepSet<ServerName>();
 const heardTimes = collectChanged(heardAt);
-
-function isSilent(server: ClusterServer, now: number): boolean {
-  return now - heardAt(server) >= silenceMs;
-}
 
 /** When any message of the server last arrived. */
 export function heardAt({ state, view }: ClusterServer): number {
   return Math.max(state.reportAt, state.beatAt ?? 0, view?.heardAt ?? 0);
 }
 
-/** Whether a view still counts. It does not if two full views are missing since. */
-export function isCurrent({ heardAt }: SeenView, now: number): boolean {
+/** Whether a view that arrived at `heardAt` still counts. It does not if two full views are missing since. */
+export function isCurrent(heardAt: number, now: number): boolean {
   return now - heardAt <= freshReportMs;
 }
+
+export function currentViews(servers: readonly ClusterServer[], now: number): readonly SeenView[] {
+  const views = viewsOf(servers);
+  const times = timesOf(views);
+  return views.filter((_, at) => isCurrent(times[at] ?? 0, now));
+}
+
+const viewsOf = collectChanged(({ view }: ClusterServer) => view);
+const timesOf = collectChanged(({ heardAt }: SeenView) => heardAt);

@@ -14,6 +14,11 @@ export function findBlocks(
   evidence: Evidence,
   isExplained: (observer: ServerName, target: ServerName) => boolean,
 ): MeshConclusion[] {
+  const ownBlocks = [...evidence.own].flatMap(([server, reading]) =>
+    isInVain({ observer: server, reading }) ? [ownAddress(server, reading.address)] : [],
+  );
+  if (evidence.unanswered.every(({ observer, reading }) => isExplained(observer, reading.server)))
+    return ownBlocks;
   const witnesses = valuesByKey(evidence.about)
     .flat()
     .filter(({ observer, reading }) => !isExplained(observer, reading.server));
@@ -27,9 +32,7 @@ export function findBlocks(
   return [
     ...[...blind].map(([observer, targets]) => ownWayOut(observer, targets)),
     ...[...byTarget].flatMap(([target, about]) => blockOf(target, about, isBlocked)),
-    ...[...evidence.own].flatMap(([server, reading]) =>
-      isInVain({ observer: server, reading }) ? [ownAddress(server, reading.address)] : [],
-    ),
+    ...ownBlocks,
   ];
 }
 

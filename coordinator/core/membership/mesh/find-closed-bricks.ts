@@ -2,6 +2,7 @@
 // copy of each file. A port is only checked while the brick listens on it, because it changes at each start.
 import { valuesByKey } from '../../../../shared/lib/compare-text.ts';
 import { counted } from '../../../../shared/lib/counted.ts';
+import { memoize } from '../../../../shared/lib/memoize.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
 import { bricksOf, type Cluster } from '../../cluster/cluster.ts';
 import { listed } from '../../cluster/wording.ts';
@@ -27,10 +28,7 @@ export function findClosedBricks(cluster: Cluster, evidence: Evidence): MeshConc
 /** Every port that a brick listens on and that some server cannot reach, by server and port. */
 export function closedPorts(cluster: Cluster, evidence: Evidence): ClosedPort[] {
   // Few servers have any, and the bricks of all others need no check.
-  const hosts = new Set<ServerName>();
-  for (const [host, witnesses] of evidence.about) {
-    if (witnesses.some(({ reading }) => reading.closed.length > 0)) hosts.add(host);
-  }
+  const hosts = new Set(withClosedPorts(evidence.about));
   for (const [host, reading] of evidence.own) if (reading.closed.length > 0) hosts.add(host);
   if (hosts.size === 0) return [];
   // Bricks may share a process and its port.
@@ -41,6 +39,12 @@ export function closedPorts(cluster: Cluster, evidence: Evidence): ClosedPort[] 
   }
   return valuesByKey(listening).flatMap((brick) => closedPort(brick, evidence));
 }
+
+const withClosedPorts = memoize((about: Evidence['about']): readonly ServerName[] =>
+  [...about]
+    .filter(([, witnesses]) => witnesses.some(({ reading }) => reading.closed.length > 0))
+    .map(([host]) => host),
+);
 
 function closedPort({ host, port }: { host: ServerName; port: number }, evidence: Evidence): ClosedPort[] {
   const own = evidence.own.get(host);

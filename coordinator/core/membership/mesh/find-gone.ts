@@ -18,7 +18,7 @@ const togetherMs = 3_000;
 
 /** The servers among `servers` that are offline and that no server can reach. */
 export function findDead(servers: readonly ClusterServer[], now: number): ReadonlySet<ServerName> {
-  const evidence = silentAmong(servers, now).length === 0 ? null : relevantEvidence({ servers, now });
+  const evidence = silentAmong(servers, now).size === 0 ? null : relevantEvidence({ servers, now });
   return setOf(evidence === null ? [] : findGone(evidence).dead);
 }
 

@@ -13,9 +13,14 @@ interface Split {
   readonly partOf: ReadonlyMap<ServerName, number>;
 }
 
-export function findSplit({ heard, about }: Evidence): Split {
+const noSplit: Split = { conclusions: [], partOf: new Map() };
+
+/** Probes of `starting` servers are ignored. */
+export function findSplit({ heard, about, unanswered }: Evidence, starting: ReadonlySet<ServerName>): Split {
+  const isTarget = (server: ServerName): boolean => heard.has(server) && !starting.has(server);
+  if (!unanswered.some(({ reading }) => isTarget(reading.server))) return noSplit;
   const links = [...about].flatMap(([target, witnesses]) =>
-    heard.has(target) ? witnesses.map(({ observer, reading }) => ({ observer, target, reading })) : [],
+    isTarget(target) ? witnesses.map(({ observer, reading }) => ({ observer, target, reading })) : [],
   );
   const answered = links.filter(({ reading }) => reading.reach === 'answers');
   const parts = partsOf(
@@ -30,7 +35,7 @@ export function findSplit({ heard, about }: Evidence): Split {
     cut.add(partOf.get(observer) ?? -1).add(partOf.get(target) ?? -1);
   }
   const [main, ...rest] = parts.filter((_, index) => cut.has(index));
-  if (main === undefined || rest.length === 0) return { conclusions: [], partOf: new Map() };
+  if (main === undefined || rest.length === 0) return noSplit;
   return { conclusions: rest.map((part) => describe(part, main)), partOf };
 }
 

@@ -3,9 +3,9 @@
 import { memoize, memoizeLast, memoizeList } from '../../../../shared/lib/memoize.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
 import type { Cluster, ClusterServer } from '../../cluster/cluster.ts';
-import { collectChanged, keepSet } from '../../cluster/collect-changed.ts';
+import { collectChanged } from '../../cluster/collect-changed.ts';
 import { type Addresses, addressesIn, type SeenView } from '../../cluster/seen-view.ts';
-import { type Evidence, gatherEvidence, gatherFrom, isCurrent, silentAmong } from './evidence.ts';
+import { currentViews, type Evidence, gatherEvidence, gatherFrom, silentAmong } from './evidence.ts';
 import { isLoopback } from './find-misled.ts';
 
 /**
@@ -17,18 +17,13 @@ export function relevantEvidence({ servers, now }: Pick<Cluster, 'servers' | 'no
 }
 
 const gather = memoizeLast((servers: readonly ClusterServer[], now: number): Evidence | null => {
-  const silent = setOf(silentAmong(servers, now));
-  const views = viewsOf(servers).filter((view) => isCurrent(view, now));
+  const silent = silentAmong(servers, now);
+  const views = currentViews(servers, now);
   if (withOtherFailures(views, silent).length > 0 || !doAddressesAgree(addressesOf(views))) {
     return gatherEvidence({ servers, now });
   }
-  if (silent.size === 0) return null;
-  const witnesses = new Set(withReadingsOf(views, silent));
-  return gatherFrom(servers, now, (view) => witnesses.has(view));
+  return silent.size === 0 ? null : gatherFrom(servers, now, withReadingsOf(views, silent));
 });
-
-const setOf = keepSet<ServerName>();
-const viewsOf = collectChanged(({ view }: ClusterServer) => view);
 
 const withOtherFailures = collectChanged((view: SeenView, silent: ReadonlySet<ServerName>) =>
   failedIn(view).every((server) => silent.has(server)) ? null : view,

@@ -46,7 +46,7 @@ const allUnreachable = memoize((cluster: Cluster): readonly UnreachablePair[] =>
  */
 export function whyReachUnknown(cluster: Cluster, servers: readonly ClusterServer[]): string | null {
   const reachedBy = ({ view }: ClusterServer): ReadonlySet<ServerName> =>
-    view !== null && isCurrent(view, cluster.now) ? reachedIn(view) : new Set();
+    view !== null && isCurrent(view.heardAt, cluster.now) ? reachedIn(view) : new Set();
   const blind = servers.filter((server) => reachedBy(server).size === 0);
   const [first] = blind;
   if (first !== undefined) {

@@ -24,7 +24,12 @@ function clusterOf(change: ChangeReading, offline: readonly string[] = []): Clus
 }
 
 function conclusionsFrom(evidence: Evidence) {
-  return [findGone(evidence), findSplit(evidence), findBlocks(evidence, () => false), evidence.misled];
+  return [
+    findGone(evidence),
+    findSplit(evidence, new Set()),
+    findBlocks(evidence, () => false),
+    evidence.misled,
+  ];
 }
 
 test('there are none while all is well, but as soon as the same servers are silent', () => {
@@ -67,7 +72,14 @@ test('the conclusions are those from all views', () => {
         return (offline.includes(to) ? said.offline : said.online)[at] ?? null;
       }, offline);
       const all = gatherEvidence(cluster);
-      const nothing = { ...all, silentSince: new Map(), about: new Map(), own: new Map(), misled: [] };
+      const nothing = {
+        ...all,
+        silentSince: new Map(),
+        about: new Map(),
+        own: new Map(),
+        unanswered: [],
+        misled: [],
+      };
       expect(conclusionsFrom(relevantEvidence(cluster) ?? nothing)).toEqual(conclusionsFrom(all));
     }),
   );
