@@ -11,6 +11,7 @@ import { beatOf } from '../support/beat-of.ts';
 import { emptyLiveState } from '../support/empty-live-state.ts';
 import type { Bench, BenchRow } from './bench.ts';
 import { medianOf } from './bench.ts';
+import { declareFleet } from './scale/declare-fleet.ts';
 import { fleetOf, poolSize } from './scale/fleet-of.ts';
 
 /** The servers, the share of them that have sent a beat since the activation before, and how long an activation may take. */
@@ -24,34 +25,42 @@ const warmUps = 60;
 const viewEveryMs = 30_000;
 const probed = 20;
 
+/** A healthy cluster without a declaration, and the two most common differences from it. */
+const conditions = [null, 'one offline', 'declared'] as const;
+
 export const activation: Bench = {
   name: 'activation',
   question: 'What does an activation cost as the cluster grows?',
   run: async (say) =>
     cases.flatMap((size) =>
-      [false, true].map((isOneOffline) => {
-        const row = measure(size, isOneOffline);
+      conditions.map((condition) => {
+        const row = measure(size, condition);
         say(`  ${row.group}: ${medianOf(row.samples).toFixed(1)} ms`);
         return row;
       }),
     ),
 };
 
-function measure({ count, share, mostMs }: (typeof cases)[number], isOneOffline: boolean): BenchRow {
+function measure(
+  { count, share, mostMs }: (typeof cases)[number],
+  condition: (typeof conditions)[number],
+): BenchRow {
   const fleet = fleetOf(count);
-  const reports = fleet.slice(isOneOffline ? 1 : 0);
+  const isOneOffline = condition === 'one offline';
   const live = emptyLiveState();
-  let now = reports[0]?.sentAt ?? 0;
-  if (isOneOffline) live.takeReport(fleet[0] as Report, now - hourMs);
-  for (const report of reports) live.takeReport(report, now);
+  let now = fleet[0]?.sentAt ?? 0;
   const viewOf = ({ server, run }: Report, at: number): View => ({
     ...{ server, run, sequence: now, sentAt: now, isFull: true, roster: null, slowness: 0 },
     readings: readingsOf(fleet, at, isOneOffline),
   });
-  reports.forEach((report, at) => {
+  if (isOneOffline) live.takeReport(fleet[0] as Report, now - hourMs);
+  const online = fleet.slice(isOneOffline ? 1 : 0);
+  online.forEach((report, at) => {
+    live.takeReport(report, now);
     hearBeat(live, report, now);
     live.takeView(viewOf(report, at), now);
   });
+  const reports = condition === 'declared' ? declareFleet(live, online, now) : online;
   const [activationMs, intakeMs]: [number[], number[]] = [[], []];
   const cycleMs = 1_000 * share;
   let [beats, views] = [0, 0];
@@ -66,7 +75,7 @@ function measure({ count, share, mostMs }: (typeof cases)[number], isOneOffline:
       }
     });
     // As often as they really come: the reports are the same ones again, and their age counts.
-    if (run % 60 === 59) for (const report of reports) live.takeReport({ ...report, sentAt: now }, now);
+    if (run % 60 === 0) for (const report of reports) live.takeReport({ ...report, sentAt: now }, now);
     const took = cpuMs(() => live.adopt(reconcile(live.view(), now)));
     if (run < warmUps) continue;
     activationMs.push(took);
@@ -74,7 +83,7 @@ function measure({ count, share, mostMs }: (typeof cases)[number], isOneOffline:
   }
   const samples = { unit: 'ms', values: meansOf(activationMs) };
   return {
-    group: `${count} servers${isOneOffline ? ', one offline' : ''}`,
+    group: `${count} servers${condition === null ? '' : `, ${condition}`}`,
     what: 'an activation',
     samples,
     besides: { what: 'its messages read and checked', samples: { unit: 'ms', values: meansOf(intakeMs) } },

@@ -1,6 +1,8 @@
 // Derives a list from the servers of a cluster, or from their parts. Most of them have no news between two activations, and to read
 // thousands of objects takes longer than the rest of an activation, so only those that have changed are read.
+
 import { haveSameItems, keepLast } from '../../../shared/lib/memoize.ts';
+import { isSameJson } from '../../../shared/lib/same-json.ts';
 
 /**
  * Returns a function that lists what `pick` returns for each item, without nulls. `pick` must be pure, and a list must not be changed later.
@@ -72,4 +74,13 @@ export function searchChanged<T extends object, O extends readonly unknown[], V>
 export function keepSet<T>(): (items: Iterable<T>) => ReadonlySet<T> {
   const setOf = keepLast((...items: readonly T[]) => new Set(items));
   return (items) => setOf(...items);
+}
+
+/** Returns a function that replaces a list of JSON values by the last one if they are equal, for the same purpose. */
+export function keepEqual<T>(): (items: readonly T[]) => readonly T[] {
+  let last: readonly T[] = [];
+  return (items) => {
+    if (!isSameJson(items, last)) last = items;
+    return last;
+  };
 }

@@ -1,7 +1,9 @@
 // The options of a declared volume: those of its table, sharding if its type requires it, and the list of allowed clients as one value. The
 // servers themselves are always allowed, by address and by name (allow-list.ts), because glusterd, the self-heal daemons and quota mount
 // volumes too.
+
 import { compareText, sortedByText } from '../../../shared/lib/compare-text.ts';
+import { memoizeLast } from '../../../shared/lib/memoize.ts';
 import { type DeclaredCluster, machinesOf, namesOf } from '../../../shared/model/declared-cluster.ts';
 import { type DeclaredVolume, typeOf } from '../../../shared/model/declared-volumes.ts';
 import { whyNeverSet } from '../../../shared/model/unsettable-options.ts';
@@ -15,14 +17,18 @@ export interface WantedOption {
 /**
  * All declared options that can be set, in Gluster's format, sorted by name. Others may remain from an earlier version that accepted them.
  */
-export function declaredOptions(cluster: DeclaredCluster, volume: DeclaredVolume): WantedOption[] {
+export function declaredOptions(cluster: DeclaredCluster, volume: DeclaredVolume): readonly WantedOption[] {
+  return optionsOf(volume, cluster);
+}
+
+const optionsOf = memoizeLast((volume: DeclaredVolume, cluster: DeclaredCluster): readonly WantedOption[] => {
   const options = new Map(Object.entries(volume.options));
   if (typeOf(volume).isSharded && !options.has('features.shard')) options.set('features.shard', 'on');
   if (volume.allow !== undefined) options.set('auth.allow', authAllow(cluster, volume.allow));
   return sortedByText(options, ([option]) => option)
     .filter(([option, value]) => whyNeverSet(volume.name, option, value) === null)
     .map(([option, value]) => ({ option, value: storedValue(option, value) }));
-}
+});
 
 function authAllow(cluster: DeclaredCluster, allow: readonly string[]): string {
   const addresses = new Map<string, string>(

@@ -12,11 +12,13 @@ import { slotsOf } from '../../../shared/model/declared-disks.ts';
 import { mostMountsOnOne } from '../../../shared/model/declared-mounts.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import { withDeclared } from '../../../shared/model/offered-slot.ts';
-import { slotOfDisk } from '../../../shared/model/provided-disk.ts';
+import { type ProvidedDisk, slotOfDisk } from '../../../shared/model/provided-disk.ts';
 import { seen } from '../../../shared/model/section.ts';
 import type { ServerConfiguration } from '../../../shared/model/server-configuration.ts';
 import type { Share } from '../../../shared/model/share.ts';
-import type { Cluster } from '../cluster/cluster.ts';
+import type { Cluster, ClusterServer } from '../cluster/cluster.ts';
+import { placesByName } from '../cluster/cluster-index.ts';
+import { collectChanged, keepEqual } from '../cluster/collect-changed.ts';
 import { offeredDisks } from '../cluster/disk-supply.ts';
 import type { State } from '../cluster/state.ts';
 import {
@@ -82,26 +84,47 @@ export function isConfigured({ declaration, providedDisks, own }: State): boolea
 /** The configuration of `server`: what is declared for it, and the disks that Mortar has created for it. */
 export function wantedContent(state: State, server: ServerName, volumes: MountableVolumes): Content {
   const content = contentFor(state.declaration?.cluster ?? nothingDeclared, server, volumes, state.shares);
-  const disks = offeredDisks(state).filter((disk) => disk.server === server);
+  return withDisks(content, server, offeredDisks(state));
+}
+
+function withDisks(content: Content, server: ServerName, offered: readonly ProvidedDisk[]): Content {
+  const disks = offered.filter((disk) => disk.server === server);
   if (disks.length === 0) return content;
   return withParts(content, { slots: withDeclared(content.content.slots ?? [], disks.map(slotOfDisk)) });
 }
 
-/**
- * The contents of all declared machines, and of formerly declared ones with an agent, sorted by name. Cached, because an activation needs
- * them for the generations and for the bundles.
- */
-export const wantedContents = memoizeLast((view: Cluster, state: State): ReadonlyMap<ServerName, Content> => {
+/** The contents of all declared machines, and of formerly declared ones with an agent, sorted by name; cached. */
+export function wantedContents(view: Cluster, state: State): ReadonlyMap<ServerName, Content> {
   if (!isConfigured(state)) return new Map();
-  const volumes = mountableVolumes(view);
-  const names = new Set<ServerName>([
-    ...machinesOf(state.declaration?.cluster ?? nothingDeclared).map(({ name }) => name),
-    ...offeredDisks(state).map(({ server }) => server),
-    // Clients without an agent come and go by the thousand, and nothing can be pushed to them, so they are left out.
-    ...[...state.configurations.keys()].filter((name) => state.servers.has(name)),
-  ]);
-  return new Map([...names].sort(compareText).map((name) => [name, wantedContent(state, name, volumes)]));
-});
+  const cluster = state.declaration?.cluster ?? nothingDeclared;
+  const { declared } = compile(cluster);
+  // Clients without an agent come and go by the thousand, and nothing can be pushed to them, so they are left out.
+  const former = [...state.configurations.keys()].filter(
+    (name) => !declared.has(name) && state.servers.has(name),
+  );
+  return contentsOf(cluster, mountableVolumes(view), state.shares, sameDisks(offeredDisks(state)), ...former);
+}
+
+const sameDisks = keepEqual<ProvidedDisk>();
+
+const contentsOf = memoizeLast(
+  (
+    cluster: DeclaredCluster,
+    volumes: MountableVolumes,
+    shares: readonly Share[],
+    disks: readonly ProvidedDisk[],
+    ...former: readonly ServerName[]
+  ) => {
+    const names = new Set([
+      ...machinesOf(cluster).map(({ name }) => name),
+      ...disks.map(({ server }) => server),
+      ...former,
+    ]);
+    const contentOf = (name: ServerName) =>
+      withDisks(contentFor(cluster, name, volumes, shares), name, disks);
+    return new Map([...names].sort(compareText).map((name) => [name, contentOf(name)]));
+  },
+);
 
 /** A few for each machine: for the current and the previous state of its volumes and disks. */
 const mostWithParts = 4_000;
@@ -124,14 +147,30 @@ function withParts(content: Content, parts: Partial<BundleContent>): Content {
  * The current configurations. Unchanged ones are the same objects as in `state`. The generation increases with each change. It continues from
  * the one that the server has applied if that is newer, as after the coordinator's database was restored from a backup.
  */
-export function compileBundles(state: State, view: Cluster): ServerConfiguration[] {
-  return [...wantedContents(view, state)].map(([server, { hash }]) => {
-    const known = state.configurations.get(server);
-    const taken = seen(state.servers.get(server)?.report.sections.configuration);
-    const generation = generationOf(hash, known, taken);
-    return known?.hash === hash && known.generation === generation ? known : { server, generation, hash };
-  });
+export function compileBundles(state: State, view: Cluster): readonly ServerConfiguration[] {
+  const contents = wantedContents(view, state);
+  if (contents.size === 0) return [];
+  return withGenerations(contents, state.configurations, placesByName(view.servers), appliedOn(view.servers));
 }
+
+/** One for each server. */
+const appliedOn = collectChanged(
+  ({ state }: ClusterServer) => seen(state.report.sections.configuration) ?? undefined,
+);
+
+const withGenerations = memoizeLast(
+  (
+    contents: ReadonlyMap<ServerName, Content>,
+    before: State['configurations'],
+    places: ReadonlyMap<ServerName, number>,
+    applied: readonly (ConfigurationState | undefined)[],
+  ) =>
+    [...contents].map(([server, { hash }]): ServerConfiguration => {
+      const known = before.get(server);
+      const generation = generationOf(hash, known, applied[places.get(server) ?? -1] ?? null);
+      return known?.hash === hash && known.generation === generation ? known : { server, generation, hash };
+    }),
+);
 
 function generationOf(
   hash: string,

@@ -1,16 +1,18 @@
 // Compiles the mounts of one machine from the declaration and the existing volumes. A volume is mounted from the servers in its brick
 // names, and only after it is started. Until then its mount stays unchanged, so missing information does no harm.
 
-import { compareText, sortedByText } from '../../../shared/lib/compare-text.ts';
+import { compareText } from '../../../shared/lib/compare-text.ts';
 import { counted } from '../../../shared/lib/counted.ts';
 import { misspeltFor } from '../../../shared/lib/did-you-mean.ts';
-import { memoize } from '../../../shared/lib/memoize.ts';
+import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
 import { type BundleMount, mostVolfileServers } from '../../../shared/model/bundle.ts';
 import { type DeclaredCluster, machinesOf, namesOf } from '../../../shared/model/declared-cluster.ts';
 import { isServerName, type ServerName } from '../../../shared/model/names.ts';
 import { mountPointForS3 } from '../../../shared/model/s3-content.ts';
-import { isOptionOn } from '../../../shared/model/volume.ts';
-import { bricksOf, type Cluster, type ClusterVolume } from '../cluster/cluster.ts';
+import { isOptionOn, type Volume } from '../../../shared/model/volume.ts';
+import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
+import { keepEqual } from '../cluster/collect-changed.ts';
+import { searchSubvolumes } from '../cluster/search-subvolumes.ts';
 
 /** The size of a mount with nine servers of usual names and some options. */
 export const charsOfMount = 600;
@@ -37,22 +39,35 @@ export interface MountableVolumes {
 
 export const unknownVolumes: MountableVolumes = { byName: new Map(), areKnown: false };
 
-/** The volumes of `cluster`, by the last report of each; cached. */
+/** The volumes of `cluster`, by the last report of each. It is the same object until one of them changes. */
 export const mountableVolumes = memoize((cluster: Cluster): MountableVolumes => {
   const groups = Map.groupBy(cluster.volumes, ({ volume }) => volume.name);
-  const byName = new Map([...groups].map(([name, all]) => [name, describe(name, all)]));
-  return { byName, areKnown: cluster.servers.some(({ gluster }) => gluster !== null) };
+  const entries = sameEntries([...groups].map(([name, all]) => [name, describe(name, all)]));
+  return toMountable(entries, groups.size > 0 || cluster.servers.some(({ gluster }) => gluster !== null));
 });
+
+type Entry = readonly [name: string, volume: MountableVolume];
+
+const sameEntries = keepEqual<Entry>();
+const toMountable = memoizeLast((entries: readonly Entry[], areKnown: boolean) => ({
+  byName: new Map(entries),
+  areKnown,
+}));
+
+/** The list of servers of a mount is separated by colons, so it cannot contain IPv6 addresses. The names of their servers replace them. */
+const replacedHosts = searchSubvolumes(({ bricks }) =>
+  bricks.flatMap(({ brick, server }) => (isServerName(brick.host) ? [] : (server?.name ?? []))),
+);
+
+const hostsOf = memoizeLast(({ bricks }: Volume, ...replaced: readonly ServerName[]): readonly ServerName[] =>
+  [...new Set([...bricks.map(({ host }) => host).filter(isServerName), ...replaced])].sort(compareText),
+);
 
 function describe(name: string, all: readonly ClusterVolume[]): MountableVolume {
   const [first, ...others] = all;
   if (first === undefined || others.length > 0)
     return { servers: [], waits: `there are ${counted(all.length, 'volume')} called ${name}` };
-  // The list of servers of a mount is separated by colons, so it cannot contain IPv6 addresses.
-  const hosts = bricksOf(first).flatMap(({ brick: { host }, server }) =>
-    isServerName(host) ? host : (server?.name ?? []),
-  );
-  const servers = sortedByText(new Set(hosts), (host) => host);
+  const servers = hostsOf(first.volume, ...replacedHosts(first));
   const allow = first.volume.options['auth.allow'];
   const lacksQuota = !isOptionOn(first.volume, 'features.quota', false);
   if (first.volume.status === 'started') return { servers, waits: null, allow, lacksQuota };
@@ -65,10 +80,9 @@ export function compileMounts(
   machine: string,
   volumes: MountableVolumes,
 ): BundleMount[] | undefined {
-  const declared = (cluster.mounts ?? []).filter(({ on }) => on.some((name) => name === machine));
+  const declared = (cluster.mounts ?? []).filter(({ on }) => setOf(on).has(machine));
   if (declared.length === 0) return undefined;
-  const itself = machinesOf(cluster).filter(({ name }) => name === machine);
-  const own = new Set<string>(itself.flatMap(namesOf));
+  const own = new Set<string>(namesByMachine(cluster).get(machine));
   return declared
     .map(({ volume, at, options }): BundleMount => {
       const lookUp = at === mountPointForS3(volume) ? volumeForGateway : volumeNamed;
@@ -81,6 +95,12 @@ export function compileMounts(
     })
     .sort((a, b) => compareText(a.at, b.at));
 }
+
+const setOf = memoize((names: readonly string[]) => new Set(names));
+const namesByMachine = memoize(
+  (cluster: DeclaredCluster) =>
+    new Map<string, ServerName[]>(machinesOf(cluster).map((machine) => [machine.name, namesOf(machine)])),
+);
 
 /** The volume called `name`. If it is missing, `waits` says so. */
 export function volumeNamed(name: string, { byName, areKnown }: MountableVolumes): MountableVolume {

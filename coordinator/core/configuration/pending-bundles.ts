@@ -1,11 +1,14 @@
 // Finds the servers that have not applied their configuration yet, and since when. It is sent to them again. An offline server is not
 // counted as behind; its first report after its return shows its state.
+
 import { present } from '../../../shared/lib/assert.ts';
+import { memoize } from '../../../shared/lib/memoize.ts';
 import type { Bundle } from '../../../shared/model/bundle.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import { isWithoutRoot, seen } from '../../../shared/model/section.ts';
 import type { ServerConfiguration } from '../../../shared/model/server-configuration.ts';
 import { type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
+import { collectChanged } from '../cluster/collect-changed.ts';
 import type { State } from '../cluster/state.ts';
 import { wantedContents } from './compile-bundles.ts';
 
@@ -15,15 +18,19 @@ export function behindSince(
   configurations: readonly ServerConfiguration[],
   cluster: Cluster,
 ): Map<ServerName, number> {
-  const since = new Map<ServerName, number>();
-  for (const configuration of configurations) {
-    const { server } = configuration;
-    const heard = serverNamed(cluster, server);
-    if (heard?.isFresh !== true || hasTaken(heard, configuration)) continue;
-    since.set(server, before.get(server) ?? cluster.now);
-  }
-  return since;
+  const behind = configurations.length === 0 ? [] : behindAmong(cluster.servers, byServer(configurations));
+  return new Map(behind.map((server) => [server, before.get(server) ?? cluster.now]));
 }
+
+const byServer = memoize(
+  (configurations: readonly ServerConfiguration[]) =>
+    new Map(configurations.map((each) => [each.server, each])),
+);
+
+const behindAmong = collectChanged((server: ClusterServer, configurations: State['configurations']) => {
+  const wanted = configurations.get(server.name);
+  return server.isFresh && wanted !== undefined && !hasTaken(server, wanted) ? server.name : null;
+});
 
 /**
  * The bundles of the servers that are behind; empty if there are none. A server whose privileged process does not run cannot apply one,
@@ -35,13 +42,16 @@ export function pendingBundles(
   configurations: readonly ServerConfiguration[],
   behind: ReadonlyMap<ServerName, number>,
 ): Bundle[] {
-  if (state.intent.isFrozen) return [];
-  return configurations.flatMap(({ server, generation }): Bundle[] => {
-    const reported = serverNamed(view, server)?.state.report.sections.configuration;
-    if (!behind.has(server) || isWithoutRoot(reported)) return [];
-    const { content } = present(wantedContents(view, state).get(server), 'the content of a configuration');
-    return [{ kind: 'bundle', server, epoch: state.epoch, generation, content }];
-  });
+  if (state.intent.isFrozen || behind.size === 0) return [];
+  const contents = wantedContents(view, state);
+  return configurations
+    .filter(({ server }) => behind.has(server))
+    .flatMap(({ server, generation }): Bundle[] => {
+      const reported = serverNamed(view, server)?.state.report.sections.configuration;
+      if (isWithoutRoot(reported)) return [];
+      const { content } = present(contents.get(server), 'the content of a configuration');
+      return [{ kind: 'bundle', server, epoch: state.epoch, generation, content }];
+    });
 }
 
 /**

@@ -1,10 +1,13 @@
 // Finds machines whose declared address is not among the interfaces that they report: a typing error, two machines that were mixed up, or
 // an address that was removed. All other machines would use the wrong address.
+
 import { normalizeAddress } from '../../../shared/lib/ip-address.ts';
+import { memoizeLast } from '../../../shared/lib/memoize.ts';
 import type { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import { seen } from '../../../shared/model/section.ts';
-import { type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
+import type { Cluster, ClusterServer } from '../cluster/cluster.ts';
+import { collectChanged } from '../cluster/collect-changed.ts';
 import { listed } from '../cluster/wording.ts';
 
 export interface UndeclaredAddress {
@@ -16,23 +19,37 @@ export interface UndeclaredAddress {
 }
 
 /** The wrong addresses of `declared`. Machines that are offline or do not report addresses are skipped. */
-export function undeclaredAddresses(declared: DeclaredCluster, cluster: Cluster): UndeclaredAddress[] {
-  return (['servers', 'clients'] as const).flatMap((list) =>
-    declared[list].flatMap(({ name, address }, index): UndeclaredAddress[] => {
-      const own = addressesOf(serverNamed(cluster, name));
-      if (own === null || hasAddress(own, address)) return [];
-      const owner = cluster.servers.find((other) => hasAddress(addressesOf(other) ?? [], address));
-      // A client may be behind a router and use its address; glusterd needs an address of its own.
-      if (list === 'clients' && owner === undefined) return [];
-      const whose = owner === undefined ? '' : `, which is that of ${owner.name}`;
-      const sentence = `${name} does not have the address ${address}${whose}; it has ${listed(own, 8) || 'none'}`;
-      return [{ machine: name, address, pointer: `/${list}/${index}/address`, sentence }];
-    }),
-  );
+export function undeclaredAddresses(
+  declared: DeclaredCluster,
+  { servers }: Cluster,
+): readonly UndeclaredAddress[] {
+  return compare(declared, namesWithAddresses(servers), addressesAmong(servers));
 }
 
-function addressesOf(server: ClusterServer | undefined): readonly string[] | null {
-  return server?.isFresh === true ? seen(server.state.report.sections.addresses) : null;
+const addressesAmong = collectChanged(addressesOf);
+const namesWithAddresses = collectChanged((server: ClusterServer) => addressesOf(server) && server.name);
+
+/** `reported` has the addresses for each of the `names`. */
+const compare = memoizeLast(
+  (declared: DeclaredCluster, names: readonly ServerName[], reported: readonly (readonly string[])[]) => {
+    const byName = new Map(names.map((name, at) => [name, reported[at]]));
+    return (['servers', 'clients'] as const).flatMap((list) =>
+      declared[list].flatMap(({ name, address }, index): UndeclaredAddress[] => {
+        const own = byName.get(name);
+        if (own === undefined || hasAddress(own, address)) return [];
+        const owner = names[reported.findIndex((others) => hasAddress(others, address))];
+        // A client may be behind a router and use its address; glusterd needs an address of its own.
+        if (list === 'clients' && owner === undefined) return [];
+        const whose = owner === undefined ? '' : `, which is that of ${owner}`;
+        const sentence = `${name} does not have the address ${address}${whose}; it has ${listed(own, 8) || 'none'}`;
+        return [{ machine: name, address, pointer: `/${list}/${index}/address`, sentence }];
+      }),
+    );
+  },
+);
+
+function addressesOf({ isFresh, state }: ClusterServer): readonly string[] | null {
+  return isFresh ? seen(state.report.sections.addresses) : null;
 }
 
 function hasAddress(own: readonly string[], address: string): boolean {

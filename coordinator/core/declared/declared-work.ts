@@ -10,7 +10,7 @@ import { describeUnread, unreadOn } from '../cluster/unread.ts';
 import { compareVolume } from '../goals/compare-volume.ts';
 import { disksToPrepare } from '../goals/disks-to-prepare.ts';
 import { creationOf, describeDeclared } from '../goals/plan-creation.ts';
-import { poolToForm } from '../goals/plan-pool.ts';
+import { poolChanges } from '../goals/plan-pool.ts';
 import type { PlanRequest } from '../plans/plan-request.ts';
 import { shareWork } from './share-work.ts';
 
@@ -38,7 +38,7 @@ export function declaredWork(state: State, cluster: Cluster): DeclaredWork[] {
 }
 
 function poolWork(state: State, cluster: Cluster, { cluster: { servers } }: Declaration): DeclaredWork[] {
-  const { differences, obstacles } = poolToForm(state, cluster);
+  const { differences, obstacles } = poolChanges(state, cluster);
   if (differences.length === 0 && obstacles.length === 0) return [];
   return [
     {

@@ -1,8 +1,13 @@
 // The declared disks that are not formatted or not mounted. A disk that must not be touched is reported as a finding instead.
+
+import type { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
 import { slotsOf } from '../../../shared/model/declared-disks.ts';
 import { declaresAnother } from '../../../shared/model/disk.ts';
-import { type Cluster, serverNamed } from '../cluster/cluster.ts';
+import { seen } from '../../../shared/model/section.ts';
+import type { Slot } from '../../../shared/model/slot.ts';
+import { type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
+import { collectChanged } from '../cluster/collect-changed.ts';
 import type { State } from '../cluster/state.ts';
 import { lateDisks } from '../growth/choose-disks.ts';
 import type { PlanRequestOf } from '../plans/plan-request.ts';
@@ -20,21 +25,32 @@ interface DiskToPrepare {
  */
 export function disksToPrepare({ declaration }: State, cluster: Cluster): DiskToPrepare[] {
   const { servers = [], configuration } = declaration?.cluster ?? {};
-  return servers.flatMap((machine) =>
-    slotsOf(machine).flatMap((wanted): DiskToPrepare[] => {
-      const server = machine.name;
-      const mountPoint = wanted.path;
-      const disk = slotAt(cluster, server, mountPoint)?.slot.disk;
-      if (wanted.disk === undefined || disk == null || declaresAnother(wanted.disk, disk)) return [];
-      if (serverNamed(cluster, server)?.isFresh !== true) return [];
-      const isWanted =
-        disk.state === 'blank' ||
-        disk.state === 'begun' ||
-        (disk.state === 'unmounted' && configuration?.drift === 'repair');
-      const subject = `${server}:${mountPoint}`;
-      const sentence = `${subject} is declared: ${disk.sentence}`;
-      return isWanted ? [{ subject, request: { kind: 'prepare-disk', server, mountPoint }, sentence }] : [];
-    }),
+  const unprepared = new Set(withUnpreparedDisks(cluster.servers, configuration?.drift));
+  return servers
+    .filter(({ name }) => unprepared.has(name))
+    .flatMap((machine) =>
+      slotsOf(machine).flatMap((wanted): DiskToPrepare[] => {
+        const server = machine.name;
+        const mountPoint = wanted.path;
+        const disk = slotAt(cluster, server, mountPoint)?.slot.disk;
+        if (wanted.disk === undefined || disk == null || declaresAnother(wanted.disk, disk)) return [];
+        if (!isUnprepared(disk, configuration?.drift)) return [];
+        const subject = `${server}:${mountPoint}`;
+        const sentence = `${subject} is declared: ${disk.sentence}`;
+        return [{ subject, request: { kind: 'prepare-disk', server, mountPoint }, sentence }];
+      }),
+    );
+}
+
+type Drift = DeclaredCluster['configuration']['drift'] | undefined;
+
+const withUnpreparedDisks = collectChanged(({ name, isFresh, state }: ClusterServer, drift: Drift) =>
+  isFresh && seen(state.report.sections.slots)?.some(({ disk }) => isUnprepared(disk, drift)) ? name : null,
+);
+
+function isUnprepared(disk: Slot['disk'], drift: Drift): boolean {
+  return (
+    disk?.state === 'blank' || disk?.state === 'begun' || (disk?.state === 'unmounted' && drift === 'repair')
   );
 }
 

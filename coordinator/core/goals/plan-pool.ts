@@ -1,24 +1,25 @@
 // Decides how the declared servers become one pool: which server probes the others, what prevents it, and the steps. Gluster offers only
 // probes: a member probes a new server, and probing a member by another name adds that name.
-import { sortedByText } from '../../../shared/lib/compare-text.ts';
+import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
+import type { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { Step } from '../../../shared/model/step.ts';
 import { type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
+import { collectChanged } from '../cluster/collect-changed.ts';
 import type { State } from '../cluster/state.ts';
 import { listed } from '../cluster/wording.ts';
 import { findClones } from '../membership/find-clones.ts';
-import { knowsAs } from '../membership/peer-names.ts';
+import { findMisnamed, type Misnamed } from '../membership/peer-names.ts';
 
 export interface PoolObstacle {
   readonly server: ServerName;
   readonly sentence: string;
 }
 
-export interface PoolToForm {
-  /** The declared servers that are online, without those that were retired since; sorted by name. */
-  readonly servers: readonly ClusterServer[];
-  /** The declared servers that are offline. */
-  readonly silent: readonly ServerName[];
+/** A declared server that is online. Beats do not change it. */
+type Candidate = Pick<ClusterServer, 'name' | 'gluster'>;
+
+interface PoolChanges {
   /** Obstacles that do not go away by waiting. */
   readonly obstacles: readonly PoolObstacle[];
   /** What differs from one pool, one sentence each; empty if the servers are one pool. */
@@ -26,15 +27,42 @@ export interface PoolToForm {
   readonly steps: readonly Step[];
 }
 
+export interface PoolToForm extends PoolChanges {
+  /** The declared servers that are online, without those that were retired since; sorted by name. */
+  readonly servers: readonly ClusterServer[];
+  /** The declared servers that are offline. */
+  readonly silent: readonly ServerName[];
+}
+
 /** What is needed to make one pool of the servers that `state` declares; `cluster` is its view. */
 export function poolToForm(state: State, cluster: Cluster): PoolToForm {
-  const { servers, silent } = membersToBe(state, cluster);
+  const names = membersToBe(state);
+  return {
+    servers: cluster.servers.filter(({ name, isFresh }) => isFresh && names.has(name)),
+    silent: [...names].filter((name) => serverNamed(cluster, name)?.isFresh !== true),
+    ...poolChanges(state, cluster),
+  };
+}
+
+/** The part of `poolToForm` that every activation needs; cached. */
+export function poolChanges(state: State, { servers }: Cluster): PoolChanges {
+  return changesAmong(candidatesAmong(servers, membersToBe(state)));
+}
+
+const candidatesAmong = collectChanged(
+  ({ name, isFresh, gluster, state }: ClusterServer, names: ReadonlySet<ServerName>) =>
+    isFresh && names.has(name) ? toCandidate(gluster ?? state.report, name, gluster) : null,
+);
+
+const toCandidate = memoizeLast(
+  (_cacheKey: object, name: ServerName, gluster: Candidate['gluster']): Candidate => ({ name, gluster }),
+);
+
+const changesAmong = memoize((servers: readonly Candidate[]): PoolChanges => {
   const first = firstOf(servers);
-  if (first === undefined || servers.length < 2) {
-    return { servers, silent, obstacles: [], differences: [], steps: [] };
-  }
+  if (first === undefined || servers.length < 2) return { obstacles: [], differences: [], steps: [] };
   const others = servers.filter((server) => server !== first);
-  const joining = others.filter((server) => !isMemberBeside(first, server));
+  const joining = outsidePoolOf(first, others);
   const members = servers.filter((server) => !joining.includes(server));
   const renamed = misnamed(first, members, joining);
   const obstacles = [
@@ -52,8 +80,6 @@ export function poolToForm(state: State, cluster: Cluster): PoolToForm {
   const starting =
     joining.length === 0 ? [] : servers.filter((server) => [first, ...joining].includes(server));
   return {
-    servers,
-    silent,
     obstacles,
     differences:
       names.length === 0
@@ -65,51 +91,46 @@ export function poolToForm(state: State, cluster: Cluster): PoolToForm {
       ...renamed.map(({ by, of }) => probeStep(by, of)),
     ],
   };
-}
+});
 
 function namesOf(servers: readonly Pick<ClusterServer, 'name'>[]): ServerName[] {
   return servers.map(({ name }) => name);
 }
 
 /** A server that was retired after it was declared joins again only if it is declared again. */
-function membersToBe(
-  { declaration, plans }: State,
-  cluster: Cluster,
-): Pick<PoolToForm, 'servers' | 'silent'> {
-  if (declaration === null) return { servers: [], silent: [] };
-  const retired = new Set(
-    [...plans.values()].flatMap(({ plan: { goal }, status, startedAt, endedAt }) => {
-      const isGoing = status !== 'proposed' && status !== 'cancelled' && status !== 'failed';
-      const isNewer = Math.max(startedAt ?? 0, endedAt ?? 0) >= declaration.changedAt;
-      return goal.kind === 'retire' && isGoing && isNewer ? [goal.server] : [];
-    }),
-  );
-  const names = namesOf(declaration.cluster.servers).filter((name) => !retired.has(name));
-  const online = names.flatMap((name) => serverNamed(cluster, name) ?? []).filter(({ isFresh }) => isFresh);
-  return {
-    servers: sortedByText(online, ({ name }) => name),
-    silent: names.filter((name) => serverNamed(cluster, name)?.isFresh !== true),
-  };
+function membersToBe({ declaration, plans }: State): ReadonlySet<ServerName> {
+  if (declaration === null) return new Set();
+  const retired = [...plans.values()].flatMap(({ plan: { goal }, status, startedAt, endedAt }) => {
+    const isGoing = status !== 'proposed' && status !== 'cancelled' && status !== 'failed';
+    const isNewer = Math.max(startedAt ?? 0, endedAt ?? 0) >= declaration.changedAt;
+    return goal.kind === 'retire' && isGoing && isNewer ? [goal.server] : [];
+  });
+  return serversExcept(declaration.cluster, ...retired);
 }
 
+const serversExcept = memoizeLast(
+  ({ servers }: DeclaredCluster, ...retired: readonly ServerName[]) =>
+    new Set(namesOf(servers).filter((name) => !retired.includes(name))),
+);
+
 /** The server that probes the others: from the largest existing pool, else the first with a glusterd, else the first. */
-function firstOf(servers: readonly ClusterServer[]): ClusterServer | undefined {
-  const weight = ({ gluster }: ClusterServer): number =>
+function firstOf(servers: readonly Candidate[]): Candidate | undefined {
+  const weight = ({ gluster }: Candidate): number =>
     gluster === null ? -1 : 2 * gluster.peers.length + (gluster.volumes.length > 0 ? 1 : 0);
   return [...servers].sort((a, b) => weight(b) - weight(a))[0];
 }
 
 /** If the glusterd of a member does not respond, the member is identified by its name alone. */
-function isMemberBeside({ gluster }: ClusterServer, other: ClusterServer): boolean {
-  return (
-    gluster?.peers.some(
-      ({ uuid, hostNames }) =>
-        uuid === other.gluster?.uuid || (other.gluster === null && hostNames.includes(other.name)),
-    ) === true
+function outsidePoolOf(first: Candidate, others: readonly Candidate[]): Candidate[] {
+  const peers = first.gluster?.peers ?? [];
+  const uuids = new Set(peers.map(({ uuid }) => uuid));
+  const names = new Set(peers.flatMap(({ hostNames }) => hostNames));
+  return others.filter(
+    ({ name, gluster }) => !(gluster === null ? names.has(name) : uuids.has(gluster.uuid)),
   );
 }
 
-function whyNotTaken({ name, gluster }: ClusterServer, first: ClusterServer): string | null {
+function whyNotTaken({ name, gluster }: Candidate, first: Candidate): string | null {
   const peers = gluster?.peers.filter(({ uuid }) => uuid !== first.gluster?.uuid) ?? [];
   if (peers.length > 0) {
     const names = listed(peers.map(({ hostNames, uuid }) => hostNames[0] ?? uuid));
@@ -124,32 +145,21 @@ function whyNotTaken({ name, gluster }: ClusterServer, first: ClusterServer): st
     : `${name} has volumes of its own (${listed(volumes)}), and Gluster takes no server with volumes into a pool`;
 }
 
-interface Misnamed {
-  readonly by: ClusterServer;
-  readonly of: ClusterServer;
-}
-
 /**
- * Each member that another one does not know by its canonical name, with the first such other one. A probed server learns the name of the
- * probing one by reverse lookup at best, so the first server of a new pool must always be probed back.
+ * The members that need another probe. A probed server learns the name of the probing one by reverse lookup at best, so the first server of
+ * a new pool must always be probed back.
  */
 function misnamed(
-  first: ClusterServer,
-  members: readonly ClusterServer[],
-  joining: readonly ClusterServer[],
+  first: Candidate,
+  members: readonly Candidate[],
+  joining: readonly Candidate[],
 ): Misnamed[] {
-  const found = members.flatMap((of): Misnamed[] => {
-    const by = members.find(
-      (observer) =>
-        observer !== of && observer.gluster !== null && of.gluster !== null && !knowsAs(observer, of),
-    );
-    return by === undefined ? [] : [{ by, of }];
-  });
+  const found = findMisnamed(members);
   const [newcomer] = joining;
   const isKnown = members.length > 1 || newcomer === undefined;
   return isKnown ? found : [...found, { by: newcomer, of: first }];
 }
 
-function probeStep({ name: server }: ClusterServer, { name, gluster }: ClusterServer): Step {
+function probeStep({ name: server }: Candidate, { name, gluster }: Candidate): Step {
   return { kind: 'probe-peer', server, name, peer: gluster?.uuid ?? null };
 }

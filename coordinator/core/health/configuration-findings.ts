@@ -1,7 +1,9 @@
 // Findings about pushed configurations: not applied, changed manually, not writable, or names that do not resolve as declared. If a line of
 // /etc/hosts is the cause, it is included.
+
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import { normalizeAddress } from '../../../shared/lib/ip-address.ts';
+import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
 import type {
   ConfigurationState,
   FirewallState,
@@ -17,10 +19,13 @@ import {
 } from '../../../shared/model/declared-cluster.ts';
 import type { Finding } from '../../../shared/model/finding.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
+import type { NameResolution } from '../../../shared/model/network.ts';
 import { type PartKind, partKinds } from '../../../shared/model/part-kinds.ts';
+import type { Report } from '../../../shared/model/report.ts';
 import { seen } from '../../../shared/model/section.ts';
 import type { Share } from '../../../shared/model/share.ts';
-import type { Cluster, ClusterServer } from '../cluster/cluster.ts';
+import { type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
+import { collectChanged } from '../cluster/collect-changed.ts';
 import type { State } from '../cluster/state.ts';
 import { atTime, listed } from '../cluster/wording.ts';
 import { contentFor } from '../configuration/compile-bundles.ts';
@@ -37,39 +42,68 @@ const mostLines = 6;
 export function configurationFindings(state: State, cluster: Cluster): Finding[] {
   if (state.declaration === null) return [];
   const declared = state.declaration.cluster;
-  const owners: Owners = new Map(
-    machinesOf(declared).flatMap((machine) => namesOf(machine).map((name) => [name, machine])),
-  );
   const strange = undeclaredAddresses(declared, cluster).map(({ machine, sentence }) =>
     makeFinding('address-not-own', machine, sentence),
   );
-  const others = cluster.servers
-    .filter((server) => server.isFresh && state.configurations.has(server.name))
-    .flatMap((server) => {
-      const { name } = server;
-      const said = seen(server.state.report.sections.configuration);
-      const { hosts, firewall, nfs } = said?.parts ?? {};
-      const { content } = contentFor(declared, name);
-      const isSettled = hosts?.state === 'applied' && !state.behindSince.has(name);
-      return [
-        ...findBehind(state, server, cluster.now),
-        ...partKinds
-          .filter((kind) => content[kind] !== undefined || said?.parts[kind]?.state === 'refused')
-          .flatMap((kind) => findDrift(server, said, kind)),
-        ...findReverted(name, firewall),
-        ...findUnstableGateway(name, nfs?.version),
-        ...describeLeftOutShares(declared, state.shares, cluster, name).map((sentence) =>
-          makeFinding('configuration-refused', name, sentence),
-        ),
-        ...(hosts === undefined ? [] : findConflicts(server, hosts, owners)),
-        ...(isSettled ? findMisled(server, hosts, owners) : []),
-      ];
-    });
-  return [...strange, ...others];
+  const configured = (names: Iterable<ServerName>): ClusterServer[] =>
+    [...names]
+      .flatMap((name) => serverNamed(cluster, name) ?? [])
+      .filter(({ name, isFresh }) => isFresh && state.configurations.has(name));
+  const gateways = new Set([declared.nfs?.gateways ?? [], declared.s3?.gateway ?? []].flat());
+  return [
+    ...strange,
+    ...configured(state.behindSince.keys()).flatMap((server) => findBehind(state, server, cluster.now)),
+    ...reportedAmong(cluster.servers, declared)
+      .filter(({ name }) => state.configurations.has(name))
+      .flatMap(({ name, ofParts, ofNames }) =>
+        state.behindSince.has(name) ? ofParts : [...ofParts, ...ofNames],
+      ),
+    ...configured(gateways).flatMap(({ name }) =>
+      describeLeftOutShares(declared, state.shares, cluster, name).map((sentence) =>
+        makeFinding('configuration-refused', name, sentence),
+      ),
+    ),
+  ];
+}
+
+const reportedAmong = collectChanged(({ isFresh, state }: ClusterServer, declared: DeclaredCluster) =>
+  isFresh ? findInReport(state.report, declared) : null,
+);
+
+/** The findings that follow from one report; null if there are none. */
+const findInReport = memoizeLast((report: Report, declared: DeclaredCluster) => {
+  const { server: name } = report;
+  const said = seen(report.sections.configuration);
+  if (said === null) return null;
+  const { hosts, firewall, nfs } = said.parts;
+  const owners = ownersIn(declared);
+  const ofParts = [
+    ...partsToCheck(declared, name, said).flatMap((kind) => findDrift(report, said, kind)),
+    ...findReverted(name, firewall),
+    ...findUnstableGateway(name, nfs?.version),
+    ...(hosts === undefined ? [] : findConflicts(report, hosts, owners)),
+  ];
+  const ofNames = hosts?.state === 'applied' ? findMisled(report, hosts, owners) : [];
+  return ofParts.length + ofNames.length === 0 ? null : { name, ofParts, ofNames };
+});
+
+function partsToCheck(
+  declared: DeclaredCluster,
+  name: ServerName,
+  { generation, parts }: ConfigurationState,
+): PartKind[] {
+  if (generation === 0) return [];
+  const { content } = contentFor(declared, name);
+  return partKinds.filter((kind) => content[kind] !== undefined || parts[kind]?.state === 'refused');
 }
 
 /** The machine of each declared name. */
 type Owners = ReadonlyMap<string, Machine>;
+
+const ownersIn = memoize(
+  (declared: DeclaredCluster): Owners =>
+    new Map(machinesOf(declared).flatMap((machine) => namesOf(machine).map((name) => [name, machine]))),
+);
 
 function findBehind(state: State, { name, state: { report } }: ClusterServer, now: number): Finding[] {
   const since = state.behindSince.get(name);
@@ -95,17 +129,16 @@ const partWords: { readonly [K in PartKind]: string } = {
 };
 
 function findDrift(
-  { name, state: { report } }: ClusterServer,
-  said: ConfigurationState | null,
+  { server: name, agentVersion }: Report,
+  said: ConfigurationState,
   kind: PartKind,
 ): Finding[] {
-  if (said === null || said.generation === 0) return [];
   const where = `${partWords[kind]} on ${name}`;
   const part: PartState | undefined = said.parts[kind];
   const refused = (why: string) => [
     makeFinding('configuration-refused', name, `${where} cannot be written: ${why}`),
   ];
-  if (part === undefined) return refused(`its agent, ${report.agentVersion}, does not support this part`);
+  if (part === undefined) return refused(`its agent, ${agentVersion}, does not support this part`);
   // Rules that were reverted have their own finding.
   if (part.state === 'refused' && kind === 'firewall' && said.parts.firewall?.reverted) return [];
   if (part.state === 'refused') return refused(part.problem ?? 'unknown reason');
@@ -140,11 +173,9 @@ function describeLeftOutShares(
   cluster: Cluster,
   name: ServerName,
 ): string[] {
-  const { nfs, s3 } = declared;
-  if (s3?.gateway !== name && !nfs?.gateways.includes(name)) return [];
   const volumes = mountableVolumes(cluster);
   const { content } = contentFor(declared, name, volumes, shares);
-  const unserved = s3?.gateway === name ? [...unservedVolumes(declared, shares, volumes)] : [];
+  const unserved = declared.s3?.gateway === name ? [...unservedVolumes(declared, shares, volumes)] : [];
   const tooLong = (what: string, all: readonly Share[], sent = all.length) =>
     sent === all.length
       ? []
@@ -164,7 +195,7 @@ function describeLine(line: string): string {
   return line.replace(/^- */, 'removed: ').replace(/^\+ */, 'added: ');
 }
 
-function findConflicts(server: ClusterServer, hosts: HostsState, owners: Owners): Finding[] {
+function findConflicts({ server, sections }: Report, hosts: HostsState, owners: Owners): Finding[] {
   const byName = Map.groupBy(hosts.conflicts, ({ name }) => name);
   return sortedByText(byName, ([name]) => name).map(([name, conflicts]) => {
     const lines = conflicts.map(
@@ -172,10 +203,10 @@ function findConflicts(server: ClusterServer, hosts: HostsState, owners: Owners)
     );
     const declared = owners.get(name);
     const whose = declared === undefined || declared.name === name ? '' : `, an alias of ${declared.name},`;
-    const really = seen(server.state.report.sections.names)?.find((each) => each.name === name);
+    const really = seen(sections.names)?.find((each) => each.name === name);
     const answer = really === undefined ? '' : `; it resolves to ${listed(really.addresses) || 'nothing'}`;
-    const sentence = `on ${server.name}, the name ${name}${whose} is declared as ${conflicts[0]?.declared}, but ${listed(lines)}${answer}`;
-    return makeFinding('hosts-conflict', `${server.name}/${name}`, sentence);
+    const sentence = `on ${server}, the name ${name}${whose} is declared as ${conflicts[0]?.declared}, but ${listed(lines)}${answer}`;
+    return makeFinding('hosts-conflict', `${server}/${name}`, sentence);
   });
 }
 
@@ -187,15 +218,25 @@ function describeAddress({ address }: HostsConflict, owners: Owners): string {
 }
 
 /** The block is in place, but a resolver still returns something else, and no line of the file explains it. */
-function findMisled(server: ClusterServer, hosts: HostsState, owners: Owners): Finding[] {
+function findMisled({ server, sections }: Report, hosts: HostsState, owners: Owners): Finding[] {
   const explained = new Set(hosts.conflicts.map(({ name }) => name));
-  return (seen(server.state.report.sections.names) ?? []).flatMap(({ name, addresses, error }) => {
-    const owner = owners.get(name);
-    if (owner === undefined || explained.has(name)) return [];
-    const wanted = normalizeAddress(owner.address);
-    if (addresses.length > 0 && addresses.every((address) => normalizeAddress(address) === wanted)) return [];
+  const wrong = wrongAnswers(seen(sections.names) ?? [], owners).filter(({ name }) => !explained.has(name));
+  return wrong.map(({ name, addresses, error, owner }) => {
     const answer = addresses.length > 0 ? listed(addresses) : (error ?? 'nothing');
-    const sentence = `on ${server.name}, the name ${name} is declared as ${owner.address}, but resolves to ${answer}, although /etc/hosts is right`;
-    return [makeFinding('name-not-as-declared', `${server.name}/${name}`, sentence)];
+    const sentence = `on ${server}, the name ${name} is declared as ${owner.address}, but resolves to ${answer}, although /etc/hosts is right`;
+    return makeFinding('name-not-as-declared', `${server}/${name}`, sentence);
   });
 }
+
+/** Cached, because each server resolves the names of all others. */
+const wrongAnswers = memoizeLast((answers: readonly NameResolution[], owners: Owners) =>
+  answers.flatMap((answer) => {
+    const { name, addresses } = answer;
+    const owner = owners.get(name);
+    if (owner === undefined) return [];
+    const wanted = normalizeAddress(owner.address);
+    const isRight =
+      addresses.length > 0 && addresses.every((address) => normalizeAddress(address) === wanted);
+    return isRight ? [] : { ...answer, owner };
+  }),
+);

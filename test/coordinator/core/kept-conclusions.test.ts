@@ -1,4 +1,5 @@
 // What is kept from one activation to the next changes no conclusion: a copy of the same state, of which nothing is known yet, gives the same.
+
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Cluster } from '../../../coordinator/core/cluster/cluster.ts';
@@ -6,8 +7,10 @@ import type { Reconciliation, State } from '../../../coordinator/core/cluster/st
 import { reconcile } from '../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../coordinator/core/view/view-cluster.ts';
 import { present } from '../../../shared/lib/assert.ts';
+import type { DeclaredMount } from '../../../shared/model/declared-mounts.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { Report } from '../../../shared/model/report.ts';
+import type { ServerConfiguration } from '../../../shared/model/server-configuration.ts';
 import { beatOf } from '../../support/beat-of.ts';
 import {
   alikeServers,
@@ -17,6 +20,7 @@ import {
   onServer,
   seenValue,
 } from '../../support/cluster-builder.ts';
+import { declare } from '../../support/declare.ts';
 import { emptyLiveState } from '../../support/empty-live-state.ts';
 import { meshViews, unreachable, viewMessage } from '../../support/mesh-views.ts';
 import { randomCases } from '../../support/random-cases.ts';
@@ -61,6 +65,16 @@ const withDoubts: Change = onServer('gluster3', ({ gluster }) => ({
 }));
 const withOtherNames: Change = onServer('gluster1', ({ names }) => ({
   names: { ...seen(names), value: seenValue(names).map((name) => ({ ...name, addresses: ['10.9.9.9'] })) },
+}));
+
+const withOtherAliases: Change = onServer('gluster2', ({ gluster }) => ({
+  gluster: {
+    ...seen(gluster),
+    value: {
+      ...seenValue(gluster),
+      peers: seenValue(gluster).peers.map((peer) => ({ ...peer, hostNames: ['10.9.9.9'] })),
+    },
+  },
 }));
 
 /** Seconds since the step before, what has changed in the reports, and who is offline. */
@@ -131,12 +145,46 @@ test('every activation concludes what one without memory would', () => {
 
 const names = ['gluster3', 'gluster1', 'gluster2'] as ServerName[];
 
+const two = { gluster1: '10.0.0.1', gluster2: '10.0.0.2' };
+const all = declare({ ...two, gluster3: '10.0.0.9' });
+const mount = { volume: 'films', on: names, at: '/mnt/films', options: [] as string[] } as DeclaredMount;
+
+/** `report` of a server that has applied `wanted`, if there is one. */
+function withApplied(report: Report, wanted: ServerConfiguration | undefined): Report {
+  if (wanted === undefined) return report;
+  const hosts = { state: 'applied' as const, problem: null, difference: [], repaired: null, conflicts: [] };
+  const value = { generation: wanted.generation, hash: wanted.hash, parts: { hosts } };
+  return {
+    ...report,
+    sections: { ...report.sections, configuration: { kind: 'seen', seenAt: report.sentAt, value } },
+  };
+}
+
 /** The time since the step before, which is negative if the clock was set back, and the news of one server. */
 const anyStep = fc.record({
   waitMs: fc.constantFrom(0, 0, 0, 1, 1_000, 4_000, 10_000, 66_000, -1),
   server: fc.constantFrom(...names),
-  news: fc.constantFrom('none', 'report', 'report', 'beat', 'view', 'failed-probes', 'removal'),
-  change: fc.constantFrom(same, withoutFilms, withFullDisk, withDownBrick, withDoubts, withOtherNames),
+  news: fc.constantFrom(
+    'none',
+    'report',
+    'report',
+    'beat',
+    'view',
+    'failed-probes',
+    'removal',
+    'declaration',
+  ),
+  declared: fc.constantFrom(declare(two), all, { ...all, mounts: [mount] }),
+  hasApplied: fc.boolean(),
+  change: fc.constantFrom(
+    same,
+    withoutFilms,
+    withFullDisk,
+    withDownBrick,
+    withDoubts,
+    withOtherNames,
+    withOtherAliases,
+  ),
 });
 
 test('also if only one server has news, or only the time has passed', () => {
@@ -144,15 +192,17 @@ test('also if only one server has news, or only the time has passed', () => {
     fc.property(fc.array(anyStep, { minLength: 20, maxLength: 40 }), (steps) => {
       const { live, activate, compareWithCopies } = createActivations();
       let now = morning;
-      for (const [at, { waitMs, server, news, change }] of steps.entries()) {
+      for (const [at, { waitMs, server, news, change, declared, hasApplied }] of steps.entries()) {
         now += waitMs;
         const { report } = present(buildState(cluster, { now, change }).servers.get(server), 'the server');
-        const told = { ...report, sequence: 2 * at + 1 };
+        const applied = hasApplied ? live.view().configurations.get(server) : undefined;
+        const told = { ...withApplied(report, applied), sequence: 2 * at + 1 };
         const views = meshViews(names, () => (news === 'view' ? {} : unreachable()));
         const view = { ...present(views.get(server), 'the view'), sequence: at };
         if (news === 'report') live.takeReport(told, now);
         if (news === 'report' || news === 'beat') live.takeBeat(beatOf(told), now);
         if (news === 'view' || news === 'failed-probes') live.takeView(viewMessage(view, morning), now);
+        if (news === 'declaration') live.apply({ declaration: { cluster: declared, changedAt: now } });
         if (news === 'removal') live.forget(server, now);
         activate(now);
       }
