@@ -31,9 +31,9 @@ const conditions = [null, 'one offline', 'declared'] as const;
 export const activation: Bench = {
   name: 'activation',
   question: 'What does an activation cost as the cluster grows?',
-  run: async (say) =>
+  run: async (say, isShort) =>
     cases.flatMap((size) =>
-      conditions.map((condition) => {
+      (isShort && size.count > poolSize ? [null] : conditions).map((condition) => {
         const row = measure(size, condition);
         say(`  ${row.group}: ${medianOf(row.samples).toFixed(1)} ms`);
         return row;
