@@ -243,7 +243,7 @@ export const mutations: readonly Mutation[] = [
     find: 'return at < steadySince || at > now + mostAheadMs ? steadySince : at;',
     replace: 'return at;',
     laws: ['7', '8'],
-    foundBy: 428,
+    foundBy: 274893,
   },
   {
     name: 'a plan takes its order for over when the clock has jumped',
@@ -251,7 +251,7 @@ export const mutations: readonly Mutation[] = [
     find: 'return at < steadySince || at > now + mostAheadMs ? steadySince : at;',
     replace: 'return at > now + mostAheadMs ? steadySince : at;',
     laws: ['2', '12'],
-    foundBy: null,
+    foundBy: 308585,
   },
   {
     name: 'the gate of the names is open where their resolution is unknown',

@@ -13,8 +13,8 @@ export interface Mutation {
   readonly replace: string;
   /** The laws that the bug violates; a failure must name one of them. */
   readonly laws: readonly string[];
-  /** A seed that finds the bug; null if none is known. After a change of Mortar a new seed may be needed (renew-seeds.ts). */
-  readonly foundBy: number | null;
+  /** A seed that finds the bug. For a new bug, or after a change of Mortar, renew-seeds.ts replaces one that does not. */
+  readonly foundBy: number;
 }
 
 const root = join(import.meta.dirname, '../..');

@@ -16,7 +16,7 @@ export async function renewSeeds(
 ): Promise<string[]> {
   const lost: string[] = [];
   for (const { name, laws, foundBy } of mutations) {
-    const known = foundBy === null ? null : await findPlanted(name, { from: foundBy, count: 1, workers: 1 });
+    const known = await findPlanted(name, { from: foundBy, count: 1, workers: 1 });
     if (known !== null && laws.includes(known.failure.law)) continue;
     const found = await findPlanted(name, { from, count, workers });
     if (found === null || !laws.includes(found.failure.law)) {
@@ -36,5 +36,5 @@ export async function renewSeeds(
 export function withSeed(text: string, name: string, seed: number): string {
   const start = text.indexOf(`name: '${name}'`);
   const end = text.indexOf('foundBy: ', start);
-  return text.slice(0, end) + text.slice(end).replace(/\d+|null/, `${seed}`);
+  return text.slice(0, end) + text.slice(end).replace(/\d+/, `${seed}`);
 }

@@ -9,8 +9,8 @@ const mostSeeds = 60;
 // Most of the time is spent on starting a process and loading Mortar.
 describe.concurrent('each planted bug is found', () => {
   for (const { name, laws, foundBy } of mutations) {
-    test.skipIf(foundBy === null)(`${name}: law ${laws.join(' or ')}`, async () => {
-      const found = await findPlanted(name, { from: foundBy ?? 0, count: mostSeeds, workers: 1 });
+    test(`${name}: law ${laws.join(' or ')}`, async () => {
+      const found = await findPlanted(name, { from: foundBy, count: mostSeeds, workers: 1 });
       expect(found, '"npm run simulate -- --renew-seeds" looks for seeds that find it now').not.toBeNull();
       expect(laws).toContain(found?.failure.law);
     });
