@@ -4,7 +4,7 @@ import type { ServerName, VolumeId } from '../../../shared/model/names.ts';
 import type { Cluster, ClusterServer, ClusterSlot, ClusterVolume } from './cluster.ts';
 import { collectChanged } from './collect-changed.ts';
 
-/** The place of each name in `servers`. It is the same map until a server comes or goes. */
+/** The place of each name in `servers`. It is the same map while successive calls have the same names. */
 export const placesByName = memoize((servers: readonly ClusterServer[]) => placesOf(namesOf(servers)));
 
 const namesOf = collectChanged(({ name }: ClusterServer) => name);

@@ -153,7 +153,7 @@ export function compileBundles(state: State, view: Cluster): readonly ServerConf
   return withGenerations(contents, state.configurations, placesByName(view.servers), appliedOn(view.servers));
 }
 
-/** One for each server. */
+/** One for each server, at its place. Undefined instead of null, which `collectChanged` would drop. */
 const appliedOn = collectChanged(
   ({ state }: ClusterServer) => seen(state.report.sections.configuration) ?? undefined,
 );

@@ -6,10 +6,10 @@ import { counted } from '../../../shared/lib/counted.ts';
 import { misspeltFor } from '../../../shared/lib/did-you-mean.ts';
 import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
 import { type BundleMount, mostVolfileServers } from '../../../shared/model/bundle.ts';
-import { type DeclaredCluster, machinesOf, namesOf } from '../../../shared/model/declared-cluster.ts';
+import { type DeclaredCluster, type Machine, namesOf } from '../../../shared/model/declared-cluster.ts';
 import { isServerName, type ServerName } from '../../../shared/model/names.ts';
 import { mountPointForS3 } from '../../../shared/model/s3-content.ts';
-import { isOptionOn, type Volume } from '../../../shared/model/volume.ts';
+import { isOptionOn, subvolumesOf, type Volume } from '../../../shared/model/volume.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import { keepEqual } from '../cluster/collect-changed.ts';
 import { searchSubvolumes } from '../cluster/search-subvolumes.ts';
@@ -59,8 +59,16 @@ const replacedHosts = searchSubvolumes(({ bricks }) =>
   bricks.flatMap(({ brick, server }) => (isServerName(brick.host) ? [] : (server?.name ?? []))),
 );
 
-const hostsOf = memoizeLast(({ bricks }: Volume, ...replaced: readonly ServerName[]): readonly ServerName[] =>
-  [...new Set([...bricks.map(({ host }) => host).filter(isServerName), ...replaced])].sort(compareText),
+const hostsOf = memoizeLast((volume: Volume, ...replaced: readonly ServerName[]): readonly ServerName[] =>
+  [
+    ...new Set([
+      ...subvolumesOf(volume)
+        .flat()
+        .map(({ host }) => host)
+        .filter(isServerName),
+      ...replaced,
+    ]),
+  ].sort(compareText),
 );
 
 function describe(name: string, all: readonly ClusterVolume[]): MountableVolume {
@@ -82,7 +90,7 @@ export function compileMounts(
 ): BundleMount[] | undefined {
   const declared = (cluster.mounts ?? []).filter(({ on }) => setOf(on).has(machine));
   if (declared.length === 0) return undefined;
-  const own = new Set<string>(namesByMachine(cluster).get(machine));
+  const own = new Set<string>(namesByMachine(cluster.servers, cluster.clients).get(machine));
   return declared
     .map(({ volume, at, options }): BundleMount => {
       const lookUp = at === mountPointForS3(volume) ? volumeForGateway : volumeNamed;
@@ -97,9 +105,9 @@ export function compileMounts(
 }
 
 const setOf = memoize((names: readonly string[]) => new Set(names));
-const namesByMachine = memoize(
-  (cluster: DeclaredCluster) =>
-    new Map<string, ServerName[]>(machinesOf(cluster).map((machine) => [machine.name, namesOf(machine)])),
+const namesByMachine = memoizeLast(
+  (servers: readonly Machine[], clients: readonly Machine[]): ReadonlyMap<string, readonly ServerName[]> =>
+    new Map([...servers, ...clients].map((machine) => [machine.name, namesOf(machine)])),
 );
 
 /** The volume called `name`. If it is missing, `waits` says so. */

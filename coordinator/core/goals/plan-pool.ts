@@ -9,15 +9,12 @@ import { collectChanged } from '../cluster/collect-changed.ts';
 import type { State } from '../cluster/state.ts';
 import { listed } from '../cluster/wording.ts';
 import { findClones } from '../membership/find-clones.ts';
-import { findMisnamed, type Misnamed } from '../membership/peer-names.ts';
+import { findMisnamed, type Misnamed, type PoolServer } from '../membership/peer-names.ts';
 
 export interface PoolObstacle {
   readonly server: ServerName;
   readonly sentence: string;
 }
-
-/** A declared server that is online. Beats do not change it. */
-type Candidate = Pick<ClusterServer, 'name' | 'gluster'>;
 
 interface PoolChanges {
   /** Obstacles that do not go away by waiting. */
@@ -46,19 +43,20 @@ export function poolToForm(state: State, cluster: Cluster): PoolToForm {
 
 /** The part of `poolToForm` that every activation needs; cached. */
 export function poolChanges(state: State, { servers }: Cluster): PoolChanges {
-  return changesAmong(candidatesAmong(servers, membersToBe(state)));
+  return changesAmong(onlineAmong(servers, membersToBe(state)));
 }
 
-const candidatesAmong = collectChanged(
+const onlineAmong = collectChanged(
   ({ name, isFresh, gluster, state }: ClusterServer, names: ReadonlySet<ServerName>) =>
-    isFresh && names.has(name) ? toCandidate(gluster ?? state.report, name, gluster) : null,
+    isFresh && names.has(name) ? toPoolServer(gluster ?? state.report, name, gluster) : null,
 );
 
-const toCandidate = memoizeLast(
-  (_cacheKey: object, name: ServerName, gluster: Candidate['gluster']): Candidate => ({ name, gluster }),
+/** Cached with its glusterd, or without one with its report. */
+const toPoolServer = memoizeLast(
+  (_cacheKey: object, name: ServerName, gluster: PoolServer['gluster']): PoolServer => ({ name, gluster }),
 );
 
-const changesAmong = memoize((servers: readonly Candidate[]): PoolChanges => {
+const changesAmong = memoize((servers: readonly PoolServer[]): PoolChanges => {
   const first = firstOf(servers);
   if (first === undefined || servers.length < 2) return { obstacles: [], differences: [], steps: [] };
   const others = servers.filter((server) => server !== first);
@@ -114,14 +112,14 @@ const serversExcept = memoizeLast(
 );
 
 /** The server that probes the others: from the largest existing pool, else the first with a glusterd, else the first. */
-function firstOf(servers: readonly Candidate[]): Candidate | undefined {
-  const weight = ({ gluster }: Candidate): number =>
+function firstOf(servers: readonly PoolServer[]): PoolServer | undefined {
+  const weight = ({ gluster }: PoolServer): number =>
     gluster === null ? -1 : 2 * gluster.peers.length + (gluster.volumes.length > 0 ? 1 : 0);
   return [...servers].sort((a, b) => weight(b) - weight(a))[0];
 }
 
 /** If the glusterd of a member does not respond, the member is identified by its name alone. */
-function outsidePoolOf(first: Candidate, others: readonly Candidate[]): Candidate[] {
+function outsidePoolOf(first: PoolServer, others: readonly PoolServer[]): PoolServer[] {
   const peers = first.gluster?.peers ?? [];
   const uuids = new Set(peers.map(({ uuid }) => uuid));
   const names = new Set(peers.flatMap(({ hostNames }) => hostNames));
@@ -130,7 +128,7 @@ function outsidePoolOf(first: Candidate, others: readonly Candidate[]): Candidat
   );
 }
 
-function whyNotTaken({ name, gluster }: Candidate, first: Candidate): string | null {
+function whyNotTaken({ name, gluster }: PoolServer, first: PoolServer): string | null {
   const peers = gluster?.peers.filter(({ uuid }) => uuid !== first.gluster?.uuid) ?? [];
   if (peers.length > 0) {
     const names = listed(peers.map(({ hostNames, uuid }) => hostNames[0] ?? uuid));
@@ -150,9 +148,9 @@ function whyNotTaken({ name, gluster }: Candidate, first: Candidate): string | n
  * a new pool must always be probed back.
  */
 function misnamed(
-  first: Candidate,
-  members: readonly Candidate[],
-  joining: readonly Candidate[],
+  first: PoolServer,
+  members: readonly PoolServer[],
+  joining: readonly PoolServer[],
 ): Misnamed[] {
   const found = findMisnamed(members);
   const [newcomer] = joining;
@@ -160,6 +158,6 @@ function misnamed(
   return isKnown ? found : [...found, { by: newcomer, of: first }];
 }
 
-function probeStep({ name: server }: Candidate, { name, gluster }: Candidate): Step {
+function probeStep({ name: server }: PoolServer, { name, gluster }: PoolServer): Step {
   return { kind: 'probe-peer', server, name, peer: gluster?.uuid ?? null };
 }

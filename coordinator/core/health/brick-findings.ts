@@ -46,7 +46,9 @@ function findDown(volume: Volume, { brick, server, seen, isUp, isMissing }: Clus
 
 function findDisk(volume: Volume, { brick, seen, server }: ClusterBrick): Finding[] {
   if (seen === null || server?.isFresh !== true) return [];
-  if (seen.isUp === true && seen.mountPoint !== null && seen.hasVolumeId === true) return [];
+  // This spares the search for the slots of nearly all bricks.
+  const isServing = seen.isUp === true && seen.mountPoint !== null && seen.hasVolumeId === true;
+  if (isServing) return [];
   const spec = brickSpec(brick);
   const slot = slotOf(server, brick.path);
   const mountPoint = seen.mountPoint ?? slot?.mountPoint;

@@ -1,6 +1,5 @@
 // Findings from the newest report of a single server, regardless of the others. They are computed once for each report, and there are
 // almost never any.
-import { compareText } from '../../../shared/lib/compare-text.ts';
 import { counted } from '../../../shared/lib/counted.ts';
 import { memoizeLast } from '../../../shared/lib/memoize.ts';
 import type { Dropped } from '../../../shared/model/dropped.ts';
@@ -73,14 +72,11 @@ const sectionWords: { readonly [K in SectionName]: string } = {
   nfsMounts: 'its NFS mounts',
 };
 
-const sectionNames = (Object.keys(sectionWords) as SectionName[]).sort(compareText);
-
 function findFailedSections({ server, sections }: Report, role: Role): Finding[] {
-  return sectionNames.flatMap((section) => {
-    const content = sections[section];
+  return Object.entries(sections).flatMap(([section, content]) => {
     // A client may have Debian’s glusterd package installed but not running; it does not need it.
     if (role === 'client' && (section === 'gluster' || section === 'bricks')) return [];
-    if (content?.kind !== 'failed') return [];
+    if (content.kind !== 'failed') return [];
     const { code, lastSeenAt, message } = content;
     const isBlind = section === 'gluster' && failingGetState.test(message);
     // The gluster command ran there and could not connect to glusterd.
@@ -89,7 +85,7 @@ function findFailedSections({ server, sections }: Report, role: Role): Finding[]
       return [makeFinding('glusterd-down', server, sentence, { SERVER: server })];
     }
     const last = lastSeenAt === null ? 'never read' : `last read at ${atTime(lastSeenAt)}`;
-    const sentence = `${server} cannot read ${sectionWords[section]} (${last}): ${message}${isBlind ? `; ${wayOut}` : ''}`;
+    const sentence = `${server} cannot read ${sectionWords[section as SectionName]} (${last}): ${message}${isBlind ? `; ${wayOut}` : ''}`;
     const details = isWithoutRoot(content) ? { as: 'without-root', SERVER: server } : {};
     return [makeFinding('section-failed', `${server}/${section}`, sentence, details)];
   });

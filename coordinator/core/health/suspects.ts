@@ -1,10 +1,10 @@
 // The possible causes of each finding code, the most direct first. A new kind of consequence is a new entry here. trace-causes.ts checks
 // whether a possible cause was really found.
-import { memoize } from '../../../shared/lib/memoize.ts';
+import { memoize, memoizeList } from '../../../shared/lib/memoize.ts';
 import type { FindingCode, FindingName } from '../../../shared/model/finding.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import { isWithoutRoot, seen } from '../../../shared/model/section.ts';
-import { subvolumeSize, type Volume } from '../../../shared/model/volume.ts';
+import { subvolumesOf, type Volume } from '../../../shared/model/volume.ts';
 import {
   brickSpec,
   bricksOf,
@@ -219,17 +219,22 @@ interface PlacedBrick {
   readonly member: ClusterBrick;
 }
 
-function findBrick({ volumes }: Cluster, spec: string): PlacedBrick | undefined {
-  const volume = volumes.findLast((each) => placesBySpec(each.volume).has(spec));
-  if (volume === undefined) return undefined;
-  const at = placesBySpec(volume.volume).get(spec) ?? -1;
-  const size = subvolumeSize(volume.volume);
-  const member = volume.subvolumes[Math.floor(at / size)]?.bricks[at % size];
-  return member && { volume, member };
+function findBrick(cluster: Cluster, spec: string): PlacedBrick | undefined {
+  const place = placesIn(cluster).get(spec);
+  if (place === undefined) return undefined;
+  const volume = cluster.volumes[place.volume];
+  const member = volume?.subvolumes[place.subvolume]?.bricks[place.member];
+  return volume && member && { volume, member };
 }
 
-/** Cached with the layout, which beats do not change. */
-const placesBySpec = memoize(
-  ({ bricks }: Volume): ReadonlyMap<string, number> =>
-    new Map(bricks.map((brick, at) => [brickSpec(brick), at])),
-);
+const placesIn = memoize(({ volumes }: Cluster) => placesBySpec(volumes.map(({ volume }) => volume)));
+
+/** Cached with the layouts, which beats do not change. */
+const placesBySpec = memoizeList((layouts: readonly Volume[]) => {
+  const entries = layouts.flatMap((layout, volume) =>
+    subvolumesOf(layout).flatMap((bricks, subvolume) =>
+      bricks.map((brick, member) => [brickSpec(brick), { volume, subvolume, member }] as const),
+    ),
+  );
+  return new Map(entries);
+});

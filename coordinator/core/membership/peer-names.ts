@@ -11,19 +11,20 @@ export function knowsAs({ gluster }: ClusterServer, other: ClusterServer): boole
   return peer?.hostNames.includes(other.name) === true;
 }
 
-type Member = Pick<ClusterServer, 'name' | 'gluster'>;
+/** A server without the parts that beats change. */
+export type PoolServer = Pick<ClusterServer, 'name' | 'gluster'>;
 
 export interface Misnamed {
-  readonly by: Member;
-  readonly of: Member;
+  readonly by: PoolServer;
+  readonly of: PoolServer;
 }
 
 /** Each member that another one does not know by its canonical name, with the first such other one. Both need a glusterd. */
-export function findMisnamed(members: readonly Member[]): Misnamed[] {
+export function findMisnamed(members: readonly PoolServer[]): Misnamed[] {
   const identities = sameIdentities(
     members.flatMap(({ name, gluster }) => (gluster === null ? [] : { name, uuid: gluster.uuid })),
   );
-  const observers = new Map<ServerName, Member>();
+  const observers = new Map<ServerName, PoolServer>();
   for (const observer of members) {
     for (const { name } of observer.gluster === null ? [] : unknownTo(observer.gluster, identities)) {
       if (name !== observer.name && !observers.has(name)) observers.set(name, observer);

@@ -28,7 +28,7 @@ export interface Evidence {
   /** The readings of online servers about each other server. */
   readonly about: ReadonlyMap<ServerName, readonly Witness[]>;
   /** Those of `about` that call their server unreachable. */
-  readonly unanswered: readonly Witness[];
+  readonly unreachable: readonly Witness[];
   /** The readings of servers about their own address. */
   readonly own: ReadonlyMap<ServerName, SeenReading>;
   readonly misled: readonly Misled[];
@@ -78,7 +78,7 @@ const groupReadings = memoizeLast((known: Places, ...views: readonly SeenView[])
   const isMisled = new Set(misled.map(({ observer, name }) => `${observer} ${name}`));
   const own = new Map<ServerName, SeenReading>();
   const about = new Map<ServerName, Witness[]>();
-  const unanswered: Witness[] = [];
+  const unreachable: Witness[] = [];
   for (const witness of testimonies) {
     const { observer, reading } = witness;
     if (misled.length > 0 && isMisled.has(`${observer} ${reading.server}`)) continue;
@@ -86,12 +86,12 @@ const groupReadings = memoizeLast((known: Places, ...views: readonly SeenView[])
       own.set(observer, reading);
       continue;
     }
-    if (reading.reach === 'unreachable') unanswered.push(witness);
+    if (reading.reach === 'unreachable') unreachable.push(witness);
     const witnesses = about.get(reading.server);
     if (witnesses === undefined) about.set(reading.server, [witness]);
     else witnesses.push(witness);
   }
-  return { about: new Map(sortedByText(about, ([target]) => target)), unanswered, own, misled };
+  return { about: new Map(sortedByText(about, ([target]) => target)), unreachable, own, misled };
 });
 
 /** The names of the silent ones of `servers`, in their order. It is the same set while they are the same. */

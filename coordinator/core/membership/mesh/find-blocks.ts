@@ -17,7 +17,7 @@ export function findBlocks(
   const ownBlocks = [...evidence.own].flatMap(([server, reading]) =>
     isInVain({ observer: server, reading }) ? [ownAddress(server, reading.address)] : [],
   );
-  if (evidence.unanswered.every(({ observer, reading }) => isExplained(observer, reading.server)))
+  if (evidence.unreachable.every(({ observer, reading }) => isExplained(observer, reading.server)))
     return ownBlocks;
   const witnesses = valuesByKey(evidence.about)
     .flat()

@@ -15,10 +15,10 @@ interface Split {
 
 const noSplit: Split = { conclusions: [], partOf: new Map() };
 
-/** Probes of `starting` servers are ignored. */
-export function findSplit({ heard, about, unanswered }: Evidence, starting: ReadonlySet<ServerName>): Split {
+/** Readings about `starting` servers are ignored. */
+export function findSplit({ heard, about, unreachable }: Evidence, starting: ReadonlySet<ServerName>): Split {
   const isTarget = (server: ServerName): boolean => heard.has(server) && !starting.has(server);
-  if (!unanswered.some(({ reading }) => isTarget(reading.server))) return noSplit;
+  if (!unreachable.some(({ reading }) => isTarget(reading.server))) return noSplit;
   const links = [...about].flatMap(([target, witnesses]) =>
     isTarget(target) ? witnesses.map(({ observer, reading }) => ({ observer, target, reading })) : [],
   );

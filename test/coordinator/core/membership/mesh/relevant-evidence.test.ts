@@ -77,7 +77,7 @@ test('the conclusions are those from all views', () => {
         silentSince: new Map(),
         about: new Map(),
         own: new Map(),
-        unanswered: [],
+        unreachable: [],
         misled: [],
       };
       expect(conclusionsFrom(relevantEvidence(cluster) ?? nothing)).toEqual(conclusionsFrom(all));
