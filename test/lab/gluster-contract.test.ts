@@ -40,10 +40,11 @@ describeLab('the contract with GlusterFS', () => {
         server,
         `mount ${mountPoint} || systemctl start "$(systemd-escape --path --suffix=mount ${mountPoint})"`,
       ),
+    // A mount needs some seconds to connect to a restarted brick, and may have no quorum until then.
     writeFiles: (volume, count) =>
       sh(
         1,
-        `mkdir -p /mnt/${volume}
+        `timeout 30 sh -c 'until mkdir -p /mnt/${volume}; do sleep 0.2; done'
         mountpoint -q /mnt/${volume} || mount -t glusterfs gluster1:/${volume} /mnt/${volume}
         for file in $(seq ${count}); do head -c 100000 /dev/zero > /mnt/${volume}/$(date +%N)-$file; done`,
       ),
