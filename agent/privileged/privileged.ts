@@ -127,7 +127,7 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
       walkOf: walker.told,
       comparer,
       healMarks: createHealMarks(),
-      countHeld: createHeldCounter(filesystem, edges.countInodes),
+      countHeld: createHeldCounter(edges, edges.countInodes),
     };
     const syncNewBricks = createBrickSync(host);
     const looks = {

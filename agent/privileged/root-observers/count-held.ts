@@ -2,18 +2,21 @@
 // whose random gfid starts with ABCD. A part of the store therefore indicates the total. The same part has the same entries on all bricks
 // of a subvolume, whatever else is on their disks.
 import { join } from 'node:path';
-import { unlessMissing } from '../../../shared/runtime/files.ts';
-import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
+import type { HostEdges } from '../host-edges.ts';
 
 /** The number of first bytes to count, step by step. */
 const steps = [1, 4, 16, 64, 256];
 /** Enough for a comparison; another step would read four times as much. */
 const enough = 500;
+/** One byte for each entry, which is enough for four billion files. A slow count is not wasted, because a later look uses its result. */
+const findLimits = { timeoutMs: 240_000, maxOutputBytes: 16 * 1024 * 1024 };
 
 /** A quarter of the difference at which the coordinator considers one brick of a set to be less complete than another. */
 const slackShare = 0.005;
 /** Maximum number of remembered bricks, equal to the limit of a report. */
 const mostBricks = 1_000;
+
+type CountEdges = Pick<HostEdges, 'filesystem' | 'runCommand'>;
 
 /** Returns the number of inodes in use on the filesystem of a path; null if that is unknown. */
 export type CountInodes = (path: string) => Promise<number | null>;
@@ -23,7 +26,7 @@ export type CountInodes = (path: string) => Promise<number | null>;
  * after so many inodes were taken or freed on its filesystem that the result may be another one.
  */
 export function createHeldCounter(
-  filesystem: Filesystem,
+  edges: CountEdges,
   countInodes: CountInodes,
 ): (path: string) => Promise<number[] | null> {
   const known = new Map<string, { inodes: number; held: number[] }>();
@@ -32,7 +35,7 @@ export function createHeldCounter(
     const before = known.get(path);
     if (before !== undefined && inodes !== null && Math.abs(inodes - before.inodes) <= slackOf(before.held))
       return before.held;
-    const held = await countHeld(path, filesystem);
+    const held = await countHeld(path, edges);
     if (known.size >= mostBricks) known.clear();
     if (inodes === null || held === null) known.delete(path);
     else known.set(path, { inodes, held });
@@ -47,32 +50,49 @@ function slackOf(held: readonly number[]): number {
 }
 
 /** Returns the number of entries up to each step, ending with the first sufficient one; null if the store cannot be read. */
-export async function countHeld(path: string, filesystem: Filesystem): Promise<number[] | null> {
+export async function countHeld(path: string, edges: CountEdges): Promise<number[] | null> {
+  const perByte: number[] = [];
   const counts: number[] = [];
-  let count = 0;
-  let byte = 0;
-  try {
-    // A brick with few files has few of the 256 directories, and each lookup of a missing one costs a disk access.
-    const there = new Set(await filesystem.readdir(join(path, '.glusterfs')));
-    for (const step of steps) {
-      for (; byte < step; byte += 1) {
-        const name = byte.toString(16).padStart(2, '0');
-        if (there.has(name)) count += await countUnder(join(path, '.glusterfs', name), filesystem);
-      }
-      counts.push(count);
-      if (count >= enough) break;
+  for (const step of steps) {
+    if (perByte.length < step) {
+      const more = await countPerByte(join(path, '.glusterfs'), perByte.length, likelyStep(perByte), edges);
+      // The disk failed or this is not a brick, so the number is unknown, not 0.
+      if (more === null) return null;
+      perByte.push(...more);
     }
-  } catch {
-    // The disk failed or this is not a brick, so the number is unknown, not 0.
-    return null;
+    const count = sum(perByte.slice(0, step));
+    counts.push(count);
+    if (count >= enough) break;
   }
   return counts;
 }
 
-async function countUnder(first: string, filesystem: Filesystem): Promise<number> {
-  // A directory may have been removed with its last file.
-  const namesIn = async (path: string) => (await unlessMissing(filesystem.readdir(path))) ?? [];
-  let count = 0;
-  for (const second of await namesIn(first)) count += (await namesIn(join(first, second))).length;
-  return count;
+const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
+
+/** The step that will probably be sufficient. Reading up to it at once saves starting a program for each step. */
+function likelyStep(perByte: readonly number[]): number {
+  return steps.find((step) => sum(perByte) * step >= enough * perByte.length) ?? 256;
+}
+
+/** Returns the number of entries for each first byte in [from, to). `find` reads hundreds of directories much faster than Node. */
+async function countPerByte(
+  store: string,
+  from: number,
+  to: number,
+  { filesystem, runCommand }: CountEdges,
+): Promise<number[] | null> {
+  const names = Array.from({ length: to - from }, (_, at) => (from + at).toString(16).padStart(2, '0'));
+  try {
+    const existing = [...new Set(await filesystem.readdir(store)).intersection(new Set(names))];
+    if (existing.length === 0) return names.map(() => 0);
+    // Prints only the depth of each entry: 0 for AB, 1 for AB/CD, and 2 for a gfid.
+    const options = ['-ignore_readdir_race', '-maxdepth', '2', '-printf', '%d'];
+    const args = [...existing.map((name) => `${store}/${name}`), ...options];
+    const { code, stdout } = await runCommand({ file: '/usr/bin/find', args, ...findLimits });
+    const [, ...gfids] = stdout.replaceAll('1', '').split('0');
+    if (code !== 0 || gfids.length !== existing.length) return null;
+    return names.map((name) => gfids[existing.indexOf(name)]?.length ?? 0);
+  } catch {
+    return null;
+  }
 }

@@ -1,10 +1,14 @@
 // The sample of a brick's store: no more is read than is needed, and what cannot be read is not nothing.
+
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { countHeld, createHeldCounter } from '../../../../agent/privileged/root-observers/count-held.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
+import { type RunCommand, runCommand } from '../../../../shared/runtime/run-command.ts';
+
+const edges = { filesystem: systemFilesystem, runCommand };
 
 let brick: string;
 beforeEach(() => {
@@ -49,16 +53,42 @@ test.each<[string, [string, number][], number[]]>([
   ['a brick without files has none', [['00', 0]], [0, 0, 0, 0, 0]],
 ])('%s', async (_, held, counts) => {
   for (const [byte, count] of held) hold(byte, count);
-  expect(await countHeld(brick, systemFilesystem)).toEqual(counts);
+  expect(await countHeld(brick, edges)).toEqual(counts);
 });
 
 test('of what is no brick, nothing is known', async () => {
-  expect(await countHeld(brick, systemFilesystem)).toBe(null);
+  expect(await countHeld(brick, edges)).toBe(null);
+});
+
+test.each([
+  { perByte: 1, counts: [1, 4, 16, 64, 256], read: [1, 255] },
+  { perByte: 8, counts: [8, 32, 128, 512], read: [1, 63] },
+])(
+  'with $perByte files per byte, two programs read only what is needed',
+  async ({ perByte, counts, read }) => {
+    for (let byte = 0; byte < 256; byte += 1) hold(byte.toString(16).padStart(2, '0'), perByte);
+    const directories: number[] = [];
+    const counting: RunCommand = (command) => {
+      directories.push(command.args.filter((arg) => arg.startsWith(brick)).length);
+      return runCommand(command);
+    };
+    expect(await countHeld(brick, { ...edges, runCommand: counting })).toEqual(counts);
+    expect(directories).toEqual(read);
+  },
+);
+
+test('a store that disappears during the count is unknown, not empty', async () => {
+  hold('00', 3);
+  const afterRemoval: RunCommand = (command) => {
+    rmSync(join(brick, '.glusterfs/00'), { recursive: true });
+    return runCommand(command);
+  };
+  expect(await countHeld(brick, { ...edges, runCommand: afterRemoval })).toBe(null);
 });
 
 test('a brick with many files is not counted again for a few new ones', async () => {
   let inodes = 100_000;
-  const count = createHeldCounter(systemFilesystem, async () => inodes);
+  const count = createHeldCounter(edges, async () => inodes);
   hold('00', 500);
   expect(await count(brick)).toEqual([500]);
   hold('00', 510);
@@ -71,7 +101,7 @@ test('a brick with many files is not counted again for a few new ones', async ()
 
 test('a brick with few files is only counted again after the number of inodes in use has changed', async () => {
   let inodes: number | null = 10;
-  const count = createHeldCounter(systemFilesystem, async () => inodes);
+  const count = createHeldCounter(edges, async () => inodes);
   hold('00', 1);
   expect(await count(brick)).toEqual([1, 1, 1, 1, 1]);
   hold('00', 2);

@@ -12,7 +12,7 @@ import { type BrickEdges, lookAtBricks } from '../../../../agent/privileged/root
 import { type Brick, mostBricks } from '../../../../shared/model/brick.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { createOneAtATime } from '../../../../shared/runtime/one-at-a-time.ts';
-import type { CommandResult } from '../../../../shared/runtime/run-command.ts';
+import { type CommandResult, runCommand } from '../../../../shared/runtime/run-command.ts';
 import { createManualClock } from '../../../support/manual-clock.ts';
 import { makeGlusterdStore } from '../glusterd-store.ts';
 
@@ -36,7 +36,7 @@ beforeEach(() => {
     runDirectory: join(root, 'run'),
     procDirectory: '/proc',
     healMarks: createHealMarks(),
-    countHeld: (path) => countHeld(path, systemFilesystem),
+    countHeld: (path) => countHeld(path, { filesystem: systemFilesystem, runCommand }),
     walkOf: () => null,
     comparer: { checkOf: () => null, noteInterruption: () => {} },
   };
