@@ -8,11 +8,11 @@ import type { Report } from '../../shared/model/report.ts';
 import type { Reading, View } from '../../shared/model/view.ts';
 import { decodeMessage, encodeMessage } from '../../shared/protocol/messages.ts';
 import { beatOf } from '../support/beat-of.ts';
+import { declareFleet } from '../support/declare-fleet.ts';
 import { emptyLiveState } from '../support/empty-live-state.ts';
+import { fleetOf, poolSize } from '../support/fleet-of.ts';
 import type { Bench, BenchRow } from './bench.ts';
 import { medianOf } from './bench.ts';
-import { declareFleet } from './scale/declare-fleet.ts';
-import { fleetOf, poolSize } from './scale/fleet-of.ts';
 
 /** The servers, the share of them that have sent a beat since the activation before, and how long an activation may take. */
 const cases = [
@@ -25,8 +25,9 @@ const warmUps = 60;
 const viewEveryMs = 30_000;
 const probed = 20;
 
-/** A healthy cluster without a declaration, and the two most common differences from it. */
-const conditions = [null, 'one offline', 'declared'] as const;
+/** A healthy cluster without a declaration, and the most common differences from it. */
+const conditions = [null, 'one offline', 'one path blocked', 'declared'] as const;
+type Condition = (typeof conditions)[number];
 
 export const activation: Bench = {
   name: 'activation',
@@ -41,17 +42,14 @@ export const activation: Bench = {
     ),
 };
 
-function measure(
-  { count, share, mostMs }: (typeof cases)[number],
-  condition: (typeof conditions)[number],
-): BenchRow {
+function measure({ count, share, mostMs }: (typeof cases)[number], condition: Condition): BenchRow {
   const fleet = fleetOf(count);
   const isOneOffline = condition === 'one offline';
   const live = emptyLiveState();
   let now = fleet[0]?.sentAt ?? 0;
   const viewOf = ({ server, run }: Report, at: number): View => ({
     ...{ server, run, sequence: now, sentAt: now, isFull: true, roster: null, slowness: 0 },
-    readings: readingsOf(fleet, at, isOneOffline),
+    readings: readingsOf(fleet, at, condition),
   });
   if (isOneOffline) live.takeReport(fleet[0] as Report, now - hourMs);
   const online = fleet.slice(isOneOffline ? 1 : 0);
@@ -102,14 +100,16 @@ function hearBeat(live: LiveState, report: Report, now: number): void {
   live.takeBeat(decoded.body, now);
 }
 
-/** What the agent at this place has found about some other servers. Only the first server can be offline. */
-function readingsOf(fleet: readonly Report[], at: number, isOneOffline: boolean): Reading[] {
+/** What the agent at this place has found about some other servers. Only the first server can be unreachable. */
+function readingsOf(fleet: readonly Report[], at: number, condition: Condition): Reading[] {
+  const missesFirst =
+    condition === 'one offline' || (condition === 'one path blocked' && at === poolSize - 7);
   return Array.from({ length: probed }, (_, next): Reading => {
     const other = (at + 7 * next) % poolSize;
     return {
       ...{ server: (fleet[other] as Report).server, address: `10.1.${other >> 8}.${other & 255}` },
       ...{ probedAgoMs: 100, helpers: { reached: 0, failed: 0 }, closed: [] },
-      ...(isOneOffline && other === 0
+      ...(missesFirst && other === 0
         ? { reach: 'unreachable', result: 'timeout', answeredAgoMs: hourMs, open: [] }
         : { reach: 'answers', result: 'open', answeredAgoMs: 100, open: [49_152] }),
     };

@@ -9,8 +9,8 @@ import { brickSpec, bricksOf, type Cluster, type ClusterServer, serverNamed } fr
 import { freshBeatMs, type State } from '../cluster/state.ts';
 import { atTime } from '../cluster/wording.ts';
 import { findDisconnected } from '../membership/disconnected.ts';
-import { gatherEvidence } from '../membership/mesh/evidence.ts';
 import { isServing } from '../membership/mesh/find-gone.ts';
+import { relevantEvidence } from '../membership/mesh/relevant-evidence.ts';
 import { poolWith } from '../membership/pool.ts';
 import { foreseeOutage, pendingHeals } from './foresee-outage.ts';
 
@@ -123,7 +123,8 @@ function isOffline(
   const silentSince = Math.max(steadySince, reportAt, beatAt ?? 0);
   const hearsOthers = servers.length < 2 || servers.some((other) => other !== server && other.isFresh);
   if (server?.isFresh === true || !hearsOthers || now - silentSince < freshBeatMs) return false;
-  return server === undefined || !isServing(gatherEvidence({ servers, now }), server.name);
+  const evidence = relevantEvidence({ servers, now });
+  return server === undefined || evidence === null || !isServing(evidence, server.name);
 }
 
 function whyNotBack(cluster: Cluster, server: ClusterServer): string[] {

@@ -6,8 +6,8 @@ import { encodeMessage } from '../../../shared/protocol/messages.ts';
 import { subjects } from '../../../shared/protocol/subjects.ts';
 import { connectNatsBus } from '../../../shared/runtime/nats-bus.ts';
 import { beatOf } from '../../support/beat-of.ts';
+import { fleetOf } from '../../support/fleet-of.ts';
 import { whenConnected } from '../../support/when-connected.ts';
-import { fleetOf } from './fleet-of.ts';
 import { quiet } from './quiet.ts';
 
 const beatEveryMs = 1_000;

@@ -4,11 +4,11 @@ import { reconcile } from '../../../coordinator/core/reconcile.ts';
 import { present } from '../../../shared/lib/assert.ts';
 import { hourMs } from '../../../shared/lib/time.ts';
 import type { Report } from '../../../shared/model/report.ts';
-import { declareFleet } from '../../bench/scale/declare-fleet.ts';
-import { fleetOf } from '../../bench/scale/fleet-of.ts';
 import { beatOf } from '../../support/beat-of.ts';
 import { seenValue } from '../../support/cluster-builder.ts';
+import { declareFleet } from '../../support/declare-fleet.ts';
 import { emptyLiveState } from '../../support/empty-live-state.ts';
+import { fleetOf } from '../../support/fleet-of.ts';
 
 /** Returns a set that receives the name of each property of `objects` that is read from now on. */
 function watchReads(...objects: readonly object[]): ReadonlySet<string> {

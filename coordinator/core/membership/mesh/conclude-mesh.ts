@@ -6,7 +6,7 @@ import type { ServerName } from '../../../../shared/model/names.ts';
 import type { Cluster, ClusterServer } from '../../cluster/cluster.ts';
 import { collectChanged } from '../../cluster/collect-changed.ts';
 import { withRules } from './blocking-rules.ts';
-import type { Evidence } from './evidence.ts';
+import { type Evidence, gatherEvidence } from './evidence.ts';
 import { findBlocks } from './find-blocks.ts';
 import { findClosedBricks } from './find-closed-bricks.ts';
 import { findGone } from './find-gone.ts';
@@ -24,7 +24,7 @@ export interface MeshConclusion {
 
 export const concludeMesh = memoize((cluster: Cluster): readonly MeshConclusion[] => {
   const evidence = relevantEvidence(cluster);
-  return evidence === null ? [] : conclude(cluster, evidence);
+  return evidence === null ? [] : concludeFrom(cluster, evidence);
 });
 
 /** An agent without readings has just started. After a reboot, the others have not probed its server again yet. */
@@ -32,10 +32,12 @@ const startingAmong = collectChanged(({ name, view }: ClusterServer) =>
   view?.readings.size === 0 ? name : null,
 );
 
-function conclude(cluster: Cluster, evidence: Evidence): MeshConclusion[] {
+export function concludeFrom(cluster: Cluster, evidence: Evidence): MeshConclusion[] {
   const gone = findGone(evidence);
   const starting = new Set(startingAmong(cluster.servers));
-  const split = findSplit(evidence, starting);
+  const suspected = findSplit(evidence, starting);
+  // Views that were not selected may connect its parts.
+  const split = suspected.conclusions.length === 0 ? suspected : findSplit(gatherEvidence(cluster), starting);
   const isExplained = (observer: ServerName, target: ServerName): boolean => {
     const [one, other] = [split.partOf.get(observer), split.partOf.get(target)];
     return gone.dead.has(target) || (one !== undefined && other !== undefined && one !== other);

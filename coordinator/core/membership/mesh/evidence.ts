@@ -25,7 +25,7 @@ export interface Evidence {
   readonly heard: ReadonlySet<ServerName>;
   /** The other servers, with the time at which they were last seen. */
   readonly silentSince: ReadonlyMap<ServerName, number>;
-  /** The readings of online servers about each other server. */
+  /** The readings of online servers about each other server, sorted by its name. */
   readonly about: ReadonlyMap<ServerName, readonly Witness[]>;
   /** Those of `about` that call their server unreachable. */
   readonly unreachable: readonly Witness[];

@@ -1,5 +1,5 @@
 // Finds blocked connections between two live servers. The servers that can and cannot connect show which of the two to check.
-import { sortedByText, valuesByKey } from '../../../../shared/lib/compare-text.ts';
+import { sortedByText } from '../../../../shared/lib/compare-text.ts';
 import { counted } from '../../../../shared/lib/counted.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
 import { glusterdPort } from '../../../../shared/model/roster.ts';
@@ -17,11 +17,16 @@ export function findBlocks(
   const ownBlocks = [...evidence.own].flatMap(([server, reading]) =>
     isInVain({ observer: server, reading }) ? [ownAddress(server, reading.address)] : [],
   );
-  if (evidence.unreachable.every(({ observer, reading }) => isExplained(observer, reading.server)))
-    return ownBlocks;
-  const witnesses = valuesByKey(evidence.about)
-    .flat()
-    .filter(({ observer, reading }) => !isExplained(observer, reading.server));
+  const isUnexplained = ({ observer, reading }: Witness): boolean => !isExplained(observer, reading.server);
+  const failed = evidence.unreachable.filter(isUnexplained);
+  if (failed.length === 0) return ownBlocks;
+  const observers = new Set(failed.map(({ observer }) => observer));
+  const targets = new Set(failed.map(({ reading }) => reading.server));
+  const witnesses = [...evidence.about]
+    .flatMap(([target, about]) =>
+      targets.has(target) ? about : about.filter(({ observer }) => observers.has(observer)),
+    )
+    .filter(isUnexplained);
   const blind = findBlind(witnesses);
   const byTarget = Map.groupBy(
     witnesses.filter(({ observer }) => !blind.has(observer)),
@@ -30,7 +35,7 @@ export function findBlocks(
   const isBlocked = (observer: ServerName, target: ServerName): boolean =>
     byTarget.get(target)?.some((witness) => witness.observer === observer && isInVain(witness)) === true;
   return [
-    ...[...blind].map(([observer, targets]) => ownWayOut(observer, targets)),
+    ...[...blind].map(([observer, missed]) => ownWayOut(observer, missed)),
     ...[...byTarget].flatMap(([target, about]) => blockOf(target, about, isBlocked)),
     ...ownBlocks,
   ];

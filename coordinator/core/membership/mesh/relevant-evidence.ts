@@ -1,39 +1,37 @@
-// Selects the views that conclusions need. A large cluster has thousands of probe results, and nearly always all of them are good, or only
-// those about offline servers have failed. Then the views without such servers cannot change any conclusion.
+// Selects the views that conclusions need. A large cluster has thousands of probe results, and nearly all of them are good. Only those views
+// count that have an offline server, or one whose probe has failed somewhere.
 import { memoize, memoizeLast, memoizeList } from '../../../../shared/lib/memoize.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
 import type { Cluster, ClusterServer } from '../../cluster/cluster.ts';
-import { collectChanged } from '../../cluster/collect-changed.ts';
+import { collectChanged, keepSet, searchChanged } from '../../cluster/collect-changed.ts';
 import { type Addresses, addressesIn, type SeenView } from '../../cluster/seen-view.ts';
 import { currentViews, type Evidence, gatherEvidence, gatherFrom, silentAmong } from './evidence.ts';
 import { isLoopback } from './find-misled.ts';
 
 /**
- * Evidence that leads to the same conclusions as all of it; cached. Null if there are none to draw: no server is offline, no probe has failed,
- * and all servers know the same address of each.
+ * Evidence that leads to the same conclusions as all of it, except that it may show a split where there is none; cached. Null if there are
+ * none to draw: no server is offline, no probe has failed, and all servers know the same address of each.
  */
 export function relevantEvidence({ servers, now }: Pick<Cluster, 'servers' | 'now'>): Evidence | null {
   return gather(servers, now);
 }
 
 const gather = memoizeLast((servers: readonly ClusterServer[], now: number): Evidence | null => {
-  const silent = silentAmong(servers, now);
   const views = currentViews(servers, now);
-  if (withOtherFailures(views, silent).length > 0 || !doAddressesAgree(addressesOf(views))) {
-    return gatherEvidence({ servers, now });
-  }
-  return silent.size === 0 ? null : gatherFrom(servers, now, withReadingsOf(views, silent));
+  if (!doAddressesAgree(addressesOf(views))) return gatherEvidence({ servers, now });
+  const troubled = setOf(silentAmong(servers, now).union(new Set(failedIn(views))));
+  return troubled.size === 0 ? null : gatherFrom(servers, now, withReadingsOf(views, troubled));
 });
 
-const withOtherFailures = collectChanged((view: SeenView, silent: ReadonlySet<ServerName>) =>
-  failedIn(view).every((server) => silent.has(server)) ? null : view,
-);
+const setOf = keepSet<ServerName>();
 
 /** The servers that are unreachable or have a closed port. */
-const failedIn = memoize(({ readings }: SeenView): readonly ServerName[] =>
-  [...readings.values()]
-    .filter(({ reach, closed }) => reach === 'unreachable' || closed.length > 0)
-    .map(({ server }) => server),
+const failedIn = searchChanged(
+  memoize(({ readings }: SeenView): readonly ServerName[] =>
+    [...readings.values()]
+      .filter(({ reach, closed }) => reach === 'unreachable' || closed.length > 0)
+      .map(({ server }) => server),
+  ),
 );
 
 const withReadingsOf = collectChanged((view: SeenView, servers: ReadonlySet<ServerName>) =>

@@ -2,10 +2,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Cluster } from '../../../../../coordinator/core/cluster/cluster.ts';
-import { type Evidence, gatherEvidence } from '../../../../../coordinator/core/membership/mesh/evidence.ts';
-import { findBlocks } from '../../../../../coordinator/core/membership/mesh/find-blocks.ts';
-import { findGone } from '../../../../../coordinator/core/membership/mesh/find-gone.ts';
-import { findSplit } from '../../../../../coordinator/core/membership/mesh/find-split.ts';
+import { concludeFrom, concludeMesh } from '../../../../../coordinator/core/membership/mesh/conclude-mesh.ts';
+import { gatherEvidence } from '../../../../../coordinator/core/membership/mesh/evidence.ts';
 import { relevantEvidence } from '../../../../../coordinator/core/membership/mesh/relevant-evidence.ts';
 import { viewCluster } from '../../../../../coordinator/core/view/view-cluster.ts';
 import type { ServerName } from '../../../../../shared/model/names.ts';
@@ -23,13 +21,17 @@ function clusterOf(change: ChangeReading, offline: readonly string[] = []): Clus
   return viewCluster(buildState(spec, { silentMs, rest: { views } }), morning);
 }
 
-function conclusionsFrom(evidence: Evidence) {
-  return [
-    findGone(evidence),
-    findSplit(evidence, new Set()),
-    findBlocks(evidence, () => false),
-    evidence.misled,
-  ];
+function observersIn(cluster: Cluster): string[] {
+  const witnesses = [...(relevantEvidence(cluster)?.about.values() ?? [])].flat();
+  return [...new Set(witnesses.map(({ observer }) => observer))].sort();
+}
+
+/** Each server probes the next two, and gluster1 has this reading of gluster2. */
+function ringWith(reading: ReturnType<ChangeReading>): Cluster {
+  return clusterOf((from, to) => {
+    if (from === 'gluster1' && to === 'gluster2') return reading;
+    return (names.indexOf(to) - names.indexOf(from) + count) % count <= 2 ? {} : null;
+  });
 }
 
 test('there are none while all is well, but as soon as the same servers are silent', () => {
@@ -44,17 +46,26 @@ test('only the views that have an offline server are read', () => {
     (from, to) => (to === 'gluster3' && from !== 'gluster1' ? null : {}),
     ['gluster3'],
   );
-  const witnesses = [...(relevantEvidence(cluster)?.about.values() ?? [])].flat();
-  expect(new Set(witnesses.map(({ observer }) => observer))).toEqual(new Set(['gluster1']));
+  expect(observersIn(cluster)).toEqual(['gluster1']);
 });
 
 test.each<[string, ReturnType<ChangeReading>]>([
   ['cannot reach an online server', unreachable()],
   ['finds one of its ports closed', { closed: [{ port: 50_000, result: 'timeout' }] }],
-  ['knows another address of it', { address: '10.0.0.99' }],
-])('all views are read if one server %s', (_, reading) => {
-  const cluster = clusterOf((from, to) => (from === 'gluster1' && to === 'gluster2' ? reading : {}));
-  expect(relevantEvidence(cluster)).toBe(gatherEvidence(cluster));
+])('only the views that have its target are read if one server %s', (_, reading) => {
+  expect(observersIn(ringWith(reading))).toEqual(['gluster1', 'gluster2', 'gluster8']);
+});
+
+test('all views are read if one server knows another address of a server', () => {
+  expect(observersIn(ringWith({ address: '10.0.0.99' }))).toEqual(names);
+});
+
+test('a blocked connection is no split if only other views connect its ends', () => {
+  const cluster = clusterOf((from, to) => {
+    if (from === 'gluster1') return to === 'gluster2' ? unreachable(1) : null;
+    return names.indexOf(to) === (names.indexOf(from) + 1) % count ? {} : null;
+  });
+  expect(concludeMesh(cluster)).toMatchObject([{ code: 'path-blocked', subject: 'gluster2' }]);
 });
 
 test('the conclusions are those from all views', () => {
@@ -62,25 +73,18 @@ test('the conclusions are those from all views', () => {
   const bad = [unreachable(), unreachable(1), { closed: [{ port: 50_000, result: 'timeout' as const }] }];
   const table = (words: readonly ReturnType<ChangeReading>[]) =>
     fc.array(fc.constantFrom(...words), { minLength: count ** 2, maxLength: count ** 2 });
-  const oddOne = fc.tuple(fc.nat(2 * count ** 2), fc.constantFrom(...bad, { address: '10.0.0.99' }));
-  const tables = fc.record({ online: table(good), offline: table([...good, ...bad]), oddOne });
+  const oddOnes = fc.array(fc.tuple(fc.nat(count ** 2), fc.constantFrom(...bad, { address: '10.0.0.99' })));
+  const online = fc.oneof(table(good), table([...good, ...Array(6).fill(null)]));
+  const tables = fc.record({ online, offline: table([...good, ...bad]), oddOnes });
   fc.assert(
     fc.property(tables, fc.subarray(names, { maxLength: 4 }), (said, offline) => {
       const cluster = clusterOf((from, to) => {
         const at = names.indexOf(from) * count + names.indexOf(to);
-        if (at === said.oddOne[0]) return said.oddOne[1];
-        return (offline.includes(to) ? said.offline : said.online)[at] ?? null;
+        return (
+          new Map(said.oddOnes).get(at) ?? (offline.includes(to) ? said.offline : said.online)[at] ?? null
+        );
       }, offline);
-      const all = gatherEvidence(cluster);
-      const nothing = {
-        ...all,
-        silentSince: new Map(),
-        about: new Map(),
-        own: new Map(),
-        unreachable: [],
-        misled: [],
-      };
-      expect(conclusionsFrom(relevantEvidence(cluster) ?? nothing)).toEqual(conclusionsFrom(all));
+      expect(concludeMesh(cluster)).toEqual(concludeFrom(cluster, gatherEvidence(cluster)));
     }),
   );
 });

@@ -1,10 +1,10 @@
 // Declares the pool of a large cluster as `mortar export` would, with a mount on each member, and lets the members apply that.
-import { compileBundles } from '../../../coordinator/core/configuration/compile-bundles.ts';
-import { exportCluster } from '../../../coordinator/core/declared/export-cluster.ts';
-import { viewCluster } from '../../../coordinator/core/view/view-cluster.ts';
-import type { LiveState } from '../../../coordinator/loop/live-state.ts';
-import type { PlainPath } from '../../../shared/model/disk.ts';
-import type { Report } from '../../../shared/model/report.ts';
+import { compileBundles } from '../../coordinator/core/configuration/compile-bundles.ts';
+import { exportCluster } from '../../coordinator/core/declared/export-cluster.ts';
+import { viewCluster } from '../../coordinator/core/view/view-cluster.ts';
+import type { LiveState } from '../../coordinator/loop/live-state.ts';
+import type { PlainPath } from '../../shared/model/disk.ts';
+import type { Report } from '../../shared/model/report.ts';
 
 const applied = { state: 'applied' as const, problem: null, difference: [], repaired: null };
 

@@ -1,7 +1,7 @@
 // What agents of a large cluster say: a pool as large as Gluster's get, and machines that mount its volumes around it.
-import type { ServerName } from '../../../shared/model/names.ts';
-import type { Report } from '../../../shared/model/report.ts';
-import { largeState, tebibyte } from '../../support/large-cluster.ts';
+import type { ServerName } from '../../shared/model/names.ts';
+import type { Report } from '../../shared/model/report.ts';
+import { largeState, tebibyte } from './large-cluster.ts';
 
 /** What one glusterd may list; each report of a member has all of them. */
 export const poolSize = 1_000;
