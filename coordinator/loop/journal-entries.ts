@@ -116,7 +116,7 @@ function entriesOfPlan(before: PlanRecord | undefined, after: PlanRecord, now: n
 
 /** `failed: …; first: stop the rebalance of vol1`. */
 export function describeStop({ message, stop }: PlanRecord): string {
-  const steps = stop?.steps.map(describeStep).join('; ') || 'the result of the order that is out';
+  const steps = stop?.steps.map(describeStep).join('; ') || 'wait for the running step';
   return `${stop?.ends === 'cancelled' ? '' : 'failed: '}${message ?? 'unknown reason'}; first: ${steps}`;
 }
 

@@ -6,21 +6,29 @@ import type { ServerName } from '../../../shared/model/names.ts';
 import type { ClusterServer } from './cluster.ts';
 import { collectChanged } from './collect-changed.ts';
 
-export interface Member extends Pick<ClusterServer, 'name' | 'role'> {
+export interface Member extends Pick<ClusterServer, 'name' | 'role' | 'isFresh'> {
   readonly gluster: Gluster;
 }
 
-/** The online ones of `servers` that have a glusterd, in the same order. */
-export const membersAmong = memoize((servers: readonly ClusterServer[]): readonly Member[] =>
-  sameList(membersOf(servers)),
+/** Those of `servers` that have a glusterd, online or not, in the same order. */
+export const allMembersAmong = memoize(
+  collectChanged(
+    ({ gluster, name, role, isFresh }: ClusterServer) => gluster && memberOf(gluster, name, role, isFresh),
+  ),
 );
 
-const membersOf = collectChanged(({ name, role, isFresh, gluster }: ClusterServer) =>
-  isFresh && gluster !== null ? memberOf(gluster, name, role) : null,
-);
+/** The online ones of them. */
+export function membersAmong(servers: readonly ClusterServer[]): readonly Member[] {
+  return onlineAmong(allMembersAmong(servers));
+}
 
-const sameList = memoizeList((members: readonly Member[]) => members);
+const onlineAmong = memoizeList((members: readonly Member[]) => members.filter(({ isFresh }) => isFresh));
 
 const memberOf = memoizeLast(
-  (gluster: Gluster, name: ServerName, role: ClusterServer['role']): Member => ({ name, role, gluster }),
+  (gluster: Gluster, name: ServerName, role: ClusterServer['role'], isFresh: boolean): Member => ({
+    name,
+    role,
+    isFresh,
+    gluster,
+  }),
 );

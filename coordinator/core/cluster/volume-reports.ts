@@ -3,11 +3,11 @@
 // one view and are processed once, and no objects, lists or sets are created for single reports.
 import { compareText } from '../../../shared/lib/compare-text.ts';
 import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
-import type { Gluster, Unread } from '../../../shared/model/gluster.ts';
+import type { Unread } from '../../../shared/model/gluster.ts';
 import type { ServerName, VolumeId } from '../../../shared/model/names.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
 import type { ClusterServer, ClusterVolume } from './cluster.ts';
-import { collectChanged } from './collect-changed.ts';
+import { allMembersAmong, type Member } from './members.ts';
 import { findUnread } from './unread.ts';
 
 export interface VolumeReport {
@@ -30,18 +30,13 @@ export function freshReportsOf(servers: readonly ClusterServer[], volume: Volume
   });
 }
 
-/** A server with a known glusterd. Beats do not change it. */
-interface Reporter extends Pick<ClusterServer, 'name' | 'isFresh'> {
-  readonly gluster: Gluster;
-}
-
 /** One or more servers that share one list of volumes and are all online or all offline. */
 interface PoolView {
   readonly volumes: readonly Volume[];
   /** Unreadable entries of their glusterds. A server with such entries has its own view. */
   readonly unread: readonly Unread[];
   readonly isFresh: boolean;
-  readonly servers: readonly Reporter[];
+  readonly servers: readonly Member[];
 }
 
 /** What the views report about one volume, in their order. */
@@ -55,18 +50,10 @@ interface Reports {
 export type MergedVolume = Pick<ClusterVolume, 'volume' | 'knownBy' | 'isConsistent'>;
 
 export function mergeVolumes(servers: readonly ClusterServer[]): readonly MergedVolume[] {
-  return merge(reportersAmong(servers));
+  return merge(allMembersAmong(servers));
 }
 
-const reportersAmong = collectChanged(
-  ({ gluster, name, isFresh }: ClusterServer) => gluster && toReporter(gluster, name, isFresh),
-);
-
-const toReporter = memoizeLast(
-  (gluster: Gluster, name: ServerName, isFresh: boolean): Reporter => ({ gluster, name, isFresh }),
-);
-
-const merge = memoize((servers: readonly Reporter[]): readonly MergedVolume[] => {
+const merge = memoize((servers: readonly Member[]): readonly MergedVolume[] => {
   const views = groupPoolViews(servers);
   // One list for all volumes that every server knows, so that they share what is cached with it.
   const allServers = namesOf(views);
@@ -87,9 +74,9 @@ const merge = memoize((servers: readonly Reporter[]): readonly MergedVolume[] =>
 });
 
 /** The views of `servers`, in the order of their first servers. */
-function groupPoolViews(servers: readonly Reporter[]): PoolView[] {
-  const fresh = new Map<readonly Volume[], Reporter[]>();
-  const silent = new Map<readonly Volume[], Reporter[]>();
+function groupPoolViews(servers: readonly Member[]): PoolView[] {
+  const fresh = new Map<readonly Volume[], Member[]>();
+  const silent = new Map<readonly Volume[], Member[]>();
   const views: PoolView[] = [];
   for (const server of servers) {
     const { volumes, unread = [] } = server.gluster;
@@ -176,7 +163,7 @@ function haveSameBricks(a: Volume, b: Volume): boolean {
 function isPeerOfAny(views: readonly PoolView[], others: readonly PoolView[]): boolean {
   if (views.length === 0) return false;
   const uuids = new Set(others.flatMap(({ servers }) => servers.map(({ gluster }) => gluster.uuid)));
-  const isPeer = ({ gluster }: Reporter): boolean =>
+  const isPeer = ({ gluster }: Member): boolean =>
     !uuids.has(gluster.uuid) && gluster.peers.some((peer) => peer.isMember && uuids.has(peer.uuid));
   return views.some(({ servers }) => servers.some(isPeer));
 }

@@ -83,11 +83,18 @@ export function isConfigured({ declaration, providedDisks, own }: State): boolea
 
 /** The configuration of `server`: what is declared for it, and the disks that Mortar has created for it. */
 export function wantedContent(state: State, server: ServerName, volumes: MountableVolumes): Content {
-  const content = contentFor(state.declaration?.cluster ?? nothingDeclared, server, volumes, state.shares);
-  return withDisks(content, server, offeredDisks(state));
+  const cluster = state.declaration?.cluster ?? nothingDeclared;
+  return contentWithDisks(cluster, server, volumes, state.shares, offeredDisks(state));
 }
 
-function withDisks(content: Content, server: ServerName, offered: readonly ProvidedDisk[]): Content {
+function contentWithDisks(
+  cluster: DeclaredCluster,
+  server: ServerName,
+  volumes: MountableVolumes,
+  shares: readonly Share[],
+  offered: readonly ProvidedDisk[],
+): Content {
+  const content = contentFor(cluster, server, volumes, shares);
   const disks = offered.filter((disk) => disk.server === server);
   if (disks.length === 0) return content;
   return withParts(content, { slots: withDeclared(content.content.slots ?? [], disks.map(slotOfDisk)) });
@@ -114,14 +121,13 @@ const contentsOf = memoizeLast(
     shares: readonly Share[],
     disks: readonly ProvidedDisk[],
     ...former: readonly ServerName[]
-  ) => {
+  ): ReadonlyMap<ServerName, Content> => {
     const names = new Set([
       ...machinesOf(cluster).map(({ name }) => name),
       ...disks.map(({ server }) => server),
       ...former,
     ]);
-    const contentOf = (name: ServerName) =>
-      withDisks(contentFor(cluster, name, volumes, shares), name, disks);
+    const contentOf = (name: ServerName) => contentWithDisks(cluster, name, volumes, shares, disks);
     return new Map([...names].sort(compareText).map((name) => [name, contentOf(name)]));
   },
 );
@@ -164,7 +170,7 @@ const withGenerations = memoizeLast(
     before: State['configurations'],
     places: ReadonlyMap<ServerName, number>,
     applied: readonly (ConfigurationState | undefined)[],
-  ) =>
+  ): readonly ServerConfiguration[] =>
     [...contents].map(([server, { hash }]): ServerConfiguration => {
       const known = before.get(server);
       const generation = generationOf(hash, known, applied[places.get(server) ?? -1] ?? null);

@@ -59,17 +59,10 @@ const replacedHosts = searchSubvolumes(({ bricks }) =>
   bricks.flatMap(({ brick, server }) => (isServerName(brick.host) ? [] : (server?.name ?? []))),
 );
 
-const hostsOf = memoizeLast((volume: Volume, ...replaced: readonly ServerName[]): readonly ServerName[] =>
-  [
-    ...new Set([
-      ...subvolumesOf(volume)
-        .flat()
-        .map(({ host }) => host)
-        .filter(isServerName),
-      ...replaced,
-    ]),
-  ].sort(compareText),
-);
+const hostsOf = memoizeLast((volume: Volume, ...replaced: readonly ServerName[]): readonly ServerName[] => {
+  const hosts = subvolumesOf(volume).flatMap((bricks) => bricks.map(({ host }) => host));
+  return [...new Set([...hosts.filter(isServerName), ...replaced])].sort(compareText);
+});
 
 function describe(name: string, all: readonly ClusterVolume[]): MountableVolume {
   const [first, ...others] = all;

@@ -31,7 +31,11 @@ const namesWithAddresses = collectChanged((server: ClusterServer) => addressesOf
 
 /** `reported` has the addresses for each of the `names`. */
 const compare = memoizeLast(
-  (declared: DeclaredCluster, names: readonly ServerName[], reported: readonly (readonly string[])[]) => {
+  (
+    declared: DeclaredCluster,
+    names: readonly ServerName[],
+    reported: readonly (readonly string[])[],
+  ): readonly UndeclaredAddress[] => {
     const byName = new Map(names.map((name, at) => [name, reported[at]]));
     return (['servers', 'clients'] as const).flatMap((list) =>
       declared[list].flatMap(({ name, address }, index): UndeclaredAddress[] => {

@@ -107,7 +107,7 @@ function membersToBe({ declaration, plans }: State): ReadonlySet<ServerName> {
 }
 
 const serversExcept = memoizeLast(
-  ({ servers }: DeclaredCluster, ...retired: readonly ServerName[]) =>
+  ({ servers }: DeclaredCluster, ...retired: readonly ServerName[]): ReadonlySet<ServerName> =>
     new Set(namesOf(servers).filter((name) => !retired.includes(name))),
 );
 

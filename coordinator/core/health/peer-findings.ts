@@ -107,11 +107,11 @@ function findLostPeers({ name, gluster }: Member, members: readonly Member[]): F
 
 /** Only connected peers; others have a different finding. */
 function findPeersWithoutAgent({ servers }: Cluster): Finding[] {
-  const glusters = membersAmong(servers).map(({ gluster }) => gluster);
+  const members = membersAmong(servers);
   return [...unclaimedPeers(servers)].flatMap(([uuid, server]) => {
-    if (server !== null || glusters.some((each) => doubtsOf(each).has(uuid))) return [];
-    const lister = glusters.find((each) => membersListedBy(each).has(uuid));
-    const peer = lister?.peers.find((each) => each.uuid === uuid);
+    if (server !== null || members.some(({ gluster }) => doubtsOf(gluster).has(uuid))) return [];
+    const lister = members.find(({ gluster }) => membersListedBy(gluster).has(uuid));
+    const peer = lister?.gluster.peers.find((each) => each.uuid === uuid);
     const name = peer?.hostNames.toSorted(compareText)[0] ?? uuid;
     const sentence = `${name} is a member of the pool, but no agent reports from it: the state of its bricks is unknown`;
     return [makeFinding('peer-without-agent', name, sentence)];
