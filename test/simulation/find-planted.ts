@@ -1,5 +1,8 @@
 // Searches for a seed whose run fails with a planted bug.
+import { findMutation } from './plant-mutation.ts';
+import { createRandom } from './random.ts';
 import { runSeeds, type SeedsToRun } from './run-seeds.ts';
+import { writeScenario } from './scenario.ts';
 import type { Failure } from './simulation.ts';
 
 export interface Found {
@@ -12,10 +15,12 @@ export async function findPlanted(
   mutation: string,
   seeds: Pick<SeedsToRun, 'from' | 'count' | 'workers'>,
 ): Promise<Found | null> {
+  const { isLikelyIn = () => true } = findMutation(mutation);
   let found: Found | null = null;
   await runSeeds({
     ...seeds,
     mutation,
+    isWanted: (seed) => isLikelyIn(writeScenario(createRandom(seed).stream('scenario'))),
     onRun({ seed, failure }) {
       if (failure !== null) found ??= { seed, failure };
       return failure === null;

@@ -1,6 +1,7 @@
 // Bugs for mutation tests: each changes one place in a function of Mortar to a plausible mistake. The simulation must find all of them.
 
 import type { Mutation } from './plant-mutation.ts';
+import { hasClockJumpsInPlans } from './scenario.ts';
 
 export const mutations: readonly Mutation[] = [
   {
@@ -244,6 +245,7 @@ export const mutations: readonly Mutation[] = [
     replace: 'return at;',
     laws: ['7', '8'],
     foundBy: 274893,
+    isLikelyIn: hasClockJumpsInPlans,
   },
   {
     name: 'a plan takes its order for over when the clock has jumped',
@@ -252,6 +254,7 @@ export const mutations: readonly Mutation[] = [
     replace: 'return at > now + mostAheadMs ? steadySince : at;',
     laws: ['2', '12'],
     foundBy: 308585,
+    isLikelyIn: hasClockJumpsInPlans,
   },
   {
     name: 'the gate of the names is open where their resolution is unknown',

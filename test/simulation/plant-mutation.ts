@@ -1,9 +1,11 @@
 // Plants a bug: later imports of the mutated module in this process get its text with one place changed. Mortar needs no changes for this,
 // and the bug disappears with the process.
+
 import { registerHooks } from 'node:module';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { mutations } from './mutations.ts';
+import type { Scenario } from './scenario.ts';
 
 export interface Mutation {
   readonly name: string;
@@ -15,6 +17,8 @@ export interface Mutation {
   readonly laws: readonly string[];
   /** A seed that finds the bug. For a new bug, or after a change of Mortar, renew-seeds.ts replaces one that does not. */
   readonly foundBy: number;
+  /** For a bug that few runs find: a search skips the seeds of other scenarios. */
+  readonly isLikelyIn?: (scenario: Scenario) => boolean;
 }
 
 const root = join(import.meta.dirname, '../..');

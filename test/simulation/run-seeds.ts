@@ -10,22 +10,28 @@ export interface SeedsToRun {
   readonly workers: number;
   /** The bug to plant; null runs Mortar unchanged. */
   readonly mutation: string | null;
+  /** Other seeds are skipped, and not counted. */
+  readonly isWanted?: (seed: number) => boolean;
   /** Called with each run; returns whether to continue. */
   readonly onRun: (run: Run) => boolean;
 }
 
 /** Few enough that the workers end at about the same time. */
 const atOnce = 4;
+/** Ends a search that skips all seeds. */
+const mostSeeds = 10_000_000;
 
 /** Resolves when all have run, or when `onRun` returns false. Rejects if a worker dies. */
 export async function runSeeds(options: SeedsToRun): Promise<void> {
-  const { from, count, mutation, onRun } = options;
-  let next = from;
+  const { mutation, onRun, isWanted = () => true } = options;
+  let { from: next, count: left } = options;
   let isEnough = false;
 
   const take = (): number[] => {
     const seeds: number[] = [];
-    while (!isEnough && seeds.length < atOnce && next < from + count) seeds.push(next++);
+    for (; !isEnough && seeds.length < Math.min(atOnce, left) && next < options.from + mostSeeds; next += 1)
+      if (isWanted(next)) seeds.push(next);
+    left -= seeds.length;
     return seeds;
   };
 
