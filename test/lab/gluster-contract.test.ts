@@ -1,10 +1,12 @@
 // Runs the contract of test/simulation/gluster against the real Gluster. If a case fails only here, the simulation is wrong.
+
 import { afterAll, beforeAll, test } from 'vitest';
 import type { ContractPool } from '../simulation/gluster/contract/contract-pool.ts';
 import { contract } from '../simulation/gluster/contract.ts';
 import { describeLab } from './describe-lab.ts';
 import { createLab } from './lab.ts';
 import { mustHaveSucceeded } from './run-command.ts';
+import { withRetries } from './unmount.ts';
 
 describeLab('the contract with GlusterFS', () => {
   const lab = createLab({ name: 'contract', servers: 3, disks: 2, diskSizeBytes: 400 * 1024 ** 2 });
@@ -44,7 +46,7 @@ describeLab('the contract with GlusterFS', () => {
     writeFiles: (volume, count) =>
       sh(
         1,
-        `timeout 30 sh -c 'until mkdir -p /mnt/${volume}; do sleep 0.2; done'
+        `${withRetries(`mkdir -p /mnt/${volume}`)}
         mountpoint -q /mnt/${volume} || mount -t glusterfs gluster1:/${volume} /mnt/${volume}
         for file in $(seq ${count}); do head -c 100000 /dev/zero > /mnt/${volume}/$(date +%N)-$file; done`,
       ),

@@ -24,6 +24,11 @@ describeLab('what is wrong is named by its cause, and what is said to help does'
   const servers = () => mortar.lab.servers as unknown as Servers;
   const isWell = async () => (await readHealth(mortar)).firstLine.startsWith('OK ');
 
+  async function failWithHealth(error: Error): Promise<never> {
+    const { findings } = await readHealth(mortar);
+    throw new Error(`${error.message}; the findings are ${JSON.stringify([...findings])}`, { cause: error });
+  }
+
   async function start(): Promise<void> {
     mortar = await startMortarLab({ name: 'remedies', servers: 4, diskSizeBytes: 400 * mebibyte });
     // The unit may only start six times per hour.
@@ -51,28 +56,32 @@ describeLab('what is wrong is named by its cause, and what is said to help does'
       isLeftWell = false;
       if (!isUsable) await mortar.stop().then(start);
       await provoke(servers(), mortar);
-      const found = await mortar.until(
-        finding,
-        async () => {
-          const { firstLine, findings } = await readHealth(mortar);
-          const lines = findings.get(finding) ?? [];
-          // Servers report one after the other, and the command may depend on the last report.
-          const isWhole =
-            consequences.every((one) => lines.some((line) => one.test(line))) &&
-            (byHand !== undefined || lines.some(isCommand));
-          return (
-            lines.length > 0 &&
-            isWhole &&
-            says.test(isMild ? (lines[0] ?? '') : firstLine) && { firstLine, lines }
-          );
-        },
-        60_000,
-      );
+      const found = await mortar
+        .until(
+          finding,
+          async () => {
+            const { firstLine, findings } = await readHealth(mortar);
+            const lines = findings.get(finding) ?? [];
+            // Servers report one after the other, and the command may depend on the last report.
+            const isWhole =
+              consequences.every((one) => lines.some((line) => one.test(line))) &&
+              (byHand !== undefined || lines.some(isCommand));
+            return (
+              lines.length > 0 &&
+              isWhole &&
+              says.test(isMild ? (lines[0] ?? '') : firstLine) && { firstLine, lines }
+            );
+          },
+          60_000,
+        )
+        .catch(failWithHealth);
       if (isMild !== true) expect(found.firstLine).toMatch(/^(CRITICAL|WARNING) /);
       if (byHand === undefined) await followRemedy(mortar, finding.split(' ')[1] ?? '', found.lines);
       else await byHand(servers(), mortar);
       const isGone = async () => !(await readHealth(mortar)).findings.has(finding);
-      await mortar.until('all to be well again', async () => (await isWell()) && (await isGone()), 120_000);
+      await mortar
+        .until('all to be well again', async () => (await isWell()) && (await isGone()), 120_000)
+        .catch(failWithHealth);
       await afterwards?.(servers());
       isLeftWell = true;
     },

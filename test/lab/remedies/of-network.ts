@@ -1,4 +1,5 @@
 // Problems between servers.
+import { withRetries } from '../unmount.ts';
 import { onEach, type Trouble } from './trouble.ts';
 
 export const ofNetwork: readonly Trouble[] = [
@@ -28,8 +29,13 @@ export const ofNetwork: readonly Trouble[] = [
   },
   {
     what: 'a probed server drops connections',
-    async provoke([one, two, , four]) {
-      await one.sh(`gluster --mode=script peer detach ${four.name} || true`);
+    async provoke([, two, , four]) {
+      // After the previous case, the peers need some seconds to connect again, and refuse the command until then.
+      await two.sh(
+        withRetries(
+          `gluster --mode=script peer detach ${four.name} || ! gluster pool list | grep ${four.name}`,
+        ),
+      );
       await four.sh(`nft add table inet trouble
         nft add chain inet trouble input '{ type filter hook input priority 0; }'
         nft add rule inet trouble input tcp dport 24007 drop`);

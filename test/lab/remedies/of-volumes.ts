@@ -31,6 +31,28 @@ async function carryOutPlan(mortar: MortarLab, command: string): Promise<void> {
 }
 
 export const ofVolumes: readonly Trouble[] = [
+  // Before the cases that restart a glusterd, which may start the daemon again some time later.
+  {
+    what: 'files wait to be healed, and no self-heal daemon runs',
+    async provoke([one, two, three]) {
+      // glusterd may be about to restart it because of the previous actions.
+      for (const server of [one, two, three]) {
+        await server.sh('until kill -9 $(cat /run/gluster/shd/*/*.pid) 2>/dev/null; do sleep 0.1; done');
+      }
+      const port = await three.sh(
+        'xargs -0 -n 1 -a /proc/$(cat /run/gluster/vols/films/*.pid)/cmdline | sed -n "/^--brick-port$/{n;p}"',
+      );
+      // Writes while the mount has lost one brick, as soon as it is connected to the two others.
+      await one.sh(`nft add table inet trouble
+        nft add chain inet trouble output '{ type filter hook output priority 0; }'
+        nft add rule inet trouble output ip daddr ${three.address} tcp dport ${port.trim()} reject with tcp reset
+        for n in $(seq 20); do until echo $n 2>/dev/null >/mnt/films/unhealed-$n; do sleep 0.1; done; done
+        nft delete table inet trouble`);
+    },
+    finding: 'heals-waiting films',
+    says: /films has pending heals on gluster1:/,
+    isMild: true,
+  },
   {
     what: 'a server has another configuration of a volume',
     provoke: ([, , three]) =>
@@ -63,27 +85,6 @@ export const ofVolumes: readonly Trouble[] = [
     provoke: ([, two]) => two.sh(`rm ${store}/vols/films/bricks/gluster3:*; touch ${store}/vols/films`),
     finding: 'volume-unreadable films',
     says: /gluster2 cannot read the volume films: glusterd's store does not have its brick gluster3:/,
-    isMild: true,
-  },
-  {
-    what: 'files wait to be healed, and no self-heal daemon runs',
-    async provoke([one, two, three]) {
-      // glusterd may be about to restart it because of the previous actions.
-      for (const server of [one, two, three]) {
-        await server.sh('until kill -9 $(cat /run/gluster/shd/*/*.pid) 2>/dev/null; do sleep 0.1; done');
-      }
-      const port = await three.sh(
-        'xargs -0 -n 1 -a /proc/$(cat /run/gluster/vols/films/*.pid)/cmdline | sed -n "/^--brick-port$/{n;p}"',
-      );
-      // Writes while the mount has lost one brick, as soon as it is connected to the two others.
-      await one.sh(`nft add table inet trouble
-        nft add chain inet trouble output '{ type filter hook output priority 0; }'
-        nft add rule inet trouble output ip daddr ${three.address} tcp dport ${port.trim()} reject with tcp reset
-        for n in $(seq 20); do until echo $n 2>/dev/null >/mnt/films/unhealed-$n; do sleep 0.1; done; done
-        nft delete table inet trouble`);
-    },
-    finding: 'heals-waiting films',
-    says: /films has pending heals on gluster1:/,
     isMild: true,
   },
   {
