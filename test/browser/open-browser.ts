@@ -1,6 +1,6 @@
 // Debian's Chromium, without a window, and the visits that tests make with it.
 import { existsSync } from 'node:fs';
-import { type Browser, chromium, type Page } from 'playwright-core';
+import type { Browser, Page } from 'playwright-core';
 import { installPackages } from '../lab/install-packages.ts';
 import { hasTool } from '../lab/requirements.ts';
 import type { ServedPage } from './serve-page.ts';
@@ -20,6 +20,8 @@ export async function openBrowser(): Promise<Browser> {
   const found = programs.find(existsSync);
   // Fonts come with it only with recommended packages.
   if (found === undefined) await installPackages(['chromium-headless-shell', 'fonts-dejavu-core']);
+  // Loaded late, because `missingForBrowser` does not need it.
+  const { chromium } = await import('playwright-core');
   // Its own sandbox refuses to run as root, and it sees nothing here but Mortar's page.
   return chromium.launch({ executablePath: found ?? programs[0], args: ['--no-sandbox', '--disable-gpu'] });
 }

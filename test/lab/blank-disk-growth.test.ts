@@ -54,8 +54,10 @@ describeLab('growth onto blank disks', () => {
       JSON.parse(
         await writer.sh(`${program} write ${mountPoint} /opt/writer.jsonl ${bytes} ${bytesPerSecond}`),
       );
-    expect(await write(280 * mebibyte, 1e9)).toMatchObject({ error: null });
-    expect(await write(160 * mebibyte, 8 * mebibyte)).toMatchObject({ error: null });
+    expect(await write(20 * mebibyte, 1e9)).toMatchObject({ error: null });
+    // Just above the threshold, which the client then crosses.
+    for (const server of mortar.lab.servers) await server.fillFilesystem('/bricks/b1', 300 * mebibyte);
+    expect(await write(50 * mebibyte, 2 * mebibyte)).toMatchObject({ error: null });
     const plan = await mortar.until('the growth to end', async () => {
       const { items } = await mortar.get('/v1/plans?volume=vol1');
       return items.find(({ status }: { status: string }) => status === 'done' || status === 'failed') ?? null;
@@ -66,7 +68,8 @@ describeLab('growth onto blank disks', () => {
       'format-disk',
       'format-disk',
     ]);
-    expect(await write(280 * mebibyte, 1e9)).toMatchObject({ error: null });
+    expect(await write(30 * mebibyte, 1e9)).toMatchObject({ error: null });
+    expect(await writer.sh('find /bricks/b2/vol1-2/d* -type f -size +0')).not.toBe('');
     expect((await spaceOf(writer, mountPoint)).sizeBytes).toBeGreaterThan(1.5 * before.sizeBytes);
     expect(JSON.parse(await writer.sh(`${program} verify ${mountPoint} /opt/writer.jsonl`))).toMatchObject({
       wrong: 0,

@@ -75,6 +75,11 @@ function endsOfPlans(mortar: MortarLab, volume: string, count: number): Promise<
   );
 }
 
+/** Takes more than half of a slot on both servers, which is much faster than writing files. */
+async function fillSlot({ lab }: MortarLab, slot: string): Promise<void> {
+  for (const server of lab.servers.slice(0, 2)) await server.fillFilesystem(slot, 240 * mebibyte);
+}
+
 const node = '/usr/lib/mortar/bin/node /usr/lib/mortar/test/writer.ts';
 
 describeLab('growth onto disks of a provider', () => {
@@ -94,18 +99,22 @@ describeLab('growth onto disks of a provider', () => {
     const before = await spaceOf(writer, mountPoint);
     const write = async (bytes: number, bytesPerSecond: number) =>
       JSON.parse(await writer.sh(`${node} write ${mountPoint} /opt/writer.jsonl ${bytes} ${bytesPerSecond}`));
-    expect(await write(300 * mebibyte, 1e9)).toMatchObject({ error: null });
+    await fillSlot(mortar, '/bricks/b1');
     expect(await mortar.send('PUT', '/v1/volumes/vol1/policy', eagerPolicy(6))).toMatchObject({
       status: 200,
     });
-    const [, first] = await Promise.all([write(80 * mebibyte, 4 * mebibyte), endsOfPlans(mortar, 'vol1', 2)]);
+    const [firstWrite, first] = await Promise.all([
+      write(40 * mebibyte, 2 * mebibyte),
+      endsOfPlans(mortar, 'vol1', 2),
+    ]);
     expect(first).toEqual(['done', 'done']);
     expect((await spaceOf(writer, mountPoint)).sizeBytes).toBeGreaterThan(1.8 * before.sizeBytes);
-    expect(await write(250 * mebibyte, 1e9)).toMatchObject({ error: null });
-    const [, second] = await Promise.all([
-      write(80 * mebibyte, 4 * mebibyte),
+    await fillSlot(mortar, '/bricks/mortar-1');
+    const [secondWrite, second] = await Promise.all([
+      write(40 * mebibyte, 2 * mebibyte),
       endsOfPlans(mortar, 'vol1', 4),
     ]);
+    expect([firstWrite.error, secondWrite.error]).toEqual([null, null]);
     expect(second).toEqual(['done', 'done', 'done', 'done']);
     expect((await spaceOf(writer, mountPoint)).sizeBytes).toBeGreaterThan(2.7 * before.sizeBytes);
     expect(JSON.parse(await writer.sh(`${node} verify ${mountPoint} /opt/writer.jsonl`))).toMatchObject({
@@ -184,7 +193,8 @@ describeLab('bare servers without a slot', () => {
 
   test('have these disks enlarged when the volume fills, which is cheaper than new ones', async () => {
     const before = await spaceOf(client, '/dataShare');
-    await client.sh(`${node} write /dataShare /opt/writer.jsonl ${300 * mebibyte} 1e9`);
+    await client.sh(`${node} write /dataShare /opt/writer.jsonl ${20 * mebibyte} 1e9`);
+    await fillSlot(mortar, '/bricks/mortar-1');
     expect(await mortar.send('PUT', '/v1/volumes/shared/policy', eagerPolicy(4))).toMatchObject({
       status: 200,
     });

@@ -25,7 +25,7 @@ export function prepareRoot(record: LabRecord, index: number): void {
   maskGenerators(etc);
   maskLogins(etc);
   if (process.env.VITEST === 'true' && !wantsAllCases())
-    addVolfileFilter(record.image, join(directory, 'upper'));
+    addVolfileFilter(record.image, join(directory, 'upper'), serverName(index));
   if (record.disks > 0) watchDisks(etc);
 }
 
@@ -51,16 +51,17 @@ function maskLogins(etc: string): void {
  * By default a brick serves heals and rebalances with one thread, and its other threads spin while such requests wait. On a machine that
  * several labs share, that takes about a tenth of the CPU time. This filter allows 16 threads without changing the options of a volume.
  */
-const volfileFilter = `#!/bin/sh
+const volfileFilter = (server: string): string => `#!/bin/sh
+case $1 in *.${server}.*) ;; *) exit ;; esac
 exec sed -i '/type performance.io-threads$/a option least-prio-threads 16' "$1"
 `;
 
-/** glusterd runs the programs in its directory `filter` on each volfile that it writes. */
-function addVolfileFilter(image: string, upper: string): void {
+/** glusterd runs the programs in its directory `filter` on each volfile that it writes. Only those of its own bricks need the change. */
+function addVolfileFilter(image: string, upper: string, server: string): void {
   const [version] = globSync('usr/lib/*-linux-*/glusterfs/[0-9]*', { cwd: image });
   const directory = join(upper, present(version, `GlusterFS in ${image}`), 'filter');
   mkdirSync(directory, { recursive: true });
-  writeFileSync(join(directory, 'lab'), volfileFilter, { mode: 0o755 });
+  writeFileSync(join(directory, 'lab'), volfileFilter(server), { mode: 0o755 });
   // With a newer /usr than in the image, systemd would rebuild its caches at the first boot.
   utimesSync(join(upper, 'usr'), 0, 0);
 }
@@ -76,8 +77,8 @@ function hostsTable(record: LabRecord): string {
 /**
  * Updates the names of the disks (as lab-disks.service in image-recipe.ts does at boot) after each write to a disk and each change of its
  * partitions. The kernel counts writes, so a change between two looks is found by the second one. A path unit would miss events while its
- * service runs. A mounted filesystem does not change its name, so it is checked when it is unmounted. Written in Bash, which can read and
- * wait without starting a program.
+ * service runs. A mounted filesystem does not change its name, so it is checked when it is unmounted, and looks are rare while all
+ * disks are mounted. Written in Bash, which can read and wait without starting a program.
  */
 const watchScript = `set -u
 shopt -s nullglob
@@ -96,10 +97,11 @@ has_mounted_partition() {
   return 1
 }
 while :; do
-  changed=
+  changed= pause=2
   mounts=$(</proc/self/mountinfo)
   for disk in "\${!kernel[@]}"; do
     [[ $mounts != *" \${number[$disk]} "* ]] || continue
+    pause=0.3
     read -ra counts <"\${kernel[$disk]}/stat" || continue
     partitions=("\${kernel[$disk]}"/loop*/partition)
     state="\${counts[4]} \${partitions[*]}"
@@ -107,7 +109,7 @@ while :; do
     has_mounted_partition "$disk" || { seen[$disk]=$state; changed=yes; }
   done
   [ -z "$changed" ] || /bin/sh /etc/lab-disks || seen=()
-  read -rt 0.3 -u "$nothing"
+  read -rt "$pause" -u "$nothing"
 done
 `;
 

@@ -77,23 +77,6 @@ for (const distribution of distributions) {
       await volume.verify();
     });
 
-    // The automatic start does not depend on the GlusterFS version.
-    if (triedDistributions().includes(distribution))
-      test('is balanced without a request in mode auto', async () => {
-        const volume = await makeUneven('auto', '/bricks/b2');
-        const limits = { ...defaultPolicy.limits, maxBricks: 2 };
-        const policy = { ...defaultPolicy, mode: 'auto', holdSeconds: 0, forecast: null, limits };
-        expect(await mortar.send('PUT', '/v1/volumes/auto/policy', policy)).toMatchObject({ status: 200 });
-        const find = async () => {
-          const { items } = await mortar.get('/v1/plans?volume=auto&open=false');
-          return items[0] ?? null;
-        };
-        expect(await mortar.until('the rebalance to end', find, planLimitMs)).toMatchObject({
-          ...{ goal: 'rebalance', status: 'done', approvedBy: 'policy' },
-        });
-        await volume.verify();
-      });
-
     test('is relieved although its other brick is nearly full too', async () => {
       const slot = '/bricks/b3';
       const volume = await makeUneven('crowded', slot);
@@ -110,6 +93,24 @@ for (const distribution of distributions) {
       await mortar.until('the full brick to have space', async () => {
         const [free = 0] = await freePercents('crowded');
         return free > 1;
+      });
+      await volume.verify();
+    });
+
+    // When a plan starts does not depend on the GlusterFS version.
+    if (!triedDistributions().includes(distribution)) return;
+
+    test('is balanced without a request in mode auto', async () => {
+      const volume = await makeUneven('auto', '/bricks/b2');
+      const limits = { ...defaultPolicy.limits, maxBricks: 2 };
+      const policy = { ...defaultPolicy, mode: 'auto', holdSeconds: 0, forecast: null, limits };
+      expect(await mortar.send('PUT', '/v1/volumes/auto/policy', policy)).toMatchObject({ status: 200 });
+      const find = async () => {
+        const { items } = await mortar.get('/v1/plans?volume=auto&open=false');
+        return items[0] ?? null;
+      };
+      expect(await mortar.until('the rebalance to end', find, planLimitMs)).toMatchObject({
+        ...{ goal: 'rebalance', status: 'done', approvedBy: 'policy' },
       });
       await volume.verify();
     });

@@ -49,7 +49,7 @@ describeLab('growth over two zones of unlike servers', () => {
     });
     ({ mountPoint } = await makeVolume(mortar.lab.servers, { name, shape: 'replica 2', slot: '/bricks/b1' }));
     // Agents check every 30 s for changes without a sign. A new timestamp in glusterd's store triggers a check at once.
-    const stir = `while :; do touch /var/lib/glusterd/vols/${name}; sleep 1; done`;
+    const stir = `while :; do touch /var/lib/glusterd/vols/${name}; sleep 3; done`;
     for (const server of mortar.lab.servers) {
       await server.sh(`systemd-run --quiet --unit=stir sh -c '${stir}'`);
     }
