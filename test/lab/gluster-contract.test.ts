@@ -1,12 +1,11 @@
 // Runs the contract of test/simulation/gluster against the real Gluster. If a case fails only here, the simulation is wrong.
-
 import { afterAll, beforeAll, test } from 'vitest';
 import type { ContractPool } from '../simulation/gluster/contract/contract-pool.ts';
 import { contract } from '../simulation/gluster/contract.ts';
 import { describeLab } from './describe-lab.ts';
 import { createLab } from './lab.ts';
 import { mustHaveSucceeded } from './run-command.ts';
-import { withRetries } from './unmount.ts';
+import { withRetries } from './wait.ts';
 
 describeLab('the contract with GlusterFS', () => {
   const lab = createLab({ name: 'contract', servers: 3, disks: 2, diskSizeBytes: 400 * 1024 ** 2 });

@@ -8,6 +8,7 @@ import { distributions } from './lab-record.ts';
 import { type MortarLab, planLimitMs, startMortarLab } from './mortar.ts';
 import { unmount } from './unmount.ts';
 import { makeVolume, type Shape, spaceOf } from './volume.ts';
+import { wantsAllCases } from './wants-all-cases.ts';
 
 const mebibyte = 1024 ** 2;
 
@@ -19,17 +20,20 @@ const slowBytesPerSecond = 4 * mebibyte;
 
 const policy = eagerPolicy(6);
 
+const replica = { shape: 'replica 3', fastBytes: 130 * mebibyte, totalBytes: 360 * mebibyte } as const;
+
 /** Expansions use the emptiest slots, and the first by name among equal ones, so the volumes start on the last servers. */
 const cases: Record<
   (typeof distributions)[number],
   { shape: Shape; slot: string; fastBytes: number; totalBytes: number }[]
 > = {
   bookworm: [
-    // Replica 3 is expanded in installed-cluster.test.ts and busy-clients.test.ts.
-    { shape: 'disperse 2+1', slot: '/bricks/b4', fastBytes: 260 * mebibyte, totalBytes: 720 * mebibyte },
-    { shape: 'distribute', slot: '/bricks/b3', fastBytes: 130 * mebibyte, totalBytes: 360 * mebibyte },
+    // installed-cluster.test.ts and busy-clients.test.ts also expand this type.
+    ...(wantsAllCases() ? [{ ...replica, slot: '/bricks/b6' }] : []),
+    { shape: 'disperse 2+1', slot: '/bricks/b5', fastBytes: 260 * mebibyte, totalBytes: 720 * mebibyte },
+    { shape: 'distribute', slot: '/bricks/b4', fastBytes: 130 * mebibyte, totalBytes: 360 * mebibyte },
   ],
-  trixie: [{ shape: 'replica 3', slot: '/bricks/b1', fastBytes: 130 * mebibyte, totalBytes: 360 * mebibyte }],
+  trixie: [{ ...replica, slot: '/bricks/b1' }],
 };
 
 /** Looks up directories in parallel, as the workers of a web server do, until /run/looked exists. */
@@ -43,7 +47,7 @@ for (const distribution of distributions) {
     let mortar: MortarLab;
 
     beforeAll(async () => {
-      const slots = distribution === 'bookworm' ? [1, 2, 3, 4] : [1, 2];
+      const slots = distribution === 'bookworm' ? [1, 2, 3, 4, 5, 6] : [1, 2];
       mortar = await startMortarLab({
         name: `growth-${distribution}`,
         distribution,
@@ -122,7 +126,7 @@ for (const distribution of distributions) {
     );
 
     // GlusterFS has no part in this, so the lab with fewer disks is enough.
-    if (distribution === 'trixie')
+    if (distribution === 'trixie' || wantsAllCases())
       test('with nothing left to grow into there is no plan, and a reason for every slot', async () => {
         const { shape, slot } = cases[distribution][0] as (typeof cases)['trixie'][0];
         const name = nameOf(shape);

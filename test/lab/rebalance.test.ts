@@ -97,7 +97,7 @@ for (const distribution of distributions) {
       await volume.verify();
     });
 
-    // When a plan starts does not depend on the GlusterFS version.
+    // The remaining cases are about when Mortar starts a plan, so one GlusterFS version is enough.
     if (!triedDistributions().includes(distribution)) return;
 
     test('is balanced without a request in mode auto', async () => {

@@ -1,8 +1,5 @@
 // An agent reads its disks and Gluster mounts from time to time, and at once after a change. For that moment, the mount is busy.
-
-/** A shell command that repeats `command` until it succeeds, for 30 seconds. */
-export const withRetries = (command: string): string =>
-  `timeout 30 sh -c 'until ${command}; do sleep 0.2; done'`;
+import { withRetries } from './wait.ts';
 
 /** A shell command that unmounts, and tries again for 30 seconds. */
 export const unmount = (mountPoint: string): string => withRetries(`umount ${mountPoint}`);

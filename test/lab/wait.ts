@@ -36,3 +36,7 @@ export function waitUntilSync(look: () => boolean, timeoutMs: number): boolean {
   }
   return true;
 }
+
+/** A shell command that repeats `command` until it succeeds, for 30 seconds. `command` must not contain a single quote. */
+export const withRetries = (command: string): string =>
+  `timeout 30 sh -c 'until ${command}; do sleep 0.2; done'`;

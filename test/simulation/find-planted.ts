@@ -15,12 +15,12 @@ export async function findPlanted(
   mutation: string,
   seeds: Pick<SeedsToRun, 'from' | 'count' | 'workers'>,
 ): Promise<Found | null> {
-  const { isLikelyIn = () => true } = findMutation(mutation);
+  const { foundBy, isLikelyIn = () => true } = findMutation(mutation);
   let found: Found | null = null;
   await runSeeds({
     ...seeds,
     mutation,
-    isWanted: (seed) => isLikelyIn(writeScenario(createRandom(seed).stream('scenario'))),
+    isWanted: (seed) => seed === foundBy || isLikelyIn(writeScenario(createRandom(seed).stream('scenario'))),
     onRun({ seed, failure }) {
       if (failure !== null) found ??= { seed, failure };
       return failure === null;

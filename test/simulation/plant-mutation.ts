@@ -1,6 +1,5 @@
 // Plants a bug: later imports of the mutated module in this process get its text with one place changed. Mortar needs no changes for this,
 // and the bug disappears with the process.
-
 import { registerHooks } from 'node:module';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';

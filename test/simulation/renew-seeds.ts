@@ -17,7 +17,7 @@ export async function renewSeeds(
   const lost: string[] = [];
   for (const { name, laws, foundBy } of mutations) {
     const known = await findPlanted(name, { from: foundBy, count: 1, workers: 1 });
-    if (known?.seed === foundBy && laws.includes(known.failure.law)) continue;
+    if (known !== null && laws.includes(known.failure.law)) continue;
     const found = await findPlanted(name, { from, count, workers });
     if (found === null || !laws.includes(found.failure.law)) {
       lost.push(name);

@@ -19,7 +19,7 @@ export interface SeedsToRun {
 /** Few enough that the workers end at about the same time. */
 const atOnce = 4;
 /** Ends a search that skips all seeds. */
-const mostSeeds = 10_000_000;
+const mostScanned = 10_000_000;
 
 /** Resolves when all have run, or when `onRun` returns false. Rejects if a worker dies. */
 export async function runSeeds(options: SeedsToRun): Promise<void> {
@@ -29,7 +29,7 @@ export async function runSeeds(options: SeedsToRun): Promise<void> {
 
   const take = (): number[] => {
     const seeds: number[] = [];
-    for (; !isEnough && seeds.length < Math.min(atOnce, left) && next < options.from + mostSeeds; next += 1)
+    for (; !isEnough && seeds.length < Math.min(atOnce, left) && next < options.from + mostScanned; next += 1)
       if (isWanted(next)) seeds.push(next);
     left -= seeds.length;
     return seeds;

@@ -2,14 +2,18 @@
 // whose random gfid starts with ABCD. A part of the store therefore indicates the total. The same part has the same entries on all bricks
 // of a subvolume, whatever else is on their disks.
 import { join } from 'node:path';
+import { dayMs } from '../../../shared/lib/time.ts';
 import type { HostEdges } from '../host-edges.ts';
 
-/** The number of first bytes to count, step by step. */
+/** The number of prefixes AB to count, step by step. */
 const steps = [1, 4, 16, 64, 256];
 /** Enough for a comparison; another step would read four times as much. */
 const enough = 500;
-/** One byte for each entry, which is enough for four billion files. A slow count is not wasted, because a later look uses its result. */
-const findLimits = { timeoutMs: 240_000, maxOutputBytes: 16 * 1024 * 1024 };
+/**
+ * A look does not wait for a slow count, and starts no other while it runs. With a short time limit, programs would pile up on a hanging
+ * disk. `find` prints one character per entry, so the output limit allows four billion files.
+ */
+const findLimits = { timeoutMs: 7 * dayMs, maxOutputBytes: 16 * 1024 * 1024 };
 
 /** A quarter of the difference at which the coordinator considers one brick of a set to be less complete than another. */
 const slackShare = 0.005;
@@ -51,16 +55,21 @@ function slackOf(held: readonly number[]): number {
 
 /** Returns the number of entries up to each step, ending with the first sufficient one; null if the store cannot be read. */
 export async function countHeld(path: string, edges: CountEdges): Promise<number[] | null> {
-  const perByte: number[] = [];
+  const perPrefix: number[] = [];
   const counts: number[] = [];
   for (const step of steps) {
-    if (perByte.length < step) {
-      const more = await countPerByte(join(path, '.glusterfs'), perByte.length, likelyStep(perByte), edges);
+    if (perPrefix.length < step) {
+      const more = await countPerPrefix(
+        join(path, '.glusterfs'),
+        perPrefix.length,
+        likelyStep(perPrefix),
+        edges,
+      );
       // The disk failed or this is not a brick, so the number is unknown, not 0.
       if (more === null) return null;
-      perByte.push(...more);
+      perPrefix.push(...more);
     }
-    const count = sum(perByte.slice(0, step));
+    const count = sum(perPrefix.slice(0, step));
     counts.push(count);
     if (count >= enough) break;
   }
@@ -70,12 +79,12 @@ export async function countHeld(path: string, edges: CountEdges): Promise<number
 const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
 
 /** The step that will probably be sufficient. Reading up to it at once saves starting a program for each step. */
-function likelyStep(perByte: readonly number[]): number {
-  return steps.find((step) => sum(perByte) * step >= enough * perByte.length) ?? 256;
+function likelyStep(perPrefix: readonly number[]): number {
+  return steps.find((step) => sum(perPrefix) * step >= enough * perPrefix.length) ?? 256;
 }
 
-/** Returns the number of entries for each first byte in [from, to). `find` reads hundreds of directories much faster than Node. */
-async function countPerByte(
+/** Returns the number of entries for each prefix in [from, to). `find` needs half the CPU time of Node for this. */
+async function countPerPrefix(
   store: string,
   from: number,
   to: number,
@@ -85,13 +94,13 @@ async function countPerByte(
   try {
     const existing = [...new Set(await filesystem.readdir(store)).intersection(new Set(names))];
     if (existing.length === 0) return names.map(() => 0);
-    // Prints only the depth of each entry: 0 for AB, 1 for AB/CD, and 2 for a gfid.
+    // Prints only the depth of each entry: 0 for AB, 1 for AB/CD, and 2 for a gfid. The 0 of /dev/null proves that the output is complete.
     const options = ['-ignore_readdir_race', '-maxdepth', '2', '-printf', '%d'];
-    const args = [...existing.map((name) => `${store}/${name}`), ...options];
+    const args = [...existing.map((name) => `${store}/${name}`), '/dev/null', ...options];
     const { code, stdout } = await runCommand({ file: '/usr/bin/find', args, ...findLimits });
-    const [, ...gfids] = stdout.replaceAll('1', '').split('0');
-    if (code !== 0 || gfids.length !== existing.length) return null;
-    return names.map((name) => gfids[existing.indexOf(name)]?.length ?? 0);
+    const [, ...runs] = stdout.replaceAll('1', '').split('0');
+    if (code !== 0 || runs.length !== existing.length + 1) return null;
+    return names.map((name) => runs[existing.indexOf(name)]?.length ?? 0);
   } catch {
     return null;
   }

@@ -17,7 +17,7 @@ export const allMembersAmong = memoize(
   ),
 );
 
-/** The online ones of them. */
+/** The online servers that have a glusterd. */
 export function membersAmong(servers: readonly ClusterServer[]): readonly Member[] {
   return onlineAmong(allMembersAmong(servers));
 }

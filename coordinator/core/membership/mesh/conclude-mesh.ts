@@ -36,7 +36,7 @@ export function concludeFrom(cluster: Cluster, evidence: Evidence): MeshConclusi
   const gone = findGone(evidence);
   const starting = new Set(startingAmong(cluster.servers));
   const suspected = findSplit(evidence, starting);
-  // Views that were not selected may connect its parts.
+  // Views that were not selected may connect the parts of a suspected split.
   const split = suspected.conclusions.length === 0 ? suspected : findSplit(gatherEvidence(cluster), starting);
   const isExplained = (observer: ServerName, target: ServerName): boolean => {
     const [one, other] = [split.partOf.get(observer), split.partOf.get(target)];

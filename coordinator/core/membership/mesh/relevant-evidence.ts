@@ -1,5 +1,5 @@
-// Selects the views that conclusions need. A large cluster has thousands of probe results, and nearly all of them are good. Only those views
-// count that have an offline server, or one whose probe has failed somewhere.
+// Selects the views that conclusions need. A large cluster has thousands of probe results, and nearly all of them are good. Keeps the views
+// with a reading about a server that is offline, is unreachable or has a closed port.
 import { memoize, memoizeLast, memoizeList } from '../../../../shared/lib/memoize.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
 import type { Cluster, ClusterServer } from '../../cluster/cluster.ts';
@@ -9,8 +9,8 @@ import { currentViews, type Evidence, gatherEvidence, gatherFrom, silentAmong } 
 import { isLoopback } from './find-misled.ts';
 
 /**
- * Evidence that leads to the same conclusions as all of it, except that it may show a split where there is none; cached. Null if there are
- * none to draw: no server is offline, no probe has failed, and all servers know the same address of each.
+ * Evidence that leads to the same conclusions as all of it; cached. It may show a false split, so confirm one with `gatherEvidence`. Null
+ * if no server is offline, no probe has failed, and all servers know the same address of each.
  */
 export function relevantEvidence({ servers, now }: Pick<Cluster, 'servers' | 'now'>): Evidence | null {
   return gather(servers, now);

@@ -1,5 +1,4 @@
 // The sample of a brick's store: no more is read than is needed, and what cannot be read is not nothing.
-
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -84,6 +83,16 @@ test('a store that disappears during the count is unknown, not empty', async () 
     return runCommand(command);
   };
   expect(await countHeld(brick, { ...edges, runCommand: afterRemoval })).toBe(null);
+});
+
+test.each([
+  { what: 'a read error', result: { code: 1 } },
+  { what: 'a signal', result: { code: null } },
+  { what: 'incomplete output', result: { stdout: '0122' } },
+])('after $what the count is unknown', async ({ result }) => {
+  hold('00', 3);
+  const failing: RunCommand = async (command) => ({ ...(await runCommand(command)), ...result });
+  expect(await countHeld(brick, { ...edges, runCommand: failing })).toBe(null);
 });
 
 test('a brick with many files is not counted again for a few new ones', async () => {

@@ -60,7 +60,7 @@ test('all views are read if one server knows another address of a server', () =>
   expect(observersIn(ringWith({ address: '10.0.0.99' }))).toEqual(names);
 });
 
-test('a blocked connection is no split if only other views connect its ends', () => {
+test('a blocked connection is not a split if only other views connect its ends', () => {
   const cluster = clusterOf((from, to) => {
     if (from === 'gluster1') return to === 'gluster2' ? unreachable(1) : null;
     return names.indexOf(to) === (names.indexOf(from) + 1) % count ? {} : null;
@@ -84,7 +84,14 @@ test('the conclusions are those from all views', () => {
           new Map(said.oddOnes).get(at) ?? (offline.includes(to) ? said.offline : said.online)[at] ?? null
         );
       }, offline);
-      expect(concludeMesh(cluster)).toEqual(concludeFrom(cluster, gatherEvidence(cluster)));
+      const [some, all] = [relevantEvidence(cluster), gatherEvidence(cluster)];
+      expect(concludeMesh(cluster)).toEqual(concludeFrom(cluster, all));
+      // Gates and maintenance read these themselves.
+      expect(some?.unreachable ?? []).toEqual(all.unreachable);
+      for (const [target, witnesses] of all.about) {
+        if (all.silentSince.has(target) || witnesses.some(({ reading }) => reading.closed.length > 0))
+          expect([some?.about.get(target), some?.own.get(target)]).toEqual([witnesses, all.own.get(target)]);
+      }
     }),
   );
 });
