@@ -45,8 +45,9 @@ async function sufferAll(
     outcomes.push(outcome);
   }
   const { error } = await lab.writer.stop();
-  const { wrong, files } = await lab.writer.verify();
+  const { wrong, files, examples } = await lab.writer.verify();
   say(`  ${change}: ${files} files written, ${wrong} of them wrong, ${error ?? 'no error'}`);
+  for (const example of examples) say(`    ${example}`);
   const [undisturbed, ...disturbed] = outcomes;
   return disturbed.map((outcome) => ({
     what: `${change}, ${outcome.fault}: until whole`,
