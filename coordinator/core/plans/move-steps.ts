@@ -18,14 +18,15 @@ export function optionNote(volume: Volume): string[] {
   return areFilesHidden(volume) ? [note] : [];
 }
 
-/**
- * The plan's warning if `steps` move files. While a file moves, a client sends each write to both copies. With O_APPEND, the new copy
- * appends it even if the rebalance has already copied it. No option prevents this, and the servers cannot tell which files are at risk.
- */
-export function appendNote(steps: readonly Step[]): string[] {
-  const note =
-    'if a program appends to a file that is being moved, GlusterFS can store that write twice: pause such programs, for example loggers';
-  return steps.some(movesFiles) ? [note] : [];
+/** The plan's warnings if `steps` move files. No option of GlusterFS prevents these faults. */
+export function moveWarnings(steps: readonly Step[]): string[] {
+  if (!steps.some(movesFiles)) return [];
+  return [
+    // While a file moves, a client sends each write to both copies. With O_APPEND, the new copy appends it even if it was already copied.
+    'if a program appends to a file that is being moved, GlusterFS can store that write twice: pause such programs, for example loggers',
+    // The new copy is synced while it is still marked as a link. If the removal of that mark is lost, a lookup deletes it as a stale link.
+    'if a server crashes or loses power, GlusterFS can lose the last files that it moved, even with replicas: have a backup, or mount the bricks with the XFS option wsync',
+  ];
 }
 
 /** The step that turns off cluster.lookup-optimize of `volume`; empty if it is off. */

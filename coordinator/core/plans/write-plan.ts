@@ -18,7 +18,7 @@ import { copysetsOf, scatterWidthOf } from '../placement/copysets.ts';
 import { serversOf } from '../view/view-volumes.ts';
 import type { PlanWith } from './goal-rule.ts';
 import { hashPlan } from './hash-plan.ts';
-import { appendNote, moveSteps } from './move-steps.ts';
+import { moveSteps, moveWarnings } from './move-steps.ts';
 import type { VolumeInCluster } from './policy-of.ts';
 import { stepsForNewServers } from './session-steps.ts';
 
@@ -67,7 +67,7 @@ export function writePlan<G extends Goal>(
     steps: [...steps],
     reasons: [
       ...reasons,
-      ...appendNote(steps),
+      ...moveWarnings(steps),
       ...quotaNote(cluster, goal, Math.max(before.sizeBytes, after.sizeBytes)),
     ],
     candidates: placement?.candidates ?? [],

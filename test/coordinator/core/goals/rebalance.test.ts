@@ -55,9 +55,10 @@ describe('a preview', () => {
   test.each([
     [false, 1],
     [true, 0],
-  ])('warns of appended files only if files move (layout only: %s)', (isLayoutOnly, count) => {
+  ])('warns of appends and crashes only if files move (layout only: %s)', (isLayoutOnly, count) => {
     const { reasons } = preview(uneven, { isLayoutOnly }).plan!;
-    expect(reasons.filter((reason) => reason.includes('can store that write twice'))).toHaveLength(count);
+    for (const words of ['can store that write twice', 'can lose the last files'])
+      expect(reasons.filter((reason) => reason.includes(words))).toHaveLength(count);
   });
 
   test('of the layout alone moves nothing and has no balance', () => {
