@@ -1,7 +1,7 @@
 // Bugs for mutation tests: each changes one place in a function of Mortar to a plausible mistake. The simulation must find all of them.
 
+import { hasClockJumpsInPlans } from './likely-scenarios.ts';
 import type { Mutation } from './plant-mutation.ts';
-import { hasClockJumpsInPlans } from './scenario.ts';
 
 export const mutations: readonly Mutation[] = [
   {

@@ -234,18 +234,3 @@ function writeWindow(random: Random): MaintenanceWindow {
 function timeOfDay(minutes: number): string {
   return new Date(morning + minutes * 60_000).toISOString().slice(11, 16);
 }
-
-/** Whether the clock is likely to jump while an order is open. One server makes the run cheap. */
-export const hasClockJumpsInPlans = ({
-  servers,
-  volumes,
-  faults,
-  stormMs,
-  faultEveryMs,
-}: Scenario): boolean =>
-  servers.length === 1 &&
-  stormMs > 80_000 &&
-  faultEveryMs >= 10_000 &&
-  (['set-clock', 'lose-messages', 'delay-messages'] as const).every((kind) => faults.includes(kind)) &&
-  !faults.some((kind) => kind === 'lose-database' || kind === 'kill-coordinator') &&
-  volumes.some(({ policy, fillPerSecond }) => policy.mode === 'auto' && fillPerSecond >= 0.005);
