@@ -2,8 +2,7 @@
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { describeFailure } from './describe-failure.ts';
-import { findMutation, plant } from './plant-mutation.ts';
-import { renewSeeds } from './renew-seeds.ts';
+import { loadSimulation } from './plant-mutation.ts';
 import { runSeeds } from './run-seeds.ts';
 import type { Run } from './simulation.ts';
 
@@ -39,6 +38,8 @@ else if (values.seed === undefined) await runMany();
 else await runOne(wholeNumber('seed', values.seed));
 
 async function renew(): Promise<void> {
+  // It loads parts of Mortar, in which `runOne` could then plant no bug.
+  const { renewSeeds } = await import('./renew-seeds.ts');
   const search = {
     from: wholeNumber('from', values.from),
     count: wholeNumber('seeds', values.seeds),
@@ -48,8 +49,7 @@ async function renew(): Promise<void> {
 }
 
 async function runOne(seed: number): Promise<void> {
-  if (values.mutation !== undefined) plant(findMutation(values.mutation));
-  const { runSimulation } = await import('./simulation.ts');
+  const { runSimulation } = await loadSimulation(values.mutation);
   const beganAt = performance.now();
   const cpuBefore = process.cpuUsage();
   const run = await runSimulation(seed, values.trace ? say : null);

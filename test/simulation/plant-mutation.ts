@@ -22,15 +22,23 @@ export interface Mutation {
 
 const root = join(import.meta.dirname, '../..');
 
-export function plant(mutation: Mutation): void {
+/** Loads the simulation, with the bug of this name if one is given. Throws if the file of the bug was loaded before. */
+export async function loadSimulation(name: string | undefined): Promise<typeof import('./simulation.ts')> {
+  if (name === undefined) return import('./simulation.ts');
+  const mutation = findMutation(name);
   const target = pathToFileURL(join(root, mutation.file)).href;
+  let isPlanted = false;
   registerHooks({
     load(url, context, nextLoad) {
       const loaded = nextLoad(url, context);
       if (url !== target) return loaded;
+      isPlanted = true;
       return { ...loaded, source: mutate(mutation, String(loaded.source)) };
     },
   });
+  const simulation = await import('./simulation.ts');
+  if (!isPlanted) throw new Error(`${mutation.file} was loaded before "${name}" could be planted in it`);
+  return simulation;
 }
 
 /** Returns the text with the bug. Throws if the place does not occur exactly once, because the code has changed since. */
