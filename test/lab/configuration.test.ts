@@ -206,7 +206,7 @@ describeLab('a declared cluster', () => {
   test('waits for the process that runs as root, and is brought about when that runs', async () => {
     await third.sh('systemctl stop mortar-privileged');
     const films = '[[volumes]]\nname = "films"\ntype = "replica 3"\nsubvolumes = 1\n';
-    expect(await apply(['delta', 'epsilon'], [], films)).toMatchObject({ code: 0 });
+    expect(await apply(['delta', 'epsilon'], [], films)).toMatchObject({ code: 0, stderr: '' });
     expect(await finding('not-as-declared')).toMatchObject({ subject: 'films' });
     expect(await finding('configuration-behind')).toMatchObject({ subject: third.name });
     await third.sh('systemctl start mortar-privileged');

@@ -6,12 +6,14 @@ import type { PlacedProblem } from '../../../shared/lib/json-pointer.ts';
 import type { Declaration } from '../../../shared/model/declared-cluster.ts';
 import { slotsOf } from '../../../shared/model/declared-disks.ts';
 import type { Plan } from '../../../shared/model/plan.ts';
+import { hasFailed } from '../../../shared/model/section.ts';
 import { type Cluster, serverNamed } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
 import type { State } from '../cluster/state.ts';
 import { declaredVolume } from '../goals/create-volume-goal.ts';
 import { previewIn } from '../goals/goal-rules.ts';
 import { notOnePool, planFirstDisks } from '../goals/plan-first-disks.ts';
+import { poolToForm } from '../goals/plan-pool.ts';
 import { bytesOf, type NewDisk, withDisks, withProvided } from '../growth/disks-to-be.ts';
 import { proposePlan } from '../plans/propose-plan.ts';
 import { viewCluster } from '../view/view-cluster.ts';
@@ -137,12 +139,18 @@ function pieceOf(
   return { subject, sentence, plan, waitsFor: decision.kind === 'proposed' ? [] : decision.reasons };
 }
 
-/** Declared slots that are not final yet: on an offline server, not offered yet, or on a disk that is to be formatted. */
-function awaitedSlots({ declaration }: State, cluster: Cluster): string[] {
-  return (declaration?.cluster.servers ?? []).flatMap((server) => {
+/** Slots that are not final yet: on a server whose state is unknown, not offered yet, or on a disk that is to be formatted. */
+function awaitedSlots(state: State, cluster: Cluster): string[] {
+  // Before the pool is formed, bricks are placed as if every glusterd were running.
+  const needsGlusterd = poolToForm(state, cluster).steps.length === 0;
+  return (state.declaration?.cluster.servers ?? []).flatMap((server) => {
     const { name } = server;
-    if (serverNamed(cluster, name)?.isFresh !== true)
-      return [`no data from ${name} about the slots it offers`];
+    const known = serverNamed(cluster, name);
+    const noData = [`no data from ${name} about the slots it offers`];
+    if (known?.isFresh !== true) return noData;
+    const { slots, filesystems, gluster } = known.state.report.sections;
+    if (hasFailed(slots) || hasFailed(filesystems)) return noData;
+    if (needsGlusterd && hasFailed(gluster)) return [`no data from ${name} about its glusterd`];
     return slotsOf(server).flatMap(({ path, disk }) => {
       const slot = slotAt(cluster, name, path)?.slot;
       if (slot === undefined) return [`${name} does not offer ${path} yet`];
