@@ -87,6 +87,7 @@ test('the conclusions are those from all views', () => {
       const [some, all] = [relevantEvidence(cluster), gatherEvidence(cluster)];
       expect(concludeMesh(cluster)).toEqual(concludeFrom(cluster, all));
       // Gates and maintenance read these themselves.
+      expect(some?.misled ?? []).toEqual(all.misled);
       expect(some?.unreachable ?? []).toEqual(all.unreachable);
       for (const [target, witnesses] of all.about) {
         if (all.silentSince.has(target) || witnesses.some(({ reading }) => reading.closed.length > 0))
