@@ -5,14 +5,15 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import { type Address, press } from './api/press.ts';
 import type { Place } from './api/tell-parent.ts';
-import { type Bench, type BenchRow, ratioOf, spreadOf } from './bench.ts';
+import { type Bench, type BenchRow, ratioOf, spreadOf, withoutGoals } from './bench.ts';
 
 const fewServers = 10;
 const manyServers = 1_000;
 const paths = ['/v1/health', '/v1/servers', '/v1/volumes'];
 /** The first ones are for the engine to learn what is asked. */
 const learningWindows = 3;
-const windows = 15;
+const fullWindows = 15;
+const shortWindows = 3;
 const windowMs = 300;
 const leastShare = 0.8;
 const mostMs = 5;
@@ -30,18 +31,20 @@ interface Pair {
 export const api: Bench = {
   name: 'api',
   question: 'How many requests does the API answer beside a bare node:http server that sends the same bytes?',
-  async run(say) {
+  async run(say, isShort) {
+    const windows = isShort ? shortWindows : fullWindows;
     const rows = await withServers(fewServers, async (pair) => {
       const found: BenchRow[] = [];
       for (const path of paths) {
-        const compared = await compareRates(path, pair);
+        const compared = await compareRates(path, pair, windows);
         for (const row of compared) say(`  ${row.what}: ${ratioOf(row)?.toFixed(2)} of the bare server`);
         found.push(...compared);
       }
       return found;
     });
     say(`  ${manyServers} servers: /v1/servers`);
-    return [...rows, await withServers(manyServers, compareTimes)];
+    const times = await withServers(manyServers, (pair) => compareTimes(pair, windows));
+    return isShort ? withoutGoals([...rows, times]) : [...rows, times];
   },
 };
 
@@ -89,7 +92,7 @@ async function answersOf({ port, token }: Place): Promise<object> {
 }
 
 /** Requests in a second: over the port with a token, and over the socket. */
-async function compareRates(path: string, { coordinator, bare }: Pair): Promise<BenchRow[]> {
+async function compareRates(path: string, { coordinator, bare }: Pair, windows: number): Promise<BenchRow[]> {
   const ways = [
     {
       name: 'with a token',
@@ -106,6 +109,7 @@ async function compareRates(path: string, { coordinator, bare }: Pair): Promise<
       return (length / (performance.now() - beganAt)) * 1_000;
     };
     const [own, besides] = await inTurn(
+      windows,
       () => ask(coordinator),
       () => ask(bare),
     );
@@ -125,13 +129,14 @@ async function compareRates(path: string, { coordinator, bare }: Pair): Promise<
 }
 
 /** How long one waits for a page of many servers, asked one after the other. */
-async function compareTimes({ coordinator, bare }: Pair): Promise<BenchRow> {
+async function compareTimes({ coordinator, bare }: Pair, windows: number): Promise<BenchRow> {
   const { token } = coordinator.place;
   const ask = async ({ place: { port } }: Served) => {
     const values = await press({ port }, { path: '/v1/servers', token, windowMs, connections: 1 });
     return spreadOf({ unit: 'ms', values }).median;
   };
   const [own, besides] = await inTurn(
+    windows,
     () => ask(coordinator),
     () => ask(bare),
   );
@@ -146,6 +151,7 @@ async function compareTimes({ coordinator, bare }: Pair): Promise<BenchRow> {
 
 /** What each of two measures gives, in turn, so that what else the machine does meets both. */
 async function inTurn(
+  windows: number,
   one: () => Promise<number>,
   other: () => Promise<number>,
 ): Promise<[number[], number[]]> {

@@ -10,7 +10,7 @@ import type { Bench, BenchRow } from './bench.ts';
 import { medianOf, withoutGoals } from './bench.ts';
 
 const runs = 7;
-const shortRuns = 3;
+const shortRuns = 1;
 const mebibyte = 1024 ** 2;
 const slot = '/bricks/b1';
 const fileBytes = 4 * mebibyte;
@@ -44,16 +44,16 @@ export const balance: Bench = {
         byMortar.push(await relieve(mortar, `mortar${run}`, true));
         say(`  run ${run}: ${JSON.stringify({ byHand: byHand.at(-1), byMortar: byMortar.at(-1) })}`);
       }
-      const rows = rowsOf(byMortar, byHand);
-      // Both sides vary too much for the goals to be judged by three runs.
-      return isShort ? withoutGoals(rows) : rows;
+      const { time, moved } = rowsOf(byMortar, byHand);
+      // On both sides a run takes from 2 to 12 s, so only the full form can compare the times.
+      return isShort ? withoutGoals([moved]) : [time, moved];
     } finally {
       await mortar.stop();
     }
   },
 };
 
-function rowsOf(byMortar: readonly Relief[], byHand: readonly Relief[]): BenchRow[] {
+function rowsOf(byMortar: readonly Relief[], byHand: readonly Relief[]): Record<'time' | 'moved', BenchRow> {
   const row = (what: string, unit: string, figureOf: (relief: Relief) => number) => {
     const samples = { unit, values: byMortar.map(figureOf) };
     const besides = {
@@ -64,10 +64,10 @@ function rowsOf(byMortar: readonly Relief[], byHand: readonly Relief[]): BenchRo
   };
   const { times, ...time } = row('below the threshold', 'ms', ({ ms }) => ms);
   const { times: share, ...moved } = row('moved', 'MiB', ({ movedMebibytes }) => movedMebibytes);
-  return [
-    { ...time, goal: { sentence: `at most ${mostTimes} times as long`, isMet: times <= mostTimes } },
-    { ...moved, goal: { sentence: 'no more', isMet: share <= 1 } },
-  ];
+  return {
+    time: { ...time, goal: { sentence: `at most ${mostTimes} times as long`, isMet: times <= mostTimes } },
+    moved: { ...moved, goal: { sentence: 'no more', isMet: share <= 1 } },
+  };
 }
 
 /** Fills one of two bricks until it crosses the threshold. Then Mortar moves its files if `isAuto`, else a command that is typed at once. */

@@ -72,7 +72,9 @@ const results: BenchResult[] = [];
 for (const bench of benches.filter(isChosen)) {
   say(`${bench.name}: ${bench.question}`);
   const [loadBefore = 0] = loadavg();
+  const beganAt = performance.now();
   const rows = await bench.run(say, isCheck);
+  say(`  ${bench.name} took ${Math.round((performance.now() - beganAt) / 1000)} s`);
   const [loadAfter = 0] = loadavg();
   const result = { bench, rows, machine: { cores: availableParallelism(), loadBefore, loadAfter } };
   results.push(result);

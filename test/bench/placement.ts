@@ -7,16 +7,19 @@ import { compare } from './placement/compare.ts';
 import { measureLarge } from './placement/measure-large.ts';
 import { trees } from './placement/trees.ts';
 
+const runs = 15;
+const shortRuns = 3;
+
 export const placement: Bench = {
   name: 'placement',
   question: 'How evenly, how completely and how fast are bricks placed, beside CRUSH on the same tree?',
-  async run(say) {
+  async run(say, isShort) {
     const rows: BenchRow[] = [];
     for (const tree of trees) {
       say(`  ${tree.name}`);
       rows.push(...(await compare(tree)));
     }
     say('  1000 servers of 24 slots, 500 volumes');
-    return [...rows, ...(await measureLarge())];
+    return [...rows, ...(await measureLarge(isShort ? shortRuns : runs))];
   },
 };

@@ -16,7 +16,6 @@ import { mapByCrush } from './crush.ts';
 import { newVolumes } from './place-by-mortar.ts';
 import { treeOf } from './trees.ts';
 
-const runs = 15;
 /** Not counted: Node compiles the core during these, which a coordinator has behind it after its first minute. */
 const warmUps = 4;
 /** A server reports every 30 s: of 1,000, some 33 do so between two activations a second apart. */
@@ -24,7 +23,7 @@ const renewedPerRun = 33;
 const size = '1000 servers × 24 slots, 500 volumes';
 
 /** The rows; each time beside another of the same run, for machines differ. */
-export async function measureLarge(): Promise<BenchRow[]> {
+export async function measureLarge(runs: number): Promise<BenchRow[]> {
   const tree = treeOf('', 1000, 40, () => Array.from({ length: 24 }, () => 10));
   let state = largeState({
     zones: tree.servers.map(({ zone }) => zone),
@@ -46,8 +45,6 @@ export async function measureLarge(): Promise<BenchRow[]> {
   for (let run = 0; run < warmUps + runs; run += 1) {
     if (run === warmUps) for (const samples of Object.values(times)) samples.length = 0;
     state = renewSome(state, run);
-    const texts = [...state.servers.values()].map(({ report }) => withoutGluster(report));
-    times.read.push(timed(() => texts.map((text) => JSON.parse(text))).tookMs);
     const { value: cluster, tookMs } = timed(() => viewCluster(state, largeNow));
     times.view.push(tookMs);
     for (const [index, volume] of cluster.volumes.slice(run * 3, run * 3 + 3).entries()) {
@@ -66,6 +63,10 @@ export async function measureLarge(): Promise<BenchRow[]> {
     times.places.push(
       timed(() => placeVolumes({ cluster, reserved: [], minFreePercent: 20 }, volumes)).tookMs,
     );
+    // The references are machine code, and need no warm-up.
+    if (run < warmUps) continue;
+    const texts = [...state.servers.values()].map(({ report }) => withoutGluster(report));
+    times.read.push(timed(() => texts.map((text) => JSON.parse(text))).tookMs);
     times.crush.push((await mapByCrush(tree, run * 1000, 1000)).tookMs);
   }
   const row = (
