@@ -1,5 +1,6 @@
 // Previews the effects of a declaration before it is applied: each piece with its plan, as if the previous pieces were done. Applying the
 // declaration approves exactly these plans, by hash.
+
 import { canonicalJson } from '../../../shared/lib/canonical-json.ts';
 import { sha256Hex } from '../../../shared/lib/hash.ts';
 import type { PlacedProblem } from '../../../shared/lib/json-pointer.ts';
@@ -11,6 +12,7 @@ import { type Cluster, serverNamed } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
 import type { State } from '../cluster/state.ts';
 import { declaredVolume } from '../goals/create-volume-goal.ts';
+import { describeUnknownSlots } from '../goals/disks-to-prepare.ts';
 import { previewIn } from '../goals/goal-rules.ts';
 import { notOnePool, planFirstDisks } from '../goals/plan-first-disks.ts';
 import { poolToForm } from '../goals/plan-pool.ts';
@@ -124,7 +126,7 @@ function pieceOf(
     }
     const noDisks = disks === undefined ? [] : [`no disk is created: ${disks.sentence}`];
     const why = [decision.sentence, ...noDisks];
-    const awaited = awaitedSlots(state, cluster);
+    const awaited = whyRoomMayAppear(state, cluster);
     if (awaited.length > 0 || disks?.kind === 'waiting')
       return { subject, sentence, plan, waitsFor: [...why, ...awaited] };
     const because = decision.candidates
@@ -139,22 +141,19 @@ function pieceOf(
   return { subject, sentence, plan, waitsFor: decision.kind === 'proposed' ? [] : decision.reasons };
 }
 
-/** Slots that are not final yet: on a server whose state is unknown, not offered yet, or on a disk that is to be formatted. */
-function awaitedSlots(state: State, cluster: Cluster): string[] {
+/** Why room may still appear: a server is offline, its glusterd does not respond, or a declared disk is not mounted yet. */
+function whyRoomMayAppear(state: State, cluster: Cluster): string[] {
   // Before the pool is formed, bricks are placed as if every glusterd were running.
   const needsGlusterd = poolToForm(state, cluster).steps.length === 0;
   return (state.declaration?.cluster.servers ?? []).flatMap((server) => {
     const { name } = server;
     const known = serverNamed(cluster, name);
-    const noData = [`no data from ${name} about the slots it offers`];
-    if (known?.isFresh !== true) return noData;
-    const { slots, filesystems, gluster } = known.state.report.sections;
-    if (hasFailed(slots) || hasFailed(filesystems)) return noData;
-    if (needsGlusterd && hasFailed(gluster)) return [`no data from ${name} about its glusterd`];
+    if (known?.isFresh !== true) return [describeUnknownSlots(name)];
+    if (needsGlusterd && hasFailed(known.state.report.sections.gluster))
+      return [`no data from ${name} about its glusterd`];
     return slotsOf(server).flatMap(({ path, disk }) => {
-      const slot = slotAt(cluster, name, path)?.slot;
-      if (slot === undefined) return [`${name} does not offer ${path} yet`];
-      const isReady = disk === undefined || slot.disk?.state === 'mounted' || slot.disk?.state === 'refused';
+      const found = slotAt(cluster, name, path)?.slot.disk;
+      const isReady = disk === undefined || found?.state === 'mounted' || found?.state === 'refused';
       return isReady ? [] : [`the disk of ${name}:${path} is not ready yet`];
     });
   });

@@ -1,5 +1,6 @@
 // Creates a volume that is declared but does not exist yet. Before the servers form a pool, it is placed as if they did, so the result of a
 // declaration can be previewed as a whole.
+
 import type { DeclaredVolume } from '../../../shared/model/declared-volumes.ts';
 import type { GoalOf } from '../../../shared/model/goal.ts';
 import type { ServerName, VolumeName } from '../../../shared/model/names.ts';
@@ -7,6 +8,7 @@ import type { Cluster } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { unreadOn } from '../cluster/unread.ts';
 import { ongoing } from '../execution/concurrent-plans.ts';
+import { observations } from '../gates/observations.ts';
 import { closedGatesOfPoolItself } from '../gates/pool-gates.ts';
 import { poolOf } from '../membership/pool.ts';
 import { pooled } from '../membership/pooled.ts';
@@ -122,5 +124,7 @@ function gatesNow(
 ): string[] {
   const members = poolOf(cluster, volumeToBe(goal.volume, goal, server));
   const names = members.map(({ name }) => name);
-  return closedGatesOfPoolItself({ cluster, members, names, ...ongoing(state, cluster, null) });
+  const question = { cluster, members, names, isAdding: true, ...ongoing(state, cluster, null) };
+  const missing = [observations.slots(question), observations.bricks(question)].filter((why) => why !== null);
+  return [...closedGatesOfPoolItself(question), ...missing];
 }

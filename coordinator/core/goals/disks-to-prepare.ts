@@ -3,7 +3,7 @@
 import type { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
 import { slotsOf } from '../../../shared/model/declared-disks.ts';
 import { declaresAnother } from '../../../shared/model/disk.ts';
-import { seen } from '../../../shared/model/section.ts';
+import { hasFailed, seen } from '../../../shared/model/section.ts';
 import type { Slot } from '../../../shared/model/slot.ts';
 import { type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
@@ -61,19 +61,25 @@ interface UnsettledSlots {
   readonly areSeen: boolean;
 }
 
-/** The declared slots and new disks of online servers that cannot take a brick yet. Placement must wait until they are ready. */
+/** The slots and new disks of declared, online servers that are unknown or cannot take a brick yet. Placement must wait for them. */
 export function unsettledSlots(state: State, cluster: Cluster): UnsettledSlots {
   const servers = state.declaration?.cluster.servers ?? [];
-  const unoffered = servers.flatMap((machine) =>
-    slotsOf(machine).flatMap(({ path }) => {
-      const { name } = machine;
-      const isSeen = slotAt(cluster, name, path) !== undefined;
-      const isHeard = serverNamed(cluster, name)?.isFresh === true;
-      return isSeen || !isHeard ? [] : [`${name} does not offer ${path} yet`];
-    }),
-  );
+  const unreported = servers.flatMap((machine) => {
+    const { name } = machine;
+    const known = serverNamed(cluster, name);
+    if (known?.isFresh !== true) return [];
+    const { slots, filesystems } = known.state.report.sections;
+    if (hasFailed(slots) || hasFailed(filesystems)) return [describeUnknownSlots(name)];
+    return slotsOf(machine)
+      .filter(({ path }) => slotAt(cluster, name, path) === undefined)
+      .map(({ path }) => `${name} does not offer ${path} yet`);
+  });
   const online = servers.map(({ name }) => name).filter((name) => serverNamed(cluster, name)?.isFresh);
-  const unseen = [...unoffered, ...lateDisks(state, cluster, online)];
+  const unseen = [...unreported, ...lateDisks(state, cluster, online)];
   const disks = disksToPrepare(state, cluster).map(({ subject }) => `the disk of ${subject} comes first`);
   return { sentences: [...unseen, ...disks], areSeen: unseen.length === 0 };
+}
+
+export function describeUnknownSlots(server: string): string {
+  return `no data from ${server} about the slots it offers`;
 }

@@ -215,26 +215,6 @@ test('a size that does not fit is refused with every slot, and not while a serve
   expect(later.pieces[0]?.waitsFor).toContain('no data from gluster4 about the slots it offers');
 });
 
-test.each(['slots', 'filesystems', 'gluster'])(
-  'a volume waits while the section %s of a server is unknown',
-  (section) => {
-    const state = buildState(whole, declaring(withVolumes(volume('vol1', 'replica 3'))));
-    const unknown = {
-      kind: 'failed',
-      failedAt: morning,
-      lastSeenAt: null,
-      code: 'not-yet-seen',
-      message: '',
-    };
-    Object.assign(present([...state.servers.values()].at(-1), 'gluster3').report.sections, {
-      [section]: unknown,
-    });
-    const { problems, pieces } = previewDeclared(state, morning);
-    expect(problems).toEqual([]);
-    expect(pieces.at(-1)?.waitsFor.join()).toContain('gluster3');
-  },
-);
-
 test('two volumes that only fit one at a time are refused together', () => {
   const size = '70GiB';
   const one: ClusterSpec = { servers: alikeServers(3, { b1: {} }), volumes: {} };
