@@ -1,10 +1,13 @@
 // Servers with their reports and the age of these.
+
 import { Type } from 'typebox';
 import { MortarError } from '../../../shared/lib/errors.ts';
+import { memoize } from '../../../shared/lib/memoize.ts';
 import { ServerName, Zone } from '../../../shared/model/names.ts';
+import type { Report } from '../../../shared/model/report.ts';
 import { OneOf, Strict } from '../../../shared/model/schema.ts';
-import { type ClusterServer, serverNamed } from '../../core/cluster/cluster.ts';
-import { type ServerSpace, spaceOn } from '../../core/cluster/server-space.ts';
+import { type Cluster, type ClusterServer, serverNamed } from '../../core/cluster/cluster.ts';
+import { spaceOn } from '../../core/cluster/server-space.ts';
 import { noSuchServer } from '../../core/cluster/unknown-names.ts';
 import { noTrouble, type Trouble, troubleByServer } from '../../core/health/trouble-by-server.ts';
 import type { Coordination, Snapshot } from '../../loop/coordination.ts';
@@ -47,8 +50,8 @@ export function addServerRoutes(api: Api, coordination: Coordination): void {
       );
       const keyOf = (server: ClusterServer) =>
         keyOfParts(
-          rankOf(query.order, server, trouble.get(server.name), spaceOn(snapshot.cluster, [server.name])),
-          nameKey(server.name),
+          rankOf(query.order, server, snapshot.cluster, trouble.get(server.name)),
+          nameKeyOf(server.state.report),
         );
       const { items, next } = paginate(foundBy(request, snapshot, wanted), keyOf, query);
       return {
@@ -85,18 +88,21 @@ export function addServerRoutes(api: Api, coordination: Coordination): void {
   });
 }
 
+/** Cached, because every page needs the keys of all servers. */
+const nameKeyOf = memoize(({ server }: Report) => nameKey(server));
+
 /** Returns a sort key for `order`. Equal servers are sorted by name. */
 function rankOf(
   order: 'name' | 'worst' | 'fullest' | undefined,
-  { isFresh }: ClusterServer,
+  { name, isFresh }: ClusterServer,
+  cluster: Cluster,
   { critical, warning }: Trouble = noTrouble,
-  space: ServerSpace | null,
 ): string {
+  if (order === undefined || order === 'name') return '';
   const digits = (value: number) => value.toFixed(6).padStart(16, '0');
   // Servers with unknown space come last: they have none that could run out.
-  const free = digits(space?.leastFreePercent ?? 101);
+  const free = digits(spaceOn(cluster, [name])?.leastFreePercent ?? 101);
   if (order === 'fullest') return free;
-  if (order !== 'worst') return '';
   return `${isFresh ? 'heard' : ''} ${digits(1e8 - critical)} ${digits(1e8 - warning)} ${free}`;
 }
 

@@ -10,7 +10,7 @@ import { type Report, type SectionName, sectionValues } from '../../../shared/mo
 import { Nullable, OneOf } from '../../../shared/model/schema.ts';
 import { type FailedSection, hasFailed, type Section, seen } from '../../../shared/model/section.ts';
 import type { ClusterServer } from '../../core/cluster/cluster.ts';
-import { slotsByServer } from '../../core/cluster/cluster-index.ts';
+import { slotsOfServer } from '../../core/cluster/cluster-index.ts';
 import { roles } from '../../core/cluster/role.ts';
 import { spaceOn } from '../../core/cluster/server-space.ts';
 import { noTrouble, type Trouble } from '../../core/health/trouble-by-server.ts';
@@ -129,7 +129,7 @@ export function summarizeServer(
 
 export function viewServer(server: ClusterServer, snapshot: Snapshot, trouble?: Trouble): ServerView {
   const { sections } = server.state.report;
-  const slots = slotsByServer(snapshot.cluster).get(server.name) ?? [];
+  const slots = slotsOfServer(snapshot.cluster, server.name);
   return {
     ...summarizeServer(server, snapshot, trouble),
     peerUuid: server.gluster?.uuid ?? null,

@@ -25,8 +25,18 @@ export const slotsByServer = memoize(
     Map.groupBy(slots, ({ server }) => server),
 );
 
+/** The slots of one server, sorted by path. A binary search finds them, because an index would read the slots of all servers. */
+export function slotsOfServer({ slots }: Cluster, server: string): readonly ClusterSlot[] {
+  let [from, to] = [0, slots.length];
+  while (from < to) {
+    const middle = (from + to) >>> 1;
+    if ((slots[middle] as ClusterSlot).server < server) from = middle + 1;
+    else to = middle;
+  }
+  while (slots[to]?.server === server) to += 1;
+  return slots.slice(from, to);
+}
+
 export function slotAt(cluster: Cluster, server: string, path: string): ClusterSlot | undefined {
-  return slotsByServer(cluster)
-    .get(server)
-    ?.find(({ slot }) => slot.path === path);
+  return slotsOfServer(cluster, server).find(({ slot }) => slot.path === path);
 }

@@ -108,6 +108,7 @@ export interface Promises {
 export interface Cluster {
   readonly now: number;
   readonly servers: readonly ClusterServer[];
+  /** Sorted by server, then by path. */
   readonly slots: readonly ClusterSlot[];
   readonly volumes: readonly ClusterVolume[];
   /** The servers that a plan in progress retires. They take no new bricks, or they could never leave the pool. */

@@ -1,8 +1,7 @@
 // The space that servers offer for bricks: the filesystems of their usable slots, each counted once.
-import { memoize } from '../../../shared/lib/memoize.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { Cluster, ClusterSlot } from './cluster.ts';
-import { slotsByServer } from './cluster-index.ts';
+import { slotsOfServer } from './cluster-index.ts';
 
 export interface ServerSpace {
   readonly sizeBytes: number;
@@ -13,14 +12,8 @@ export interface ServerSpace {
 
 /** The total space of the servers called `names`; null if no usable slot is known. */
 export function spaceOn(cluster: Cluster, names: readonly ServerName[]): ServerSpace | null {
-  const known = spaces(cluster);
-  return together(names.flatMap((name) => known.get(name) ?? []));
+  return together(names.flatMap((name) => spaceUnder(slotsOfServer(cluster, name)) ?? []));
 }
-
-const spaces = memoize(
-  (cluster: Cluster): ReadonlyMap<string, ServerSpace | null> =>
-    new Map([...slotsByServer(cluster)].map(([server, slots]) => [server, spaceUnder(slots)])),
-);
 
 function spaceUnder(slots: readonly ClusterSlot[]): ServerSpace | null {
   const filesystems = new Map<string, ServerSpace>();

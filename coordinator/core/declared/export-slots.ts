@@ -1,5 +1,6 @@
 // Exports the slots of an undeclared server as a declaration. A blank disk is reported but left out, because declaring it would format it
 // at once.
+
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import type { DeclaredServer } from '../../../shared/model/declared-cluster.ts';
 import type { DeclaredDisk } from '../../../shared/model/declared-disks.ts';
@@ -8,13 +9,14 @@ import { whyNoBrickPath } from '../../../shared/model/mount-rules.ts';
 import type { AbsolutePath } from '../../../shared/model/names.ts';
 import type { Slot } from '../../../shared/model/slot.ts';
 import type { Cluster } from '../cluster/cluster.ts';
+import { slotsOfServer } from '../cluster/cluster-index.ts';
 
 /** `machine` with all slots that the server of that name offers, and a sentence for each that is left out. */
 export function slotsToDeclare(
   machine: DeclaredServer,
   cluster: Cluster,
 ): { server: DeclaredServer; omissions: string[] } {
-  const reported = cluster.slots.filter(({ server }) => server === machine.name).map(({ slot }) => slot);
+  const reported = slotsOfServer(cluster, machine.name).map(({ slot }) => slot);
   const disks: DeclaredDisk[] = [];
   const slots: AbsolutePath[] = [];
   const omissions: string[] = [];

@@ -1,9 +1,10 @@
 // Formats and mounts one disk of a server before it is needed, or mounts it again if Mortar has formatted it and its mount is lost.
 // Declaring a disk requests this. Only blank disks and those that Mortar began to format are touched.
+
 import { misspeltFor } from '../../../shared/lib/did-you-mean.ts';
 import type { DiskState } from '../../../shared/model/disk.ts';
 import { type Cluster, serverNamed } from '../cluster/cluster.ts';
-import { slotAt } from '../cluster/cluster-index.ts';
+import { slotAt, slotsOfServer } from '../cluster/cluster-index.ts';
 import { noSuchServer } from '../cluster/unknown-names.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
 import { checkDisk } from '../plans/check-disks.ts';
@@ -21,7 +22,7 @@ export const prepareDiskGoal: GoalRule<'prepare-disk'> = {
     if (serverNamed(cluster, server) === undefined)
       return { notFound: noSuchServer({ cluster, state }, server) };
     if (slot?.disk == null) {
-      const disks = cluster.slots.filter((each) => each.server === server && each.slot.disk != null);
+      const disks = slotsOfServer(cluster, server).filter((each) => each.slot.disk != null);
       const known = disks.map((each) => each.slot.path);
       const meant = misspeltFor(mountPoint, known);
       const hint = meant === null ? `see: mortar slots --server ${server}` : `did you mean ${meant}?`;

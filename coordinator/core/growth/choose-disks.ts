@@ -1,11 +1,12 @@
 // Chooses the new disks for bricks without a free slot. The bricks are placed as if every server already had the disks that the provider may
 // create. The disks that they would use are created; the bricks follow when these have appeared.
+
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import { counted } from '../../../shared/lib/counted.ts';
 import type { Plan } from '../../../shared/model/plan.ts';
 import type { Cluster, ClusterServer, ClusterSlot } from '../cluster/cluster.ts';
-import { slotAt } from '../cluster/cluster-index.ts';
+import { slotAt, slotsOfServer } from '../cluster/cluster-index.ts';
 import { type DiskSupply, mostDisksPerServer, offeredDisks } from '../cluster/disk-supply.ts';
 import type { State } from '../cluster/state.ts';
 import { listed } from '../cluster/wording.ts';
@@ -46,7 +47,7 @@ export function chooseDisks(
   const { servers, place, deed } = demand;
   const disks = disksFor(state, cluster, servers, supply);
   // Existing empty slots are used first, so their servers get a disk only if the others are not sufficient.
-  const needy = disks.filter(({ server }) => !cluster.slots.some((slot) => isFree(slot, server)));
+  const needy = disks.filter(({ server }) => !slotsOfServer(cluster, server).some(isFree));
   let sentence = `every server has ${supply.disksPerServer} provided disks, the limit disks.per_server`;
   for (const offered of [needy, disks]) {
     if (offered.length === 0) continue;
@@ -95,8 +96,8 @@ export function lateDisks(state: State, cluster: Cluster, servers: readonly stri
   });
 }
 
-function isFree({ server, slot, bricks }: ClusterSlot, name: string): boolean {
-  return server === name && slot.problem === null && bricks.length === 0;
+function isFree({ slot, bricks }: ClusterSlot): boolean {
+  return slot.problem === null && bricks.length === 0;
 }
 
 /** As many of the `offered` disks as `plan` uses on each server, in their order: those of one server are alike. */

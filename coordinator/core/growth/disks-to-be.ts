@@ -1,4 +1,5 @@
 // The disks that a provider could create for each server, and the cluster as it would be with them.
+
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import type { AbsolutePath } from '../../../shared/model/names.ts';
 import type { ProvidedDisk } from '../../../shared/model/provided-disk.ts';
@@ -6,6 +7,7 @@ import type { Slot } from '../../../shared/model/slot.ts';
 import type { Step, StepOf } from '../../../shared/model/step.ts';
 import { filesystemToBe } from '../cluster/blank-disk.ts';
 import type { Cluster, ClusterServer, ClusterSlot } from '../cluster/cluster.ts';
+import { slotsOfServer } from '../cluster/cluster-index.ts';
 import { type DiskSupply, existingDisks } from '../cluster/disk-supply.ts';
 import type { State } from '../cluster/state.ts';
 
@@ -38,9 +40,7 @@ export function disksFor(
       ...(state.providedDisks?.keys() ?? []),
       ...(listed?.disks ?? []).map(({ name }) => name),
     ]);
-    const paths = new Set(
-      cluster.slots.filter((slot) => slot.server === server).map(({ slot }) => slot.path),
-    );
+    const paths = new Set(slotsOfServer(cluster, server).map(({ slot }) => slot.path));
     const fresh: typeof requested = [];
     for (let n = 1; own.length + fresh.length < disksPerServer; n += 1) {
       const name = `${prefix}${n}`;
