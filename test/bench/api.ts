@@ -44,6 +44,7 @@ export const api: Bench = {
     });
     say(`  ${manyServers} servers: /v1/servers`);
     const times = await withServers(manyServers, (pair) => compareTimes(pair, windows));
+    // Three windows vary too much for a goal of 80%.
     return isShort ? withoutGoals([...rows, times]) : [...rows, times];
   },
 };

@@ -17,7 +17,7 @@ const sizes = [1_000, 5_000, 10_000];
 /** Node compiles what is hot within the first reports. Reports are spread evenly, so a short window has its share of them. */
 const full = { settleMs: 15_000, measuredMs: 30_000 };
 const short = { settleMs: 8_000, measuredMs: 8_000 };
-type Window = typeof full;
+type Timing = typeof full;
 /** As mortar-coordinator.service limits it. */
 const mostMebibytes = 2_048;
 /** What Node allows itself for lasting objects on a machine with so much memory. */
@@ -54,7 +54,7 @@ interface Cost {
   readonly beats: number;
 }
 
-async function measure(count: number, window: Window): Promise<Cost> {
+async function measure(count: number, timing: Timing): Promise<Cost> {
   const stack = new ReleaseStack();
   try {
     const directory = await mkdtemp(join(tmpdir(), 'mortar-scale-'));
@@ -72,12 +72,12 @@ async function measure(count: number, window: Window): Promise<Cost> {
     stack.defer('the coordinator', () => coordinator.stop(), 15_000);
     await coordinator.start();
     await run(stack, './scale/agents.ts', [nats.url, `${count}`]);
-    const { grown, seconds } = await watch(window, () => readMeters(httpPort));
+    const { grown, seconds } = await watch(timing, () => readMeters(httpPort));
     const last = await readMeters(httpPort);
     await coordinator.stop();
 
     const bare = await run(stack, './scale/bare-receiver.ts', [nats.url, join(directory, 'bare.db')]);
-    const besides = await watch(window, async () => {
+    const besides = await watch(timing, async () => {
       bare.send('how much?');
       const [{ user, system }] = await once(bare, 'message');
       return new Map([['microseconds', user + system]]);
@@ -99,7 +99,7 @@ async function measure(count: number, window: Window): Promise<Cost> {
 }
 
 /** By how much each meter grows over the measured time, once the program that `read` reads has settled. */
-async function watch({ settleMs, measuredMs }: Window, read: () => Promise<Map<string, number>>) {
+async function watch({ settleMs, measuredMs }: Timing, read: () => Promise<Map<string, number>>) {
   await sleep(settleMs);
   const [first, beganAt] = [await read(), performance.now()];
   await sleep(measuredMs);
