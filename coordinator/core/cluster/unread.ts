@@ -1,8 +1,9 @@
 // Peers and volumes that exist in a glusterd but could not be read. They are not treated as missing, and nothing that may be one of them is
 // changed.
 import type { Unread } from '../../../shared/model/gluster.ts';
+import { hasFailed } from '../../../shared/model/section.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
-import type { Cluster, ClusterServer } from './cluster.ts';
+import { bricksOf, type Cluster, type ClusterServer, volumeById } from './cluster.ts';
 
 export interface UnreadEntry {
   readonly server: ClusterServer;
@@ -34,6 +35,21 @@ export function unreadOn(servers: readonly ClusterServer[], kind: Unread['kind']
 export function hiddenVolumes(servers: readonly ClusterServer[], { volumes }: Cluster): UnreadEntry[] {
   const known = new Set<string>(volumes.flatMap(({ volume }) => [volume.id, volume.name]));
   return unreadOn(servers, 'volume').filter(({ entry }) => !known.has(entry.id ?? entry.name ?? ''));
+}
+
+/** Why `server` may have bricks of a volume that is missing in `cluster`; null if it has none, or is offline. */
+export function whyVolumesUnknown(cluster: Cluster, server: ClusterServer): string | null {
+  const { name, isFresh, role, state } = server;
+  const [hidden] = hiddenVolumes([server], cluster);
+  if (hidden !== undefined) return describeUnread(name, hidden.entry);
+  const { gluster, bricks } = state.report.sections;
+  if (!isFresh || role === 'client' || !hasFailed(gluster)) return null;
+  // Agents read their bricks from files, without glusterd. These files are missing (`bad-output`) if it has never run.
+  const areKnown =
+    hasFailed(bricks) && bricks.code !== 'bad-output'
+      ? cluster.volumes.some((volume) => bricksOf(volume).some((brick) => brick.server === server))
+      : server.bricks.every(({ volumeId }) => volumeById(cluster, volumeId) !== undefined);
+  return areKnown ? null : `no glusterd reports the volumes of ${name} (to see why: mortar servers ${name})`;
 }
 
 /** `gluster1 cannot read the volume films: …` */

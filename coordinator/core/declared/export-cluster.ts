@@ -1,11 +1,13 @@
 // Exports the existing cluster as a declaration: the previous declaration and all other reporting servers, with the address by which all
 // servers reach them, and their slots. If servers disagree about a value, it is left out and reported, not guessed.
+
 import { compareText, sortedByText } from '../../../shared/lib/compare-text.ts';
 import { isLoopbackAddress, whyUnreachable } from '../../../shared/lib/ip-address.ts';
 import { type DeclaredCluster, machinesOf, namesOf } from '../../../shared/model/declared-cluster.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
-import { seen } from '../../../shared/model/section.ts';
+import { hasFailed, seen } from '../../../shared/model/section.ts';
 import type { Cluster, ClusterServer } from '../cluster/cluster.ts';
+import { whyVolumesUnknown } from '../cluster/unread.ts';
 import { listed } from '../cluster/wording.ts';
 import { exportMounts } from './export-mounts.ts';
 import { slotsToDeclare } from './export-slots.ts';
@@ -56,8 +58,30 @@ export function exportCluster(declared: DeclaredCluster | null, cluster: Cluster
     configuration: declared?.configuration ?? { drift: 'repair' },
   };
   const { mounts, omissions: leftOutMounts } = exportMounts(declared?.mounts ?? [], cluster, exported);
-  const omissions = [...leftOutMachines, ...leftOutSlots, ...leftOutMounts, ...leftOutVolumes];
+  const omissions = [
+    ...leftOutMachines,
+    ...leftOutSlots,
+    ...leftOutMounts,
+    ...leftOutVolumes,
+    ...unknownParts(cluster),
+  ];
   return { cluster: mounts.length === 0 ? exported : { ...exported, mounts }, omissions };
+}
+
+/** What may exist, but could not be read. */
+function unknownParts(cluster: Cluster): string[] {
+  return cluster.servers.flatMap((server) => {
+    const { name, state } = server;
+    const why = whyVolumesUnknown(cluster, server);
+    const unread = (['slots', 'mounts'] as const).filter((part) => {
+      const section = state.report.sections[part];
+      return section !== undefined && hasFailed(section);
+    });
+    return [
+      ...unread.map((part) => `${part} of ${name} may be left out: they could not be read`),
+      ...(why === null ? [] : [`volumes may be left out: ${why}`]),
+    ];
+  });
 }
 
 /** How each online server resolves each name: server, then addresses. */

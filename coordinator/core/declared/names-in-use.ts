@@ -1,7 +1,9 @@
 // Finds names that Gluster itself uses for peers or bricks. Removing such a name from a declaration would break the volume, so it is
-// refused. It is also refused while no server can tell which names are in use.
+// refused. It is also refused while it is unknown which names are in use.
+
 import { type DeclaredCluster, machinesOf, namesOf } from '../../../shared/model/declared-cluster.ts';
 import type { Cluster } from '../cluster/cluster.ts';
+import { whyVolumesUnknown } from '../cluster/unread.ts';
 
 /** Why `after` cannot replace `before`, one sentence for each name that Gluster still uses. */
 export function namesStillInUse(
@@ -12,7 +14,7 @@ export function namesStillInUse(
   if (before === null) return [];
   const kept = new Set<string>(machinesOf(after).flatMap(namesOf));
   const users = usersOfNames(cluster);
-  const isAnyOnline = cluster.servers.some(({ isFresh }) => isFresh);
+  const unknown = whyUseUnknown(cluster);
   return machinesOf(before)
     .flatMap(namesOf)
     .filter((name) => !kept.has(name))
@@ -20,10 +22,15 @@ export function namesStillInUse(
       const use = users.get(name);
       if (use !== undefined)
         return `${name} cannot be removed: ${use}; retire the server or replace its bricks first`;
-      return isAnyOnline
-        ? []
-        : `${name} cannot be removed: no server is online to check whether GlusterFS uses it`;
+      return unknown === null ? [] : `${name} cannot be removed: ${unknown}`;
     });
+}
+
+function whyUseUnknown(cluster: Cluster): string | null {
+  if (!cluster.servers.some(({ isFresh, role }) => isFresh && role === 'server'))
+    return 'no server is online to check whether GlusterFS uses it';
+  const [why] = cluster.servers.flatMap((server) => whyVolumesUnknown(cluster, server) ?? []);
+  return why === undefined ? null : `GlusterFS may use it, and ${why}`;
 }
 
 /** A use of each name, by the last report of each server; one is enough. */

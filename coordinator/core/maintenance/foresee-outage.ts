@@ -1,5 +1,6 @@
 // Predicts the effects of shutting down a server now: inaccessible files, interrupted operations, and clients that mount volumes from it.
 // Unknown state counts as an obstacle.
+
 import { seen } from '../../../shared/model/section.ts';
 import { isTaskActive } from '../../../shared/model/volume.ts';
 import {
@@ -11,6 +12,7 @@ import {
   serverNamed,
 } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
+import { whyVolumesUnknown } from '../cluster/unread.ts';
 import { freshReportsOf } from '../cluster/volume-reports.ts';
 import { listBricks, listed, listNames } from '../cluster/wording.ts';
 import { mayRunUntil } from '../execution/latest-possible-end.ts';
@@ -38,9 +40,11 @@ interface SharedSet {
 export function foreseeOutage(state: State, cluster: Cluster, server: ClusterServer): Outage {
   const sets = setsOn(cluster, server);
   const volumes = [...new Set(sets.map(({ volume }) => volume))];
+  const unknown = whyVolumesUnknown(cluster, server);
   return {
     obstacles: [
       ...otherMaintenance(state, server),
+      ...(unknown === null ? [] : [unknown]),
       ...sets.flatMap(whyLost),
       ...whyQuorumLost(cluster, server),
       ...pendingHeals(cluster, server),

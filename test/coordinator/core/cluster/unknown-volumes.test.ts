@@ -1,0 +1,89 @@
+// A volume that no glusterd can report still exists. Nothing may conclude that it is gone.
+import { describe, expect, test } from 'vitest';
+import { whyVolumesUnknown } from '../../../../coordinator/core/cluster/unread.ts';
+import { exportCluster } from '../../../../coordinator/core/declared/export-cluster.ts';
+import { namesStillInUse } from '../../../../coordinator/core/declared/names-in-use.ts';
+import { settleShares } from '../../../../coordinator/core/declared/share-work.ts';
+import { foreseeOutage } from '../../../../coordinator/core/maintenance/foresee-outage.ts';
+import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
+import { present } from '../../../../shared/lib/assert.ts';
+import { hourMs } from '../../../../shared/lib/time.ts';
+import type { DeletedShare } from '../../../../shared/model/share-intents.ts';
+import {
+  alikeServers,
+  buildState,
+  type ClusterSpec,
+  morning,
+  onServer,
+  type StateSpec,
+} from '../../../support/cluster-builder.ts';
+import { declare } from '../../../support/declare.ts';
+import { failed, gluster } from '../../../support/section-changes.ts';
+
+/** gluster2 responds, but is in another pool. */
+const apart: ClusterSpec = {
+  servers: alikeServers(2, { b1: {} }),
+  volumes: { vol1: { kind: 'distribute', bricks: ['gluster1:b1/vol1-1'] } },
+  pools: [['gluster1']],
+};
+const share = { name: 'docs', volume: 'vol1', deletedAt: morning, deletesFiles: true } as DeletedShare;
+const withoutGlusterd = onServer('gluster1', () => ({ gluster: failed }));
+const withoutRoot = onServer('gluster1', () => ({ gluster: failed, bricks: failed }));
+
+function look(pool: ClusterSpec, spec: StateSpec) {
+  const state = buildState(pool, {
+    ...spec,
+    rest: { shareChanges: { adopted: [], deleted: [share], changedAt: morning } },
+  });
+  const cluster = viewCluster(state, morning);
+  return { state, cluster, first: present(cluster.servers[0], 'gluster1') };
+}
+
+const noGlusterd = 'no glusterd reports the volumes of gluster1 (to see why: mortar servers gluster1)';
+const unread = gluster(() => ({
+  volumes: [],
+  unread: [{ kind: 'volume', name: 'vol1', id: null, problem: 'no type' }],
+}));
+
+describe.each([
+  ['glusterd is down', withoutGlusterd, noGlusterd],
+  ['the privileged process is down', withoutRoot, noGlusterd],
+  ['the volume is unreadable', onServer('gluster1', unread), 'gluster1 cannot read the volume vol1: no type'],
+])('while %s', (_, change, why) => {
+  const { state, cluster, first } = look(apart, { change });
+
+  test('the deletion of a share stays pending', () => {
+    expect(settleShares(state, cluster)).toBeUndefined();
+  });
+
+  test('the server is not safe to shut down', () => {
+    expect(foreseeOutage(state, cluster, first).obstacles).toEqual([why]);
+  });
+
+  test('its name stays in the declaration', () => {
+    expect(namesStillInUse(declare({ gluster1: '10.0.0.1' }), declare({}), cluster)).toEqual([
+      `gluster1 cannot be removed: GlusterFS may use it, and ${why}`,
+    ]);
+  });
+
+  test('the export says that it is incomplete', () => {
+    expect(exportCluster(null, cluster).omissions).toEqual([`volumes may be left out: ${why}`]);
+  });
+});
+
+test('the deletion of a share stays pending after a shutdown that stopped glusterd first', () => {
+  const { state, cluster } = look(apart, { change: withoutGlusterd, silentMs: { gluster1: hourMs } });
+  expect(settleShares(state, cluster)).toBeUndefined();
+});
+
+const together = { ...apart, pools: [['gluster1', 'gluster2']] };
+const neverRun = onServer('gluster1', () => ({ gluster: failed, bricks: { ...failed, code: 'bad-output' } }));
+
+test.each([
+  ['a peer reports them instead of its glusterd', together, withoutGlusterd],
+  ['a peer reports them instead of its privileged process', together, withoutRoot],
+  ['its glusterd has never run', { ...apart, volumes: {} }, neverRun],
+])('the volumes of a server are known if %s', (_, pool, change) => {
+  const { cluster, first } = look(pool, { change });
+  expect(whyVolumesUnknown(cluster, first)).toBeNull();
+});
