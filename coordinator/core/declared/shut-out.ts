@@ -5,9 +5,9 @@ import { isLoopbackAddress } from '../../../shared/lib/ip-address.ts';
 import { isWithinNetwork, parseNetwork } from '../../../shared/lib/ip-network.ts';
 import type { PlacedProblem } from '../../../shared/lib/json-pointer.ts';
 import { type DeclaredCluster, machinesOf, namesOf } from '../../../shared/model/declared-cluster.ts';
-import { seen } from '../../../shared/model/section.ts';
+import { hasFailed, seen } from '../../../shared/model/section.ts';
 import { type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
-import { listed } from '../cluster/wording.ts';
+import { listed, listNames } from '../cluster/wording.ts';
 import { compileFirewall } from '../configuration/firewall-allow-list.ts';
 import type { DeclarationChange } from './compare-declarations.ts';
 
@@ -46,26 +46,60 @@ export function findShutOut(
       if (isShutOut(address)) clients.set(address, [...(clients.get(address) ?? []), name]);
   }
   for (const address of ofMembers) clients.delete(address);
+  const blocked = [...clients].map(
+    ([address, servers]) =>
+      `${address} is connected to Gluster on ${listed(servers)}, and will be blocked the next time it connects`,
+  );
   return {
     problems: [...members].map(([peer, addresses]) => ({
       pointer: '/firewall',
       sentence: `${peer} (${listed(addresses)}) is in the pool and would be blocked: declare it, or add its address to firewall.allow`,
     })),
-    changes: [...clients].map(([address, servers]) => ({
+    changes: [...blocked, ...unchecked(before, after, cluster)].map((sentence) => ({
       kind: 'remove',
       subject: 'firewall',
-      sentence: `${address} is connected to Gluster on ${listed(servers)}, and will be blocked the next time it connects`,
+      sentence,
     })),
   };
 }
 
+/** Warns of the servers whose peers or clients are unknown, if their rules become stricter. A refusal could prevent the repair of a firewall. */
+function unchecked(before: DeclaredCluster | null, after: DeclaredCluster, cluster: Cluster): string[] {
+  const [old, now] = [allowedBy(before), allowedBy(after)];
+  if (now === undefined) return [];
+  const isStricter = old === undefined || !new Set(old).isSubsetOf(new Set(now));
+  const known = new Set(before?.servers.map(({ name }) => name));
+  const unknown = after.servers.filter(({ name }) => {
+    const server = serverNamed(cluster, name);
+    if (server === undefined || (known.has(name) && !isStricter)) return false;
+    const { names, ports, gluster } = server.state.report.sections;
+    return (
+      !server.isFresh ||
+      hasFailed(names) ||
+      hasFailed(ports) ||
+      (hasFailed(gluster) && server.bricks.length > 0)
+    );
+  });
+  return unknown.length === 0
+    ? []
+    : [
+        `no data about the peers or clients of ${listNames(unknown)}: those that are neither declared nor in firewall.allow will be blocked`,
+      ];
+}
+
+/** The networks that the servers of `declared` let in; undefined if Mortar does not manage the firewall. */
+function allowedBy(declared: DeclaredCluster | null): readonly string[] | undefined {
+  const [server] = declared?.servers ?? [];
+  return declared === null || server === undefined
+    ? undefined
+    : compileFirewall(declared)(server.name)?.allow;
+}
+
 /** Whether the servers of `declared` let an address in. If Mortar does not manage the firewall, they let in all. */
 function lettingIn(declared: DeclaredCluster | null): (address: string) => boolean {
-  const [server] = declared?.servers ?? [];
-  const rules =
-    declared === null || server === undefined ? undefined : compileFirewall(declared)(server.name);
-  if (rules === undefined) return () => true;
-  const networks = rules.allow.flatMap((text) => parseNetwork(text) ?? []);
+  const allowed = allowedBy(declared);
+  if (allowed === undefined) return () => true;
+  const networks = allowed.flatMap((text) => parseNetwork(text) ?? []);
   const answers = new Map<string, boolean>();
   return (address) => {
     const known = answers.get(address);

@@ -1,10 +1,20 @@
 // Who loses Gluster with a new declaration of the firewall, by who is connected and who is in the pool.
+
 import { expect, test } from 'vitest';
 import { findShutOut } from '../../../../coordinator/core/declared/shut-out.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { DeclaredCluster } from '../../../../shared/model/declared-cluster.ts';
-import { alikeServers, buildState, morning, seenValue } from '../../../support/cluster-builder.ts';
+import {
+  alikeServers,
+  buildState,
+  morning,
+  onServer,
+  type StateSpec,
+  seenValue,
+} from '../../../support/cluster-builder.ts';
+import { cluster as withVolume } from '../../../support/decided-growth.ts';
 import { declare } from '../../../support/declare.ts';
+import { failed } from '../../../support/section-changes.ts';
 
 /** Three servers in one pool, to the first of which a machine beside them is connected. */
 const cluster = viewCluster(
@@ -57,4 +67,18 @@ test.each<[string, DeclaredCluster | null, DeclaredCluster, string[], string[]]>
   const found = findShutOut(before, after, cluster);
   expect(found.problems.map(({ sentence }) => sentence)).toEqual(problems);
   expect(found.changes.map(({ sentence }) => sentence)).toEqual(changes);
+});
+
+test.each<[string, StateSpec]>([
+  ['is offline', { silentMs: { gluster1: 600_000 } }],
+  ['cannot resolve names', { change: onServer('gluster1', () => ({ names: failed })) }],
+  ['cannot read its ports', { change: onServer('gluster1', () => ({ ports: failed })) }],
+  ['has bricks, but no running glusterd', { change: onServer('gluster1', () => ({ gluster: failed })) }],
+])('only stricter rules cause a warning about a server that %s', (_, spec) => {
+  const view = viewCluster(buildState(withVolume(50), spec), morning);
+  const warnings = (before: DeclaredCluster) =>
+    findShutOut(before, walled(two, '10.0.7.7'), view).changes.map(({ sentence }) => sentence);
+  const warning =
+    'no data about the peers or clients of gluster1: those that are neither declared nor in firewall.allow will be blocked';
+  expect([two, walled(two, '10.0.7.0/24'), walled(two)].map(warnings)).toEqual([[warning], [warning], []]);
 });
