@@ -29,8 +29,6 @@ export interface Asked {
   readonly bricks?: readonly ClusterBrick[];
   /** The bricks to be added, if known. */
   readonly adding?: readonly NewBrick[];
-  /** Whether the change adds bricks. */
-  readonly isAdding?: boolean;
 }
 
 /** Why an observation is missing, in one sentence; null if it exists. */
@@ -68,19 +66,14 @@ export const observations = {
       : `the disk of ${glusterdStore} does not respond on ${namesOf(silent)}: glusterd may be unable to save changes there`;
   },
 
-  /** Placement also needs the bricks of other volumes, which show how full their disks will become. */
-  bricks: (asked) => {
-    const others = candidatesOf(asked).filter(({ gluster }) => (gluster?.volumes.length ?? 0) > 0);
-    return unseen('bricks', 'the bricks on', [...new Set([...holdersOf(asked.bricks ?? []), ...others])]);
-  },
+  bricks: ({ bricks = [] }) => unseen('bricks', 'the bricks on', holdersOf(bricks)),
 
   ports: ({ bricks = [] }) => unseen('ports', 'the open ports of', holdersOf(bricks)),
 
-  /** Placement would take unknown slots for none: it would ask for new disks, or leave out their zone. */
-  slots: (asked) => {
-    const hosts = new Set(asked.adding?.map((brick) => placeOf(brick).host));
-    const targets = [...hosts].flatMap((host) => serverNamed(asked.cluster, host) ?? []);
-    return unseen('slots', 'the slots of', [...targets, ...candidatesOf(asked)]);
+  slots: ({ cluster, adding = [] }) => {
+    const hosts = new Set(adding.map((brick) => placeOf(brick).host));
+    const targets = [...hosts].flatMap((host) => serverNamed(cluster, host) ?? []);
+    return unseen('slots', 'the slots of', targets);
   },
 
   names: ({ members, names, isForming = false }) => {
@@ -158,11 +151,6 @@ const hostsOf = memoize(
 
 function serversOf(members: readonly PoolMember[]): ClusterServer[] {
   return members.flatMap(({ server }) => (server?.isFresh === true ? [server] : []));
-}
-
-/** The servers that placement chooses from; none if no brick is added, or if the new bricks are known. */
-function candidatesOf({ members, adding, isAdding }: Asked): ClusterServer[] {
-  return isAdding === true && adding === undefined ? serversOf(members) : [];
 }
 
 function holdersOf(bricks: readonly ClusterBrick[]): ClusterServer[] {

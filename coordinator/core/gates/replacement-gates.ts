@@ -114,7 +114,7 @@ export function closedReplacementGates(input: GateInput, found: BrickInSet): str
   const question = questionOf({ ...input, found, isDead, givenUp });
   const own = closedOf(gateTable.replacement, replacementGates, question);
   // Pending heals of other sets do not matter.
-  return [...new Set([...own, ...closedGates({ ...input, givenUp, isAdding: true }, ['heals-done'])])];
+  return [...new Set([...own, ...closedGates({ ...input, givenUp }, ['heals-done'])])];
 }
 
 /**

@@ -93,7 +93,7 @@ export function closedSuccessionGates(
   declared: DeclaredCluster | null,
 ): string[] {
   const diverging = whyAddDiverges(input.cluster, input.volume);
-  const closed = closedShrinkGates({ ...input, isAdding: true }, bricks, { declared }, askedOfSuccession);
+  const closed = closedShrinkGates(input, bricks, { declared }, askedOfSuccession);
   return diverging === null ? closed : [diverging, ...closed];
 }
 

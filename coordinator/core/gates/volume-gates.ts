@@ -30,8 +30,7 @@ export interface IgnoredMembers {
   readonly members: readonly PoolMember[];
 }
 
-export interface GateInput
-  extends Pick<PoolQuestion, 'cluster' | 'running' | 'intent' | 'adding' | 'isAdding'> {
+export interface GateInput extends Pick<PoolQuestion, 'cluster' | 'running' | 'intent' | 'adding'> {
   readonly volume: ClusterVolume;
   /** Dead servers and bricks that are not checked because they do not prevent the change (replacement-gates.ts). */
   readonly givenUp?: IgnoredMembers;
@@ -196,10 +195,7 @@ export function closedGrowthGates(input: GateInput): string[] {
   const isTried = serversOf(volume).every(({ gluster }) =>
     versions.includes(gluster?.version.split('.')[0] ?? ''),
   );
-  return closedGates(
-    { ...input, isAdding: true },
-    isTried && !mayBeInSplitBrain(volume) ? ['heals-done'] : [],
-  );
+  return closedGates(input, isTried && !mayBeInSplitBrain(volume) ? ['heals-done'] : []);
 }
 
 /**

@@ -2,13 +2,13 @@
 // declaration can be previewed as a whole.
 
 import type { DeclaredVolume } from '../../../shared/model/declared-volumes.ts';
-import type { GoalOf } from '../../../shared/model/goal.ts';
+import { type GoalOf, slotPathOf } from '../../../shared/model/goal.ts';
 import type { ServerName, VolumeName } from '../../../shared/model/names.ts';
 import type { Cluster } from '../cluster/cluster.ts';
+import { slotAt } from '../cluster/cluster-index.ts';
 import type { State } from '../cluster/state.ts';
 import { unreadOn } from '../cluster/unread.ts';
 import { ongoing } from '../execution/concurrent-plans.ts';
-import { observations } from '../gates/observations.ts';
 import { closedGatesOfPoolItself } from '../gates/pool-gates.ts';
 import { poolOf } from '../membership/pool.ts';
 import { pooled } from '../membership/pooled.ts';
@@ -109,8 +109,13 @@ function whyOutdated(state: State, cluster: Cluster, plan: PlanFor<'create-volum
   const policy = policyOf(state, declared.name);
   const placement = { ...policy.placement, allowTags: declared.tags };
   const bricks = step.kind === 'create-volume' && declared.tags.length > 0 ? step.bricks : [];
+  // An unknown slot has not lost its tags. The plan waits for it.
+  const onKnownSlots = bricks.filter(
+    ({ host, path }) =>
+      !cluster.withUnknownSlots.has(host) || slotAt(cluster, host, slotPathOf(path)) !== undefined,
+  );
   const isAsDeclared =
-    checkAllowed(bricks, { cluster, policy: { ...policy, placement } }).length === 0 &&
+    checkAllowed(onKnownSlots, { cluster, policy: { ...policy, placement } }).length === 0 &&
     JSON.stringify(plan.goal) === JSON.stringify(creationOf(declared)) &&
     JSON.stringify(rest) === JSON.stringify(wanted);
   return isAsDeclared ? null : sentence;
@@ -124,7 +129,5 @@ function gatesNow(
 ): string[] {
   const members = poolOf(cluster, volumeToBe(goal.volume, goal, server));
   const names = members.map(({ name }) => name);
-  const question = { cluster, members, names, isAdding: true, ...ongoing(state, cluster, null) };
-  const missing = [observations.slots(question), observations.bricks(question)].filter((why) => why !== null);
-  return [...closedGatesOfPoolItself(question), ...missing];
+  return closedGatesOfPoolItself({ cluster, members, names, ...ongoing(state, cluster, null) });
 }

@@ -1,7 +1,9 @@
 // Plans disks for a volume that cannot be expanded because no slot is free: new ones, or more space on those under its bricks, whichever takes
 // less from the provider. The expansion itself follows when the servers report the result.
+
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { poolOf } from '../membership/pool.ts';
+import { awaitedServers, describeAwaited } from '../placement/awaited-servers.ts';
 import type { PlanFor } from '../plans/goal-rule.ts';
 import { proposedBefore } from '../plans/stored-plans.ts';
 import { writePlan } from '../plans/write-plan.ts';
@@ -20,10 +22,12 @@ export function planDisks(growth: Growth, noRoom: string): DisksPlan | null {
   if (supply === undefined) return null;
   const why = whyNoSupply(supply);
   if (why !== null) return why;
-  const members = poolOf(cluster, growth.volume).flatMap(({ server }) => server ?? []);
+  const pool = poolOf(cluster, growth.volume);
+  const members = pool.flatMap(({ server }) => server ?? []);
   const names = members.map(({ name }) => name);
-  const [late] = lateDisks(state, cluster, names);
-  if (late !== undefined) return { kind: 'waiting', sentence: late };
+  const awaited = awaitedServers(pool, { cluster, ...growth.policy.placement });
+  const late = lateDisks(state, cluster, names)[0] ?? describeAwaited(awaited);
+  if (late !== null) return { kind: 'waiting', sentence: late };
   const larger = chooseEnlargement(growth, supply);
   if (larger.kind === 'waiting') return larger;
   const more = chooseDisks(state, cluster, supply, {

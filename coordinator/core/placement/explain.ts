@@ -1,10 +1,12 @@
 // Explains a placement: why each slot was taken or not, and what was missing for more subvolumes.
+
 import { counted } from '../../../shared/lib/counted.ts';
 import type { Candidate } from '../../../shared/model/plan.ts';
 import { isBlankDisk } from '../../../shared/model/slot.ts';
 import type { ClusterSlot } from '../cluster/cluster.ts';
 import { listed } from '../cluster/wording.ts';
 import { describeDisconnected } from '../membership/disconnected.ts';
+import { awaitedServers, describeAwaited } from './awaited-servers.ts';
 import type { Chosen } from './choose-sets.ts';
 import { expectedOn, type Search } from './partial-set.ts';
 import { freeFor, type PlacementGround, type PlacementRequest } from './placement-request.ts';
@@ -102,7 +104,10 @@ function whyNotTaken({ request: { shape, fixed }, sets, beyond, isShort, count }
 }
 
 /** Why there are not more sets, in one sentence: what a set needs, and which servers offer it. */
-export function whatIsMissing({ tree, judge, request, sets, partingLevel }: Found): string {
+export function whatIsMissing(
+  { tree, judge, request, sets, partingLevel }: Found,
+  ground: PlacementGround,
+): string {
   const taken = new Set(sets.flatMap((set) => [...set.data, ...set.arbiters]).map(({ slot }) => slot));
   const placesWith = (isGood: (judged: SlotVerdict) => boolean): string[] => {
     const servers = [...tree.servers.values()].filter((server) =>
@@ -124,8 +129,8 @@ export function whatIsMissing({ tree, judge, request, sets, partingLevel }: Foun
   const left = sets.length === 0 ? '' : ' left';
   const offered = `${has}${lacksData ? ' for data' : ''}${left}`;
   // The slots of servers that do not see each other are not usable, however much space they have.
-  const [gap] = describeDisconnected(request.pool);
-  const cause = gap === undefined ? '' : ` while ${gap}`;
+  const gap = describeDisconnected(request.pool)[0] ?? describeAwaited(awaitedServers(request.pool, ground));
+  const cause = gap === null ? '' : ` while ${gap}`;
   return `${subjectOf(request, sets.length)} needs ${needsOf(request, what)}, but ${offered}${cause}`;
 }
 

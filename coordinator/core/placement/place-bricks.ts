@@ -4,6 +4,7 @@
 import type { Candidate, Plan, Space } from '../../../shared/model/plan.ts';
 import type { ClusterBrick } from '../cluster/cluster.ts';
 import { slotsByServer } from '../cluster/cluster-index.ts';
+import { awaitedServers } from './awaited-servers.ts';
 import { type BrickSet, freeDirectory } from './brick-set.ts';
 import { chooseSets, type Wanted } from './choose-sets.ts';
 import { scatterWidthOf } from './copysets.ts';
@@ -89,7 +90,7 @@ export function placeVolumes(
 ): Pick<Placement, 'sets' | 'missing'>[] {
   const tree = buildTree(ground.cluster);
   reserveAll(tree, ground.reserved);
-  return volumes.map((volume) => setsOf(searchVolume(tree, ground, volume)));
+  return volumes.map((volume) => setsOf(searchVolume(tree, ground, volume), ground));
 }
 
 function searchVolume(tree: ZoneTree, ground: PlacementGround, volume: NewVolume): Found {
@@ -115,7 +116,7 @@ function search(tree: ZoneTree, ground: PlacementGround, request: PlacementReque
   return { ...context, ...chooseSets(context, wanted), count: wanted.count };
 }
 
-function setsOf(found: Found): Pick<Placement, 'sets' | 'missing'> {
+function setsOf(found: Found, ground: PlacementGround): Pick<Placement, 'sets' | 'missing'> {
   const { volume, firstNumber } = found.request;
   const sets = found.sets.map(({ data, arbiters }, index) => {
     const bricks = [...data, ...arbiters].map(({ slot }, at) => ({
@@ -126,7 +127,7 @@ function setsOf(found: Found): Pick<Placement, 'sets' | 'missing'> {
     }));
     return { bricks };
   });
-  return { sets, missing: found.isShort ? whatIsMissing(found) : null };
+  return { sets, missing: found.isShort ? whatIsMissing(found, ground) : null };
 }
 
 function explain(found: Found, ground: PlacementGround): Placement {
@@ -134,7 +135,7 @@ function explain(found: Found, ground: PlacementGround): Placement {
   // Copysets are only added, so an equal number means the same ones.
   const scatterWidth = copysets.size === copysetsBefore ? scatterWidthBefore : scatterWidthOf(copysets);
   return {
-    ...setsOf(found),
+    ...setsOf(found, ground),
     added: found.added,
     beyond: found.beyond,
     candidates: ground.isExplained?.(found.sets.length) === false ? [] : listCandidates(found, ground),
@@ -145,8 +146,8 @@ function explain(found: Found, ground: PlacementGround): Placement {
 
 /**
  * Law 3, "nor in one zone where zones suffice": the outermost level at which the servers of the pool that offer allowed slots are in as many
- * places as a set has members; the level of servers if there is none. The current state of their slots does not matter: a zone that is full
- * or offline today must not put two copies into one rack permanently.
+ * places as a set has members; the level of servers if there is none. The current state of their slots does not matter: a zone that is full,
+ * offline or unknown today must not put two copies into one rack permanently.
  */
 function partingLevelOf(tree: ZoneTree, ground: PlacementGround, request: PlacementRequest): number {
   const { members } = request.shape;
@@ -155,7 +156,7 @@ function partingLevelOf(tree: ZoneTree, ground: PlacementGround, request: Placem
   const offering = pool.filter(({ name }) =>
     slots.get(name)?.some((slot) => whyNotAllowed(slot, ground) === null),
   );
-  const nodes = nodesOf(tree.servers, offering);
+  const nodes = nodesOf(tree.servers, [...offering, ...awaitedServers(request.pool, ground)]);
   if (members > 1) {
     for (let level = 1; level < tree.serverLevel; level += 1) {
       const places = new Set<TreeNode>();

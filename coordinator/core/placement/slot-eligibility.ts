@@ -116,7 +116,10 @@ export function createJudge(
 }
 
 /** Why the policy excludes the slot, in one sentence; null if it does not. */
-export function whyNotAllowed({ server, tags }: ClusterSlot, rule: PlacementRule): string | null {
+export function whyNotAllowed(
+  { server, tags }: Pick<ClusterSlot, 'server' | 'tags'>,
+  rule: PlacementRule,
+): string | null {
   const { allowTags = [], excludeTags = [], excludeServers = [] } = rule;
   if (excludeServers.includes(server)) return `${server} is excluded by the policy`;
   const excluded = tags.find((tag) => excludeTags.includes(tag));

@@ -21,6 +21,7 @@ import { findDead } from '../membership/mesh/find-gone.ts';
 import { ownersAmong } from './brick-places.ts';
 import { mapInNameOrder } from './in-name-order.ts';
 import { freshUntil, isFresh } from './server-online.ts';
+import { findUnknownSlots } from './unknown-slots.ts';
 import { viewSlots } from './view-slots.ts';
 import { viewVolumes } from './view-volumes.ts';
 
@@ -34,12 +35,16 @@ export function viewCluster(state: State, now: number): Cluster {
   const owners = ownersAmong(servers, dead);
   const volumes = viewVolumes(servers, owners, { now, missingSince: state.missingSince });
   const slots = keepLast(() => viewSlots(servers, volumes, owners));
+  const withUnknownSlots = keepLast(() => findUnknownSlots(state, servers));
   return {
     now,
     servers,
     // Built at the first use, because most activations place no brick.
     get slots() {
       return slots();
+    },
+    get withUnknownSlots() {
+      return withUnknownSlots();
     },
     retiring: retiringServers(state),
     volumes: state.shares.length === 0 ? volumes : withPromises(volumes, state.shares),

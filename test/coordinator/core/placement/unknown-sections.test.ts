@@ -1,14 +1,16 @@
-// Law 6 in random clusters: without one section of one report, Mortar either waits or does what it would do with that section.
+// Law 6 in random clusters: a plan that is made without one section of one report is also lawful with it, and buys no needless disk.
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
+import { checkPlan } from '../../../../coordinator/core/decisions/approve-plan.ts';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
 import type { PlanRequest } from '../../../../coordinator/core/plans/plan-request.ts';
+import { policiesOf } from '../../../../coordinator/core/plans/policy-of.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
+import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
+import type { Plan } from '../../../../shared/model/plan.ts';
 import { defaultPolicy } from '../../../../shared/model/policy.ts';
-import { sectionValues } from '../../../../shared/model/report.ts';
-import { describeStep, type Step } from '../../../../shared/model/step.ts';
 import { arbitraryRequest } from '../../../support/arbitrary-request.ts';
 import {
   autoPolicy,
@@ -24,31 +26,38 @@ import { expectPlans, randomCases } from '../../../support/random-cases.ts';
 import { failed } from '../../../support/section-changes.ts';
 
 const cases = randomCases(100);
+const sections = ['filesystems', 'slots', 'gluster', 'bricks', 'ports', 'names'];
 
 /** Most disks are nearly full, so a low threshold allows more requests. */
 const lenient: StateSpec = { policies: { vol1: { level: { freePercent: 1 } } } };
 
-/** The steps that could start now. */
-function allowedSteps(state: State, request: PlanRequest): readonly Step[] {
+/** The plan that could start now, if any. */
+function allowedPlans(state: State, request: PlanRequest): readonly Plan[] {
   const preview = previewRequest(state, request, morning);
-  return 'notFound' in preview || preview.decision.kind !== 'proposed' ? [] : (preview.plan?.steps ?? []);
+  return 'notFound' in preview || preview.decision.kind !== 'proposed' || preview.plan === null
+    ? []
+    : [preview.plan];
 }
 
-function expectSameOrNone(
+function expectLawful(
   requests: ReturnType<typeof arbitraryRequest>,
   spec: Omit<StateSpec, 'change'>,
-  stepsIn: typeof allowedSteps,
+  plansIn: typeof allowedPlans,
 ): void {
   let plans = 0;
   fc.assert(
     fc.property(requests, fc.nat(), ({ cluster, request }, pick) => {
       const server = `gluster${1 + (pick % Object.keys(cluster.servers).length)}`;
-      const informed = stepsIn(buildState(cluster, spec), request).map(describeStep);
-      if (informed.length > 0) plans += 1;
-      for (const section of Object.keys(sectionValues)) {
+      const whole = buildState(cluster, spec);
+      for (const section of sections) {
         const change = onServer(server, () => ({ [section]: failed }));
-        const steps = stepsIn(buildState(cluster, { ...spec, change }), request).map(describeStep);
-        if (steps.length > 0) expect(steps, `without ${section} of ${server}`).toEqual(informed);
+        for (const plan of plansIn(buildState(cluster, { ...spec, change }), request)) {
+          plans += 1;
+          const without = `without ${section} of ${server}`;
+          expect(checkPlan(plan, viewCluster(whole, morning), policiesOf(whole)), without).toEqual([]);
+          if (plan.goal.kind === 'add-disks')
+            expect(plan.steps, without).toEqual(plansIn(whole, request)[0]?.steps);
+        }
       }
     }),
     { numRuns: cases },
@@ -57,14 +66,14 @@ function expectSameOrNone(
 }
 
 test.each(['replace-brick', 'shrink', 'rebalance', 'retire'] as const)('a request to %s', (kind) => {
-  expectSameOrNone(arbitraryRequest(kind), lenient, allowedSteps);
+  expectLawful(arbitraryRequest(kind), lenient, allowedPlans);
 });
 
 test('a new volume', () => {
   const volume = { name: 'vol2' as VolumeName, type: 'replica 2', subvolumes: 1, tags: [], options: {} };
   const { rest = {} } = declaring({ ...declare({ gluster1: '10.0.0.1' }), volumes: [volume] });
-  expectSameOrNone(arbitraryRequest('retire'), { rest }, (state) =>
-    allowedSteps(state, { kind: 'create-volume', volume: volume.name }),
+  expectLawful(arbitraryRequest('retire'), { rest }, (state) =>
+    allowedPlans(state, { kind: 'create-volume', volume: volume.name }),
   );
 });
 
@@ -73,7 +82,7 @@ test('automatic plans, with a disk provider', () => {
     policies: { vol1: { ...autoPolicy, balance: defaultPolicy.balance } },
     rest: { diskSupply },
   };
-  expectSameOrNone(arbitraryRequest('retire'), spec, (state) =>
-    reconcile(state, morning).plans.flatMap(({ plan }) => plan.steps),
+  expectLawful(arbitraryRequest('retire'), spec, (state) =>
+    reconcile(state, morning).plans.map(({ plan }) => plan),
   );
 });
