@@ -12,6 +12,8 @@ const manyServers = 1_000;
 const paths = ['/v1/health', '/v1/servers', '/v1/volumes'];
 /** The first ones are for the engine to learn what is asked. */
 const learningWindows = 3;
+/** A new coordinator is slow until Node has compiled it. A slow machine needs longer for that, so requests count, not seconds. */
+const warmUpRequests = 40_000;
 const fullWindows = 15;
 const shortWindows = 3;
 const windowMs = 300;
@@ -54,6 +56,7 @@ async function withServers<T>(servers: number, measure: (pair: Pair) => Promise<
   try {
     const bare = await start('bare', await answersOf(coordinator.place));
     try {
+      for (const { place } of [coordinator, bare]) await warmUp(place.port, coordinator.place.token);
       return await measure({ coordinator, bare });
     } finally {
       bare.program.disconnect();
@@ -61,6 +64,12 @@ async function withServers<T>(servers: number, measure: (pair: Pair) => Promise<
   } finally {
     coordinator.program.disconnect();
   }
+}
+
+async function warmUp(port: number, token: Place['token']): Promise<void> {
+  let requests = 0;
+  while (requests < warmUpRequests)
+    requests += (await press({ port }, { path: '/v1/servers', token, windowMs })).length;
 }
 
 /** `order` is what the program is told to serve. */
