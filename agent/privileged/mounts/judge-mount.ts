@@ -32,12 +32,14 @@ export function judgeMount(mount: BundleMount, facts: MountFacts): Judgement {
   const { unit, mounted } = facts;
   const refusal = whyRefused(mount, facts);
   if (refusal !== null) return { state: 'refused', reason: refusal, difference: [] };
-  if (waits !== null && unit.kind !== 'own') return { state: 'waiting', reason: waits, difference: [] };
+  const isOther = mounted !== null && volumeOfSource(mounted.source) !== volume;
+  // Without servers no unit can be written, so the volume that was declared before stays mounted.
+  const keepsOther = mount.servers.length === 0 && isOther;
+  if (waits !== null && (unit.kind !== 'own' || keepsOther))
+    return { state: 'waiting', reason: waits, difference: [] };
   const difference = [
     ...(mount.servers.length === 0 ? [] : differenceOf(unit, renderMountUnit(mount))),
-    ...(mounted !== null && volumeOfSource(mounted.source) !== volume
-      ? [`- ${volume} on ${at}`, `+ ${mounted.source} on ${at}`]
-      : []),
+    ...(isOther ? [`- ${volume} on ${at}`, `+ ${mounted.source} on ${at}`] : []),
   ];
   const { state, reason } = judgeRunning(mount, facts);
   const isStopped = state === 'stopped' && difference.length === 0;

@@ -75,7 +75,7 @@ export function createS3Part({ filesystem, systemctl, clock, log }: S3Edges): S3
     if (refusal !== null) return { kind: 'refused', sentence: refusal, facts };
     const found = await readTextOrNull(filesystem, settingsPath, maxBytes);
     // The file has secrets, so its lines are not compared.
-    if (found !== (content === undefined ? null : renderSettings(content)))
+    if (found !== (content === undefined ? null : renderSettings(content, found)))
       return { kind: 'differs', difference: [`${found === null ? '-' : '+'} ${settingsPath}`], facts };
     isAbsent = content === undefined;
     if (isAbsent) return { kind: 'as-wanted', facts };
@@ -96,7 +96,7 @@ export function createS3Part({ filesystem, systemctl, clock, log }: S3Edges): S3
       return problem;
     }
     const before = await readTextOrNull(filesystem, settingsPath, maxBytes);
-    const after = renderSettings(content);
+    const after = renderSettings(content, before);
     await filesystem.mkdir(settingsDirectory, { recursive: true, mode: 0o750 });
     // The service may read it, because the directory has its group.
     await writeFileDurably(filesystem, settingsPath, after, { mode: 0o640 });

@@ -10,12 +10,14 @@ export function certificatePath({ certificate, host }: S3Content): string {
   return certificate ?? `${settingsDirectory}/${host}.pem`;
 }
 
-export function renderSettings(content: S3Content): string {
+/** A share that waits stays if it is in `before`, the current file. It is not added, because its volume may be unsafe for objects. */
+export function renderSettings(content: S3Content, before: string | null): string {
   const { address, host, port } = content;
-  const shares = content.shares.map(({ share, volume, allow, keys }) => {
+  const shares = content.shares.flatMap(({ share, volume, allow, keys, waits }) => {
     const directory = `${mountPointForS3(volume)}${objectsOfShare({ name: share })}`;
+    if (waits !== null && !before?.includes(JSON.stringify(directory))) return [];
     const secrets = Object.fromEntries(keys.map(({ name, secret }) => [name, secret]));
-    return [share, { directory, allow, keys: secrets }];
+    return [[share, { directory, allow, keys: secrets }]];
   });
   const service = { address, host, port, certificate: certificatePath(content) };
   return `${JSON.stringify({ ...service, shares: Object.fromEntries(shares) }, null, 2)}\n`;

@@ -95,6 +95,10 @@ async function lookAtShare(
       attributes.kind === 'hanging' ? 'the disk does not respond' : await whyNotMissing(at, filesystem);
     if (why !== null) throw new MortarError('command-failed', `${at}: ${why}`);
   }
+  // The share is also missing on a disk that is not mounted.
+  const roots = await Promise.all(bricks.map(({ path }) => readBrickAttributes(path, runCommand)));
+  if (!roots.some((root) => root.kind === 'read' && root.volumeId === volume.id))
+    throw new MortarError('command-failed', `no brick of ${volume.name} is mounted on this server`);
   return { isThere: false, hasObjects: false, limitBytes: null };
 }
 

@@ -146,3 +146,16 @@ test('without a gateway, nothing is left, and no program is started', async () =
   expect(commands.at(-1)).toBe('stop mortar-s3.service');
   expect(existsSync(join(root, dirname(settingsPath)))).toBe(false);
 });
+
+test('a share that waits is not added to the file, but stays in it and loses revoked keys', async () => {
+  install();
+  const waiting = { ...content, shares: [{ ...content.shares[0]!, waits: 'there is no volume', keys: [] }] };
+  const sharesAfter = async (wanted: S3Content) => {
+    await write(wanted);
+    expect((await look(wanted)).kind).toBe('as-wanted');
+    return JSON.parse(readFileSync(join(root, settingsPath), 'utf8')).shares;
+  };
+  expect(await sharesAfter(waiting)).toEqual({});
+  expect((await sharesAfter(content)).backups.keys).toEqual({ laptop: secret });
+  expect((await sharesAfter(waiting)).backups.keys).toEqual({});
+});

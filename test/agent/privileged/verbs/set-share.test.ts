@@ -60,3 +60,16 @@ test('a directory with the limit alone still gets its objects', async () => {
   hasObjects = true;
   expect(await setShare.isDone(step, edges)).toBe(true);
 });
+
+test('a share does not count as deleted while its brick is not mounted', async () => {
+  const runCommand = async () => ({
+    code: 1,
+    stdout: '',
+    stderr: 'No such file or directory',
+    isTimedOut: false,
+  });
+  const unmounted = { ...edges, runCommand } as unknown as StepEdges;
+  await expect(setShare.isDone({ ...step, sizeBytes: null, files: 'delete' }, unmounted)).rejects.toThrow(
+    'no brick of films is mounted on this server',
+  );
+});
