@@ -1,5 +1,4 @@
 // Servers with their reports and the age of these.
-
 import { Type } from 'typebox';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';

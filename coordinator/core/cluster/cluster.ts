@@ -111,7 +111,7 @@ export interface Cluster {
   /** Sorted by server, then by path. */
   readonly slots: readonly ClusterSlot[];
   /** The servers that may have more slots than these. */
-  readonly withUnknownSlots: ReadonlySet<string>;
+  readonly serversWithUnknownSlots: ReadonlySet<string>;
   readonly volumes: readonly ClusterVolume[];
   /** The servers that a plan in progress retires. They take no new bricks, or they could never leave the pool. */
   readonly retiring: ReadonlySet<string>;

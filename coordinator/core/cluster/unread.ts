@@ -3,7 +3,7 @@
 import type { Unread } from '../../../shared/model/gluster.ts';
 import { hasFailed } from '../../../shared/model/section.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
-import { bricksOf, type Cluster, type ClusterServer, volumeById } from './cluster.ts';
+import { bricksOf, type Cluster, type ClusterServer, serverNamed, volumeById } from './cluster.ts';
 
 export interface UnreadEntry {
   readonly server: ClusterServer;
@@ -44,12 +44,26 @@ export function whyVolumesUnknown(cluster: Cluster, server: ClusterServer): stri
   if (hidden !== undefined) return describeUnread(name, hidden.entry);
   const { gluster, bricks } = state.report.sections;
   if (!isFresh || role === 'client' || !hasFailed(gluster)) return null;
-  // Agents read their bricks from files, without glusterd. These files are missing (`bad-output`) if it has never run.
-  const areKnown =
-    hasFailed(bricks) && bricks.code !== 'bad-output'
-      ? cluster.volumes.some((volume) => bricksOf(volume).some((brick) => brick.server === server))
-      : server.bricks.every(({ volumeId }) => volumeById(cluster, volumeId) !== undefined);
+  // Agents read their bricks from the files of glusterd, which are missing if it has never run.
+  const areBricksKnown = !hasFailed(bricks) || (bricks.code === 'bad-output' && bricks.lastSeenAt === null);
+  const areKnown = areBricksKnown
+    ? server.bricks.every(({ volumeId }) => volumeById(cluster, volumeId) !== undefined)
+    : isKnownToPeer(cluster, server);
   return areKnown ? null : `no glusterd reports the volumes of ${name} (to see why: mortar servers ${name})`;
+}
+
+/** Whether another glusterd lists `server` as a peer or with a brick, and so has the same volumes. */
+function isKnownToPeer({ servers, volumes }: Cluster, server: ClusterServer): boolean {
+  return (
+    servers.some(({ gluster }) => gluster?.peers.some(({ hostNames }) => hostNames.includes(server.name))) ||
+    volumes.some((volume) => bricksOf(volume).some((brick) => brick.server === server))
+  );
+}
+
+/** Whether the server called `name` is online and reports all peers and volumes of its pool, so that missing ones are gone. */
+export function listsWholePool(cluster: Cluster, name: string): boolean {
+  const server = serverNamed(cluster, name);
+  return server?.isFresh === true && server.gluster !== null && !server.gluster.unread?.length;
 }
 
 /** `gluster1 cannot read the volume films: …` */

@@ -20,7 +20,7 @@ import { noShares, type ShareIntents } from '../../../shared/model/share-intents
 import { longestOptionValue } from '../../../shared/model/volume-options.ts';
 import { type Cluster, type ClusterVolume, volumeByName } from '../cluster/cluster.ts';
 import { declaredOptions } from '../cluster/declared-options.ts';
-import { shareUseOf } from '../cluster/share-use.ts';
+import { isUseKnown, shareUseOf } from '../cluster/share-use.ts';
 import type { State } from '../cluster/state.ts';
 import { isDeclaredVolume, noSuchVolume } from '../cluster/unknown-names.ts';
 import { whyUnsupported } from '../gates/unsupported-volume.ts';
@@ -96,6 +96,10 @@ export function changeShares(state: State, cluster: Cluster, change: ShareChange
   const real = volumeByName(cluster, known.volume);
   const usedBytes = (real && shareUseOf(real, known.name)?.usedBytes) ?? 0;
   const { size = known.size } = settings;
+  if (size < known.size && adopted.includes(known.name) && !(real && isUseKnown(real, known.name))) {
+    const sentence = `the used space of ${known.name} is unknown, so it cannot be made smaller now: see mortar health`;
+    return refuse('conflict', sentence);
+  }
   if (size < known.size && size < usedBytes) {
     const sentence = `${known.name} already has ${formatBytes(usedBytes)} of files, more than ${formatBytes(size)}: choose a larger size, or delete files`;
     return refuse('conflict', sentence);

@@ -1,6 +1,5 @@
 // Exports the existing cluster as a declaration: the previous declaration and all other reporting servers, with the address by which all
 // servers reach them, and their slots. If servers disagree about a value, it is left out and reported, not guessed.
-
 import { compareText, sortedByText } from '../../../shared/lib/compare-text.ts';
 import { isLoopbackAddress, whyUnreachable } from '../../../shared/lib/ip-address.ts';
 import { type DeclaredCluster, machinesOf, namesOf } from '../../../shared/model/declared-cluster.ts';

@@ -1,6 +1,5 @@
 // Exports the slots of an undeclared server as a declaration. A blank disk is reported but left out, because declaring it would format it
 // at once.
-
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import type { DeclaredServer } from '../../../shared/model/declared-cluster.ts';
 import type { DeclaredDisk } from '../../../shared/model/declared-disks.ts';

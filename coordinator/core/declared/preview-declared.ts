@@ -1,6 +1,5 @@
 // Previews the effects of a declaration before it is applied: each piece with its plan, as if the previous pieces were done. Applying the
 // declaration approves exactly these plans, by hash.
-
 import { canonicalJson } from '../../../shared/lib/canonical-json.ts';
 import { sha256Hex } from '../../../shared/lib/hash.ts';
 import type { PlacedProblem } from '../../../shared/lib/json-pointer.ts';

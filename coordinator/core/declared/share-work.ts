@@ -4,7 +4,7 @@ import type { DeletedShare, ShareIntents } from '../../../shared/model/share-int
 import type { Step } from '../../../shared/model/step.ts';
 import { type Cluster, type ClusterServer, volumeByName } from '../cluster/cluster.ts';
 import { shareUseOf } from '../cluster/share-use.ts';
-import type { State } from '../cluster/state.ts';
+import { freshReportMs, type State } from '../cluster/state.ts';
 import { isDeclaredVolume } from '../cluster/unknown-names.ts';
 import { whyVolumesUnknown } from '../cluster/unread.ts';
 import { shareSteps } from '../goals/set-shares-goal.ts';
@@ -59,16 +59,17 @@ export function settleShares(state: State, cluster: Cluster): ShareIntents | und
 
 /** Whether a plan has removed the rest of the share, or its volume is gone. */
 function hasEnded(share: DeletedShare, state: State, cluster: Cluster): boolean {
-  return isGone(share.volume, cluster) || endingsOf(share, state).some(({ isDone }) => isDone);
+  return isGone(share.volume, state, cluster) || endingsOf(share, state).some(({ isDone }) => isDone);
 }
 
-/** A volume is also missing in the cluster while no glusterd of its pool responds or can read it. */
-function isGone(volume: VolumeName, cluster: Cluster): boolean {
+/** A volume is also missing in the cluster while no glusterd of its pool responds or can read it, and after a start without cache.db. */
+function isGone(volume: VolumeName, { steadySince }: State, cluster: Cluster): boolean {
   const mayHaveIt = (server: ClusterServer): boolean =>
     whyVolumesUnknown(cluster, server) !== null ||
     (server.gluster === null && server.bricks.some((brick) => brick.volume === volume));
   return (
     volumeByName(cluster, volume) === undefined &&
+    cluster.now - steadySince >= freshReportMs &&
     cluster.servers.some(({ isFresh, gluster }) => isFresh && gluster !== null) &&
     !cluster.servers.some(mayHaveIt)
   );

@@ -55,7 +55,7 @@ export function findShutOut(
       pointer: '/firewall',
       sentence: `${peer} (${listed(addresses)}) is in the pool and would be blocked: declare it, or add its address to firewall.allow`,
     })),
-    changes: [...blocked, ...unchecked(before, after, cluster)].map((sentence) => ({
+    changes: [...blocked, ...describeUnchecked(before, after, cluster)].map((sentence) => ({
       kind: 'remove',
       subject: 'firewall',
       sentence,
@@ -64,10 +64,14 @@ export function findShutOut(
 }
 
 /** Warns of the servers whose peers or clients are unknown, if their rules become stricter. A refusal could prevent the repair of a firewall. */
-function unchecked(before: DeclaredCluster | null, after: DeclaredCluster, cluster: Cluster): string[] {
-  const [old, now] = [allowedBy(before), allowedBy(after)];
-  if (now === undefined) return [];
-  const isStricter = old === undefined || !new Set(old).isSubsetOf(new Set(now));
+function describeUnchecked(
+  before: DeclaredCluster | null,
+  after: DeclaredCluster,
+  cluster: Cluster,
+): string[] {
+  const [allowedBefore, allowed] = [allowedBy(before), allowedBy(after)];
+  if (allowed === undefined) return [];
+  const isStricter = allowedBefore === undefined || !new Set(allowedBefore).isSubsetOf(new Set(allowed));
   const known = new Set(before?.servers.map(({ name }) => name));
   const unknown = after.servers.filter(({ name }) => {
     const server = serverNamed(cluster, name);

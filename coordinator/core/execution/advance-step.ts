@@ -6,6 +6,7 @@ import type { Step, StepKind, StepOf } from '../../../shared/model/step.ts';
 import { nextOpening } from '../../../shared/model/window.ts';
 import { type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
+import { listsWholePool } from '../cluster/unread.ts';
 import { atTime } from '../cluster/wording.ts';
 import { policyOf } from '../plans/policy-of.ts';
 import { afterOrder, sentenceOf } from './after-order.ts';
@@ -65,9 +66,7 @@ export function whilePaused(transition: Transition, hold: string): Transition {
  */
 function observeDeleted(step: Step, cluster: Cluster): StepObservation | null {
   if (!('volumeId' in step) || step.volumeId === null) return null;
-  const server = serverNamed(cluster, step.server);
-  const isListed = server?.isFresh === true && server.gluster !== null && !server.gluster.unread?.length;
-  if (!isListed || volumeById(cluster, step.volumeId) !== undefined) return null;
+  if (!listsWholePool(cluster, step.server) || volumeById(cluster, step.volumeId) !== undefined) return null;
   const sentence = `${step.volume} was deleted`;
   return step.kind === 'rebalance-stop' || step.kind === 'remove-brick-stop'
     ? { kind: 'shown', note: sentence }

@@ -4,6 +4,7 @@ import { mountUnitName } from '../../../shared/lib/mount-unit-name.ts';
 import type { AbsolutePath, ServerName } from '../../../shared/model/names.ts';
 import { seen } from '../../../shared/model/section.ts';
 import { bricksOf, type Cluster, serverNamed } from '../cluster/cluster.ts';
+import { whyVolumesUnknown } from '../cluster/unread.ts';
 
 /** Why the disk of `mountPoint` must stay, in one sentence; null if it is certainly unused. */
 export function whyDiskNeeded(
@@ -15,6 +16,8 @@ export function whyDiskNeeded(
   const isKnown =
     filesystems !== null && seen(filesystems) !== null && slots !== null && seen(slots) !== null;
   if (!isKnown || server?.gluster == null) return `${name} does not report what is on the disk`;
+  const unknown = whyVolumesUnknown(cluster, server);
+  if (unknown !== null) return `a brick may be on the disk: ${unknown}`;
   for (const volume of cluster.volumes) {
     const found = bricksOf(volume).find(
       ({ server: holder, brick }) => holder?.name === name && isWithin(brick.path, mountPoint),

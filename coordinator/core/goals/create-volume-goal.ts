@@ -1,17 +1,16 @@
 // Creates a volume that is declared but does not exist yet. Before the servers form a pool, it is placed as if they did, so the result of a
 // declaration can be previewed as a whole.
-
 import type { DeclaredVolume } from '../../../shared/model/declared-volumes.ts';
-import { type GoalOf, slotPathOf } from '../../../shared/model/goal.ts';
+import type { GoalOf } from '../../../shared/model/goal.ts';
 import type { ServerName, VolumeName } from '../../../shared/model/names.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import { slotAt } from '../cluster/cluster-index.ts';
 import type { State } from '../cluster/state.ts';
 import { unreadOn } from '../cluster/unread.ts';
 import { ongoing } from '../execution/concurrent-plans.ts';
 import { closedGatesOfPoolItself } from '../gates/pool-gates.ts';
 import { poolOf } from '../membership/pool.ts';
 import { pooled } from '../membership/pooled.ts';
+import { isSlotAwaited } from '../placement/awaited-servers.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
 import { checkAllowed } from '../plans/check-allowed.ts';
 import type { GoalRule, PlanFor } from '../plans/goal-rule.ts';
@@ -50,7 +49,7 @@ export const createVolumeGoal: GoalRule<'create-volume'> = {
     const holds = (open: PlanFor<'create-volume'>) =>
       whyOutdated(state, whole, open) === null && check(open).length === 0;
     const found = validProposal(state, goal, holds) ?? planCreation(state, whole, server, declared);
-    const unsettled = unsettledSlots(state, cluster);
+    const unsettled = unsettledSlots(state, cluster, name);
     const isToCome = unsettled.sentences.length > 0 && !('missing' in found && unsettled.areSeen);
     if (isToCome) {
       const what = `the slots of ${name} are chosen later`;
@@ -110,10 +109,7 @@ function whyOutdated(state: State, cluster: Cluster, plan: PlanFor<'create-volum
   const placement = { ...policy.placement, allowTags: declared.tags };
   const bricks = step.kind === 'create-volume' && declared.tags.length > 0 ? step.bricks : [];
   // An unknown slot has not lost its tags. The plan waits for it.
-  const onKnownSlots = bricks.filter(
-    ({ host, path }) =>
-      !cluster.withUnknownSlots.has(host) || slotAt(cluster, host, slotPathOf(path)) !== undefined,
-  );
+  const onKnownSlots = bricks.filter((brick) => !isSlotAwaited(cluster, brick));
   const isAsDeclared =
     checkAllowed(onKnownSlots, { cluster, policy: { ...policy, placement } }).length === 0 &&
     JSON.stringify(plan.goal) === JSON.stringify(creationOf(declared)) &&

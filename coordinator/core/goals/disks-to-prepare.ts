@@ -3,6 +3,7 @@
 import type { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
 import { slotsOf } from '../../../shared/model/declared-disks.ts';
 import { declaresAnother } from '../../../shared/model/disk.ts';
+import type { VolumeName } from '../../../shared/model/names.ts';
 import { hasFailed, seen } from '../../../shared/model/section.ts';
 import type { Slot } from '../../../shared/model/slot.ts';
 import { type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
@@ -11,6 +12,7 @@ import { collectChanged } from '../cluster/collect-changed.ts';
 import type { State } from '../cluster/state.ts';
 import { lateDisks } from '../growth/choose-disks.ts';
 import type { PlanRequestOf } from '../plans/plan-request.ts';
+import { policyOf } from '../plans/policy-of.ts';
 
 interface DiskToPrepare {
   /** The slot, as `alpha:/bricks/b1`. */
@@ -61,9 +63,12 @@ interface UnsettledSlots {
   readonly areSeen: boolean;
 }
 
-/** The slots and new disks of declared, online servers that are unknown or cannot take a brick yet. Placement must wait for them. */
-export function unsettledSlots(state: State, cluster: Cluster): UnsettledSlots {
-  const servers = state.declaration?.cluster.servers ?? [];
+/** The slots and new disks of declared, online servers that are unknown or cannot take a brick yet. The new `volume` waits for them. */
+export function unsettledSlots(state: State, cluster: Cluster, volume: VolumeName): UnsettledSlots {
+  const { excludeServers } = policyOf(state, volume).placement;
+  const servers = (state.declaration?.cluster.servers ?? []).filter(
+    ({ name }) => !excludeServers.includes(name),
+  );
   const unreported = servers.flatMap((machine) => {
     const { name } = machine;
     const known = serverNamed(cluster, name);

@@ -54,8 +54,11 @@ export const formPoolGoal: GoalRule<'form-pool'> = {
 
   check: checkPool,
 
-  whyObsolete: (state, cluster) =>
-    poolToForm(state, cluster).steps.length === 0 ? 'the servers are one pool' : null,
+  whyObsolete(state, cluster, { goal }) {
+    const { steps, silent } = poolToForm(state, cluster);
+    const isFormed = steps.length === 0 && !goal.servers.some((name) => silent.includes(name));
+    return isFormed ? 'the servers are one pool' : null;
+  },
 };
 
 function gatesNow(state: State, cluster: Cluster, { servers, silent }: PoolToForm): string[] {

@@ -4,6 +4,7 @@ import type { Plan } from '../../../shared/model/plan.ts';
 import type { Step } from '../../../shared/model/step.ts';
 import { brickSpec, type Cluster, type ClusterVolume, volumeById, volumeByName } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
+import { listsWholePool } from '../cluster/unread.ts';
 import { whyUnsupported } from '../gates/unsupported-volume.ts';
 import { answerWithoutPlan } from '../plans/answer-preview.ts';
 import type { GoalRule, NotFound, Preview } from '../plans/goal-rule.ts';
@@ -69,7 +70,10 @@ export function whyObsolete(state: State, cluster: Cluster, plan: Plan): string 
   const { id, goal, steps } = plan;
   const volumes = volumesOf(goal);
   const gone = volumes.find(({ volumeId }) => volumeById(cluster, volumeId) === undefined);
-  if (gone !== undefined) return `the volume ${gone.volume} no longer exists`;
+  if (gone !== undefined) {
+    const isCertain = steps.some(({ server }) => listsWholePool(cluster, server));
+    return isCertain ? `the volume ${gone.volume} no longer exists` : null;
+  }
   const newest = newestProposal(state, goal);
   if (newest !== undefined && newest.id !== id) return `replaced by ${newest.id}`;
   const [changed] = volumes.flatMap(({ volumeId }) => {

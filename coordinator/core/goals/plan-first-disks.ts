@@ -33,7 +33,7 @@ export function planFirstDisks(
   // Slots that are still to come may make the disks unnecessary.
   const [silent] = pool.silent;
   if (silent !== undefined) return { kind: 'waiting', sentence: `no data from ${silent} about its slots` };
-  const { areSeen, sentences } = unsettledSlots(state, cluster);
+  const { areSeen, sentences } = unsettledSlots(state, cluster, declared.name);
   if (!areSeen) return { kind: 'waiting', sentence: sentences.join('; ') };
   const names = pool.servers.map(({ name }) => name);
   const whole = pooled(cluster, names);

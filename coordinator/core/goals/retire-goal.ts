@@ -8,6 +8,7 @@ import type { ServerName } from '../../../shared/model/names.ts';
 import { brickSpec, type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { noSuchServer } from '../cluster/unknown-names.ts';
+import { listsWholePool } from '../cluster/unread.ts';
 import { ongoing } from '../execution/concurrent-plans.ts';
 import { whyNotDetachable } from '../gates/detach-gate.ts';
 import { closedGatesOfPoolItself, hiddenFrom } from '../gates/pool-gates.ts';
@@ -65,7 +66,8 @@ export const retireGoal: GoalRule<'retire'> = {
 
   check: checkRetirement,
 
-  whyObsolete(_, cluster, { goal }) {
+  whyObsolete(_, cluster, { goal, steps }) {
+    if (!steps.some(({ server }) => server !== goal.server && listsWholePool(cluster, server))) return null;
     const isMember = cluster.servers.some(
       ({ isFresh, gluster }) => isFresh && gluster?.peers.some(({ uuid }) => uuid === goal.peer),
     );

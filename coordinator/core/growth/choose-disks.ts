@@ -1,6 +1,5 @@
 // Chooses the new disks for bricks without a free slot. The bricks are placed as if every server already had the disks that the provider may
 // create. The disks that they would use are created; the bricks follow when these have appeared.
-
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import { counted } from '../../../shared/lib/counted.ts';

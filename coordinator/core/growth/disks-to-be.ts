@@ -1,5 +1,4 @@
 // The disks that a provider could create for each server, and the cluster as it would be with them.
-
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import type { AbsolutePath } from '../../../shared/model/names.ts';
 import type { ProvidedDisk } from '../../../shared/model/provided-disk.ts';

@@ -1,6 +1,5 @@
 // Plans disks for a volume that cannot be expanded because no slot is free: new ones, or more space on those under its bricks, whichever takes
 // less from the provider. The expansion itself follows when the servers report the result.
-
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { poolOf } from '../membership/pool.ts';
 import { awaitedServers, describeAwaited } from '../placement/awaited-servers.ts';
@@ -26,8 +25,8 @@ export function planDisks(growth: Growth, noRoom: string): DisksPlan | null {
   const members = pool.flatMap(({ server }) => server ?? []);
   const names = members.map(({ name }) => name);
   const awaited = awaitedServers(pool, { cluster, ...growth.policy.placement });
-  const late = lateDisks(state, cluster, names)[0] ?? describeAwaited(awaited);
-  if (late !== null) return { kind: 'waiting', sentence: late };
+  const whyLater = lateDisks(state, cluster, names)[0] ?? describeAwaited(awaited);
+  if (whyLater !== null) return { kind: 'waiting', sentence: whyLater };
   const larger = chooseEnlargement(growth, supply);
   if (larger.kind === 'waiting') return larger;
   const more = chooseDisks(state, cluster, supply, {

@@ -6,6 +6,7 @@ import { dataBricksPerSubvolume } from '../../../shared/model/volume.ts';
 import { bricksOf, type Cluster, type ClusterVolume, type Subvolume } from '../cluster/cluster.ts';
 import { shareUseOf } from '../cluster/share-use.ts';
 import { quotaKey, type SubvolumeKey, shareKey, subvolumeKey } from '../cluster/subvolume-key.ts';
+import { hiddenVolumes } from '../cluster/unread.ts';
 import { viewSubvolume } from '../cluster/volume-space.ts';
 import type { Sample } from '../forecast/sample.ts';
 
@@ -67,7 +68,9 @@ export function goneSubvolumes(
   keys: Iterable<SubvolumeKey>,
   shares: readonly Share[] = [],
 ): SubvolumeKey[] {
-  const isTold = cluster.servers.every(({ role, gluster }) => role === 'client' || gluster !== null);
+  const isTold =
+    cluster.servers.every(({ role, gluster }) => role === 'client' || gluster !== null) &&
+    hiddenVolumes(cluster.servers, cluster).length === 0;
   const volumes = new Map(cluster.volumes.map((each) => [each.volume.id, each]));
   const byVolume = Map.groupBy(shares, ({ volume }) => volume);
   const there = new Set(

@@ -1,6 +1,5 @@
 // Predicts the effects of shutting down a server now: inaccessible files, interrupted operations, and clients that mount volumes from it.
 // Unknown state counts as an obstacle.
-
 import { seen } from '../../../shared/model/section.ts';
 import { isTaskActive } from '../../../shared/model/volume.ts';
 import {

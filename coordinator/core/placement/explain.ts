@@ -1,5 +1,4 @@
 // Explains a placement: why each slot was taken or not, and what was missing for more subvolumes.
-
 import { counted } from '../../../shared/lib/counted.ts';
 import type { Candidate } from '../../../shared/model/plan.ts';
 import { isBlankDisk } from '../../../shared/model/slot.ts';

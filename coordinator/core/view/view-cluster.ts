@@ -35,7 +35,7 @@ export function viewCluster(state: State, now: number): Cluster {
   const owners = ownersAmong(servers, dead);
   const volumes = viewVolumes(servers, owners, { now, missingSince: state.missingSince });
   const slots = keepLast(() => viewSlots(servers, volumes, owners));
-  const withUnknownSlots = keepLast(() => findUnknownSlots(state, servers));
+  const serversWithUnknownSlots = keepLast(() => findUnknownSlots(state, servers));
   return {
     now,
     servers,
@@ -43,8 +43,8 @@ export function viewCluster(state: State, now: number): Cluster {
     get slots() {
       return slots();
     },
-    get withUnknownSlots() {
-      return withUnknownSlots();
+    get serversWithUnknownSlots() {
+      return serversWithUnknownSlots();
     },
     retiring: retiringServers(state),
     volumes: state.shares.length === 0 ? volumes : withPromises(volumes, state.shares),

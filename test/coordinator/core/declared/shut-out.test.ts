@@ -1,5 +1,4 @@
 // Who loses Gluster with a new declaration of the firewall, by who is connected and who is in the pool.
-
 import { expect, test } from 'vitest';
 import { findShutOut } from '../../../../coordinator/core/declared/shut-out.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';

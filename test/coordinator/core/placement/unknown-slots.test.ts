@@ -1,5 +1,4 @@
 // A server whose slots are unknown may have free ones. Mortar neither buys disks instead, nor places bricks as if its zone did not exist.
-
 import { describe, expect, test } from 'vitest';
 import { exportCluster } from '../../../../coordinator/core/declared/export-cluster.ts';
 import { consentsIn, previewDeclared } from '../../../../coordinator/core/declared/preview-declared.ts';
@@ -9,6 +8,7 @@ import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts'
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { present } from '../../../../shared/lib/assert.ts';
+import { hourMs } from '../../../../shared/lib/time.ts';
 import type { AbsolutePath, ServerName, VolumeName } from '../../../../shared/model/names.ts';
 import type { Report, SectionName } from '../../../../shared/model/report.ts';
 import {
@@ -140,4 +140,35 @@ test('the export names the server whose slots are missing', () => {
   expect(exportCluster(null, view).omissions).toEqual([
     'slots of gluster2 may be left out: they could not be read',
   ]);
+});
+
+test.each([
+  ['proposed', 'plan'],
+  ['cancelled', 'auto'],
+] as const)('no other expansion replaces a %s one whose slot is unknown', (status, mode) => {
+  const plan = present(decide(twoServers, autoPolicy).plan, 'the plan');
+  const ending = status === 'cancelled' && { endedAt: morning - 2 * hourMs, cancelledBy: 'admin' };
+  const plans = new Map([[plan.id, { ...proposePlan(plan), status, ...ending }]]);
+  const found = decide(
+    { ...twoRacks, zones: {} },
+    { ...autoPolicy, mode },
+    {
+      change: without('slots'),
+      rest: { plans },
+    },
+  );
+  expect(found).toMatchObject({ plan: null, changed: null, decision: { reasons: [noData] } });
+});
+
+test('a new volume does not wait for a server that its policy excludes', () => {
+  const state = buildState(twoRacks, {
+    ...declaringVolume({ gluster1: '10.0.0.1', gluster2: '10.0.0.2' }),
+    policies: {
+      vol2: { placement: { ...autoPolicy.placement, excludeServers: ['gluster2' as ServerName] } },
+    },
+    change: without('slots'),
+  });
+  expect(previewRequest(state, { kind: 'create-volume', volume: vol2 }, morning)).toMatchObject({
+    decision: { kind: 'proposed' },
+  });
 });
