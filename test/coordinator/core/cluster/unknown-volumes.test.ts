@@ -141,7 +141,7 @@ test('the deletion of a share ends with its volume only when all servers have ha
 test.each<[PlanRequest, ClusterSpec]>([
   [{ kind: 'retire', server: 'gluster2' as ServerName }, together],
   [{ kind: 'form-pool' }, apart],
-])('a proposal to $0.kind stays while the other server is offline', (request, pool) => {
+])('the proposal for %j stays while the other server is offline', (request, pool) => {
   const spec = declaring(declare({ gluster1: '10.0.0.1', gluster2: '10.0.0.2' }));
   const plan = proposed(buildState(pool, spec), request);
   const state = buildState(pool, { ...spec, silentMs: { gluster1: hourMs } });
