@@ -77,3 +77,6 @@ export const Brick = Type.Object({
   replicas: Type.Optional(Nullable(Type.Array(BrickReplica, { maxItems: mostSessions }))),
 });
 export type Brick = Static<typeof Brick>;
+
+/** Agents stop counting pending heals here, so the real number may be higher. */
+export const mostPendingHeals = 100_000;

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { AssertionError } from '../../../shared/lib/assert.ts';
 import { systemCodeOf } from '../../../shared/lib/errors.ts';
 import type { MountTable } from '../../../shared/lib/mount-table.ts';
-import { Brick, mostBricks } from '../../../shared/model/brick.ts';
+import { Brick, mostBricks, mostPendingHeals } from '../../../shared/model/brick.ts';
 import type { BrickWalk } from '../../../shared/model/brick-walk.ts';
 import { Compile } from '../../../shared/model/compile.ts';
 import type { AbsolutePath, VolumeId, VolumeName } from '../../../shared/model/names.ts';
@@ -24,8 +24,6 @@ import {
   readBrickShares,
 } from './read-brick-attributes.ts';
 
-/** Pending heals are counted up to this limit; a higher number adds no information. */
-const maxPendingHeals = 100_000;
 /** A brick on a failed disk takes 9 s, so the look ends in time with a dozen of them. */
 const maxAtOnce = 4;
 /** A healthy disk responds in ms; counting 100,000 entries takes a second on a slow one. */
@@ -189,7 +187,7 @@ async function readMarks(path: string, filesystem: Filesystem): Promise<string[]
     for await (const entry of await filesystem.opendir(join(path, '.glusterfs/indices/xattrop'))) {
       if (entry.name.startsWith('xattrop-')) continue;
       marks.push(entry.name);
-      if (marks.length === maxPendingHeals) break;
+      if (marks.length === mostPendingHeals) break;
     }
   } catch {
     // No index, no directory or a failed disk: the number is unknown, not 0.

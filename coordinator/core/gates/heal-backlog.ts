@@ -1,4 +1,5 @@
 // Finds the bricks with pending heals, which block most changes, from the number of marks in their heal indices.
+import { mostPendingHeals } from '../../../shared/model/brick.ts';
 import type { VolumeKind } from '../../../shared/model/volume.ts';
 import type { ClusterBrick, ClusterVolume } from '../cluster/cluster.ts';
 import { listBricks } from '../cluster/wording.ts';
@@ -64,6 +65,14 @@ export function unhealed(kind: VolumeKind, bricks: readonly ClusterBrick[]): Clu
  */
 export function hasOnlyCopies(kind: VolumeKind, member: ClusterBrick): boolean {
   return member.isUp === false && healsOf(member) > (kind === 'disperse' ? marksInFlight : 0);
+}
+
+/** Why equal numbers of marks on `bricks` of one set do not show that they have the same data; null if all were counted. */
+export function whyNotCompared(bricks: readonly ClusterBrick[]): string | null {
+  const uncounted = bricks.filter((member) => member.isUp === true && healsOf(member) >= mostPendingHeals);
+  return uncounted.length < 2
+    ? null
+    : `${listBricks(uncounted)} have too many pending heals to count, so one of them may lack data`;
 }
 
 /** Whether the process of the brick, which is down, may run again: its server is online, and its disk can be written. */

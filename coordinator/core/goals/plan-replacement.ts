@@ -5,7 +5,7 @@ import type { ServerName } from '../../../shared/model/names.ts';
 import type { Step } from '../../../shared/model/step.ts';
 import { brickSpec, type ClusterSlot } from '../cluster/cluster.ts';
 import { inPercent } from '../cluster/wording.ts';
-import { hasOnlyCopies, mayStart } from '../gates/heal-backlog.ts';
+import { hasOnlyCopies, mayStart, whyNotCompared } from '../gates/heal-backlog.ts';
 import { brickHost } from '../membership/brick-host.ts';
 import { type BrickInSet, livenessOf } from '../membership/brick-in-set.ts';
 import type { ChosenBrick } from '../placement/brick-set.ts';
@@ -55,6 +55,8 @@ export function planReplacement(input: ReplacementInput): Replacement {
     `${healed} of ${volume.volume.name} will be healed to the new brick`,
     warnOfFill(input),
     warnOfLoss(input),
+    // Only a warning: the marks for a dead brick stay until it is replaced.
+    whyNotCompared(found.others),
     naming,
     ...sessionNote(volume),
   ].filter((reason) => reason !== null);

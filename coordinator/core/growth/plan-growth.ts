@@ -13,14 +13,12 @@ import { whatIsNotTold } from '../gates/unsupported-volume.ts';
 import { closedGrowthGates, whyHealing } from '../gates/volume-gates.ts';
 import { whyAddDiverges } from '../membership/allow-list.ts';
 import { brickHost } from '../membership/brick-host.ts';
-import { poolOf } from '../membership/pool.ts';
-import { awaitedServers, describeAwaited, isSlotAwaited } from '../placement/awaited-servers.ts';
 import { addSpace, shapeOf } from '../placement/brick-set.ts';
 import { type PlacementInput, rulesOf } from '../placement/placement-request.ts';
 import { reservationsFor } from '../placement/reservations.ts';
 import { checkGrowth } from '../plans/check-growth.ts';
 import type { PlanFor } from '../plans/goal-rule.ts';
-import { bricksToAdd, whyNoLongerHolds } from '../plans/plan-validity.ts';
+import { whyNoLongerHolds } from '../plans/plan-validity.ts';
 import type { VolumeContext } from '../plans/policy-of.ts';
 import { mostNotChosen } from '../plans/propose-plan.ts';
 import { describeViolation } from '../plans/violation.ts';
@@ -63,7 +61,7 @@ export function planGrowth(wanted: Growth): GrowthPlan {
   const noGain = whyNoGain(volume) ?? whyBricksAddNothing(volume, policy);
   const inPlace = noGain === null ? planInPlace(growth) : null;
   if (inPlace !== null) return inPlace;
-  const refusal = noGain ?? whyAddDiverges(cluster, volume) ?? whyProposalWaits(growth);
+  const refusal = noGain ?? whyAddDiverges(cluster, volume);
   if (refusal !== null) {
     return {
       kind: 'refused',
@@ -85,17 +83,6 @@ export function planGrowth(wanted: Growth): GrowthPlan {
   return proposal.status === 'cancelled'
     ? planBricks({ ...growth, proposal: undefined }, null)
     : planBricks(growth, changed);
-}
-
-/** A slot that is unknown for a moment must end neither a proposal nor an operator's refusal of it. */
-function whyProposalWaits({ cluster, volume, policy, proposal }: Growth): string | null {
-  // An automatic expansion does not wait for a proposal that other slots can replace.
-  if (proposal === undefined || (proposal.status === 'proposed' && policy.mode === 'auto')) return null;
-  const bricks = bricksToAdd(proposal.plan);
-  const hosts = new Set(bricks.filter((brick) => isSlotAwaited(cluster, brick)).map(({ host }) => host));
-  if (hosts.size === 0) return null;
-  const awaited = awaitedServers(poolOf(cluster, volume), { cluster, ...policy.placement });
-  return describeAwaited(awaited.filter(({ name }) => hosts.has(name)));
 }
 
 /** The sentences of all closed gates for a growth that would start now. */
