@@ -1,11 +1,14 @@
 // The shares as they are stored: those that exist, and what is left to do for deleted ones. They cannot be derived from the servers, because
 // a directory with a quota may have been created by hand.
 import { type Static, Type } from 'typebox';
+import { VolumeId } from './names.ts';
 import { mostShares, Share, ShareName } from './share.ts';
 
 export const DeletedShare = Type.Object({
   name: ShareName,
   volume: Share.properties.volume,
+  /** Set if files are deleted: another volume may get the same name meanwhile. */
+  volumeId: Type.Optional(VolumeId),
   /** Whether its files are deleted too. Otherwise only its clients and its limit are removed. */
   deletesFiles: Type.Boolean(),
   /** In ms since 1970. */

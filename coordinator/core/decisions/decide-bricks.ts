@@ -6,11 +6,21 @@ import { type Wait, waitAfterLast, waitForWindow } from '../growth/hold-and-cool
 import { plansOfKind, refusalsAmong } from '../growth/past-growths.ts';
 import { type NoGrowth, type PlannedGrowth, planGrowth, planInPlace } from '../growth/plan-growth.ts';
 import type { Growth } from '../growth/size-growth.ts';
+import { poolOf } from '../membership/pool.ts';
+import { awaitedServers, describeAwaited, isSlotAwaited } from '../placement/awaited-servers.ts';
 import type { RecordFor } from '../plans/goal-rule.ts';
+import { bricksToAdd } from '../plans/plan-validity.ts';
 import { newestOpen } from '../plans/stored-plans.ts';
 import { decideDisks } from './decide-disks.ts';
 import { noDeviceGrown, withRelief } from './decide-rebalance.ts';
-import { type Answer, describeCrossing, type Question, waitAfterCancel, waiting } from './question.ts';
+import {
+  type Answer,
+  blocked,
+  describeCrossing,
+  type Question,
+  waitAfterCancel,
+  waiting,
+} from './question.ts';
 
 /** The decision to grow the filesystems of a volume with the space `before`, or to wait; null if none can be grown. */
 export function decideInPlace(question: Question, before: Space): Answer | null {
@@ -44,6 +54,9 @@ function whetherPlanned(question: Question): Answer {
       : [noDeviceGrown, `a rebalance alone is not planned: ${balancing.whyNot ?? balancing.whyNotEnough}`];
   const wanted = { ...question, before: volume.space, trigger, others };
   const proposal = earlierPlanOf(question);
+  const unknown = whyProposalWaits({ ...wanted, proposal });
+  if (unknown !== null)
+    return decideInPlace(question, volume.space) ?? blocked(question, 'cannot be expanded now', [unknown]);
   const growth = planGrowth({ ...wanted, proposal });
   if (growth.kind !== 'planned') return answerNoGrowth(wanted, growth);
   return whetherRefused(question, growth, proposal) ?? answerGrowth(question, growth);
@@ -53,6 +66,17 @@ function whetherPlanned(question: Question): Answer {
 function earlierPlanOf({ state, volume, now }: Question): RecordFor<'grow'> | undefined {
   const growths = plansOfKind(state, volume.volume, 'grow');
   return newestOpen(growths) ?? refusalsAmong(growths, now)[0];
+}
+
+/** A slot that is unknown for a moment must end neither a proposal nor an operator's refusal of it. */
+function whyProposalWaits({ cluster, volume, policy, proposal }: Growth): string | null {
+  // An automatic expansion does not wait for a proposal that other slots can replace.
+  if (proposal === undefined || (proposal.status === 'proposed' && policy.mode === 'auto')) return null;
+  const bricks = bricksToAdd(proposal.plan);
+  const hosts = new Set(bricks.filter((brick) => isSlotAwaited(cluster, brick)).map(({ host }) => host));
+  if (hosts.size === 0) return null;
+  const awaited = awaitedServers(poolOf(cluster, volume), { cluster, ...policy.placement });
+  return describeAwaited(awaited.filter(({ name }) => hosts.has(name)));
 }
 
 function whetherRefused(

@@ -5,6 +5,7 @@ import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import { didYouMean } from '../../../shared/lib/did-you-mean.ts';
 import type { ErrorCode } from '../../../shared/lib/errors.ts';
 import { withFreeId } from '../../../shared/model/export-ids.ts';
+import type { VolumeId, VolumeName } from '../../../shared/model/names.ts';
 import {
   filesOfShare,
   mostShareClients,
@@ -82,7 +83,18 @@ export function changeShares(state: State, cluster: Cluster, change: ShareChange
       const sentence = `${mostShares} deleted shares are still in their volumes, which is the maximum: try again when these volumes can be changed`;
       return refuse('conflict', sentence);
     }
-    const end = { name, volume, deletesFiles: change.deletesFiles, deletedAt: cluster.now };
+    const volumeId = change.deletesFiles ? onlyVolumeId(cluster, volume) : undefined;
+    if (volumeId === null) {
+      const sentence = `the files of ${name} cannot be deleted now: the servers report no volume ${volume}, or several. See mortar health, or delete the share without --delete-files`;
+      return refuse('conflict', sentence);
+    }
+    const end = {
+      name,
+      volume,
+      ...(volumeId && { volumeId }),
+      deletesFiles: change.deletesFiles,
+      deletedAt: cluster.now,
+    };
     const changes = { deleted: [...deleted, end], adopted, changedAt: cluster.now };
     return { ok: true, sharing: { shares: others, changes } };
   }
@@ -110,6 +122,16 @@ export function changeShares(state: State, cluster: Cluster, change: ShareChange
   );
   const share = { ...changed, allow: [...changed.allow, ...added] };
   return replace(state, cluster, others, share, { deleted, adopted }, known.size);
+}
+
+/** Null unless exactly one volume has that name. Bricks also show the volumes of a glusterd that is down. */
+function onlyVolumeId({ servers, volumes }: Cluster, name: VolumeName): VolumeId | null {
+  const bricks = servers.flatMap(({ gluster, bricks }) => (gluster === null ? bricks : []));
+  const [id = null, ...others] = new Set([
+    ...volumes.flatMap(({ volume }) => (volume.name === name ? volume.id : [])),
+    ...bricks.flatMap(({ volume, volumeId }) => (volume === name ? volumeId : [])),
+  ]);
+  return others.length === 0 ? id : null;
 }
 
 /** The keys of the share after `change`, or its refusal. */

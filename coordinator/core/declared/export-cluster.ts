@@ -6,7 +6,7 @@ import { type DeclaredCluster, machinesOf, namesOf } from '../../../shared/model
 import type { ServerName } from '../../../shared/model/names.ts';
 import { hasFailed, seen } from '../../../shared/model/section.ts';
 import type { Cluster, ClusterServer } from '../cluster/cluster.ts';
-import { whyVolumesUnknown } from '../cluster/unread.ts';
+import { whyVolumesUnknown } from '../cluster/unknown-volumes.ts';
 import { listed } from '../cluster/wording.ts';
 import { exportMounts } from './export-mounts.ts';
 import { slotsToDeclare } from './export-slots.ts';

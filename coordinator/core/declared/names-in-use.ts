@@ -2,7 +2,7 @@
 // refused. It is also refused while it is unknown which names are in use.
 import { type DeclaredCluster, machinesOf, namesOf } from '../../../shared/model/declared-cluster.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import { whyVolumesUnknown } from '../cluster/unread.ts';
+import { whyVolumesUnknown } from '../cluster/unknown-volumes.ts';
 
 /** Why `after` cannot replace `before`, one sentence for each name that Gluster still uses. */
 export function namesStillInUse(

@@ -1,12 +1,11 @@
 // What is left to do for shares, as pieces of work like those of the declaration, and what remains when it is done.
-import type { VolumeName } from '../../../shared/model/names.ts';
 import type { DeletedShare, ShareIntents } from '../../../shared/model/share-intents.ts';
 import type { Step } from '../../../shared/model/step.ts';
-import { type Cluster, type ClusterServer, volumeByName } from '../cluster/cluster.ts';
+import { type Cluster, type ClusterServer, volumeById, volumeByName } from '../cluster/cluster.ts';
 import { shareUseOf } from '../cluster/share-use.ts';
-import { freshReportMs, type State } from '../cluster/state.ts';
+import type { State } from '../cluster/state.ts';
 import { isDeclaredVolume } from '../cluster/unknown-names.ts';
-import { whyVolumesUnknown } from '../cluster/unread.ts';
+import { haveAllReported, whyVolumesUnknown } from '../cluster/unknown-volumes.ts';
 import { shareSteps } from '../goals/set-shares-goal.ts';
 import type { DeclaredWork } from './declared-work.ts';
 
@@ -59,17 +58,17 @@ export function settleShares(state: State, cluster: Cluster): ShareIntents | und
 
 /** Whether a plan has removed the rest of the share, or its volume is gone. */
 function hasEnded(share: DeletedShare, state: State, cluster: Cluster): boolean {
-  return isGone(share.volume, state, cluster) || endingsOf(share, state).some(({ isDone }) => isDone);
+  return isGone(share, state, cluster) || endingsOf(share, state).some(({ isDone }) => isDone);
 }
 
 /** A volume is also missing in the cluster while no glusterd of its pool responds or can read it, and after a start without cache.db. */
-function isGone(volume: VolumeName, { steadySince }: State, cluster: Cluster): boolean {
+function isGone({ volume, volumeId }: DeletedShare, state: State, cluster: Cluster): boolean {
   const mayHaveIt = (server: ClusterServer): boolean =>
     whyVolumesUnknown(cluster, server) !== null ||
     (server.gluster === null && server.bricks.some((brick) => brick.volume === volume));
   return (
-    volumeByName(cluster, volume) === undefined &&
-    cluster.now - steadySince >= freshReportMs &&
+    (volumeId === undefined ? volumeByName(cluster, volume) : volumeById(cluster, volumeId)) === undefined &&
+    haveAllReported(state, cluster.now) &&
     cluster.servers.some(({ isFresh, gluster }) => isFresh && gluster !== null) &&
     !cluster.servers.some(mayHaveIt)
   );

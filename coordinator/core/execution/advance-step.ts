@@ -6,7 +6,7 @@ import type { Step, StepKind, StepOf } from '../../../shared/model/step.ts';
 import { nextOpening } from '../../../shared/model/window.ts';
 import { type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
-import { listsWholePool } from '../cluster/unread.ts';
+import { listsWholePool } from '../cluster/unknown-volumes.ts';
 import { atTime } from '../cluster/wording.ts';
 import { policyOf } from '../plans/policy-of.ts';
 import { afterOrder, sentenceOf } from './after-order.ts';

@@ -3,8 +3,10 @@ import { isWithin } from '../../../shared/lib/mount-table.ts';
 import { mountUnitName } from '../../../shared/lib/mount-unit-name.ts';
 import type { AbsolutePath, ServerName } from '../../../shared/model/names.ts';
 import { seen } from '../../../shared/model/section.ts';
+import type { Slot } from '../../../shared/model/slot.ts';
 import { bricksOf, type Cluster, serverNamed } from '../cluster/cluster.ts';
-import { whyVolumesUnknown } from '../cluster/unread.ts';
+import { slotAt } from '../cluster/cluster-index.ts';
+import { whyVolumesUnknown } from '../cluster/unknown-volumes.ts';
 
 /** Why the disk of `mountPoint` must stay, in one sentence; null if it is certainly unused. */
 export function whyDiskNeeded(
@@ -24,7 +26,17 @@ export function whyDiskNeeded(
     );
     if (found !== undefined) return `the brick ${found.brick.path} of ${volume.volume.name} is on the disk`;
   }
-  if (!seen(filesystems)?.some((each) => each.mountPoint === mountPoint)) return null;
+  if (!seen(filesystems)?.some((each) => each.mountPoint === mountPoint))
+    return whyUsedElsewhere(slotAt(cluster, name, mountPoint)?.slot);
   const unmount = `systemctl disable --now '${mountUnitName(mountPoint)}'`;
   return `the disk is mounted. If nothing on it is needed, unmount it on ${name}: ${unmount}`;
+}
+
+/** A disk that exists but is refused may be mounted in another place, or hold data that Mortar has not written. */
+function whyUsedElsewhere(slot: Slot | undefined): string | null {
+  if (slot?.problem?.code === 'unreadable')
+    return `the state of the disk is unknown: ${slot.problem.sentence}`;
+  return slot?.disk?.state === 'refused' && slot.disk.deviceNumber !== null
+    ? `the disk may be in use: ${slot.disk.sentence}. If it is not needed, delete it at the provider first`
+    : null;
 }

@@ -81,7 +81,9 @@ export function unsettledSlots(state: State, cluster: Cluster, volume: VolumeNam
   });
   const online = servers.map(({ name }) => name).filter((name) => serverNamed(cluster, name)?.isFresh);
   const unseen = [...unreported, ...lateDisks(state, cluster, online)];
-  const disks = disksToPrepare(state, cluster).map(({ subject }) => `the disk of ${subject} comes first`);
+  const disks = disksToPrepare(state, cluster)
+    .filter(({ request }) => !excludeServers.includes(request.server))
+    .map(({ subject }) => `the disk of ${subject} comes first`);
   return { sentences: [...unseen, ...disks], areSeen: unseen.length === 0 };
 }
 

@@ -4,7 +4,7 @@ import type { Plan } from '../../../shared/model/plan.ts';
 import type { Step } from '../../../shared/model/step.ts';
 import { brickSpec, type Cluster, type ClusterVolume, volumeById, volumeByName } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
-import { listsWholePool } from '../cluster/unread.ts';
+import { isPoolKnown } from '../cluster/unknown-volumes.ts';
 import { whyUnsupported } from '../gates/unsupported-volume.ts';
 import { answerWithoutPlan } from '../plans/answer-preview.ts';
 import type { GoalRule, NotFound, Preview } from '../plans/goal-rule.ts';
@@ -71,7 +71,11 @@ export function whyObsolete(state: State, cluster: Cluster, plan: Plan): string 
   const volumes = volumesOf(goal);
   const gone = volumes.find(({ volumeId }) => volumeById(cluster, volumeId) === undefined);
   if (gone !== undefined) {
-    const isCertain = steps.some(({ server }) => listsWholePool(cluster, server));
+    const isCertain = isPoolKnown(
+      state,
+      cluster,
+      steps.map(({ server }) => server),
+    );
     return isCertain ? `the volume ${gone.volume} no longer exists` : null;
   }
   const newest = newestProposal(state, goal);

@@ -8,7 +8,7 @@ import type { ServerName } from '../../../shared/model/names.ts';
 import { brickSpec, type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { noSuchServer } from '../cluster/unknown-names.ts';
-import { listsWholePool } from '../cluster/unread.ts';
+import { isPoolKnown } from '../cluster/unknown-volumes.ts';
 import { ongoing } from '../execution/concurrent-plans.ts';
 import { whyNotDetachable } from '../gates/detach-gate.ts';
 import { closedGatesOfPoolItself, hiddenFrom } from '../gates/pool-gates.ts';
@@ -66,8 +66,9 @@ export const retireGoal: GoalRule<'retire'> = {
 
   check: checkRetirement,
 
-  whyObsolete(_, cluster, { goal, steps }) {
-    if (!steps.some(({ server }) => server !== goal.server && listsWholePool(cluster, server))) return null;
+  whyObsolete(state, cluster, { goal, steps }) {
+    const others = steps.map(({ server }) => server).filter((server) => server !== goal.server);
+    if (!isPoolKnown(state, cluster, others)) return null;
     const isMember = cluster.servers.some(
       ({ isFresh, gluster }) => isFresh && gluster?.peers.some(({ uuid }) => uuid === goal.peer),
     );

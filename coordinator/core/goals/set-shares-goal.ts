@@ -72,7 +72,9 @@ function stepsFor(
 ): Step[] {
   const { name, id } = volume.volume;
   const shares = state.shares.filter((share) => share.volume === name);
-  const deleted = (state.shareChanges?.deleted ?? []).filter((share) => share.volume === name);
+  const deleted = (state.shareChanges?.deleted ?? []).filter(
+    (share) => share.volume === name && (share.volumeId ?? id) === id,
+  );
   const server = serverFor(volume);
   if (shares.length + deleted.length === 0 || server === undefined) return [];
   const of = { server, volume: name, volumeId: id };

@@ -11,11 +11,16 @@ import {
   serverNamed,
 } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
-import { whyVolumesUnknown } from '../cluster/unread.ts';
+import { whyVolumesUnknown } from '../cluster/unknown-volumes.ts';
 import { freshReportsOf } from '../cluster/volume-reports.ts';
 import { listBricks, listed, listNames } from '../cluster/wording.ts';
 import { mayRunUntil } from '../execution/latest-possible-end.ts';
-import { describeUnknownBacklog, healBacklog, unknownBacklog } from '../gates/heal-backlog.ts';
+import {
+  describeUnknownBacklog,
+  healBacklog,
+  unknownBacklog,
+  whyNotCompared,
+} from '../gates/heal-backlog.ts';
 import { neededBricks } from '../health/volume-condition.ts';
 import { toleratedLosses } from '../membership/brick-in-set.ts';
 import { knownNames } from '../membership/known-names.ts';
@@ -47,6 +52,7 @@ export function foreseeOutage(state: State, cluster: Cluster, server: ClusterSer
       ...sets.flatMap(whyLost),
       ...whyQuorumLost(cluster, server),
       ...pendingHeals(cluster, server),
+      ...sets.flatMap(({ set }) => whyNotCompared(set.bricks) ?? []),
       ...volumes.flatMap((volume) => whyRebalancing(cluster, volume)),
       ...whyOrdered(state, cluster.now),
     ],

@@ -6,6 +6,7 @@ import type { Plan } from '../../../shared/model/plan.ts';
 import type { Step, StepOf } from '../../../shared/model/step.ts';
 import { brickSpec, type Cluster, filesystemAt, serverNamed } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
+import { whyVolumesUnknown } from '../cluster/unknown-volumes.ts';
 import { broken, brokenIf, type Violation } from './violation.ts';
 
 /** Violations by the steps of `plan` that format a disk, and by bricks on disks that no step formats. */
@@ -73,8 +74,10 @@ export function checkDisk(
   if (filesystemAt(cluster, server, mountPoint) !== undefined) no(`a filesystem is mounted on ${where}`);
   const [brick] = slot.bricks;
   // A disk that has lost its mount may contain bricks. Mounting it restores them, but a new filesystem would replace them.
-  if (brick !== undefined && !(disk.state === 'unmounted' && states.includes(disk.state))) {
-    no(`the brick ${brick.path} of ${brick.volume} belongs on the disk of ${where}`);
-  }
+  if (disk.state === 'unmounted' && states.includes(disk.state)) return found;
+  if (brick !== undefined) no(`the brick ${brick.path} of ${brick.volume} belongs on the disk of ${where}`);
+  const owner = serverNamed(cluster, server);
+  const unknown = owner && whyVolumesUnknown(cluster, owner);
+  if (unknown != null) found.push(broken(6, `a brick may belong on the disk of ${where}: ${unknown}`));
   return found;
 }

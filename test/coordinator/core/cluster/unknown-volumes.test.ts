@@ -1,7 +1,7 @@
 // A volume that no glusterd can report still exists. Nothing may conclude that it is gone.
 import { describe, expect, test } from 'vitest';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
-import { whyVolumesUnknown } from '../../../../coordinator/core/cluster/unread.ts';
+import { whyVolumesUnknown } from '../../../../coordinator/core/cluster/unknown-volumes.ts';
 import { changeShares } from '../../../../coordinator/core/declared/change-shares.ts';
 import { exportCluster } from '../../../../coordinator/core/declared/export-cluster.ts';
 import { namesStillInUse } from '../../../../coordinator/core/declared/names-in-use.ts';
@@ -77,6 +77,18 @@ describe.each([
     ).not.toBeNull();
   });
 
+  test('a disk that looks blank is not formatted', () => {
+    const damaged = look({ ...apart, servers: alikeServers(2, { b1: { isBlank: true } }) }, { change });
+    const request = {
+      kind: 'prepare-disk',
+      server: first.name,
+      mountPoint: '/bricks/b1' as AbsolutePath,
+    } as const;
+    expect(previewRequest(damaged.state, request, morning)).toMatchObject({
+      decision: { kind: 'blocked', reasons: expect.arrayContaining([expect.stringContaining(why)]) },
+    });
+  });
+
   test('its history stays', () => {
     const keys = takeSamples(look(apart, {}).cluster).samples.map(({ key }) => key);
     expect(keys).toHaveLength(1);
@@ -146,4 +158,11 @@ test.each<[PlanRequest, ClusterSpec]>([
   const plan = proposed(buildState(pool, spec), request);
   const state = buildState(pool, { ...spec, silentMs: { gluster1: hourMs } });
   expect(whyObsolete(state, viewCluster(state, morning), plan)).toBeNull();
+});
+
+test('a proposal ends when its volume and all its servers have left the cluster', () => {
+  const plan = proposed(look(apart, {}).state, { kind: 'grow', volume: share.volume });
+  const { state, cluster } = look({ servers: { gluster9: {} }, volumes: {} }, {});
+  expect(whyObsolete({ ...state, steadySince: morning }, cluster, plan)).toBeNull();
+  expect(whyObsolete(state, cluster, plan)).toBe('the volume vol1 no longer exists');
 });

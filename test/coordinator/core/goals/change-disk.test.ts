@@ -6,7 +6,7 @@ import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { AbsolutePath, ServerName } from '../../../../shared/model/names.ts';
 import { describeStep } from '../../../../shared/model/step.ts';
-import { buildState, GiB, morning, onServer } from '../../../support/cluster-builder.ts';
+import { buildState, GiB, morning, onServer, seenValue } from '../../../support/cluster-builder.ts';
 import { cluster } from '../../../support/decided-growth.ts';
 import type { DiskSpec } from '../../../support/disk-spec.ts';
 import { diskSupply, providedDisk } from '../../../support/disk-supply.ts';
@@ -102,4 +102,22 @@ test('a disk of the wanted size needs no change', () => {
 test('other disks are never changed', () => {
   const why = 'Mortar has not created a disk for gluster1:/bricks/mortar-1';
   expect(preview(null, { isBlank: true }, { providedDisks: new Map() })).toBe(why);
+});
+
+test.each([
+  ['is mounted in another place', '252:0', 'disk-refused', /^the disk may be in use: /],
+  ['cannot be checked', null, 'unreadable', /^the state of the disk is unknown: /],
+  ['no longer exists', null, 'disk-refused', /^unused$/],
+] as const)('whether a disk is needed that %s', (_, deviceNumber, code, expected) => {
+  const disks = { old: { isBlank: true, problem: { code, sentence: 'a problem' } } };
+  const change = onServer('gluster1', ({ slots }) => {
+    const value = seenValue(slots).map((slot) => ({
+      ...slot,
+      disk: { ...slot.disk, state: 'refused', deviceNumber },
+    }));
+    return { slots: { ...slots, value } as typeof slots };
+  });
+  const view = viewCluster(buildState({ servers: { gluster1: disks }, volumes: {} }, { change }), morning);
+  const place = { server: 'gluster1' as ServerName, mountPoint: '/bricks/old' as AbsolutePath };
+  expect(whyDiskNeeded(view, place) ?? 'unused').toMatch(expected);
 });

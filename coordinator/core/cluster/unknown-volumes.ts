@@ -1,0 +1,47 @@
+// Tells a volume or peer that is gone from one that no server can report at the moment.
+import { hasFailed } from '../../../shared/model/section.ts';
+import { bricksOf, type Cluster, type ClusterServer, serverNamed, volumeById } from './cluster.ts';
+import { freshReportMs, type State } from './state.ts';
+import { describeUnread, hiddenVolumes } from './unread.ts';
+
+/** Why `server` may have bricks of a volume that is missing in `cluster`; null if it has none, or is offline. */
+export function whyVolumesUnknown(cluster: Cluster, server: ClusterServer): string | null {
+  const { name, isFresh, role, state } = server;
+  const [hidden] = hiddenVolumes([server], cluster);
+  if (hidden !== undefined) return describeUnread(name, hidden.entry);
+  const { gluster, bricks } = state.report.sections;
+  if (!isFresh || role === 'client' || !hasFailed(gluster)) return null;
+  // Agents read their bricks from the files of glusterd, which are missing if it has never run.
+  const areBricksKnown = !hasFailed(bricks) || (bricks.code === 'bad-output' && bricks.lastSeenAt === null);
+  const areKnown = areBricksKnown
+    ? server.bricks.every(({ volumeId }) => volumeById(cluster, volumeId) !== undefined)
+    : isKnownToPeer(cluster, server);
+  return areKnown ? null : `no glusterd reports the volumes of ${name} (to see why: mortar servers ${name})`;
+}
+
+/** Whether another glusterd lists `server` as a peer or with a brick, and so has the same volumes. */
+function isKnownToPeer({ servers, volumes }: Cluster, server: ClusterServer): boolean {
+  return (
+    servers.some(({ gluster }) => gluster?.peers.some(({ hostNames }) => hostNames.includes(server.name))) ||
+    volumes.some((volume) => bricksOf(volume).some((brick) => brick.server === server))
+  );
+}
+
+/** Whether the server called `name` is online and reports all peers and volumes of its pool, so that missing ones are gone. */
+export function listsWholePool(cluster: Cluster, name: string): boolean {
+  const server = serverNamed(cluster, name);
+  return server?.isFresh === true && server.gluster !== null && !server.gluster.unread?.length;
+}
+
+/** Whether every running agent has had time to report. After a start without cache.db, the others are missing until then. */
+export function haveAllReported({ steadySince }: State, now: number): boolean {
+  return now - steadySince >= freshReportMs;
+}
+
+/** Whether something that is missing in the pool of `servers` is gone: one of them lists the whole pool, or all have left the cluster. */
+export function isPoolKnown(state: State, cluster: Cluster, servers: readonly string[]): boolean {
+  return (
+    servers.some((name) => listsWholePool(cluster, name)) ||
+    (haveAllReported(state, cluster.now) && servers.every((name) => serverNamed(cluster, name) === undefined))
+  );
+}

@@ -1,0 +1,59 @@
+// The files of a share are deleted only in its own volume, never in another one of the same name.
+import { expect, test } from 'vitest';
+import type { State } from '../../../../coordinator/core/cluster/state.ts';
+import { changeShares } from '../../../../coordinator/core/declared/change-shares.ts';
+import { reconcile } from '../../../../coordinator/core/reconcile.ts';
+import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
+import type { Report } from '../../../../shared/model/report.ts';
+import type { Share } from '../../../../shared/model/share.ts';
+import {
+  alikeServers,
+  buildState,
+  type ClusterSpec,
+  GiB,
+  morning,
+} from '../../../support/cluster-builder.ts';
+
+const twoPools: ClusterSpec = {
+  servers: alikeServers(2, { b1: {} }),
+  pools: [['gluster1'], ['gluster2']],
+  volumes: {
+    vol1: { kind: 'distribute', bricks: ['gluster1:b1/brick'] },
+    vol2: { kind: 'distribute', bricks: ['gluster2:b1/brick'] },
+  },
+};
+const share = { name: 'docs', volume: 'vol1', size: GiB, allow: ['10.1.0.1'], nfs: false } as Share;
+const rest = { shares: [share], shareChanges: { adopted: [share.name], deleted: [], changedAt: 0 } };
+
+const renaming =
+  (from: string, to: string) =>
+  (report: Report): Report =>
+    JSON.parse(JSON.stringify(report).replaceAll(`"${from}"`, `"${to}"`));
+
+const deleteFiles = (state: State) =>
+  changeShares(state, viewCluster(state, morning), { kind: 'delete', name: share.name, deletesFiles: true });
+
+test.each([[[]], [['gluster1']]])(
+  'with two volumes of the name and no glusterd on %j, the request is refused',
+  (withoutGlusterd) => {
+    const state = buildState({ ...twoPools, withoutGlusterd }, { rest, change: renaming('vol2', 'vol1') });
+    expect(deleteFiles(state)).toMatchObject({ ok: false, sentence: expect.stringContaining('or several') });
+  },
+);
+
+test('a pending deletion ends without an order if the volume is created again', () => {
+  const result = deleteFiles(buildState(twoPools, { rest }));
+  if (!result.ok) throw new Error(result.sentence);
+  const pending = { shareChanges: result.sharing.changes };
+  expect(reconcile(buildState(twoPools, { rest: pending }), morning).orders).toMatchObject([
+    { step: { server: 'gluster1', files: 'delete' } },
+  ]);
+  const change = renaming(
+    `${pending.shareChanges.deleted[0]?.volumeId}`,
+    '99999999-0000-4000-8000-000000000000',
+  );
+  expect(reconcile(buildState(twoPools, { rest: pending, change }), morning)).toMatchObject({
+    orders: [],
+    sharing: { changes: { deleted: [] } },
+  });
+});
