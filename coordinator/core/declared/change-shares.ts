@@ -24,6 +24,7 @@ import { declaredOptions } from '../cluster/declared-options.ts';
 import { isUseKnown, shareUseOf } from '../cluster/share-use.ts';
 import type { State } from '../cluster/state.ts';
 import { isDeclaredVolume, noSuchVolume } from '../cluster/unknown-names.ts';
+import { whyVolumesUnknown } from '../cluster/unknown-volumes.ts';
 import { whyUnsupported } from '../gates/unsupported-volume.ts';
 import { whyTooMuch } from '../growth/promised-space.ts';
 import { allowOption, readAllowList } from '../membership/allow-list.ts';
@@ -85,7 +86,7 @@ export function changeShares(state: State, cluster: Cluster, change: ShareChange
     }
     const volumeId = change.deletesFiles ? onlyVolumeId(cluster, volume) : undefined;
     if (volumeId === null) {
-      const sentence = `the files of ${name} cannot be deleted now: the servers report no volume ${volume}, or several. See mortar health, or delete the share without --delete-files`;
+      const sentence = `the files of ${name} cannot be deleted now: there may be no volume ${volume}, or several. See mortar health, or delete the share without --delete-files`;
       return refuse('conflict', sentence);
     }
     const end = {
@@ -124,8 +125,10 @@ export function changeShares(state: State, cluster: Cluster, change: ShareChange
   return replace(state, cluster, others, share, { deleted, adopted }, known.size);
 }
 
-/** Null unless exactly one volume has that name. Bricks also show the volumes of a glusterd that is down. */
-function onlyVolumeId({ servers, volumes }: Cluster, name: VolumeName): VolumeId | null {
+/** Null unless it is certain that exactly one volume has that name. The last bricks of an offline server count too. */
+function onlyVolumeId(cluster: Cluster, name: VolumeName): VolumeId | null {
+  const { servers, volumes } = cluster;
+  if (servers.some((server) => whyVolumesUnknown(cluster, server) !== null)) return null;
   const bricks = servers.flatMap(({ gluster, bricks }) => (gluster === null ? bricks : []));
   const [id = null, ...others] = new Set([
     ...volumes.flatMap(({ volume }) => (volume.name === name ? volume.id : [])),

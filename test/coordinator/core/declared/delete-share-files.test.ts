@@ -12,7 +12,9 @@ import {
   type ClusterSpec,
   GiB,
   morning,
+  onServer,
 } from '../../../support/cluster-builder.ts';
+import { failed } from '../../../support/section-changes.ts';
 
 const twoPools: ClusterSpec = {
   servers: alikeServers(2, { b1: {} }),
@@ -33,13 +35,16 @@ const renaming =
 const deleteFiles = (state: State) =>
   changeShares(state, viewCluster(state, morning), { kind: 'delete', name: share.name, deletesFiles: true });
 
-test.each([[[]], [['gluster1']]])(
-  'with two volumes of the name and no glusterd on %j, the request is refused',
-  (withoutGlusterd) => {
-    const state = buildState({ ...twoPools, withoutGlusterd }, { rest, change: renaming('vol2', 'vol1') });
-    expect(deleteFiles(state)).toMatchObject({ ok: false, sentence: expect.stringContaining('or several') });
-  },
-);
+test.each([
+  ['both are reported', {}, 0],
+  ['one glusterd is down', { gluster: failed }, 0],
+  ['one privileged process is down', { gluster: failed, bricks: failed }, 0],
+  ['one server was shut down', { gluster: failed }, 600_000],
+])('with two volumes of the name, the request is refused if %s', (_, sections, silentMs) => {
+  const change = (report: Report) => onServer('gluster1', () => sections)(renaming('vol2', 'vol1')(report));
+  const state = buildState(twoPools, { rest, change, silentMs: { gluster1: silentMs } });
+  expect(deleteFiles(state)).toMatchObject({ ok: false, sentence: expect.stringContaining('or several') });
+});
 
 test('a pending deletion ends without an order if the volume is created again', () => {
   const result = deleteFiles(buildState(twoPools, { rest }));
