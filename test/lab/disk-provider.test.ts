@@ -10,6 +10,7 @@ import { eagerPolicy } from './eager-policy.ts';
 import { type MortarLab, type MortarLabOptions, planLimitMs, startMortarLab } from './mortar.ts';
 import type { Server } from './server.ts';
 import { makeVolume, spaceOf } from './volume.ts';
+import { withRetries } from './wait.ts';
 
 const mebibyte = 1024 ** 2;
 const diskSizeBytes = 640 * mebibyte;
@@ -141,6 +142,22 @@ describeLab('growth onto disks of a provider', () => {
     expect(JSON.stringify(refused.body)).toContain(
       'the brick /bricks/mortar-1/vol1-2 of vol1 is on the disk',
     );
+  });
+
+  test('a disk without a brick is not removed while it is mounted in another place', async () => {
+    const server = mortar.lab.server(1);
+    const removalSays = (words: string) =>
+      mortar.until(`the preview to say "${words}"`, async () => {
+        const request = { goal: 'remove-disk', mount: '/bricks/mortar-2' };
+        const { body } = await mortar.send('POST', '/v1/servers/gluster1/plans', request);
+        expect(body.decision.sentence).toContain(words);
+        return true;
+      });
+    await server.sh('gluster --mode=script volume stop vol1; gluster --mode=script volume delete vol1');
+    await server.sh(`mkdir /srv/other; mount /dev/vdd /srv/other; ${withRetries('umount /bricks/mortar-2')}`);
+    await removalSays('the disk may be in use');
+    await server.sh('umount /srv/other');
+    await removalSays('can be removed');
   });
 });
 
