@@ -58,7 +58,8 @@ describeLab('declared mounts', () => {
     const { stdout } = await runMortar(['servers'], { url: mortar.url });
     expect(stdout).toMatch(/^gluster3 +client +online +.* - +- +- +- +-$/m);
     const { items } = await mortar.get('/v1/findings');
-    expect(items).toEqual([]);
+    // Other labs use the same disk.
+    expect(items.filter(({ code }: { code: string }) => code !== 'coordinator-disk-slow')).toEqual([]);
   });
 
   test('a client whose agent was stopped is named, until the agent runs again', async () => {
