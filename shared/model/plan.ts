@@ -103,6 +103,8 @@ export const StepProgress = Type.Object({
   deadline: Nullable(Milliseconds),
   /** For a step that starts a rebalance: the task on its server right before the first order. */
   taskIdBefore: Type.Optional(Nullable(Type.String({ maxLength: 64 }))),
+  /** How many of its tasks have failed and were started again. `attempts` also counts orders that Gluster refused. */
+  failedTasks: Type.Optional(Type.Integer({ minimum: 0 })),
   /** Whether the task of the newest order was seen in progress, so that it can only disappear if another program stops it. */
   hasBegun: Type.Optional(Type.Boolean()),
   /** For completed file moves: the bytes moved by all servers. Missing if one of them did not report them. */

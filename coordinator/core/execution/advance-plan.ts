@@ -99,7 +99,9 @@ function advanceInSequence(state: State, cluster: Cluster, record: PlanRecord, n
           status: 'waiting',
           retryAt: transition.at,
           message: transition.message,
-          ...(transition.taskIdBefore === undefined ? {} : { taskIdBefore: transition.taskIdBefore }),
+          ...(transition.taskIdBefore === undefined
+            ? {}
+            : { taskIdBefore: transition.taskIdBefore, failedTasks: (progress.failedTasks ?? 0) + 1 }),
         });
         // Redo earlier steps only after the outcome: while the step may still be running, its files and directories must not be touched.
         return { record: withRedone(retried, index), orders: [], wakeAt: transition.at };

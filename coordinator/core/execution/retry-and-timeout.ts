@@ -29,10 +29,10 @@ const mostFailedTasks = 3;
 /** After a failed task: starts another one if that is safe, up to a limit. */
 export function afterFailure(
   { sentence, endedTask }: Extract<StepObservation, { kind: 'failed' }>,
-  { attempts, orderId }: StepProgress,
+  { failedTasks = 0, orderId }: StepProgress,
   now: number,
 ): Transition {
-  if (endedTask === undefined || attempts >= mostFailedTasks) return { kind: 'fail', sentence };
+  if (endedTask === undefined || failedTasks + 1 >= mostFailedTasks) return { kind: 'fail', sentence };
   const at = now + restAfter(orderId ?? '', longestBackOffMs);
   return { kind: 'retry', at, message: sentence, taskIdBefore: endedTask };
 }

@@ -46,3 +46,24 @@ test('it is started again when one server never had it, although the result of i
   activate(pool, spec);
   expect(pool.orders.at(-1)?.step).toMatchObject({ kind: 'fix-layout', taskIdBefore: 'task-9' });
 });
+
+test('three tasks may fail, even if Gluster refused the first orders', () => {
+  const { pool } = poolAt(fixLayout);
+  pool.interfere = () => 'lost';
+  const rest = () => {
+    activate(pool, { policies });
+    pool.now += 45_000;
+    activate(pool, { policies });
+  };
+  for (let refusal = 0; refusal < 2; refusal += 1) {
+    answer(pool, 'busy');
+    rest();
+  }
+  const statuses = ['task-1', 'task-2', 'task-3'].map((taskId) => {
+    answer(pool, 'done');
+    pool.cluster.volumes.vol1!.rebalance = { taskId, status: 'failed' };
+    rest();
+    return recordOf(pool).steps[fixLayout]?.status;
+  });
+  expect(statuses).toEqual(['ordered', 'ordered', 'failed']);
+});
