@@ -32,8 +32,10 @@ export function unreadOn(servers: readonly ClusterServer[], kind: Unread['kind']
 
 /** The volumes on these servers that no server could read, so the location of their bricks is unknown. */
 export function hiddenVolumes(servers: readonly ClusterServer[], { volumes }: Cluster): UnreadEntry[] {
+  const unread = unreadOn(servers, 'volume');
+  if (unread.length === 0) return [];
   const known = new Set<string>(volumes.flatMap(({ volume }) => [volume.id, volume.name]));
-  return unreadOn(servers, 'volume').filter(({ entry }) => !known.has(entry.id ?? entry.name ?? ''));
+  return unread.filter(({ entry }) => !known.has(entry.id ?? entry.name ?? ''));
 }
 
 /** `gluster1 cannot read the volume films: …` */

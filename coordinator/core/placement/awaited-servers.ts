@@ -3,7 +3,7 @@
 import { type BrickName, slotPathOf } from '../../../shared/model/goal.ts';
 import { type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
-import { listed } from '../cluster/wording.ts';
+import { listNames } from '../cluster/wording.ts';
 import type { PoolMember } from '../membership/pool.ts';
 import type { PlacementGround } from './placement-request.ts';
 import { whyNotAllowed } from './slot-eligibility.ts';
@@ -28,8 +28,8 @@ export function isSlotAwaited(cluster: Cluster, { host, path }: BrickName): bool
 
 /** One sentence with the remedy; null for no servers. */
 export function describeAwaited(servers: readonly ClusterServer[]): string | null {
-  const names = servers.map(({ name }) => name);
-  return names.length === 0
+  const [first] = servers;
+  return first === undefined
     ? null
-    : `not all slots of ${listed(names)} are known (to see why: mortar servers ${names[0]})`;
+    : `not all slots of ${listNames(servers)} are known (to see why: mortar servers ${first.name})`;
 }
