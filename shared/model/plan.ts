@@ -103,7 +103,11 @@ export const StepProgress = Type.Object({
   deadline: Nullable(Milliseconds),
   /** For a step that starts a rebalance: the task on its server right before the first order. */
   taskIdBefore: Type.Optional(Nullable(Type.String({ maxLength: 64 }))),
-  /** How many of its tasks have failed and were started again. `attempts` also counts orders that Gluster refused. */
+  /** How many orders were refused since the step began, or since its last task failed. */
+  refusals: Type.Optional(Type.Integer({ minimum: 0 })),
+  /** How many orders repeated one that had no known effect, or that may not have reached every server. */
+  repeats: Type.Optional(Type.Integer({ minimum: 0 })),
+  /** How many of its tasks have failed and were started again. */
   failedTasks: Type.Optional(Type.Integer({ minimum: 0 })),
   /** Whether the task of the newest order was seen in progress, so that it can only disappear if another program stops it. */
   hasBegun: Type.Optional(Type.Boolean()),

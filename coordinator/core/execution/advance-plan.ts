@@ -21,7 +21,7 @@ import { mayRunUntil, progressNow } from './latest-possible-end.ts';
 import { orderNextDirectories, withDirectoryOutcomes } from './parallel-directories.ts';
 import { whyPaused } from './pause-plan.ts';
 import { withTimeout } from './retry-and-timeout.ts';
-import { giveOrder, withRedone, withStep } from './step-progress.ts';
+import { awaitingRetry, giveOrder, withRedone, withStep } from './step-progress.ts';
 import { beginStop, stepsToStop, waitForNews, withFailedStop, withQuiet } from './stop-plan.ts';
 import { filesMoved } from './volume-task.ts';
 
@@ -95,14 +95,7 @@ function advanceInSequence(state: State, cluster: Cluster, record: PlanRecord, n
         return { record: given.record, orders: [given.order], wakeAt: null };
       }
       case 'retry': {
-        const retried = withStep(current, index, {
-          status: 'waiting',
-          retryAt: transition.at,
-          message: transition.message,
-          ...(transition.taskIdBefore === undefined
-            ? {}
-            : { taskIdBefore: transition.taskIdBefore, failedTasks: (progress.failedTasks ?? 0) + 1 }),
-        });
+        const retried = withStep(current, index, awaitingRetry(progress, transition));
         // Redo earlier steps only after the outcome: while the step may still be running, its files and directories must not be touched.
         return { record: withRedone(retried, index), orders: [], wakeAt: transition.at };
       }

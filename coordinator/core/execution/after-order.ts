@@ -83,12 +83,12 @@ const moves = {
   remind: (flight): Next => (isDueAgain(flight) ? { kind: 'order' } : moves.watch(flight)),
   /** Repeat the order: at once, up to a limit (`try`), or after a delay (`rest`). */
   again: () => ({ kind: 'again' }),
-  try({ progress: { attempts }, outcome }) {
-    if (attempts < mostLostAttempts) return { kind: 'again' };
+  try({ progress: { repeats = 0 }, outcome }) {
+    if (repeats + 1 < mostLostAttempts) return { kind: 'again' };
     const last = outcome?.kind === 'unknown' ? `; the last time: ${outcome.message}` : '';
     return {
       kind: 'fail',
-      sentence: `ordered ${attempts} times, and neither a result nor an effect was reported${last}`,
+      sentence: `ordered ${repeats + 1} times, and neither a result nor an effect was reported${last}`,
     };
   },
   rest: ({ progress, outcome, now }) => afterRefusal(present(outcome, 'an outcome'), progress, now),
@@ -151,10 +151,10 @@ export function afterOrder<K extends StepKind>(seen: ObservedStep<K>): Next {
  * often its process was killed, so the first such order is repeated at once. Later ones wait, to give Gluster time to recover.
  */
 function beginsBy(
-  { orderedAt, deadline, attempts }: StepProgress,
+  { orderedAt, deadline, repeats = 0 }: StepProgress,
   outcome: Outcome | undefined,
 ): number | null {
-  return outcome?.kind === 'unknown' && attempts === 1 ? orderedAt : deadline;
+  return outcome?.kind === 'unknown' && repeats === 0 ? orderedAt : deadline;
 }
 
 function resultOf(
@@ -175,9 +175,9 @@ function resultOf(
 }
 
 /** Whether an order that has started work is due again: at most five times, which takes half an hour if the first delay is one minute. */
-function isDueAgain({ repeatAfterMs, progress: { attempts, orderedAt }, now }: Flight): boolean {
-  if (repeatAfterMs === undefined || attempts > mostRepeats) return false;
-  return now >= (orderedAt ?? now) + repeatAfterMs * 2 ** (attempts - 1);
+function isDueAgain({ repeatAfterMs, progress: { repeats = 0, orderedAt }, now }: Flight): boolean {
+  if (repeatAfterMs === undefined || repeats >= mostRepeats) return false;
+  return now >= (orderedAt ?? now) + repeatAfterMs * 2 ** repeats;
 }
 
 /** The witnesses that have not looked and reported since `time`. A report from the future is older than a clock change. */

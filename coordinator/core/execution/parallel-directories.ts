@@ -7,7 +7,7 @@ import type { Cluster } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { nextTransition } from './advance-step.ts';
 import { afterRefusal } from './retry-and-timeout.ts';
-import { giveOrder, withStep } from './step-progress.ts';
+import { awaitingRetry, giveOrder, withStep } from './step-progress.ts';
 
 /** Limits the orders in flight, and the work of an activation. */
 const mostAtOnce = 32;
@@ -63,7 +63,7 @@ function changeAfter(
   if (kind === 'failed' || kind === 'unknown') return isCurrent ? {} : { message };
   if (isEnding) return { status: 'waiting', message };
   const next = afterRefusal(outcome, progress, now);
-  return next.kind === 'retry' ? { status: 'waiting', retryAt: next.at, message } : {};
+  return next.kind === 'retry' ? awaitingRetry(progress, next) : {};
 }
 
 /** While the current step is an ordered directory, orders those that follow it, one for each server. Stops at one that may fail the plan. */

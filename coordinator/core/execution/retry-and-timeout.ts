@@ -12,7 +12,7 @@ import type { StepObservation, Transition } from './step-rule.ts';
 const longestBackOffMs = 30_000;
 
 /** Delays of 1, 2, 4, 8, 16 and then 30 s each add up to at least 3.5 min: glusterd drops a stale lock after 3 min. */
-const mostBusyAttempts = 12;
+const mostRefusals = 12;
 
 /** Each delay is up to half longer, which avoids repeated collisions with another client of the same rhythm. */
 const jitterShare = 0.5;
@@ -38,11 +38,15 @@ export function afterFailure(
 }
 
 /** After an order that changed nothing because Gluster was busy or refused: repeats it later. */
-export function afterRefusal(outcome: Outcome, progress: StepProgress, now: number): Transition {
-  if (progress.attempts >= mostBusyAttempts) {
-    return { kind: 'fail', sentence: `given up after ${progress.attempts} attempts: ${outcome.message}` };
+export function afterRefusal(
+  outcome: Outcome,
+  { attempts, refusals = 0 }: StepProgress,
+  now: number,
+): Transition {
+  if (refusals + 1 >= mostRefusals) {
+    return { kind: 'fail', sentence: `given up after ${attempts} attempts: ${outcome.message}` };
   }
-  const backOffMs = Math.min(longestBackOffMs, 1000 * 2 ** (progress.attempts - 1));
+  const backOffMs = Math.min(longestBackOffMs, 1000 * 2 ** refusals);
   return { kind: 'retry', at: now + restAfter(outcome.orderId, backOffMs), message: outcome.message };
 }
 

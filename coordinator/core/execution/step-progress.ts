@@ -5,6 +5,7 @@ import type { PlanRecord, StepProgress } from '../../../shared/model/plan.ts';
 import type { Step } from '../../../shared/model/step.ts';
 import { type Cluster, serverNamed } from '../cluster/cluster.ts';
 import { lateBy } from '../cluster/server-clock.ts';
+import type { Transition } from './step-rule.ts';
 import { stepRules } from './step-rules.ts';
 
 /** The epoch of the step's newest order; 0 if it was never ordered. */
@@ -39,6 +40,7 @@ export function giveOrder(
   const given = withStep(record, stepIndex, {
     status: 'ordered',
     attempts,
+    ...(before?.status === 'ordered' && { repeats: (before.repeats ?? 0) + 1 }),
     orderId: order.id,
     ...('taskIdBefore' in step ? { taskIdBefore: step.taskIdBefore } : {}),
     orderedAt: now,
@@ -50,6 +52,17 @@ export function giveOrder(
     message: null,
   });
   return { order, record: given };
+}
+
+/** The change to a step whose order was refused, or whose task has failed. */
+export function awaitingRetry(
+  { refusals = 0, failedTasks = 0 }: StepProgress,
+  { at, message, taskIdBefore }: Extract<Transition, { kind: 'retry' }>,
+): Partial<StepProgress> {
+  const waiting = { status: 'waiting', retryAt: at, message } as const;
+  return taskIdBefore === undefined
+    ? { ...waiting, refusals: refusals + 1 }
+    : { ...waiting, refusals: 0, failedTasks: failedTasks + 1, taskIdBefore };
 }
 
 /** The record with a change to one step; the same object if nothing changes. */

@@ -181,7 +181,7 @@ describe('an order whose end the agent does not know', () => {
   test('is waited for the next time until its deadline and 10 s more, with what the agent said', () => {
     const at = poolAt(addBrick);
     const before = recordOf(at.pool);
-    const plans = new Map([[before.plan.id, withStep(before, addBrick, { attempts: 2 })]]);
+    const plans = new Map([[before.plan.id, withStep(before, addBrick, { attempts: 2, repeats: 1 })]]);
     at.pool.memory = { ...at.pool.memory, plans };
     const { record, orders, wakeAt } = advance(at, 'unknown', 1000);
     expect(record.steps[addBrick]).toMatchObject({ status: 'ordered', message: 'Gluster says: unknown' });

@@ -11,7 +11,7 @@ function restAfter(attempts: number, orderId = `1.${plan}.2.${attempts}`): numbe
   const outcome = { plan, stepIndex: 2, server: 'gluster1' as ServerName, beganAt: 0, endedAt: 0 };
   const transition = afterRefusal(
     { ...outcome, orderId, kind: 'busy', message: 'busy' },
-    { ...untouchedStep, attempts },
+    { ...untouchedStep, attempts, refusals: attempts - 1 },
     1_000_000,
   );
   return transition.kind === 'retry' ? transition.at - 1_000_000 : null;
