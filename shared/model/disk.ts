@@ -39,7 +39,9 @@ export const SlotDisk = Type.Object({
   state: OneOf(diskStates),
   /** One sentence about the state of the disk. */
   sentence: Type.String({ maxLength: 1024 }),
-  /** Values from the kernel. Null if the disk is missing. */
+  /** Whether the server certainly does not have the disk. */
+  isMissing: Type.Optional(Type.Boolean()),
+  /** Values from the kernel. Null if the disk is missing, is ambiguous or cannot be checked. */
   deviceNumber: Nullable(Type.String({ pattern: '^[0-9]+:[0-9]+$' })),
   sizeBytes: Nullable(Type.Integer({ minimum: 0 })),
   serial: Nullable(Type.String({ maxLength: 256 })),

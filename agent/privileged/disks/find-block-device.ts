@@ -26,7 +26,7 @@ export interface BlockDevice {
   partitions: { number: string; name: string; index: number; holders: string[] }[];
 }
 
-export type Found = { ok: true; device: BlockDevice } | { ok: false; sentence: string };
+export type Found = { ok: true; device: BlockDevice } | { ok: false; sentence: string; isMissing?: true };
 
 /** These files of /sys and udev contain one or a few lines. */
 const maxTextBytes = 64 * 1024;
@@ -36,13 +36,13 @@ const maxSerialChars = 256;
 /** Returns the block device at `path`, or one sentence that says why there is none. */
 export async function findBlockDevice(path: string, edges: DeviceEdges): Promise<Found> {
   const number = await edges.devices.numberAt(path);
-  if (number === 'missing') return { ok: false, sentence: `there is no ${path}` };
+  if (number === 'missing') return { ok: false, sentence: `there is no ${path}`, isMissing: true };
   if (number === 'no-device') return { ok: false, sentence: `${path} is not a block device` };
   const directory = await unlessMissing(
     edges.filesystem.realpath(join(edges.sysDirectory, 'dev/block', number)),
   );
   if (directory === null)
-    return { ok: false, sentence: `the kernel knows no disk ${number}, which ${path} is` };
+    return { ok: false, sentence: `the kernel knows no disk ${number}, which ${path} is`, isMissing: true };
   const isPartition = (await textAt(join(directory, 'partition'), edges)) !== '';
   const sectors = Number(await textAt(join(directory, 'size'), edges));
   return {

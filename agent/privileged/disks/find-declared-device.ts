@@ -10,7 +10,8 @@ export async function findDeclaredDevice(declared: DeclaredDisk, edges: DiskEdge
   if (declared.device !== null) return findBlockDevice(declared.device, edges);
   const fitting = (await wholeDisks(edges)).filter((disk) => hasMarksOf(declared, disk, disk.path));
   const [device, ...others] = fitting;
-  if (device === undefined) return { ok: false, sentence: `no disk has ${describeMarks(declared)}` };
+  if (device === undefined)
+    return { ok: false, sentence: `no disk has ${describeMarks(declared)}`, isMissing: true };
   if (others.length === 0) return { ok: true, device };
   const mounted = (await edges.readMounts()).mountAt(declared.mountPoint)?.deviceNumber;
   const used = fitting.find(({ number, partitions }) =>

@@ -21,7 +21,7 @@ import { whyInUse } from './why-in-use.ts';
 type OwnUnit = Extract<MountUnit, { kind: 'own' }>;
 
 export type DiskJudgement =
-  | { kind: 'refused'; device: BlockDevice | null; sentence: string }
+  | { kind: 'refused'; device: BlockDevice | null; sentence: string; isMissing?: true | undefined }
   | { kind: 'mounted'; device: BlockDevice; unit: MountUnit }
   | { kind: 'blank'; device: BlockDevice }
   /** The disk has its single partition; null while the device node is missing. The partition is empty or has Mortar's filesystem. */
@@ -37,7 +37,8 @@ const leastBytes = 302 * 1024 ** 2;
 export async function judgeDisk(declared: DeclaredDisk, edges: DiskEdges): Promise<DiskJudgement> {
   const { mountPoint } = declared;
   const found = await findDeclaredDevice(declared, edges);
-  if (!found.ok) return { kind: 'refused', device: null, sentence: found.sentence };
+  if (!found.ok)
+    return { kind: 'refused', device: null, sentence: found.sentence, isMissing: found.isMissing };
   const { device } = found;
   const refused = (sentence: string): DiskJudgement => ({ kind: 'refused', device, sentence });
   const unit = await readMountUnit(mountPoint, edges);

@@ -51,6 +51,7 @@ function describe(
     device: declared.device ?? (device === null ? null : (device.path as AbsolutePath)),
     state: stateOf(judgement),
     sentence: sentenceOf(judgement, declared).slice(0, 1024),
+    ...(judgement.kind === 'refused' && judgement.isMissing && { isMissing: true }),
     deviceNumber: device?.number ?? null,
     sizeBytes: device?.sizeBytes ?? null,
     serial: declared.serial ?? device?.serials[0] ?? null,

@@ -32,11 +32,11 @@ export function whyDiskNeeded(
   return `the disk is mounted. If nothing on it is needed, unmount it on ${name}: ${unmount}`;
 }
 
-/** A disk that exists but is refused may be mounted in another place, or hold data that Mortar has not written. */
+/** A refused disk that may exist can be mounted in another place, or hold data that Mortar has not written. */
 function whyUsedElsewhere(slot: Slot | undefined): string | null {
   if (slot?.problem?.code === 'unreadable')
     return `the state of the disk is unknown: ${slot.problem.sentence}`;
-  return slot?.disk?.state === 'refused' && slot.disk.deviceNumber !== null
+  return slot?.disk?.state === 'refused' && slot.disk.isMissing !== true
     ? `the disk may be in use: ${slot.disk.sentence}. If it is not needed, delete it at the provider first`
     : null;
 }

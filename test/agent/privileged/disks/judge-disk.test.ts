@@ -175,8 +175,18 @@ describe.skipIf(!canMakeLoopDisks())('a declared disk', () => {
     others.push(() => broken.close());
     declared.device = broken.device as AbsolutePath;
     await expect(judge()).rejects.toThrow(`cannot read ${broken.device}`);
+    const [seen] = await lookAtDisks(edges, createOneAtATime(createManualClock()));
+    expect(seen).toMatchObject({
+      state: 'refused',
+      sentence: expect.stringContaining(`cannot read ${broken.device}`),
+    });
+    expect(seen).not.toHaveProperty('isMissing');
+  });
+
+  test('that is not attached is reported as missing', async () => {
+    declared.device = join(root, 'detached') as AbsolutePath;
     expect(await lookAtDisks(edges, createOneAtATime(createManualClock()))).toMatchObject([
-      { state: 'refused', sentence: expect.stringContaining(`cannot read ${broken.device}`) },
+      { isMissing: true },
     ]);
   });
 

@@ -105,15 +105,16 @@ test('other disks are never changed', () => {
 });
 
 test.each([
-  ['is mounted in another place', '252:0', 'disk-refused', /^the disk may be in use: /],
-  ['cannot be checked', null, 'unreadable', /^the state of the disk is unknown: /],
-  ['no longer exists', null, 'disk-refused', /^unused$/],
-] as const)('whether a disk is needed that %s', (_, deviceNumber, code, expected) => {
+  ['is mounted in another place', { deviceNumber: '252:0' }, 'disk-refused', /^the disk may be in use: /],
+  ['does not respond, or has two paths', {}, 'disk-refused', /^the disk may be in use: /],
+  ['cannot be checked', {}, 'unreadable', /^the state of the disk is unknown: /],
+  ['no longer exists', { isMissing: true }, 'disk-refused', /^unused$/],
+] as const)('whether a disk is needed that %s', (_, known, code, expected) => {
   const disks = { old: { isBlank: true, problem: { code, sentence: 'a problem' } } };
   const change = onServer('gluster1', ({ slots }) => {
     const value = seenValue(slots).map((slot) => ({
       ...slot,
-      disk: { ...slot.disk, state: 'refused', deviceNumber },
+      disk: { ...slot.disk, state: 'refused', deviceNumber: null, ...known },
     }));
     return { slots: { ...slots, value } as typeof slots };
   });
