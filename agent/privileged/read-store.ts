@@ -3,6 +3,7 @@
 // keys are returned.
 import { basename, join } from 'node:path';
 import { MortarError } from '../../shared/lib/errors.ts';
+import { glusterdNeverRan } from '../../shared/model/brick.ts';
 import type { VolumeName } from '../../shared/model/names.ts';
 import type { UnsupportedPart } from '../../shared/model/volume.ts';
 import { wait } from '../../shared/runtime/clock.ts';
@@ -34,6 +35,11 @@ const emptyDelayMs = 200;
 
 /** The path on Debian. */
 const glusterdProgram = '/usr/sbin/glusterd';
+
+const noUuidYet = `glusterd.info contains no UUID: ${glusterdNeverRan}, or has not needed one; to create it: gluster system:: uuid get`;
+/** A full system disk can leave the file empty. With a new UUID, glusterd would not recognise its bricks. */
+const uuidLost =
+  'glusterd.info contains no UUID, but there are volumes: restore the file with the former UUID, which "gluster pool list" shows on a peer';
 
 export type StoreEdges = Pick<HostEdges, 'filesystem' | 'clock'>;
 
@@ -74,14 +80,11 @@ export interface Store {
 export async function readStore(edges: StoreEdges, directory: string): Promise<Store> {
   try {
     const uuid = valueIn('UUID', (await readOrNull(edges, join(directory, 'glusterd.info'))) ?? '');
-    if (!uuid)
-      throw new MortarError(
-        'bad-output',
-        'glusterd.info contains no UUID: glusterd has never run, or has not needed one; to create it: gluster system:: uuid get',
-      );
+    const names = await namesIn(edges, join(directory, 'vols'));
+    if (!uuid) throw new MortarError('bad-output', names.length === 0 ? noUuidYet : uuidLost);
     const volumes: StoredVolume[] = [];
     const unread = new Map<string, string>();
-    for (const name of await namesIn(edges, join(directory, 'vols'))) {
+    for (const name of names) {
       try {
         const volume = await readChanged(edges, join(directory, 'vols', name), uuid);
         if (volume) volumes.push(volume);

@@ -6,9 +6,9 @@ import type { VolumeName } from '../../shared/model/names.ts';
 import type { Order } from '../../shared/model/order.ts';
 import { isUnderWay, type Plan, type PlanRecord } from '../../shared/model/plan.ts';
 import { followMissing } from './cluster/brick-up.ts';
-import type { Cluster, ClusterServer } from './cluster/cluster.ts';
-import { collectChanged } from './cluster/collect-changed.ts';
+import type { Cluster } from './cluster/cluster.ts';
 import type { Reconciliation, State } from './cluster/state.ts';
+import { isAnyGlusterdOnline } from './cluster/unknown-volumes.ts';
 import { compileBundles } from './configuration/compile-bundles.ts';
 import { behindSince, pendingBundles } from './configuration/pending-bundles.ts';
 import { endObsoleteProposals, startPlan } from './decisions/approve-plan.ts';
@@ -91,7 +91,7 @@ export function decide(state: State, cluster: Cluster): Decided {
     }
   };
 
-  if (isPoolSeen(cluster)) {
+  if (isAnyGlusterdOnline(cluster)) {
     for (const record of endObsoleteProposals(state, cluster, now)) plans.set(record.plan.id, record);
   }
   advance();
@@ -140,15 +140,6 @@ function lastingEmergencies(state: State, { volumes }: Cluster): State['emergenc
   return lasting;
 }
 
-/** Whether a server that knows the volumes is online. Without one, no volume can be considered deleted. */
-function isPoolSeen(cluster: Cluster): boolean {
-  return onlineMembersAmong(cluster.servers).length > 0;
-}
-
-const onlineMembersAmong = collectChanged(({ name, isFresh, gluster }: ClusterServer) =>
-  isFresh && gluster !== null ? name : null,
-);
-
 /** The records that a conclusion changes: the plan that it starts or proposes, and the proposals that it replaces. */
 function adoptPlan(
   { plans }: State,
@@ -189,7 +180,7 @@ export function crossingsOf(
   cluster: Cluster,
   conclusions: readonly GrowthConclusion[],
 ): Pick<State, 'crossedSince' | 'emergencySince'> {
-  const isSeen = isPoolSeen(cluster);
+  const isSeen = isAnyGlusterdOnline(cluster);
   const follow = (key: 'crossedSince' | 'emergencySince') => {
     const crossings = new Map<VolumeName, number>(isSeen ? [] : before[key]);
     for (const { decision, [key]: since } of conclusions) {

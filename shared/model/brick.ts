@@ -9,6 +9,9 @@ import { mostShares } from './share.ts';
 /** The maximum in a report. */
 export const mostBricks = 1000;
 
+/** Agents of all versions have these words in the error of the section `bricks` if the server is new. The coordinator relies on them. */
+export const glusterdNeverRan = 'glusterd has never run';
+
 const Port = Type.Integer({ minimum: 1, maximum: 65535 });
 
 /**

@@ -1,20 +1,26 @@
 // Tells a volume or peer that is gone from one that no server can report at the moment.
+import { glusterdNeverRan } from '../../../shared/model/brick.ts';
 import { hasFailed } from '../../../shared/model/section.ts';
 import { bricksOf, type Cluster, type ClusterServer, serverNamed, volumeById } from './cluster.ts';
+import { collectChanged } from './collect-changed.ts';
 import { freshReportMs, type State } from './state.ts';
 import { describeUnread, hiddenVolumes } from './unread.ts';
 
-/** Why `server` may have bricks of a volume that is missing in `cluster`; null if it has none, or is offline. */
+/**
+ * Why `server` may have bricks of a volume that is missing in `cluster`; null if it has none. The known bricks of an offline server do not
+ * count, because their volume may have been deleted since.
+ */
 export function whyVolumesUnknown(cluster: Cluster, server: ClusterServer): string | null {
   const { name, isFresh, role, state } = server;
   const [hidden] = hiddenVolumes([server], cluster);
   if (hidden !== undefined) return describeUnread(name, hidden.entry);
   const { gluster, bricks } = state.report.sections;
-  if (!isFresh || role === 'client' || !hasFailed(gluster)) return null;
+  if (role === 'client' || !hasFailed(gluster)) return null;
   // Agents read their bricks from the files of glusterd, which are missing if it has never run.
-  const areBricksKnown = !hasFailed(bricks) || (bricks.code === 'bad-output' && bricks.lastSeenAt === null);
+  const areBricksKnown =
+    !hasFailed(bricks) || (bricks.message.includes(glusterdNeverRan) && bricks.lastSeenAt === null);
   const areKnown = areBricksKnown
-    ? server.bricks.every(({ volumeId }) => volumeById(cluster, volumeId) !== undefined)
+    ? !isFresh || server.bricks.every(({ volumeId }) => volumeById(cluster, volumeId) !== undefined)
     : isKnownToPeer(cluster, server);
   return areKnown ? null : `no glusterd reports the volumes of ${name} (to see why: mortar servers ${name})`;
 }
@@ -27,6 +33,15 @@ function isKnownToPeer({ servers, volumes }: Cluster, server: ClusterServer): bo
   );
 }
 
+/** Whether a server that knows the volumes is online. Without one, no volume can be considered deleted. */
+export function isAnyGlusterdOnline(cluster: Cluster): boolean {
+  return onlineMembersAmong(cluster.servers).length > 0;
+}
+
+const onlineMembersAmong = collectChanged(({ name, isFresh, gluster }: ClusterServer) =>
+  isFresh && gluster !== null ? name : null,
+);
+
 /** Whether the server called `name` is online and reports all peers and volumes of its pool, so that missing ones are gone. */
 export function listsWholePool(cluster: Cluster, name: string): boolean {
   const server = serverNamed(cluster, name);
@@ -34,7 +49,7 @@ export function listsWholePool(cluster: Cluster, name: string): boolean {
 }
 
 /** Whether every running agent has had time to report. After a start without cache.db, the others are missing until then. */
-export function haveAllReported({ steadySince }: State, now: number): boolean {
+export function hadTimeToReport({ steadySince }: State, now: number): boolean {
   return now - steadySince >= freshReportMs;
 }
 
@@ -42,6 +57,6 @@ export function haveAllReported({ steadySince }: State, now: number): boolean {
 export function isPoolKnown(state: State, cluster: Cluster, servers: readonly string[]): boolean {
   return (
     servers.some((name) => listsWholePool(cluster, name)) ||
-    (haveAllReported(state, cluster.now) && servers.every((name) => serverNamed(cluster, name) === undefined))
+    (hadTimeToReport(state, cluster.now) && servers.every((name) => serverNamed(cluster, name) === undefined))
   );
 }

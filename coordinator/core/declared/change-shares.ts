@@ -5,7 +5,7 @@ import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import { didYouMean } from '../../../shared/lib/did-you-mean.ts';
 import type { ErrorCode } from '../../../shared/lib/errors.ts';
 import { withFreeId } from '../../../shared/model/export-ids.ts';
-import type { VolumeId, VolumeName } from '../../../shared/model/names.ts';
+import type { VolumeId } from '../../../shared/model/names.ts';
 import {
   filesOfShare,
   mostShareClients,
@@ -24,7 +24,7 @@ import { declaredOptions } from '../cluster/declared-options.ts';
 import { isUseKnown, shareUseOf } from '../cluster/share-use.ts';
 import type { State } from '../cluster/state.ts';
 import { isDeclaredVolume, noSuchVolume } from '../cluster/unknown-names.ts';
-import { whyVolumesUnknown } from '../cluster/unknown-volumes.ts';
+import { hadTimeToReport, whyVolumesUnknown } from '../cluster/unknown-volumes.ts';
 import { whyUnsupported } from '../gates/unsupported-volume.ts';
 import { whyTooMuch } from '../growth/promised-space.ts';
 import { allowOption, readAllowList } from '../membership/allow-list.ts';
@@ -84,15 +84,15 @@ export function changeShares(state: State, cluster: Cluster, change: ShareChange
       const sentence = `${mostShares} deleted shares are still in their volumes, which is the maximum: try again when these volumes can be changed`;
       return refuse('conflict', sentence);
     }
-    const volumeId = change.deletesFiles ? onlyVolumeId(cluster, volume) : undefined;
-    if (volumeId === null) {
-      const sentence = `the files of ${name} cannot be deleted now: there may be no volume ${volume}, or several. See mortar health, or delete the share without --delete-files`;
+    const target = change.deletesFiles ? identifyVolume(state, cluster, known) : null;
+    if (target !== null && 'doubt' in target) {
+      const sentence = `the files of ${name} cannot be deleted now: ${target.doubt}. Try again later, or delete the share without --delete-files`;
       return refuse('conflict', sentence);
     }
     const end = {
       name,
       volume,
-      ...(volumeId && { volumeId }),
+      ...target,
       deletesFiles: change.deletesFiles,
       deletedAt: cluster.now,
     };
@@ -125,16 +125,25 @@ export function changeShares(state: State, cluster: Cluster, change: ShareChange
   return replace(state, cluster, others, share, { deleted, adopted }, known.size);
 }
 
-/** Null unless it is certain that exactly one volume has that name. The last bricks of an offline server count too. */
-function onlyVolumeId(cluster: Cluster, name: VolumeName): VolumeId | null {
-  const { servers, volumes } = cluster;
-  if (servers.some((server) => whyVolumesUnknown(cluster, server) !== null)) return null;
+/** The one volume that has the name in `share`, or why that is not certain. The last bricks of an offline server count too. */
+function identifyVolume(
+  state: State,
+  cluster: Cluster,
+  share: Share,
+): { volumeId: VolumeId } | { doubt: string } {
+  const { servers, volumes, now } = cluster;
+  const [unknown] = servers.flatMap((server) => whyVolumesUnknown(cluster, server) ?? []);
+  if (unknown !== undefined) return { doubt: unknown };
+  const named = volumes.filter(({ volume }) => volume.name === share.volume);
+  if (!hadTimeToReport(state, now) && !named.some((volume) => shareUseOf(volume, share.name)?.limitBytes))
+    return { doubt: 'the coordinator has just started, and some servers may not have reported yet' };
   const bricks = servers.flatMap(({ gluster, bricks }) => (gluster === null ? bricks : []));
-  const [id = null, ...others] = new Set([
-    ...volumes.flatMap(({ volume }) => (volume.name === name ? volume.id : [])),
-    ...bricks.flatMap(({ volume, volumeId }) => (volume === name ? volumeId : [])),
+  const [volumeId, ...others] = new Set([
+    ...named.map(({ volume }) => volume.id),
+    ...bricks.flatMap(({ volume, volumeId }) => (volume === share.volume ? volumeId : [])),
   ]);
-  return others.length === 0 ? id : null;
+  if (volumeId === undefined) return { doubt: `no server reports the volume ${share.volume}` };
+  return others.length === 0 ? { volumeId } : { doubt: `several volumes are called ${share.volume}` };
 }
 
 /** The keys of the share after `change`, or its refusal. */

@@ -5,7 +5,7 @@ import { type Cluster, type ClusterServer, volumeById, volumeByName } from '../c
 import { shareUseOf } from '../cluster/share-use.ts';
 import type { State } from '../cluster/state.ts';
 import { isDeclaredVolume } from '../cluster/unknown-names.ts';
-import { haveAllReported, whyVolumesUnknown } from '../cluster/unknown-volumes.ts';
+import { hadTimeToReport, isAnyGlusterdOnline, whyVolumesUnknown } from '../cluster/unknown-volumes.ts';
 import { shareSteps } from '../goals/set-shares-goal.ts';
 import type { DeclaredWork } from './declared-work.ts';
 
@@ -68,8 +68,8 @@ function isGone({ volume, volumeId }: DeletedShare, state: State, cluster: Clust
     (server.gluster === null && server.bricks.some((brick) => brick.volume === volume));
   return (
     (volumeId === undefined ? volumeByName(cluster, volume) : volumeById(cluster, volumeId)) === undefined &&
-    haveAllReported(state, cluster.now) &&
-    cluster.servers.some(({ isFresh, gluster }) => isFresh && gluster !== null) &&
+    hadTimeToReport(state, cluster.now) &&
+    isAnyGlusterdOnline(cluster) &&
     !cluster.servers.some(mayHaveIt)
   );
 }

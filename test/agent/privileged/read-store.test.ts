@@ -3,6 +3,7 @@ import { cpSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { readStore } from '../../../agent/privileged/read-store.ts';
+import { glusterdNeverRan } from '../../../shared/model/brick.ts';
 import { systemClock } from '../../../shared/runtime/clock.ts';
 import { systemFilesystem } from '../../../shared/runtime/filesystem.ts';
 import { makeGlusterdStore, peers } from './glusterd-store.ts';
@@ -92,11 +93,15 @@ test('a server without any volume has none', async () => {
 });
 
 test.each([
-  ['glusterd has never run', () => rmSync(join(directory, 'glusterd.info'))],
-  ['there is no store', () => rmSync(directory, { recursive: true })],
-])('it is an error where %s', async (_, damage) => {
-  damage();
-  await expect(readStore(edges, directory)).rejects.toMatchObject({ code: 'bad-output' });
+  ['there is no store', ['.'], glusterdNeverRan],
+  ['glusterd has never run', ['glusterd.info', 'vols'], glusterdNeverRan],
+  ['glusterd has lost its UUID', ['glusterd.info'], 'no UUID, but there are volumes'],
+])('it is an error where %s', async (_, missing, reason) => {
+  for (const name of missing) rmSync(join(directory, name), { recursive: true });
+  await expect(readStore(edges, directory)).rejects.toMatchObject({
+    code: 'bad-output',
+    cause: { message: expect.stringContaining(reason) },
+  });
 });
 
 test.each([

@@ -38,6 +38,8 @@ const apart: ClusterSpec = {
 const share = { name: 'docs', volume: 'vol1', deletedAt: morning, deletesFiles: true } as DeletedShare;
 const withoutGlusterd = onServer('gluster1', () => ({ gluster: failed }));
 const withoutRoot = onServer('gluster1', () => ({ gluster: failed, bricks: failed }));
+const withoutStore = (message: string) =>
+  onServer('gluster1', () => ({ gluster: failed, bricks: { ...failed, code: 'bad-output', message } }));
 
 function look(pool: ClusterSpec, spec: StateSpec) {
   const state = buildState(pool, {
@@ -62,6 +64,7 @@ const unread = gluster(() => ({
 describe.each([
   ['glusterd is down', withoutGlusterd, noGlusterd],
   ['the privileged process is down', withoutRoot, noGlusterd],
+  ['the files of glusterd are unreadable', withoutStore('input/output error'), noGlusterd],
   ['the volume is unreadable', onServer('gluster1', unread), 'gluster1 cannot read the volume vol1: no type'],
 ])('while %s', (_, change, why) => {
   const { state, cluster, first } = look(apart, { change });
@@ -126,13 +129,18 @@ describe.each([
   });
 });
 
-test('the deletion of a share stays pending after a shutdown that stopped glusterd first', () => {
-  const { state, cluster } = look(apart, { change: withoutGlusterd, silentMs: { gluster1: hourMs } });
+test.each([
+  ['glusterd', withoutGlusterd],
+  ['the privileged process', withoutRoot],
+])('the deletion of a share stays pending after a shutdown that stopped %s first', (_, change) => {
+  const { state, cluster } = look(apart, { change, silentMs: { gluster1: hourMs } });
   expect(settleShares(state, cluster)).toBeUndefined();
 });
 
 const together = { ...apart, pools: [['gluster1', 'gluster2']] };
-const neverRun = onServer('gluster1', () => ({ gluster: failed, bricks: { ...failed, code: 'bad-output' } }));
+const neverRun = withoutStore(
+  'glusterd.info holds no UUID: glusterd has never run, or has had no use for one',
+);
 
 test.each([
   ['a peer reports them instead of its glusterd', together, withoutGlusterd],

@@ -35,15 +35,29 @@ const renaming =
 const deleteFiles = (state: State) =>
   changeShares(state, viewCluster(state, morning), { kind: 'delete', name: share.name, deletesFiles: true });
 
+const several = 'several volumes are called vol1';
+const unknown = 'no glusterd reports the volumes of gluster1';
+
 test.each([
-  ['both are reported', {}, 0],
-  ['one glusterd is down', { gluster: failed }, 0],
-  ['one privileged process is down', { gluster: failed, bricks: failed }, 0],
-  ['one server was shut down', { gluster: failed }, 600_000],
-])('with two volumes of the name, the request is refused if %s', (_, sections, silentMs) => {
+  ['both are reported', {}, 0, several],
+  ['one glusterd is down', { gluster: failed }, 0, unknown],
+  ['one privileged process is down', { gluster: failed, bricks: failed }, 0, unknown],
+  ['one server was shut down', { gluster: failed }, 600_000, several],
+  [
+    'one server went offline after its privileged process',
+    { gluster: failed, bricks: failed },
+    600_000,
+    unknown,
+  ],
+])('with two volumes of the name, the request is refused if %s', (_, sections, silentMs, doubt) => {
   const change = (report: Report) => onServer('gluster1', () => sections)(renaming('vol2', 'vol1')(report));
   const state = buildState(twoPools, { rest, change, silentMs: { gluster1: silentMs } });
-  expect(deleteFiles(state)).toMatchObject({ ok: false, sentence: expect.stringContaining('or several') });
+  expect(deleteFiles(state)).toMatchObject({ ok: false, sentence: expect.stringContaining(doubt) });
+});
+
+test('right after a start, the request is refused if the only known volume does not have the share', () => {
+  const state = buildState(twoPools, { rest: { ...rest, steadySince: morning } });
+  expect(deleteFiles(state)).toMatchObject({ ok: false, sentence: expect.stringContaining('just started') });
 });
 
 test('a pending deletion ends without an order if the volume is created again', () => {
