@@ -29,7 +29,7 @@ export async function provideImage(distribution: Distribution, say: (line: strin
     say(`building the ${distribution} base image in ${image} (once, about a minute)`);
     const building = `${image}.building`;
     mkdirSync(building);
-    await debootstrap(distribution, building);
+    await installDebian(distribution, building);
     await finishImage(building);
     renameSync(building, image);
     return image;
@@ -42,10 +42,18 @@ async function finishImage(tree: string): Promise<void> {
   await mustRun(['chroot', tree, 'sh', '-c', finishScript]);
 }
 
-/** Runs in its own namespaces, so its children and its mounts of /proc and /sys in the tree end with it. */
-async function debootstrap(distribution: Distribution, tree: string): Promise<void> {
+/**
+ * mmdebstrap needs less than half the CPU time of debootstrap. It runs in its own namespaces, so its children and its mounts of /proc and
+ * /sys in the tree end with it.
+ */
+async function installDebian(distribution: Distribution, tree: string): Promise<void> {
   const mirrors = [...new Set([await configuredMirror(), 'http://deb.debian.org/debian'])];
-  const include = `--include=${packages.join(',')}`;
+  const options = [
+    '--mode=root',
+    '--format=directory',
+    '--variant=minbase',
+    `--include=${packages.join(',')}`,
+  ];
   // Killed together with this process; the next run builds in the same place.
   const own = [
     'setpriv',
@@ -60,14 +68,14 @@ async function debootstrap(distribution: Distribution, tree: string): Promise<vo
   let said = '';
   for (const mirror of mirrors) {
     rmSync(tree, { recursive: true, force: true });
-    const command = [...own, 'debootstrap', '--variant=minbase', include, distribution, tree, mirror];
+    const command = [...own, 'mmdebstrap', ...options, distribution, tree, mirror];
     const { code, stdout, stderr } = await runCommand(command, { env: await aptProxy(), timeoutMs: buildMs });
     if (code === 0) return;
     said = `${stdout}\n${stderr}`.trim().split('\n').slice(-5).join('\n');
   }
   throw new MortarError(
     'command-failed',
-    `debootstrap of ${distribution} from ${mirrors.join(', ')} failed: ${said}`,
+    `mmdebstrap of ${distribution} from ${mirrors.join(', ')} failed: ${said}`,
   );
 }
 

@@ -73,6 +73,7 @@ async function download(image: string, building: string, names: readonly string[
     'Dir::Etc::trustedparts': join(image, 'etc/apt/trusted.gpg.d'),
     'Dir::Etc::preferencesparts': '/dev/null',
     'APT::Sandbox::User': 'root',
+    'Acquire::Languages': 'none',
   };
   const apt = ['apt-get', ...Object.entries(settings).flatMap(([key, value]) => ['-o', `${key}=${value}`])];
   await mustRun([...apt, 'update']);

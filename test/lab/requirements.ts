@@ -13,7 +13,7 @@ type Tools = Readonly<Record<string, string>>;
 /** What a lab runs on the machine itself. */
 const tools: Tools = {
   'systemd-nspawn': 'systemd-container',
-  debootstrap: 'debootstrap',
+  mmdebstrap: 'mmdebstrap',
   ip: 'iproute2',
   nsenter: 'util-linux',
   unshare: 'util-linux',

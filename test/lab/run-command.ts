@@ -9,7 +9,7 @@ export type CommandOptions = { timeoutMs?: number; input?: string | Buffer; env?
 /** Debian installs tools such as losetup in /usr/sbin, which is not in every root shell's PATH. */
 export const toolPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 
-/** Far longer than any command of the lab, including debootstrap on a slow connection. */
+/** Far longer than any command of the lab, including mmdebstrap on a slow connection. */
 const defaultTimeoutMs = 600_000;
 /** More output than this is a mistake in a test. */
 const maxOutputBytes = 64 * 1024 * 1024;
