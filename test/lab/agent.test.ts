@@ -221,8 +221,8 @@ describeLab('agents on three servers', () => {
   test('beside another `volume status` loop the same loop does fail, so that it could have', async () => {
     let failures: string[] = [];
     // Two commands must collide by chance, which is less likely on a busy machine.
-    for (let round = 0; round < 10 && failures.length === 0; round += 1)
-      failures = (await Promise.all(mortar.lab.servers.map(statusLoop))).flat();
+    for (let round = 0; round < 80 && failures.length === 0; round += 1)
+      failures = (await Promise.all(mortar.lab.servers.map((server) => statusLoop(server, 5)))).flat();
     expect(failures.length).toBeGreaterThan(0);
   });
 
@@ -231,10 +231,10 @@ describeLab('agents on three servers', () => {
   });
 });
 
-/** Runs `gluster volume status`, which locks each volume on every server, 40 times. Returns the output of the failed runs. */
-async function statusLoop(server: Server): Promise<string[]> {
+/** Runs `gluster volume status`, which locks each volume on every server, `runs` times. Returns the output of the failed runs. */
+async function statusLoop(server: Server, runs = 40): Promise<string[]> {
   const failures: string[] = [];
-  for (let run = 0; run < 40; run += 1) {
+  for (let run = 0; run < runs; run += 1) {
     const { code, stdout, stderr } = await server.run(['gluster', '--mode=script', 'volume', 'status']);
     const said = stdout + stderr;
     if (code !== 0 || /Another transaction|Locking failed/.test(said)) failures.push(said);

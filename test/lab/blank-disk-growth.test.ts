@@ -3,7 +3,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { describeLab } from './describe-lab.ts';
 import { eagerPolicy } from './eager-policy.ts';
-import { type MortarLab, startMortarLab } from './mortar.ts';
+import { type MortarLab, startMortarLab, writerProgram } from './mortar.ts';
 import { makeVolume, spaceOf } from './volume.ts';
 
 const mebibyte = 1024 ** 2;
@@ -49,10 +49,9 @@ describeLab('growth onto blank disks', () => {
     await mortar.until('the volume to be known', () => mortar.has('/v1/volumes/vol1'));
     expect(await mortar.send('PUT', '/v1/volumes/vol1/policy', policy)).toMatchObject({ status: 200 });
     const before = await spaceOf(writer, mountPoint);
-    const program = '/usr/lib/mortar/bin/node /usr/lib/mortar/test/writer.ts';
     const write = async (bytes: number, bytesPerSecond: number) =>
       JSON.parse(
-        await writer.sh(`${program} write ${mountPoint} /opt/writer.jsonl ${bytes} ${bytesPerSecond}`),
+        await writer.sh(`${writerProgram} write ${mountPoint} /opt/writer.jsonl ${bytes} ${bytesPerSecond}`),
       );
     expect(await write(20 * mebibyte, 1e9)).toMatchObject({ error: null });
     // Just above the threshold, which the client then crosses.
@@ -71,7 +70,9 @@ describeLab('growth onto blank disks', () => {
     expect(await write(30 * mebibyte, 1e9)).toMatchObject({ error: null });
     expect(await writer.sh('find /bricks/b2/vol1-2/d* -type f -size +0')).not.toBe('');
     expect((await spaceOf(writer, mountPoint)).sizeBytes).toBeGreaterThan(1.5 * before.sizeBytes);
-    expect(JSON.parse(await writer.sh(`${program} verify ${mountPoint} /opt/writer.jsonl`))).toMatchObject({
+    expect(
+      JSON.parse(await writer.sh(`${writerProgram} verify ${mountPoint} /opt/writer.jsonl`)),
+    ).toMatchObject({
       wrong: 0,
     });
   });

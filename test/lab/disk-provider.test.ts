@@ -7,7 +7,13 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { runMortar } from '../coordinator/cli/run-mortar.ts';
 import { describeLab } from './describe-lab.ts';
 import { eagerPolicy } from './eager-policy.ts';
-import { type MortarLab, type MortarLabOptions, planLimitMs, startMortarLab } from './mortar.ts';
+import {
+  type MortarLab,
+  type MortarLabOptions,
+  planLimitMs,
+  startMortarLab,
+  writerProgram,
+} from './mortar.ts';
 import type { Server } from './server.ts';
 import { makeVolume, spaceOf } from './volume.ts';
 import { withRetries } from './wait.ts';
@@ -81,8 +87,6 @@ async function fillSlot({ lab }: MortarLab, slot: string): Promise<void> {
   for (const server of lab.servers.slice(0, 2)) await server.fillFilesystem(slot, 240 * mebibyte);
 }
 
-const node = '/usr/lib/mortar/bin/node /usr/lib/mortar/test/writer.ts';
-
 describeLab('growth onto disks of a provider', () => {
   let mortar: MortarLab;
   beforeAll(async () => {
@@ -99,7 +103,9 @@ describeLab('growth onto disks of a provider', () => {
     await mortar.until('the volume to be known', () => mortar.has('/v1/volumes/vol1'));
     const before = await spaceOf(writer, mountPoint);
     const write = async (bytes: number, bytesPerSecond: number) =>
-      JSON.parse(await writer.sh(`${node} write ${mountPoint} /opt/writer.jsonl ${bytes} ${bytesPerSecond}`));
+      JSON.parse(
+        await writer.sh(`${writerProgram} write ${mountPoint} /opt/writer.jsonl ${bytes} ${bytesPerSecond}`),
+      );
     await fillSlot(mortar, '/bricks/b1');
     expect(await mortar.send('PUT', '/v1/volumes/vol1/policy', eagerPolicy(6))).toMatchObject({
       status: 200,
@@ -118,7 +124,9 @@ describeLab('growth onto disks of a provider', () => {
     expect([firstWrite.error, secondWrite.error]).toEqual([null, null]);
     expect(second).toEqual(['done', 'done', 'done', 'done']);
     expect((await spaceOf(writer, mountPoint)).sizeBytes).toBeGreaterThan(2.7 * before.sizeBytes);
-    expect(JSON.parse(await writer.sh(`${node} verify ${mountPoint} /opt/writer.jsonl`))).toMatchObject({
+    expect(
+      JSON.parse(await writer.sh(`${writerProgram} verify ${mountPoint} /opt/writer.jsonl`)),
+    ).toMatchObject({
       wrong: 0,
     });
   });
@@ -210,7 +218,7 @@ describeLab('bare servers without a slot', () => {
 
   test('have these disks enlarged when the volume fills, which is cheaper than new ones', async () => {
     const before = await spaceOf(client, '/dataShare');
-    await client.sh(`${node} write /dataShare /opt/writer.jsonl ${20 * mebibyte} 1e9`);
+    await client.sh(`${writerProgram} write /dataShare /opt/writer.jsonl ${20 * mebibyte} 1e9`);
     await fillSlot(mortar, '/bricks/mortar-1');
     expect(await mortar.send('PUT', '/v1/volumes/shared/policy', eagerPolicy(4))).toMatchObject({
       status: 200,
@@ -230,8 +238,10 @@ describeLab('bare servers without a slot', () => {
     expect(await endsOfPlans(mortar, 'shared', 2)).toEqual(['done', 'done']);
     expect((await purposes()).slice(3)).toEqual(['enlarge the disks of shared', 'expand shared']);
     expect((await spaceOf(client, '/dataShare')).sizeBytes).toBeGreaterThan(1.6 * before.sizeBytes);
-    expect(JSON.parse(await client.sh(`${node} verify /dataShare /opt/writer.jsonl`))).toMatchObject({
-      wrong: 0,
-    });
+    expect(JSON.parse(await client.sh(`${writerProgram} verify /dataShare /opt/writer.jsonl`))).toMatchObject(
+      {
+        wrong: 0,
+      },
+    );
   });
 });

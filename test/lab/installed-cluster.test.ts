@@ -3,6 +3,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { buildPrograms, buildRuntime } from '../../packaging/packages/build-packages.ts';
 import { describeLab } from './describe-lab.ts';
@@ -35,7 +36,7 @@ describeLab('three servers with the packages', () => {
     await buildPrograms(join(packages, 'new'), { compression, suffix: '+next' });
     await buildRuntime(packages, { compression });
     lab = createLab({
-      ...{ name: 'installed', servers: 3, disks: slots.length, diskSizeBytes: 640 * mebibyte },
+      ...{ name: 'installed', servers: 3, disks: slots.length, diskSizeBytes: 400 * mebibyte },
       binds: [
         { host: packages, server: '/packages', readOnly: true },
         { host: join(import.meta.dirname, 'writer.ts'), server: '/usr/local/lib/writer.ts', readOnly: true },
@@ -57,7 +58,11 @@ describeLab('three servers with the packages', () => {
   });
 
   const ask = async (command: string) => JSON.parse(await first.sh(`mortar ${command} --json`));
-  const plans = async (): Promise<Plan[]> => (await ask('plans')).items;
+  const plans = async (): Promise<Plan[]> => {
+    // Each call starts Node.
+    await sleep(1_000);
+    return (await ask('plans')).items;
+  };
 
   test('are a protected cluster after the commands of the README', async () => {
     await first.sh(
@@ -85,7 +90,7 @@ describeLab('three servers with the packages', () => {
     await first.sh(`mortar policy films ${settings.join(' ')}`);
     const program = '/usr/lib/mortar/bin/node /usr/local/lib/writer.ts';
     await first.sh(
-      `systemd-run --quiet --unit=clients sh -c '${program} write ${mountPoint} /var/tmp/films.jsonl ${600 * mebibyte} ${10 * mebibyte} >/var/tmp/written'`,
+      `systemd-run --quiet --unit=clients sh -c '${program} write ${mountPoint} /var/tmp/films.jsonl ${350 * mebibyte} ${6 * mebibyte} >/var/tmp/written'`,
     );
     await waitFor('a growth to begin', planLimitMs, async () =>
       (await plans()).some(({ status }) => status === 'running'),

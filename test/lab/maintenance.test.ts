@@ -7,13 +7,12 @@ import { text } from 'node:stream/consumers';
 import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { describeLab } from './describe-lab.ts';
-import { type MortarLab, startMortarLab } from './mortar.ts';
+import { type MortarLab, startMortarLab, writerProgram } from './mortar.ts';
 import { syncDisks } from './power-cut.ts';
 import { makeVolume } from './volume.ts';
 
 const mebibyte = 1024 ** 2;
 const name = 'maintenance';
-const program = '/usr/lib/mortar/bin/node /usr/lib/mortar/test/writer.ts';
 const list = '/var/tmp/list.jsonl';
 /** Enough for three servers: a boot, the heals after it, and the minute for which a server must be healthy. */
 const limitMs = 570_000;
@@ -46,9 +45,12 @@ describeLab('servers in maintenance', () => {
       const { isSafe } = await mortar.get('/v1/servers/gluster1/outage');
       return isSafe;
     });
-    const writing = client.sh(`${program} write ${mountPoint} ${list} ${200 * mebibyte} ${mebibyte / 4}`, {
-      timeoutMs: limitMs,
-    });
+    const writing = client.sh(
+      `${writerProgram} write ${mountPoint} ${list} ${200 * mebibyte} ${mebibyte / 4}`,
+      {
+        timeoutMs: limitMs,
+      },
+    );
     // After an early failure the test does not wait for the writer, whose end would be an unhandled rejection.
     writing.catch(() => {});
 
@@ -73,7 +75,7 @@ describeLab('servers in maintenance', () => {
 
     await client.sh(`touch ${list}.stop`);
     expect(JSON.parse(await writing)).toMatchObject({ error: null });
-    const verified = await client.sh(`${program} verify ${mountPoint} ${list}`);
+    const verified = await client.sh(`${writerProgram} verify ${mountPoint} ${list}`);
     expect(JSON.parse(verified)).toMatchObject({ wrong: 0, examples: [] });
     const heals = await mortar.lab.server(1).sh('gluster volume heal vol1 info summary');
     expect(heals.match(/Total Number of entries: .*/g)).toEqual(Array(3).fill('Total Number of entries: 0'));

@@ -18,6 +18,12 @@ const natsPort = 4222;
 /** The longest plan includes a heal whose first order had no effect, and which is repeated after a minute. */
 export const planLimitMs = 300_000;
 
+/** The command that runs writer.ts on a server. */
+export const writerProgram = '/usr/lib/mortar/bin/node /usr/lib/mortar/test/writer.ts';
+
+/** Options for slots of 176 MiB, which fill quickly. XFS needs a disk of 300 MiB, so its log takes the rest. */
+export const smallSlots = { diskSizeBytes: 320 * 1024 ** 2, mkfsOptions: '-d agcount=2 -l size=144m' };
+
 export interface MortarLab extends Api {
   readonly lab: Lab;
   /** The coordinator's unix socket for the command, which needs no token there. */
@@ -43,6 +49,8 @@ export interface MortarLabOptions extends LabOptions {
   blankSlots?: readonly string[];
   /** The size of each disk of each server, if they differ; at least `diskSizeBytes`. */
   diskSizesBytes?: readonly (readonly number[])[];
+  /** Additional options for mkfs.xfs. */
+  mkfsOptions?: string;
   /** Additional lines for coordinator.toml. */
   coordinatorLines?: readonly string[];
   /** Additional lines for each server's agent.toml. */
@@ -134,7 +142,7 @@ export async function carryOut(
 
 async function prepareServers(
   servers: readonly Server[],
-  { diskSizesBytes = [], isBare = false }: MortarLabOptions,
+  { diskSizesBytes = [], isBare = false, mkfsOptions }: MortarLabOptions,
   slots: readonly string[],
 ): Promise<void> {
   if (isBare) return;
@@ -143,7 +151,7 @@ async function prepareServers(
       for (const [index, mountPoint] of slots.entries()) {
         const sizeBytes = diskSizesBytes[server.index - 1]?.[index];
         if (sizeBytes !== undefined) server.growDisk(index + 1, sizeBytes);
-        await server.formatDisk(index + 1, mountPoint);
+        await server.formatDisk(index + 1, mountPoint, mkfsOptions);
       }
     }),
   );

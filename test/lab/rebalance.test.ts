@@ -5,12 +5,11 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { defaultPolicy } from '../../shared/model/policy.ts';
 import { describeLab } from './describe-lab.ts';
 import { distributions } from './lab-record.ts';
-import { carryOut, type MortarLab, planLimitMs, startMortarLab } from './mortar.ts';
+import { carryOut, type MortarLab, planLimitMs, startMortarLab, writerProgram } from './mortar.ts';
 import { triedDistributions } from './tried-distributions.ts';
 import { makeVolume } from './volume.ts';
 
 const mebibyte = 1024 ** 2;
-const program = '/usr/lib/mortar/bin/node /usr/lib/mortar/test/writer.ts';
 
 for (const distribution of distributions) {
   describeLab(`an uneven volume on ${distribution}`, () => {
@@ -31,14 +30,14 @@ for (const distribution of distributions) {
       return subvolumes.map(({ freePercent }: { freePercent: number }) => freePercent);
     };
 
-    /** Creates a volume with a nearly full first brick and a second brick that was added by hand. */
-    async function makeUneven(name: string, slot: string) {
+    /** Creates a volume whose files are all on the first brick, which they nearly fill by default, and adds a second brick by hand. */
+    async function makeUneven(name: string, slot: string, filesBytes = 300 * mebibyte) {
       const first = mortar.lab.server(1);
       const { mountPoint } = await makeVolume([first], { name, shape: 'distribute', slot });
       const list = `/root/${name}.jsonl`;
       const write = async (bytes: number, bytesPerSecond: number) =>
-        JSON.parse(await first.sh(`${program} write ${mountPoint} ${list} ${bytes} ${bytesPerSecond}`));
-      expect(await write(300 * mebibyte, 1e9)).toMatchObject({ error: null });
+        JSON.parse(await first.sh(`${writerProgram} write ${mountPoint} ${list} ${bytes} ${bytesPerSecond}`));
+      expect(await write(filesBytes, 1e9)).toMatchObject({ error: null });
       const brick = `${mortar.lab.server(2).name}:${slot}/${name}-2`;
       await first.sh(`gluster --mode=script volume add-brick ${name} ${brick}`);
       await mortar.until('both bricks to be known', async () => {
@@ -53,7 +52,7 @@ for (const distribution of distributions) {
             return most - least < 20;
           });
           await first.sh(`umount -l ${mountPoint}; mount -t glusterfs ${first.name}:/${name} ${mountPoint}`);
-          const verified = JSON.parse(await first.sh(`${program} verify ${mountPoint} ${list}`));
+          const verified = JSON.parse(await first.sh(`${writerProgram} verify ${mountPoint} ${list}`));
           expect(verified).toMatchObject({ wrong: 0, examples: [] });
           await first.sh(`for n in $(seq 20); do mkdir ${mountPoint}/directory-$n; done`);
         },
@@ -79,7 +78,7 @@ for (const distribution of distributions) {
 
     test('is relieved although its other brick is nearly full too', async () => {
       const slot = '/bricks/b3';
-      const volume = await makeUneven('crowded', slot);
+      const volume = await makeUneven('crowded', slot, 80 * mebibyte);
       const servers = [mortar.lab.server(1), mortar.lab.server(2)] as const;
       await servers[0].fillFilesystem(slot, 2 * mebibyte);
       await servers[1].fillFilesystem(slot, 30 * mebibyte);

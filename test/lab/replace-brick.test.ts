@@ -4,12 +4,11 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { describeLab } from './describe-lab.ts';
 import { distributions } from './lab-record.ts';
-import { carryOut, type MortarLab, startMortarLab } from './mortar.ts';
+import { carryOut, type MortarLab, startMortarLab, writerProgram } from './mortar.ts';
 import { triedDistributions } from './tried-distributions.ts';
 import { makeVolume, type Shape } from './volume.ts';
 
 const mebibyte = 1024 ** 2;
-const program = '/usr/lib/mortar/bin/node /usr/lib/mortar/test/writer.ts';
 
 for (const distribution of distributions) {
   describeLab(`a brick on ${distribution}`, () => {
@@ -34,7 +33,7 @@ for (const distribution of distributions) {
         shape: 'replica 3',
         slot: '/bricks/b1',
       });
-      await first.sh(`${program} write ${mountPoint} ${list} ${20 * mebibyte} 1e9`);
+      await first.sh(`${writerProgram} write ${mountPoint} ${list} ${20 * mebibyte} 1e9`);
       const added = servers.slice(0, 3).map(({ name }) => `${name}:/bricks/b2/grown-1`);
       await gluster(`add-brick grown ${added.join(' ')}`);
       await gluster('rebalance grown start');
@@ -81,7 +80,7 @@ for (const distribution of distributions) {
       const [command] = /gluster volume rebalance grown fix-layout start/.exec(remedy) ?? [];
       await first.sh(`${command}`);
       await mortar.until('get-state to work again', async () => (await failing()).length === 0);
-      const verified = await first.sh(`${program} verify ${mountPoint} ${list}`);
+      const verified = await first.sh(`${writerProgram} verify ${mountPoint} ${list}`);
       expect(JSON.parse(verified)).toMatchObject({ wrong: 0, examples: [] });
       await first.sh(`umount -l ${mountPoint}`);
       await gluster('stop grown force');
@@ -101,8 +100,8 @@ for (const distribution of distributions) {
       const { mountPoint } = await makeVolume(mortar.lab.servers, { name, shape, slot });
       const list = `/root/${name}.jsonl`;
       const write = (bytes: number, bytesPerSecond: number) =>
-        first.sh(`${program} write ${mountPoint} ${list} ${bytes} ${bytesPerSecond}`);
-      await write(40 * mebibyte, 1e9);
+        first.sh(`${writerProgram} write ${mountPoint} ${list} ${bytes} ${bytesPerSecond}`);
+      await write(20 * mebibyte, 1e9);
       const brick = { host: third.name, path: `${slot}/${name}-1` };
       if (isDead) {
         await third.sh(
@@ -114,7 +113,7 @@ for (const distribution of distributions) {
         return items.length === 3 && items[2].isUp === !isDead && items[0].pendingHeals !== null;
       });
 
-      const during = write(30 * mebibyte, 4 * mebibyte);
+      const during = write(15 * mebibyte, 2 * mebibyte);
       const plan = await carryOut(mortar, `/v1/volumes/${name}/plans`, { goal: 'replace-brick', brick });
       expect(JSON.parse(await during)).toMatchObject({ error: null });
       expect(plan).toMatchObject({ status: 'done', goal: 'replace-brick' });
@@ -132,7 +131,7 @@ for (const distribution of distributions) {
       if (shape === 'replica 3')
         await first.sh(`gluster --mode=script volume set ${name} cluster.quorum-type none`);
       const verified = await first.sh(
-        `umount -l ${mountPoint}; mount -t glusterfs ${first.name}:/${name} ${mountPoint}; ${program} verify ${mountPoint} ${list}`,
+        `umount -l ${mountPoint}; mount -t glusterfs ${first.name}:/${name} ${mountPoint}; ${writerProgram} verify ${mountPoint} ${list}`,
       );
       expect(JSON.parse(verified)).toMatchObject({ wrong: 0, examples: [] });
       await first.sh(

@@ -1,12 +1,11 @@
 // Retires a real server while a client keeps writing: its brick is replaced and healed, then the server leaves the pool.
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { describeLab } from './describe-lab.ts';
-import { carryOut, type MortarLab, startMortarLab } from './mortar.ts';
+import { carryOut, type MortarLab, smallSlots, startMortarLab, writerProgram } from './mortar.ts';
 import { triedDistributions } from './tried-distributions.ts';
 import { makeVolume, spaceOf } from './volume.ts';
 
 const mebibyte = 1024 ** 2;
-const program = '/usr/lib/mortar/bin/node /usr/lib/mortar/test/writer.ts';
 
 for (const distribution of triedDistributions()) {
   describeLab(`a server on ${distribution}`, () => {
@@ -30,8 +29,8 @@ for (const distribution of triedDistributions()) {
         slot: '/bricks/b1',
       });
       const write = (bytes: number, bytesPerSecond: number) =>
-        first.sh(`${program} write ${mountPoint} /var/tmp/list.jsonl ${bytes} ${bytesPerSecond}`);
-      await write(40 * mebibyte, 1e9);
+        first.sh(`${writerProgram} write ${mountPoint} /var/tmp/list.jsonl ${bytes} ${bytesPerSecond}`);
+      await write(20 * mebibyte, 1e9);
       await mortar.until('the volume to be known', async () => {
         const { items } = await mortar.get('/v1/bricks?volume=vol1');
         return (
@@ -39,14 +38,14 @@ for (const distribution of triedDistributions()) {
           items.every((brick: { pendingHeals: number | null }) => brick.pendingHeals === 0)
         );
       });
-      const during = write(24 * mebibyte, 4 * mebibyte);
+      const during = write(12 * mebibyte, 2 * mebibyte);
       const plan = await carryOut(mortar, `/v1/servers/${third.name}/plans`, { goal: 'retire' });
       expect(plan).toMatchObject({ status: 'done', goal: 'retire', volume: null });
       expect(JSON.parse(await during)).toMatchObject({ error: null });
 
       expect(await first.sh('gluster pool list')).not.toContain(third.name);
       expect(await third.sh('gluster pool list')).not.toContain(first.name);
-      const verified = await first.sh(`${program} verify ${mountPoint} /var/tmp/list.jsonl`);
+      const verified = await first.sh(`${writerProgram} verify ${mountPoint} /var/tmp/list.jsonl`);
       expect(JSON.parse(verified)).toMatchObject({ wrong: 0, examples: [] });
     });
   });
@@ -56,7 +55,7 @@ describeLab('a live server with a brick that cannot be spared', () => {
   let mortar: MortarLab;
   beforeAll(async () => {
     // The disks are small, because the test fills them and moves all data.
-    mortar = await startMortarLab({ name: 'retire-whole-set', servers: 4, diskSizeBytes: 320 * mebibyte });
+    mortar = await startMortarLab({ name: 'retire-whole-set', servers: 4, ...smallSlots });
   });
   afterAll(() => mortar?.stop());
 
@@ -68,13 +67,15 @@ describeLab('a live server with a brick that cannot be spared', () => {
     const { sizeBytes, freeBytes } = await spaceOf(first, mountPoint);
     // The new disks will have less free than GlusterFS leaves on a brick by default.
     const bytes = Math.round(freeBytes - 0.085 * sizeBytes);
-    const written = await first.sh(`${program} write ${mountPoint} /var/tmp/list.jsonl ${bytes} 1000000000`);
+    const written = await first.sh(
+      `${writerProgram} write ${mountPoint} /var/tmp/list.jsonl ${bytes} 1000000000`,
+    );
     expect(JSON.parse(written)).toMatchObject({ error: null });
     const plan = await carryOut(mortar, `/v1/servers/${third.name}/plans`, { goal: 'retire' });
     expect(plan).toMatchObject({ status: 'done', goal: 'retire' });
     expect(plan.steps.map(({ step }: { step: { kind: string } }) => step.kind)).toContain('add-brick');
     expect(await first.sh('gluster pool list')).not.toContain(third.name);
-    const verified = await first.sh(`${program} verify ${mountPoint} /var/tmp/list.jsonl`);
+    const verified = await first.sh(`${writerProgram} verify ${mountPoint} /var/tmp/list.jsonl`);
     expect(JSON.parse(verified)).toMatchObject({ wrong: 0, examples: [] });
   });
 });

@@ -2,11 +2,10 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { describeLab } from './describe-lab.ts';
 import { distributions } from './lab-record.ts';
-import { carryOut, type MortarLab, startMortarLab, untilReported } from './mortar.ts';
+import { carryOut, type MortarLab, startMortarLab, untilReported, writerProgram } from './mortar.ts';
 import { triedDistributions } from './tried-distributions.ts';
 
 const mebibyte = 1024 ** 2;
-const program = '/usr/lib/mortar/bin/node /usr/lib/mortar/test/writer.ts';
 
 const distributed = { name: 'dist', words: '', sets: ['/bricks/b1'], left: 2 };
 const replicated = { name: 'rep', words: 'replica 3', sets: ['/bricks/b1', '/bricks/b2'], left: 3 };
@@ -37,10 +36,10 @@ for (const distribution of distributions) {
       const list = `/root/${name}.jsonl`;
       return {
         write: (bytes: number, bytesPerSecond: number) =>
-          first.sh(`${program} write ${mountPoint} ${list} ${bytes} ${bytesPerSecond}`),
+          first.sh(`${writerProgram} write ${mountPoint} ${list} ${bytes} ${bytesPerSecond}`),
         async verify() {
           const script = `umount -l ${mountPoint}; mount -t glusterfs ${first.name}:/${name} ${mountPoint}`;
-          return JSON.parse(await first.sh(`${script}; ${program} verify ${mountPoint} ${list}`));
+          return JSON.parse(await first.sh(`${script}; ${writerProgram} verify ${mountPoint} ${list}`));
         },
       };
     }
@@ -56,7 +55,7 @@ for (const distribution of distributions) {
           sets.flatMap((slot) => bricksOn(slot, name)),
         );
         await volume.write(40 * mebibyte, 1e9);
-        const during = volume.write(24 * mebibyte, 4 * mebibyte);
+        const during = volume.write(12 * mebibyte, 2 * mebibyte);
         const plan = await carryOut(mortar, `/v1/volumes/${name}/plans`, { goal: 'shrink' });
         expect(JSON.parse(await during)).toMatchObject({ error: null });
         expect(plan).toMatchObject({ status: 'done', goal: 'shrink' });

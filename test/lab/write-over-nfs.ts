@@ -67,7 +67,7 @@ export async function writeSteadily(
     while :; do
       now=$(date +%s.%N)
       echo $now | timeout 3 python3 -S ${programPath} ${address} ${share} $now >/dev/null 2>&1 && echo $now >>/run/written
-      sleep 0.1
+      sleep 0.5
     done`;
   await client.writeFile(programPath, program);
   await client.writeFile('/run/write', script);

@@ -17,7 +17,7 @@ const ofCoordinator = [
   'core/{laws,decisions/traps,declared/why-shares-wait,growth/a-year,what-if/simulate}.test.ts',
   'core/execution/{any-sequence,concurrent-plans,grow-while-retiring,rebalance-rules}.test.ts',
   'core/goals/{create-volume,random-goals,replacing,shrinking}.test.ts',
-  'core/{health/collect-findings,placement/random-clusters,placement/random-shapes}.test.ts',
+  'core/{health/collect-findings,placement/random-clusters,placement/random-shapes,placement/unknown-sections}.test.ts',
   'disks/{external-program,provider-faults,openstack/cloud-client}.test.ts',
   'link/{bus-authority,join-server,nats-server}.test.ts',
   'loop/membership.test.ts',

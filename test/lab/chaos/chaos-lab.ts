@@ -1,7 +1,7 @@
 // The lab for fault tests: four servers, a replica 3 volume with room for many changes, and a writer that keeps writing through a FUSE
 // mount and stores the checksum of each acknowledged write.
 import { waitUntilConnected } from '../gluster-pool.ts';
-import { type MortarLab, startMortarLab } from '../mortar.ts';
+import { type MortarLab, startMortarLab, writerProgram } from '../mortar.ts';
 import type { Server } from '../server.ts';
 import { makeVolume } from '../volume.ts';
 
@@ -98,9 +98,8 @@ async function makeVarSmall(server: Server): Promise<void> {
 }
 
 function startWriter(server: Server, mountPoint: string): ChaosWriter {
-  const program = '/usr/lib/mortar/bin/node /usr/lib/mortar/test/writer.ts';
   const manifest = '/var/tmp/chaos.jsonl';
-  const ended = server.sh(`${program} write ${mountPoint} ${manifest} ${mostBytes} ${bytesPerSecond}`, {
+  const ended = server.sh(`${writerProgram} write ${mountPoint} ${manifest} ${mostBytes} ${bytesPerSecond}`, {
     timeoutMs: longestRunMs,
   });
   // `stop` returns the error; this prevents an unhandled rejection before that.
@@ -113,7 +112,7 @@ function startWriter(server: Server, mountPoint: string): ChaosWriter {
     async verify() {
       const fresh = `${mountPoint}-again`;
       await server.sh(`mkdir -p ${fresh}; mount -t glusterfs ${server.name}:/${chaosVolume} ${fresh}`);
-      return JSON.parse(await server.sh(`${program} verify ${fresh} ${manifest}`));
+      return JSON.parse(await server.sh(`${writerProgram} verify ${fresh} ${manifest}`));
     },
   };
 }

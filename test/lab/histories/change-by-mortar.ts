@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { PreviewView } from '../../../coordinator/api/views/plan-view.ts';
 import { describeError } from '../../../shared/lib/errors.ts';
 import type { Random } from '../../simulation/random.ts';
-import { carryOut, type MortarLab } from '../mortar.ts';
+import { carryOut, type MortarLab, writerProgram } from '../mortar.ts';
 import type { Server } from '../server.ts';
 import { unmount } from '../unmount.ts';
 import { mountPointOf } from './client.ts';
@@ -24,7 +24,6 @@ export interface Change {
   readonly wanted: { readonly goal: Goal; readonly brick?: { readonly host: string; readonly path: string } };
 }
 
-const program = '/usr/lib/mortar/bin/node /usr/lib/mortar/test/writer.ts';
 /** Written at the start, so that there are files to move or heal. */
 const bytesBefore = 10 * 1024 ** 2;
 /** Slow for a disk of a lab. `mostBytes` is more than can be written during a change. */
@@ -135,7 +134,7 @@ async function startWriter(
   const directory = `${mountPoint}/written`;
   const list = `/var/tmp/written-${volume}.jsonl`;
   const write = async (bytes: number, perSecond: number): Promise<{ error: string | null; file?: string }> =>
-    JSON.parse(await client.sh(`${program} write ${directory} ${list} ${bytes} ${perSecond}`));
+    JSON.parse(await client.sh(`${writerProgram} write ${directory} ${list} ${bytes} ${perSecond}`));
   // The client may still have to reconnect to a brick that was restarted.
   await client.sh(
     `for n in $(seq 30); do mkdir -p ${directory} && break; sleep 1; done; test -d ${directory}`,
@@ -148,7 +147,7 @@ async function startWriter(
       const { error, file } = await meanwhile;
       const again = `${mountPoint}.again`;
       const mount = `mkdir ${again}; mount -t glusterfs ${spell(cluster, soundMemberOf(cluster))}:/${volume} ${again}`;
-      const read = `${program} verify ${again}/written ${list}; ${unmount(again)} && rmdir ${again}`;
+      const read = `${writerProgram} verify ${again}/written ${list}; ${unmount(again)} && rmdir ${again}`;
       const { files, wrong, examples } = JSON.parse(await client.sh(`${mount}; ${read}`));
       return [
         ...(error === null ? [] : [`the writer of ${volume} got ${error} at ${file}`]),

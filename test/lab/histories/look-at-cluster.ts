@@ -12,7 +12,8 @@ import type { Pool } from './pool.ts';
 
 /** A server reports at least every 30 s, and a client tries to reconnect to a lost brick every 3 s. */
 const settleMs = 75_000;
-const betweenLooksMs = 500;
+/** Each look writes and reads files in every volume. */
+const betweenLooksMs = 1_500;
 
 /**
  * Returns the differences that remain after that time and are not `known` yet, or an empty list as soon as there are none. `onWait`
