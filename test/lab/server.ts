@@ -88,10 +88,10 @@ export function openServer(record: LabRecord, index: number) {
     healNetwork: (): void => setLink(record.subnet, index, 'up'),
 
     /** Creates an XFS on disk `n` (from 1) with Gluster's settings, and mounts it at `mountPoint`, now and at each boot. */
-    async formatDisk(n: number, mountPoint: string, mkfsOptions = ''): Promise<void> {
+    async formatDisk(n: number, mountPoint: string): Promise<void> {
       const script = `
         uuid=$(cat /proc/sys/kernel/random/uuid)
-        mkfs.xfs -q -i size=512 ${mkfsOptions} -m "uuid=$uuid" "$1"
+        mkfs.xfs -q -i size=512 -m "uuid=$uuid" "$1"
         tries=500
         until [ -e "/dev/disk/by-uuid/$uuid" ] || [ $((tries -= 1)) = 0 ]; do sleep 0.01; done
         unit=$(systemd-escape --path --suffix=mount "$2")

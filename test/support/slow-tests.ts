@@ -11,17 +11,17 @@ const ofAgent = [
 
 const ofCoordinator = [
   '{bus-away,coordinator,full-disk,remedies}.test.ts',
-  'api/{events,fairness,fuzz,lists,maintenance,openapi,routes}.test.ts',
-  'cli/{backup,cluster-toml,commands,move,two-people,typed-values,unknown-tags,watch}.test.ts',
+  'api/{access,events,fairness,fuzz,lists,maintenance,openapi,routes,stopping}.test.ts',
+  'cli/{backup,cluster-toml,commands,export,move,two-people,typed-values,unknown-tags,watch}.test.ts',
   'cli/{what-if,what-if/size-limits}.test.ts',
-  'core/{laws,decisions/traps,declared/why-shares-wait,growth/a-year,what-if/simulate}.test.ts',
+  'core/{laws,kept-conclusions,decisions/traps,declared/why-shares-wait,growth/a-year,what-if/simulate}.test.ts',
   'core/execution/{any-sequence,concurrent-plans,grow-while-retiring,rebalance-rules}.test.ts',
   'core/goals/{create-volume,random-goals,replacing,shrinking}.test.ts',
   'core/{health/collect-findings,placement/random-clusters,placement/random-shapes,placement/unknown-sections}.test.ts',
   'disks/{external-program,provider-faults,openstack/cloud-client}.test.ts',
   'link/{bus-authority,join-server,nats-server}.test.ts',
   'loop/membership.test.ts',
-  'store/{crash,damaged-cache,journal,open-store,restore-backup}.test.ts',
+  'store/{crash,damaged-cache,history,journal,open-store,restore-backup}.test.ts',
 ];
 
 /** Patterns from the root of the repository. */
@@ -30,5 +30,6 @@ export const slowTests: readonly string[] = [
   ...ofCoordinator.map((pattern) => `test/coordinator/${pattern}`),
   'test/shared/runtime/{daemon-arguments,lifecycle,nats-bus,run-command,write-out}.test.ts',
   'test/{packaging/bundle,support/end-with-run,vitest-config}.test.ts',
+  'test/shared/lib/mount-unit-name.test.ts',
   'test/{simulation,bench/forecast}/**',
 ];
