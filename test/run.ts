@@ -21,6 +21,7 @@ const main: Stage = {
  */
 function longStages(part: 'rest' | 'all'): Stage[] {
   const hasMain = part === 'all';
+  const isBatch = missingForLab() === null;
   return [
     {
       hasSources: hasMain,
@@ -34,8 +35,8 @@ function longStages(part: 'rest' | 'all'): Stage[] {
     {
       hasSources: false,
       tests: [
-        { part, projects: ['lab'], isRepeated: true },
-        { part, projects: ['lab-waiting', 'lab-shared'], isRepeated: true },
+        { part, projects: ['lab'], isBatch, isRepeated: true },
+        { part, projects: ['lab-waiting', 'lab-shared'], isBatch, isRepeated: true },
       ],
     },
   ];

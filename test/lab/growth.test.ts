@@ -5,19 +5,22 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { describeLab } from './describe-lab.ts';
 import { eagerPolicy } from './eager-policy.ts';
 import { distributions } from './lab-record.ts';
-import { type MortarLab, planLimitMs, smallSlots, startMortarLab, writerProgram } from './mortar.ts';
+import { type MortarLab, planLimitMs, startMortarLab, writerProgram } from './mortar.ts';
 import { unmount } from './unmount.ts';
 import { makeVolume, type Shape, spaceOf } from './volume.ts';
 import { wantsAllCases } from './wants-all-cases.ts';
 
 const mebibyte = 1024 ** 2;
 
+/** Small disks, so that they fill within seconds; mkfs.xfs needs at least 300 MB. */
+const diskSizeBytes = 304 * mebibyte;
+
 /** Slow enough that the disk is not full before `rebalance fix-layout start`, which sleeps 10 s, has taken effect. */
-const slowBytesPerSecond = 2.5 * mebibyte;
+const slowBytesPerSecond = 3 * mebibyte;
 
 const policy = eagerPolicy(6);
 
-const replica = { shape: 'replica 3', fastBytes: 75 * mebibyte, totalBytes: 200 * mebibyte } as const;
+const replica = { shape: 'replica 3', fastBytes: 102 * mebibyte, totalBytes: 260 * mebibyte } as const;
 
 /** Expansions use the emptiest slots, and the first by name among equal ones, so the volumes start on the last servers. */
 const cases: Record<
@@ -27,8 +30,8 @@ const cases: Record<
   bookworm: [
     // installed-cluster.test.ts and busy-clients.test.ts also expand this type.
     ...(wantsAllCases() ? [{ ...replica, slot: '/bricks/b6' }] : []),
-    { shape: 'disperse 2+1', slot: '/bricks/b5', fastBytes: 150 * mebibyte, totalBytes: 400 * mebibyte },
-    { shape: 'distribute', slot: '/bricks/b4', fastBytes: 75 * mebibyte, totalBytes: 200 * mebibyte },
+    { shape: 'disperse 2+1', slot: '/bricks/b5', fastBytes: 204 * mebibyte, totalBytes: 520 * mebibyte },
+    { shape: 'distribute', slot: '/bricks/b4', fastBytes: 102 * mebibyte, totalBytes: 260 * mebibyte },
   ],
   trixie: [{ ...replica, slot: '/bricks/b1' }],
 };
@@ -49,7 +52,7 @@ for (const distribution of distributions) {
         name: `growth-${distribution}`,
         distribution,
         servers: 3,
-        ...smallSlots,
+        diskSizeBytes,
         slots: slots.map((number) => `/bricks/b${number}`),
       });
     });
@@ -128,11 +131,11 @@ for (const distribution of distributions) {
           mortar.slots.map((path) => [server, path] as const),
         );
         for (const [server, path] of slots) {
-          if (path !== slot) await server.fillFilesystem(path, 12 * mebibyte);
+          if (path !== slot) await server.fillFilesystem(path, 16 * mebibyte);
         }
         const limits = { ...policy.limits, maxBricks: 30 };
         await mortar.send('PUT', `/v1/volumes/${name}/policy`, { ...policy, limits });
-        await mortar.lab.server(1).fillFilesystem(slot, 24 * mebibyte);
+        await mortar.lab.server(1).fillFilesystem(slot, 32 * mebibyte);
 
         const volume = await mortar.until('the decision about full disks', async () => {
           const answer = await mortar.get(`/v1/volumes/${name}`);

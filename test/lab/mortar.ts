@@ -11,6 +11,7 @@ import { formPool, startGluster } from './gluster-pool.ts';
 import { createLab, type Lab, type LabOptions } from './lab.ts';
 import { labDirectory } from './lab-record.ts';
 import type { Server } from './server.ts';
+import { savesCpu } from './wants-all-cases.ts';
 
 const root = new URL('../..', import.meta.url).pathname;
 const natsPort = 4222;
@@ -20,9 +21,6 @@ export const planLimitMs = 300_000;
 
 /** The command that runs writer.ts on a server. */
 export const writerProgram = '/usr/lib/mortar/bin/node /usr/lib/mortar/test/writer.ts';
-
-/** Options for slots of 176 MiB, which fill quickly. XFS needs a disk of 300 MiB, so its log takes the rest. */
-export const smallSlots = { diskSizeBytes: 320 * 1024 ** 2, mkfsOptions: '-d agcount=2 -l size=144m' };
 
 export interface MortarLab extends Api {
   readonly lab: Lab;
@@ -49,8 +47,6 @@ export interface MortarLabOptions extends LabOptions {
   blankSlots?: readonly string[];
   /** The size of each disk of each server, if they differ; at least `diskSizeBytes`. */
   diskSizesBytes?: readonly (readonly number[])[];
-  /** Additional options for mkfs.xfs. */
-  mkfsOptions?: string;
   /** Additional lines for coordinator.toml. */
   coordinatorLines?: readonly string[];
   /** Additional lines for each server's agent.toml. */
@@ -142,7 +138,7 @@ export async function carryOut(
 
 async function prepareServers(
   servers: readonly Server[],
-  { diskSizesBytes = [], isBare = false, mkfsOptions }: MortarLabOptions,
+  { diskSizesBytes = [], isBare = false }: MortarLabOptions,
   slots: readonly string[],
 ): Promise<void> {
   if (isBare) return;
@@ -151,7 +147,7 @@ async function prepareServers(
       for (const [index, mountPoint] of slots.entries()) {
         const sizeBytes = diskSizesBytes[server.index - 1]?.[index];
         if (sizeBytes !== undefined) server.growDisk(index + 1, sizeBytes);
-        await server.formatDisk(index + 1, mountPoint, mkfsOptions);
+        await server.formatDisk(index + 1, mountPoint);
       }
     }),
   );
@@ -190,10 +186,8 @@ async function installAgent(
   for (const file of ['s3.py', 's3.conf'])
     await server.writeFile(`/usr/lib/mortar/${file}`, await readFile(join(root, 'agent/s3', file)));
   for (const unit of ['mortar-privileged.service', 'mortar-agent.service', 'mortar-s3.service']) {
-    await server.writeFile(
-      `/etc/systemd/system/${unit}`,
-      await readFile(join(root, 'packaging/systemd', unit)),
-    );
+    const text = await readFile(join(root, 'packaging/systemd', unit), 'utf8');
+    await server.writeFile(`/etc/systemd/system/${unit}`, savesCpu() ? withFastNode(text) : text);
   }
   const directories = await readFile(join(root, 'packaging/debian/mortar/mortar-agent.tmpfiles'));
   await server.writeFile('/usr/lib/tmpfiles.d/mortar-agent.conf', directories);
@@ -202,6 +196,14 @@ async function installAgent(
      /usr/lib/mortar/bin/node /usr/lib/mortar/agent.mjs join ${token} &&
      systemctl enable --quiet --no-reload --now mortar-privileged mortar-agent`,
   );
+}
+
+/** The packaged options of Node save memory. These keep its limit, and need a third less CPU time in the short, busy life of a lab. */
+function withFastNode(unit: string): string {
+  const options = '--max-old-space-size=64 --no-turbofan --no-maglev --single-threaded';
+  return unit
+    .replace(/(?<=\/bin\/node)( --\S+)+/, ` ${options}`)
+    .replace(/^Environment=MALLOC_MMAP.*\n/m, '');
 }
 
 function mortarOn(

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { present } from '../../shared/lib/assert.ts';
 import { type LabRecord, oneTo, serverDirectory, serverName } from './lab-record.ts';
 import { serverAddress } from './network.ts';
-import { wantsAllCases } from './wants-all-cases.ts';
+import { savesCpu } from './wants-all-cases.ts';
 
 /** Creates the directories from which the root of server `index` is mounted: root, upper, work. */
 export function prepareRoot(record: LabRecord, index: number): void {
@@ -24,8 +24,7 @@ export function prepareRoot(record: LabRecord, index: number): void {
   writeFileSync(join(etc, 'lab-address'), `ADDRESS=${serverAddress(record.subnet, index)}/24\n`);
   maskGenerators(etc);
   maskLogins(etc);
-  if (process.env.VITEST === 'true' && !wantsAllCases())
-    addVolfileFilter(record.image, join(directory, 'upper'), serverName(index));
+  if (savesCpu()) addVolfileFilter(record.image, join(directory, 'upper'), serverName(index));
   if (record.disks > 0) watchDisks(etc);
 }
 

@@ -1,7 +1,7 @@
 // Retires a real server while a client keeps writing: its brick is replaced and healed, then the server leaves the pool.
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { describeLab } from './describe-lab.ts';
-import { carryOut, type MortarLab, smallSlots, startMortarLab, writerProgram } from './mortar.ts';
+import { carryOut, type MortarLab, startMortarLab, writerProgram } from './mortar.ts';
 import { triedDistributions } from './tried-distributions.ts';
 import { makeVolume, spaceOf } from './volume.ts';
 
@@ -55,7 +55,7 @@ describeLab('a live server with a brick that cannot be spared', () => {
   let mortar: MortarLab;
   beforeAll(async () => {
     // The disks are small, because the test fills them and moves all data.
-    mortar = await startMortarLab({ name: 'retire-whole-set', servers: 4, ...smallSlots });
+    mortar = await startMortarLab({ name: 'retire-whole-set', servers: 4, diskSizeBytes: 320 * mebibyte });
   });
   afterAll(() => mortar?.stop());
 

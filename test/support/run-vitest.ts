@@ -18,6 +18,8 @@ export interface VitestOptions {
   readonly part: TestPart;
   /** Whether its tests are CPU-bound and do not wait for servers. */
   readonly isComputing?: boolean;
+  /** Lets no process interrupt another one when it wakes. Servers then switch less often, and need about a tenth less CPU time. Linux only. */
+  readonly isBatch?: boolean;
   /** Excludes the slow unit tests. */
   readonly isQuick?: boolean;
   /** Repeats failed files once, because tests with real programs may fail on a machine that stalls. Both results are shown. */
@@ -43,13 +45,14 @@ export async function runVitest(options: VitestOptions, signal: AbortSignal): Pr
 }
 
 async function runOnce(
-  { projects, part, isComputing = false, isQuick = false, args = [] }: VitestOptions,
+  { projects, part, isComputing = false, isBatch = false, isQuick = false, args = [] }: VitestOptions,
   signal: AbortSignal,
 ): Promise<VitestRun> {
   const scratch = await mkdtemp(join(tmpdir(), 'mortar-tests-'));
   const file = join(scratch, 'report.json');
   const chosen = projects.map((project) => `--project=${project}`);
   const command = [join(root, 'node_modules/vitest/vitest.mjs'), 'run', ...chosen, ...args];
+  const [program = '', ...words] = [...(isBatch ? ['chrt', '--batch', '0'] : []), process.execPath];
   const env = {
     ...process.env,
     MORTAR_TEST_PART: part,
@@ -57,7 +60,7 @@ async function runOnce(
     MORTAR_TEST_QUICK: isQuick ? '1' : '',
   };
   try {
-    const child = spawn(process.execPath, command, { cwd: root, stdio: 'inherit', env });
+    const child = spawn(program, [...words, ...command], { cwd: root, stdio: 'inherit', env });
     if (isComputing && child.pid !== undefined) setPriority(child.pid, computingPriority);
     return { exitCode: await waitFor(child, signal), report: await readReport(file) };
   } finally {
