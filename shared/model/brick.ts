@@ -9,7 +9,10 @@ import { mostShares } from './share.ts';
 /** The maximum in a report. */
 export const mostBricks = 1000;
 
-/** Agents of all versions have these words in the error of the section `bricks` if the server is new. The coordinator relies on them. */
+/**
+ * Agents have these words in the error of the section `bricks` if the server is new, and the coordinator relies on them. Agents of the first
+ * release also use them if glusterd has lost its UUID.
+ */
 export const glusterdNeverRan = 'glusterd has never run';
 
 const Port = Type.Integer({ minimum: 1, maximum: 65535 });

@@ -105,8 +105,10 @@ export const StepProgress = Type.Object({
   taskIdBefore: Type.Optional(Nullable(Type.String({ maxLength: 64 }))),
   /** How many orders were refused since the step began, or since its last task failed. */
   refusals: Type.Optional(Type.Integer({ minimum: 0 })),
-  /** How many orders repeated one that had no known effect, or that may not have reached every server. */
+  /** How many orders repeated one that had no known effect. */
   repeats: Type.Optional(Type.Integer({ minimum: 0 })),
+  /** How many orders repeated one that has started work, but may not have reached every server. */
+  reminders: Type.Optional(Type.Integer({ minimum: 0 })),
   /** How many of its tasks have failed and were started again. */
   failedTasks: Type.Optional(Type.Integer({ minimum: 0 })),
   /** Whether the task of the newest order was seen in progress, so that it can only disappear if another program stops it. */

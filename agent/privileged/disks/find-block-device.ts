@@ -116,3 +116,13 @@ export async function wholeDisks(edges: DeviceEdges): Promise<BlockDevice[]> {
   }
   return sortedByText(disks, ({ path }) => path);
 }
+
+/** Whether the kernel has a disk with that serial number. Unlike in `wholeDisks`, a failed disk without a size or a node counts too. */
+export async function isSerialAttached(serial: string, edges: DeviceEdges): Promise<boolean> {
+  for (const name of await edges.filesystem.readdir(`${edges.sysDirectory}/block`)) {
+    const directory = join(edges.sysDirectory, 'block', name);
+    const serials = await serialsOf(directory, await textAt(join(directory, 'dev'), edges), edges);
+    if (serials.includes(serial)) return true;
+  }
+  return false;
+}

@@ -3,15 +3,23 @@
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { type DiskDeclaration, hasMarksOf } from '../../../shared/model/disk.ts';
 import type { DeclaredDisk, DiskEdges } from './disk-edges.ts';
-import { type BlockDevice, type Found, findBlockDevice, wholeDisks } from './find-block-device.ts';
+import {
+  type BlockDevice,
+  type Found,
+  findBlockDevice,
+  isSerialAttached,
+  wholeDisks,
+} from './find-block-device.ts';
 
 /** Returns the device that `declared` means, or one sentence that says why there is none. */
 export async function findDeclaredDevice(declared: DeclaredDisk, edges: DiskEdges): Promise<Found> {
   if (declared.device !== null) return findBlockDevice(declared.device, edges);
   const fitting = (await wholeDisks(edges)).filter((disk) => hasMarksOf(declared, disk, disk.path));
   const [device, ...others] = fitting;
-  if (device === undefined)
-    return { ok: false, sentence: `no disk has ${describeMarks(declared)}`, isMissing: true };
+  if (device === undefined) {
+    const isMissing = declared.serial === null || !(await isSerialAttached(declared.serial, edges));
+    return { ok: false, sentence: `no disk has ${describeMarks(declared)}`, ...(isMissing && { isMissing }) };
+  }
   if (others.length === 0) return { ok: true, device };
   const mounted = (await edges.readMounts()).mountAt(declared.mountPoint)?.deviceNumber;
   const used = fitting.find(({ number, partitions }) =>

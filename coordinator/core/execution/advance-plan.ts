@@ -91,7 +91,8 @@ function advanceInSequence(state: State, cluster: Cluster, record: PlanRecord, n
         continue;
       }
       case 'order': {
-        const given = giveOrder(current, { stepIndex: index, step, epoch: state.epoch }, cluster);
+        const { isReminder = false } = transition;
+        const given = giveOrder(current, { stepIndex: index, step, epoch: state.epoch, isReminder }, cluster);
         return { record: given.record, orders: [given.order], wakeAt: null };
       }
       case 'retry': {

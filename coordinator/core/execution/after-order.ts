@@ -16,7 +16,7 @@ import type { StepObservation, StepRule, Transition } from './step-rule.ts';
 const mostLostAttempts = 5;
 
 /** How often an order is repeated that has started work but may not have reached every server. */
-const mostRepeats = 5;
+const mostReminders = 5;
 
 export type Result =
   /** Unknown; the order may still begin or run. */
@@ -80,7 +80,7 @@ const moves = {
     message: sentenceOf(observed),
     ...(repeatAfterMs === undefined && { hasBegun: true }),
   }),
-  remind: (flight): Next => (isDueAgain(flight) ? { kind: 'order' } : moves.watch(flight)),
+  remind: (flight): Next => (isDueAgain(flight) ? { kind: 'order', isReminder: true } : moves.watch(flight)),
   /** Repeat the order: at once, up to a limit (`try`), or after a delay (`rest`). */
   again: () => ({ kind: 'again' }),
   try({ progress: { repeats = 0 }, outcome }) {
@@ -175,9 +175,9 @@ function resultOf(
 }
 
 /** Whether an order that has started work is due again: at most five times, which takes half an hour if the first delay is one minute. */
-function isDueAgain({ repeatAfterMs, progress: { repeats = 0, orderedAt }, now }: Flight): boolean {
-  if (repeatAfterMs === undefined || repeats >= mostRepeats) return false;
-  return now >= (orderedAt ?? now) + repeatAfterMs * 2 ** repeats;
+function isDueAgain({ repeatAfterMs, progress: { reminders = 0, orderedAt }, now }: Flight): boolean {
+  if (repeatAfterMs === undefined || reminders >= mostReminders) return false;
+  return now >= (orderedAt ?? now) + repeatAfterMs * 2 ** reminders;
 }
 
 /** The witnesses that have not looked and reported since `time`. A report from the future is older than a clock change. */

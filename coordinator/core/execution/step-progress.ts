@@ -16,7 +16,12 @@ export function epochOf(progress: StepProgress): number {
 /** The next order for the step at `stepIndex` from the coordinator of that epoch, and the updated record. */
 export function giveOrder(
   record: PlanRecord,
-  { stepIndex, step, epoch }: { stepIndex: number; step: Step; epoch: number },
+  {
+    stepIndex,
+    step,
+    epoch,
+    isReminder,
+  }: { stepIndex: number; step: Step; epoch: number; isReminder?: boolean },
   cluster: Cluster,
 ): { readonly order: Order; readonly record: PlanRecord } {
   const { now } = cluster;
@@ -37,10 +42,11 @@ export function giveOrder(
     step,
     ...(ticket === undefined ? {} : { ticket }),
   };
+  const counter = isReminder ? 'reminders' : 'repeats';
   const given = withStep(record, stepIndex, {
     status: 'ordered',
     attempts,
-    ...(before?.status === 'ordered' && { repeats: (before.repeats ?? 0) + 1 }),
+    ...(before?.status === 'ordered' && { [counter]: (before[counter] ?? 0) + 1 }),
     orderId: order.id,
     ...('taskIdBefore' in step ? { taskIdBefore: step.taskIdBefore } : {}),
     orderedAt: now,

@@ -32,7 +32,7 @@ export type StepObservation =
 export type Transition =
   | { readonly kind: 'done'; readonly message: string | null }
   | { readonly kind: 'fail'; readonly sentence: string }
-  | { readonly kind: 'order' }
+  | { readonly kind: 'order'; readonly isReminder?: true }
   | {
       readonly kind: 'retry';
       readonly at: number;

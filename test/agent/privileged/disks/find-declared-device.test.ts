@@ -1,8 +1,8 @@
 // Which disk a declaration without a path means: exactly one, or none.
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { basename, join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
 import type { DeclaredDisk, DiskEdges } from '../../../../agent/privileged/disks/disk-edges.ts';
 import { systemDisks } from '../../../../agent/privileged/disks/disk-edges.ts';
 import {
@@ -70,23 +70,37 @@ test('of two disks of that size neither is meant, and both are named', async () 
   );
 });
 
+/** Edges on which all disks have these files in /sys. */
+function withSysFiles(declared: DeclaredDisk, files: Record<string, string>): DiskEdges {
+  const edges = createEdges(declared);
+  const { filesystem } = edges;
+  const directory = mkdtempSync(join(tmpdir(), 'mortar-sys-'));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(directory, name), text);
+  const open: typeof filesystem.open = (path, ...others) =>
+    basename(path) in files
+      ? systemFilesystem.open(join(directory, basename(path)), ...others)
+      : filesystem.open(path, ...others);
+  return { ...edges, filesystem: { ...filesystem, open } };
+}
+
+test.each([
+  ['is missing if no disk has its serial number', { serial: 'S2' }, true],
+  ['is not missing if it has failed and lost its size', { serial: 'S1', size: '0' }, undefined],
+])('a disk %s', async (_, files, isMissing) => {
+  const declared = { ...bySize('/bricks/new', 10), serial: 'S1' };
+  const found = await findDeclaredDevice(declared, withSysFiles(declared, files));
+  expect(found).toEqual({ ok: false, sentence: expect.any(String), isMissing });
+});
+
 test('of two paths to one disk, which have the same serial number, neither is meant', async () => {
   const two = { ...bySize('/bricks/new', 10), serial: 'S1' };
-  const edges = createEdges(two);
-  const { filesystem } = edges;
-  const directory = mkdtempSync(join(tmpdir(), 'mortar-serial-'));
-  writeFileSync(join(directory, 'serial'), 'S1\n');
-  const open: typeof filesystem.open = (path, ...others) =>
-    path.endsWith('/serial')
-      ? systemFilesystem.open(join(directory, 'serial'), ...others)
-      : filesystem.open(path, ...others);
-  expect(await findDeclaredDevice(two, { ...edges, filesystem: { ...filesystem, open } })).toEqual({
+  expect(await findDeclaredDevice(two, withSysFiles(two, { serial: 'S1\n' }))).toEqual({
     ok: false,
     sentence: expect.stringMatching(
       /^\/dev\/vdb and .*: declare the disk by its path below \/dev\/disk\/by-id$/,
     ),
   });
-  rmSync(directory, { recursive: true });
 });
 
 test('of two disks of that size the one is meant that is mounted where it should be', async () => {

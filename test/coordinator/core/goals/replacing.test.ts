@@ -129,6 +129,17 @@ describe('a plan', () => {
       expect(run(pool, 2).status).toBe('done');
     });
 
+    test('starts a brick that is left down even after all reminders', () => {
+      const pool = started();
+      for (let turn = 0; turn < 6; turn += 1) {
+        run(pool, 3, half);
+        pool.now += 20 * 60_000;
+      }
+      expect(healsIn(pool)).toHaveLength(6);
+      expect(run(pool, 2, roots({ isUp: false, pid: null }, {})).status).toBe('running');
+      expect(healsIn(pool).slice(6)).toEqual([true]);
+    });
+
     test('begins it again too where the brick is left down between the two commands', () => {
       const pool = started();
       run(pool, 10, forgotten);
