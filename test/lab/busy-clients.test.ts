@@ -7,9 +7,9 @@ import { describeLab } from './describe-lab.ts';
 import { eagerPolicy } from './eager-policy.ts';
 import { type MortarLab, planLimitMs, startMortarLab } from './mortar.ts';
 import type { Server } from './server.ts';
+import { wantsAllCases } from './shortcuts.ts';
 import { triedDistributions } from './tried-distributions.ts';
 import { makeVolume, type Shape, shapes, spaceOf } from './volume.ts';
-import { wantsAllCases } from './wants-all-cases.ts';
 
 const mebibyte = 1024 ** 2;
 const diskSizeBytes = 400 * mebibyte;

@@ -8,7 +8,7 @@ import { startGluster } from './gluster-pool.ts';
 import { type MortarLab, planLimitMs, startMortarLab } from './mortar.ts';
 import { installOptional, provideOptional } from './optional-packages.ts';
 import type { Server } from './server.ts';
-import { wantsAllCases } from './wants-all-cases.ts';
+import { wantsAllCases } from './shortcuts.ts';
 
 /** The lab's image has no gsyncd, which belongs to glusterfs-common. */
 const packages = ['openssh-server', 'openssh-client', 'rsync', 'glusterfs-common'];

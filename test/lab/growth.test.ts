@@ -6,9 +6,9 @@ import { describeLab } from './describe-lab.ts';
 import { eagerPolicy } from './eager-policy.ts';
 import { distributions } from './lab-record.ts';
 import { type MortarLab, planLimitMs, startMortarLab, writerProgram } from './mortar.ts';
+import { wantsAllCases } from './shortcuts.ts';
 import { unmount } from './unmount.ts';
 import { makeVolume, type Shape, spaceOf } from './volume.ts';
-import { wantsAllCases } from './wants-all-cases.ts';
 
 const mebibyte = 1024 ** 2;
 

@@ -11,7 +11,7 @@ import { formPool, startGluster } from './gluster-pool.ts';
 import { createLab, type Lab, type LabOptions } from './lab.ts';
 import { labDirectory } from './lab-record.ts';
 import type { Server } from './server.ts';
-import { savesCpu } from './wants-all-cases.ts';
+import { savesCpu } from './shortcuts.ts';
 
 const root = new URL('../..', import.meta.url).pathname;
 const natsPort = 4222;

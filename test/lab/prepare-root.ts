@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { present } from '../../shared/lib/assert.ts';
 import { type LabRecord, oneTo, serverDirectory, serverName } from './lab-record.ts';
 import { serverAddress } from './network.ts';
-import { savesCpu } from './wants-all-cases.ts';
+import { savesCpu } from './shortcuts.ts';
 
 /** Creates the directories from which the root of server `index` is mounted: root, upper, work. */
 export function prepareRoot(record: LabRecord, index: number): void {

@@ -11,8 +11,8 @@ import { ofNetwork } from './remedies/of-network.ts';
 import { ofServers } from './remedies/of-servers.ts';
 import { ofVolumes } from './remedies/of-volumes.ts';
 import { mebibyte, type Servers } from './remedies/trouble.ts';
+import { wantsAllCases } from './shortcuts.ts';
 import { makeVolume } from './volume.ts';
-import { wantsAllCases } from './wants-all-cases.ts';
 
 /** The order matters: some cases leave a server outside of the pool or a brick in another place, and later cases rely on that. */
 const troubles = [...ofBricks, ...ofVolumes, ...ofServers, ...ofDisks, ...ofNetwork];

@@ -18,6 +18,7 @@ const tools: Tools = {
   nsenter: 'util-linux',
   unshare: 'util-linux',
   setpriv: 'util-linux',
+  chrt: 'util-linux',
   flock: 'util-linux',
   losetup: 'mount',
 };

@@ -1,6 +1,6 @@
 // Selects the Debian versions, and thus the GlusterFS versions, for expensive tests: bookworm has 10.3, trixie 11.1.
 import { type Distribution, distributions } from './lab-record.ts';
-import { wantsAllCases } from './wants-all-cases.ts';
+import { wantsAllCases } from './shortcuts.ts';
 
 /** Returns all of them with MORTAR_LAB_ALL=1 in the environment, otherwise only the first, to keep `npm run test:all` within half an hour. */
 export function triedDistributions(): readonly Distribution[] {
