@@ -62,14 +62,14 @@ const labTest = (name: string): string => `test/lab/${name}.test.ts`;
 const labAlone = ['lab', 'leftovers', 'storm', 'format-disk'].map(labTest);
 
 /** These mostly wait for timers of Mortar and GlusterFS, so they can run in addition to the other labs. */
-const labWaiting = ['remedies'].map(labTest);
+const labWaiting = ['remedies', 'maintenance'].map(labTest);
 
 /** These use the pool of test/lab/shared-pool.ts. */
 const labShared = ['agent', 'recovery', 'space'].map(labTest);
 
 /** Those that take longest begin first, so that at the end none of them runs alone. */
 const longestLabs = [
-  ...['maintenance', 'nfs', 'replace-brick', 'growth', 's3', 'rebalance', 'packages'],
+  ...['replace-brick', 'growth', 's3', 'rebalance', 'nfs', 'packages'],
   ...['disk-provider', 'geo-replication', 'retire', 'gluster-contract', 'client-mounts', 'busy-clients'],
   ...['chaos', 'configuration', 'mesh', 'histories', 'zones', 'shrink', 'blank-disk-growth'],
   ...['firewall', 'tampering', 'hand-made-volumes', 'bare-servers', 'adoption', 'web-servers'],
@@ -219,8 +219,8 @@ export default defineConfig({
           name: 'lab',
           include: ['test/lab/**/*.test.ts'],
           exclude: [mainPathTest, openstackTest, ...labWaiting, ...labShared, ...labAlone],
-          // Each has a lab of its own, and often waits for its servers. Five of them keep two cores busy.
-          maxWorkers: 5,
+          // Each has a lab of its own, and often waits for its servers. On two cores, five are no faster than four.
+          maxWorkers: 4,
           globalSetup: labBundles,
           ...labLimits,
           sequence: { groupOrder: 3 },
