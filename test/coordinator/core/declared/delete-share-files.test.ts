@@ -60,6 +60,19 @@ test('right after a start, the request is refused if the only known volume does 
   expect(deleteFiles(state)).toMatchObject({ ok: false, sentence: expect.stringContaining('just started') });
 });
 
+test('right after a start, the request is accepted if the volume has the quota of the share', () => {
+  const volumes: ClusterSpec['volumes'] = {
+    vol1: {
+      kind: 'distribute',
+      bricks: ['gluster1:b1/brick'],
+      options: { 'features.quota': 'on' },
+      shares: [{ name: share.name, limitBytes: share.size, usedBytes: 0 }],
+    },
+  };
+  const state = buildState({ ...twoPools, volumes }, { rest: { ...rest, steadySince: morning } });
+  expect(deleteFiles(state)).toMatchObject({ ok: true });
+});
+
 test('a pending deletion ends without an order if the volume is created again', () => {
   const result = deleteFiles(buildState(twoPools, { rest }));
   if (!result.ok) throw new Error(result.sentence);
