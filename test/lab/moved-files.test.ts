@@ -1,22 +1,16 @@
 // What a power failure does to files that GlusterFS has just moved, without Mortar. The warning of plans and the guide's advice rest on this.
 // Without `wsync`, a loss depends on when XFS writes its log, so the number of such files is only printed.
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { present } from '../../shared/lib/assert.ts';
 import { describeLab } from './describe-lab.ts';
 import { createLab } from './lab.ts';
 import { syncDisks } from './power-cut.ts';
-import { readGuide } from './read-guide.ts';
+import { codeUnder } from './read-guide.ts';
 import { triedDistributions } from './tried-distributions.ts';
 import { makeVolume } from './volume.ts';
 import { withRetries } from './wait.ts';
 
 const files = 40;
 const mountFilms = 'mount -t glusterfs gluster1:/films /mnt/films';
-
-const blocks = readGuide('power-failure.md');
-const codeUnder = (heading: string): string =>
-  present(blocks.find(({ section }) => section === heading)?.commands[0], `the code under "${heading}"`)
-    .script;
 
 const numbersIn = (text: string): ReadonlySet<string> => new Set(text.match(/\d+/g));
 
@@ -30,7 +24,10 @@ for (const distribution of triedDistributions()) {
       await lab.server(2).formatDisk(2, '/wsync');
       await lab
         .server(2)
-        .writeFile('/etc/systemd/system/wsync.mount.d/override.conf', codeUnder('Prevent it'));
+        .writeFile(
+          '/etc/systemd/system/wsync.mount.d/override.conf',
+          codeUnder('power-failure.md', 'Prevent it'),
+        );
       await lab.server(2).sh('systemctl daemon-reload; systemctl restart wsync.mount');
       await lab.startGluster();
       await lab.formPool();
@@ -58,7 +55,7 @@ for (const distribution of triedDistributions()) {
         ),
       );
       expect([...lost.difference(atRisk)]).toEqual([]);
-      expect(numbersIn(await first.sh(codeUnder('Find lost files')))).toEqual(lost);
+      expect(numbersIn(await first.sh(codeUnder('power-failure.md', 'Find lost files')))).toEqual(lost);
       process.stderr.write(
         `${distribution}: ${lost.size} of ${atRisk.size} moved files lost without wsync\n`,
       );

@@ -1,5 +1,6 @@
 // Shares exported by two gateways to a client without GlusterFS. A share is full at its size. Exports return after restarts, and a writing
 // client continues while the volume expands and every server, also the gateway with the address, loses power once.
+
 import { readFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -7,6 +8,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { runMortar } from '../coordinator/cli/run-mortar.ts';
 import type { Answer } from '../support/coordinator-process.ts';
 import { describeLab } from './describe-lab.ts';
+import { healFilms } from './missing-copies.ts';
 import { carryOut, type MortarLab, planLimitMs, startMortarLab, untilReported } from './mortar.ts';
 import { installOptional, provideOptional } from './optional-packages.ts';
 import { printedMount } from './printed-mount.ts';
@@ -97,23 +99,6 @@ for (const distribution of triedDistributions()) {
         const [one, ...others] = await holders();
         return others.length === 0 && (one ?? null);
       });
-
-    /** Resolves when the volume has `count` bricks, and all of them are up and healed. */
-    const healed = (count: number) =>
-      mortar.until(
-        `${count} healed bricks`,
-        async () => {
-          const { items } = await mortar.get('/v1/bricks?volume=films');
-          const isHealed = items.every((brick: Answer) => brick.isUp && brick.pendingHeals === 0);
-          if (isHealed && items.length === count) return true;
-          const states = items.map(
-            ({ host, path, isUp, pendingHeals }: Answer) =>
-              `${host}:${path} ${isUp ? `has ${pendingHeals} files that another one misses` : 'is down'}`,
-          );
-          throw new Error(states.join('\n'));
-        },
-        planLimitMs,
-      );
 
     test('a gateway without the packages names the command that installs them', async () => {
       for (const [name, server] of Object.entries({ mail: other, photos: client })) {
@@ -226,7 +211,7 @@ for (const distribution of triedDistributions()) {
       const expansion = carryOut(mortar, '/v1/volumes/films/plans', { goal: 'grow' }, 2 * planLimitMs);
       // A power cut in the middle of add-brick can leave half of the bricks.
       for (const server of [held, ...[...gateways, other].filter((each) => each !== held)]) {
-        await healed(6);
+        await healFilms(mortar, 6);
         await server.powerCut();
         // The other gateway takes over while this one is off.
         if (server === held) expect((await holder()).name).not.toBe(held.name);
@@ -247,7 +232,7 @@ for (const distribution of triedDistributions()) {
       expect(Math.max(...pauses)).toBeLessThan(60);
 
       // GlusterFS refuses to mount a share while a running brick lacks its directory.
-      await healed(6);
+      await healFilms(mortar, 6);
       // Unlike a mount of the whole volume, that of a share does not know that the volume was expanded.
       const { stdout } = await runMortar(['shares', 'photos'], { url: mortar.url });
       await client.sh(printedMount(stdout, 'glusterfs').command);

@@ -1,6 +1,7 @@
 // Reads the commands of a guide page, so that a test can run them as a reader would.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { present } from '../../shared/lib/assert.ts';
 
 const guide = join(import.meta.dirname, '../../packaging/documentation/guide');
 
@@ -29,6 +30,12 @@ export function readGuide(page: string): GuideBlock[] {
         ?.slice(3) ?? '';
     return { section, on, commands: commandsIn(code.replaceAll(/^ {4}/gm, '')) };
   });
+}
+
+/** Returns the first script under a heading of `page`. */
+export function codeUnder(page: string, heading: string): string {
+  const block = readGuide(page).find(({ section }) => section === heading);
+  return present(block?.commands[0], `the code under "${heading}" in ${page}`).script;
 }
 
 function commandsIn(code: string): GuideBlock['commands'] {
