@@ -39,7 +39,7 @@ export const SlotDisk = Type.Object({
   state: OneOf(diskStates),
   /** One sentence about the state of the disk. */
   sentence: Type.String({ maxLength: 1024 }),
-  /** Whether the kernel has no such disk, not even a failed one. */
+  /** Whether the server has no such disk. A failed disk that still shows its declared serial number is not missing. */
   isMissing: Type.Optional(Type.Boolean()),
   /** Values from the kernel. Null if the disk is missing, is ambiguous or cannot be checked. */
   deviceNumber: Nullable(Type.String({ pattern: '^[0-9]+:[0-9]+$' })),

@@ -13,13 +13,22 @@ import {
 
 /** Returns the device that `declared` means, or one sentence that says why there is none. */
 export async function findDeclaredDevice(declared: DeclaredDisk, edges: DiskEdges): Promise<Found> {
-  if (declared.device !== null) return findBlockDevice(declared.device, edges);
+  const { device, serial } = declared;
+  const found = await (device === null ? findByMarks(declared, edges) : findBlockDevice(device, edges));
+  if (found.ok || !found.isMissing || serial === null || !(await isSerialAttached(serial, edges)))
+    return found;
+  const difference = device === null ? 'has another size' : `is not at ${device}`;
+  return {
+    ok: false,
+    sentence: `the disk with the serial number ${serial} is attached, but has failed or ${difference}`,
+  };
+}
+
+async function findByMarks(declared: DeclaredDisk, edges: DiskEdges): Promise<Found> {
   const fitting = (await wholeDisks(edges)).filter((disk) => hasMarksOf(declared, disk, disk.path));
   const [device, ...others] = fitting;
-  if (device === undefined) {
-    const isMissing = declared.serial === null || !(await isSerialAttached(declared.serial, edges));
-    return { ok: false, sentence: `no disk has ${describeMarks(declared)}`, ...(isMissing && { isMissing }) };
-  }
+  if (device === undefined)
+    return { ok: false, sentence: `no disk has ${describeMarks(declared)}`, isMissing: true };
   if (others.length === 0) return { ok: true, device };
   const mounted = (await edges.readMounts()).mountAt(declared.mountPoint)?.deviceNumber;
   const used = fitting.find(({ number, partitions }) =>

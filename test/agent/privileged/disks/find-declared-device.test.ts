@@ -84,13 +84,25 @@ function withSysFiles(declared: DeclaredDisk, files: Record<string, string>): Di
   return { ...edges, filesystem: { ...filesystem, open } };
 }
 
+const gonePath = { device: '/dev/gone' as DeclaredDisk['device'] };
+
 test.each([
-  ['is missing if no disk has its serial number', { serial: 'S2' }, true],
-  ['is not missing if it has failed and lost its size', { serial: 'S1', size: '0' }, undefined],
-])('a disk %s', async (_, files, isMissing) => {
-  const declared = { ...bySize('/bricks/new', 10), serial: 'S1' };
-  const found = await findDeclaredDevice(declared, withSysFiles(declared, files));
-  expect(found).toEqual({ ok: false, sentence: expect.any(String), isMissing });
+  ['its size', {}],
+  ['its path', gonePath],
+])('a disk that is declared with %s is missing if no disk has its serial number', async (_, marks) => {
+  const declared = { ...bySize('/bricks/new', 10), serial: 'S1', ...marks };
+  const found = await findDeclaredDevice(declared, withSysFiles(declared, { serial: 'S2' }));
+  expect(found).toMatchObject({ ok: false, isMissing: true });
+});
+
+test.each([
+  ['has failed and lost its size', { size: '0' }, {}],
+  ['was resized', { size: '2048' }, {}],
+  ['has lost its path', {}, gonePath],
+])('a disk that %s is not missing', async (_, files, marks) => {
+  const declared = { ...bySize('/bricks/new', 10), serial: 'S1', ...marks };
+  const found = await findDeclaredDevice(declared, withSysFiles(declared, { serial: 'S1', ...files }));
+  expect(found).toEqual({ ok: false, sentence: expect.stringContaining('S1 is attached, but') });
 });
 
 test('of two paths to one disk, which have the same serial number, neither is meant', async () => {
