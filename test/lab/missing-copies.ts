@@ -1,4 +1,5 @@
 // The repair of the guide for copies that a power cut has lost. The self-heal daemon alone never restores them.
+import { present } from '../../shared/lib/assert.ts';
 import type { Answer } from '../support/coordinator-process.ts';
 import { type MortarLab, planLimitMs } from './mortar.ts';
 import { codeUnder } from './read-guide.ts';
@@ -7,26 +8,30 @@ import { codeUnder } from './read-guide.ts';
 const usualHealMs = 30_000;
 
 /** The script for the replicated volume `films`, to run on the server of an intact brick. */
-export const lookUpFilesOf = (brickPath: string): string =>
-  codeUnder('missing-copies.md', 'Replicated volumes').replace(/^brick=.*/, `brick=${brickPath}`);
+export const lookupScript = (brickPath: string): string =>
+  codeUnder('missing-copies.md', 'If clients only create files').replace(/^brick=.*/, `brick=${brickPath}`);
 
 /** Resolves when `films` has `count` bricks, all up and healed. Follows the guide if a heal does not end. */
 export async function healFilms(mortar: MortarLab, count: number): Promise<void> {
-  const wholeVolume = async (): Promise<Answer[] | null> => {
-    const { items } = await mortar.get('/v1/bricks?volume=films');
-    return items.length === count && items.every((brick: Answer) => brick.isUp) ? items : null;
-  };
-  let repairAt = performance.now() + usualHealMs;
-  const isHealed = async () => {
-    const waiting = (await wholeVolume())?.filter((brick) => brick.pendingHeals !== 0);
-    if (waiting === undefined) throw new Error('a brick is missing or down');
-    if (waiting.length === 0) return true;
-    if (performance.now() > repairAt) {
-      for (const { host, path } of waiting)
-        await mortar.lab.servers.find(({ name }) => name === host)?.run(['sh', '-c', lookUpFilesOf(path)]);
-      repairAt = performance.now() + usualHealMs;
+  let waitingSince = performance.now();
+  const checkOrRepair = async () => {
+    const bricks: Answer[] = (await mortar.get('/v1/bricks?volume=films')).items;
+    if (bricks.length < count || !bricks.every(({ isUp }) => isUp)) waitingSince = performance.now();
+    else if (bricks.every(({ pendingHeals }) => pendingHeals === 0)) return true;
+    else if (performance.now() - waitingSince > usualHealMs) {
+      for (const brick of bricks) if (brick.pendingHeals > 0) await lookUpFiles(mortar, brick);
+      waitingSince = performance.now();
     }
-    throw new Error(`heals are pending on ${waiting.map(({ host, path }) => `${host}:${path}`).join(', ')}`);
+    throw new Error(bricks.map(describeBrick).join('\n'));
   };
-  await mortar.until(`${count} healed bricks`, isHealed, planLimitMs);
+  await mortar.until(`${count} healed bricks`, checkOrRepair, planLimitMs);
 }
+
+async function lookUpFiles({ lab }: MortarLab, brick: Answer): Promise<void> {
+  process.stderr.write(`${describeBrick(brick)}: looking up its files\n`);
+  const server = lab.servers.find(({ name }) => name === brick.host);
+  await present(server, brick.host).sh(lookupScript(brick.path));
+}
+
+const describeBrick = ({ host, path, isUp, pendingHeals }: Answer): string =>
+  `${host}:${path} ${isUp ? `has ${pendingHeals} pending heals` : 'is down'}`;

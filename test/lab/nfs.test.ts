@@ -1,6 +1,5 @@
 // Shares exported by two gateways to a client without GlusterFS. A share is full at its size. Exports return after restarts, and a writing
 // client continues while the volume expands and every server, also the gateway with the address, loses power once.
-
 import { readFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';

@@ -1,10 +1,12 @@
 // Replaces bricks on real servers while a client keeps writing: one whose disk is gone, and a running one that is moved. All written data
 // must be there at the end. Also covers a volume that was rebalanced before, for which Gluster reports less data, which Mortar must cope
 // with.
+
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { describeLab } from './describe-lab.ts';
 import { distributions } from './lab-record.ts';
 import { carryOut, type MortarLab, startMortarLab, writerProgram } from './mortar.ts';
+import { wantsAllCases } from './shortcuts.ts';
 import { triedDistributions } from './tried-distributions.ts';
 import { makeVolume, type Shape } from './volume.ts';
 
@@ -48,6 +50,14 @@ for (const distribution of distributions) {
         `while gluster volume heal grown info summary | grep -Eq 'entries: [1-9]'; do gluster volume heal grown; sleep 1; done`,
       );
 
+      // The heal takes about a second for each level. After a minute, Mortar requests it again.
+      const deep = `${'d/'.repeat(wantsAllCases() ? 90 : 8)}files`;
+      await first.sh(
+        `mkdir -p ${mountPoint}/${deep}; for n in $(seq 30); do echo new >${mountPoint}/${deep}/$n; done; sleep 1`,
+      );
+      // As after a power cut, one brick of the other subvolume has the old, longer content of some files.
+      await mortar.lab.server(3).sh(`echo old and longer | tee /bricks/b2/grown-1/${deep}/*`);
+
       const lost: string[] = [];
       let isOver = false;
       const watching = (async () => {
@@ -70,6 +80,10 @@ for (const distribution of distributions) {
         await watching;
       }
       expect(lost).toEqual([]);
+      expect(await first.sh(`sort -u /bricks/b2/grown-1/${deep}/*`)).toBe('new\n');
+      expect(await mortar.lab.server(4).sh(`cd /bricks/*/grown*/${deep}; head *`)).toBe(
+        await first.sh(`cd /bricks/b1/grown-1/${deep}; head *`),
+      );
 
       const failing = async () =>
         (await mortar.get('/v1/findings')).items.filter(

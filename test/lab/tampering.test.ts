@@ -123,7 +123,7 @@ describeLab('direct writes to bricks', () => {
     await two.sh(`cd ${brick}; rm -f kept/direct.txt kept/${replaced} kept/${changed} ${links.join(' ')}`);
     // The self-heal daemon may be starting again.
     await one.sh(
-      `until gluster volume heal films full; do sleep 0.1; done; cd ${mount}/kept; stat ${spoilt.join(' ')} >/dev/null`,
+      `cd ${mount}/kept; stat ${spoilt.join(' ')} >/dev/null; until gluster volume heal films; do sleep 0.1; done`,
     );
     await mortar.until('the finding to go', async () => (await findings()).length === 0);
     await mortar.until('the copies to be alike', async () => {

@@ -1,6 +1,5 @@
-// Starts both heals of a volume. The index heal covers files written before clients had connected to a new brick; otherwise the index is
-// only read every ten minutes. The full heal is needed because a brick replacement does not fill the index for all volume types. Both can
-// be repeated safely. Their progress is only visible in the reports of all servers.
+// Starts the heal of a volume, which can be repeated safely. Its progress is only visible in the reports of all servers. The index heal
+// covers files written before clients had connected to a new brick; otherwise the index is only read every ten minutes.
 import type { StepOf } from '../../../shared/model/step.ts';
 import { readBrickAttributes } from '../root-observers/read-brick-attributes.ts';
 import { positionOf, specOf } from './brick-sets.ts';
@@ -23,7 +22,8 @@ export const heal: Verb<'heal'> = {
     // are then never healed, not even by the full heal, which may only crawl the new brick. `reset-brick` sets the mark again, and takes
     // the new brick offline for some seconds. A heal therefore starts with it, once all daemons know the new brick. Dispersed subvolumes
     // have no such mark.
-    const isAnew = step.beginsAnew === true && volume.disperseCount === 0;
+    const isDispersed = volume.disperseCount > 0;
+    const isAnew = step.beginsAnew === true && !isDispersed;
     const why = isAnew ? await whyNotThere(step, edges) : null;
     if (why !== null) return refused(why);
     // The second command needs the brick down and starts it again. The first one may find it down already.
@@ -31,16 +31,17 @@ export const heal: Verb<'heal'> = {
       ['reset-brick', step.volume, spec, 'start'],
       ['reset-brick', step.volume, spec, spec, 'commit', 'force'],
     ];
-    const asked = [
-      ['heal', step.volume],
-      ['heal', step.volume, 'full'],
-    ];
+    // A dispersed volume needs a full heal, because a replacement does not always fill its index. A replicated one must not get it: in
+    // every subvolume, it overwrites unmarked copies with the largest one, which is the outdated one if a power failure lost a truncation.
+    const indexHeal = ['heal', step.volume];
+    const asked = isDispersed ? [indexHeal, [...indexHeal, 'full']] : [indexHeal];
     for (const words of isAnew ? [...restart, ...asked] : asked) {
       const problem = await problemOfChange(['volume', ...words], edges);
       if (problem !== null) return problem;
     }
     const begun = isAnew ? `restarted the heal of ${spec}, and ` : '';
-    return { kind: 'begun', message: `${begun}started an index heal and a full heal of ${step.volume}` };
+    const heals = isDispersed ? 'an index heal and a full heal' : 'an index heal';
+    return { kind: 'begun', message: `${begun}started ${heals} of ${step.volume}` };
   },
 };
 

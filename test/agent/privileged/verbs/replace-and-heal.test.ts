@@ -171,8 +171,14 @@ describe('heal', () => {
       '--mode=script --xml volume reset-brick disp fx3:/b/b/disp start',
       '--mode=script --xml volume reset-brick disp fx3:/b/b/disp fx3:/b/b/disp commit force',
     ];
-    const both = ['--mode=script --xml volume heal disp', '--mode=script --xml volume heal disp full'];
-    expect(gluster.changes()).toEqual([...(isAnew ? reset : []), ...both]);
+    const index = '--mode=script --xml volume heal disp';
+    expect(gluster.changes()).toEqual(isAnew ? [...reset, index] : [index, `${index} full`]);
+  });
+
+  test('is not a full heal on a replicated volume, where that can overwrite good copies', async () => {
+    gluster.set({ info: replica, answer: glusterFixture('heal-full.txt') });
+    expect(await runStep(heal, edges)).toMatchObject({ message: 'started an index heal of disp' });
+    expect(gluster.changes()).toEqual(['--mode=script --xml volume heal disp']);
   });
 
   test.each<[string, string, string, RegExp]>([
