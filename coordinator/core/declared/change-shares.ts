@@ -135,7 +135,7 @@ function identifyVolume(
   const [unknown] = servers.flatMap((server) => whyVolumesUnknown(cluster, server) ?? []);
   if (unknown !== undefined) return { doubt: unknown };
   const named = volumes.filter(({ volume }) => volume.name === share.volume);
-  // A volume with the quota of this share is taken for its own, so that a restart does not delay every deletion.
+  // A quota for this share identifies its volume. Otherwise, a restart would delay every deletion.
   if (!hadTimeToReport(state, now) && !named.some((volume) => shareUseOf(volume, share.name)?.limitBytes))
     return { doubt: 'the coordinator has just started, and some servers may not have reported yet' };
   const bricks = servers.flatMap(({ gluster, bricks }) => (gluster === null ? bricks : []));
