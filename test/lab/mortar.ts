@@ -16,7 +16,7 @@ import { savesCpu } from './shortcuts.ts';
 const root = new URL('../..', import.meta.url).pathname;
 const natsPort = 4222;
 
-/** The longest plan includes a heal whose first order had no effect, and which is repeated after a minute. */
+/** The longest plan includes a heal whose first order had no effect, and which is repeated within a minute. */
 export const planLimitMs = 300_000;
 
 /** The command that runs writer.ts on a server. */

@@ -6,7 +6,6 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { describeLab } from './describe-lab.ts';
 import { distributions } from './lab-record.ts';
 import { carryOut, type MortarLab, startMortarLab, writerProgram } from './mortar.ts';
-import { wantsAllCases } from './shortcuts.ts';
 import { triedDistributions } from './tried-distributions.ts';
 import { makeVolume, type Shape } from './volume.ts';
 
@@ -50,8 +49,8 @@ for (const distribution of distributions) {
         `while gluster volume heal grown info summary | grep -Eq 'entries: [1-9]'; do gluster volume heal grown; sleep 1; done`,
       );
 
-      // The heal takes about a second for each level. After a minute, Mortar requests it again.
-      const deep = `${'d/'.repeat(wantsAllCases() ? 90 : 8)}files`;
+      // The heal takes about a second for each level. After 10 s, Mortar requests it again.
+      const deep = `${'d/'.repeat(15)}files`;
       await first.sh(
         `mkdir -p ${mountPoint}/${deep}; for n in $(seq 30); do echo new >${mountPoint}/${deep}/$n; done; sleep 1`,
       );

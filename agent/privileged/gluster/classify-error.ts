@@ -4,7 +4,7 @@
 export type RefusalKind =
   /** The change may have happened on some or all servers. Check every server first. */
   | 'uncertain'
-  /** Another transaction holds the lock. Nothing happened; retry later. */
+  /** Another transaction holds the lock, or a daemon is starting. Nothing happened; retry later. */
   | 'busy'
   /** glusterd is not running, or died during the request, or the caller is not root. The CLI prints the same text for all three. */
   | 'daemon-down'
@@ -32,6 +32,8 @@ const kinds: readonly (readonly [RegExp, RefusalKind])[] = [
   // change.
   [/Brick ops failed on|brick op '.+' failed/i, 'uncertain'],
   [/Another transaction (is|could be) in progress|Locking failed on|Failed to get lock/i, 'busy'],
+  // Each change of a brick restarts it.
+  [/Self-heal daemon is not running/i, 'busy'],
   [/Connection failed\. Please check if gluster daemon is operational/i, 'daemon-down'],
   [/Volume (\S+ )?does not exist|Unable to get volinfo for volume name/i, 'unknown-volume'],
   [/may be containing or be contained by an existing brick/i, 'brick-in-use'],

@@ -16,7 +16,7 @@ import type { StepObservation, StepRule, Transition } from './step-rule.ts';
 const mostLostAttempts = 5;
 
 /** How often an order is repeated that has started work but may not have reached every server. */
-const mostReminders = 5;
+const mostReminders = 20;
 
 export type Result =
   /** Unknown; the order may still begin or run. */
@@ -126,13 +126,14 @@ const moves = {
 } satisfies Record<string, (flight: Flight) => Next>;
 
 export function afterOrder<K extends StepKind>(seen: ObservedStep<K>): Next {
-  const { state, rule, progress, observed, now } = seen;
+  const { state, rule, step, cluster, progress, observed, now } = seen;
   const outcome = state.outcomes.get(progress.orderId ?? '');
   const openUntil = mayRunUntil(state, [progress], now);
   const ended = outcome && { ...outcome, endedAt: onThisClock(outcome.endedAt, state, now) };
   const overAt = openUntil ?? latestPossibleEnd(beginsBy(progress, outcome) ?? now, ended);
   const silent = silentSince(overAt, seen);
-  const flight = { progress, outcome, observed, overAt, silent, repeatAfterMs: rule.repeatAfterMs, now };
+  const repeatAfterMs = rule.repeatAfterMs?.(step, cluster, progress);
+  const flight = { progress, outcome, observed, overAt, silent, repeatAfterMs, now };
   const result = openUntil === null ? resultOf(outcome, rule.outcomeDone, progress) : 'open';
   // A restarted coordinator repeats an order without an effect. The server runs it after the previous one.
   const isSettled =
@@ -174,10 +175,10 @@ function resultOf(
   }
 }
 
-/** Whether an order that has started work is due again: at most five times, which takes half an hour if the first delay is one minute. */
+/** Whether an order that has started work is due again. If the first delay is 10 s, the last reminder comes after 35 minutes. */
 function isDueAgain({ repeatAfterMs, progress: { reminders = 0, orderedAt }, now }: Flight): boolean {
   if (repeatAfterMs === undefined || reminders >= mostReminders) return false;
-  return now >= (orderedAt ?? now) + repeatAfterMs * 2 ** reminders;
+  return now >= (orderedAt ?? now) + repeatAfterMs * (reminders + 1);
 }
 
 /** The witnesses that have not looked and reported since `time`. A report from the future is older than a clock change. */

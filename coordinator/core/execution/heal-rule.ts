@@ -28,8 +28,7 @@ export const healRule: StepRule<'heal'> = {
   /** For the order alone; the heal itself takes hours. */
   limitMs: 150_000,
   outcomeDone: 'starts',
-  // The replacement restarts the self-heal daemon, which was seen to lose requests meanwhile.
-  repeatAfterMs: 60_000,
+  repeatAfterMs,
   isWholeAtAnyTime: true,
 
   observe(step, cluster, progress) {
@@ -57,6 +56,15 @@ export const healRule: StepRule<'heal'> = {
   whyNotYet: () => null,
   workDone,
 };
+
+/**
+ * The self-heal daemons lose requests while they restart. If two of them share the work on one directory, both can also stop after it, for
+ * ten minutes. Requesting an index heal costs little, unlike a full heal or a restart of the brick.
+ */
+function repeatAfterMs(step: Heal, cluster: Cluster, progress: StepProgress): number {
+  const isCostly = findSet(step, cluster)?.kind === 'disperse' || isForgotten(step, cluster, progress);
+  return isCostly ? 60_000 : 10_000;
+}
 
 interface HealedSet extends BrickInSet {
   readonly kind: VolumeKind;

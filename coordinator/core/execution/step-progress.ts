@@ -47,6 +47,8 @@ export function giveOrder(
     status: 'ordered',
     attempts,
     ...(before?.status === 'ordered' && { [counter]: (before[counter] ?? 0) + 1 }),
+    // A reminder follows an order that was not refused.
+    ...(isReminder && { refusals: 0 }),
     orderId: order.id,
     ...('taskIdBefore' in step ? { taskIdBefore: step.taskIdBefore } : {}),
     orderedAt: now,

@@ -8,6 +8,7 @@ describe('a refusal', () => {
     ['Another transaction is in progress for v1. Please try again after sometime.', 'busy'],
     ['Another transaction could be in progress. Please try again after some time.', 'busy'],
     ['Locking failed on 10.77.0.3. Please check log file for details.', 'busy'],
+    ['Self-heal daemon is not running. Check self-heal daemon log file.', 'busy'],
     ['Unlocking failed on 10.77.0.3. Please check log file for details.', 'uncertain'],
     ['Error : Request timed out', 'uncertain'],
     ['Commit failed on g3. Please check log file for details.', 'uncertain'],

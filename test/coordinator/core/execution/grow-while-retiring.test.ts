@@ -67,7 +67,8 @@ function whileHealing(): SimulatedPool {
   if (!change.ok) throw new Error(change.sentence);
   pool.memory = { ...pool.memory, plans: new Map([[plan.id, change.record]]) };
   pass(pool, 2, { policies });
-  pass(pool, 30, healingVol1);
+  // Between two reminders, so that no order is under way.
+  pass(pool, 35, healingVol1);
   expect(pool.orders.at(-1)?.step).toMatchObject({ kind: 'heal', volume: 'vol1' });
   return pool;
 }

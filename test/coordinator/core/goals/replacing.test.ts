@@ -75,15 +75,23 @@ describe('a plan', () => {
     expect(status).toBe(isDone ? 'done' : 'running');
   });
 
-  test('asks for the heal again, less and less often, five times at most', () => {
+  test('asks for the heal again, less and less often', () => {
     const pool = started();
-    for (let minute = 0; minute < 70; minute += 1) {
-      run(pool, 3, half);
-      pool.now += 57_000;
-    }
+    expect(run(pool, 110, half).status).toBe('running');
     const asked = pool.orders.filter(({ step }) => step.kind === 'heal').map(({ issuedAt }) => issuedAt);
-    expect(asked.map((at) => Math.round((at - asked[0]!) / 60_000))).toEqual([0, 1, 3, 7, 15, 31]);
-    expect(recordIn(pool).status).toBe('running');
+    expect(asked.map((at) => (at - asked[0]!) / 1000)).toEqual([0, 10, 30, 60, 100]);
+  });
+
+  test('continues if Gluster is busy once at every reminder', () => {
+    const pool = started();
+    run(pool, 5, half);
+    let orders = 0;
+    pool.interfere = () => (++orders % 2 === 1 ? 'busy' : undefined);
+    for (let turn = 0; turn < 40; turn += 1) {
+      pool.now += 4 * 60_000;
+      expect(run(pool, 3, half).status).toBe('running');
+    }
+    expect(orders).toBe(40);
   });
 
   describe('whose heal Gluster has forgotten', () => {
@@ -105,15 +113,23 @@ describe('a plan', () => {
       [
         'leaves it while another brick has the mark',
         roots({ isRootDirty: true }, { isRootMarked: true }),
-        [true, false],
+        [true, false, false, false],
       ],
       [
         'leaves it once the root was healed',
         roots({ isRootDirty: false }, { isRootMarked: false }),
-        [true, false],
+        [true, false, false, false],
       ],
-      ['leaves it where an agent does not tell', roots({ isRootDirty: true }, {}), [true, false]],
-      ['leaves it where the brick’s own does not', roots({}, { isRootMarked: false }), [true, false]],
+      [
+        'leaves it where an agent does not tell',
+        roots({ isRootDirty: true }, {}),
+        [true, false, false, false],
+      ],
+      [
+        'leaves it where the brick’s own does not',
+        roots({}, { isRootMarked: false }),
+        [true, false, false, false],
+      ],
     ])('%s', (_, spec, heals) => {
       const pool = started();
       run(pool, 90, spec);
@@ -131,13 +147,13 @@ describe('a plan', () => {
 
     test('starts a brick that is left down even after all reminders', () => {
       const pool = started();
-      for (let turn = 0; turn < 6; turn += 1) {
+      for (let turn = 0; turn < 25; turn += 1) {
         run(pool, 3, half);
         pool.now += 20 * 60_000;
       }
-      expect(healsIn(pool)).toHaveLength(6);
+      expect(healsIn(pool)).toHaveLength(21);
       expect(run(pool, 2, roots({ isUp: false, pid: null }, {})).status).toBe('running');
-      expect(healsIn(pool).slice(6)).toEqual([true]);
+      expect(healsIn(pool).slice(21)).toEqual([true]);
     });
 
     test('begins it again too where the brick is left down between the two commands', () => {
