@@ -35,10 +35,12 @@ export const volumeCases: readonly ContractCase[] = [
       const [one, two, three] = pool.hosts;
       await must(pool, 1, `peer probe ${two}`);
       await must(pool, 1, `peer probe ${three}`);
+      await untilAllHaveMet(pool);
       await must(pool, 1, `peer detach ${three}`);
       expect((await readState(pool, 3)).peers).toEqual([]);
       expect((await readState(pool, 2)).peers).toHaveLength(1);
       await must(pool, 1, `peer probe ${three}`);
+      await untilAllHaveMet(pool);
       await detachDead(pool);
       await must(pool, 1, `peer probe ${three}`);
       await must(pool, 2, `peer probe ${one}`);
@@ -227,7 +229,6 @@ export const volumeCases: readonly ContractCase[] = [
 async function detachDead(pool: ContractPool): Promise<void> {
   const [one, two, three] = pool.hosts;
   const names = async (server: number) => (await readState(pool, server)).peers.length;
-  await until(pool, 'all are members', async () => (await names(3)) === 2);
   await pool.stopGlusterd(3);
   await until(pool, 'the others have noticed', async () =>
     (await readState(pool, 1)).peers.some(({ connected }) => !connected),
@@ -241,4 +242,15 @@ async function detachDead(pool: ContractPool): Promise<void> {
   expect(peers.map(({ connected }) => connected)).toEqual([false, false]);
   await must(pool, 3, `peer detach ${one} force`);
   await must(pool, 3, `peer detach ${two} force`);
+}
+
+/** A probe returns before the servers have finished their handshakes. A detach right after it was seen to fail on a busy machine. */
+async function untilAllHaveMet(pool: ContractPool): Promise<void> {
+  await until(pool, 'each server has two connected peers', async () => {
+    const states = await Promise.all([1, 2, 3].map((server) => readState(pool, server)));
+    return states.every(
+      ({ peers }) =>
+        peers.filter(({ state, connected }) => connected && state === 'Peer in Cluster').length === 2,
+    );
+  });
 }
