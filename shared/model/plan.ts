@@ -103,12 +103,14 @@ export const StepProgress = Type.Object({
   deadline: Nullable(Milliseconds),
   /** For a step that starts a rebalance: the task on its server right before the first order. */
   taskIdBefore: Type.Optional(Nullable(Type.String({ maxLength: 64 }))),
-  /** How many orders were refused since the step began, or since its last task failed. */
+  /** How many orders were refused since the step began, its last task failed, or its last reminder. */
   refusals: Type.Optional(Type.Integer({ minimum: 0 })),
   /** How many orders repeated one that had no known effect. */
   repeats: Type.Optional(Type.Integer({ minimum: 0 })),
   /** How many orders repeated one that has started work, but may not have reached every server. */
   reminders: Type.Optional(Type.Integer({ minimum: 0 })),
+  /** For a heal: the time of the last repeated order that restarted it. */
+  restartedAt: Type.Optional(Milliseconds),
   /** How many of its tasks have failed and were started again. */
   failedTasks: Type.Optional(Type.Integer({ minimum: 0 })),
   /** Whether the task of the newest order was seen in progress, so that it can only disappear if another program stops it. */

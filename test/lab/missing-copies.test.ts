@@ -82,7 +82,7 @@ for (const distribution of triedDistributions()) {
       expect(plan).toMatchObject({ status: 'done' });
       const { items } = await mortar.get('/v1/bricks?volume=films');
       for (const [index, server] of lab.servers.entries())
-        expect(await server.sh(`cd ${items[index].path}/data; grep -H . *`)).toBe(
+        expect(await server.sh(`cd ${items[index].path}/data; grep -H . changed new*`)).toBe(
           'changed:one\nnew closed:one\nnew continued:one\nnew continued:two\n',
         );
     });

@@ -49,6 +49,8 @@ for (const distribution of distributions) {
         `while gluster volume heal grown info summary | grep -Eq 'entries: [1-9]'; do gluster volume heal grown; sleep 1; done`,
       );
 
+      // By default, a paused heal waits for a reminder or for ten minutes, and may do so at every level.
+      await gluster('set grown cluster.heal-timeout 5');
       // The heal takes about a second for each level. After 10 s, Mortar requests it again.
       const deep = `${'d/'.repeat(15)}files`;
       await first.sh(

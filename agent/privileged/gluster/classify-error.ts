@@ -32,7 +32,7 @@ const kinds: readonly (readonly [RegExp, RefusalKind])[] = [
   // change.
   [/Brick ops failed on|brick op '.+' failed/i, 'uncertain'],
   [/Another transaction (is|could be) in progress|Locking failed on|Failed to get lock/i, 'busy'],
-  // Each change of a brick restarts it.
+  // Each change of a brick restarts that daemon.
   [/Self-heal daemon is not running/i, 'busy'],
   [/Connection failed\. Please check if gluster daemon is operational/i, 'daemon-down'],
   [/Volume (\S+ )?does not exist|Unable to get volinfo for volume name/i, 'unknown-volume'],

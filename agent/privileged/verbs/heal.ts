@@ -17,9 +17,9 @@ export const heal: Verb<'heal'> = {
       return refused(`${volume.name} is ${volume.status}, and only a started volume heals`);
     const spec = specOf(step.brick);
     if (positionOf(volume, step.brick) < 0) return refused(`${spec} is not a brick of ${volume.name}`);
-    // Neither heal helps a brick that the self-heal daemons missed. A replacement marks the root directory on the other bricks. A daemon
+    // No heal helps a brick that the self-heal daemons missed. A replacement marks the root directory on the other bricks. A daemon
     // that still knows the old brick finds nothing to do there and clears the mark. Entries that are missing in the root of the new brick
-    // are then never healed, not even by the full heal, which may only crawl the new brick. `reset-brick` sets the mark again, and takes
+    // are then never healed, not even by a full heal, which may only crawl the new brick. `reset-brick` sets the mark again, and takes
     // the new brick offline for some seconds. A heal therefore starts with it, once all daemons know the new brick. Dispersed subvolumes
     // have no such mark.
     const isDispersed = volume.disperseCount > 0;

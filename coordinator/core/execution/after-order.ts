@@ -15,9 +15,6 @@ import type { StepObservation, StepRule, Transition } from './step-rule.ts';
 /** How often a step is ordered without a known end before the plan fails. A restarted coordinator repeats an order too. */
 const mostLostAttempts = 5;
 
-/** How often an order is repeated that has started work but may not have reached every server. */
-const mostReminders = 20;
-
 export type Result =
   /** Unknown; the order may still begin or run. */
   | 'open'
@@ -175,10 +172,9 @@ function resultOf(
   }
 }
 
-/** Whether an order that has started work is due again. If the first delay is 10 s, the last reminder comes after 35 minutes. */
-function isDueAgain({ repeatAfterMs, progress: { reminders = 0, orderedAt }, now }: Flight): boolean {
-  if (repeatAfterMs === undefined || reminders >= mostReminders) return false;
-  return now >= (orderedAt ?? now) + repeatAfterMs * (reminders + 1);
+/** Whether an order that has started work is due again. */
+function isDueAgain({ repeatAfterMs, progress: { orderedAt }, now }: Flight): boolean {
+  return repeatAfterMs !== undefined && now >= (orderedAt ?? now) + repeatAfterMs;
 }
 
 /** The witnesses that have not looked and reported since `time`. A report from the future is older than a clock change. */

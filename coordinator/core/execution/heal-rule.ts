@@ -2,6 +2,7 @@
 // brick of the set is up, none has pending heals (gates/heal-backlog.ts), the brick's root directory is healed, and the brick holds as much
 // as the others.
 
+import { minuteMs } from '../../../shared/lib/time.ts';
 import { lingeringMs } from '../../../shared/model/brick.ts';
 import type { StepProgress } from '../../../shared/model/plan.ts';
 import type { StepOf } from '../../../shared/model/step.ts';
@@ -11,6 +12,7 @@ import { ageOf } from '../cluster/server-clock.ts';
 import { listBricks } from '../cluster/wording.ts';
 import { unhealed } from '../gates/heal-backlog.ts';
 import { type BrickInSet, findBrick } from '../membership/brick-in-set.ts';
+import { latestPossibleEnd } from './latest-possible-end.ts';
 import { running, type StepObservation, type StepRule, unknown, type WorkDone } from './step-rule.ts';
 
 type Heal = StepOf<'heal'>;
@@ -22,6 +24,11 @@ type Heal = StepOf<'heal'>;
 const entriesApart = 8;
 const shareOfFew = 0.25;
 const shareApart = 0.02;
+
+/** Both kinds of reminders end after about half an hour. GlusterFS then continues a paused heal every ten minutes. */
+const mostFullReminders = 5;
+const mostIndexReminders = 20;
+const indexReminderMs = 10_000;
 
 /** It does not wait for the maintenance window: a copy is missing until it is done, and Gluster starts the heal automatically anyway. */
 export const healRule: StepRule<'heal'> = {
@@ -44,9 +51,13 @@ export const healRule: StepRule<'heal'> = {
     // Reports from before the order prove nothing: the replacement itself leaves marks.
     if (progress.orderedAt === null) return { kind: 'absent' };
     const since = progress.firstOrderedAt ?? progress.orderedAt;
-    // A repeated order may have restarted the heal and set new marks on the other bricks, so their reports must be newer than that of the
-    // new brick.
-    const least = progress.attempts > 1 ? bricksSeenAt(member) : 0;
+    // A restart sets new marks on the other bricks, so their reports must be newer than that of the new brick, or than the restart's end.
+    // Always requiring the former would keep a busy volume waiting: the older report of the new brick counts fewer files.
+    const { restartedAt } = progress;
+    const least =
+      restartedAt === undefined
+        ? 0
+        : Math.min(bricksSeenAt(member), latestPossibleEnd(restartedAt + healRule.limitMs));
     const isOld = (each: ClusterBrick) => bricksSeenAt(each) <= since || bricksSeenAt(each) < least;
     if (bricks.some(isOld)) return running(`waiting for new reports about the subvolume of ${spec}`);
     return lookAtSet(spec, set, since);
@@ -62,8 +73,11 @@ export const healRule: StepRule<'heal'> = {
  * ten minutes. Requesting an index heal costs little, unlike a full heal or a restart of the brick.
  */
 function repeatAfterMs(step: Heal, cluster: Cluster, progress: StepProgress): number {
-  const isCostly = findSet(step, cluster)?.kind === 'disperse' || isForgotten(step, cluster, progress);
-  return isCostly ? 60_000 : 10_000;
+  const { reminders = 0 } = progress;
+  if (findSet(step, cluster)?.kind === 'disperse')
+    return reminders < mostFullReminders ? minuteMs * 2 ** reminders : Infinity;
+  if (reminders >= mostIndexReminders) return Infinity;
+  return Math.max(indexReminderMs * (reminders + 1), isForgotten(step, cluster, progress) ? minuteMs : 0);
 }
 
 interface HealedSet extends BrickInSet {

@@ -52,6 +52,7 @@ export function giveOrder(
     orderId: order.id,
     ...('taskIdBefore' in step ? { taskIdBefore: step.taskIdBefore } : {}),
     orderedAt: now,
+    ...(attempts > 1 && step.kind === 'heal' && step.beginsAnew === true && { restartedAt: now }),
     firstOrderedAt: before?.firstOrderedAt ?? now,
     ...(before?.hasBegun === true ? { hasBegun: false } : {}),
     // The ticket was issued before the report with it was sent.

@@ -78,7 +78,7 @@ export interface StepRule<K extends StepKind> {
    * begun, and only the reports show the end.
    */
   readonly outcomeDone: 'finishes' | 'must-show' | 'starts';
-  /** If set, an order that has started work is repeated after this time, then after twice that, three times that, and so on. */
+  /** If set, an order that has started work is repeated after this time. Infinity after the last reminder. */
   repeatAfterMs?(step: StepOf<K>, cluster: Cluster, progress: StepProgress): number;
   /** Set if a refusal of the next step may undo this one. It is then done again before the next attempt. */
   readonly isUndoneByRefusal?: true;

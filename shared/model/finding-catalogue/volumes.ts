@@ -93,10 +93,9 @@ export const aboutVolumes = {
     severity: 'warning',
     // Enough to heal what a server missed during a restart.
     graceMs: 15 * minuteMs,
-    cause:
-      'A brick was down for a long time, a power failure has lost new files on it, or the self-heal daemon does not work.',
+    cause: 'A brick was down for a long time, its server lost power, or the self-heal daemon does not work.',
     remedy:
-      'First, list the files in split-brain: gluster volume heal VOLUME info split-brain. For each, choose the copy to keep, such as the newest: gluster volume heal VOLUME split-brain latest-mtime FILE. If a server has crashed or lost power, follow /usr/share/doc/mortar-cli/guide/missing-copies.md on the coordinator host. Then start the self-heal daemon, which heals all other files. Run: gluster volume start VOLUME force',
+      'First, list the files in split-brain: gluster volume heal VOLUME info split-brain. For each, choose the copy to keep, such as the newest: gluster volume heal VOLUME split-brain latest-mtime FILE. If a server has crashed or lost power, follow /usr/share/doc/mortar-cli/guide/missing-copies.md on the coordinator host. Otherwise, start the self-heal daemon, which heals all other files. Run: gluster volume start VOLUME force',
   },
   'copies-together': {
     severity: 'warning',

@@ -82,6 +82,26 @@ describe('a plan', () => {
     expect(asked.map((at) => (at - asked[0]!) / 1000)).toEqual([0, 10, 30, 60, 100]);
   });
 
+  test('asks for the full heal of a dispersed volume again five times at most', () => {
+    const volume = { ...withDeadDisk.volumes.vol1, kind: 'disperse' as const, members: 3, redundancy: 1 };
+    const pool = started({ ...withDeadDisk, volumes: { vol1: volume } });
+    for (let minute = 0; minute < 70; minute += 1) {
+      run(pool, 3, half);
+      pool.now += 57_000;
+    }
+    const asked = pool.orders.filter(({ step }) => step.kind === 'heal').map(({ issuedAt }) => issuedAt);
+    expect(asked.map((at) => Math.round((at - asked[0]!) / 60_000))).toEqual([0, 1, 3, 7, 15, 31]);
+  });
+
+  /** While clients write, the new brick may only have as many files as the others if its report is the newest. */
+  const othersReportEarlier: StateSpec = { silentMs: { gluster1: 3_000, gluster2: 3_000 } };
+
+  test('ends after a reminder, whichever server reports last', () => {
+    const pool = started();
+    run(pool, 20, half);
+    expect(run(pool, 5, othersReportEarlier).status).toBe('done');
+  });
+
   test('continues if Gluster is busy once at every reminder', () => {
     const pool = started();
     run(pool, 5, half);
@@ -134,6 +154,14 @@ describe('a plan', () => {
       const pool = started();
       run(pool, 90, spec);
       expect(healsIn(pool)).toEqual(heals);
+    });
+
+    test('waits for newer reports of the other bricks only while the restart may have set marks', () => {
+      const pool = started();
+      run(pool, 70, forgotten);
+      expect(run(pool, 5, othersReportEarlier).status).toBe('running');
+      pool.now += 15 * 60_000;
+      expect(run(pool, 2, othersReportEarlier).status).toBe('done');
     });
 
     test('is not done while the root waits, although it holds as much as the others but for a few files', () => {
