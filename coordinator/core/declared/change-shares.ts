@@ -190,7 +190,8 @@ function create(
   }
   const found = volumeByName(cluster, volume);
   const limitBytes = (found && shareUseOf(found, name)?.limitBytes) ?? null;
-  if (limitBytes !== null && (before !== undefined || wasLimited(state, share))) {
+  const wouldInheritFiles = before !== undefined && adopted.includes(name) && !mayHaveFiles;
+  if (wouldInheritFiles || (limitBytes !== null && (before !== undefined || wasLimited(state, share)))) {
     const sentence = `an earlier share ${name} is still being deleted: try again in a minute. If its quota remains: gluster volume quota ${volume} remove ${pathOfShare(share)}`;
     return refuse('conflict', sentence);
   }
@@ -210,10 +211,9 @@ function create(
     const sentence = `${pathOfShare(share)} of ${volume} has another quota or other clients already; to replace them and keep its files: ${commandFor(share)} --use-files`;
     return refuse('conflict', sentence);
   }
-  // The directory of a share that was just deleted still has its files.
-  const kept = adopted.filter((each) => each !== name || before !== undefined);
+  const kept = adopted.filter((each) => each !== name);
   const changes = {
-    adopted: mayHaveFiles && !kept.includes(name) ? [...kept, name] : kept,
+    adopted: mayHaveFiles ? [...kept, name] : kept,
     deleted: deleted.filter((each) => each !== before),
   };
   const created = known === undefined ? withFreeId(share, others) : withSettings(known, share);

@@ -1,4 +1,4 @@
-// The files of a share are deleted only in its own volume, never in another one of the same name.
+// The files of a share are deleted only in its own volume, never in another one of the same name. Kept files pass to no new share by accident.
 import { expect, test } from 'vitest';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { changeShares } from '../../../../coordinator/core/declared/change-shares.ts';
@@ -88,4 +88,16 @@ test('a pending deletion ends without an order if the volume is created again', 
     orders: [],
     sharing: { changes: { deleted: [] } },
   });
+});
+
+test('a new share does not inherit the files of a deleted one whose quota is gone before its plan ends', () => {
+  const deleted = [{ name: share.name, volume: share.volume, deletesFiles: false, deletedAt: morning }];
+  const state = buildState(twoPools, { rest: { shareChanges: { ...rest.shareChanges, deleted } } });
+  const create = (mayHaveFiles: boolean) =>
+    changeShares(state, viewCluster(state, morning), { kind: 'create', share, mayHaveFiles });
+  expect(create(false)).toMatchObject({
+    ok: false,
+    sentence: expect.stringContaining('still being deleted'),
+  });
+  expect(create(true)).toMatchObject({ ok: true, sharing: { changes: { adopted: [share.name] } } });
 });
