@@ -1,6 +1,5 @@
 // Follows the guide's repairs for changes that one brick lost in a power cut. What is lost depends on when XFS writes its
 // log, so the number of missing files is only printed.
-
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { describeLab } from './describe-lab.ts';
 import type { Lab } from './lab.ts';

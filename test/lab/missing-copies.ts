@@ -16,7 +16,7 @@ export async function healFilms(mortar: MortarLab, count: number): Promise<void>
   let waitingSince = performance.now();
   const checkOrRepair = async () => {
     const bricks: Answer[] = (await mortar.get('/v1/bricks?volume=films')).items;
-    if (bricks.length < count || !bricks.every(({ isUp }) => isUp)) waitingSince = performance.now();
+    if (bricks.length !== count || !bricks.every(({ isUp }) => isUp)) waitingSince = performance.now();
     else if (bricks.every(({ pendingHeals }) => pendingHeals === 0)) return true;
     else if (performance.now() - waitingSince > usualHealMs) {
       for (const brick of bricks) if (brick.pendingHeals > 0) await lookUpFiles(mortar, brick);

@@ -1,7 +1,6 @@
 // Replaces bricks on real servers while a client keeps writing: one whose disk is gone, and a running one that is moved. All written data
 // must be there at the end. Also covers a volume that was rebalanced before, for which Gluster reports less data, which Mortar must cope
 // with.
-
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { describeLab } from './describe-lab.ts';
 import { distributions } from './lab-record.ts';

@@ -15,6 +15,11 @@ import {
   stateOf,
 } from '../../../support/simulated-pool.ts';
 
+const dispersed: ClusterSpec = {
+  ...withDeadDisk,
+  volumes: { vol1: { ...withDeadDisk.volumes.vol1, kind: 'disperse', members: 3, redundancy: 1 } },
+};
+
 describe('a plan', () => {
   function started(cluster: ClusterSpec = withDeadDisk): SimulatedPool {
     const pool = createPool(cluster);
@@ -83,14 +88,14 @@ describe('a plan', () => {
   });
 
   test('asks for the full heal of a dispersed volume again five times at most', () => {
-    const volume = { ...withDeadDisk.volumes.vol1, kind: 'disperse' as const, members: 3, redundancy: 1 };
-    const pool = started({ ...withDeadDisk, volumes: { vol1: volume } });
+    const pool = started(dispersed);
     for (let minute = 0; minute < 70; minute += 1) {
       run(pool, 3, half);
       pool.now += 57_000;
     }
     const asked = pool.orders.filter(({ step }) => step.kind === 'heal').map(({ issuedAt }) => issuedAt);
     expect(asked.map((at) => Math.round((at - asked[0]!) / 60_000))).toEqual([0, 1, 3, 7, 15, 31]);
+    expect(recordIn(pool).status).toBe('running');
   });
 
   /** While clients write, the new brick may only have as many files as the others if its report is the newest. */
@@ -202,14 +207,12 @@ describe('a plan', () => {
   });
 
   test('of a disperse volume waits for every entry, however few', () => {
-    const volume = { ...withDeadDisk.volumes.vol1, kind: 'disperse' as const, members: 3, redundancy: 1 };
-    const pool = started({ ...withDeadDisk, volumes: { vol1: volume } });
+    const pool = started(dispersed);
     expect(run(pool, 20, bricksOn('gluster1', { pendingHeals: 7 })).status).toBe('running');
     expect(run(pool, 2).status).toBe('done');
   });
 
   describe('of a disperse volume that is written all the time', () => {
-    const volume = { ...withDeadDisk.volumes.vol1, kind: 'disperse' as const, members: 3, redundancy: 1 };
     const busy = (lingeringHeals: number | null, own: object = {}): StateSpec => ({
       change: (report) =>
         ['gluster1', 'gluster2', 'gluster3'].reduce((changed, server) => {
@@ -225,7 +228,7 @@ describe('a plan', () => {
       ['does not end while it is not known', busy(0, { lingeringHeals: null }), 120, false],
       ['does not end while one has many more', busy(0, { pendingHeals: 200 }), 120, false],
     ])('%s', (_, spec, turns, isDone) => {
-      const pool = started({ ...withDeadDisk, volumes: { vol1: volume } });
+      const pool = started(dispersed);
       expect(run(pool, turns, spec).status).toBe(isDone ? 'done' : 'running');
     });
   });
