@@ -136,6 +136,7 @@ export function createAgent(edges: AgentEdges): Agent {
     const report: Report = {
       ...origin(),
       agentVersion: version,
+      avoidsFullHeal: true,
       zone: config.zone,
       tags: config.tags,
       epoch: contested === null ? epoch : Math.max(contested, epoch ?? 0),

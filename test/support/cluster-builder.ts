@@ -160,6 +160,7 @@ function reportOf(cluster: ClusterSpec, server: string, at: number): Report {
     sequence: 1,
     sentAt: at,
     agentVersion: version,
+    avoidsFullHeal: true,
     zone: (cluster.zones?.[server] ?? null) as Zone | null,
     tags: cluster.tags?.[server] ?? [],
     epoch: 0,

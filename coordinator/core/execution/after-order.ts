@@ -82,7 +82,8 @@ const moves = {
   again: () => ({ kind: 'again' }),
   try({ progress: { repeats = 0 }, outcome }) {
     if (repeats + 1 < mostLostAttempts) return { kind: 'again' };
-    const last = outcome?.kind === 'unknown' ? `; the last time: ${outcome.message}` : '';
+    const hasProblem = outcome?.kind === 'unknown' || outcome?.kind === 'failed';
+    const last = hasProblem ? `; the last time: ${outcome.message}` : '';
     return {
       kind: 'fail',
       sentence: `ordered ${repeats + 1} times, and neither a result nor an effect was reported${last}`,
@@ -158,7 +159,7 @@ function beginsBy(
 function resultOf(
   outcome: Outcome | undefined,
   done: StepRule<StepKind>['outcomeDone'],
-  { hasBegun }: StepProgress,
+  { hasBegun, reminders = 0 }: StepProgress,
 ): Result {
   if (hasBegun === true && (outcome === undefined || outcome.kind === 'unknown')) return 'begun';
   if (outcome === undefined) return 'lost';
@@ -167,6 +168,9 @@ function resultOf(
       return done === 'finishes' ? 'finished' : done === 'must-show' ? 'changed' : 'begun';
     case 'busy':
       return 'refused';
+    case 'failed':
+      // The work continues without a reminder, so the reports decide.
+      return reminders > 0 ? 'unknown' : 'failed';
     default:
       return outcome.kind;
   }

@@ -4,10 +4,11 @@
 
 import { minuteMs } from '../../../shared/lib/time.ts';
 import { lingeringMs } from '../../../shared/model/brick.ts';
+import type { ServerName } from '../../../shared/model/names.ts';
 import type { StepProgress } from '../../../shared/model/plan.ts';
 import type { StepOf } from '../../../shared/model/step.ts';
 import type { VolumeKind } from '../../../shared/model/volume.ts';
-import { brickSpec, type Cluster, type ClusterBrick, volumeById } from '../cluster/cluster.ts';
+import { brickSpec, type Cluster, type ClusterBrick, serverNamed, volumeById } from '../cluster/cluster.ts';
 import { ageOf } from '../cluster/server-clock.ts';
 import { listBricks } from '../cluster/wording.ts';
 import { unhealed } from '../gates/heal-backlog.ts';
@@ -74,10 +75,18 @@ export const healRule: StepRule<'heal'> = {
  */
 function repeatAfterMs(step: Heal, cluster: Cluster, progress: StepProgress): number {
   const { reminders = 0 } = progress;
-  if (findSet(step, cluster)?.kind === 'disperse')
-    return reminders < mostFullReminders ? minuteMs * 2 ** reminders : Infinity;
+  const isRestart = isForgotten(step, cluster, progress);
+  const afterFullHealMs = reminders < mostFullReminders ? minuteMs * 2 ** reminders : Infinity;
+  if (findSet(step, cluster)?.kind === 'disperse') return afterFullHealMs;
+  // A paused heal continues without a reminder. Only a forgotten one is worth the risk of another full heal.
+  if (startsFullHeal(cluster, step.server)) return isRestart ? afterFullHealMs : Infinity;
   if (reminders >= mostIndexReminders) return Infinity;
-  return Math.max(indexReminderMs * (reminders + 1), isForgotten(step, cluster, progress) ? minuteMs : 0);
+  return Math.max(indexReminderMs * (reminders + 1), isRestart ? minuteMs : 0);
+}
+
+/** Whether the agent also starts a full heal of a replicated volume, which can overwrite good copies (agent/privileged/verbs/heal.ts). */
+export function startsFullHeal(cluster: Cluster, server: ServerName): boolean {
+  return serverNamed(cluster, server)?.state.report.avoidsFullHeal !== true;
 }
 
 interface HealedSet extends BrickInSet {

@@ -42,13 +42,17 @@ export function onThisClock(at: number, { steadySince }: Pick<State, 'steadySinc
 
 /** `progress` with the times of its order converted. */
 export function progressNow(progress: StepProgress, state: State, now: number): StepProgress {
-  const { orderedAt, firstOrderedAt = orderedAt, deadline, orderId } = progress;
+  const { orderedAt, firstOrderedAt = orderedAt, restartedAt, deadline, orderId } = progress;
   if (orderedAt === null || firstOrderedAt === null) return progress;
   const since = onThisClock(orderedAt, state, now);
-  const firstSince = onThisClock(firstOrderedAt, state, now);
-  if (since === orderedAt) return { ...progress, firstOrderedAt: firstSince };
+  const converted = {
+    ...progress,
+    firstOrderedAt: onThisClock(firstOrderedAt, state, now),
+    ...(restartedAt !== undefined && { restartedAt: onThisClock(restartedAt, state, now) }),
+  };
+  if (since === orderedAt) return converted;
   // An order with a known outcome does not begin again.
   const isOut = orderId !== null && !state.outcomes.has(orderId);
   const leftMs = isOut ? (deadline ?? orderedAt) - orderedAt : 0;
-  return { ...progress, orderedAt: since, firstOrderedAt: firstSince, deadline: since + leftMs };
+  return { ...converted, orderedAt: since, deadline: since + leftMs };
 }

@@ -1,10 +1,12 @@
 // Writes the steps that replace one brick: its directory, the replacement, the heal. A crash between two steps leaves an empty directory,
 // or a set that heals automatically. The plan continues from what the reports show.
+
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { Step } from '../../../shared/model/step.ts';
 import { brickSpec, type ClusterSlot } from '../cluster/cluster.ts';
 import { inPercent } from '../cluster/wording.ts';
+import { startsFullHeal } from '../execution/heal-rule.ts';
 import { hasOnlyCopies, mayStart, whyNotCompared } from '../gates/heal-backlog.ts';
 import { brickHost } from '../membership/brick-host.ts';
 import { type BrickInSet, livenessOf } from '../membership/brick-in-set.ts';
@@ -55,6 +57,7 @@ export function planReplacement(input: ReplacementInput): Replacement {
     `${healed} of ${volume.volume.name} will be healed to the new brick`,
     warnOfFill(input),
     warnOfLoss(input),
+    chosen === undefined ? null : warnOfFullHeal(input, chosen.server),
     // Only a warning: the marks for a dead brick stay until it is replaced.
     whyNotCompared(found.others),
     naming,
@@ -83,6 +86,15 @@ export function groundOf(input: ReplacementInput): PlacementInput {
 function warnOfLoss({ volume: { volume }, found: { member } }: ReplacementInput): string | null {
   if (mayStart(member) || !hasOnlyCopies(volume.kind, member)) return null;
   return `${brickSpec(member.brick)} last reported pending heals: data that the other bricks lack is lost, unless it starts again before the replacement`;
+}
+
+/** Only a warning, because replacements must keep working during an upgrade. */
+function warnOfFullHeal(
+  { cluster, volume: { volume } }: ReplacementInput,
+  server: ServerName,
+): string | null {
+  if (volume.kind === 'disperse' || !startsFullHeal(cluster, server)) return null;
+  return `upgrade mortar-agent on ${server} first: its version starts a full heal, which can overwrite good copies with outdated ones`;
 }
 
 /** A new brick does not reduce the use of its subvolume. */

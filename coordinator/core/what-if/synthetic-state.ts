@@ -182,6 +182,7 @@ const reportAt = memoizeLast((server: SyntheticServer, shared: Shared, revision:
     sequence: 0,
     sentAt: 0,
     agentVersion: version,
+    avoidsFullHeal: true,
     zone: server.zone,
     epoch: 0,
     sections: {
