@@ -15,7 +15,7 @@ const mostKept = 20_000;
  * the one in `before`, the last report of the same server, if it is repeated. Conclusions from a repeated value can be kept.
  */
 export function createInterning(): (report: Report, before?: Report) => Report {
-  const shareVolumes = createPool(({ id }: Volume) => id);
+  const shareVolumes = createPool(({ id }: Volume) => id, withKnownBricks);
   const sharePeers = createPool(({ uuid }: Peer) => uuid);
   const shareNames = createPool(({ name }: NameResolution) => name);
   const shareGluster = (gluster: Gluster): Gluster => ({
@@ -34,6 +34,11 @@ export function createInterning(): (report: Report, before?: Report) => Report {
   };
 }
 
+/** After a rebalance, each server reports its own counts for the volume, but the same bricks. */
+function withKnownBricks(volume: Volume, { bricks }: Volume): Volume {
+  return isSameJson(volume.bricks, bricks) ? { ...volume, bricks } : volume;
+}
+
 function mapSeen<T>(section: Section<T>, change: (value: T) => T): Section<T> {
   return section.kind === 'seen' ? { ...section, value: change(section.value) } : section;
 }
@@ -50,8 +55,14 @@ function repeat(sections: Report['sections'], before: Report['sections']): Repor
   return Object.fromEntries(repeated);
 }
 
-/** Replaces the items of a list by known equal ones, and the whole list if it equals the previous one. */
-function createPool<K, T extends object>(keyOf: (item: T) => K): (items: T[]) => T[] {
+/**
+ * Replaces the items of a list by known equal ones, and the whole list if it equals the previous one. `withKnownParts` gets each item that
+ * differs from the known one.
+ */
+function createPool<K, T extends object>(
+  keyOf: (item: T) => K,
+  withKnownParts: (item: T, known: T) => T = (item) => item,
+): (items: T[]) => T[] {
   const known = new Map<K, T>();
   let last: T[] = [];
   return (items) => {
@@ -60,8 +71,9 @@ function createPool<K, T extends object>(keyOf: (item: T) => K): (items: T[]) =>
       const other = known.get(key);
       if (other !== undefined && isSameJson(other, item)) return other;
       if (known.size >= mostKept) known.clear();
-      known.set(key, item);
-      return item;
+      const kept = other === undefined ? item : withKnownParts(item, other);
+      known.set(key, kept);
+      return kept;
     });
     last = orBefore(shared, last);
     return last;

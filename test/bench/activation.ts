@@ -1,16 +1,20 @@
-// What an activation costs the core when each server sends a beat a second, one of its disks is written to all the time, and its view comes
-// every 30 s. Only the processor's time of the thread counts, beside that for taking in the same messages: both depend on the machine, and
-// neither on what else it does.
+// What an activation costs the core when each server sends a beat a second, one of its disks is written to all the time, and its view and its
+// report come every 30 s. Only the CPU time of the thread counts, beside that for reading the beats and views: both depend on the machine, and
+// neither on its other work.
+
 import { reconcile } from '../../coordinator/core/reconcile.ts';
 import type { LiveState } from '../../coordinator/loop/live-state.ts';
 import { hourMs } from '../../shared/lib/time.ts';
+import { answering } from '../../shared/model/filesystem.ts';
 import type { Report } from '../../shared/model/report.ts';
+import { seen } from '../../shared/model/section.ts';
 import type { Reading, View } from '../../shared/model/view.ts';
 import { decodeMessage, encodeMessage } from '../../shared/protocol/messages.ts';
 import { beatOf } from '../support/beat-of.ts';
 import { declareFleet } from '../support/declare-fleet.ts';
 import { emptyLiveState } from '../support/empty-live-state.ts';
 import { fleetOf, poolSize } from '../support/fleet-of.ts';
+import { poolConditions } from '../support/pool-conditions.ts';
 import type { Bench, BenchRow } from './bench.ts';
 import { medianOf } from './bench.ts';
 
@@ -22,19 +26,26 @@ const cases = [
 const runs = 60;
 /** Node compiles the core during the first ones. */
 const warmUps = 60;
-const viewEveryMs = 30_000;
+const reportEveryMs = 30_000;
 const probed = 20;
 
 /** A healthy cluster without a declaration, and the most common differences from it. */
 const conditions = [null, 'one offline', 'one path blocked', 'declared'] as const;
-type Condition = (typeof conditions)[number];
+type Condition = string | null;
+/** These concern only the pool, so they are measured without clients. */
+const changes = new Map<Condition, (report: Report) => Report>(Object.entries(poolConditions));
+
+function conditionsOf(count: number, isShort = false): readonly Condition[] {
+  if (count > poolSize) return isShort ? [null] : conditions;
+  return isShort ? conditions : [...conditions, ...changes.keys()];
+}
 
 export const activation: Bench = {
   name: 'activation',
   question: 'What does an activation cost as the cluster grows?',
   run: async (say, isShort) =>
     cases.flatMap((size) =>
-      (isShort && size.count > poolSize ? [null] : conditions).map((condition) => {
+      conditionsOf(size.count, isShort).map((condition) => {
         const row = measure(size, condition);
         say(`  ${row.group}: ${medianOf(row.samples).toFixed(1)} ms`);
         return row;
@@ -43,7 +54,7 @@ export const activation: Bench = {
 };
 
 function measure({ count, share, mostMs }: (typeof cases)[number], condition: Condition): BenchRow {
-  const fleet = fleetOf(count);
+  const fleet = fleetOf(count).map((report) => changes.get(condition)?.(report) ?? report);
   const isOneOffline = condition === 'one offline';
   const live = emptyLiveState();
   let now = fleet[0]?.sentAt ?? 0;
@@ -59,21 +70,18 @@ function measure({ count, share, mostMs }: (typeof cases)[number], condition: Co
     live.takeView(viewOf(report, at), now);
   });
   const reports = condition === 'declared' ? declareFleet(live, online, now) : online;
+  for (const report of new Set(reports).difference(new Set(online))) live.takeReport(report, now);
   const [activationMs, intakeMs]: [number[], number[]] = [[], []];
   const cycleMs = 1_000 * share;
-  let [beats, views] = [0, 0];
   for (let run = 0; run < warmUps + runs; run += 1) {
     now += cycleMs;
+    const sendersOf = (everyMs: number) => inTurn(reports, run, (count * cycleMs) / everyMs);
+    const [beating, reporting] = [sendersOf(1_000), sendersOf(reportEveryMs)];
     const intake = cpuMs(() => {
-      for (const until = beats + count * share; beats < until; beats += 1) {
-        hearBeat(live, reports[beats % reports.length] as Report, now);
-      }
-      for (const until = (count * (run + 1) * cycleMs) / viewEveryMs; views < until; views += 1) {
-        live.takeView(viewOf(reports[views % reports.length] as Report, views % reports.length), now);
-      }
+      for (const [report] of beating) hearBeat(live, report, now);
+      for (const [report, at] of reporting) live.takeView(viewOf(report, at), now);
     });
-    // As often as they really come: the reports are the same ones again, and their age counts.
-    if (run % 60 === 0) for (const report of reports) live.takeReport({ ...report, sentAt: now }, now);
+    for (const [report] of reporting) live.takeReport(nextReport(report, now), now);
     const took = cpuMs(() => live.adopt(reconcile(live.view(), now)));
     if (run < warmUps) continue;
     activationMs.push(took);
@@ -89,12 +97,38 @@ function measure({ count, share, mostMs }: (typeof cases)[number], condition: Co
   };
 }
 
+/** The servers whose turn it is in this run, each with its place. On average, these are `perRun`. */
+function inTurn(reports: readonly Report[], run: number, perRun: number): [Report, number][] {
+  const first = Math.floor(run * perRun);
+  return Array.from({ length: Math.floor((run + 1) * perRun) - first }, (_, next) => {
+    const at = (first + next) % reports.length;
+    return [reports[at] as Report, at];
+  });
+}
+
+function nextReport(report: Report, now: number): Report {
+  const value = withWrites(answering(seen(report.sections.filesystems) ?? []), now);
+  return {
+    ...report,
+    sentAt: now,
+    sections: { ...report.sections, filesystems: { kind: 'seen', seenAt: now, value } },
+  };
+}
+
+/** Changes the free space of the first filesystem. */
+function withWrites<T extends { readonly freeBytes: number }>(
+  [written, ...others]: readonly T[],
+  now: number,
+): T[] {
+  return written === undefined
+    ? []
+    : [{ ...written, freeBytes: written.freeBytes - (now % 1_000_000) }, ...others];
+}
+
 /** The next beat of a server, as it comes over the bus. */
 function hearBeat(live: LiveState, report: Report, now: number): void {
   const { filesystems, ...beat } = beatOf(report);
-  const [written, ...others] = filesystems;
-  const changed = written && { ...written, freeBytes: written.freeBytes - (now % 1_000_000) };
-  const message = { ...beat, filesystems: changed ? [changed, ...others] : [], sequence: now, sentAt: now };
+  const message = { ...beat, filesystems: withWrites(filesystems, now), sequence: now, sentAt: now };
   const decoded = decodeMessage('beat', encodeMessage('beat', message));
   if (!decoded.ok) throw new Error('the beat cannot be read');
   live.takeBeat(decoded.body, now);

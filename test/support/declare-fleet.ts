@@ -11,10 +11,9 @@ const applied = { state: 'applied' as const, problem: null, difference: [], repa
 /** Declares the pool that `live` knows at `now`. Returns what `reports` become when all members have applied their configuration. */
 export function declareFleet(live: LiveState, reports: readonly Report[], now: number): Report[] {
   const { cluster } = exportCluster(null, viewCluster(live.view(), now));
-  const addresses = new Map(cluster.servers.map(({ name, address }) => [name, address]));
   const mounts = cluster.volumes.slice(0, 1).map(({ name }) => ({
     volume: name,
-    on: [...addresses.keys()],
+    on: cluster.servers.map((server) => server.name),
     at: '/mnt/data' as PlainPath,
     options: [],
   }));
@@ -22,11 +21,10 @@ export function declareFleet(live: LiveState, reports: readonly Report[], now: n
   live.apply({ configurations: compileBundles(live.view(), viewCluster(live.view(), now)) });
   const seen = <T>(value: T) => ({ kind: 'seen' as const, seenAt: now, value });
   return reports.map((report) => {
-    const address = addresses.get(report.server);
     const wanted = live.view().configurations.get(report.server);
-    if (address === undefined || wanted === undefined) return report;
+    if (wanted === undefined) return report;
     const parts = { hosts: { ...applied, conflicts: [] }, mounts: { ...applied, mounts: [] } };
     const configuration = seen({ generation: wanted.generation, hash: wanted.hash, parts });
-    return { ...report, sections: { ...report.sections, addresses: seen([address]), configuration } };
+    return { ...report, sections: { ...report.sections, configuration } };
   });
 }

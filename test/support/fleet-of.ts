@@ -1,6 +1,9 @@
 // What agents of a large cluster say: a pool as large as Gluster's get, and machines that mount its volumes around it.
+
 import type { ServerName } from '../../shared/model/names.ts';
+import type { NameResolution } from '../../shared/model/network.ts';
 import type { Report } from '../../shared/model/report.ts';
+import { seenValue } from './cluster-builder.ts';
 import { largeState, tebibyte } from './large-cluster.ts';
 
 /** What one glusterd may list; each report of a member has all of them. */
@@ -20,13 +23,14 @@ export function fleetOf(count: number): Report[] {
   const pool = [...state.servers.values()].map(({ report }) => report);
   const [first] = pool;
   if (first === undefined) throw new Error('there are no servers');
+  const names = seenValue(first.sections.names).map((answer) => ({ ...answer, isLocal: false }));
   return Array.from(
     { length: count },
-    (_, index) => pool[(index * members) / count] ?? clientOf(first, index),
+    (_, index) => pool[(index * members) / count] ?? clientOf(first, index, names),
   );
 }
 
-function clientOf(member: Report, index: number): Report {
+function clientOf(member: Report, index: number, names: NameResolution[]): Report {
   const server = `client${String(index).padStart(4, '0')}` as ServerName;
   const { gluster, bricks, slots, ...others } = member.sections;
   const missing = {
@@ -34,7 +38,15 @@ function clientOf(member: Report, index: number): Report {
     ...{ failedAt: member.sentAt, code: 'not-installed', lastSeenAt: null },
     message: 'there is no glusterd on this machine',
   };
-  const nothing = { kind: 'seen' as const, seenAt: member.sentAt, value: [] };
-  const sections = { ...others, gluster: missing, bricks: missing, slots: nothing };
+  const seen = <T>(value: T) => ({ kind: 'seen' as const, seenAt: member.sentAt, value });
+  const addresses = seen([`10.2.${index >> 8}.${index & 255}`]);
+  const sections = {
+    ...others,
+    gluster: missing,
+    bricks: missing,
+    slots: seen([]),
+    names: seen(names),
+    addresses,
+  };
   return { ...member, server, run: `run-of-${server}`, sections };
 }

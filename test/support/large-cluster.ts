@@ -70,7 +70,8 @@ export function largeState(spec: LargeSpec): State {
       peers: peers.filter((_, other) => other !== index),
       volumes,
     };
-    const sections = sectionsOf(spec, index, bricks.get(name) ?? [], gluster, names);
+    const resolved = names.map((each, at) => (at === index ? { ...each, isLocal: true } : each));
+    const sections = sectionsOf(spec, index, bricks.get(name) ?? [], gluster, resolved);
     const report: Report = {
       ...{
         server: name,
@@ -188,7 +189,7 @@ function sectionsOf(
     ...{ ports: seen([]), names: seen(names), configuration: seen({ generation: 0, hash: null, parts: {} }) },
     firewall: seen({ blocks: [], problem: null }),
     mounts: seen([]),
-    addresses: seen([]),
+    addresses: seen(names.find(({ isLocal }) => isLocal)?.addresses ?? []),
     inventory: seen([]),
     accounts: seen([]),
     nfsMounts: seen([]),

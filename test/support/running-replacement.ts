@@ -1,3 +1,4 @@
+// An approved replacement in a simulated pool, and the reports during its heal.
 import { approvePlan } from '../../coordinator/core/decisions/approve-plan.ts';
 import { proposePlan } from '../../coordinator/core/plans/propose-plan.ts';
 import type { PlanRecord } from '../../shared/model/plan.ts';

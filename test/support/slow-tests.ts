@@ -14,7 +14,7 @@ const ofCoordinator = [
   'api/{access,events,fairness,fuzz,lists,maintenance,openapi,routes,stopping}.test.ts',
   'cli/{backup,cluster-toml,commands,export,move,two-people,typed-values,unknown-tags,watch}.test.ts',
   'cli/{what-if,what-if/size-limits}.test.ts',
-  'core/{laws,kept-conclusions,decisions/traps,declared/why-shares-wait,growth/a-year,what-if/simulate}.test.ts',
+  'core/{activation-cost,laws,kept-conclusions,decisions/traps,declared/why-shares-wait,growth/a-year,what-if/simulate}.test.ts',
   'core/execution/{any-sequence,concurrent-plans,grow-while-retiring,heal-reminders,rebalance-rules}.test.ts',
   'core/goals/{create-volume,random-goals,replacing,shrinking}.test.ts',
   'core/{health/collect-findings,placement/random-clusters,placement/random-shapes,placement/unknown-sections}.test.ts',

@@ -76,7 +76,7 @@ function viewProgress(
 ): Pick<ConfigurationView, 'isTaken' | 'behindMs'> {
   const since = server && state.behindSince.get(server.name);
   return {
-    isTaken: server === undefined || known === undefined ? null : hasTaken(server, known),
+    isTaken: server === undefined || known === undefined ? null : hasTaken(server.state.report, known),
     behindMs: since === undefined ? null : Math.max(0, cluster.now - since),
   };
 }

@@ -1,13 +1,14 @@
 // Finds the parts of a cluster by key. Each index is created on first use and kept, because a Cluster is immutable.
+
 import { memoize } from '../../../shared/lib/memoize.ts';
 import type { ServerName, VolumeId } from '../../../shared/model/names.ts';
 import type { Cluster, ClusterServer, ClusterSlot, ClusterVolume } from './cluster.ts';
-import { collectChanged } from './collect-changed.ts';
+import { collectReported, type ReportedServer } from './collect-reported.ts';
 
 /** The place of each name in `servers`. It is the same map while successive calls have the same names. */
 export const placesByName = memoize((servers: readonly ClusterServer[]) => placesOf(namesOf(servers)));
 
-const namesOf = collectChanged(({ name }: ClusterServer) => name);
+const namesOf = collectReported(({ name }: ReportedServer) => name);
 
 const placesOf = memoize(
   (names: readonly ServerName[]): ReadonlyMap<ServerName, number> =>

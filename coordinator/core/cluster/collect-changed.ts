@@ -1,7 +1,7 @@
 // Derives a list from the servers of a cluster, or from their parts. Most of them have no news between two activations, and to read
 // thousands of objects takes longer than the rest of an activation, so only those that have changed are read.
 
-import { haveSameItems, keepLast } from '../../../shared/lib/memoize.ts';
+import { haveSameItems, keepLast, memoize } from '../../../shared/lib/memoize.ts';
 import { isSameJson } from '../../../shared/lib/same-json.ts';
 
 /**
@@ -21,7 +21,7 @@ export function collectChanged<T extends object, O extends readonly unknown[], V
     const picked = isComparable
       ? renewed(last.picked, changedPlaces(items, last.items), pickAt)
       : items.map((_, at) => pickAt(at));
-    const found = picked === last.picked ? last.found : picked.filter((value) => value !== null);
+    const found = picked === last.picked ? last.found : withoutNulls(picked);
     last = { items, others, picked, found: haveSameItems(found, last.found) ? last.found : found };
     return last.found;
   };
@@ -35,12 +35,23 @@ interface Collected<T, V> {
   readonly found: readonly V[];
 }
 
-/** Cached, because many lists are derived from the same servers. */
-const changedPlaces = keepLast((items: readonly object[], before: readonly object[]): readonly number[] => {
+/** Searching a list is many times faster than filtering it. */
+function withoutNulls<V>(values: readonly (V | null)[]): readonly V[] {
+  return values.includes(null) ? values.filter((value) => value !== null) : (values as readonly V[]);
+}
+
+/** Cached, because many lists are derived from the same items. */
+function changedPlaces(items: readonly object[], before: readonly object[]): readonly number[] {
+  const known = comparisonsOf(items).get(before);
+  if (known !== undefined) return known;
   const places: number[] = [];
   for (let at = 0; at < items.length; at += 1) if (items[at] !== before[at]) places.push(at);
+  comparisonsOf(items).set(before, places);
   return places;
-});
+}
+
+/** Weak, so that a list does not keep all earlier ones in memory. */
+const comparisonsOf = memoize((_items: readonly object[]) => new WeakMap<object, readonly number[]>());
 
 /** `values` with those of `valueAt` at these places; the same list if they are the same. */
 function renewed<V>(

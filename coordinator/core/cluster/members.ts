@@ -1,10 +1,11 @@
 // The servers with a glusterd, without what beats change. Between two reports they are the same objects in successive clusters, so what
 // follows from them is found only once.
+
 import { memoize, memoizeLast, memoizeList } from '../../../shared/lib/memoize.ts';
 import type { Gluster } from '../../../shared/model/gluster.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { ClusterServer } from './cluster.ts';
-import { collectChanged } from './collect-changed.ts';
+import { collectReported, type ReportedServer } from './collect-reported.ts';
 
 export interface Member extends Pick<ClusterServer, 'name' | 'role' | 'isFresh'> {
   readonly gluster: Gluster;
@@ -12,8 +13,8 @@ export interface Member extends Pick<ClusterServer, 'name' | 'role' | 'isFresh'>
 
 /** Those of `servers` that have a glusterd, online or not, in the same order. */
 export const allMembersAmong = memoize(
-  collectChanged(
-    ({ gluster, name, role, isFresh }: ClusterServer) => gluster && memberOf(gluster, name, role, isFresh),
+  collectReported(
+    ({ gluster, name, role, isFresh }: ReportedServer) => gluster && memberOf(gluster, name, role, isFresh),
   ),
 );
 

@@ -1,8 +1,9 @@
 // Tells a volume or peer that is gone from one that no server can report at the moment.
+
 import { glusterdNeverRan } from '../../../shared/model/brick.ts';
 import { hasFailed } from '../../../shared/model/section.ts';
 import { bricksOf, type Cluster, type ClusterServer, serverNamed, volumeById } from './cluster.ts';
-import { collectChanged } from './collect-changed.ts';
+import { collectReported, type ReportedServer } from './collect-reported.ts';
 import { freshReportMs, type State } from './state.ts';
 import { describeUnread, hiddenVolumes } from './unread.ts';
 
@@ -41,7 +42,7 @@ export function isAnyGlusterdOnline(cluster: Cluster): boolean {
   return onlineMembersAmong(cluster.servers).length > 0;
 }
 
-const onlineMembersAmong = collectChanged(({ name, isFresh, gluster }: ClusterServer) =>
+const onlineMembersAmong = collectReported(({ name, isFresh, gluster }: ReportedServer) =>
   isFresh && gluster !== null ? name : null,
 );
 

@@ -10,8 +10,8 @@ import type { ClusterServer, ClusterVolume } from './cluster.ts';
 import { allMembersAmong, type Member } from './members.ts';
 import { findUnread } from './unread.ts';
 
-export interface VolumeReport {
-  readonly server: ClusterServer;
+export interface VolumeReport<Server = ClusterServer> {
+  readonly server: Server;
   readonly volume: Volume;
 }
 
@@ -22,13 +22,25 @@ const volumesById = memoize(
 );
 
 /** What the glusterds of online servers report about a volume, without servers that do not know it. */
-export function freshReportsOf(servers: readonly ClusterServer[], volume: Volume): VolumeReport[] {
+export function freshReportsOf<Server extends Pick<ClusterServer, 'isFresh' | 'gluster'>>(
+  servers: readonly Server[],
+  volume: Volume,
+): VolumeReport<Server>[] {
   return servers.flatMap((server) => {
     if (!server.isFresh) return [];
     const report = server.gluster === null ? undefined : volumesById(server.gluster.volumes).get(volume.id);
     return report === undefined ? [] : [{ server, volume: report }];
   });
 }
+
+/** The same without the servers, and with each shared value once; cached. */
+export function variantsOf(servers: readonly ClusterServer[], volume: Volume): readonly Volume[] {
+  return variantsAmong(volume, allMembersAmong(servers));
+}
+
+const variantsAmong = memoizeLast((volume: Volume, members: readonly Member[]) => [
+  ...new Set(freshReportsOf(members, volume).map((report) => report.volume)),
+]);
 
 /** One or more servers that share one list of volumes and are all online or all offline. */
 interface PoolView {

@@ -16,9 +16,10 @@ import { type ProvidedDisk, slotOfDisk } from '../../../shared/model/provided-di
 import { seen } from '../../../shared/model/section.ts';
 import type { ServerConfiguration } from '../../../shared/model/server-configuration.ts';
 import type { Share } from '../../../shared/model/share.ts';
-import type { Cluster, ClusterServer } from '../cluster/cluster.ts';
+import type { Cluster } from '../cluster/cluster.ts';
 import { placesByName } from '../cluster/cluster-index.ts';
-import { collectChanged, keepEqual } from '../cluster/collect-changed.ts';
+import { keepEqual } from '../cluster/collect-changed.ts';
+import { collectReported, type ReportedServer } from '../cluster/collect-reported.ts';
 import { offeredDisks } from '../cluster/disk-supply.ts';
 import type { State } from '../cluster/state.ts';
 import {
@@ -160,8 +161,8 @@ export function compileBundles(state: State, view: Cluster): readonly ServerConf
 }
 
 /** One for each server, at its place. Undefined instead of null, which `collectChanged` would drop. */
-const appliedOn = collectChanged(
-  ({ state }: ClusterServer) => seen(state.report.sections.configuration) ?? undefined,
+const appliedOn = collectReported(
+  ({ report }: ReportedServer) => seen(report.sections.configuration) ?? undefined,
 );
 
 const withGenerations = memoizeLast(

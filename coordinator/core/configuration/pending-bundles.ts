@@ -5,10 +5,11 @@ import { present } from '../../../shared/lib/assert.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
 import type { Bundle } from '../../../shared/model/bundle.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
+import type { Report } from '../../../shared/model/report.ts';
 import { isWithoutRoot, seen } from '../../../shared/model/section.ts';
 import type { ServerConfiguration } from '../../../shared/model/server-configuration.ts';
-import { type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
-import { collectChanged } from '../cluster/collect-changed.ts';
+import { type Cluster, serverNamed } from '../cluster/cluster.ts';
+import { collectReported, type ReportedServer } from '../cluster/collect-reported.ts';
 import type { State } from '../cluster/state.ts';
 import { wantedContents } from './compile-bundles.ts';
 
@@ -27,9 +28,9 @@ const byServer = memoize(
     new Map(configurations.map((each) => [each.server, each])),
 );
 
-const behindAmong = collectChanged((server: ClusterServer, configurations: State['configurations']) => {
+const behindAmong = collectReported((server: ReportedServer, configurations: State['configurations']) => {
   const wanted = configurations.get(server.name);
-  return server.isFresh && wanted !== undefined && !hasTaken(server, wanted) ? server.name : null;
+  return server.isFresh && wanted !== undefined && !hasTaken(server.report, wanted) ? server.name : null;
 });
 
 /**
@@ -57,7 +58,7 @@ export function pendingBundles(
 /**
  * Whether the newest report of `server` shows that it has applied `configuration`. Agents that do not report this have never applied one.
  */
-export function hasTaken(server: ClusterServer, { generation, hash }: ServerConfiguration): boolean {
-  const taken = seen(server.state.report.sections.configuration);
+export function hasTaken({ sections }: Report, { generation, hash }: ServerConfiguration): boolean {
+  const taken = seen(sections.configuration);
   return taken !== null && taken.generation === generation && taken.hash === hash;
 }

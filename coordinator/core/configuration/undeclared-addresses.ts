@@ -2,12 +2,12 @@
 // an address that was removed. All other machines would use the wrong address.
 
 import { normalizeAddress } from '../../../shared/lib/ip-address.ts';
-import { memoizeLast } from '../../../shared/lib/memoize.ts';
+import { keepLast, memoizeLast } from '../../../shared/lib/memoize.ts';
 import type { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import { seen } from '../../../shared/model/section.ts';
-import type { Cluster, ClusterServer } from '../cluster/cluster.ts';
-import { collectChanged } from '../cluster/collect-changed.ts';
+import type { Cluster } from '../cluster/cluster.ts';
+import { collectReported, type ReportedServer } from '../cluster/collect-reported.ts';
 import { listed } from '../cluster/wording.ts';
 
 export interface UndeclaredAddress {
@@ -26,8 +26,8 @@ export function undeclaredAddresses(
   return compare(declared, namesWithAddresses(servers), addressesAmong(servers));
 }
 
-const addressesAmong = collectChanged(addressesOf);
-const namesWithAddresses = collectChanged((server: ClusterServer) => addressesOf(server) && server.name);
+const addressesAmong = collectReported(addressesOf);
+const namesWithAddresses = collectReported((server: ReportedServer) => addressesOf(server) && server.name);
 
 /** `reported` has the addresses for each of the `names`. */
 const compare = memoizeLast(
@@ -37,11 +37,12 @@ const compare = memoizeLast(
     reported: readonly (readonly string[])[],
   ): readonly UndeclaredAddress[] => {
     const byName = new Map(names.map((name, at) => [name, reported[at]]));
+    const owners = keepLast(() => ownersByAddress(names, reported));
     return (['servers', 'clients'] as const).flatMap((list) =>
       declared[list].flatMap(({ name, address }, index): UndeclaredAddress[] => {
         const own = byName.get(name);
         if (own === undefined || hasAddress(own, address)) return [];
-        const owner = names[reported.findIndex((others) => hasAddress(others, address))];
+        const owner = owners().get(normalizeAddress(address));
         // A client may be behind a router and use its address; glusterd needs an address of its own.
         if (list === 'clients' && owner === undefined) return [];
         const whose = owner === undefined ? '' : `, which is that of ${owner}`;
@@ -52,8 +53,19 @@ const compare = memoizeLast(
   },
 );
 
-function addressesOf({ isFresh, state }: ClusterServer): readonly string[] | null {
-  return isFresh ? seen(state.report.sections.addresses) : null;
+function addressesOf({ isFresh, report }: ReportedServer): readonly string[] | null {
+  return isFresh ? seen(report.sections.addresses) : null;
+}
+
+/** The first machine with each address. */
+function ownersByAddress(
+  names: readonly ServerName[],
+  reported: readonly (readonly string[])[],
+): ReadonlyMap<string | null, ServerName> {
+  const pairs = names.flatMap((name, at) =>
+    (reported[at] ?? []).map((address) => [normalizeAddress(address), name] as const),
+  );
+  return new Map(pairs.reverse());
 }
 
 function hasAddress(own: readonly string[], address: string): boolean {

@@ -87,7 +87,8 @@ function compareMachine(
   if (!server.isFresh) return differs('is declared, but is offline');
   const wanted = configurations.get(name);
   if (wanted === undefined) return [];
-  if (hasTaken(server, wanted)) return [...compareOffered(declared, server), ...startingMounts(server)];
+  if (hasTaken(server.state.report, wanted))
+    return [...compareOffered(declared, server), ...startingMounts(server)];
   return differs(`has not applied generation ${wanted.generation} of its configuration yet`);
 }
 

@@ -1,13 +1,18 @@
 // Exports the existing cluster as a declaration: the previous declaration and all other reporting servers, with the address by which all
 // servers reach them, and their slots. If servers disagree about a value, it is left out and reported, not guessed.
+
 import { compareText, sortedByText } from '../../../shared/lib/compare-text.ts';
 import { isLoopbackAddress, whyUnreachable } from '../../../shared/lib/ip-address.ts';
+import { memoize } from '../../../shared/lib/memoize.ts';
 import { type DeclaredCluster, machinesOf, namesOf } from '../../../shared/model/declared-cluster.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
-import { hasFailed, seen } from '../../../shared/model/section.ts';
+import type { NameResolution } from '../../../shared/model/network.ts';
+import { hasFailed } from '../../../shared/model/section.ts';
 import type { Cluster, ClusterServer } from '../cluster/cluster.ts';
 import { whyVolumesUnknown } from '../cluster/unknown-volumes.ts';
 import { listed } from '../cluster/wording.ts';
+import { namesInGluster } from '../membership/known-names.ts';
+import { commonAddresses, resolvedNames } from '../membership/resolved-names.ts';
 import { exportMounts } from './export-mounts.ts';
 import { slotsToDeclare } from './export-slots.ts';
 import { exportVolumes } from './export-volumes.ts';
@@ -22,20 +27,18 @@ interface Exported {
 export function exportCluster(declared: DeclaredCluster | null, cluster: Cluster): Exported {
   const leftOutMachines: string[] = [];
   const known = new Set<string>(declared === null ? [] : machinesOf(declared).flatMap(namesOf));
-  const answers = answersByName(cluster);
-  const peerNames = namesByPeer(cluster);
   const servers = [...(declared?.servers ?? [])];
   const clients = [...(declared?.clients ?? [])];
   const leftOutSlots: string[] = [];
   for (const server of cluster.servers) {
     const { name, role, zone } = server;
     if (known.has(name)) continue;
-    const address = addressOf(name, answers);
+    const address = addressOf(name, cluster);
     if ('why' in address) {
       leftOutMachines.push(`${name} is left out: ${address.why}`);
       continue;
     }
-    const aliases = aliasesOf(server, address.found, answers, peerNames).filter((alias) => !known.has(alias));
+    const aliases = aliasesOf(server, address.found, cluster).filter((alias) => !known.has(alias));
     for (const each of [name, ...aliases]) known.add(each);
     const machine = { name, address: address.found, aliases };
     if (role === 'client') {
@@ -83,73 +86,35 @@ function unknownParts(cluster: Cluster): string[] {
   });
 }
 
-/** How each online server resolves each name: server, then addresses. */
-type Answers = ReadonlyMap<string, { readonly server: string; readonly addresses: readonly string[] }[]>;
-
-function answersByName(cluster: Cluster): Answers {
-  const answers = new Map<string, { server: string; addresses: readonly string[] }[]>();
-  const unreachable = new Map<string, boolean>();
-  const isUsable = (address: string): boolean => {
-    const known = unreachable.get(address) ?? whyUnreachable(address) !== null;
-    unreachable.set(address, known);
-    return !known;
-  };
-  for (const server of cluster.servers) {
-    if (!server.isFresh) continue;
-    for (const { name, addresses } of seen(server.state.report.sections.names) ?? []) {
-      const usable = addresses.filter(isUsable);
-      // A server that resolves its own name only to the loopback address does not show how others reach it.
-      if (usable.length === 0 && addresses.some(isLoopbackAddress)) continue;
-      const answer = { server: server.name, addresses: usable };
-      const given = answers.get(name);
-      if (given === undefined) answers.set(name, [answer]);
-      else given.push(answer);
-    }
-  }
-  return answers;
-}
-
 /** The address of `name` that all servers agree on, or a clause that says why there is none. */
-function addressOf(name: string, answers: Answers): { found: string } | { why: string } {
-  const given = answers.get(name) ?? [];
+function addressOf(name: string, cluster: Cluster): { found: string } | { why: string } {
+  const { distinct, answersTo } = resolvedNames(cluster);
+  const given = (distinct.get(name) ?? []).flatMap((answer) => withUsableAddresses(answer) ?? []);
   if (given.length === 0) return { why: 'no server resolves its name to an address that others could reach' };
-  const isCommon = (address: string) => given.every(({ addresses }) => addresses.includes(address));
-  const common = given[0]?.addresses.filter(isCommon) ?? [];
-  const [found, ...more] = common.sort(compareText);
+  const common = commonAddresses(given).sort(compareText);
+  const [found, ...more] = common;
   if (found === undefined) {
-    const parts = given.map(({ server, addresses }) => `${listed(addresses) || 'nothing'} on ${server}`);
+    const parts = answersTo(name).flatMap(({ server, answer }) => {
+      const usable = withUsableAddresses(answer);
+      return usable === null ? [] : `${listed(usable.addresses) || 'nothing'} on ${server}`;
+    });
     return { why: `its name is ${listed(parts)}` };
   }
   return more.length > 0 ? { why: `its name has several addresses: ${listed(common)}` } : { found };
 }
 
-/** The names of each peer in Gluster, by its UUID. They are collected once for all servers, because each server lists all others. */
-function namesByPeer({ servers }: Cluster): ReadonlyMap<string, ReadonlySet<string>> {
-  const names = new Map<string, Set<string>>();
-  const note = (uuid: string, name: string) => {
-    const known = names.get(uuid);
-    if (known === undefined) names.set(uuid, new Set([name]));
-    else known.add(name);
-  };
-  for (const { gluster } of servers)
-    for (const { uuid, hostNames } of gluster?.peers ?? []) for (const name of hostNames) note(uuid, name);
-  // The servers of a pool share one volumes object.
-  for (const volumes of new Set(servers.map(({ gluster }) => gluster?.volumes ?? [])))
-    for (const { bricks } of volumes) for (const { peer, host } of bricks) note(peer, host);
-  return names;
-}
+/** Null if a server resolves the name only to the loopback address, which does not show how others reach it. */
+const withUsableAddresses = memoize((answer: NameResolution): NameResolution | null => {
+  const addresses = answer.addresses.filter((address) => whyUnreachable(address) === null);
+  return addresses.length === 0 && answer.addresses.some(isLoopbackAddress) ? null : { ...answer, addresses };
+});
 
 /** The other names of this server in Gluster, if they have the same address. */
-function aliasesOf(
-  { name, gluster }: ClusterServer,
-  address: string,
-  answers: Answers,
-  peerNames: ReadonlyMap<string, ReadonlySet<string>>,
-): ServerName[] {
-  return [...(peerNames.get(gluster?.uuid ?? '') ?? [])]
+function aliasesOf({ name, gluster }: ClusterServer, address: string, cluster: Cluster): ServerName[] {
+  return (gluster === null ? [] : namesInGluster(cluster, gluster.uuid))
     .filter((each) => each !== name && isName(each))
     .filter((each) => {
-      const found = addressOf(each, answers);
+      const found = addressOf(each, cluster);
       return 'found' in found && found.found === address;
     })
     .sort(compareText) as ServerName[];

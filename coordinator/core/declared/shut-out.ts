@@ -1,6 +1,7 @@
 // Finds machines that use Gluster now and that a new firewall declaration would block. Existing connections persist until the next
 // reconnect, so the effect would not show on the day of the change. Blocking a member of the pool is refused; blocking a client is
 // reported.
+
 import { isLoopbackAddress } from '../../../shared/lib/ip-address.ts';
 import { isWithinNetwork, parseNetwork } from '../../../shared/lib/ip-network.ts';
 import type { PlacedProblem } from '../../../shared/lib/json-pointer.ts';
@@ -9,6 +10,7 @@ import { hasFailed, seen } from '../../../shared/model/section.ts';
 import { type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
 import { listed, listNames } from '../cluster/wording.ts';
 import { compileFirewall } from '../configuration/firewall-allow-list.ts';
+import { answersByName } from '../membership/resolved-names.ts';
 import type { DeclarationChange } from './compare-declarations.ts';
 
 export interface ShutOut {
@@ -22,7 +24,9 @@ export function findShutOut(
   after: DeclaredCluster,
   cluster: Cluster,
 ): ShutOut {
-  const [old, now] = [lettingIn(before), lettingIn(after)];
+  const [allowedBefore, allowed] = [allowedBy(before), allowedBy(after)];
+  if (allowed === undefined) return { problems: [], changes: [] };
+  const [old, now] = [lettingIn(allowedBefore), lettingIn(allowed)];
   const known = new Set(before?.servers.map(({ name }) => name));
   // These are let in by their declared addresses, which may replace those that they use now.
   const declared = new Set<string>(machinesOf(after).flatMap(namesOf));
@@ -50,12 +54,14 @@ export function findShutOut(
     ([address, servers]) =>
       `${address} is connected to Gluster on ${listed(servers)}, and will be blocked the next time it connects`,
   );
+  const isStricter = allowedBefore === undefined || !new Set(allowedBefore).isSubsetOf(new Set(allowed));
+  const restricted = after.servers.filter(({ name }) => isStricter || !known.has(name));
   return {
     problems: [...members].map(([peer, addresses]) => ({
       pointer: '/firewall',
       sentence: `${peer} (${listed(addresses)}) is in the pool and would be blocked: declare it, or add its address to firewall.allow`,
     })),
-    changes: [...blocked, ...describeUnchecked(before, after, cluster)].map((sentence) => ({
+    changes: [...blocked, ...describeUnchecked(restricted, cluster)].map((sentence) => ({
       kind: 'remove',
       subject: 'firewall',
       sentence,
@@ -64,18 +70,10 @@ export function findShutOut(
 }
 
 /** Warns of the servers whose peers or clients are unknown, if their rules become stricter. A refusal could prevent the repair of a firewall. */
-function describeUnchecked(
-  before: DeclaredCluster | null,
-  after: DeclaredCluster,
-  cluster: Cluster,
-): string[] {
-  const [allowedBefore, allowed] = [allowedBy(before), allowedBy(after)];
-  if (allowed === undefined) return [];
-  const isStricter = allowedBefore === undefined || !new Set(allowedBefore).isSubsetOf(new Set(allowed));
-  const known = new Set(before?.servers.map(({ name }) => name));
-  const unknown = after.servers.filter(({ name }) => {
+function describeUnchecked(restricted: DeclaredCluster['servers'], cluster: Cluster): string[] {
+  const unknown = restricted.filter(({ name }) => {
     const server = serverNamed(cluster, name);
-    if (server === undefined || (known.has(name) && !isStricter)) return false;
+    if (server === undefined) return false;
     const { names, ports, gluster } = server.state.report.sections;
     return (
       !server.isFresh ||
@@ -99,9 +97,8 @@ function allowedBy(declared: DeclaredCluster | null): readonly string[] | undefi
     : compileFirewall(declared)(server.name)?.allow;
 }
 
-/** Whether the servers of `declared` let an address in. If Mortar does not manage the firewall, they let in all. */
-function lettingIn(declared: DeclaredCluster | null): (address: string) => boolean {
-  const allowed = allowedBy(declared);
+/** Whether an address is in the `allowed` networks. Without a firewall, all addresses are. */
+function lettingIn(allowed: readonly string[] | undefined): (address: string) => boolean {
   if (allowed === undefined) return () => true;
   const networks = allowed.flatMap((text) => parseNetwork(text) ?? []);
   const answers = new Map<string, boolean>();
@@ -117,9 +114,9 @@ function lettingIn(declared: DeclaredCluster | null): (address: string) => boole
 
 /** The other members of its pool, each with the addresses of its names on `server`. */
 function membersSeenBy({ gluster, state }: ClusterServer): { hostNames: string[]; addresses: string[] }[] {
-  const names = new Map((seen(state.report.sections.names) ?? []).map((each) => [each.name, each.addresses]));
+  const answers = answersByName(seen(state.report.sections.names) ?? []);
   return (gluster?.peers ?? []).map(({ hostNames }) => {
-    const addresses = hostNames.flatMap((host) => names.get(host) ?? []);
+    const addresses = hostNames.flatMap((host) => answers.get(host)?.addresses ?? []);
     return { hostNames, addresses: addresses.filter((address) => !isLoopbackAddress(address)) };
   });
 }

@@ -216,7 +216,8 @@ export function questionOf<Input extends GateInput>(input: Input): Input & Volum
   const hosts = [...volume.volume.bricks, ...adding].map(({ host }) => host);
   return {
     ...input,
-    members: pool.filter((member) => !givenUp.members.includes(member)),
+    // The same list for all volumes, so that they share what is cached with it.
+    members: givenUp.members.length === 0 ? pool : pool.filter((member) => !givenUp.members.includes(member)),
     names: [...pool.map((member) => member.name), ...hosts],
     bricks: bricksOf(volume).filter((brick) => !givenUp.bricks.includes(brick)),
   };

@@ -14,7 +14,7 @@ import { isSameValue } from '../../../shared/model/volume-options.ts';
 import { describeVolumeType } from '../../../shared/model/volume-type.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import { declaredOptions, type WantedOption } from '../cluster/declared-options.ts';
-import { freshReportsOf } from '../cluster/volume-reports.ts';
+import { variantsOf } from '../cluster/volume-reports.ts';
 import { allowOption, isSameAllowList, withPeerNames } from '../membership/allow-list.ts';
 import { withShareAccess } from '../membership/share-access.ts';
 
@@ -60,10 +60,7 @@ export function compareVolume(
     const why = whyNeverSet(name, option, value);
     if (why !== null) told.push(why);
   }
-  const words =
-    real.isConsistent === false
-      ? freshReportsOf(cluster.servers, volume).map((word) => word.volume)
-      : [volume];
+  const words = real.isConsistent === false ? variantsOf(cluster.servers, volume) : [volume];
   const differing = declaredOptions(whole, declared)
     .map(({ option, value }) => ({
       option,

@@ -6,9 +6,9 @@ import { declaresAnother } from '../../../shared/model/disk.ts';
 import type { VolumeName } from '../../../shared/model/names.ts';
 import { hasFailed, seen } from '../../../shared/model/section.ts';
 import type { Slot } from '../../../shared/model/slot.ts';
-import { type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
+import { type Cluster, serverNamed } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
-import { collectChanged } from '../cluster/collect-changed.ts';
+import { collectReported, type ReportedServer } from '../cluster/collect-reported.ts';
 import type { State } from '../cluster/state.ts';
 import { lateDisks } from '../growth/choose-disks.ts';
 import type { PlanRequestOf } from '../plans/plan-request.ts';
@@ -46,8 +46,8 @@ export function disksToPrepare({ declaration }: State, cluster: Cluster): DiskTo
 
 type Drift = DeclaredCluster['configuration']['drift'] | undefined;
 
-const withUnpreparedDisks = collectChanged(({ name, isFresh, state }: ClusterServer, drift: Drift) =>
-  isFresh && seen(state.report.sections.slots)?.some(({ disk }) => isUnprepared(disk, drift)) ? name : null,
+const withUnpreparedDisks = collectReported(({ name, isFresh, report }: ReportedServer, drift: Drift) =>
+  isFresh && seen(report.sections.slots)?.some(({ disk }) => isUnprepared(disk, drift)) ? name : null,
 );
 
 function isUnprepared(disk: Slot['disk'], drift: Drift): boolean {

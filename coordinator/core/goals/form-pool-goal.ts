@@ -1,4 +1,5 @@
 // Forms one pool of the declared servers that are online. Declaring servers requests this; other servers are left alone.
+
 import { normalizeAddress } from '../../../shared/lib/ip-address.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import { seen } from '../../../shared/model/section.ts';
@@ -7,6 +8,7 @@ import type { State } from '../cluster/state.ts';
 import { hasTaken } from '../configuration/pending-bundles.ts';
 import { ongoing } from '../execution/concurrent-plans.ts';
 import { closedPoolGates } from '../gates/pool-gates.ts';
+import { answersByName } from '../membership/resolved-names.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
 import type { GoalRule } from '../plans/goal-rule.ts';
 import { proposedBefore } from '../plans/stored-plans.ts';
@@ -87,12 +89,10 @@ function whyNamesNotSet(state: State, servers: readonly ClusterServer[]): string
   );
   return servers.flatMap((server) => {
     const wanted = state.configurations.get(server.name);
-    if (wanted === undefined || !hasTaken(server, wanted)) {
+    if (wanted === undefined || !hasTaken(server.state.report, wanted)) {
       return [`${server.name} has not applied its configuration yet`];
     }
-    const names = new Map(
-      (seen(server.state.report.sections.names) ?? []).map((each) => [each.name as string, each]),
-    );
+    const names = answersByName(seen(server.state.report.sections.names) ?? []);
     const wrong = servers.find(({ name }) => {
       const answer = names.get(name)?.addresses ?? [];
       const isRight = answer.some((address) => normalizeAddress(address) === addresses.get(name));

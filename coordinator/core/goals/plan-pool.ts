@@ -1,11 +1,12 @@
 // Decides how the declared servers become one pool: which server probes the others, what prevents it, and the steps. Gluster offers only
 // probes: a member probes a new server, and probing a member by another name adds that name.
+
 import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
 import type { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { Step } from '../../../shared/model/step.ts';
 import { type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
-import { collectChanged } from '../cluster/collect-changed.ts';
+import { collectReported, type ReportedServer } from '../cluster/collect-reported.ts';
 import type { State } from '../cluster/state.ts';
 import { listed } from '../cluster/wording.ts';
 import { findClones } from '../membership/find-clones.ts';
@@ -46,9 +47,9 @@ export function poolChanges(state: State, { servers }: Cluster): PoolChanges {
   return changesAmong(onlineAmong(servers, membersToBe(state)));
 }
 
-const onlineAmong = collectChanged(
-  ({ name, isFresh, gluster, state }: ClusterServer, names: ReadonlySet<ServerName>) =>
-    isFresh && names.has(name) ? toPoolServer(gluster ?? state.report, name, gluster) : null,
+const onlineAmong = collectReported(
+  ({ name, isFresh, gluster, report }: ReportedServer, names: ReadonlySet<ServerName>) =>
+    isFresh && names.has(name) ? toPoolServer(gluster ?? report, name, gluster) : null,
 );
 
 /** Cached with its glusterd, or without one with its report. */

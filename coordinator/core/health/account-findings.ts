@@ -1,4 +1,5 @@
 // Finds users that have different numbers on machines that mount the same files. Files store only the number of their owner.
+
 import { compareText } from '../../../shared/lib/compare-text.ts';
 import { memoizeLast, memoizeList } from '../../../shared/lib/memoize.ts';
 import type { Account } from '../../../shared/model/account.ts';
@@ -8,8 +9,8 @@ import type { ServerName } from '../../../shared/model/names.ts';
 import type { NfsMount } from '../../../shared/model/nfs-mount.ts';
 import { mountPointForS3 } from '../../../shared/model/s3-content.ts';
 import { seen } from '../../../shared/model/section.ts';
-import type { Cluster, ClusterServer } from '../cluster/cluster.ts';
-import { collectChanged } from '../cluster/collect-changed.ts';
+import type { Cluster } from '../cluster/cluster.ts';
+import { collectReported, type ReportedServer } from '../cluster/collect-reported.ts';
 import type { State } from '../cluster/state.ts';
 import { listed } from '../cluster/wording.ts';
 import { directoriesBehind, type ExportedShares, exportedShares } from './exported-shares.ts';
@@ -36,8 +37,8 @@ export function accountFindings(
   return findAmong(machinesOf(cluster.servers, exportedShares(state, cluster)));
 }
 
-const machinesOf = collectChanged(({ name, isFresh, state }: ClusterServer, exported: ExportedShares) => {
-  const { accounts, mounts, nfsMounts } = state.report.sections;
+const machinesOf = collectReported(({ name, isFresh, report }: ReportedServer, exported: ExportedShares) => {
+  const { accounts, mounts, nfsMounts } = report.sections;
   const known = isFresh ? seen(accounts) : null;
   return known && machineOf(known, name, seen(mounts), seen(nfsMounts), exported);
 });

@@ -25,7 +25,7 @@ import type { Report } from '../../../shared/model/report.ts';
 import { seen } from '../../../shared/model/section.ts';
 import type { Share } from '../../../shared/model/share.ts';
 import { type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
-import { collectChanged } from '../cluster/collect-changed.ts';
+import { collectReported, type ReportedServer } from '../cluster/collect-reported.ts';
 import type { State } from '../cluster/state.ts';
 import { atTime, listed } from '../cluster/wording.ts';
 import { contentFor } from '../configuration/compile-bundles.ts';
@@ -66,8 +66,8 @@ export function configurationFindings(state: State, cluster: Cluster): Finding[]
   ];
 }
 
-const reportedAmong = collectChanged(({ isFresh, state }: ClusterServer, declared: DeclaredCluster) =>
-  isFresh ? findInReport(state.report, declared) : null,
+const reportedAmong = collectReported(({ isFresh, report }: ReportedServer, declared: DeclaredCluster) =>
+  isFresh ? findInReport(report, declared) : null,
 );
 
 /** The findings that follow from one report; null if there are none. */

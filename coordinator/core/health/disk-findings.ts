@@ -1,4 +1,5 @@
 // Findings about disks: the slots of online servers, and the filesystems of their bricks and of glusterd's own files.
+
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
 import { isWithin } from '../../../shared/lib/mount-table.ts';
@@ -15,7 +16,8 @@ import {
   type ClusterBrick,
   type ClusterServer,
 } from '../cluster/cluster.ts';
-import { collectChanged, searchChanged } from '../cluster/collect-changed.ts';
+import { collectChanged } from '../cluster/collect-changed.ts';
+import { type ReportedServer, searchReported } from '../cluster/collect-reported.ts';
 import { offeredDisks } from '../cluster/disk-supply.ts';
 import { searchSubvolumes } from '../cluster/search-subvolumes.ts';
 import type { State } from '../cluster/state.ts';
@@ -44,8 +46,8 @@ const withFullStore = collectChanged((server: ClusterServer) =>
   server.isFresh && server.role === 'server' && isStoreFull(server) ? server.name : null,
 );
 
-const refusedOn = searchChanged(({ name, isFresh, state }: ClusterServer) =>
-  isFresh ? refusedSlots(state.report).map((slot) => ({ name, slot })) : [],
+const refusedOn = searchReported(({ name, isFresh, report }: ReportedServer) =>
+  isFresh ? refusedSlots(report).map((slot) => ({ name, slot })) : [],
 );
 
 const readOnlyIn = searchSubvolumes(({ bricks }) =>

@@ -1,12 +1,13 @@
 // Finds which directories of volumes a machine has mounted over NFS.
+
 import { normalizeAddress } from '../../../shared/lib/ip-address.ts';
 import { memoizeLast } from '../../../shared/lib/memoize.ts';
 import type { Declaration } from '../../../shared/model/declared-cluster.ts';
 import type { NfsMount } from '../../../shared/model/nfs-mount.ts';
 import { seen } from '../../../shared/model/section.ts';
 import { filesOfShare, type Share } from '../../../shared/model/share.ts';
-import type { Cluster, ClusterServer } from '../cluster/cluster.ts';
-import { searchChanged } from '../cluster/collect-changed.ts';
+import type { Cluster } from '../cluster/cluster.ts';
+import { type ReportedServer, searchReported } from '../cluster/collect-reported.ts';
 import type { State } from '../cluster/state.ts';
 
 export interface ExportedShares {
@@ -24,8 +25,9 @@ export function exportedShares(
   return exportedAt(shares, declaration, gatewayAddresses(servers, declaration).join(' '));
 }
 
-const gatewayAddresses = searchChanged(({ name, state }: ClusterServer, declaration: Declaration | null) =>
-  declaration?.cluster.nfs?.gateways.includes(name) ? (seen(state.report.sections.addresses) ?? []) : [],
+const gatewayAddresses = searchReported(
+  ({ name, report }: ReportedServer, declaration: Declaration | null) =>
+    declaration?.cluster.nfs?.gateways.includes(name) ? (seen(report.sections.addresses) ?? []) : [],
 );
 
 const exportedAt = memoizeLast(

@@ -1,12 +1,15 @@
 // Findings about the network: the conclusions of the mesh, names that resolve incorrectly, and firewall rules that drop traffic of Gluster.
 // They only inform: no change depends on them alone.
+
 import { normalizeAddress } from '../../../shared/lib/ip-address.ts';
+import { memoizeLast } from '../../../shared/lib/memoize.ts';
 import { machinesOf } from '../../../shared/model/declared-cluster.ts';
 import type { Finding } from '../../../shared/model/finding.ts';
 import type { FirewallBlock } from '../../../shared/model/firewall.ts';
+import type { NameResolution } from '../../../shared/model/network.ts';
 import { seen } from '../../../shared/model/section.ts';
-import { type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
-import { collectChanged } from '../cluster/collect-changed.ts';
+import { type Cluster, serverNamed } from '../cluster/cluster.ts';
+import { collectReported, type ReportedServer } from '../cluster/collect-reported.ts';
 import type { State } from '../cluster/state.ts';
 import { listed } from '../cluster/wording.ts';
 import { describeBlock } from '../membership/mesh/blocking-rules.ts';
@@ -53,7 +56,7 @@ const mostNamed = 3;
 export function firewallFindings(state: State, cluster: Cluster): Finding[] {
   const dropping = withCertainBlocks(cluster.servers);
   if (dropping.length === 0) return [];
-  const names = namesByAddress(state, cluster);
+  const names = namesByAddress(ownAnswers(cluster.servers), state.declaration);
   return dropping.map(({ name, certain }) => {
     const words = certain
       .slice(0, mostNamed)
@@ -64,7 +67,7 @@ export function firewallFindings(state: State, cluster: Cluster): Finding[] {
   });
 }
 
-const withCertainBlocks = collectChanged(({ name, isFresh, state: { report } }: ClusterServer) => {
+const withCertainBlocks = collectReported(({ name, isFresh, report }: ReportedServer) => {
   const blocks = isFresh ? seen(report.sections.firewall)?.blocks : undefined;
   const certain = blocks?.filter(({ isCertain }) => isCertain) ?? [];
   return certain.length === 0 ? null : { name, certain };
@@ -83,13 +86,16 @@ function describeTraffic({ way, ports, peers }: FirewallBlock, names: ReadonlyMa
   }
 }
 
-function namesByAddress({ declaration }: State, cluster: Cluster): Map<string, string> {
-  const names = new Map<string, string>();
-  for (const server of cluster.servers) {
-    const own = seen(server.state.report.sections.names)?.find(({ name }) => name === server.name);
-    for (const address of own?.addresses ?? []) names.set(normalizeAddress(address) ?? address, server.name);
-  }
-  for (const { name, address } of declaration === null ? [] : machinesOf(declaration.cluster))
-    names.set(normalizeAddress(address) ?? address, name);
-  return names;
-}
+const ownAnswers = collectReported(
+  ({ name, report }) => seen(report.sections.names)?.find((answer) => answer.name === name) ?? null,
+);
+
+const namesByAddress = memoizeLast(
+  (own: readonly NameResolution[], declaration: State['declaration']): ReadonlyMap<string, string> => {
+    const resolved = own.flatMap(({ name, addresses }) => addresses.map((address) => ({ name, address })));
+    const declared = declaration === null ? [] : machinesOf(declaration.cluster);
+    return new Map(
+      [...resolved, ...declared].map(({ name, address }) => [normalizeAddress(address) ?? address, name]),
+    );
+  },
+);

@@ -1,16 +1,16 @@
 // Findings about members of a pool: those that other glusterds do not see as connected, those with a wrong or copied identity, those that
 // were removed, and those without an agent.
 import { compareText } from '../../../shared/lib/compare-text.ts';
-import { memoize } from '../../../shared/lib/memoize.ts';
+import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
 import type { Finding } from '../../../shared/model/finding.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
-import type { Cluster, ClusterServer } from '../cluster/cluster.ts';
-import { type Member, membersAmong } from '../cluster/members.ts';
+import { type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
+import { allMembersAmong, type Member, membersAmong } from '../cluster/members.ts';
 import { listed } from '../cluster/wording.ts';
 import { describePeerState } from '../membership/disconnected.ts';
 import { findClones } from '../membership/find-clones.ts';
-import { doubtsOf, hasPeer, membersListedBy } from '../membership/pool.ts';
-import { unclaimedPeers } from '../membership/unclaimed-peers.ts';
+import { describeDoubt, doubtsOf, hasPeer, membersListedBy } from '../membership/pool.ts';
+import { type UnclaimedPeers, unclaimedPeers } from '../membership/unclaimed-peers.ts';
 import { makeFinding } from './make-finding.ts';
 
 interface DoubtedPeer {
@@ -28,32 +28,41 @@ export function peerFindings(cluster: Cluster): Finding[] {
     ...findDisconnectedPeers(cluster),
     ...findChangedIdentities(cluster),
     ...findAmongMembers(membersAmong(cluster.servers)),
-    ...findPeersWithoutAgent(cluster),
+    ...findPeersWithoutAgent(membersAmong(cluster.servers), unclaimedPeers(cluster.servers)),
   ];
 }
 
-/** Each peer that others do not see as connected, once, even if its agent does not report; cached. */
-export const findDoubtedPeers = memoize(({ servers }: Cluster): readonly DoubtedPeer[] => {
-  const doubting = doubtingMembers(membersAmong(servers));
-  if (doubting.length === 0) return [];
-  const names = new Map(servers.map((server) => [server.gluster?.uuid, server.name]));
-  for (const [uuid, server] of unclaimedPeers(servers)) if (server !== null) names.set(uuid, server.name);
-  const doubts = doubting.flatMap((observer) => {
-    const { gluster } = observer;
-    return [...doubtsOf(gluster)].map(([uuid, state]) => {
-      const peer = gluster.peers.find((each) => each.uuid === uuid);
-      const name = names.get(uuid) ?? peer?.hostNames.toSorted(compareText)[0] ?? uuid;
-      return { name, observer: observer.name, state, isConnected: peer?.isConnected === true };
+/** Each peer that others do not see as connected, even if its agent does not report; by name. */
+export const findDoubtedPeers = memoize(({ servers }: Cluster) =>
+  doubtedAmong(allMembersAmong(servers), doubtingMembers(membersAmong(servers)), unclaimedPeers(servers)),
+);
+
+const doubtedAmong = memoizeLast(
+  (
+    members: readonly Member[],
+    doubting: readonly Member[],
+    unclaimed: UnclaimedPeers,
+  ): ReadonlyMap<string, DoubtedPeer> => {
+    const names = new Map([
+      ...members.map(({ gluster, name }) => [gluster.uuid, name] as const),
+      ...unclaimed,
+    ]);
+    const doubts = doubting.flatMap(({ name: observer, gluster }) =>
+      [...doubtsOf(gluster)].map(([uuid, peer]) => {
+        const name = names.get(uuid) ?? peer.hostNames.toSorted(compareText)[0] ?? uuid;
+        return { name, observer, state: describeDoubt(peer), isConnected: peer.isConnected };
+      }),
+    );
+    const peers = [...Map.groupBy(doubts, ({ name }) => name)].map(([name, about]): DoubtedPeer => {
+      const states = [...new Set(about.map(({ state }) => state))].sort(compareText);
+      const isRejected = states.some((state) => state.includes('Rejected'));
+      const kindIfConnected = isRejected ? 'rejected' : 'joining';
+      const kind = about.every(({ isConnected }) => isConnected) ? kindIfConnected : 'disconnected';
+      return { name, observers: about.map(({ observer }) => observer), states, kind };
     });
-  });
-  return [...Map.groupBy(doubts, ({ name }) => name)].map(([name, about]) => {
-    const states = [...new Set(about.map(({ state }) => state))].sort(compareText);
-    const isRejected = states.some((state) => state.includes('Rejected'));
-    const kindIfConnected = isRejected ? 'rejected' : 'joining';
-    const kind = about.every(({ isConnected }) => isConnected) ? kindIfConnected : 'disconnected';
-    return { name, observers: about.map(({ observer }) => observer), states, kind };
-  });
-});
+    return new Map(peers.map((peer) => [peer.name, peer]));
+  },
+);
 
 const doubtingMembers = memoize((members: readonly Member[]): readonly Member[] => {
   const outsiders = new Set(outsidersAmong(members));
@@ -62,7 +71,7 @@ const doubtingMembers = memoize((members: readonly Member[]): readonly Member[] 
 
 /** One finding for each peer, with all observers. This also shows connections that are blocked in one direction. */
 function findDisconnectedPeers(cluster: Cluster): Finding[] {
-  return findDoubtedPeers(cluster).map(({ name, observers, states, kind }) => {
+  return [...findDoubtedPeers(cluster).values()].map(({ name, observers, states, kind }) => {
     const sentence = describePeerState(observers, name, listed(states));
     if (kind === 'disconnected') return makeFinding('peer-disconnected', name, sentence);
     const details = { as: kind, SERVER: name, PEER: listed(observers) };
@@ -72,7 +81,8 @@ function findDisconnectedPeers(cluster: Cluster): Finding[] {
 
 /** Its bricks and its membership belong to the previous identity. */
 function findChangedIdentities({ servers }: Cluster): Finding[] {
-  return [...unclaimedPeers(servers)].flatMap(([uuid, server]) => {
+  return [...unclaimedPeers(servers)].flatMap(([uuid, owner]) => {
+    const server = serverNamed({ servers }, owner ?? '');
     if (server?.isFresh !== true || server.gluster === null) return [];
     const { name, gluster } = server;
     const peer = servers.find((other) => other.isFresh && hasPeer(other, uuid));
@@ -106,26 +116,26 @@ function findLostPeers({ name, gluster }: Member, members: readonly Member[]): F
 }
 
 /** Only connected peers; others have a different finding. */
-function findPeersWithoutAgent({ servers }: Cluster): Finding[] {
-  const members = membersAmong(servers);
-  return [...unclaimedPeers(servers)].flatMap(([uuid, server]) => {
-    if (server !== null || members.some(({ gluster }) => doubtsOf(gluster).has(uuid))) return [];
-    const lister = members.find(({ gluster }) => membersListedBy(gluster).has(uuid));
-    const peer = lister?.gluster.peers.find((each) => each.uuid === uuid);
-    const name = peer?.hostNames.toSorted(compareText)[0] ?? uuid;
-    const sentence = `${name} is a member of the pool, but no agent reports from it: the state of its bricks is unknown`;
-    return [makeFinding('peer-without-agent', name, sentence)];
-  });
-}
+const findPeersWithoutAgent = memoizeLast(
+  (members: readonly Member[], unclaimed: UnclaimedPeers): readonly Finding[] =>
+    [...unclaimed].flatMap(([uuid, server]) => {
+      if (server !== null || members.some(({ gluster }) => doubtsOf(gluster).has(uuid))) return [];
+      const lister = members.find(({ gluster }) => membersListedBy(gluster).has(uuid));
+      const peer = lister?.gluster.peers.find((each) => each.uuid === uuid);
+      const name = peer?.hostNames.toSorted(compareText)[0] ?? uuid;
+      const sentence = `${name} is a member of the pool, but no agent reports from it: the state of its bricks is unknown`;
+      return [makeFinding('peer-without-agent', name, sentence)];
+    }),
+);
 
 type Linked = Pick<ClusterServer, 'name' | 'gluster'>;
 
 /** The values that a server needs to store `peer`, under the name that others use: its own name may not resolve there. */
 function namesOfPeer(servers: readonly Linked[], { name, gluster }: Linked) {
-  const known = servers.flatMap(
-    (other) => other.gluster?.peers.find(({ uuid }) => uuid === gluster?.uuid)?.hostNames[0] ?? [],
-  );
-  return { PEER: known[0] ?? name, OTHER: gluster?.uuid };
+  const [known = name] = servers
+    .values()
+    .flatMap((other) => other.gluster?.peers.find(({ uuid }) => uuid === gluster?.uuid)?.hostNames ?? []);
+  return { PEER: known, OTHER: gluster?.uuid };
 }
 
 /**

@@ -1,5 +1,6 @@
 // Findings from the newest report of a single server, regardless of the others. They are computed once for each report, and there are
 // almost never any.
+
 import { counted } from '../../../shared/lib/counted.ts';
 import { memoizeLast } from '../../../shared/lib/memoize.ts';
 import type { Dropped } from '../../../shared/model/dropped.ts';
@@ -7,8 +8,8 @@ import type { Finding } from '../../../shared/model/finding.ts';
 import { type Report, type SectionName, sectionValues } from '../../../shared/model/report.ts';
 import { isWithoutRoot, seen } from '../../../shared/model/section.ts';
 import { isOptionOn } from '../../../shared/model/volume.ts';
-import type { Cluster, ClusterServer } from '../cluster/cluster.ts';
-import { searchChanged } from '../cluster/collect-changed.ts';
+import type { Cluster } from '../cluster/cluster.ts';
+import { type ReportedServer, searchReported } from '../cluster/collect-reported.ts';
 import type { Role } from '../cluster/role.ts';
 import { atTime, listed } from '../cluster/wording.ts';
 import { silentDiskFindings } from './disk-findings.ts';
@@ -19,8 +20,8 @@ export function reportFindings({ servers }: Cluster): Finding[] {
   return findInReports(servers);
 }
 
-const findInReports = searchChanged(({ isFresh, state, role }: ClusterServer) =>
-  isFresh ? findIn(state.report, role) : [],
+const findInReports = searchReported(({ isFresh, report, role }: ReportedServer) =>
+  isFresh ? findIn(report, role) : [],
 );
 
 const findIn = memoizeLast((report: Report, role: Role): readonly Finding[] => [

@@ -1,10 +1,12 @@
 // Findings about servers that are offline, run another version, have a wrong clock, or are copies of another machine.
+
 import { formatDuration } from '../../../shared/lib/duration.ts';
 import { version } from '../../../shared/lib/version.ts';
 import type { Finding } from '../../../shared/model/finding.ts';
 import { mostRosterServers } from '../../../shared/model/roster.ts';
 import type { Cluster, ClusterServer } from '../cluster/cluster.ts';
 import { collectChanged } from '../cluster/collect-changed.ts';
+import { collectReported, type ReportedServer } from '../cluster/collect-reported.ts';
 import { lateBy } from '../cluster/server-clock.ts';
 import { freshBeatMs, freshReportMs, returnWindowMs, type State } from '../cluster/state.ts';
 import { atTime, listNames } from '../cluster/wording.ts';
@@ -52,13 +54,13 @@ function findClonedAgents({ returnedRuns }: State, now: number): Finding[] {
   });
 }
 
-const withOtherVersion = collectChanged((server: ClusterServer) =>
-  server.isFresh && server.state.report.agentVersion !== version ? server : null,
+const withOtherVersion = collectReported((server: ReportedServer) =>
+  server.isFresh && server.report.agentVersion !== version ? server : null,
 );
 
 /** One finding for each other version, with all its servers: an update proceeds from server to server. */
 function findOtherVersions(cluster: Cluster): Finding[] {
-  const byVersion = Map.groupBy(withOtherVersion(cluster.servers), ({ state }) => state.report.agentVersion);
+  const byVersion = Map.groupBy(withOtherVersion(cluster.servers), ({ report }) => report.agentVersion);
   return [...byVersion].map(([other, servers]) => {
     const sentence = `Mortar ${other} runs on ${listNames(servers)}, but ${version} on the coordinator host`;
     return makeFinding('versions-differ', other, sentence);
@@ -91,7 +93,7 @@ function findWrongClocks({ servers }: Cluster): Finding[] {
   });
 }
 
-const storageServersAmong = collectChanged(({ name, role }: ClusterServer) =>
+const storageServersAmong = collectReported(({ name, role }: ReportedServer) =>
   role === 'server' ? name : null,
 );
 

@@ -36,9 +36,7 @@ export const suspectsOf: Partial<Record<FindingCode, (subject: string, cluster: 
     const found = findBrick(cluster, subject);
     const server = found?.member.server?.name;
     if (found === undefined || server === undefined) return [];
-    const isRejected = findDoubtedPeers(cluster).some(
-      ({ name, kind }) => name === server && kind === 'rejected',
-    );
+    const isRejected = findDoubtedPeers(cluster).get(server)?.kind === 'rejected';
     return [
       [
         ...troublesOfMachine(server, cluster),
@@ -61,7 +59,7 @@ export const suspectsOf: Partial<Record<FindingCode, (subject: string, cluster: 
 
   'peer-disconnected': (subject, cluster) => {
     const peers = findDoubtedPeers(cluster);
-    const peer = peers.find(({ name }) => name === subject);
+    const peer = peers.get(subject);
     if (peer === undefined) return [];
     const { observers, kind } = peer;
     const troubles = (name: string) => [...troublesOfMachine(name, cluster), ...troublesOfGlusterd(name)];
@@ -71,11 +69,10 @@ export const suspectsOf: Partial<Record<FindingCode, (subject: string, cluster: 
     );
     const diverged = cluster.volumes.filter(({ isConsistent }) => isConsistent === false);
     // If two servers do not see each other, the cause is the one that more servers miss, else the first by name.
-    const opposite = peers.filter(
-      ({ name, observers: others }) =>
-        observers.every((observer) => observer === name) &&
-        (others.length > 1 || (others.includes(subject as ServerName) && name < subject)),
-    );
+    const opposite = (observers.every((name) => name === observers[0]) ? observers : []).filter((name) => {
+      const others = peers.get(name)?.observers ?? [];
+      return others.length > 1 || (others.includes(subject as ServerName) && name < subject);
+    });
     return [
       [
         ...troubles(subject),
@@ -87,7 +84,7 @@ export const suspectsOf: Partial<Record<FindingCode, (subject: string, cluster: 
           ...named('allow-lists-differ', volume.name),
         ]),
         ...(kind === 'rejected' ? named('gluster-versions-differ', 'servers') : []),
-        ...opposite.flatMap(({ name }) => named('peer-disconnected', name)),
+        ...opposite.flatMap((name) => named('peer-disconnected', name)),
       ],
     ];
   },

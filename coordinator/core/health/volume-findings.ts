@@ -2,12 +2,15 @@
 
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { counted } from '../../../shared/lib/counted.ts';
+import { sha256Hex } from '../../../shared/lib/hash.ts';
+import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
 import type { Finding } from '../../../shared/model/finding.ts';
 import { isUnbalanced } from '../../../shared/model/is-unbalanced.ts';
 import type { PlanId } from '../../../shared/model/names.ts';
 import type { Share } from '../../../shared/model/share.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
 import { brickSpec, type Cluster, type ClusterVolume, volumeByName } from '../cluster/cluster.ts';
+import { type Member, membersAmong } from '../cluster/members.ts';
 import { shareUseOf } from '../cluster/share-use.ts';
 import type { State } from '../cluster/state.ts';
 import { freshReportsOf } from '../cluster/volume-reports.ts';
@@ -28,7 +31,7 @@ import {
   allowOption,
   differInAllowListAlone,
 } from '../membership/allow-list.ts';
-import { poolOf } from '../membership/pool.ts';
+import { reportingMembersOf } from '../membership/pool.ts';
 import { policyOf } from '../plans/policy-of.ts';
 import { makeFinding } from './make-finding.ts';
 import { isBeingChanged } from './plan-findings.ts';
@@ -76,40 +79,53 @@ function findAllowLists(cluster: Cluster, clusterVolume: ClusterVolume): Finding
   return [makeFinding('allow-lists-differ', name, sentence)];
 }
 
-function findDivergence(state: State, cluster: Cluster, seen: ClusterVolume): Finding[] {
+function findDivergence(state: State, cluster: Cluster, seen: ClusterVolume): readonly Finding[] {
   const { volume, isConsistent } = seen;
   if (isConsistent !== false || differInAllowListAlone(cluster, seen)) return [];
   // While a plan changes the volume, some servers report the change earlier than others; the plan monitors that.
   if (isBeingChanged(state, volume)) return [];
-  const reports = freshReportsOf(cluster.servers, volume);
-  if (reports.length === 0) return [];
-  const versions = reports.map(
-    ({ server, volume: { bricks, version, checksum } }) =>
-      `${server.name} has ${counted(bricks.length, 'brick')}, version ${version ?? 'unknown'}, checksum ${checksum ?? 'unknown'}`,
-  );
-  const without = serversWithout(cluster, seen);
-  const all = [...versions, ...without.map((name) => `${name} does not have it`)];
-  const sentence = `the servers have different configurations of ${volume.name}: ${listed(all, 8)}`;
-  const differing = oddOneOf([
-    ...reports.map((report) => [report.server.name, generationOf(report.volume)] as const),
-    ...without.map((name) => [name, ''] as const),
-  ]);
-  if (differing === null) return [makeFinding('volume-diverged', volume.name, sentence)];
-  const as = without.some((name) => name === differing) ? 'one-lacks-it' : 'one-differs';
-  return [makeFinding('volume-diverged', volume.name, sentence, { as, SERVER: differing })];
+  return describeDivergence(volume, membersAmong(cluster.servers), serversWithout(cluster, seen));
 }
+
+const describeDivergence = memoizeLast(
+  (volume: Volume, members: readonly Member[], without: readonly string[]): readonly Finding[] => {
+    const reports = freshReportsOf(members, volume);
+    if (reports.length === 0) return [];
+    const versions = reports.map(
+      ({ server, volume: { bricks, version, checksum } }) =>
+        `${server.name} has ${counted(bricks.length, 'brick')}, version ${version ?? 'unknown'}, checksum ${checksum ?? 'unknown'}`,
+    );
+    const all = [...versions, ...without.map((name) => `${name} does not have it`)];
+    const sentence = `the servers have different configurations of ${volume.name}: ${listed(all, 8)}`;
+    const differing = oddOneOf([
+      ...reports.map((report) => [report.server.name, generationOf(report.volume)] as const),
+      ...without.map((name) => [name, ''] as const),
+    ]);
+    if (differing === null) return [makeFinding('volume-diverged', volume.name, sentence)];
+    const as = without.some((name) => name === differing) ? 'one-lacks-it' : 'one-differs';
+    return [makeFinding('volume-diverged', volume.name, sentence, { as, SERVER: differing })];
+  },
+);
 
 /** The online members of the volume's pool whose glusterd does not have the volume. */
-export function serversWithout(cluster: Cluster, volume: ClusterVolume): string[] {
-  const knowers = new Set<string>(volume.knownBy);
-  return poolOf(cluster, volume)
-    .filter(({ server }) => server?.isFresh === true && server.gluster !== null)
-    .flatMap(({ name }) => (knowers.has(name) ? [] : [name]));
+export function serversWithout(cluster: Cluster, volume: ClusterVolume): readonly string[] {
+  return onlineExcept(reportingMembersOf(cluster, volume), volume.knownBy);
 }
 
-function generationOf({ version, checksum, bricks }: Volume): string {
-  return [version, checksum, ...bricks.map(brickSpec)].join(' ');
-}
+const onlineExcept = memoizeLast(
+  (members: readonly Member[], names: readonly string[]): readonly string[] => {
+    const excluded = new Set(names);
+    return members.filter(({ name, isFresh }) => isFresh && !excluded.has(name)).map(({ name }) => name);
+  },
+);
+
+/** Cached, because servers share equal volumes. */
+const generationOf = memoize(
+  ({ version, checksum, bricks }: Volume): string => `${version} ${checksum} ${hashOfBricks(bricks)}`,
+);
+const hashOfBricks = memoize((bricks: Volume['bricks']): string =>
+  sha256Hex(bricks.map(brickSpec).join(' ')),
+);
 
 /** The only server that differs from all others, if these are at least two; null if it is unclear which is right. */
 function oddOneOf(all: readonly (readonly [server: string, generation: string])[]): string | null {

@@ -1,14 +1,16 @@
 // Keeps auth.allow, the list of hosts that may mount a volume, equal on all servers. Before adding or replacing a brick, each glusterd adds
 // the missing names of its own peers, which differ between servers, unless the list already contains all names.
+
 import { canonicalJson } from '../../../shared/lib/canonical-json.ts';
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
-import { memoizeLast } from '../../../shared/lib/memoize.ts';
+import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
 import type { Gluster } from '../../../shared/model/gluster.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
-import { freshReportsOf } from '../cluster/volume-reports.ts';
+import type { Member } from '../cluster/members.ts';
+import { freshReportsOf, variantsOf } from '../cluster/volume-reports.ts';
 import { listed } from '../cluster/wording.ts';
-import { poolOf } from './pool.ts';
+import { reportingMembersOf } from './pool.ts';
 
 /** The option, and the key under which glusterd keeps its value from before the peers were added, in memory only. */
 export const allowOption = 'auth.allow';
@@ -16,22 +18,38 @@ const oldOption = 'old.auth.allow';
 
 /** `value` plus all names by which members of the volume's pool know each other; unchanged if it contains them. */
 export function withPeerNames(cluster: Cluster, volume: ClusterVolume, value: string): string {
-  const missing = new Set(
-    poolOf(cluster, volume).flatMap(({ server }) =>
-      server?.gluster == null ? [] : namesBeside(server.gluster, value),
-    ),
-  );
-  return missing.size === 0
-    ? value
-    : joinAllowLists([value, sortedByText(missing, (name) => name).join(',')]);
+  return withNames(volume.volume, value, peerNamesAmong(reportingMembersOf(cluster, volume)));
 }
 
 /** Searches like glusterd does: a plain text search in the whole value. */
-const namesBeside = memoizeLast((gluster: Gluster, text: string): readonly string[] =>
-  gluster.peers
-    .flatMap(({ hostNames, writtenAs }) => (writtenAs === undefined ? hostNames : [...hostNames, writtenAs]))
-    .filter((name) => !text.includes(name)),
+const withNames = memoizeLast((_cacheKey: Volume, value: string, names: readonly string[]): string => {
+  const missing = names.filter((name) => !value.includes(name));
+  return missing.length === 0 ? value : joinAllowLists([value, missing.join(',')]);
+});
+
+/** Sorted. The first member knows nearly all of them, so the peers of another one are read again only if one of the two has news. */
+const peerNamesAmong = memoize((members: readonly Member[]): readonly string[] => {
+  const [first] = members;
+  if (first === undefined) return [];
+  const usual = peerNameSet(first.gluster);
+  return sortedByText(
+    new Set([...usual, ...members.flatMap(({ gluster }) => peerNamesBeside(gluster, usual))]),
+    (name) => name,
+  );
+});
+
+const peerNameSet = memoize(
+  (gluster: Gluster): ReadonlySet<string> => new Set(peerNamesBeside(gluster, new Set())),
 );
+
+const peerNamesBeside = memoizeLast(({ peers }: Gluster, known: ReadonlySet<string>): readonly string[] => {
+  const names: string[] = [];
+  for (const { hostNames, writtenAs } of peers) {
+    for (const name of hostNames) if (!known.has(name)) names.push(name);
+    if (writtenAs !== undefined && !known.has(writtenAs)) names.push(writtenAs);
+  }
+  return names;
+});
 
 /**
  * The value to set because the servers have different values in the same version of the volume, or soon will; null if it is the same on all
@@ -40,20 +58,20 @@ const namesBeside = memoizeLast((gluster: Gluster, text: string): readonly strin
  */
 export function allowListToSet(cluster: Cluster, clusterVolume: ClusterVolume): string | null {
   const { volume } = clusterVolume;
-  // Nearly all volumes have no such list.
   if (volume.options[allowOption] === undefined) return null;
-  const reports = freshReportsOf(cluster.servers, volume).map((report) => report.volume);
+  const reports = variantsOf(cluster.servers, volume);
   const values = new Set(reports.flatMap(({ options }) => options[allowOption] ?? []));
   if (new Set(reports.map(({ version }) => version)).size > 1) return null;
-  const complete = withPeerNames(cluster, clusterVolume, joinAllowLists([...values]));
   const isTouched = reports.some(({ options }) => options[oldOption] !== undefined);
-  return values.size > 1 || (isTouched && !values.has(complete)) ? complete : null;
+  if (values.size <= 1 && !isTouched) return null;
+  const complete = withPeerNames(cluster, clusterVolume, joinAllowLists([...values]));
+  return values.size > 1 || !values.has(complete) ? complete : null;
 }
 
 /** Whether the servers differ only in this option of the volume. Setting it then makes them equal again. */
 export function differInAllowListAlone(cluster: Cluster, { volume, isConsistent }: ClusterVolume): boolean {
   if (isConsistent !== false || volume.options[allowOption] === undefined) return false;
-  const reports = freshReportsOf(cluster.servers, volume).map((report) => report.volume);
+  const reports = variantsOf(cluster.servers, volume);
   const values = new Set(reports.map(({ options }) => options[allowOption]));
   return (
     values.size > 1 && new Set(reports.map((report) => canonicalJson(withoutAllowList(report)))).size === 1
@@ -101,7 +119,9 @@ export function readAllowList(value: string): Map<string, Set<string>> {
   const directories = new Map<string, Set<string>>();
   for (const entry of value.split(',').filter((each) => each !== '')) {
     const [, directory = '/', names = entry] = /^(\/[^(]*)\((.*)\)$/.exec(entry) ?? [];
-    directories.set(directory, new Set([...(directories.get(directory) ?? []), ...names.split('|')]));
+    const clients = directories.get(directory) ?? new Set<string>();
+    for (const name of names.split('|')) clients.add(name);
+    directories.set(directory, clients);
   }
   return directories;
 }

@@ -3,7 +3,7 @@
 import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
 import type { PeerUuid } from '../../../shared/model/names.ts';
 import { listed } from '../cluster/wording.ts';
-import { doubtsOf, membersListedBy, type PoolMember } from './pool.ts';
+import { describeDoubt, doubtsOf, membersListedBy, type PoolMember } from './pool.ts';
 
 /** A member that another one does not see as connected. Both are indices in the pool. */
 interface Gap {
@@ -58,9 +58,9 @@ const gapsIn = memoize((pool: readonly PoolMember[]): ReadonlyMap<number, Gap> =
   const places = new Map(pool.map(({ uuid }, at) => [uuid, at]));
   for (const [observer, { server }] of pool.entries()) {
     if (server?.isFresh !== true || server.gluster === null) continue;
-    for (const [uuid, state] of doubtsOf(server.gluster)) {
+    for (const [uuid, doubted] of doubtsOf(server.gluster)) {
       const peer = places.get(uuid);
-      if (peer !== undefined && peer !== observer) add({ observer, peer, state });
+      if (peer !== undefined && peer !== observer) add({ observer, peer, state: describeDoubt(doubted) });
     }
     for (const peer of placesOutside(membersListedBy(server.gluster), pool))
       add({ observer, peer, state: null });

@@ -1,9 +1,13 @@
 // The names and addresses of a server in its pool.
+
 import { isLoopbackAddress, normalizeAddress, whyUnreachable } from '../../../shared/lib/ip-address.ts';
+import { memoize } from '../../../shared/lib/memoize.ts';
 import type { PeerUuid } from '../../../shared/model/names.ts';
 import { seen } from '../../../shared/model/section.ts';
 import type { Cluster, ClusterServer } from '../cluster/cluster.ts';
+import { allMembersAmong, type Member } from '../cluster/members.ts';
 import type { PoolMember } from './pool.ts';
+import { resolvedNames } from './resolved-names.ts';
 
 /** All of them, the most reliable first: its own name, those in glusterd, those that resolve to it, and its own addresses. */
 export function knownNames(cluster: Cluster, server: ClusterServer): string[] {
@@ -14,16 +18,14 @@ export function knownNames(cluster: Cluster, server: ClusterServer): string[] {
   );
   const names = new Set<string>([server.name, ...used, ...resolved]);
   const addresses = [
-    ...cluster.servers.flatMap((other) =>
-      other === server || !other.isFresh
-        ? []
-        : (seen(other.state.report.sections.names) ?? [])
-            .filter(({ name }) => names.has(name))
-            .flatMap((resolution) => resolution.addresses),
-    ),
+    ...[...names]
+      .flatMap(resolvedNames(cluster).answersTo)
+      .flatMap((other) => (other.server === server.name ? [] : other.answer.addresses)),
     ...(seen(server.state.report.sections.addresses) ?? []),
   ];
-  return [...new Set([...names, ...addresses.filter((address) => whyUnreachable(address) === null)])];
+  return [
+    ...new Set([...names, ...[...new Set(addresses)].filter((address) => whyUnreachable(address) === null)]),
+  ];
 }
 
 /** Whether `host`, used on a member of `pool`, is a known name or address of a member. A loopback address is that member itself. */
@@ -38,16 +40,36 @@ export function isHostInPool(cluster: Cluster, pool: readonly PoolMember[], host
   );
 }
 
-/** The names that its peers and the bricks of all volumes use for it. */
-function namesInGluster(cluster: Cluster, uuid: PeerUuid): string[] {
-  const peers = cluster.servers.flatMap(
-    ({ gluster }) => gluster?.peers.find((peer) => peer.uuid === uuid)?.hostNames ?? [],
-  );
-  return [...peers, ...namesOfBricks(cluster, uuid)];
+/** The names that its peers and the bricks of all volumes use for it, each once. */
+export function namesInGluster(cluster: Cluster, uuid: PeerUuid): string[] {
+  const ofPeers = namesByPeer(allMembersAmong(cluster.servers)).get(uuid) ?? [];
+  return [...new Set([...ofPeers, ...namesOfBricks(cluster, uuid)])];
 }
 
-export function namesOfBricks({ volumes }: Cluster, uuid: PeerUuid): string[] {
-  return volumes.flatMap(({ volume }) =>
-    volume.bricks.flatMap(({ host, peer }) => (peer === uuid ? host : [])),
+/** Collected once for all servers, because each server lists all others. */
+const namesByPeer = memoize((members: readonly Member[]): ReadonlyMap<PeerUuid, ReadonlySet<string>> => {
+  const names = new Map<PeerUuid, Set<string>>();
+  for (const { gluster } of members) {
+    for (const { uuid, hostNames } of gluster.peers) {
+      const known = names.get(uuid);
+      if (known === undefined) names.set(uuid, new Set(hostNames));
+      else for (const name of hostNames) known.add(name);
+    }
+  }
+  return names;
+});
+
+export function namesOfBricks(cluster: Cluster, uuid: PeerUuid): string[] {
+  return (
+    bricksByPeer(cluster)
+      .get(uuid)
+      ?.map(({ host }) => host) ?? []
   );
 }
+
+const bricksByPeer = memoize(({ volumes }: Cluster) =>
+  Map.groupBy(
+    volumes.flatMap(({ volume }) => volume.bricks),
+    ({ peer }) => peer,
+  ),
+);

@@ -1,5 +1,5 @@
 // The names by which the members of a pool know each other.
-import { memoizeLast } from '../../../shared/lib/memoize.ts';
+import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
 import type { Gluster } from '../../../shared/model/gluster.ts';
 import type { PeerUuid, ServerName } from '../../../shared/model/names.ts';
 import type { ClusterServer } from '../cluster/cluster.ts';
@@ -45,6 +45,13 @@ const sameIdentities = keepEqual<Identity>();
 
 /** Cached, because a thousand servers each list a thousand peers. */
 const unknownTo = memoizeLast(({ peers }: Gluster, identities: readonly Identity[]): readonly Identity[] => {
-  const names = new Map(peers.toReversed().map(({ uuid, hostNames }) => [uuid, hostNames]));
-  return identities.filter(({ name, uuid }) => names.get(uuid)?.includes(name) !== true);
+  const places = placesByUuid(identities);
+  const unknown: (Identity | null)[] = [...identities];
+  for (const { uuid, hostNames } of peers)
+    for (const [at, { name }] of places.get(uuid) ?? []) if (hostNames.includes(name)) unknown[at] = null;
+  return unknown.filter((identity) => identity !== null);
 });
+
+const placesByUuid = memoize((identities: readonly Identity[]) =>
+  Map.groupBy(identities.entries(), ([, { uuid }]) => uuid),
+);

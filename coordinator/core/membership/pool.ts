@@ -3,9 +3,10 @@
 
 import { compareText } from '../../../shared/lib/compare-text.ts';
 import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
-import type { Gluster } from '../../../shared/model/gluster.ts';
+import type { Gluster, Peer } from '../../../shared/model/gluster.ts';
 import type { PeerUuid, ServerName } from '../../../shared/model/names.ts';
 import type { Cluster, ClusterServer, ClusterVolume } from '../cluster/cluster.ts';
+import { allMembersAmong, type Member } from '../cluster/members.ts';
 
 export interface PoolMember {
   readonly uuid: PeerUuid;
@@ -29,6 +30,23 @@ export function poolOf(cluster: Cluster, { knownBy }: ClusterVolume): readonly P
 /** The pools found so far, by the list of servers that know a volume, which the volumes of a pool share. */
 const poolsIn = memoize((_: Cluster) => new Map<readonly ServerName[], readonly PoolMember[]>());
 
+/** The members of the volume's pool that report a glusterd, online or not. Unlike `poolOf`, beats do not change this list. */
+export function reportingMembersOf({ servers }: Cluster, { knownBy }: ClusterVolume): readonly Member[] {
+  return listedByKnowers(knownBy, allMembersAmong(servers));
+}
+
+const listedByKnowers = memoizeLast((knownBy: readonly ServerName[], members: readonly Member[]) => {
+  const names = new Set(knownBy);
+  const uuids = uuidsListedBy(members.filter(({ isFresh, name }) => isFresh && names.has(name)));
+  return members.filter(({ gluster }) => uuids.has(gluster.uuid));
+});
+
+/** The members that any of these servers lists, including themselves. */
+export function uuidsListedBy(servers: readonly Pick<ClusterServer, 'gluster'>[]): ReadonlySet<PeerUuid> {
+  const rosters = new Set(servers.map(({ gluster }) => gluster && membersListedBy(gluster)));
+  return new Set([...rosters].flatMap((uuids) => [...(uuids ?? [])]));
+}
+
 /** Every member of the pool that a server is or was in, as online servers see it; sorted by name. */
 export function poolWith(cluster: Cluster, uuid: PeerUuid): readonly PoolMember[] {
   const knowers = cluster.servers.filter(
@@ -38,7 +56,11 @@ export function poolWith(cluster: Cluster, uuid: PeerUuid): readonly PoolMember[
 }
 
 export function hasPeer({ gluster }: Pick<ClusterServer, 'gluster'>, uuid: PeerUuid): boolean {
-  return gluster?.peers.some((peer) => peer.uuid === uuid) === true;
+  if (gluster === null) return false;
+  // A clone can list its own UUID.
+  return uuid === gluster.uuid
+    ? gluster.peers.some((peer) => peer.uuid === uuid)
+    : membersListedBy(gluster).has(uuid);
 }
 
 export function offlineMembers(pool: readonly PoolMember[]): PoolMember[] {
@@ -49,12 +71,12 @@ export function offlineMembers(pool: readonly PoolMember[]): PoolMember[] {
 export function deadMembers(pool: readonly PoolMember[]): PoolMember[] {
   const heard = pool.filter(({ server }) => server?.isFresh === true);
   if (heard.length === 0 || heard.length === pool.length) return [];
-  const connected = new Set(
-    heard.flatMap(({ server }) =>
-      (server?.gluster?.peers ?? []).flatMap(({ uuid, isConnected }) => (isConnected ? [uuid] : [])),
-    ),
-  );
-  return pool.filter(({ uuid, server }) => server?.isFresh !== true && !connected.has(uuid));
+  const glusters = heard.flatMap(({ server }) => server?.gluster ?? []);
+  return offlineMembers(pool).filter(({ uuid }) => !glusters.some((gluster) => isConnectedTo(gluster, uuid)));
+}
+
+function isConnectedTo(gluster: Gluster, uuid: PeerUuid): boolean {
+  return doubtsOf(gluster).get(uuid)?.isConnected ?? hasPeer({ gluster }, uuid);
 }
 
 /** All members except dead ones. These must confirm a replacement and be connected to each other. */
@@ -65,8 +87,7 @@ export function livingMembers(pool: readonly PoolMember[]): readonly PoolMember[
 
 function findPool(cluster: Cluster, knowers: readonly ClusterServer[]): PoolMember[] {
   const glusters = knowers.flatMap(({ gluster }) => gluster ?? []);
-  const rosters = new Set(glusters.map(membersListedBy));
-  const uuids = new Set([...rosters].flatMap((listed) => [...listed]));
+  const uuids = uuidsListedBy(knowers);
   const servers = new Map(cluster.servers.map((server) => [server.gluster?.uuid, server]));
   const names = namesByPeers(new Set([...uuids].filter((uuid) => !servers.has(uuid))), glusters);
   const members = [...uuids].map((uuid): PoolMember => {
@@ -98,8 +119,8 @@ function namesByPeers(
 interface Roster {
   /** The members including itself. Glusterds that list the same members nearly always share one set. */
   readonly uuids: ReadonlySet<PeerUuid>;
-  /** The state of peers that are not connected members. */
-  readonly doubts: ReadonlyMap<PeerUuid, string>;
+  /** The peers that are not connected members. */
+  readonly doubts: ReadonlyMap<PeerUuid, Peer>;
 }
 
 let newest: ReadonlySet<PeerUuid> = new Set();
@@ -107,10 +128,11 @@ let newest: ReadonlySet<PeerUuid> = new Set();
 /** Each list is processed once, because a thousand servers each list a thousand peers and report twice a minute. */
 const rosterIn = memoizeLast((peers: Gluster['peers'], own: PeerUuid): Roster => {
   const uuids = new Set([own]);
-  const doubts = new Map<PeerUuid, string>();
-  for (const { uuid, isConnected, isMember, state } of peers) {
+  const doubts = new Map<PeerUuid, Peer>();
+  for (const peer of peers) {
+    const { uuid, isConnected, isMember } = peer;
     uuids.add(uuid);
-    if (!isConnected || !isMember) doubts.set(uuid, isMember ? 'disconnected' : `"${state}"`);
+    if (!isConnected || !isMember) doubts.set(uuid, peer);
     else if (doubts.size > 0) doubts.delete(uuid);
   }
   if (uuids.size !== newest.size || !uuids.isSubsetOf(newest)) newest = uuids;
@@ -122,7 +144,12 @@ export function membersListedBy({ uuid, peers }: Gluster): ReadonlySet<PeerUuid>
   return rosterIn(peers, uuid).uuids;
 }
 
-/** The state of peers that a glusterd does not see as connected members, by their UUID. */
-export function doubtsOf({ uuid, peers }: Gluster): ReadonlyMap<PeerUuid, string> {
+/** The peers that a glusterd does not see as connected members, by their UUID. */
+export function doubtsOf({ uuid, peers }: Gluster): ReadonlyMap<PeerUuid, Peer> {
   return rosterIn(peers, uuid).doubts;
+}
+
+/** The state of such a peer, for a sentence. */
+export function describeDoubt({ isMember, state }: Peer): string {
+  return isMember ? 'disconnected' : `"${state}"`;
 }

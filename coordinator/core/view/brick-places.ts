@@ -1,15 +1,17 @@
 // Matches bricks with the servers that hold them, by peer UUID. The contents of a server are the same object as long as there is no news
 // of it, so everything that is derived from them can be cached.
+
 import { memoize, memoizeLast, memoizeList } from '../../../shared/lib/memoize.ts';
 import { type Brick, mostBricks } from '../../../shared/model/brick.ts';
 import type { Filesystem } from '../../../shared/model/filesystem.ts';
 import type { Gluster } from '../../../shared/model/gluster.ts';
 import type { PeerUuid, ServerName } from '../../../shared/model/names.ts';
 import type { Volume, VolumeBrick } from '../../../shared/model/volume.ts';
-import type { ClusterBrick, ClusterServer } from '../cluster/cluster.ts';
+import { type ClusterBrick, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
 import { collectChanged } from '../cluster/collect-changed.ts';
+import { collectReported, type ReportedServer } from '../cluster/collect-reported.ts';
 import { findUnread } from '../cluster/unread.ts';
-import { unclaimedPeers } from '../membership/unclaimed-peers.ts';
+import { type UnclaimedPeers, unclaimedPeers } from '../membership/unclaimed-peers.ts';
 
 export interface Inventory {
   readonly listed: readonly Brick[];
@@ -28,7 +30,7 @@ export interface Owner extends Inventory {
 export interface Owners {
   /** The place of each peer's server in `contents`, by UUID. */
   readonly places: ReadonlyMap<PeerUuid, number>;
-  /** Null if two servers claim the same UUID, because the owner of the brick is then unknown. */
+  /** Null if the owner is unknown: two servers claim the UUID, or none does. */
   readonly contents: readonly (Owner | null)[];
 }
 
@@ -38,14 +40,21 @@ export function ownersAmong(servers: readonly ClusterServer[], dead: ReadonlySet
   for (const place of disputed) contents[place] = null;
   const unclaimed = unclaimedPeers(servers);
   if (unclaimed.size === 0) return { places, contents };
-  const more = new Map(places);
-  for (const [uuid, server] of unclaimed) {
-    if (server !== null) more.set(uuid, contents.push(toOwner(server, dead.has(server.name))) - 1);
+  const more = withUnclaimed(places, unclaimed, contents.length);
+  for (const name of unclaimed.values()) {
+    const server = serverNamed({ servers }, name ?? '');
+    contents.push(server === undefined ? null : toOwner(server, dead.has(server.name)));
   }
   return { places: more, contents };
 }
 
-const glustersOf = collectChanged(({ gluster }: ClusterServer) => gluster);
+/** Adds the places from `first` on. */
+const withUnclaimed = memoizeLast(
+  (places: Owners['places'], unclaimed: UnclaimedPeers, first: number): Owners['places'] =>
+    new Map([...places, ...unclaimed.keys().map((uuid, at) => [uuid, first + at] as const)]),
+);
+
+const glustersOf = collectReported(({ gluster }: ReportedServer) => gluster);
 
 const ownersWithGluster = collectChanged((server: ClusterServer, dead: ReadonlySet<ServerName>) =>
   server.gluster === null ? null : toOwner(server, dead.has(server.name)),

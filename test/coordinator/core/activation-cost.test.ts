@@ -1,48 +1,72 @@
-// An activation after a beat reads nothing in the report of another server. This keeps it cheap in a large cluster, on any machine.
+// Each member of a pool reports all peers, names and bricks, so reading all reports costs the square of the pool's size. An activation
+// must not do that while a condition lasts. The tests count the reads, which do not depend on the machine.
 import { expect, test } from 'vitest';
+import type { State } from '../../../coordinator/core/cluster/state.ts';
+import { exportCluster } from '../../../coordinator/core/declared/export-cluster.ts';
 import { reconcile } from '../../../coordinator/core/reconcile.ts';
-import { present } from '../../../shared/lib/assert.ts';
-import { hourMs } from '../../../shared/lib/time.ts';
+import { viewCluster } from '../../../coordinator/core/view/view-cluster.ts';
 import type { Report } from '../../../shared/model/report.ts';
+import { seen } from '../../../shared/model/section.ts';
 import { beatOf } from '../../support/beat-of.ts';
-import { seenValue } from '../../support/cluster-builder.ts';
 import { declareFleet } from '../../support/declare-fleet.ts';
 import { emptyLiveState } from '../../support/empty-live-state.ts';
 import { fleetOf } from '../../support/fleet-of.ts';
+import { largeNow } from '../../support/large-cluster.ts';
+import { poolConditions } from '../../support/pool-conditions.ts';
 
-/** Returns a set that receives the name of each property of `objects` that is read from now on. */
-function watchReads(...objects: readonly object[]): ReadonlySet<string> {
-  const read = new Set<string>();
-  for (const object of objects) {
-    for (const [name, value] of Object.entries(object))
-      Object.defineProperty(object, name, { get: () => read.add(name) && value });
-  }
-  return read;
+/** A copy of `report` that calls `onRead` for each access to a peer, a resolved name or a brick of a volume. */
+function watched(report: Report, onRead: () => void): Report {
+  const copy = structuredClone(report);
+  const { peers = [], volumes = [] } = seen(copy.sections.gluster) ?? {};
+  const lists: object[][] = [peers, seen(copy.sections.names) ?? [], ...volumes.map(({ bricks }) => bricks)];
+  const get = (item: object, key: PropertyKey): unknown => {
+    onRead();
+    return Reflect.get(item, key);
+  };
+  for (const list of lists) for (const [at, item] of list.entries()) list[at] = new Proxy(item, { get });
+  return copy;
 }
 
-test.each([
-  { cluster: 'a healthy cluster', isDeclared: false, offline: 0 },
-  { cluster: 'a cluster with an offline server', isDeclared: false, offline: 1 },
-  { cluster: 'a declared cluster', isDeclared: true, offline: 0 },
-  { cluster: 'a declared cluster with an offline server', isDeclared: true, offline: 1 },
-])('in $cluster, servers without news are not read', ({ isDeclared, offline }) => {
-  const fleet = fleetOf(30);
+/** The reads of `work` in a declared pool of `size` servers, after each has sent a beat and one has repeated its report. */
+function countReads(
+  size: number,
+  condition: (report: Report) => Report,
+  work: (state: State) => unknown,
+): number {
+  let [reads, sequence] = [0, 1];
   const live = emptyLiveState();
-  const hear = (report: Report, at: number): void => {
-    live.takeReport(report, at);
-    live.takeBeat({ ...beatOf(report), sequence: at }, at);
+  const fleet = fleetOf(size);
+  const receive = (reports: readonly Report[]): void => {
+    for (const report of reports)
+      live.takeReport(
+        watched(report, () => reads++),
+        largeNow,
+      );
+    for (const report of fleet) live.takeBeat({ ...beatOf(report), sequence: ++sequence }, largeNow);
   };
-  const start = present(fleet[0], 'a report').sentAt;
-  for (const report of fleet) hear(report, start);
-  const online = (isDeclared ? declareFleet(live, fleet, start) : fleet).slice(offline);
-  const now = start + hourMs;
-  for (const report of online) hear({ ...report, sentAt: now }, now);
-  live.adopt(reconcile(live.view(), now));
+  receive(fleet);
+  const reports = declareFleet(live, fleet, largeNow).map(condition);
+  receive(reports);
+  work(live.view());
+  receive(reports.slice(-1));
+  reads = 0;
+  work(live.view());
+  return reads;
+}
 
-  // The last server has no subvolume in common with the first ones.
-  const { sections } = present([...live.view().servers.values()].at(-1), 'a server').report;
-  const read = watchReads(sections, seenValue(sections.gluster));
-  live.takeBeat({ ...beatOf(present(online[0], 'a report')), sequence: now + 1 }, now + 1);
-  reconcile(live.view(), now + 1);
-  expect([...read]).toEqual([]);
+function expectLinearGrowth(condition: (report: Report) => Report, work: (state: State) => unknown): void {
+  expect(countReads(40, condition, work)).toBeLessThanOrEqual(5 * countReads(10, condition, work));
+}
+
+const healthy = (report: Report): Report => report;
+
+test.each(Object.entries({ healthy, ...poolConditions }))(
+  'the reads of an activation grow linearly: %s',
+  (_, condition) => {
+    expectLinearGrowth(condition, (state) => reconcile(state, largeNow));
+  },
+);
+
+test('the reads of a repeated export grow linearly', () => {
+  expectLinearGrowth(healthy, (state) => exportCluster(null, viewCluster(state, largeNow)));
 });

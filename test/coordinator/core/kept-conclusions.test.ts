@@ -77,6 +77,16 @@ const withOtherAliases: Change = onServer('gluster2', ({ gluster }) => ({
   },
 }));
 
+const withoutGlusterd: Change = onServer('gluster3', () => ({
+  gluster: { kind: 'failed', failedAt: morning, code: 'glusterd-down', message: 'stopped', lastSeenAt: null },
+}));
+const withOwnAllowList: Change = (report) =>
+  onServer(report.server, ({ gluster }) => {
+    const options = { 'auth.allow': report.server };
+    const volumes = seenValue(gluster).volumes.map((volume) => ({ ...volume, options, checksum: 7 }));
+    return { gluster: { ...seen(gluster), value: { ...seenValue(gluster), volumes } } };
+  })(report);
+
 /** Seconds since the step before, what has changed in the reports, and who is offline. */
 const story: readonly (readonly [seconds: number, change: Change, offline?: string])[] = [
   [0, same],
@@ -89,6 +99,8 @@ const story: readonly (readonly [seconds: number, change: Change, offline?: stri
   [1, same],
   [1, withDoubts],
   [1, withOtherNames],
+  [1, withoutGlusterd],
+  [1, withOwnAllowList],
   [12, same, 'gluster2'],
   [70, withoutFilms, 'gluster2'],
   [1, same],
@@ -139,6 +151,8 @@ test('every activation concludes what one without memory would', () => {
       'volume-full',
       'peer-disconnected',
       'name-disagrees',
+      'glusterd-down',
+      'allow-lists-differ',
     ]),
   );
 });
@@ -184,6 +198,8 @@ const anyStep = fc.record({
     withDoubts,
     withOtherNames,
     withOtherAliases,
+    withoutGlusterd,
+    withOwnAllowList,
   ),
 });
 

@@ -32,6 +32,17 @@ test('volumes that all servers tell alike are one value, and each report says wh
   expect(new Set(shared.map((report) => glusterOf(report).volumes)).size).toBe(1);
 });
 
+test('volumes that differ share their bricks only if these are equal', () => {
+  const share = createInterning();
+  const all = reports();
+  const filmsOf = (report: Report) => present(glusterOf(report).volumes[0], 'films');
+  for (const [at, report] of all.entries()) filmsOf(report).version = at;
+  filmsOf(present(all[2], 'a report')).bricks = [];
+  const shared = all.map((report) => filmsOf(share(report)));
+  expect(shared).toEqual(all.map(filmsOf));
+  expect(shared[1]?.bricks).toBe(shared[0]?.bricks);
+});
+
 test('names that servers resolve alike are one value, and a different address stays', () => {
   const share = createInterning();
   const all = reports();

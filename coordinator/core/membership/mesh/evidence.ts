@@ -118,6 +118,7 @@ export function isCurrent(heardAt: number, now: number): boolean {
 export function currentViews(servers: readonly ClusterServer[], now: number): readonly SeenView[] {
   const views = viewsOf(servers);
   const times = timesOf(views);
+  if (isCurrent(Math.min(...times), now)) return views;
   return views.filter((_, at) => isCurrent(times[at] ?? 0, now));
 }
 

@@ -1,0 +1,65 @@
+// Lasting conditions of real pools, as changes to the reports of a healthy one (fleet-of.ts).
+import type { Gluster } from '../../shared/model/gluster.ts';
+import type { Report } from '../../shared/model/report.ts';
+import type { Volume } from '../../shared/model/volume.ts';
+import { onServer, seenValue } from './cluster-builder.ts';
+import { largeNow, serverName } from './large-cluster.ts';
+
+type Change = (report: Report) => Report;
+
+const affected = serverName(1);
+const seen = <T>(value: T) => ({ kind: 'seen' as const, seenAt: largeNow, value });
+
+function withGluster(change: (gluster: Gluster, server: string) => Partial<Gluster>): Change {
+  return (report) => {
+    const gluster = seenValue(report.sections.gluster);
+    const changed = seen({ ...gluster, ...change(gluster, report.server) });
+    return { ...report, sections: { ...report.sections, gluster: changed } };
+  };
+}
+
+function withVolumes(change: (volume: Volume, server: string) => Partial<Volume>): Change {
+  return withGluster(({ volumes }, server) => ({
+    volumes: volumes.map((volume) => ({ ...volume, ...change(volume, server) })),
+  }));
+}
+
+export const poolConditions = {
+  'auth.allow set': withVolumes(({ name, options }) => ({
+    options: { ...options, 'auth.allow': `client-of-${name}` },
+  })),
+  'one with other volume versions': withVolumes((_, server) => (server === affected ? { version: 99 } : {})),
+  'one glusterd disconnected': withGluster(({ peers }, server) => ({
+    peers: peers.map((peer) =>
+      server === affected || peer.hostNames.includes(affected) ? { ...peer, isConnected: false } : peer,
+    ),
+  })),
+  'one glusterd stopped': onServer(affected, () => ({
+    gluster: {
+      kind: 'failed',
+      failedAt: largeNow,
+      code: 'glusterd-down',
+      message: 'glusterd does not run',
+      lastSeenAt: null,
+    },
+  })),
+  'one without DNS': onServer(affected, ({ names }) => ({
+    names: seen(seenValue(names).map((answer) => ({ ...answer, addresses: [], error: 'ENOTFOUND' }))),
+  })),
+  'one firewall closed': onServer(affected, () => ({
+    firewall: seen({
+      problem: null,
+      blocks: [
+        {
+          isCertain: true,
+          way: 'in',
+          ports: [24_007],
+          peers: ['10.0.0.2'],
+          table: 'inet filter',
+          chain: 'input',
+          rule: 'drop',
+        },
+      ],
+    }),
+  })),
+} satisfies Record<string, Change>;
