@@ -2,6 +2,8 @@
 // report come every 30 s. Only the CPU time of the thread counts, beside that for reading the beats and views: both depend on the machine, and
 // neither on its other work.
 
+import type { State } from '../../coordinator/core/cluster/state.ts';
+import { subvolumeKeyAt } from '../../coordinator/core/cluster/subvolume-key.ts';
 import { reconcile } from '../../coordinator/core/reconcile.ts';
 import type { LiveState } from '../../coordinator/loop/live-state.ts';
 import { hourMs } from '../../shared/lib/time.ts';
@@ -9,11 +11,13 @@ import { answering } from '../../shared/model/filesystem.ts';
 import type { Report } from '../../shared/model/report.ts';
 import { seen } from '../../shared/model/section.ts';
 import type { Reading, View } from '../../shared/model/view.ts';
+import { subvolumeSize } from '../../shared/model/volume.ts';
 import { decodeMessage, encodeMessage } from '../../shared/protocol/messages.ts';
 import { beatOf } from '../support/beat-of.ts';
 import { declareFleet } from '../support/declare-fleet.ts';
 import { emptyLiveState } from '../support/empty-live-state.ts';
 import { fleetOf, poolSize } from '../support/fleet-of.ts';
+import { tebibyte } from '../support/large-cluster.ts';
 import { poolConditions } from '../support/pool-conditions.ts';
 import type { Bench, BenchRow } from './bench.ts';
 import { medianOf } from './bench.ts';
@@ -56,8 +60,9 @@ export const activation: Bench = {
 function measure({ count, share, mostMs }: (typeof cases)[number], condition: Condition): BenchRow {
   const fleet = fleetOf(count).map((report) => changes.get(condition)?.(report) ?? report);
   const isOneOffline = condition === 'one offline';
-  const live = emptyLiveState();
   let now = fleet[0]?.sentAt ?? 0;
+  const histories = growingHistories(fleet[0] as Report, now);
+  const live = emptyLiveState({ histories: () => histories });
   const viewOf = ({ server, run }: Report, at: number): View => ({
     ...{ server, run, sequence: now, sentAt: now, isFull: true, roster: null, slowness: 0 },
     readings: readingsOf(fleet, at, condition),
@@ -95,6 +100,20 @@ function measure({ count, share, mostMs }: (typeof cases)[number], condition: Co
     besides: { what: 'its messages read and checked', samples: { unit: 'ms', values: meansOf(intakeMs) } },
     goal: { sentence: `at most ${mostMs} ms`, isMet: medianOf(samples) <= mostMs },
   };
+}
+
+/** A week in which each subvolume grew by 1 GiB an hour, so that each has a forecast. */
+function growingHistories({ sections }: Report, now: number): State['histories'] {
+  const hours = Array.from({ length: 7 * 24 }, (_, ago) => ({
+    at: now - ago * hourMs,
+    usedBytes: 5 * tebibyte - ago * 1024 ** 3,
+  })).reverse();
+  const keys = (seen(sections.gluster)?.volumes ?? []).flatMap((volume) =>
+    Array.from({ length: volume.bricks.length / subvolumeSize(volume) }, (_, at) =>
+      subvolumeKeyAt(volume, at),
+    ),
+  );
+  return new Map(keys.map((key) => [key, { hours, recent: [] }]));
 }
 
 /** The servers whose turn it is in this run, each with its place. On average, these are `perRun`. */

@@ -38,7 +38,7 @@ export const poolConditions = {
     gluster: {
       kind: 'failed',
       failedAt: largeNow,
-      code: 'glusterd-down',
+      code: 'command-failed',
       message: 'glusterd does not run',
       lastSeenAt: null,
     },

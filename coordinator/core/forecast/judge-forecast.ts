@@ -8,9 +8,14 @@ import type { Forecast } from './forecast-full.ts';
 const staleMs = 2 * hourMs;
 
 /**
- * Whether `forecast` requires a growth at `now` (ms since 1970) that takes up to `leadTimeMs`, and why. It does if the likely time is
+ * Whether `forecast` requires a growth at `now` (ms since 1970) that takes up to `leadTimeMs`. It does if the likely time is
  * within the lead time, or the early one within half of it: a fast trend of three days must not wait until the slow rate reflects it.
  */
+export function isGrowthDue({ asOf, fullAt }: Forecast, leadTimeMs: number, now: number): boolean {
+  return now - asOf <= staleMs && (fullAt.likely - now <= leadTimeMs || fullAt.early - now <= leadTimeMs / 2);
+}
+
+/** The same with the reason. */
 export function judgeForecast(
   forecast: Forecast | null,
   leadTimeMs: number,
@@ -26,7 +31,7 @@ export function judgeForecast(
     return { isDue: false, sentence: `the usage history ended ${formatDuration(now - forecast.asOf)} ago` };
   }
   const { early, likely, late } = forecast.fullAt;
-  const isDue = likely - now <= leadTimeMs || early - now <= leadTimeMs / 2;
+  const isDue = isGrowthDue(forecast, leadTimeMs, now);
   const until = (at: number): string => formatDuration(Math.max(0, at - now));
   const range = `${until(early)} to ${late === null ? 'more than 2 years' : until(late)}`;
   const when = `full in ${until(likely)} (${range}) at ${formatBytes(Math.round(forecast.bytesPerDay))} a day`;

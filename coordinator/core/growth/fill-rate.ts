@@ -11,7 +11,7 @@ import type { State } from '../cluster/state.ts';
 import { quotaKey, subvolumeKeyAt } from '../cluster/subvolume-key.ts';
 import { type History, noHistory } from '../forecast/fold-history.ts';
 import { type Forecast, forecastFull } from '../forecast/forecast-full.ts';
-import { judgeForecast } from '../forecast/judge-forecast.ts';
+import { isGrowthDue, judgeForecast } from '../forecast/judge-forecast.ts';
 import type { VolumeFacts } from '../plans/policy-of.ts';
 import { type Crossed, describeFullest, judgeLevel, type Level } from './level.ts';
 
@@ -26,16 +26,12 @@ export function forecastLevel(facts: VolumeFacts, now: number): Crossed | null {
   const { policy } = facts;
   if (policy.forecast === null) return null;
   const leadTimeMs = policy.forecast.leadTimeHours * hourMs;
-  const due = forecastsOf(facts)
-    .map(({ subvolume, forecast }) => ({
-      subvolume,
-      fullAt: forecast.fullAt.likely,
-      ...judgeForecast(forecast, leadTimeMs, now),
-    }))
-    .filter(({ isDue }) => isDue)
-    .sort((a, b) => a.fullAt - b.fullAt || a.subvolume.index - b.subvolume.index)[0];
+  const [due] = forecastsOf(facts)
+    .filter(({ forecast }) => isGrowthDue(forecast, leadTimeMs, now))
+    .sort((a, b) => a.forecast.fullAt.likely - b.forecast.fullAt.likely);
   if (due === undefined) return null;
-  const words = `${describeFullest(due.subvolume)}, and will be ${due.sentence}`;
+  const { sentence } = judgeForecast(due.forecast, leadTimeMs, now);
+  const words = `${describeFullest(due.subvolume)}, and will be ${sentence}`;
   return { kind: 'below', fullest: due.subvolume, by: 'forecast', words };
 }
 
