@@ -72,9 +72,11 @@ const moves = {
     return { kind: 'wait', message, until: overAt };
   },
   /** Gluster is working on it. `remind` also repeats the order from time to time, for servers that may not have started. */
-  watch: ({ observed, repeatAfterMs }) => ({
+  watch: ({ observed, outcome, repeatAfterMs }) => ({
     kind: 'watch',
-    message: sentenceOf(observed),
+    message:
+      sentenceOf(observed) +
+      (outcome?.kind === 'failed' ? `; the last order failed: ${outcome.message}` : ''),
     ...(repeatAfterMs === undefined && { hasBegun: true }),
   }),
   remind: (flight): Next => (isDueAgain(flight) ? { kind: 'order', isReminder: true } : moves.watch(flight)),
@@ -86,7 +88,7 @@ const moves = {
     const last = hasProblem ? `; the last time: ${outcome.message}` : '';
     return {
       kind: 'fail',
-      sentence: `ordered ${repeats + 1} times, and neither a result nor an effect was reported${last}`,
+      sentence: `ordered ${repeats + 1} times, and no effect was reported${last}`,
     };
   },
   rest: ({ progress, outcome, now }) => afterRefusal(present(outcome, 'an outcome'), progress, now),
@@ -169,7 +171,7 @@ function resultOf(
     case 'busy':
       return 'refused';
     case 'failed':
-      // The work continues without a reminder, so the reports decide.
+      // Reminders follow only an order that has started the work. It continues after a later failure, so the reports decide.
       return reminders > 0 ? 'unknown' : 'failed';
     default:
       return outcome.kind;

@@ -94,7 +94,7 @@ function warnOfFullHeal(
   server: ServerName,
 ): string | null {
   if (volume.kind === 'disperse' || !startsFullHeal(cluster, server)) return null;
-  return `upgrade mortar-agent on ${server} first: its version starts a full heal, which can overwrite good copies with outdated ones`;
+  return `upgrade mortar-agent on ${server} first: its version may start a full heal, which can overwrite good copies with outdated ones`;
 }
 
 /** A new brick does not reduce the use of its subvolume. */

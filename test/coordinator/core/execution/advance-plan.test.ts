@@ -203,7 +203,7 @@ describe('an order whose end was not seen', () => {
     }
     expect(recordOf(pool)).toMatchObject({
       status: 'failed',
-      message: 'ordered 5 times, and neither a result nor an effect was reported',
+      message: 'ordered 5 times, and no effect was reported',
     });
   });
 });

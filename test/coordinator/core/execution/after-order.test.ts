@@ -207,8 +207,7 @@ describe('an order whose end the agent does not know', () => {
     const failed = run(pool, 30, 200_000);
     expect(failed).toMatchObject({
       status: 'failed',
-      message:
-        "ordered 5 times, and neither a result nor an effect was reported; the last time: Gluster's words for unknown",
+      message: "ordered 5 times, and no effect was reported; the last time: Gluster's words for unknown",
     });
     expect(ordered(pool).at(-1)).toBe('remove-brick-stop');
   });

@@ -78,6 +78,7 @@ describe('a plan', () => {
     expect(recordIn(failingFrom(0)).status).toBe('failed');
     const pool = failingFrom(5);
     expect(healsIn(pool)).toEqual([true, false, false]);
+    expect(recordIn(pool).steps[2]?.message).toContain('; the last order failed: ');
     expect(run(pool, 2).status).toBe('done');
   });
 
