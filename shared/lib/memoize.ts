@@ -1,5 +1,8 @@
 // Caches results for immutable objects in a private field of the object. The field is invisible to others and not copied. A WeakMap is
 // unsuitable: with the data of 10,000 servers, its garbage collection blocks the program for half a second each time.
+//
+// A key keeps its arguments and its result in memory. These must not lead to a newer key of the same cache, or one old object keeps all
+// later ones. So choose the argument with the shortest life as the key.
 
 /** Returns a function that calls `make` only once for each `key`. The key must never change, and `make` must be pure. */
 export function memoize<K extends object, V>(make: (key: K) => V): (key: K) => V {

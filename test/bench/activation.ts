@@ -28,8 +28,8 @@ const cases = [
   { count: 10_000, share: 1 / 10, mostMs: 20 },
 ] as const;
 const runs = 60;
-/** Node compiles the core during the first ones. */
-const warmUps = 60;
+/** Node compiles the core in the first seconds of the cluster's time. */
+const warmUpMs = 6_000;
 const reportEveryMs = 30_000;
 const probed = 20;
 
@@ -78,6 +78,7 @@ function measure({ count, share, mostMs }: (typeof cases)[number], condition: Co
   for (const report of new Set(reports).difference(new Set(online))) live.takeReport(report, now);
   const [activationMs, intakeMs]: [number[], number[]] = [[], []];
   const cycleMs = 1_000 * share;
+  const warmUps = warmUpMs / cycleMs;
   for (let run = 0; run < warmUps + runs; run += 1) {
     now += cycleMs;
     const sendersOf = (everyMs: number) => inTurn(reports, run, (count * cycleMs) / everyMs);
@@ -106,6 +107,7 @@ function measure({ count, share, mostMs }: (typeof cases)[number], condition: Co
 function growingHistories({ sections }: Report, now: number): State['histories'] {
   const hours = Array.from({ length: 7 * 24 }, (_, ago) => ({
     at: now - ago * hourMs,
+    sizeBytes: 10 * tebibyte,
     usedBytes: 5 * tebibyte - ago * 1024 ** 3,
   })).reverse();
   const keys = (seen(sections.gluster)?.volumes ?? []).flatMap((volume) =>

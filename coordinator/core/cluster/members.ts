@@ -1,7 +1,7 @@
 // The servers with a glusterd, without what beats change. Between two reports they are the same objects in successive clusters, so what
 // follows from them is found only once.
 
-import { memoize, memoizeLast, memoizeList } from '../../../shared/lib/memoize.ts';
+import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
 import type { Gluster } from '../../../shared/model/gluster.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { ClusterServer } from './cluster.ts';
@@ -23,7 +23,7 @@ export function membersAmong(servers: readonly ClusterServer[]): readonly Member
   return onlineAmong(allMembersAmong(servers));
 }
 
-const onlineAmong = memoizeList((members: readonly Member[]) => members.filter(({ isFresh }) => isFresh));
+const onlineAmong = memoize((members: readonly Member[]) => members.filter(({ isFresh }) => isFresh));
 
 const memberOf = memoizeLast(
   (gluster: Gluster, name: ServerName, role: ClusterServer['role'], isFresh: boolean): Member => ({

@@ -1,8 +1,9 @@
 // Searches the subvolumes of a volume. In a large cluster most of them have no news between two activations, so each is searched only once
 // for each state of its bricks.
-import { memoizeGroups } from '../../../shared/lib/memoize.ts';
+
 import type { Volume } from '../../../shared/model/volume.ts';
 import type { ClusterVolume, Subvolume } from './cluster.ts';
+import { memoizeVolumeGroups } from './volume-cache.ts';
 
 /** Shared by all subvolumes without results, so that a thousand of them are skipped quickly. */
 const none: never[] = [];
@@ -11,7 +12,7 @@ const none: never[] = [];
 export function searchSubvolumes<T>(
   search: (subvolume: Subvolume, volume: Volume) => T[],
 ): (volume: ClusterVolume) => T[] {
-  const foundIn = memoizeGroups((volume: Volume, group: readonly Subvolume[]): T[] => {
+  const foundIn = memoizeVolumeGroups((volume: Volume, group: readonly Subvolume[]): T[] => {
     const found = group.flatMap((subvolume) => search(subvolume, volume));
     return found.length === 0 ? none : found;
   });

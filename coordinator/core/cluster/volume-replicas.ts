@@ -1,10 +1,11 @@
 // The geo-replication sessions of a volume, combined from the workers of its bricks. One worker of each subvolume copies its files.
-import { memoizeGroups } from '../../../shared/lib/memoize.ts';
+
 import { minuteMs } from '../../../shared/lib/time.ts';
 import type { PeerUuid } from '../../../shared/model/names.ts';
 import type { BrickReplica, ReplicaCheck } from '../../../shared/model/replication.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
 import type { ClusterBrick, ClusterVolume, Subvolume } from './cluster.ts';
+import { memoizeVolumeGroups } from './volume-cache.ts';
 
 /** From the best to the worst. `unknown`: no online server of a subvolume reports a worker. */
 export const replicaStates = [
@@ -75,7 +76,7 @@ export function replicasOf({ volume, subvolumes }: ClusterVolume): VolumeReplica
 /** Shared by all subvolumes without a session. */
 const none: readonly Part[] = [];
 
-const partsIn = memoizeGroups((_: Volume, [subvolume]: readonly Subvolume[]): readonly Part[] => {
+const partsIn = memoizeVolumeGroups((_: Volume, [subvolume]: readonly Subvolume[]): readonly Part[] => {
   const workers = subvolume?.bricks.flatMap(workersOf) ?? [];
   if (subvolume === undefined || workers.length === 0) return none;
   return [...new Set(workers.map(({ target }) => target))].map((target) => partOf(subvolume, target));

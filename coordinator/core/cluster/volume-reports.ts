@@ -1,6 +1,7 @@
 // Merges what the servers' glusterds report about each volume. Each change of such a report repeats this for all servers and volumes.
 // Most servers report the same, which the coordinator stores as one shared value (loop/intern-reports.ts). Servers with the same value form
 // one view and are processed once, and no objects, lists or sets are created for single reports.
+
 import { compareText } from '../../../shared/lib/compare-text.ts';
 import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
 import type { Unread } from '../../../shared/model/gluster.ts';
@@ -9,6 +10,7 @@ import type { Volume } from '../../../shared/model/volume.ts';
 import type { ClusterServer, ClusterVolume } from './cluster.ts';
 import { allMembersAmong, type Member } from './members.ts';
 import { findUnread } from './unread.ts';
+import { memoizeVolume } from './volume-cache.ts';
 
 export interface VolumeReport<Server = ClusterServer> {
   readonly server: Server;
@@ -33,12 +35,12 @@ export function freshReportsOf<Server extends Pick<ClusterServer, 'isFresh' | 'g
   });
 }
 
-/** The same without the servers, and with each shared value once; cached. */
+/** The volume as online servers report it. A value that several servers share is listed once; cached. */
 export function variantsOf(servers: readonly ClusterServer[], volume: Volume): readonly Volume[] {
   return variantsAmong(volume, allMembersAmong(servers));
 }
 
-const variantsAmong = memoizeLast((volume: Volume, members: readonly Member[]) => [
+const variantsAmong = memoizeVolume((volume: Volume, members: readonly Member[]) => [
   ...new Set(freshReportsOf(members, volume).map((report) => report.volume)),
 ]);
 

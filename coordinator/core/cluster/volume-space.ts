@@ -1,9 +1,10 @@
 // The space of a volume from the values of its bricks: for each subvolume, for all together, and as a mount shows it.
-import { memoizeGroups } from '../../../shared/lib/memoize.ts';
+
 import type { Space } from '../../../shared/model/plan.ts';
 import { dataBricksPerSubvolume, type Volume } from '../../../shared/model/volume.ts';
 import { unknownSpace } from './brick-space.ts';
 import type { ClusterBrick, ClusterVolume, MountedSpace, Subvolume } from './cluster.ts';
+import { memoizeVolumeGroups } from './volume-cache.ts';
 import type { VolumeQuota } from './volume-quota.ts';
 
 /** The size is that of the smallest data member, the free space that of the fullest, each times the data bricks. */
@@ -81,7 +82,7 @@ export function knownPartOf(whole: ClusterVolume): ClusterVolume {
   return { ...whole, subvolumes, space, fullest: fullestOf(subvolumes) };
 }
 
-const knownParts = memoizeGroups(
+const knownParts = memoizeVolumeGroups(
   (volume: Volume, [subvolume]: readonly Subvolume[]): Subvolume =>
     viewWithout(
       subvolume as Subvolume,

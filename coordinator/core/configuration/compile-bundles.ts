@@ -160,7 +160,7 @@ export function compileBundles(state: State, view: Cluster): readonly ServerConf
   return withGenerations(contents, state.configurations, placesByName(view.servers), appliedOn(view.servers));
 }
 
-/** One for each server, at its place. Undefined instead of null, which `collectChanged` would drop. */
+/** One for each server, at its place. Undefined instead of null, which `collectReported` would drop. */
 const appliedOn = collectReported(
   ({ report }: ReportedServer) => seen(report.sections.configuration) ?? undefined,
 );

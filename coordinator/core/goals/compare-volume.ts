@@ -60,14 +60,14 @@ export function compareVolume(
     const why = whyNeverSet(name, option, value);
     if (why !== null) told.push(why);
   }
-  const words = real.isConsistent === false ? variantsOf(cluster.servers, volume) : [volume];
+  const variants = real.isConsistent === false ? variantsOf(cluster.servers, volume) : [volume];
   const differing = declaredOptions(whole, declared)
     .map(({ option, value }) => ({
       option,
       value: option === allowOption ? accessAsDeclared(cluster, real, declared, value) : value,
     }))
     .filter(({ option, value }) =>
-      words.some(({ options }) => !isSameValue(option, options[option] ?? '', value)),
+      variants.some(({ options }) => !isSameValue(option, options[option] ?? '', value)),
     );
   // Existing files, stored whole or in shards, cannot be read correctly after this option changes.
   const isShard = ({ option }: WantedOption): boolean => option === 'features.shard';

@@ -1,10 +1,11 @@
 // The threshold trigger: compares the fullest subvolume with the policy's threshold. The sum of the volume is not used, because one full
 // subvolume already fails writes and mkdir while `df` on the mount still shows space.
+
 import { formatBytes } from '../../../shared/lib/bytes.ts';
-import { memoizeGroups } from '../../../shared/lib/memoize.ts';
 import type { Policy } from '../../../shared/model/policy.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
 import { brickSpec, type ClusterVolume, type Subvolume } from '../cluster/cluster.ts';
+import { memoizeVolumeGroups } from '../cluster/volume-cache.ts';
 import { freeInodesPercentOf, knownPartOf } from '../cluster/volume-space.ts';
 import { inPercent } from '../cluster/wording.ts';
 import { isFromClockAhead } from './past-growths.ts';
@@ -111,7 +112,7 @@ function belowPromised(volume: ClusterVolume, policy: Policy): Crossed | null {
   return { kind: 'below', fullest, by: 'promised', words };
 }
 
-const inodesIn = memoizeGroups((_: Volume, [subvolume]: readonly Subvolume[]) =>
+const inodesIn = memoizeVolumeGroups((_: Volume, [subvolume]: readonly Subvolume[]) =>
   freeInodesPercentOf(subvolume as Subvolume),
 );
 
@@ -126,7 +127,7 @@ function placeOfSmallest(amounts: readonly (number | null)[]): number {
 }
 
 /** Why the space of each subvolume is unknown. */
-const reasonsIn = memoizeGroups((volume: Volume, [subvolume]: readonly Subvolume[]) =>
+const reasonsIn = memoizeVolumeGroups((volume: Volume, [subvolume]: readonly Subvolume[]) =>
   whyUnknown(subvolume as Subvolume, volume),
 );
 

@@ -1,7 +1,7 @@
 // Finds users that have different numbers on machines that mount the same files. Files store only the number of their owner.
 
 import { compareText } from '../../../shared/lib/compare-text.ts';
-import { memoizeLast, memoizeList } from '../../../shared/lib/memoize.ts';
+import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
 import type { Account } from '../../../shared/model/account.ts';
 import type { Finding } from '../../../shared/model/finding.ts';
 import type { GlusterMount } from '../../../shared/model/gluster-mount.ts';
@@ -59,7 +59,7 @@ const machineOf = memoizeLast(
 );
 
 /** Cached, because a thousand machines can have half a million accounts. */
-const findAmong = memoizeList((machines: readonly Machine[]): readonly Finding[] => {
+const findAmong = memoize((machines: readonly Machine[]): readonly Finding[] => {
   const users = new Map<string, Holder[]>();
   for (const machine of machines) {
     for (const { name, uid } of machine.accounts) {

@@ -82,7 +82,7 @@ function findDisconnectedPeers(cluster: Cluster): Finding[] {
 /** Its bricks and its membership belong to the previous identity. */
 function findChangedIdentities({ servers }: Cluster): Finding[] {
   return [...unclaimedPeers(servers)].flatMap(([uuid, owner]) => {
-    const server = serverNamed({ servers }, owner ?? '');
+    const server = owner === null ? undefined : serverNamed({ servers }, owner);
     if (server?.isFresh !== true || server.gluster === null) return [];
     const { name, gluster } = server;
     const peer = servers.find((other) => other.isFresh && hasPeer(other, uuid));

@@ -1,6 +1,6 @@
 // The possible causes of each finding code, the most direct first. A new kind of consequence is a new entry here. trace-causes.ts checks
 // whether a possible cause was really found.
-import { memoize, memoizeList } from '../../../shared/lib/memoize.ts';
+import { keepLast, memoize } from '../../../shared/lib/memoize.ts';
 import type { FindingCode, FindingName } from '../../../shared/model/finding.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import { isWithoutRoot, seen } from '../../../shared/model/section.ts';
@@ -63,13 +63,14 @@ export const suspectsOf: Partial<Record<FindingCode, (subject: string, cluster: 
     if (peer === undefined) return [];
     const { observers, kind } = peer;
     const troubles = (name: string) => [...troublesOfMachine(name, cluster), ...troublesOfGlusterd(name)];
-    const parties = [subject, ...(observers.length === 1 ? observers : [])] as ServerName[];
+    const soleObserver = observers.length === 1 ? observers : [];
+    const parties = [subject, ...soleObserver] as ServerName[];
     const blocked = concludeMesh(cluster).filter(
       ({ code, servers }) => code === 'path-blocked' && parties.some((name) => servers.includes(name)),
     );
     const diverged = cluster.volumes.filter(({ isConsistent }) => isConsistent === false);
     // If two servers do not see each other, the cause is the one that more servers miss, else the first by name.
-    const opposite = (observers.every((name) => name === observers[0]) ? observers : []).filter((name) => {
+    const opposite = soleObserver.filter((name) => {
       const others = peers.get(name)?.observers ?? [];
       return others.length > 1 || (others.includes(subject as ServerName) && name < subject);
     });
@@ -77,7 +78,7 @@ export const suspectsOf: Partial<Record<FindingCode, (subject: string, cluster: 
       [
         ...troubles(subject),
         // A server with a problem of its own sees all others as disconnected.
-        ...(observers.length === 1 ? troubles(observers[0] ?? '') : []),
+        ...soleObserver.flatMap(troubles),
         ...(kind === 'disconnected' ? blocked : []),
         ...(kind === 'rejected' ? diverged : []).flatMap(({ volume }) => [
           ...named('volume-diverged', volume.name),
@@ -224,10 +225,10 @@ function findBrick(cluster: Cluster, spec: string): PlacedBrick | undefined {
   return volume && member && { volume, member };
 }
 
-const placesIn = memoize(({ volumes }: Cluster) => placesBySpec(volumes.map(({ volume }) => volume)));
+const placesIn = memoize(({ volumes }: Cluster) => placesBySpec(...volumes.map(({ volume }) => volume)));
 
 /** Cached with the layouts, which beats do not change. */
-const placesBySpec = memoizeList((layouts: readonly Volume[]) => {
+const placesBySpec = keepLast((...layouts: readonly Volume[]) => {
   const entries = layouts.flatMap((layout, volume) =>
     subvolumesOf(layout).flatMap((bricks, subvolume) =>
       bricks.map((brick, member) => [brickSpec(brick), { volume, subvolume, member }] as const),

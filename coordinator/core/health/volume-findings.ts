@@ -13,6 +13,7 @@ import { brickSpec, type Cluster, type ClusterVolume, volumeByName } from '../cl
 import { type Member, membersAmong } from '../cluster/members.ts';
 import { shareUseOf } from '../cluster/share-use.ts';
 import type { State } from '../cluster/state.ts';
+import { memoizeVolume } from '../cluster/volume-cache.ts';
 import { freshReportsOf } from '../cluster/volume-reports.ts';
 import { freeInodesPercentOf, knownPartOf } from '../cluster/volume-space.ts';
 import { inPercent, listed } from '../cluster/wording.ts';
@@ -87,7 +88,7 @@ function findDivergence(state: State, cluster: Cluster, seen: ClusterVolume): re
   return describeDivergence(volume, membersAmong(cluster.servers), serversWithout(cluster, seen));
 }
 
-const describeDivergence = memoizeLast(
+const describeDivergence = memoizeVolume(
   (volume: Volume, members: readonly Member[], without: readonly string[]): readonly Finding[] => {
     const reports = freshReportsOf(members, volume);
     if (reports.length === 0) return [];

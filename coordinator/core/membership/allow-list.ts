@@ -59,10 +59,10 @@ const peerNamesBeside = memoizeLast(({ peers }: Gluster, known: ReadonlySet<stri
 export function allowListToSet(cluster: Cluster, clusterVolume: ClusterVolume): string | null {
   const { volume } = clusterVolume;
   if (volume.options[allowOption] === undefined) return null;
-  const reports = variantsOf(cluster.servers, volume);
-  const values = new Set(reports.flatMap(({ options }) => options[allowOption] ?? []));
-  if (new Set(reports.map(({ version }) => version)).size > 1) return null;
-  const isTouched = reports.some(({ options }) => options[oldOption] !== undefined);
+  const variants = variantsOf(cluster.servers, volume);
+  const values = new Set(variants.flatMap(({ options }) => options[allowOption] ?? []));
+  if (new Set(variants.map(({ version }) => version)).size > 1) return null;
+  const isTouched = variants.some(({ options }) => options[oldOption] !== undefined);
   if (values.size <= 1 && !isTouched) return null;
   const complete = withPeerNames(cluster, clusterVolume, joinAllowLists([...values]));
   return values.size > 1 || !values.has(complete) ? complete : null;
@@ -71,10 +71,10 @@ export function allowListToSet(cluster: Cluster, clusterVolume: ClusterVolume): 
 /** Whether the servers differ only in this option of the volume. Setting it then makes them equal again. */
 export function differInAllowListAlone(cluster: Cluster, { volume, isConsistent }: ClusterVolume): boolean {
   if (isConsistent !== false || volume.options[allowOption] === undefined) return false;
-  const reports = variantsOf(cluster.servers, volume);
-  const values = new Set(reports.map(({ options }) => options[allowOption]));
+  const variants = variantsOf(cluster.servers, volume);
+  const values = new Set(variants.map(({ options }) => options[allowOption]));
   return (
-    values.size > 1 && new Set(reports.map((report) => canonicalJson(withoutAllowList(report)))).size === 1
+    values.size > 1 && new Set(variants.map((variant) => canonicalJson(withoutAllowList(variant)))).size === 1
   );
 }
 

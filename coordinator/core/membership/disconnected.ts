@@ -1,6 +1,6 @@
 // Finds the members of a pool that are not connected to all other online members. Both directions are checked, because a firewall may drop
 // only one.
-import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
+import { keepLast, memoize } from '../../../shared/lib/memoize.ts';
 import type { PeerUuid } from '../../../shared/model/names.ts';
 import { listed } from '../cluster/wording.ts';
 import { describeDoubt, doubtsOf, membersListedBy, type PoolMember } from './pool.ts';
@@ -56,14 +56,17 @@ const gapsIn = memoize((pool: readonly PoolMember[]): ReadonlyMap<number, Gap> =
     }
   };
   const places = new Map(pool.map(({ uuid }, at) => [uuid, at]));
+  // Cached, because most members share one set.
+  const placesOutside = keepLast((uuids: ReadonlySet<PeerUuid>) =>
+    pool.flatMap(({ uuid }, at) => (uuids.has(uuid) ? [] : [at])),
+  );
   for (const [observer, { server }] of pool.entries()) {
     if (server?.isFresh !== true || server.gluster === null) continue;
     for (const [uuid, doubted] of doubtsOf(server.gluster)) {
       const peer = places.get(uuid);
       if (peer !== undefined && peer !== observer) add({ observer, peer, state: describeDoubt(doubted) });
     }
-    for (const peer of placesOutside(membersListedBy(server.gluster), pool))
-      add({ observer, peer, state: null });
+    for (const peer of placesOutside(membersListedBy(server.gluster))) add({ observer, peer, state: null });
   }
   return found;
 });
@@ -72,8 +75,3 @@ const gapsIn = memoize((pool: readonly PoolMember[]): ReadonlyMap<number, Gap> =
 function rankOf({ observer, peer }: Gap, member: number): number {
   return peer === member ? 2 * observer : 2 * peer + 1;
 }
-
-/** Cached, because most members share one set. */
-const placesOutside = memoizeLast((uuids: ReadonlySet<PeerUuid>, pool: readonly PoolMember[]): number[] =>
-  pool.flatMap(({ uuid }, at) => (uuids.has(uuid) ? [] : [at])),
-);

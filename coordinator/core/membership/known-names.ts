@@ -1,5 +1,6 @@
 // The names and addresses of a server in its pool.
 
+import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import { isLoopbackAddress, normalizeAddress, whyUnreachable } from '../../../shared/lib/ip-address.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
 import type { PeerUuid } from '../../../shared/model/names.ts';
@@ -17,10 +18,11 @@ export function knownNames(cluster: Cluster, server: ClusterServer): string[] {
     ({ name, isLocal, isLoopback }) => (isLocal && !isLoopback ? [name] : []),
   );
   const names = new Set<string>([server.name, ...used, ...resolved]);
+  const answers = [...names].sort().flatMap(resolvedNames(cluster).answersTo);
   const addresses = [
-    ...[...names]
-      .flatMap(resolvedNames(cluster).answersTo)
-      .flatMap((other) => (other.server === server.name ? [] : other.answer.addresses)),
+    ...sortedByText(answers, (each) => each.server).flatMap((each) =>
+      each.server === server.name ? [] : each.answer.addresses,
+    ),
     ...(seen(server.state.report.sections.addresses) ?? []),
   ];
   return [

@@ -22,7 +22,7 @@ export function findNameProblems(cluster: Cluster): readonly NameProblem[] {
 }
 
 const problemsIn = memoize(({ distinct, answersTo }: ResolvedNames): readonly NameProblem[] =>
-  [...distinct].flatMap(([name, answers]) => [
+  sortedByText(distinct, ([name]) => name).flatMap(([name, answers]) => [
     ...(answers.some(({ isLoopback }) => isLoopback) ? [loopbackProblem(name, answersTo(name))] : []),
     ...(disagree(answers) ? [disagreement(name, answersTo(name))] : []),
   ]),

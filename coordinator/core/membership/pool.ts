@@ -38,7 +38,11 @@ export function reportingMembersOf({ servers }: Cluster, { knownBy }: ClusterVol
 const listedByKnowers = memoizeLast((knownBy: readonly ServerName[], members: readonly Member[]) => {
   const names = new Set(knownBy);
   const uuids = uuidsListedBy(members.filter(({ isFresh, name }) => isFresh && names.has(name)));
-  return members.filter(({ gluster }) => uuids.has(gluster.uuid));
+  // Of several clones the last one counts, as in `poolOf`.
+  const byUuid = new Map(members.map((member) => [member.gluster.uuid, member]));
+  return members.filter(
+    (member) => uuids.has(member.gluster.uuid) && byUuid.get(member.gluster.uuid) === member,
+  );
 });
 
 /** The members that any of these servers lists, including themselves. */
@@ -149,7 +153,7 @@ export function doubtsOf({ uuid, peers }: Gluster): ReadonlyMap<PeerUuid, Peer> 
   return rosterIn(peers, uuid).doubts;
 }
 
-/** The state of such a peer, for a sentence. */
+/** The state of a peer that is not a connected member, for a sentence. */
 export function describeDoubt({ isMember, state }: Peer): string {
   return isMember ? 'disconnected' : `"${state}"`;
 }

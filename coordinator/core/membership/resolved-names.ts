@@ -47,8 +47,9 @@ const combine = memoizeLast(
 /** Compares each list with the longest one, which rarely changes. */
 function distinctIn(lists: readonly Answers[]): ReadonlyMap<string, Answers> {
   const longest = lists.reduce((most, list) => (list.length > most.length ? list : most), []);
+  const usual = answersByName(longest);
   const distinct = new Map<string, Answers>();
-  for (const answers of new Set([longest, ...lists.map((list) => differing(list, longest))])) {
+  for (const answers of new Set([longest, ...lists.map((list) => differing(list, usual))])) {
     for (const answer of answers) {
       const known = distinct.get(answer.name) ?? [];
       if (!known.some((each) => isSameJson(each, answer))) distinct.set(answer.name, [...known, answer]);
@@ -57,10 +58,10 @@ function distinctIn(lists: readonly Answers[]): ReadonlyMap<string, Answers> {
   return distinct;
 }
 
-const differing = memoizeLast((answers: Answers, reference: Answers): Answers => {
-  const usual = answersByName(reference);
-  return answers.filter((answer) => !isSameJson(answer, usual.get(answer.name)));
-});
+const differing = memoizeLast(
+  (answers: Answers, usual: ReadonlyMap<string, NameResolution>): Answers =>
+    answers.filter((answer) => !isSameJson(answer, usual.get(answer.name))),
+);
 
 /** The answers of one server. */
 export const answersByName = memoize(

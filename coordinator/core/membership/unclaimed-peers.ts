@@ -14,7 +14,7 @@ import { membersListedBy, uuidsListedBy } from './pool.ts';
 /** Members use the same names for a peer, but one that was probed only by its address may lack a name. */
 const mostAsked = 5;
 
-/** The name of the server that is each such member, by UUID; null if no agent reports from it. */
+/** The name of the server for each unclaimed UUID; null if no agent reports from it. */
 export type UnclaimedPeers = ReadonlyMap<PeerUuid, ServerName | null>;
 
 const none: UnclaimedPeers = new Map();

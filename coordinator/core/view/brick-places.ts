@@ -1,7 +1,7 @@
 // Matches bricks with the servers that hold them, by peer UUID. The contents of a server are the same object as long as there is no news
 // of it, so everything that is derived from them can be cached.
 
-import { memoize, memoizeLast, memoizeList } from '../../../shared/lib/memoize.ts';
+import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
 import { type Brick, mostBricks } from '../../../shared/model/brick.ts';
 import type { Filesystem } from '../../../shared/model/filesystem.ts';
 import type { Gluster } from '../../../shared/model/gluster.ts';
@@ -42,7 +42,7 @@ export function ownersAmong(servers: readonly ClusterServer[], dead: ReadonlySet
   if (unclaimed.size === 0) return { places, contents };
   const more = withUnclaimed(places, unclaimed, contents.length);
   for (const name of unclaimed.values()) {
-    const server = serverNamed({ servers }, name ?? '');
+    const server = name === null ? undefined : serverNamed({ servers }, name);
     contents.push(server === undefined ? null : toOwner(server, dead.has(server.name)));
   }
   return { places: more, contents };
@@ -61,7 +61,7 @@ const ownersWithGluster = collectChanged((server: ClusterServer, dead: ReadonlyS
 );
 
 /** The place of the first glusterd with each UUID, and those places whose UUID others have too. */
-const placesByUuid = memoizeList((glusters: readonly Gluster[]) => {
+const placesByUuid = memoize((glusters: readonly Gluster[]) => {
   const places = new Map<PeerUuid, number>();
   const disputed = new Set<number>();
   for (const [at, { uuid }] of glusters.entries()) {

@@ -1,6 +1,6 @@
 // Finds the free and used slots of all servers, each with the bricks on its filesystem.
 import { compareText, sortedByText } from '../../../shared/lib/compare-text.ts';
-import { memoize, memoizeLast, memoizeList } from '../../../shared/lib/memoize.ts';
+import { keepLast, memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
 import type { Filesystem } from '../../../shared/model/filesystem.ts';
 import type { PeerUuid, ServerName, VolumeName } from '../../../shared/model/names.ts';
 import { seen } from '../../../shared/model/section.ts';
@@ -20,7 +20,7 @@ export function viewSlots(
   volumes: readonly ClusterVolume[],
   { places, contents }: Owners,
 ): ClusterSlot[] {
-  const byPeer = bricksByPeer(volumes.map(({ volume }) => volume));
+  const byPeer = bricksByPeer(...volumes.map(({ volume }) => volume));
   const names = contents.map((owner) => owner?.server.name);
   return slotsOf(servers, bricksByServer(places, byPeer, ...names));
 }
@@ -36,7 +36,7 @@ const slotsOf = searchChanged(
 );
 
 /** `names` has the server for each of the `places`. Cached: beats change none of this. */
-const bricksByServer = memoizeLast(
+const bricksByServer = keepLast(
   (
     places: Owners['places'],
     byPeer: ReadonlyMap<PeerUuid | undefined, readonly PeerBricks[]>,
@@ -55,7 +55,7 @@ const bricksByServer = memoizeLast(
 );
 
 /** A list for each volume with bricks on the peer. */
-const bricksByPeer = memoizeList((volumes: readonly Volume[]) =>
+const bricksByPeer = keepLast((...volumes: readonly Volume[]) =>
   Map.groupBy(volumes.flatMap(bricksIn), ([first]) => first?.brick.peer),
 );
 

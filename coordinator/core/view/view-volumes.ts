@@ -3,7 +3,7 @@
 // Subvolumes without news are the same objects as in the cluster before.
 
 import { compareText, sortedByText } from '../../../shared/lib/compare-text.ts';
-import { memoize, memoizeGroups } from '../../../shared/lib/memoize.ts';
+import { memoize } from '../../../shared/lib/memoize.ts';
 import type { Filesystem } from '../../../shared/model/filesystem.ts';
 import type { PeerUuid } from '../../../shared/model/names.ts';
 import {
@@ -15,6 +15,7 @@ import {
 import { brickSpace, unknownSpace } from '../cluster/brick-space.ts';
 import { isBrickUp, type PoolCondition } from '../cluster/brick-up.ts';
 import type { ClusterBrick, ClusterServer, ClusterVolume } from '../cluster/cluster.ts';
+import { cacheOnly, memoizeVolumeGroups } from '../cluster/volume-cache.ts';
 import { quotaOf } from '../cluster/volume-quota.ts';
 import { type MergedVolume, mergeVolumes } from '../cluster/volume-reports.ts';
 import { fullestOf, mountedSpace, spaceOf, viewSubvolume } from '../cluster/volume-space.ts';
@@ -27,6 +28,7 @@ export function viewVolumes(
   condition: PoolCondition,
 ): ClusterVolume[] {
   const merged = mergeVolumes(servers);
+  cacheOnly(merged.map(({ volume }) => volume));
   const byName = Map.groupBy(merged, ({ volume }) => volume.name);
   // Whether missing bricks are down depends on the time too, so those of their volumes are not cached.
   const unsettled = new Set(Object.keys(condition.missingSince).map((key) => key.slice(0, key.indexOf(' '))));
@@ -61,11 +63,11 @@ function viewVolume(
   };
 }
 
-const viewSubvolumes = memoizeGroups((volume: Volume, bricks: readonly ClusterBrick[], index) =>
+const viewSubvolumes = memoizeVolumeGroups((volume: Volume, bricks: readonly ClusterBrick[], index) =>
   viewSubvolume(index, bricks, dataBricksPerSubvolume(volume)),
 );
 
-const viewSettledBricks = memoizeGroups(
+const viewSettledBricks = memoizeVolumeGroups(
   (volume: Volume, [owner = null]: readonly (Owner | null)[], at): ClusterBrick =>
     viewBrick(volume, volume.bricks[at] as VolumeBrick, owner, { now: 0, missingSince: {} }),
 );

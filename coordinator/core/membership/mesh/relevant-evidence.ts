@@ -1,6 +1,6 @@
 // Selects the views that conclusions need. A large cluster has thousands of probe results, and nearly all of them are good. Keeps the views
 // with a reading about a server that is offline, is unreachable or has a closed port.
-import { memoize, memoizeLast, memoizeList } from '../../../../shared/lib/memoize.ts';
+import { memoize, memoizeLast } from '../../../../shared/lib/memoize.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
 import type { Cluster, ClusterServer } from '../../cluster/cluster.ts';
 import { collectChanged, keepSet, searchChanged } from '../../cluster/collect-changed.ts';
@@ -40,7 +40,7 @@ const withReadingsOf = collectChanged((view: SeenView, servers: ReadonlySet<Serv
 
 const addressesOf = collectChanged(({ addresses, readings }: SeenView) => addresses ?? addressesIn(readings));
 
-const doAddressesAgree = memoizeList((all: readonly Addresses[]): boolean => {
+const doAddressesAgree = memoize((all: readonly Addresses[]): boolean => {
   const known = new Map<ServerName, string>();
   for (const addresses of all) {
     for (const [server, address] of addresses) {

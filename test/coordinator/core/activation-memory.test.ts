@@ -1,0 +1,67 @@
+// The caches of the core must not keep replaced reports in memory, not even through the last report of an offline server.
+import { setImmediate } from 'node:timers/promises';
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
+import { expect, test } from 'vitest';
+import { reconcile } from '../../../coordinator/core/reconcile.ts';
+import { viewCluster } from '../../../coordinator/core/view/view-cluster.ts';
+import type { Report } from '../../../shared/model/report.ts';
+import { seen } from '../../../shared/model/section.ts';
+import { beatOf } from '../../support/beat-of.ts';
+import { alikeServers, buildState, morning, seenValue } from '../../support/cluster-builder.ts';
+import { declare } from '../../support/declare.ts';
+import { emptyLiveState } from '../../support/empty-live-state.ts';
+
+const volumeOn = (name: string) => ({
+  kind: 'distribute' as const,
+  options: { 'auth.allow': 'web' },
+  bricks: [1, 2, 3, 4].map((server) => `gluster${server}:b1/${name}`),
+});
+const cluster = {
+  servers: alikeServers(4, { b1: { freePercent: 10 }, b2: {} }),
+  volumes: { films: volumeOn('films'), home: volumeOn('home') },
+};
+
+/** Changes several parts of `report`, each at other turns, so that old and new values meet. */
+function change({ sections }: Report, turn: number): void {
+  const { volumes, peers } = seenValue(sections.gluster);
+  for (const [at, volume] of volumes.entries()) volume.version = Math.floor((turn + 8 * at) / 16);
+  for (const peer of peers) peer.isConnected = turn % 7 > 0;
+  for (const brick of seenValue(sections.bricks)) brick.isUp = turn % 11 > 0;
+  if (turn % 3 === 0) seenValue(sections.names).pop();
+  if (turn % 13 === 0) peers.pop();
+  if (turn % 5 === 0) seenValue(sections.slots).pop();
+}
+
+test.each([
+  ['all servers are online', Infinity],
+  ['one server goes offline', 20],
+])('old reports are freed while %s', async (_, offlineFrom) => {
+  const declared = declare({ gluster1: '10.0.0.1', gluster2: '10.0.0.2', gluster3: '10.0.0.3' });
+  const live = emptyLiveState({ declaration: { cluster: declared, changedAt: morning } });
+  const early: WeakRef<object>[] = [];
+  for (let turn = 0; turn < 400; turn += 1) {
+    const now = morning + 1_000 * turn;
+    const built = [...buildState(cluster, { now }).servers.values()][turn % 4]!;
+    if (built.name === 'gluster1' && turn >= offlineFrom) continue;
+    const report = { ...structuredClone(built.report), sequence: 2 * turn + 1 };
+    change(report, turn);
+    live.takeReport(report, now);
+    live.takeBeat(beatOf(report), now);
+    live.adopt(reconcile(live.view(), now));
+    expect(viewCluster(live.view(), now).slots).not.toHaveLength(0);
+    const { gluster, names, bricks, slots } = live.view().servers.get(report.server)!.report.sections;
+    const parts = [seen(gluster), seen(names), seen(bricks), seen(slots), ...seenValue(gluster).volumes];
+    if (turn >= 150 && turn < 250) early.push(...parts.map((part) => new WeakRef(part!)));
+  }
+  await setImmediate();
+  collectGarbage();
+  expect(early.filter((part) => part.deref() !== undefined).length).toBe(0);
+  // Keeps the state in memory until here.
+  expect(live.view().servers.size).toBe(4);
+});
+
+function collectGarbage(): void {
+  setFlagsFromString('--expose-gc');
+  runInNewContext('gc')();
+}
