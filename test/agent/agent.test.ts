@@ -214,7 +214,6 @@ test('while the privileged process is away it reports what it sees itself, and a
   await clock.advance(30_000);
   expect(reports.at(-1)).toMatchObject({
     epoch: null,
-    avoidsFullHeal: true,
     sections: { slots: { kind: 'seen' }, gluster: { kind: 'failed', code: 'privileged-unavailable' } },
   });
   expect(statuses.at(-1)).toBe(

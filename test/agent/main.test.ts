@@ -82,6 +82,7 @@ test('without bus and privileged process it goes on, and when the bus comes it r
   expect(await report.promise).toMatchObject({
     server: 'gluster1',
     epoch: null,
+    avoidsFullHeal: true,
     sections: {
       filesystems: { kind: 'seen' },
       slots: {

@@ -1,7 +1,7 @@
 // Finds earlier plans for a volume that affect the next one: the number of growths per day, and when the last one ended. Plans are matched
 // by the volume's id, so a new volume with an old name starts without a history.
 import { compareText, sortedByText } from '../../../shared/lib/compare-text.ts';
-import { keepLast } from '../../../shared/lib/memoize.ts';
+import { memoizeList } from '../../../shared/lib/memoize.ts';
 import { dayMs } from '../../../shared/lib/time.ts';
 import { type GoalKind, volumesOf } from '../../../shared/model/goal.ts';
 import type { PlanRecord } from '../../../shared/model/plan.ts';
@@ -13,12 +13,12 @@ import { newestOpen } from '../plans/stored-plans.ts';
 
 /** All plans that change a volume, whatever their goal, sorted by id. */
 export function plansFor(state: State, volume: Volume): PlanRecord[] {
-  return [...(plansByVolume(...state.plans.values()).get(volume.id) ?? [])];
+  return [...(plansByVolume([...state.plans.values()]).get(volume.id) ?? [])];
 }
 
 /** Cached, because an activation asks several times for each volume, and thousands of ended plans are kept. */
-const plansByVolume = keepLast(
-  (...records: readonly PlanRecord[]): ReadonlyMap<string, readonly PlanRecord[]> => {
+const plansByVolume = memoizeList(
+  (records: readonly PlanRecord[]): ReadonlyMap<string, readonly PlanRecord[]> => {
     const inOrder = sortedByText(records, ({ plan }) => plan.id);
     const subjects = inOrder.flatMap((record) =>
       [...new Set(volumesOf(record.plan.goal).map(({ volumeId }) => volumeId))].map((id) => ({ id, record })),
