@@ -8,7 +8,7 @@ import { changesSeenAt } from '../cluster/server-clock.ts';
 import { listed } from '../cluster/wording.ts';
 import type { ObservedStep } from './advance-step.ts';
 import { latestPossibleEnd, mayRunUntil, onThisClock } from './latest-possible-end.ts';
-import { afterFailure, afterRefusal } from './retry-and-timeout.ts';
+import { afterFailure, afterRefusal, isLastRefusal } from './retry-and-timeout.ts';
 import { epochOf } from './step-progress.ts';
 import type { StepObservation, StepRule, Transition } from './step-rule.ts';
 
@@ -84,7 +84,7 @@ const moves = {
   again: () => ({ kind: 'again' }),
   try({ progress: { repeats = 0 }, outcome }) {
     if (repeats + 1 < mostLostAttempts) return { kind: 'again' };
-    const hasProblem = outcome?.kind === 'unknown' || outcome?.kind === 'failed';
+    const hasProblem = outcome !== undefined && outcome.kind !== 'done';
     const last = hasProblem ? `; the last time: ${outcome.message}` : '';
     return {
       kind: 'fail',
@@ -161,17 +161,19 @@ function beginsBy(
 function resultOf(
   outcome: Outcome | undefined,
   done: StepRule<StepKind>['outcomeDone'],
-  { hasBegun, reminders = 0 }: StepProgress,
+  progress: StepProgress,
 ): Result {
+  const { hasBegun, reminders = 0 } = progress;
   if (hasBegun === true && (outcome === undefined || outcome.kind === 'unknown')) return 'begun';
   if (outcome === undefined) return 'lost';
   switch (outcome.kind) {
     case 'done':
       return done === 'finishes' ? 'finished' : done === 'must-show' ? 'changed' : 'begun';
+    // Only work in progress gets reminders. It continues without them, so the reports decide.
     case 'busy':
-      return 'refused';
+    case 'refused':
+      return reminders > 0 && isLastRefusal(progress) ? 'unknown' : 'refused';
     case 'failed':
-      // Reminders follow only an order that has started the work. It continues after a later failure, so the reports decide.
       return reminders > 0 ? 'unknown' : 'failed';
     default:
       return outcome.kind;

@@ -38,16 +38,18 @@ export function afterFailure(
 }
 
 /** After an order that changed nothing because Gluster was busy or refused: repeats it later. */
-export function afterRefusal(
-  outcome: Outcome,
-  { attempts, refusals = 0 }: StepProgress,
-  now: number,
-): Transition {
-  if (refusals + 1 >= mostRefusals) {
+export function afterRefusal(outcome: Outcome, progress: StepProgress, now: number): Transition {
+  const { attempts, refusals = 0 } = progress;
+  if (isLastRefusal(progress)) {
     return { kind: 'fail', sentence: `given up after ${attempts} attempts: ${outcome.message}` };
   }
   const backOffMs = Math.min(longestBackOffMs, 1000 * 2 ** refusals);
   return { kind: 'retry', at: now + restAfter(outcome.orderId, backOffMs), message: outcome.message };
+}
+
+/** Whether the newest order is not repeated if it is refused. */
+export function isLastRefusal({ refusals = 0 }: StepProgress): boolean {
+  return refusals + 1 >= mostRefusals;
 }
 
 /** The delay after the order of that id, in ms: from `leastMs` to half as much more. Deterministic, like all code here. */

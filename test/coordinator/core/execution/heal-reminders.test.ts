@@ -67,6 +67,17 @@ describe('a plan', () => {
     expect(orders).toBe(40);
   });
 
+  test('continues if all reminders are refused', () => {
+    const pool = started();
+    run(pool, 5, half);
+    pool.interfere = () => 'busy';
+    for (let turn = 0; turn < 30; turn += 1) {
+      pool.now += 60_000;
+      expect(run(pool, 3, half).status).toBe('running');
+    }
+    expect(run(pool, 2).status).toBe('done');
+  });
+
   test('continues if a reminder fails, but not if the first order does', () => {
     const failingFrom = (turn: number): SimulatedPool => {
       const pool = started();
