@@ -30,7 +30,10 @@ export function memoizeLast<K extends object, O extends readonly unknown[], V>(
   };
 }
 
-/** `memoize` for lists: a list with the same items gives the same result. Only the last result for each first item is cached. */
+/**
+ * `memoize` for lists: a list with the same items gives the same result. Only the last result for each first item is cached. Not for
+ * daemons: if later items become the first, the oldest one keeps all lists in memory.
+ */
 export function memoizeList<T extends object, V>(
   make: (items: readonly T[]) => V,
 ): (items: readonly T[]) => V {

@@ -11,8 +11,8 @@ let keys: ReadonlyMap<Volume, Key> = new Map();
 
 const keyOf = (volume: Volume): Key => keys.get(volume) ?? { volume };
 
-/** Drops the results of all other volumes. */
-export function cacheOnly(volumes: readonly Volume[]): void {
+/** Drops the results of all other volumes, which are then computed at every call. */
+export function retainVolumes(volumes: readonly Volume[]): void {
   keys = new Map(volumes.map((volume) => [volume, keyOf(volume)]));
 }
 

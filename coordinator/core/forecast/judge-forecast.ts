@@ -15,7 +15,7 @@ export function isGrowthDue({ asOf, fullAt }: Forecast, leadTimeMs: number, now:
   return now - asOf <= staleMs && (fullAt.likely - now <= leadTimeMs || fullAt.early - now <= leadTimeMs / 2);
 }
 
-/** The same with the reason. */
+/** `isGrowthDue` with its reason. */
 export function judgeForecast(
   forecast: Forecast | null,
   leadTimeMs: number,

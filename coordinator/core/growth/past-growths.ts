@@ -1,23 +1,28 @@
 // Finds earlier plans for a volume that affect the next one: the number of growths per day, and when the last one ended. Plans are matched
 // by the volume's id, so a new volume with an old name starts without a history.
+
 import { compareText, sortedByText } from '../../../shared/lib/compare-text.ts';
-import { memoizeList } from '../../../shared/lib/memoize.ts';
+import { memoize } from '../../../shared/lib/memoize.ts';
 import { dayMs } from '../../../shared/lib/time.ts';
 import { type GoalKind, volumesOf } from '../../../shared/model/goal.ts';
 import type { PlanRecord } from '../../../shared/model/plan.ts';
 import type { StepKind } from '../../../shared/model/step.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
+import { collectChanged } from '../cluster/collect-changed.ts';
 import type { State } from '../cluster/state.ts';
 import type { RecordFor } from '../plans/goal-rule.ts';
 import { newestOpen } from '../plans/stored-plans.ts';
 
 /** All plans that change a volume, whatever their goal, sorted by id. */
 export function plansFor(state: State, volume: Volume): PlanRecord[] {
-  return [...(plansByVolume([...state.plans.values()]).get(volume.id) ?? [])];
+  return [...(plansByVolume(sameRecords([...state.plans.values()])).get(volume.id) ?? [])];
 }
 
+/** Returns the last list if it has the same records. */
+const sameRecords = collectChanged((record: PlanRecord) => record);
+
 /** Cached, because an activation asks several times for each volume, and thousands of ended plans are kept. */
-const plansByVolume = memoizeList(
+const plansByVolume = memoize(
   (records: readonly PlanRecord[]): ReadonlyMap<string, readonly PlanRecord[]> => {
     const inOrder = sortedByText(records, ({ plan }) => plan.id);
     const subjects = inOrder.flatMap((record) =>

@@ -58,7 +58,7 @@ const doubtedAmong = memoizeLast(
       const isRejected = states.some((state) => state.includes('Rejected'));
       const kindIfConnected = isRejected ? 'rejected' : 'joining';
       const kind = about.every(({ isConnected }) => isConnected) ? kindIfConnected : 'disconnected';
-      return { name, observers: about.map(({ observer }) => observer), states, kind };
+      return { name, observers: [...new Set(about.map(({ observer }) => observer))], states, kind };
     });
     return new Map(peers.map((peer) => [peer.name, peer]));
   },

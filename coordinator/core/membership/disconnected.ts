@@ -1,6 +1,6 @@
 // Finds the members of a pool that are not connected to all other online members. Both directions are checked, because a firewall may drop
 // only one.
-import { keepLast, memoize } from '../../../shared/lib/memoize.ts';
+import { memoize } from '../../../shared/lib/memoize.ts';
 import type { PeerUuid } from '../../../shared/model/names.ts';
 import { listed } from '../cluster/wording.ts';
 import { describeDoubt, doubtsOf, membersListedBy, type PoolMember } from './pool.ts';
@@ -56,17 +56,18 @@ const gapsIn = memoize((pool: readonly PoolMember[]): ReadonlyMap<number, Gap> =
     }
   };
   const places = new Map(pool.map(({ uuid }, at) => [uuid, at]));
-  // Cached, because most members share one set.
-  const placesOutside = keepLast((uuids: ReadonlySet<PeerUuid>) =>
-    pool.flatMap(({ uuid }, at) => (uuids.has(uuid) ? [] : [at])),
-  );
+  // Most members share one of a few sets.
+  const outside = new Map<ReadonlySet<PeerUuid>, readonly number[]>();
   for (const [observer, { server }] of pool.entries()) {
     if (server?.isFresh !== true || server.gluster === null) continue;
     for (const [uuid, doubted] of doubtsOf(server.gluster)) {
       const peer = places.get(uuid);
       if (peer !== undefined && peer !== observer) add({ observer, peer, state: describeDoubt(doubted) });
     }
-    for (const peer of placesOutside(membersListedBy(server.gluster))) add({ observer, peer, state: null });
+    const uuids = membersListedBy(server.gluster);
+    const unlisted = outside.get(uuids) ?? pool.flatMap(({ uuid }, at) => (uuids.has(uuid) ? [] : [at]));
+    outside.set(uuids, unlisted);
+    for (const peer of unlisted) add({ observer, peer, state: null });
   }
   return found;
 });

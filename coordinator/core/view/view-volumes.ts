@@ -15,7 +15,7 @@ import {
 import { brickSpace, unknownSpace } from '../cluster/brick-space.ts';
 import { isBrickUp, type PoolCondition } from '../cluster/brick-up.ts';
 import type { ClusterBrick, ClusterServer, ClusterVolume } from '../cluster/cluster.ts';
-import { cacheOnly, memoizeVolumeGroups } from '../cluster/volume-cache.ts';
+import { memoizeVolumeGroups, retainVolumes } from '../cluster/volume-cache.ts';
 import { quotaOf } from '../cluster/volume-quota.ts';
 import { type MergedVolume, mergeVolumes } from '../cluster/volume-reports.ts';
 import { fullestOf, mountedSpace, spaceOf, viewSubvolume } from '../cluster/volume-space.ts';
@@ -28,7 +28,7 @@ export function viewVolumes(
   condition: PoolCondition,
 ): ClusterVolume[] {
   const merged = mergeVolumes(servers);
-  cacheOnly(merged.map(({ volume }) => volume));
+  retainVolumes(merged.map(({ volume }) => volume));
   const byName = Map.groupBy(merged, ({ volume }) => volume.name);
   // Whether missing bricks are down depends on the time too, so those of their volumes are not cached.
   const unsettled = new Set(Object.keys(condition.missingSince).map((key) => key.slice(0, key.indexOf(' '))));

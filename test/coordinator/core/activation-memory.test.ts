@@ -1,16 +1,21 @@
 // The caches of the core must not keep replaced reports in memory, not even through the last report of an offline server.
+
 import { setImmediate } from 'node:timers/promises';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { expect, test } from 'vitest';
+import { plansFor } from '../../../coordinator/core/growth/past-growths.ts';
+import { proposePlan } from '../../../coordinator/core/plans/propose-plan.ts';
 import { reconcile } from '../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../coordinator/core/view/view-cluster.ts';
+import type { PlanId } from '../../../shared/model/names.ts';
 import type { Report } from '../../../shared/model/report.ts';
 import { seen } from '../../../shared/model/section.ts';
 import { beatOf } from '../../support/beat-of.ts';
 import { alikeServers, buildState, morning, seenValue } from '../../support/cluster-builder.ts';
 import { declare } from '../../support/declare.ts';
 import { emptyLiveState } from '../../support/empty-live-state.ts';
+import { planFor, third, withDeadDisk } from '../../support/replacement-cases.ts';
 
 const volumeOn = (name: string) => ({
   kind: 'distribute' as const,
@@ -61,7 +66,34 @@ test.each([
   expect(live.view().servers.size).toBe(4);
 });
 
+test('an old plan keeps no later ones in memory', async () => {
+  const state = buildState(withDeadDisk);
+  const plan = planFor(withDeadDisk, third);
+  const { volume } = viewCluster(state, morning).volumes[0]!;
+  const oldest = proposePlan(plan);
+  const plans = new Map([[plan.id, oldest]]);
+  const later = Array.from({ length: 10 }, (_, at) => {
+    const record = proposePlan({ ...plan, id: `later-${at}` as PlanId });
+    plans.set(record.plan.id, record);
+    expect(plansFor({ ...state, plans }, volume).length).toBe(2);
+    plans.delete([...plans.keys()][0]!);
+    return new WeakRef(record);
+  });
+  await setImmediate();
+  collectGarbage();
+  expect(later[4]?.deref()).toBeUndefined();
+  expect(oldest.plan).toBe(plan);
+});
+
+test('subvolumes without news stay cached', () => {
+  const state = buildState(cluster);
+  const [before, after] = [0, 1].map((ms) => viewCluster(state, morning + ms).volumes[0]!.subvolumes);
+  expect(after).toBe(before);
+});
+
 function collectGarbage(): void {
   setFlagsFromString('--expose-gc');
-  runInNewContext('gc')();
+  const gc = runInNewContext('gc');
+  setFlagsFromString('--no-expose-gc');
+  gc();
 }

@@ -78,7 +78,13 @@ const withOtherAliases: Change = onServer('gluster2', ({ gluster }) => ({
 }));
 
 const withoutGlusterd: Change = onServer('gluster3', () => ({
-  gluster: { kind: 'failed', failedAt: morning, code: 'command-failed', message: 'stopped', lastSeenAt: null },
+  gluster: {
+    kind: 'failed',
+    failedAt: morning,
+    code: 'command-failed',
+    message: 'stopped',
+    lastSeenAt: null,
+  },
 }));
 const withOwnAllowList: Change = (report) =>
   onServer(report.server, ({ gluster }) => {
