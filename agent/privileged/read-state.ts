@@ -1,6 +1,7 @@
 // Reads the state of glusterd even if `get-state` fails. GlusterFS 10 and later have no word for the state of a rebalanced volume whose
 // brick was replaced or reset. get-state then fails for all volumes on every server until a volume is rebalanced again. `volume info`,
 // `peer status` and glusterd's files contain the same data, and need no lock either.
+
 import { join } from 'node:path';
 import { errorCodeOf, MortarError } from '../../shared/lib/errors.ts';
 import { describeFailure } from '../../shared/runtime/failures.ts';
@@ -20,6 +21,7 @@ import { parseVolumeInfo, type VolumeInfo } from './gluster/parse-volume-info.ts
 import type { Entries } from './gluster/read-each.ts';
 import { maxOutputCharacters } from './gluster/strict-text.ts';
 import type { HostEdges } from './host-edges.ts';
+import { readPoolOptions } from './read-store.ts';
 
 export type GlusterdState = GetState & {
   /** Why get-state failed; null if it succeeded. */
@@ -101,12 +103,10 @@ async function readVolumes(edges: StateEdges): Promise<Entries<StateVolume>> {
   const { stdout } = await edges.read('volume info', ['--xml', 'volume', 'info']);
   const { read, unread } = parseVolumeInfo(stdout);
   // The options of a volume include those of the whole pool, which glusterd stores in a separate file.
-  const path = join(edges.storeDirectory, 'options');
-  const ofPool = (await readTextOrNull(edges.filesystem, path, maxBytes)) ?? '';
-  const isOfPool = new Set(ofPool.split('\n').map((line) => line.split('=', 1)[0]));
+  const ofPool = await readPoolOptions(edges);
   const volumes: StateVolume[] = [];
   for (const volume of read) {
-    const options = Object.entries(volume.options).filter(([option]) => !isOfPool.has(option));
+    const options = Object.entries(volume.options).filter(([option]) => !ofPool.has(option));
     const rebalance = await readTask(volume, edges);
     volumes.push({ ...volume, options: Object.fromEntries(options), rebalance });
   }

@@ -110,6 +110,12 @@ export async function readSessions(volume: VolumeName, edges: InfoEdges): Promis
   return parseSessions(await readInfoFile(volume, edges));
 }
 
+/** Returns the options that were set with `gluster volume set all`. */
+export async function readPoolOptions(edges: InfoEdges): Promise<ReadonlyMap<string, string>> {
+  const text = (await readOrNull(edges, join(edges.storeDirectory, 'options'))) ?? '';
+  return new Map(text.matchAll(/^([^=\n]+)=(.*)$/gm).map(([, key = '', value = '']) => [key, value]));
+}
+
 /** The text contains passwords, so it must not be exported. */
 async function readInfoFile(volume: VolumeName, edges: InfoEdges): Promise<string> {
   return (await readOrNull(edges, join(edges.storeDirectory, 'vols', volume, 'info'))) ?? '';

@@ -37,6 +37,8 @@ export const Gluster = Type.Object({
   uuid: PeerUuid,
   version: Type.String({ maxLength: 64 }),
   opVersion: Type.Integer({ minimum: 1 }),
+  /** cluster.server-quorum-ratio. Missing if it is not set, and in reports of older agents. */
+  quorumPercent: Type.Optional(Type.Number({ minimum: 0, maximum: 100 })),
   /** All other members as this server sees them, without the server itself. */
   peers: Type.Array(Peer, { maxItems: mostEntries }),
   volumes: Type.Array(Volume, { maxItems: mostEntries }),

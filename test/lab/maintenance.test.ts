@@ -1,18 +1,22 @@
 // Updates and restarts all servers of a real cluster with `mortar maintenance --all --run` while a client keeps writing. Each one waits until
 // it can be spared, and until the previous one is healed. The client must get no error, no file may be lost, no alarm may be raised, and
-// nothing may be left to heal.
+// nothing may be left to heal. Then checks that shutdowns are refused which would stop the volume although all its bricks are up.
+
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { text } from 'node:stream/consumers';
 import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { describeLab } from './describe-lab.ts';
+import { readHealth } from './follow-remedy.ts';
 import { type MortarLab, startMortarLab, writerProgram } from './mortar.ts';
 import { syncDisks } from './power-cut.ts';
+import { codeUnder } from './read-guide.ts';
 import { makeVolume } from './volume.ts';
 
 const mebibyte = 1024 ** 2;
 const name = 'maintenance';
+const mountPoint = '/mnt/vol1';
 const list = '/var/tmp/list.jsonl';
 /** Enough for three servers: a boot, the heals after it, and the minute for which a server must be healthy. */
 const limitMs = 570_000;
@@ -28,16 +32,11 @@ describeLab('servers in maintenance', () => {
   let mortar: MortarLab;
   beforeAll(async () => {
     mortar = await startMortarLab({ name, servers: 4, clients: 1, diskSizeBytes: 400 * mebibyte });
+    await makeVolume(mortar.lab.servers, { name: 'vol1', shape: 'replica 3', slot: '/bricks/b1' });
   });
   afterAll(() => mortar?.stop());
 
   test('go down one after the other under a volume that is written to', async () => {
-    const { servers } = mortar.lab;
-    const { mountPoint } = await makeVolume(servers, {
-      name: 'vol1',
-      shape: 'replica 3',
-      slot: '/bricks/b1',
-    });
     const client = mortar.lab.server(4);
     await client.sh(`mkdir ${mountPoint}
       mount -t glusterfs -o backup-volfile-servers=gluster2:gluster3 gluster1:/vol1 ${mountPoint}`);
@@ -79,5 +78,40 @@ describeLab('servers in maintenance', () => {
     expect(JSON.parse(verified)).toMatchObject({ wrong: 0, examples: [] });
     const heals = await mortar.lab.server(1).sh('gluster volume heal vol1 info summary');
     expect(heals.match(/Total Number of entries: .*/g)).toEqual(Array(3).fill('Total Number of entries: 0'));
+  });
+
+  const patience = { timeout: 90_000, interval: 500 };
+  const obstaclesOf = async (server: string) => (await mortar.get(`/v1/servers/${server}/outage`)).obstacles;
+
+  test('stay online while a firewall blocks the brick of another one', async () => {
+    const three = mortar.lab.server(3);
+    await three.sh(`nft add table inet trouble
+      nft add chain inet trouble input '{ type filter hook input priority 0; }'
+      nft add rule inet trouble input iifname host0 tcp dport 49152-60999 'tcp flags & (syn | ack) == syn' drop`);
+    await expect
+      .poll(() => obstaclesOf('gluster2'), patience)
+      .toEqual([expect.stringMatching(/subvolume 1 of vol1: gluster1 .*cannot reach gluster3:/)]);
+    await expect.poll(() => obstaclesOf('gluster3'), patience).toEqual([]);
+    await three.sh('nft delete table inet trouble');
+    await expect.poll(() => obstaclesOf('gluster2'), patience).toEqual([]);
+  });
+
+  test('stay online if the server quorum needs them', async () => {
+    const one = mortar.lab.server(1);
+    await one.sh(`gluster --mode=script volume set vol1 cluster.server-quorum-type server
+      gluster --mode=script volume set all cluster.server-quorum-ratio 70%`);
+    await expect
+      .poll(() => obstaclesOf('gluster3'), patience)
+      .toEqual([expect.stringMatching(/vol1 on gluster1 and gluster2: 2 of 3 servers .* quorum needs 3$/)]);
+
+    await mortar.lab.server(3).sh('systemctl stop glusterd');
+    const consequences = async () =>
+      (await readHealth(mortar)).findings.get('glusterd-down gluster3')?.join();
+    await expect
+      .poll(consequences, patience)
+      .toContain('gluster1 sees 2 of 3 servers, and the server quorum needs 3');
+
+    await one.sh(codeUnder('server-quorum.md', 'If the servers will not return').replace('films', 'vol1'));
+    await expect.poll(consequences, patience).not.toContain('gluster1:/bricks');
   });
 });

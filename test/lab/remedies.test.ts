@@ -10,7 +10,7 @@ import { ofDisks } from './remedies/of-disks.ts';
 import { ofNetwork } from './remedies/of-network.ts';
 import { ofServers } from './remedies/of-servers.ts';
 import { ofVolumes } from './remedies/of-volumes.ts';
-import { mebibyte, type Servers } from './remedies/trouble.ts';
+import { hasNoRunningPlan, mebibyte, type Servers } from './remedies/trouble.ts';
 import { wantsAllCases } from './shortcuts.ts';
 import { makeVolume } from './volume.ts';
 
@@ -82,6 +82,8 @@ describeLab('what is wrong is named by its cause, and what is said to help does'
       await mortar
         .until('all to be well again', async () => (await isWell()) && (await isGone()), 120_000)
         .catch(failWithHealth);
+      // A replacement restarts its new brick, and the next case must not interrupt that.
+      await mortar.until('all plans to end', () => hasNoRunningPlan(mortar), 120_000);
       await afterwards?.(servers());
       isLeftWell = true;
     },

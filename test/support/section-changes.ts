@@ -1,4 +1,5 @@
 // Changes of a server's report, by section, for `onServer` of cluster-builder.ts.
+import type { Brick } from '../../shared/model/brick.ts';
 import type { Report } from '../../shared/model/report.ts';
 import type { Section } from '../../shared/model/section.ts';
 import type { Volume } from '../../shared/model/volume.ts';
@@ -81,3 +82,14 @@ type GlusterValue = Extract<Report['sections']['gluster'], { kind: 'seen' }>['va
 function changed<T>(section: Section<unknown>, value: T) {
   return { kind: 'seen' as const, seenAt: section.kind === 'seen' ? section.seenAt : morning, value };
 }
+
+/** The bricks of `server` are new and hold only their root directory. All others hold 60 entries. */
+export const withUnfilled =
+  (server: string, own: Partial<Brick> = {}) =>
+  (report: Report): Report => {
+    const change =
+      report.server === server
+        ? { isRootDirty: true, held: [1], ...own }
+        : { isRootDirty: false, held: [60] };
+    return { ...report, sections: { ...report.sections, ...bricks(change)(report.sections) } };
+  };

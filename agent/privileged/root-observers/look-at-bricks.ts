@@ -1,6 +1,7 @@
 // Reads the bricks of this server: process, port, mount, identity and pending heals. Only files are read, so this works while glusterd is
 // down. A hanging disk blocks every thread that accesses it, so a program with a time limit accesses each brick first. A read that still
 // hangs is abandoned, and the brick is not accessed again until it ends.
+
 import { join } from 'node:path';
 import { AssertionError } from '../../../shared/lib/assert.ts';
 import { systemCodeOf } from '../../../shared/lib/errors.ts';
@@ -9,11 +10,16 @@ import { Brick, mostBricks, mostPendingHeals } from '../../../shared/model/brick
 import type { BrickWalk } from '../../../shared/model/brick-walk.ts';
 import { Compile } from '../../../shared/model/compile.ts';
 import type { AbsolutePath, VolumeId, VolumeName } from '../../../shared/model/names.ts';
-import { readTextOrNull } from '../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
 import { mapAtMost } from '../../../shared/runtime/map-at-most.ts';
 import type { HostEdges } from '../host-edges.ts';
-import { expectGlusterd, readStore, type StoredBrick, type StoredVolume } from '../read-store.ts';
+import {
+  expectGlusterd,
+  readPoolOptions,
+  readStore,
+  type StoredBrick,
+  type StoredVolume,
+} from '../read-store.ts';
 import { type ReplicaEdges, readReplicas } from '../replication/read-worker.ts';
 import { findBrickProcess } from './gluster-processes.ts';
 import type { HealMarks } from './heal-marks.ts';
@@ -30,8 +36,6 @@ const maxAtOnce = 4;
 const answerLimitMs = 5_000;
 /** The name of every volume's root directory in a heal index. */
 const rootGfid = '00000000-0000-0000-0000-000000000001';
-/** The global options are a few lines. */
-const maxOptionsBytes = 64 * 1024;
 
 export interface BrickEdges
   extends ReplicaEdges,
@@ -135,10 +139,9 @@ async function answered<T>(
   }
 }
 
-/** glusterd stores the options of the whole pool in a separate file. */
-async function hasMultiplexing({ filesystem, storeDirectory }: BrickEdges): Promise<boolean> {
-  const options = await readTextOrNull(filesystem, join(storeDirectory, 'options'), maxOptionsBytes);
-  return /^cluster\.brick-multiplex=(on|enable|true|yes|1)$/im.test(options ?? '');
+async function hasMultiplexing(edges: BrickEdges): Promise<boolean> {
+  const options = await readPoolOptions(edges);
+  return /^(on|enable|true|yes|1)$/i.test(options.get('cluster.brick-multiplex') ?? '');
 }
 
 async function touch(path: string, mounts: MountTable, { filesystem, countHeld }: BrickEdges) {

@@ -15,6 +15,7 @@ import type { GlusterCli } from '../gluster-cli.ts';
 import type { GlusterdState } from '../read-state.ts';
 import {
   expectGlusterd,
+  readPoolOptions,
   readStore,
   type Store,
   type StoredBrick,
@@ -50,7 +51,8 @@ export async function lookAtGluster(edges: GlusterEdges): Promise<Gluster> {
     if (look === mostLooks || !isChanging(state, store)) {
       // Only get-state lists the services. A pid file that cannot be read must not hide the volumes.
       const isQuotaServed = state.isQuotaServed ?? (await isQuotaDaemonUp(edges).catch(() => null));
-      return fitting(validGluster, glusterIn(version, { ...state, isQuotaServed }, store));
+      const quorum = quorumIn(await readPoolOptions(edges));
+      return fitting(validGluster, { ...glusterIn(version, { ...state, isQuotaServed }, store), ...quorum });
     }
     await wait(clock, changingDelayMs);
   }
@@ -65,8 +67,14 @@ function isChanging({ volumes }: GlusterdState, store: Store): boolean {
   });
 }
 
+/** The ratio is written as `51` or `51%`. glusterd ignores one that is not a number. */
+function quorumIn(options: ReadonlyMap<string, string>): Pick<Gluster, 'quorumPercent'> {
+  const quorumPercent = Number.parseFloat(options.get('cluster.server-quorum-ratio') ?? '');
+  return quorumPercent >= 0 && quorumPercent <= 100 ? { quorumPercent } : {};
+}
+
 /** Combines the data of both sources. */
-function glusterIn(version: string, state: GlusterdState, store: Store): unknown {
+function glusterIn(version: string, state: GlusterdState, store: Store): object {
   const allPeers = readEach('peer', state.peers, namesOfPeer, (peer) => fitting(validPeer, peerIn(peer)));
   const allVolumes = readEach('volume', state.volumes, namesOfVolume, (volume) => {
     const stored = store.volumes.find(({ id }) => id === volume.id);

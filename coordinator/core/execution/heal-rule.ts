@@ -12,6 +12,7 @@ import { brickSpec, type Cluster, type ClusterBrick, serverNamed, volumeById } f
 import { ageOf } from '../cluster/server-clock.ts';
 import { listBricks } from '../cluster/wording.ts';
 import { unhealed } from '../gates/heal-backlog.ts';
+import { lastCounted } from '../gates/unfilled-bricks.ts';
 import { type BrickInSet, findBrick } from '../membership/brick-in-set.ts';
 import { latestPossibleEnd } from './latest-possible-end.ts';
 import { running, type StepObservation, type StepRule, unknown, type WorkDone } from './step-rule.ts';
@@ -144,12 +145,6 @@ function workDone(step: Heal, cluster: Cluster): WorkDone | null {
     return count === undefined || wanted === 0 ? [] : count / wanted;
   });
   return { files: null, bytes: null, pending, share: shares.length === 0 ? null : Math.min(1, ...shares) };
-}
-
-/** The last part that was counted on both: on the brick, and on `other`. */
-function lastCounted({ seen: own }: ClusterBrick, { seen: other }: ClusterBrick) {
-  const last = Math.min(own?.held?.length ?? 0, other?.held?.length ?? 0) - 1;
-  return { count: own?.held?.[last], wanted: other?.held?.[last] };
 }
 
 /**

@@ -1,8 +1,10 @@
 // Finds the bricks with pending heals, which block most changes, from the number of marks in their heal indices.
+
 import { mostPendingHeals } from '../../../shared/model/brick.ts';
 import type { VolumeKind } from '../../../shared/model/volume.ts';
 import type { ClusterBrick, ClusterVolume } from '../cluster/cluster.ts';
 import { listBricks } from '../cluster/wording.ts';
+import { describeUnfilled, unfilledBricks } from './unfilled-bricks.ts';
 
 /** The difference between the indices of such a set that is normal without pending heals. */
 const marksInFlight = 64;
@@ -100,15 +102,17 @@ export function whyHealsPending(
   bricks: readonly ClusterBrick[],
 ): string | null {
   if (kind === 'distribute') return null;
+  const asked = new Set(bricks);
   const sets = subvolumes.map((subvolume) => {
-    const left = subvolume.bricks.filter((member) => bricks.includes(member));
+    const left = subvolume.bricks.filter((member) => asked.has(member));
     return { left, isSharing: left.length < subvolume.bricks.length };
   });
   const pending = sets.flatMap(({ left, isSharing }) => healBacklog(kind, left, isSharing));
   const unknown = sets.flatMap(({ left, isSharing }) => unknownBacklog(kind, left, isSharing));
   if (pending.length > 0)
     return `${listBricks(pending)} ${pending.length === 1 ? 'has' : 'have'} pending heals`;
-  return unknown.length === 0 ? null : describeUnknownBacklog(unknown);
+  if (unknown.length > 0) return describeUnknownBacklog(unknown);
+  return describeUnfilled(sets.flatMap(({ left }) => unfilledBricks(left)));
 }
 
 export function describeUnknownBacklog(members: readonly ClusterBrick[]): string {

@@ -8,7 +8,7 @@ import { describeUnread, hiddenVolumes, unreadOn } from '../cluster/unread.ts';
 import { listed } from '../cluster/wording.ts';
 import { describeDisconnected } from '../membership/disconnected.ts';
 import { relevantEvidence } from '../membership/mesh/relevant-evidence.ts';
-import { unreachablePairs } from '../membership/mesh/unreachable-pairs.ts';
+import { describeUnreachable, unreachablePairs } from '../membership/mesh/unreachable-pairs.ts';
 import { findNameProblems } from '../membership/name-problems.ts';
 import type { PoolMember } from '../membership/pool.ts';
 import { closedOf, type GateName, type Gates, gateTable } from './gate-table.ts';
@@ -51,11 +51,8 @@ export const poolGates: Gates<GateName<'pool'>, PoolQuestion> = {
 
   'ports-reachable': ({ cluster, members }) => {
     const staying = new Set(members.flatMap(({ server }) => server?.name ?? []));
-    const byTarget = Map.groupBy(unreachablePairs(cluster, staying), ({ to, port }) => `${to}:${port}`);
     const ways = [
-      ...[...byTarget].map(
-        ([target, pairs]) => `${listed(pairs.map(({ from }) => from))} cannot reach ${target}`,
-      ),
+      ...describeUnreachable(unreachablePairs(cluster, staying)),
       // The address belongs to another machine.
       ...(relevantEvidence(cluster)?.misled ?? []).flatMap(({ observer, name, address }) =>
         staying.has(observer) && staying.has(name) ? [`${observer} resolves ${name} to ${address}`] : [],

@@ -20,6 +20,7 @@ import {
   mayStart,
   unknownBacklog,
 } from './heal-backlog.ts';
+import { describeUnfilled, unfilledBricks } from './unfilled-bricks.ts';
 import { whyUnsupported } from './unsupported-volume.ts';
 import {
   closedGates,
@@ -99,10 +100,21 @@ const replacementGates: Gates<GateName<'replacement'>, Question> = {
     const unknown = unknownBacklog(kind, set, isDead);
     if (unknown.length > 0) return describeUnknownBacklog(unknown);
     const waiting = healBacklog(kind, set, isDead, isDead ? marksApart : 0);
-    if (waiting.length === 0) return null;
+    if (waiting.length === 0) return whyOthersUnfilled(volume, found, isDead);
     return `${listBricks(waiting)} ${waiting.length === 1 ? 'has' : 'have'} pending heals: the other bricks of the subvolume do not have this data yet`;
   },
 };
+
+/** Without `member`, its set would have fewer copies than it seems. That is accepted for a dead brick if a complete copy remains. */
+function whyOthersUnfilled(
+  { volume }: ClusterVolume,
+  { member, others }: BrickInSet,
+  isDead: boolean,
+): string | null {
+  const unfilled = unfilledBricks([member, ...others]).filter((each) => each !== member);
+  const complete = others.filter((each) => !unfilled.includes(each));
+  return isDead && toleratedLosses(volume, complete) >= 0 ? null : describeUnfilled(unfilled);
+}
 
 /** The sentences of all closed gates for replacing `found`; empty if it may be replaced. */
 export function closedReplacementGates(input: GateInput, found: BrickInSet): string[] {

@@ -1,5 +1,6 @@
 // Findings about single bricks: those that are down, those whose disk is missing, replaced or the root filesystem, and those with files that
 // were changed directly, bypassing Gluster.
+
 import { counted } from '../../../shared/lib/counted.ts';
 import { isWithin } from '../../../shared/lib/mount-table.ts';
 import type { Brick } from '../../../shared/model/brick.ts';
@@ -10,6 +11,7 @@ import type { Slot } from '../../../shared/model/slot.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
 import { brickSpec, type ClusterBrick, type ClusterServer, type Subvolume } from '../cluster/cluster.ts';
 import { searchSubvolumes } from '../cluster/search-subvolumes.ts';
+import { stoppingQuorum } from '../membership/server-quorum.ts';
 import { makeFinding } from './make-finding.ts';
 import { setFindings } from './redundancy-findings.ts';
 
@@ -39,6 +41,12 @@ function findDown(volume: Volume, { brick, server, seen, isUp, isMissing }: Clus
     makeFinding('brick-down', spec, `${sentence}: ${why}`, { as, VOLUME: volume.name, SERVER: server.name }),
   ];
   if (isMissing) return find(`glusterd on ${server.name} does not know it`, 'missing');
+  const quorum = stoppingQuorum(volume, server);
+  if (quorum !== null) {
+    const { connected, poolSize, needed } = quorum;
+    const why = `${server.name} sees ${connected} of ${poolSize} servers, and the server quorum needs ${needed}`;
+    return find(why, 'no-quorum');
+  }
   if (server.isFresh && seen?.isUp === false)
     return [makeFinding('brick-down', spec, sentence, { VOLUME: volume.name })];
   return find(`${server.name} is offline`, 'offline');

@@ -36,9 +36,10 @@ function withConsequences(listed: readonly ListedFinding[]): ListedFinding[] {
   const heeded = listed.map((finding) => {
     const causes = (finding.causedBy ?? []).flatMap((cause) => byId.get(findingId(cause)) ?? []);
     const follower = { ...finding, mutedUntil: finding.mutedUntil ?? mutedWith(finding, causes) };
-    for (const cause of causes) {
+    for (const cause of finding.mutedUntil === null ? causes : []) {
       const id = findingId(cause);
-      if (finding.mutedUntil === null) followers.set(id, [...(followers.get(id) ?? []), follower]);
+      if (!followers.has(id)) followers.set(id, []);
+      followers.get(id)?.push(follower);
     }
     return follower;
   });

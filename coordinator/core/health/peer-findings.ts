@@ -13,8 +13,10 @@ import { describeDoubt, doubtsOf, hasPeer, membersListedBy } from '../membership
 import { type UnclaimedPeers, unclaimedPeers } from '../membership/unclaimed-peers.ts';
 import { makeFinding } from './make-finding.ts';
 
-interface DoubtedPeer {
+export interface DoubtedPeer {
   readonly name: string;
+  /** The names under which the observers connect to it. */
+  readonly hostNames: readonly string[];
   /** Sorted by name. */
   readonly observers: readonly ServerName[];
   /** `disconnected`, or Gluster's own text. */
@@ -50,15 +52,17 @@ const doubtedAmong = memoizeLast(
     const doubts = doubting.flatMap(({ name: observer, gluster }) =>
       [...doubtsOf(gluster)].map(([uuid, peer]) => {
         const name = names.get(uuid) ?? peer.hostNames.toSorted(compareText)[0] ?? uuid;
-        return { name, observer, state: describeDoubt(peer), isConnected: peer.isConnected };
+        return { name, observer, peer };
       }),
     );
     const peers = [...Map.groupBy(doubts, ({ name }) => name)].map(([name, about]): DoubtedPeer => {
-      const states = [...new Set(about.map(({ state }) => state))].sort(compareText);
+      const states = [...new Set(about.map(({ peer }) => describeDoubt(peer)))].sort(compareText);
       const isRejected = states.some((state) => state.includes('Rejected'));
       const kindIfConnected = isRejected ? 'rejected' : 'joining';
-      const kind = about.every(({ isConnected }) => isConnected) ? kindIfConnected : 'disconnected';
-      return { name, observers: [...new Set(about.map(({ observer }) => observer))], states, kind };
+      const kind = about.every(({ peer }) => peer.isConnected) ? kindIfConnected : 'disconnected';
+      const hostNames = [...new Set(about.flatMap(({ peer }) => peer.hostNames))].sort(compareText);
+      const observers = [...new Set(about.map(({ observer }) => observer))];
+      return { name, hostNames, observers, states, kind };
     });
     return new Map(peers.map((peer) => [peer.name, peer]));
   },

@@ -36,3 +36,10 @@ function findFailed(state: State, volume: Volume, now: number): Finding[] {
 export function isBeingChanged(state: State, volume: Volume): boolean {
   return plansFor(state, volume).some(({ status }) => isUnderWay(status));
 }
+
+export function isBeingHealed(state: State, volume: Volume): boolean {
+  return plansFor(state, volume).some(
+    ({ status, plan, steps }) =>
+      isUnderWay(status) && plan.steps[steps.findIndex((step) => step.status !== 'done')]?.kind === 'heal',
+  );
+}

@@ -1,4 +1,5 @@
 // Findings about the redundancy of volumes: sets that have lost too many bricks, copies on one server, and pending heals.
+
 import type { Finding } from '../../../shared/model/finding.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
 import { brickSpec, type Cluster, type ClusterVolume, type Subvolume } from '../cluster/cluster.ts';
@@ -6,15 +7,16 @@ import { searchSubvolumes } from '../cluster/search-subvolumes.ts';
 import type { State } from '../cluster/state.ts';
 import { listBricks } from '../cluster/wording.ts';
 import { healBacklog } from '../gates/heal-backlog.ts';
+import { unfilledBricks } from '../gates/unfilled-bricks.ts';
 import { whyUnsupported } from '../gates/unsupported-volume.ts';
 import { makeFinding } from './make-finding.ts';
-import { isBeingChanged } from './plan-findings.ts';
+import { isBeingChanged, isBeingHealed } from './plan-findings.ts';
 import { neededBricks } from './volume-condition.ts';
 
 export function redundancyFindings(state: State, cluster: Cluster): Finding[] {
   return cluster.volumes
     .filter(({ volume }) => volume.status === 'started')
-    .flatMap((volume) => [...findHeals(state, volume), ...findPairs(volume)]);
+    .flatMap((volume) => [...findHeals(state, volume), ...findUnfilled(state, volume), ...findPairs(volume)]);
 }
 
 export function setFindings(volume: Volume, subvolume: Subvolume): Finding[] {
@@ -60,6 +62,27 @@ function findHeals(state: State, whole: ClusterVolume): Finding[] {
 
 const backlogIn = searchSubvolumes(({ bricks }, { kind }) =>
   bricks.every(({ isUp }) => isUp === true) ? healBacklog(kind, bricks) : [],
+);
+
+/** A plan restarts a forgotten heal itself. */
+function findUnfilled(state: State, whole: ClusterVolume): Finding[] {
+  const { volume } = whole;
+  const unfilled = forgottenIn(whole);
+  if (unfilled.length === 0 || isBeingHealed(state, volume)) return [];
+  return unfilled.map(({ brick, server }) => {
+    const spec = brickSpec(brick);
+    const sentence = `the brick ${spec} of ${volume.name} lacks most files of its subvolume, and no heal is pending`;
+    return makeFinding('brick-not-healed', spec, sentence, {
+      VOLUME: volume.name,
+      BRICK: spec,
+      SERVER: server?.name,
+    });
+  });
+}
+
+/** The remedy stops the brick and overwrites it, so the others must be up and lack nothing. */
+const forgottenIn = searchSubvolumes(({ bricks }) =>
+  bricks.every(({ isUp, seen }) => isUp === true && seen?.pendingHeals === 0) ? unfilledBricks(bricks) : [],
 );
 
 /** Skipped if the volume may have a thin arbiter, because Gluster does not accept a normal one in addition. */

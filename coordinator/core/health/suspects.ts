@@ -1,28 +1,29 @@
 // The possible causes of each finding code, the most direct first. A new kind of consequence is a new entry here. trace-causes.ts checks
 // whether a possible cause was really found.
-import { keepLast, memoize } from '../../../shared/lib/memoize.ts';
+
+import { valuesByKey } from '../../../shared/lib/compare-text.ts';
+import { memoize } from '../../../shared/lib/memoize.ts';
 import type { FindingCode, FindingName } from '../../../shared/model/finding.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import { isWithoutRoot, seen } from '../../../shared/model/section.ts';
-import { subvolumesOf, type Volume } from '../../../shared/model/volume.ts';
-import {
-  brickSpec,
-  bricksOf,
-  type Cluster,
-  type ClusterBrick,
-  type ClusterVolume,
-  serverNamed,
-  volumeByName,
-} from '../cluster/cluster.ts';
+import { brickBySpec, type PlacedBrick } from '../cluster/brick-by-spec.ts';
+import { brickSpec, bricksOf, type Cluster, serverNamed, volumeByName } from '../cluster/cluster.ts';
 import { concludeMesh, type MeshConclusion } from '../membership/mesh/conclude-mesh.ts';
-import { findDoubtedPeers } from './peer-findings.ts';
+import { stoppingQuorum } from '../membership/server-quorum.ts';
+import { type DoubtedPeer, findDoubtedPeers } from './peer-findings.ts';
 import { serversWithout } from './volume-findings.ts';
 
 /** The first existing finding of each list is a cause. If several causes must occur together, each has its own list. */
 type Suspects = readonly (readonly FindingName[])[];
 
+type IsFound = (finding: FindingName) => boolean;
+type FindSuspects = (subject: string, cluster: Cluster, isFound: IsFound) => Suspects;
+
+/** The number of peers on which causes are searched for one finding. In a split network, each server can miss hundreds. */
+const mostPeers = 8;
+
 /** By the code of the possible consequence. The entries must not form a cycle. */
-export const suspectsOf: Partial<Record<FindingCode, (subject: string, cluster: Cluster) => Suspects>> = {
+export const suspectsOf: Partial<Record<FindingCode, FindSuspects>> = {
   'subvolume-down': (subject, { volumes }) =>
     volumes
       .filter(({ volume }) => subject.startsWith(`${volume.name}/`))
@@ -33,7 +34,7 @@ export const suspectsOf: Partial<Record<FindingCode, (subject: string, cluster: 
       .map(({ brick }) => named('brick-down', brickSpec(brick))),
 
   'brick-down': (subject, cluster) => {
-    const found = findBrick(cluster, subject);
+    const found = brickBySpec(cluster, subject);
     const server = found?.member.server?.name;
     if (found === undefined || server === undefined) return [];
     const isRejected = findDoubtedPeers(cluster).get(server)?.kind === 'rejected';
@@ -47,6 +48,7 @@ export const suspectsOf: Partial<Record<FindingCode, (subject: string, cluster: 
         ...(isRejected ? named('peer-disconnected', server) : []),
         ...(found.member.isMissing ? named('volume-diverged', found.volume.volume.name) : []),
       ],
+      ...missingForQuorum(found, cluster).map((name) => named('peer-disconnected', name)),
     ];
   },
 
@@ -57,37 +59,16 @@ export const suspectsOf: Partial<Record<FindingCode, (subject: string, cluster: 
   'slot-unmounted': (subject) => [onTheWayTo(subject, ['disk-not-answering'])],
   'slot-refused': (subject) => [onTheWayTo(subject, ['disk-not-answering', 'disk-read-only'])],
 
-  'peer-disconnected': (subject, cluster) => {
-    const peers = findDoubtedPeers(cluster);
-    const peer = peers.get(subject);
+  'peer-disconnected': (subject, cluster, isFound) => {
+    const peer = findDoubtedPeers(cluster).get(subject);
     if (peer === undefined) return [];
-    const { observers, kind } = peer;
-    const troubles = (name: string) => [...troublesOfMachine(name, cluster), ...troublesOfGlusterd(name)];
-    const soleObserver = observers.length === 1 ? observers : [];
-    const parties = [subject, ...soleObserver] as ServerName[];
-    const blocked = concludeMesh(cluster).filter(
-      ({ code, servers }) => code === 'path-blocked' && parties.some((name) => servers.includes(name)),
-    );
-    const diverged = cluster.volumes.filter(({ isConsistent }) => isConsistent === false);
-    // If two servers do not see each other, the cause is the one that more servers miss, else the first by name.
-    const opposite = soleObserver.filter((name) => {
-      const others = peers.get(name)?.observers ?? [];
-      return others.length > 1 || (others.includes(subject as ServerName) && name < subject);
-    });
-    return [
-      [
-        ...troubles(subject),
-        // A server with a problem of its own sees all others as disconnected.
-        ...soleObserver.flatMap(troubles),
-        ...(kind === 'disconnected' ? blocked : []),
-        ...(kind === 'rejected' ? diverged : []).flatMap(({ volume }) => [
-          ...named('volume-diverged', volume.name),
-          ...named('allow-lists-differ', volume.name),
-        ]),
-        ...(kind === 'rejected' ? named('gluster-versions-differ', 'servers') : []),
-        ...opposite.flatMap((name) => named('peer-disconnected', name)),
-      ],
-    ];
+    const own = troublesOfPeer(subject, cluster);
+    if (own.some(isFound)) return [own];
+    const links = peer.observers
+      .slice(0, mostPeers)
+      .map((observer) => troublesOfLink(observer, peer, cluster));
+    // If one lost connection has no known cause, the finding stays a problem of its own.
+    return links.every((suspects) => suspects.some(isFound)) ? links : [];
   },
 
   'volume-diverged': (subject, cluster) => {
@@ -149,8 +130,62 @@ export const suspectsOf: Partial<Record<FindingCode, (subject: string, cluster: 
   'mount-missing': bricksBehindMount,
 };
 
+/** Why `observer` may miss a peer that has no problem of its own. */
+function troublesOfLink(observer: ServerName, peer: DoubtedPeer, cluster: Cluster): FindingName[] {
+  const { name, hostNames, kind } = peer;
+  const opposite = findDoubtedPeers(cluster).get(observer);
+  const ofNetwork = [
+    ...named('path-blocked', name),
+    ...named('path-blocked', observer),
+    ...[name, ...hostNames].flatMap((each) => named('name-disagrees', each)),
+  ];
+  return [
+    // A server with a problem of its own sees all others as disconnected.
+    ...troublesOfPeer(observer, cluster),
+    ...(kind === 'disconnected' ? ofNetwork : []),
+    ...(kind === 'rejected' ? reasonsToReject(cluster) : []),
+    ...(opposite && isMissedMore(opposite, peer) ? named('peer-disconnected', observer) : []),
+  ];
+}
+
+/** If two servers do not see each other, the cause is the one that more servers miss, else the first by name. */
+function isMissedMore({ name, observers }: DoubtedPeer, other: DoubtedPeer): boolean {
+  const lead = observers.length - other.observers.length;
+  return lead > 0 || (lead === 0 && name < other.name && observers.includes(other.name as ServerName));
+}
+
+const reasonsToReject = memoize(({ volumes }: Cluster): readonly FindingName[] => [
+  ...volumes
+    .filter(({ isConsistent }) => isConsistent === false)
+    .flatMap(({ volume: { name } }) => [
+      ...named('volume-diverged', name),
+      ...named('allow-lists-differ', name),
+    ]),
+  ...named('gluster-versions-differ', 'servers'),
+]);
+
+function missingForQuorum({ volume, member: { server } }: PlacedBrick, cluster: Cluster): readonly string[] {
+  if (server === null || stoppingQuorum(volume.volume, server) === null) return [];
+  return missedByObserver(findDoubtedPeers(cluster)).get(server.name) ?? [];
+}
+
+const missedByObserver = memoize((peers: ReadonlyMap<string, DoubtedPeer>) => {
+  const missed = new Map<ServerName, readonly string[]>();
+  for (const { name, observers } of valuesByKey(peers)) {
+    for (const observer of observers) {
+      const names = missed.get(observer) ?? [];
+      if (names.length < mostPeers) missed.set(observer, [...names, name]);
+    }
+  }
+  return missed;
+});
+
+function troublesOfPeer(name: string, cluster: Cluster): FindingName[] {
+  return [...troublesOfMachine(name, cluster), ...troublesOfGlusterd(name)];
+}
+
 function troublesOfDisk(spec: string, cluster: Cluster): FindingName[] {
-  const { member } = findBrick(cluster, spec) ?? {};
+  const { member } = brickBySpec(cluster, spec) ?? {};
   const place = `${member?.server?.name}:${member?.brick.path}`;
   return onTheWayTo(place, ['disk-not-answering', 'slot-unmounted', 'disk-read-only']);
 }
@@ -201,6 +236,10 @@ function bricksBehindMount(subject: string, cluster: Cluster): Suspects {
     bricksOf(volume).some(
       ({ server }) => server && part.includes(server.name) !== part.includes(machine as ServerName),
     );
+  const isBlocked = ({ code, subject: host, servers }: MeshConclusion) =>
+    (code === 'path-blocked' || code === 'brick-port-blocked') &&
+    servers.includes(machine as ServerName) &&
+    (servers.length === 1 || bricksOf(volume).some(({ server }) => server?.name === host));
   return [
     [
       ...concludeMesh(cluster).filter(isBeyond),
@@ -209,30 +248,6 @@ function bricksBehindMount(subject: string, cluster: Cluster): Suspects {
       ),
       ...bricksOf(volume).flatMap(({ brick }) => named('brick-down', brickSpec(brick))),
     ],
+    concludeMesh(cluster).filter(isBlocked),
   ];
 }
-
-interface PlacedBrick {
-  readonly volume: ClusterVolume;
-  readonly member: ClusterBrick;
-}
-
-function findBrick(cluster: Cluster, spec: string): PlacedBrick | undefined {
-  const place = placesIn(cluster).get(spec);
-  if (place === undefined) return undefined;
-  const volume = cluster.volumes[place.volume];
-  const member = volume?.subvolumes[place.subvolume]?.bricks[place.member];
-  return volume && member && { volume, member };
-}
-
-const placesIn = memoize(({ volumes }: Cluster) => placesBySpec(...volumes.map(({ volume }) => volume)));
-
-/** Cached with the layouts, which beats do not change. */
-const placesBySpec = keepLast((...layouts: readonly Volume[]) => {
-  const entries = layouts.flatMap((layout, volume) =>
-    subvolumesOf(layout).flatMap((bricks, subvolume) =>
-      bricks.map((brick, member) => [brickSpec(brick), { volume, subvolume, member }] as const),
-    ),
-  );
-  return new Map(entries);
-});

@@ -7,6 +7,7 @@ import { suspectsOf } from './suspects.ts';
 /** `findings` about `cluster`. Each consequence gets the names of its root causes. */
 export function traceCauses(findings: readonly Finding[], cluster: Cluster): Finding[] {
   const found = new Set(findings.map(findingId));
+  const isFound = (name: FindingName): boolean => found.has(findingId(name));
   const traced = new Map<string, readonly FindingName[]>();
 
   /** The root causes of this finding; empty if it is one itself. */
@@ -16,8 +17,8 @@ export function traceCauses(findings: readonly Finding[], cluster: Cluster): Fin
     if (known !== undefined) return known;
     // Prevents cycles: a finding cannot be its own cause.
     traced.set(id, []);
-    const origins = (suspectsOf[code]?.(subject, cluster) ?? []).flatMap((suspects) => {
-      const cause = suspects.find((suspect) => findingId(suspect) !== id && found.has(findingId(suspect)));
+    const origins = (suspectsOf[code]?.(subject, cluster, isFound) ?? []).flatMap((suspects) => {
+      const cause = suspects.find((suspect) => isFound(suspect) && findingId(suspect) !== id);
       if (cause === undefined) return [];
       const behind = originsOf(cause);
       return behind.length === 0 ? [{ code: cause.code, subject: cause.subject }] : behind;

@@ -1,5 +1,6 @@
 // Tracks the phases of a server's maintenance. It ends when the server is online and healed, or at its time limit. After a completed
 // maintenance the next server follows.
+
 import { isSameJson } from '../../../shared/lib/same-json.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';
 import type { ClusterIntent } from '../../../shared/model/cluster-intent.ts';
@@ -11,6 +12,7 @@ import { atTime } from '../cluster/wording.ts';
 import { findDisconnected } from '../membership/disconnected.ts';
 import { isServing } from '../membership/mesh/find-gone.ts';
 import { relevantEvidence } from '../membership/mesh/relevant-evidence.ts';
+import { describeUnreachable, unreachablePairs } from '../membership/mesh/unreachable-pairs.ts';
 import { poolWith } from '../membership/pool.ts';
 import { foreseeOutage, pendingHeals } from './foresee-outage.ts';
 
@@ -131,13 +133,18 @@ function whyNotBack(cluster: Cluster, server: ClusterServer): string[] {
   const { name, gluster, role } = server;
   if (role === 'client') return [];
   if (gluster === null) return [`glusterd on ${name} does not respond`];
-  const disconnected = findDisconnected(poolWith(cluster, gluster.uuid)).get(gluster.uuid);
+  const pool = poolWith(cluster, gluster.uuid);
+  const disconnected = findDisconnected(pool).get(gluster.uuid);
+  // A restart can load another firewall, and gives the bricks other ports.
+  const members = new Set(pool.flatMap((member) => member.server?.name ?? []));
+  const blocked = unreachablePairs(cluster, members).filter(({ to }) => to === name);
   const down = cluster.volumes
     .filter(({ volume }) => volume.status === 'started')
     .flatMap(bricksOf)
     .filter((member) => member.server === server && member.isUp !== true);
   return [
     ...(disconnected === undefined ? [] : [disconnected]),
+    ...describeUnreachable(blocked),
     ...down.map(
       ({ brick, isUp }) => `${brickSpec(brick)} is ${isUp === false ? 'down' : 'in an unknown state'}`,
     ),

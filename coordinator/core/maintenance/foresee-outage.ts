@@ -1,15 +1,9 @@
 // Predicts the effects of shutting down a server now: inaccessible files, interrupted operations, and clients that mount volumes from it.
 // Unknown state counts as an obstacle.
+
 import { seen } from '../../../shared/model/section.ts';
 import { isTaskActive } from '../../../shared/model/volume.ts';
-import {
-  type Cluster,
-  type ClusterBrick,
-  type ClusterServer,
-  type ClusterVolume,
-  type Subvolume,
-  serverNamed,
-} from '../cluster/cluster.ts';
+import { type Cluster, type ClusterServer, type ClusterVolume, serverNamed } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { whyVolumesUnknown } from '../cluster/unknown-volumes.ts';
 import { freshReportsOf } from '../cluster/volume-reports.ts';
@@ -21,11 +15,13 @@ import {
   unknownBacklog,
   whyNotCompared,
 } from '../gates/heal-backlog.ts';
+import { describeUnfilled, unfilledBricks } from '../gates/unfilled-bricks.ts';
 import { neededBricks } from '../health/volume-condition.ts';
 import { toleratedLosses } from '../membership/brick-in-set.ts';
 import { knownNames } from '../membership/known-names.ts';
-import { poolWith } from '../membership/pool.ts';
+import { whyReachUnknown } from '../membership/mesh/unreachable-pairs.ts';
 import { runningPlans } from '../plans/stored-plans.ts';
+import { type SharedSet, setsOn, whyCutOff, whyLost, whyQuorumLost } from './lost-access.ts';
 
 export interface Outage {
   /** Why the server must not go down now, one sentence each; empty if it may. */
@@ -34,22 +30,17 @@ export interface Outage {
   readonly effects: readonly string[];
 }
 
-/** A subvolume with bricks on the server; `up` are its bricks that are up elsewhere. */
-interface SharedSet {
-  readonly volume: ClusterVolume;
-  readonly set: Subvolume;
-  readonly up: readonly ClusterBrick[];
-}
-
 export function foreseeOutage(state: State, cluster: Cluster, server: ClusterServer): Outage {
   const sets = setsOn(cluster, server);
   const volumes = [...new Set(sets.map(({ volume }) => volume))];
-  const unknown = whyVolumesUnknown(cluster, server);
+  const staying = new Set(sets.flatMap(({ up }) => up.flatMap((member) => member.server ?? [])));
+  const unknown = whyVolumesUnknown(cluster, server) ?? whyReachUnknown(cluster, [...staying]);
   return {
     obstacles: [
       ...otherMaintenance(state, server),
       ...(unknown === null ? [] : [unknown]),
       ...sets.flatMap(whyLost),
+      ...sets.flatMap((set) => whyCutOff(cluster, server, set)),
       ...whyQuorumLost(cluster, server),
       ...pendingHeals(cluster, server),
       ...sets.flatMap(({ set }) => whyNotCompared(set.bricks) ?? []),
@@ -81,47 +72,9 @@ export function pendingHeals(cluster: Cluster, server: ClusterServer): string[] 
     const unseen = set.bricks.filter(({ isUp }) => isUp === null);
     if (unseen.length > 0) return [`the number of pending heals on ${listBricks(unseen)} is unknown`];
     const unknown = unknownBacklog(volume.kind, up, isSharing);
-    return unknown.length === 0 ? [] : [describeUnknownBacklog(unknown)];
+    if (unknown.length > 0) return [describeUnknownBacklog(unknown)];
+    return describeUnfilled(unfilledBricks(set.bricks)) ?? [];
   });
-}
-
-function setsOn({ volumes }: Cluster, { name }: ClusterServer): SharedSet[] {
-  return volumes
-    .filter(({ volume }) => volume.status === 'started')
-    .flatMap((volume) =>
-      volume.subvolumes.flatMap((set) => {
-        const left = set.bricks.filter(({ server }) => server?.name !== name);
-        return left.length === set.bricks.length
-          ? []
-          : [{ volume, set, up: left.filter(({ isUp }) => isUp) }];
-      }),
-    );
-}
-
-function whyLost({ volume: { volume }, set, up }: SharedSet): string[] {
-  const name = `subvolume ${set.index + 1} of ${volume.name}`;
-  const others = `${up.length} of ${set.bricks.length} bricks would be up`;
-  if (toleratedLosses(volume, up) < 0) return [`the files in ${name} would become unreadable: ${others}`];
-  const hasFirst = up.some((member) => member === set.bricks[0]);
-  const needed = neededBricks(volume, hasFirst);
-  return up.length >= needed
-    ? []
-    : [`${name} would become read-only: ${others}, and writing needs ${needed}`];
-}
-
-/** With this option glusterd stops its bricks unless it sees more than half of the pool. */
-function whyQuorumLost(cluster: Cluster, server: ClusterServer): string[] {
-  const asking = cluster.volumes.filter(
-    ({ volume }) => volume.options['cluster.server-quorum-type'] === 'server',
-  );
-  if (server.gluster === null || asking.length === 0) return [];
-  const pool = poolWith(cluster, server.gluster.uuid);
-  const online = pool.filter((member) => member.server?.isFresh === true && member.server !== server);
-  if (2 * online.length > pool.length) return [];
-  const names = listed(asking.map(({ volume }) => volume.name));
-  return [
-    `GlusterFS would stop ${names}: ${online.length} of ${pool.length} servers would be online, no majority`,
-  ];
 }
 
 /** The part of a rebalance that runs on the server would fail. */

@@ -25,6 +25,14 @@ export function unclaimedPeers(servers: readonly ClusterServer[]): UnclaimedPeer
   return uuids.length === 0 ? none : identify(uuids, hostsAmong(servers));
 }
 
+/** The UUID of a server's glusterd. If its agent cannot read it, the one that its peers know. */
+export function uuidOf(
+  servers: readonly ClusterServer[],
+  { name, gluster }: ClusterServer,
+): PeerUuid | undefined {
+  return gluster?.uuid ?? [...unclaimedPeers(servers)].find(([, owner]) => owner === name)?.[0];
+}
+
 /** The UUIDs that online members list as peers, and that no member has. */
 const unclaimedUuids = memoize((members: readonly Member[]): readonly PeerUuid[] => {
   const claimed = new Set(members.map(({ gluster }) => gluster.uuid));

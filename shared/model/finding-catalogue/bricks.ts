@@ -1,4 +1,5 @@
 // Findings about slots, the disks behind them, and bricks.
+import { minuteMs } from '../../lib/time.ts';
 import type { FindingKind } from './finding-kind.ts';
 
 /** Disks in fstab also have such a unit. */
@@ -36,6 +37,12 @@ export const aboutBricks = {
         cause: 'Its server is offline, or cut off from the network.',
         remedy: 'Bring SERVER back online. The brick starts with it.',
       },
+      'no-quorum': {
+        cause:
+          'The volume has cluster.server-quorum-type=server, so a glusterd stops its bricks while it is connected to too few servers.',
+        remedy:
+          'Bring the missing servers back, or repair the network. The brick then starts automatically. To list them: gluster pool list on SERVER. If they will not return, see /usr/share/doc/mortar-cli/guide/server-quorum.md on the coordinator host.',
+      },
       missing: {
         cause:
           'glusterd on its server does not know the brick: its configuration was lost, or a change of the volume failed half-way.',
@@ -43,6 +50,15 @@ export const aboutBricks = {
           'Restart glusterd, which copies the configuration of the volume from its peers. The bricks on SERVER stop for a moment. On SERVER: systemctl restart glusterd',
       },
     },
+  },
+  'brick-not-healed': {
+    severity: 'warning',
+    // The self-heal daemons look for work every ten minutes.
+    graceMs: 15 * minuteMs,
+    cause:
+      'The brick was replaced, and GlusterFS has lost the mark that starts its heal. Its subvolume has one copy less than it seems to have.',
+    remedy:
+      'Restart the heal. The brick stops for some seconds. On SERVER: gluster volume reset-brick VOLUME BRICK start && gluster volume reset-brick VOLUME BRICK BRICK commit force && sleep 10 && gluster volume heal VOLUME',
   },
   'brick-unknown': {
     severity: 'warning',

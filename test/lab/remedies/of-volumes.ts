@@ -1,11 +1,14 @@
 // Problems with volumes: their configuration, their files and the placement of their bricks.
+
 import { expect } from 'vitest';
 import { followCommand } from '../follow-remedy.ts';
 import type { MortarLab } from '../mortar.ts';
 import type { Server } from '../server.ts';
 import { unmount } from '../unmount.ts';
-import { onEach, store, type Trouble } from './trouble.ts';
+import { makeVolume } from '../volume.ts';
+import { hasNoRunningPlan, killBrick, onEach, store, type Trouble } from './trouble.ts';
 
+const oldBrick = '/bricks/b2/old-1';
 const onDisk = (server: Server, volume: string) => `${server.name}:/bricks/b1/${volume}`;
 
 /** Creates a replica 3 volume that Gluster only accepts with force. */
@@ -24,10 +27,7 @@ const haveVault = (one: Server, two: Server) =>
 /** Runs the command that creates the plan and the one that approves it, and waits for its end. */
 async function carryOutPlan(mortar: MortarLab, command: string): Promise<void> {
   await followCommand(mortar, 'vault', command);
-  await mortar.until(
-    `the end of ${command}`,
-    async () => (await mortar.get('/v1/plans?status=running')).items.length === 0,
-  );
+  await mortar.until(`the end of ${command}`, () => hasNoRunningPlan(mortar));
 }
 
 export const ofVolumes: readonly Trouble[] = [
@@ -51,6 +51,36 @@ export const ofVolumes: readonly Trouble[] = [
     },
     finding: 'heals-waiting films',
     says: /films has pending heals on gluster1:/,
+    isMild: true,
+  },
+  {
+    what: 'the heal of a brick that was replaced by hand is forgotten',
+    async provoke([one, two, three, four]) {
+      await makeVolume([one, two, three], { name: 'old', shape: 'replica 3', slot: '/bricks/b2' });
+      await one.sh(`for n in $(seq 20); do echo $n >/mnt/old/$n; done; ${unmount('/mnt/old')}
+        gluster --mode=script volume heal old disable
+        gluster --mode=script volume replace-brick old ${three.name}:${oldBrick} ${four.name}:${oldBrick} commit force`);
+      // A self-heal daemon that still knows the old brick clears these marks. A running brick would keep its index in memory.
+      await Promise.all([one, two].map((server) => killBrick(server, 'old')));
+      await onEach(
+        [one, two],
+        `setfattr -n trusted.afr.old-client-2 -v 0x${'0'.repeat(24)} ${oldBrick}
+        rm -f ${oldBrick}/.glusterfs/indices/xattrop/00000000-*`,
+      );
+      await one.sh(
+        'gluster --mode=script volume start old force; gluster --mode=script volume heal old enable',
+      );
+    },
+    finding: `brick-not-healed gluster4:${oldBrick}`,
+    says: /lacks most files of its subvolume, and no heal is pending/,
+    async afterwards(servers) {
+      const [one, , , four] = servers;
+      await expect
+        .poll(() => four.sh(`ls ${oldBrick} | wc -l`), { timeout: 60_000, interval: 500 })
+        .toBe('20\n');
+      await one.sh('gluster --mode=script volume stop old; gluster --mode=script volume delete old');
+      await onEach(servers, `rm -rf ${oldBrick}`);
+    },
     isMild: true,
   },
   {

@@ -40,3 +40,6 @@ export const killBrick = (server: Server, volume: string): Promise<string> =>
 /** Runs a script on all `servers` in parallel. */
 export const onEach = (servers: readonly Server[], script: string): Promise<string[]> =>
   Promise.all(servers.map((server) => server.sh(script)));
+
+export const hasNoRunningPlan = async (mortar: MortarLab): Promise<boolean> =>
+  (await mortar.get('/v1/plans?status=running')).items.length === 0;

@@ -4,9 +4,9 @@ import { sortedByText } from '../../../../shared/lib/compare-text.ts';
 import { memoize } from '../../../../shared/lib/memoize.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
 import { glusterdPort, mostInFullMesh } from '../../../../shared/model/roster.ts';
-import type { Cluster, ClusterServer } from '../../cluster/cluster.ts';
+import type { Cluster, ClusterBrick, ClusterServer } from '../../cluster/cluster.ts';
 import type { SeenView } from '../../cluster/seen-view.ts';
-import { listNames } from '../../cluster/wording.ts';
+import { listed, listNames } from '../../cluster/wording.ts';
 import { isCurrent } from './evidence.ts';
 import { closedPorts } from './find-closed-bricks.ts';
 import { relevantEvidence } from './relevant-evidence.ts';
@@ -23,6 +23,20 @@ export interface UnreachablePair {
  */
 export function unreachablePairs(cluster: Cluster, servers: ReadonlySet<ServerName>): UnreachablePair[] {
   return allUnreachable(cluster).filter(({ from, to }) => servers.has(from) && servers.has(to));
+}
+
+/** One sentence for each port that cannot be reached. */
+export function describeUnreachable(pairs: readonly UnreachablePair[]): string[] {
+  return [...Map.groupBy(pairs, ({ to, port }) => `${to}:${port}`)].map(
+    ([target, alike]) => `${listed(alike.map(({ from }) => from))} cannot reach ${target}`,
+  );
+}
+
+/** The blocked connections to a brick, or to the glusterd that tells clients its port. */
+export function blockedToBrick(cluster: Cluster, { server, seen }: ClusterBrick): UnreachablePair[] {
+  return allUnreachable(cluster).filter(
+    ({ to, port }) => to === server?.name && (port === glusterdPort || port === seen?.port),
+  );
 }
 
 /** Cached, because it reads all bricks of the cluster, and the gates of each volume ask for it. */

@@ -53,6 +53,17 @@ test('a volume is told with its shape, its peers’ ids and its generation', asy
   ]);
 });
 
+test.each([
+  ['cluster.server-quorum-ratio=90%', 90],
+  ['cluster.server-quorum-ratio=66.7', 66.7],
+  ['cluster.server-quorum-ratio=0', 0],
+  ['cluster.server-quorum-ratio=most', undefined],
+  ['cluster.brick-multiplex=on', undefined],
+])('the pool option %s gives the quorum ratio %s', async (line, percent) => {
+  writeFileSync(join(storeDirectory, 'options'), `global-option-version=1\n${line}\n`);
+  expect((await lookAtGluster(edgesOf('get-state-started.txt'))).quorumPercent).toBe(percent);
+});
+
 test('glusterd is asked nothing for which it would lock the cluster', async () => {
   const stateText = glusterFixture('get-state-started.txt')
     .replace(/^Volume[1-3]\..*$/gm, '')

@@ -1,7 +1,9 @@
 // What each finding about the redundancy of a volume follows from.
+
 import type { ServerName } from '../../../../shared/model/names.ts';
 import { alikeServers, buildState, seenValue, type VolumeSpec } from '../../../support/cluster-builder.ts';
 import { meshViews, unreachable } from '../../../support/mesh-views.ts';
+import { withUnfilled } from '../../../support/section-changes.ts';
 import { clusterWith, type findingCases, found, seen, withChange } from './finding-cases.ts';
 
 /** The codes and subjects that are found of a volume like this on so many healthy servers. */
@@ -79,6 +81,17 @@ export const redundancyCases: typeof findingCases = [
         'volume-unsupported',
         'vol1',
         'vol1 has a thin arbiter, which Mortar does not support: it makes no change to this volume',
+      ],
+    ],
+  ],
+  [
+    'a new brick whose heal is forgotten',
+    () => found(buildState(clusterWith(), { change: withUnfilled('gluster2') })),
+    [
+      [
+        'brick-not-healed',
+        'gluster2:/bricks/b1/vol1-1',
+        'the brick gluster2:/bricks/b1/vol1-1 of vol1 lacks most files of its subvolume, and no heal is pending',
       ],
     ],
   ],

@@ -110,6 +110,18 @@ test.each<[string, ReturnType<ChangeReading>]>([
   expect(run.intent().maintenance?.leftAt).not.toBeNull();
 });
 
+test('a server is not back while another one cannot reach it', () => {
+  const run = coordinator(['gluster2']);
+  run.set({ leftAt: morning });
+  const views = meshViews(Object.keys(servers), (from, to) =>
+    from === 'gluster1' && to === 'gluster2' ? unreachable(2) : {},
+  );
+  run.after(0, { rest: { views } });
+  expect(run.intent().maintenance?.wellSince).toBeNull();
+  run.after(0);
+  expect(run.intent().maintenance?.wellSince).toBe(morning);
+});
+
 test('one that did not restart is over some time after its work was reported as done', () => {
   const run = coordinator(['gluster2']);
   run.set({ doneAt: morning });

@@ -58,7 +58,7 @@ test.each<[string, ClusterSpec, StateSpec, RegExp]>([
     'a replica 3 that has lost a copy already',
     clusterWith(replica3, ['gluster3']),
     {},
-    /^subvolume 1 of films would become read-only: 1 of 3 bricks would be up, and writing needs 2$/,
+    /^subvolume 1 of films would go offline: 1 of 3 bricks would be up, and its quorum needs 2$/,
   ],
   [
     'a disperse 2+1 that has lost a brick already',
@@ -70,13 +70,13 @@ test.each<[string, ClusterSpec, StateSpec, RegExp]>([
     'a replica 2 whose writes need both copies',
     clusterWith(pair({ 'cluster.quorum-type': 'fixed', 'cluster.quorum-count': '2' })),
     {},
-    /^subvolume 1 of films would become read-only: 1 of 2 bricks would be up, and writing needs 2$/,
+    /^subvolume 1 of films would go offline: 1 of 2 bricks would be up, and its quorum needs 2$/,
   ],
   [
     'the first brick of a replica 2 with automatic quorum',
     clusterWith({ ...pair({ 'cluster.quorum-type': 'auto' }), bricks: on(2, 1) }),
     {},
-    /^subvolume 1 of films would become read-only: 1 of 2 bricks would be up, and writing needs 2$/,
+    /^subvolume 1 of films would go offline: 1 of 2 bricks would be up, and its quorum needs 2$/,
   ],
   [
     'a disperse 2+1 whose writes need all bricks',
@@ -109,7 +109,7 @@ test.each<[string, ClusterSpec, StateSpec, RegExp]>([
     'a server quorum that would be lost',
     clusterWith({ ...replica3, options: { 'cluster.server-quorum-type': 'server' } }),
     { silentMs: { gluster4: 90_000 } },
-    /^GlusterFS would stop films: 2 of 4 servers would be online, no majority$/,
+    /^GlusterFS would stop the bricks of films on gluster1 and gluster3: 2 of 4 servers would be connected, and the server quorum needs 3$/,
   ],
 ])('%s keeps it up', (_, cluster, spec, sentence) => {
   expect(foresee(cluster, spec).obstacles).toEqual([expect.stringMatching(sentence)]);

@@ -1,0 +1,113 @@
+// Shutdowns of gluster2 that would stop a volume although all of its bricks are up, and similar ones that would not.
+import { describe, expect, test } from 'vitest';
+import { foreseeOutage } from '../../../../coordinator/core/maintenance/foresee-outage.ts';
+import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
+import {
+  alikeServers,
+  buildState,
+  type ClusterSpec,
+  morning,
+  onServer,
+  type StateSpec,
+  seenValue,
+  type VolumeSpec,
+} from '../../../support/cluster-builder.ts';
+import { type ChangeReading, meshViews, unreachable } from '../../../support/mesh-views.ts';
+import { all, bricks, type Change, sees } from '../health/cause-states.ts';
+import { seen } from '../health/finding-cases.ts';
+
+const servers = alikeServers(4, { b1: {} });
+const replicaOn = (...numbers: number[]): VolumeSpec => ({
+  kind: 'replicate',
+  members: numbers.length,
+  bricks: numbers.map((n) => `gluster${n}:b1/films`),
+});
+
+function obstaclesIn(cluster: ClusterSpec, spec: StateSpec): readonly string[] {
+  const state = buildState(cluster, spec);
+  const view = viewCluster(state, morning);
+  return foreseeOutage(state, view, view.servers[1]!).obstacles;
+}
+
+describe('blocked connections', () => {
+  const port = 50_123;
+  const closed = { closed: [{ port, result: 'timeout' as const }] };
+  const cutOff =
+    (name: string): ChangeReading =>
+    (from, to) =>
+      (from === name) === (to === name) ? {} : unreachable();
+  const lost = (hosts: string, server: string) => [
+    `clients would lose access to subvolume 1 of films: ${hosts} cannot reach ${server}:/bricks/b1/films`,
+  ];
+
+  function obstaclesWith(reading: ChangeReading, films = replicaOn(1, 2, 3), pool = servers) {
+    const views = meshViews(Object.keys(pool), reading);
+    return obstaclesIn(
+      { servers: pool, volumes: { films } },
+      { change: bricks('gluster3', { port }), rest: { views } },
+    );
+  }
+
+  test.each<[string, ChangeReading, string[]]>([
+    ['another server of the set is cut off', cutOff('gluster3'), lost('gluster1 and gluster4', 'gluster3')],
+    [
+      'the port of its brick is closed',
+      (from, to) => (to === 'gluster3' && from !== to ? closed : {}),
+      lost('gluster1 and gluster4', 'gluster3'),
+    ],
+    [
+      'the port is closed for one host',
+      (from, to) => (to === 'gluster3' && from === 'gluster4' ? closed : {}),
+      lost('gluster4', 'gluster3'),
+    ],
+    ['the server itself is cut off', cutOff('gluster2'), []],
+    ['a host has no access anyway', cutOff('gluster4'), []],
+    [
+      'probe results are missing',
+      (from) => (from === 'gluster1' ? null : {}),
+      [expect.stringMatching(/^gluster1 has not sent probe results yet/)],
+    ],
+  ])('%s', (_, reading, obstacles) => {
+    expect(obstaclesWith(reading)).toEqual(obstacles);
+  });
+
+  test('enough bricks can still be reached', () => {
+    expect(obstaclesWith(cutOff('gluster3'), replicaOn(1, 2, 3, 4))).toEqual([]);
+  });
+
+  test('the only other server cannot be reached', () => {
+    const pair = alikeServers(2, { b1: {} });
+    expect(obstaclesWith(cutOff('gluster1'), replicaOn(1, 2), pair)).toEqual(lost('gluster2', 'gluster1'));
+  });
+});
+
+describe('server quorum', () => {
+  const films = { ...replicaOn(1, 3, 4), options: { 'cluster.server-quorum-type': 'server' } };
+  const ratio = (quorumPercent: number): Change =>
+    all(
+      ...['gluster1', 'gluster3', 'gluster4'].map((name) =>
+        onServer(name, ({ gluster }) => ({ gluster: seen({ ...seenValue(gluster), quorumPercent }) })),
+      ),
+    );
+  const stops = (hosts: string, connected: number, needed: number) => [
+    `GlusterFS would stop the bricks of films on ${hosts}: ${connected} of 4 servers would be connected, and the server quorum needs ${needed}`,
+  ];
+  const stopsAll = stops('gluster1, gluster3 and gluster4', 3, 4);
+
+  test.each<[string, Partial<ClusterSpec>, Change, string[]]>([
+    ['a majority remains', {}, all(), []],
+    ['the ratio is met exactly', {}, ratio(75), []],
+    ['the ratio is missed', {}, ratio(76), stopsAll],
+    ['only its peers see its glusterd', { withoutGlusterd: ['gluster2'] }, ratio(76), stopsAll],
+    [
+      'an online peer is disconnected',
+      {},
+      sees('gluster1', 'gluster4', 'Peer in Cluster', false),
+      stops('gluster1', 2, 3),
+    ],
+    ['the volume is stopped', { volumes: { films: { ...films, status: 'stopped' } } }, ratio(100), []],
+    ['the volume is in another pool', { pools: [['gluster1', 'gluster3', 'gluster4']] }, ratio(100), []],
+  ])('%s', (_, cluster, change, obstacles) => {
+    expect(obstaclesIn({ servers, volumes: { films }, ...cluster }, { change })).toEqual(obstacles);
+  });
+});
