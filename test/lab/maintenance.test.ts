@@ -112,6 +112,6 @@ describeLab('servers in maintenance', () => {
       .toContain('gluster1 sees 2 of 3 servers, and the server quorum needs 3');
 
     await one.sh(codeUnder('server-quorum.md', 'If the servers will not return').replace('films', 'vol1'));
-    await expect.poll(consequences, patience).not.toContain('gluster1:/bricks');
+    await mortar.until('a write', async () => (await one.run(['touch', `${mountPoint}/again`])).code === 0);
   });
 });

@@ -20,7 +20,7 @@ import {
   mayStart,
   unknownBacklog,
 } from './heal-backlog.ts';
-import { describeUnfilled, unfilledBricks } from './unfilled-bricks.ts';
+import { describeUnfilled, hasAllFiles, unfilledBricks } from './unfilled-bricks.ts';
 import { whyUnsupported } from './unsupported-volume.ts';
 import {
   closedGates,
@@ -105,15 +105,16 @@ const replacementGates: Gates<GateName<'replacement'>, Question> = {
   },
 };
 
-/** Without `member`, its set would have fewer copies than it seems. That is accepted for a dead brick if a complete copy remains. */
+/** Beside an unfilled brick, only a dead or unfilled one may be replaced, and only if a complete copy remains. */
 function whyOthersUnfilled(
   { volume }: ClusterVolume,
   { member, others }: BrickInSet,
   isDead: boolean,
 ): string | null {
-  const unfilled = unfilledBricks([member, ...others]).filter((each) => each !== member);
-  const complete = others.filter((each) => !unfilled.includes(each));
-  return isDead && toleratedLosses(volume, complete) >= 0 ? null : describeUnfilled(unfilled);
+  const unfilled = unfilledBricks([member, ...others]);
+  const isUseless = isDead || unfilled.includes(member);
+  if (isUseless && hasAllFiles(volume, others, unfilled)) return null;
+  return describeUnfilled(unfilled.filter((each) => each !== member));
 }
 
 /** The sentences of all closed gates for replacing `found`; empty if it may be replaced. */

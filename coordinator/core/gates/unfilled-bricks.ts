@@ -1,10 +1,12 @@
 // Finds new bricks that lack the files of their set. Pending heals do not show them if GlusterFS has forgotten the heal
 // (execution/heal-rule.ts), and nothing restarts it after a replacement by hand or a cancelled plan.
+import type { Volume } from '../../../shared/model/volume.ts';
 import type { ClusterBrick } from '../cluster/cluster.ts';
 import { listBricks } from '../cluster/wording.ts';
+import { toleratedLosses } from '../membership/brick-in-set.ts';
 
 /**
- * The members of one set that have a dirty root directory and less than half the files of a member with a clean one. A smaller difference
+ * The members of one set that have a dirty root directory and less than half the files of another member. A smaller difference
  * can be normal: clients make the root dirty for moments, and the servers count at different times.
  */
 export function unfilledBricks(set: readonly ClusterBrick[]): ClusterBrick[] {
@@ -13,14 +15,29 @@ export function unfilledBricks(set: readonly ClusterBrick[]): ClusterBrick[] {
       member.seen?.isRootDirty === true &&
       set.some((other) => {
         const { count = 0, wanted = 0 } = lastCounted(member, other);
-        return other.seen?.isRootDirty === false && 2 * count < wanted;
+        return 2 * count < wanted;
       }),
+  );
+}
+
+/** Whether `bricks` of one set have all its files without the `unfilled` ones. */
+export function hasAllFiles(
+  volume: Volume,
+  bricks: readonly ClusterBrick[],
+  unfilled: readonly ClusterBrick[],
+): boolean {
+  return (
+    toleratedLosses(
+      volume,
+      bricks.filter((member) => !unfilled.includes(member)),
+    ) >= 0
   );
 }
 
 /** Null if `unfilled` is empty. */
 export function describeUnfilled(unfilled: readonly ClusterBrick[]): string | null {
-  return unfilled.length === 0 ? null : `most files are not healed to ${listBricks(unfilled)} yet`;
+  if (unfilled.length === 0) return null;
+  return `most files are missing on ${listBricks(unfilled)} (to see why: mortar health)`;
 }
 
 /** The last part that was counted on both: on the brick, and on `other`. */

@@ -5,9 +5,10 @@ import { formatBytes } from '../../../shared/lib/bytes.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { Step } from '../../../shared/model/step.ts';
 import { brickSpec, type ClusterSlot } from '../cluster/cluster.ts';
-import { inPercent } from '../cluster/wording.ts';
+import { inPercent, listBricks } from '../cluster/wording.ts';
 import { startsFullHeal } from '../execution/heal-rule.ts';
 import { hasOnlyCopies, mayStart, whyNotCompared } from '../gates/heal-backlog.ts';
+import { hasAllFiles } from '../gates/unfilled-bricks.ts';
 import { brickHost } from '../membership/brick-host.ts';
 import { type BrickInSet, livenessOf } from '../membership/brick-in-set.ts';
 import type { ChosenBrick } from '../placement/brick-set.ts';
@@ -57,6 +58,7 @@ export function planReplacement(input: ReplacementInput): Replacement {
     `${healed} of ${volume.volume.name} will be healed to the new brick`,
     warnOfFill(input),
     warnOfLoss(input),
+    warnOfUnfilled(input),
     chosen === undefined ? null : warnOfFullHeal(input, chosen.server),
     // Only a warning: the marks for a dead brick stay until it is replaced.
     whyNotCompared(found.others),
@@ -86,6 +88,13 @@ export function groundOf(input: ReplacementInput): PlacementInput {
 function warnOfLoss({ volume: { volume }, found: { member } }: ReplacementInput): string | null {
   if (mayStart(member) || !hasOnlyCopies(volume.kind, member)) return null;
   return `${brickSpec(member.brick)} last reported pending heals: data that the other bricks lack is lost, unless it starts again before the replacement`;
+}
+
+/** Without the count of the old brick, nothing proves that the others are complete. A crashed client also leaves a dirty root, so this only warns. */
+function warnOfUnfilled({ volume: { volume }, found: { member, others } }: ReplacementInput): string | null {
+  const dirty = others.filter(({ seen }) => seen?.isRootDirty === true);
+  if (dirty.length === 0 || member.seen?.held != null || hasAllFiles(volume, others, dirty)) return null;
+  return `the heal of ${listBricks(dirty)} may be incomplete: check the files there, and keep the disk of ${brickSpec(member.brick)}`;
 }
 
 /** Only a warning, because replacements must keep working during an upgrade. */

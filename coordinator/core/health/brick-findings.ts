@@ -11,7 +11,7 @@ import type { Slot } from '../../../shared/model/slot.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
 import { brickSpec, type ClusterBrick, type ClusterServer, type Subvolume } from '../cluster/cluster.ts';
 import { searchSubvolumes } from '../cluster/search-subvolumes.ts';
-import { stoppingQuorum } from '../membership/server-quorum.ts';
+import { lostQuorumFor } from '../membership/server-quorum.ts';
 import { makeFinding } from './make-finding.ts';
 import { setFindings } from './redundancy-findings.ts';
 
@@ -41,7 +41,7 @@ function findDown(volume: Volume, { brick, server, seen, isUp, isMissing }: Clus
     makeFinding('brick-down', spec, `${sentence}: ${why}`, { as, VOLUME: volume.name, SERVER: server.name }),
   ];
   if (isMissing) return find(`glusterd on ${server.name} does not know it`, 'missing');
-  const quorum = stoppingQuorum(volume, server);
+  const quorum = lostQuorumFor(volume, server);
   if (quorum !== null) {
     const { connected, poolSize, needed } = quorum;
     const why = `${server.name} sees ${connected} of ${poolSize} servers, and the server quorum needs ${needed}`;

@@ -43,7 +43,8 @@ export function markExpected(
     subjects.has(findingId(finding)) || ofUpdates.includes(finding.code);
   return findings.map((finding) => {
     const { code, causedBy = [] } = finding;
-    const follows = causedBy.length > 0 && causedBy.every(isExplained);
+    // Bricks of other servers that lose their server quorum are not expected.
+    const follows = code !== 'brick-down' && causedBy.length > 0 && causedBy.every(isExplained);
     const isExpected = !neverExpected.includes(code) && (isExplained(finding) || follows);
     return isExpected ? { ...finding, expected: { server, until: endsAt } } : finding;
   });

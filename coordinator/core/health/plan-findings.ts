@@ -3,7 +3,7 @@ import { dayMs } from '../../../shared/lib/time.ts';
 import type { Finding } from '../../../shared/model/finding.ts';
 import { isUnderWay } from '../../../shared/model/plan.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
-import type { Cluster } from '../cluster/cluster.ts';
+import { brickSpec, type Cluster } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { describeFreeze } from '../gates/pool-gates.ts';
 import { plansFor } from '../growth/past-growths.ts';
@@ -37,9 +37,10 @@ export function isBeingChanged(state: State, volume: Volume): boolean {
   return plansFor(state, volume).some(({ status }) => isUnderWay(status));
 }
 
-export function isBeingHealed(state: State, volume: Volume): boolean {
-  return plansFor(state, volume).some(
-    ({ status, plan, steps }) =>
-      isUnderWay(status) && plan.steps[steps.findIndex((step) => step.status !== 'done')]?.kind === 'heal',
-  );
+/** Whether a running plan is at the heal of the brick `spec`. */
+export function isBeingHealed(state: State, volume: Volume, spec: string): boolean {
+  return plansFor(state, volume).some(({ status, plan, steps }) => {
+    const step = plan.steps[steps.findIndex((progress) => progress.status !== 'done')];
+    return status === 'running' && step?.kind === 'heal' && brickSpec(step.brick) === spec;
+  });
 }

@@ -7,7 +7,7 @@ import { searchSubvolumes } from '../cluster/search-subvolumes.ts';
 import type { State } from '../cluster/state.ts';
 import { listBricks } from '../cluster/wording.ts';
 import { healBacklog } from '../gates/heal-backlog.ts';
-import { unfilledBricks } from '../gates/unfilled-bricks.ts';
+import { hasAllFiles, unfilledBricks } from '../gates/unfilled-bricks.ts';
 import { whyUnsupported } from '../gates/unsupported-volume.ts';
 import { makeFinding } from './make-finding.ts';
 import { isBeingChanged, isBeingHealed } from './plan-findings.ts';
@@ -66,24 +66,27 @@ const backlogIn = searchSubvolumes(({ bricks }, { kind }) =>
 
 /** A plan restarts a forgotten heal itself. */
 function findUnfilled(state: State, whole: ClusterVolume): Finding[] {
-  const { volume } = whole;
-  const unfilled = forgottenIn(whole);
-  if (unfilled.length === 0 || isBeingHealed(state, volume)) return [];
-  return unfilled.map(({ brick, server }) => {
+  return forgottenIn(whole).filter(({ subject }) => !isBeingHealed(state, whole.volume, subject));
+}
+
+const forgottenIn = searchSubvolumes(({ bricks }, volume): Finding[] => {
+  const isIdle = bricks.every(({ isUp, seen }) => isUp === true && seen?.pendingHeals === 0);
+  // If all roots are dirty, clients are changing them, and the counts are from different moments.
+  if (!isIdle || bricks.every(({ seen }) => seen?.isRootDirty !== false)) return [];
+  const unfilled = unfilledBricks(bricks);
+  return unfilled.map(({ brick, server, filesystem }) => {
     const spec = brickSpec(brick);
     const sentence = `the brick ${spec} of ${volume.name} lacks most files of its subvolume, and no heal is pending`;
+    const ofDisk = filesystem?.isRoot === false ? undefined : 'on-root';
+    const as = hasAllFiles(volume, bricks, unfilled) ? ofDisk : 'no-source';
     return makeFinding('brick-not-healed', spec, sentence, {
+      as,
       VOLUME: volume.name,
       BRICK: spec,
       SERVER: server?.name,
     });
   });
-}
-
-/** The remedy stops the brick and overwrites it, so the others must be up and lack nothing. */
-const forgottenIn = searchSubvolumes(({ bricks }) =>
-  bricks.every(({ isUp, seen }) => isUp === true && seen?.pendingHeals === 0) ? unfilledBricks(bricks) : [],
-);
+});
 
 /** Skipped if the volume may have a thin arbiter, because Gluster does not accept a normal one in addition. */
 function findPairs({ volume }: ClusterVolume): Finding[] {

@@ -1,7 +1,7 @@
 // The possible causes of each finding code, the most direct first. A new kind of consequence is a new entry here. trace-causes.ts checks
 // whether a possible cause was really found.
 
-import { valuesByKey } from '../../../shared/lib/compare-text.ts';
+import { compareText, valuesByKey } from '../../../shared/lib/compare-text.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
 import type { FindingCode, FindingName } from '../../../shared/model/finding.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
@@ -9,7 +9,8 @@ import { isWithoutRoot, seen } from '../../../shared/model/section.ts';
 import { brickBySpec, type PlacedBrick } from '../cluster/brick-by-spec.ts';
 import { brickSpec, bricksOf, type Cluster, serverNamed, volumeByName } from '../cluster/cluster.ts';
 import { concludeMesh, type MeshConclusion } from '../membership/mesh/conclude-mesh.ts';
-import { stoppingQuorum } from '../membership/server-quorum.ts';
+import { relevantEvidence } from '../membership/mesh/relevant-evidence.ts';
+import { lostQuorumFor } from '../membership/server-quorum.ts';
 import { type DoubtedPeer, findDoubtedPeers } from './peer-findings.ts';
 import { serversWithout } from './volume-findings.ts';
 
@@ -52,6 +53,7 @@ export const suspectsOf: Partial<Record<FindingCode, FindSuspects>> = {
     ];
   },
 
+  'brick-not-healed': (subject, cluster) => [troublesOfDisk(subject, cluster)],
   'brick-unknown': (subject, cluster) => [troublesOfDisk(subject, cluster)],
   'brick-unmounted': (subject, cluster) => [
     [...named('disk-replaced', subject), ...troublesOfDisk(subject, cluster)],
@@ -64,10 +66,12 @@ export const suspectsOf: Partial<Record<FindingCode, FindSuspects>> = {
     if (peer === undefined) return [];
     const own = troublesOfPeer(subject, cluster);
     if (own.some(isFound)) return [own];
-    const links = peer.observers
-      .slice(0, mostPeers)
-      .map((observer) => troublesOfLink(observer, peer, cluster));
-    // If one lost connection has no known cause, the finding stays a problem of its own.
+    const links = peer.observers.slice(0, mostPeers).map((observer) => {
+      // A server with a problem of its own sees all others as disconnected.
+      const ofObserver = troublesOfPeer(observer, cluster);
+      return ofObserver.some(isFound) ? ofObserver : troublesOfLink(observer, peer, cluster);
+    });
+    // If one of these connections has no known cause, the finding stays a problem of its own.
     return links.every((suspects) => suspects.some(isFound)) ? links : [];
   },
 
@@ -130,28 +134,38 @@ export const suspectsOf: Partial<Record<FindingCode, FindSuspects>> = {
   'mount-missing': bricksBehindMount,
 };
 
-/** Why `observer` may miss a peer that has no problem of its own. */
+/** Why `observer` may miss `peer` although neither has a problem of its own. */
 function troublesOfLink(observer: ServerName, peer: DoubtedPeer, cluster: Cluster): FindingName[] {
   const { name, hostNames, kind } = peer;
   const opposite = findDoubtedPeers(cluster).get(observer);
   const ofNetwork = [
     ...named('path-blocked', name),
     ...named('path-blocked', observer),
-    ...[name, ...hostNames].flatMap((each) => named('name-disagrees', each)),
+    ...[name, ...hostNames]
+      .filter((each) => !isResolvedOn(observer, each, cluster))
+      .flatMap((each) => named('name-disagrees', each)),
   ];
   return [
-    // A server with a problem of its own sees all others as disconnected.
-    ...troublesOfPeer(observer, cluster),
     ...(kind === 'disconnected' ? ofNetwork : []),
     ...(kind === 'rejected' ? reasonsToReject(cluster) : []),
     ...(opposite && isMissedMore(opposite, peer) ? named('peer-disconnected', observer) : []),
   ];
 }
 
-/** If two servers do not see each other, the cause is the one that more servers miss, else the first by name. */
-function isMissedMore({ name, observers }: DoubtedPeer, other: DoubtedPeer): boolean {
-  const lead = observers.length - other.observers.length;
-  return lead > 0 || (lead === 0 && name < other.name && observers.includes(other.name as ServerName));
+/** If two servers do not see each other, the cause is the one that more servers miss, else the one on the side with the first name. */
+function isMissedMore({ observers }: DoubtedPeer, other: DoubtedPeer): boolean {
+  const lead =
+    observers.length - other.observers.length || compareText(observers[0] ?? '', other.observers[0] ?? '');
+  return lead > 0 && observers.includes(other.name as ServerName);
+}
+
+/** Whether the probes of `observer` show that `name` leads to the right server. */
+function isResolvedOn(observer: ServerName, name: string, cluster: Cluster): boolean {
+  const reading = serverNamed(cluster, observer)?.view?.readings.get(name as ServerName);
+  const misled = relevantEvidence(cluster)?.misled ?? [];
+  return (
+    reading?.reach === 'answers' && !misled.some((each) => each.observer === observer && each.name === name)
+  );
 }
 
 const reasonsToReject = memoize(({ volumes }: Cluster): readonly FindingName[] => [
@@ -165,7 +179,7 @@ const reasonsToReject = memoize(({ volumes }: Cluster): readonly FindingName[] =
 ]);
 
 function missingForQuorum({ volume, member: { server } }: PlacedBrick, cluster: Cluster): readonly string[] {
-  if (server === null || stoppingQuorum(volume.volume, server) === null) return [];
+  if (server === null || lostQuorumFor(volume.volume, server) === null) return [];
   return missedByObserver(findDoubtedPeers(cluster)).get(server.name) ?? [];
 }
 
@@ -204,9 +218,10 @@ function troublesOfMachine(name: string, cluster: Cluster): FindingName[] {
 }
 
 function troublesOfGlusterd(name: string): FindingName[] {
-  return (['peer-identity-changed', 'peer-outside', 'glusterd-down'] as const).flatMap((code) =>
-    named(code, name),
-  );
+  return (['peer-identity-changed', 'peer-outside', 'glusterd-down'] as const).map((code) => ({
+    code,
+    subject: name,
+  }));
 }
 
 /** Findings of these codes about `place`, such as `gluster1:/bricks/b1/films`, or about one of its parent directories. */
@@ -239,7 +254,8 @@ function bricksBehindMount(subject: string, cluster: Cluster): Suspects {
   const isBlocked = ({ code, subject: host, servers }: MeshConclusion) =>
     (code === 'path-blocked' || code === 'brick-port-blocked') &&
     servers.includes(machine as ServerName) &&
-    (servers.length === 1 || bricksOf(volume).some(({ server }) => server?.name === host));
+    (servers.length === 1 ||
+      (host !== machine && bricksOf(volume).some(({ server }) => server?.name === host)));
   return [
     [
       ...concludeMesh(cluster).filter(isBeyond),

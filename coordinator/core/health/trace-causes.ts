@@ -6,8 +6,13 @@ import { suspectsOf } from './suspects.ts';
 
 /** `findings` about `cluster`. Each consequence gets the names of its root causes. */
 export function traceCauses(findings: readonly Finding[], cluster: Cluster): Finding[] {
-  const found = new Set(findings.map(findingId));
-  const isFound = (name: FindingName): boolean => found.has(findingId(name));
+  const subjects = new Map(
+    [...Map.groupBy(findings, ({ code }) => code)].map(([code, alike]) => [
+      code,
+      new Set(alike.map(({ subject }) => subject)),
+    ]),
+  );
+  const isFound = ({ code, subject }: FindingName): boolean => subjects.get(code)?.has(subject) === true;
   const traced = new Map<string, readonly FindingName[]>();
 
   /** The root causes of this finding; empty if it is one itself. */
@@ -17,8 +22,12 @@ export function traceCauses(findings: readonly Finding[], cluster: Cluster): Fin
     if (known !== undefined) return known;
     // Prevents cycles: a finding cannot be its own cause.
     traced.set(id, []);
-    const origins = (suspectsOf[code]?.(subject, cluster, isFound) ?? []).flatMap((suspects) => {
-      const cause = suspects.find((suspect) => isFound(suspect) && findingId(suspect) !== id);
+    const isCause = (suspect: FindingName) =>
+      isFound(suspect) && (suspect.code !== code || suspect.subject !== subject);
+    const causes = new Set(
+      suspectsOf[code]?.(subject, cluster, isFound).map((suspects) => suspects.find(isCause)),
+    );
+    const origins = [...causes].flatMap((cause) => {
       if (cause === undefined) return [];
       const behind = originsOf(cause);
       return behind.length === 0 ? [{ code: cause.code, subject: cause.subject }] : behind;

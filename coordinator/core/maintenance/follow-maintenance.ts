@@ -14,7 +14,7 @@ import { isServing } from '../membership/mesh/find-gone.ts';
 import { relevantEvidence } from '../membership/mesh/relevant-evidence.ts';
 import { describeUnreachable, unreachablePairs } from '../membership/mesh/unreachable-pairs.ts';
 import { poolWith } from '../membership/pool.ts';
-import { foreseeOutage, pendingHeals } from './foresee-outage.ts';
+import { findObstacles, pendingHeals } from './foresee-outage.ts';
 
 /** How long a server must be healthy before the next one may go down: its services start one after another. */
 export const settledMs = minuteMs;
@@ -37,7 +37,7 @@ export function progressOf(state: State, cluster: Cluster, maintenance: Maintena
     return { phase: isReturning ? 'returning' : 'waiting', reasons };
   }
   if (isReturning) return { phase: 'returning', reasons: whyNotBack(cluster, server) };
-  const { obstacles } = foreseeOutage(state, cluster, server);
+  const obstacles = findObstacles(state, cluster, server);
   return { phase: obstacles.length === 0 ? 'ready' : 'waiting', reasons: obstacles };
 }
 

@@ -21,7 +21,7 @@ import { toleratedLosses } from '../membership/brick-in-set.ts';
 import { knownNames } from '../membership/known-names.ts';
 import { whyReachUnknown } from '../membership/mesh/unreachable-pairs.ts';
 import { runningPlans } from '../plans/stored-plans.ts';
-import { type SharedSet, setsOn, whyCutOff, whyLost, whyQuorumLost } from './lost-access.ts';
+import { type SharedSet, setsOn, whyCutOff, whyQuorumLost, whyUnavailable } from './lost-access.ts';
 
 export interface Outage {
   /** Why the server must not go down now, one sentence each; empty if it may. */
@@ -32,27 +32,39 @@ export interface Outage {
 
 export function foreseeOutage(state: State, cluster: Cluster, server: ClusterServer): Outage {
   const sets = setsOn(cluster, server);
-  const volumes = [...new Set(sets.map(({ volume }) => volume))];
-  const staying = new Set(sets.flatMap(({ up }) => up.flatMap((member) => member.server ?? [])));
-  const unknown = whyVolumesUnknown(cluster, server) ?? whyReachUnknown(cluster, [...staying]);
   return {
-    obstacles: [
-      ...otherMaintenance(state, server),
-      ...(unknown === null ? [] : [unknown]),
-      ...sets.flatMap(whyLost),
-      ...sets.flatMap((set) => whyCutOff(cluster, server, set)),
-      ...whyQuorumLost(cluster, server),
-      ...pendingHeals(cluster, server),
-      ...sets.flatMap(({ set }) => whyNotCompared(set.bricks) ?? []),
-      ...volumes.flatMap((volume) => whyRebalancing(cluster, volume)),
-      ...whyOrdered(state, cluster.now),
-    ],
+    obstacles: findObstacles(state, cluster, server),
     effects: [
-      ...volumes.flatMap((volume) => describeDegraded(volume, sets, server.name)),
+      ...volumesOf(sets).flatMap((volume) => describeDegraded(volume, sets, server.name)),
       ...mountsFrom(cluster, server),
       ...gatewayClients(state, cluster, server),
     ],
   };
+}
+
+export function findObstacles(state: State, cluster: Cluster, server: ClusterServer): string[] {
+  const sets = setsOn(cluster, server);
+  const staying = new Set(sets.flatMap(({ up }) => up.flatMap((member) => member.server ?? [])));
+  const unknown = whyVolumesUnknown(cluster, server) ?? whyReachUnknown(cluster, [...staying]);
+  return [
+    ...otherMaintenance(state, server),
+    ...(unknown === null ? [] : [unknown]),
+    ...sets.flatMap(whyUnavailable),
+    ...sets.flatMap((set) => whyCutOff(cluster, server, set)),
+    ...whyQuorumLost(cluster, server),
+    ...pendingHeals(cluster, server),
+    ...sets.flatMap(
+      ({ set, up }) =>
+        describeUnfilled(unfilledBricks(set.bricks).filter((member) => up.includes(member))) ?? [],
+    ),
+    ...sets.flatMap(({ set }) => whyNotCompared(set.bricks) ?? []),
+    ...volumesOf(sets).flatMap((volume) => whyRebalancing(cluster, volume)),
+    ...whyOrdered(state, cluster.now),
+  ];
+}
+
+function volumesOf(sets: readonly SharedSet[]): ClusterVolume[] {
+  return [...new Set(sets.map(({ volume }) => volume))];
 }
 
 function otherMaintenance({ intent }: State, server: ClusterServer): string[] {
@@ -72,8 +84,7 @@ export function pendingHeals(cluster: Cluster, server: ClusterServer): string[] 
     const unseen = set.bricks.filter(({ isUp }) => isUp === null);
     if (unseen.length > 0) return [`the number of pending heals on ${listBricks(unseen)} is unknown`];
     const unknown = unknownBacklog(volume.kind, up, isSharing);
-    if (unknown.length > 0) return [describeUnknownBacklog(unknown)];
-    return describeUnfilled(unfilledBricks(set.bricks)) ?? [];
+    return unknown.length === 0 ? [] : [describeUnknownBacklog(unknown)];
   });
 }
 
@@ -93,7 +104,7 @@ function whyOrdered(state: State, now: number): string[] {
 }
 
 function describeDegraded(volume: ClusterVolume, sets: readonly SharedSet[], server: string): string[] {
-  const own = sets.filter((each) => each.volume === volume && whyLost(each).length === 0);
+  const own = sets.filter((each) => each.volume === volume && whyUnavailable(each).length === 0);
   const byState = Map.groupBy(own, ({ set, up }) => {
     const spares = Math.min(
       toleratedLosses(volume.volume, up),

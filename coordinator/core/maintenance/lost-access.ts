@@ -1,6 +1,6 @@
 // Finds the files that clients could not read or write without one server: too few bricks would be up, the remaining ones cannot be
 // reached, or GlusterFS would stop them.
-import type { ServerName } from '../../../shared/model/names.ts';
+import type { PeerUuid, ServerName } from '../../../shared/model/names.ts';
 import {
   bricksOf,
   type Cluster,
@@ -14,8 +14,8 @@ import { listBricks, listed, listNames } from '../cluster/wording.ts';
 import { neededBricks } from '../health/volume-condition.ts';
 import { toleratedLosses } from '../membership/brick-in-set.ts';
 import { blockedToBrick } from '../membership/mesh/unreachable-pairs.ts';
-import { isConnectedTo, offlineMembers, poolWith } from '../membership/pool.ts';
-import { lostQuorum, needsServerQuorum } from '../membership/server-quorum.ts';
+import { doubtsOf, offlineMembers, type PoolMember, poolWith } from '../membership/pool.ts';
+import { type LostQuorum, lostQuorum, needsServerQuorum } from '../membership/server-quorum.ts';
 import { uuidOf } from '../membership/unclaimed-peers.ts';
 
 /** A subvolume with bricks on the server; `up` are its bricks that are up elsewhere. */
@@ -38,7 +38,7 @@ export function setsOn({ volumes }: Cluster, { name }: ClusterServer): SharedSet
     );
 }
 
-export function whyLost({ volume: { volume }, set, up }: SharedSet): string[] {
+export function whyUnavailable({ volume: { volume }, set, up }: SharedSet): string[] {
   const name = `subvolume ${set.index + 1} of ${volume.name}`;
   const others = `${up.length} of ${set.bricks.length} bricks would be up`;
   if (toleratedLosses(volume, up) < 0) return [`the files in ${name} would become unreadable: ${others}`];
@@ -54,7 +54,7 @@ export function whyLost({ volume: { volume }, set, up }: SharedSet): string[] {
 /** Names the hosts that depend on the bricks of `server`, because they cannot reach enough of the others. */
 export function whyCutOff(cluster: Cluster, server: ClusterServer, shared: SharedSet): string[] {
   const { volume, set, up } = shared;
-  if (whyLost(shared).length > 0) return [];
+  if (whyUnavailable(shared).length > 0) return [];
   const isBlocked = (host: ServerName, member: ClusterBrick): boolean =>
     blockedToBrick(cluster, member).some(({ from }) => from === host);
   const own = set.bricks.filter((member) => member.server?.name === server.name && member.isUp !== false);
@@ -64,7 +64,7 @@ export function whyCutOff(cluster: Cluster, server: ClusterServer, shared: Share
   const dependent = [...hosts].filter(
     (host) =>
       own.some((member) => !isBlocked(host, member)) &&
-      whyLost({ ...shared, up: up.filter((member) => !isBlocked(host, member)) }).length > 0,
+      whyUnavailable({ ...shared, up: up.filter((member) => !isBlocked(host, member)) }).length > 0,
   );
   if (dependent.length === 0) return [];
   const missed = up.filter((member) => dependent.some((host) => isBlocked(host, member)));
@@ -73,22 +73,18 @@ export function whyCutOff(cluster: Cluster, server: ClusterServer, shared: Share
   ];
 }
 
-/** Offline members count as lost, because a glusterd notices their end only after most of a minute. */
 export function whyQuorumLost(cluster: Cluster, server: ClusterServer): string[] {
   const volumes = cluster.volumes.filter(({ volume }) => needsServerQuorum(volume));
   const uuid = uuidOf(cluster.servers, server);
   if (uuid === undefined || volumes.length === 0) return [];
-  const leaving = new Set([uuid, ...offlineMembers(poolWith(cluster, uuid)).map((member) => member.uuid)]);
-  const losers = new Map(
-    membersAmong(cluster.servers).flatMap(({ name, gluster }) => {
-      const quorum = isConnectedTo(gluster, uuid) ? lostQuorum(gluster, [...leaving]) : null;
-      return quorum === null ? [] : [[name, quorum] as const];
-    }),
-  );
+  const quorums = quorumsLostWithout(poolWith(cluster, uuid), uuid);
+  if (quorums.size === 0) return [];
   const stopped = volumes.flatMap((volume) =>
-    bricksOf(volume).flatMap(({ server: host, isUp }) => {
-      const quorum = host && losers.get(host.name);
-      return host && quorum && isUp !== false ? [{ volume: volume.volume, host, quorum }] : [];
+    bricksOf(volume).flatMap(({ brick, server: host, isUp }) => {
+      const quorum = quorums.get(brick.peer);
+      return quorum && isUp !== false
+        ? [{ volume: volume.volume, host: host?.name ?? brick.host, quorum }]
+        : [];
     }),
   );
   const byCount = Map.groupBy(
@@ -98,7 +94,25 @@ export function whyQuorumLost(cluster: Cluster, server: ClusterServer): string[]
   );
   return [...byCount].map(([count, alike]) => {
     const names = listNames([...new Set(alike.map(({ volume }) => volume))]);
-    const hosts = listNames([...new Set(alike.map(({ host }) => host))]);
+    const hosts = listed([...new Set(alike.map(({ host }) => host))]);
     return `GlusterFS would stop the bricks of ${names} on ${hosts}: ${count}`;
   });
+}
+
+/** By the UUID of each member that would lose its quorum. For one whose glusterd cannot be read, the view of another one counts. */
+function quorumsLostWithout(pool: readonly PoolMember[], uuid: PeerUuid): Map<PeerUuid, LostQuorum> {
+  const viewOf = ({ server }: PoolMember) => (server?.isFresh === true ? server.gluster : null);
+  const views = pool.flatMap((member) => viewOf(member) ?? []);
+  // The ratio applies to the whole pool, and older agents do not report it.
+  const percent = views.find(({ quorumPercent }) => quorumPercent !== undefined)?.quorumPercent;
+  // A glusterd takes up to a minute to notice that a peer is offline.
+  const leaving = [...new Set([uuid, ...offlineMembers(pool).map((member) => member.uuid)])];
+  const quorums = new Map<PeerUuid, LostQuorum>();
+  for (const member of pool) {
+    const view = viewOf(member) ?? views[0];
+    if (view === undefined || member.uuid === uuid || doubtsOf(view).has(uuid)) continue;
+    const quorum = lostQuorum(view, percent, leaving);
+    if (quorum !== null) quorums.set(member.uuid, quorum);
+  }
+  return quorums;
 }

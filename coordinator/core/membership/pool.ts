@@ -79,7 +79,7 @@ export function deadMembers(pool: readonly PoolMember[]): PoolMember[] {
   return offlineMembers(pool).filter(({ uuid }) => !glusters.some((gluster) => isConnectedTo(gluster, uuid)));
 }
 
-export function isConnectedTo(gluster: Gluster, uuid: PeerUuid): boolean {
+function isConnectedTo(gluster: Gluster, uuid: PeerUuid): boolean {
   return doubtsOf(gluster).get(uuid)?.isConnected ?? hasPeer({ gluster }, uuid);
 }
 

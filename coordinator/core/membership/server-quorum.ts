@@ -5,7 +5,7 @@ import type { Gluster } from '../../../shared/model/gluster.ts';
 import type { PeerUuid } from '../../../shared/model/names.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
 import type { ClusterServer } from '../cluster/cluster.ts';
-import { doubtsOf, hasPeer } from './pool.ts';
+import { doubtsOf, membersListedBy } from './pool.ts';
 
 /** Numbers of servers, including the one that counts. */
 export interface LostQuorum {
@@ -18,12 +18,15 @@ export function needsServerQuorum({ status, options }: Volume): boolean {
   return status === 'started' && options['cluster.server-quorum-type'] === 'server';
 }
 
-/** Null if the glusterd has its quorum, even without the `leaving` peers. */
-export function lostQuorum(gluster: Gluster, leaving: readonly PeerUuid[] = []): LostQuorum | null {
-  const { peers, quorumPercent } = gluster;
+/** Null if the glusterd has its quorum, even without the `leaving` members. */
+export function lostQuorum(
+  gluster: Gluster,
+  quorumPercent = gluster.quorumPercent,
+  leaving: readonly PeerUuid[] = [],
+): LostQuorum | null {
   const doubts = doubtsOf(gluster);
-  const poolSize = peers.length + 1;
-  const losses = leaving.filter((uuid) => hasPeer({ gluster }, uuid) && !doubts.has(uuid));
+  const poolSize = gluster.peers.length + 1;
+  const losses = leaving.filter((uuid) => membersListedBy(gluster).has(uuid) && !doubts.has(uuid));
   const connected = poolSize - doubts.size - losses.length;
   const needed =
     quorumPercent === undefined ? Math.floor(poolSize / 2) + 1 : Math.ceil((poolSize * quorumPercent) / 100);
@@ -31,6 +34,6 @@ export function lostQuorum(gluster: Gluster, leaving: readonly PeerUuid[] = []):
 }
 
 /** The lost quorum that keeps the bricks of `volume` on `server` down; null if there is none, or it is unknown. */
-export function stoppingQuorum(volume: Volume, { isFresh, gluster }: ClusterServer): LostQuorum | null {
+export function lostQuorumFor(volume: Volume, { isFresh, gluster }: ClusterServer): LostQuorum | null {
   return isFresh && gluster !== null && needsServerQuorum(volume) ? lostQuorum(gluster) : null;
 }

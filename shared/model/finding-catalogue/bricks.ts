@@ -41,7 +41,7 @@ export const aboutBricks = {
         cause:
           'The volume has cluster.server-quorum-type=server, so a glusterd stops its bricks while it is connected to too few servers.',
         remedy:
-          'Bring the missing servers back, or repair the network. The brick then starts automatically. To list them: gluster pool list on SERVER. If they will not return, see /usr/share/doc/mortar-cli/guide/server-quorum.md on the coordinator host.',
+          'Reconnect the servers that gluster peer status on SERVER shows as disconnected or rejected. The brick then starts automatically. If they will not return, see /usr/share/doc/mortar-cli/guide/server-quorum.md on the coordinator host.',
       },
       missing: {
         cause:
@@ -58,7 +58,17 @@ export const aboutBricks = {
     cause:
       'The brick was replaced, and GlusterFS has lost the mark that starts its heal. Its subvolume has one copy less than it seems to have.',
     remedy:
-      'Restart the heal. The brick stops for some seconds. On SERVER: gluster volume reset-brick VOLUME BRICK start && gluster volume reset-brick VOLUME BRICK BRICK commit force && sleep 10 && gluster volume heal VOLUME',
+      'Restart the heal. The brick stops for a few seconds, which can interrupt the clients of a volume with two copies. On SERVER: gluster volume reset-brick VOLUME BRICK start && gluster volume reset-brick VOLUME BRICK BRICK commit force && sleep 10 && gluster volume heal VOLUME',
+    cases: {
+      'on-root': {
+        cause: 'The brick is on the root filesystem, which a heal could fill.',
+        remedy: 'Mount its disk, or move the brick with: mortar replace-brick VOLUME BRICK.',
+      },
+      'no-source': {
+        cause: 'All data bricks of the subvolume were replaced before one of them was healed.',
+        remedy: 'Keep the old disks. Copy the files from them, or from a backup, into a mount of VOLUME.',
+      },
+    },
   },
   'brick-unknown': {
     severity: 'warning',

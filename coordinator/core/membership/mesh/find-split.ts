@@ -5,7 +5,7 @@ import { counted } from '../../../../shared/lib/counted.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
 import { listed } from '../../cluster/wording.ts';
 import type { MeshConclusion } from './conclude-mesh.ts';
-import type { Evidence } from './evidence.ts';
+import type { Evidence, Witness } from './evidence.ts';
 
 interface Split {
   readonly conclusions: readonly MeshConclusion[];
@@ -19,19 +19,13 @@ const noSplit: Split = { conclusions: [], partOf: new Map() };
 export function findSplit({ heard, about, unreachable }: Evidence, starting: ReadonlySet<ServerName>): Split {
   const isTarget = (server: ServerName): boolean => heard.has(server) && !starting.has(server);
   if (!unreachable.some(({ reading }) => isTarget(reading.server))) return noSplit;
-  const links = [...about].flatMap(([target, witnesses]) =>
-    isTarget(target) ? witnesses.map(({ observer, reading }) => ({ observer, target, reading })) : [],
-  );
-  const answered = links.filter(({ reading }) => reading.reach === 'answers');
-  const parts = partsOf(
-    new Set(links.flatMap(({ observer, target }) => [observer, target])),
-    answered.map(({ observer, target }) => [observer, target]),
-  );
+  const parts = partsOf([...about].filter(([target]) => isTarget(target)));
   // A part without failed connections from or to other parts is not cut off; too few probes are known yet.
   const cut = new Set<number>();
   const partOf = new Map(parts.flatMap((part, index) => part.map((server) => [server, index] as const)));
-  for (const { observer, target, reading } of links) {
-    if (reading.reach !== 'unreachable' || partOf.get(observer) === partOf.get(target)) continue;
+  for (const { observer, reading } of unreachable) {
+    const target = reading.server;
+    if (!isTarget(target) || partOf.get(observer) === partOf.get(target)) continue;
     cut.add(partOf.get(observer) ?? -1).add(partOf.get(target) ?? -1);
   }
   const [main, ...rest] = parts.filter((_, index) => cut.has(index));
@@ -49,14 +43,24 @@ function describe(part: readonly ServerName[], main: readonly ServerName[]): Mes
   return { code: 'network-split', subject: first ?? '', servers: [...part], sentence };
 }
 
-/** The connected parts of an undirected graph, the largest first, each sorted by name. */
-function partsOf(nodes: ReadonlySet<ServerName>, links: readonly [ServerName, ServerName][]): ServerName[][] {
-  const next = new Map<ServerName, ServerName[]>([...nodes].map((node) => [node, []]));
-  for (const [one, other] of links) {
-    next.get(one)?.push(other);
-    next.get(other)?.push(one);
+/** The groups of servers that answered probes connect, the largest first, each sorted by name. */
+function partsOf(about: readonly (readonly [ServerName, readonly Witness[]])[]): ServerName[][] {
+  const next = new Map<ServerName, ServerName[]>();
+  const neighboursOf = (server: ServerName): ServerName[] => {
+    const neighbours = next.get(server) ?? [];
+    if (neighbours.length === 0) next.set(server, neighbours);
+    return neighbours;
+  };
+  for (const [target, witnesses] of about) {
+    const ofTarget = neighboursOf(target);
+    for (const { observer, reading } of witnesses) {
+      const ofObserver = neighboursOf(observer);
+      if (reading.reach !== 'answers') continue;
+      ofTarget.push(observer);
+      ofObserver.push(target);
+    }
   }
-  const left = new Set(nodes);
+  const left = new Set(next.keys());
   const parts: ServerName[][] = [];
   for (const node of left) {
     const part = new Set([node]);

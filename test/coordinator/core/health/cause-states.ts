@@ -63,6 +63,13 @@ export const bricks = (server: string, change: Partial<Brick>, volume = ''): Cha
     ),
   }));
 
+export const quorumRatio = (quorumPercent: number, names: readonly string[]): Change =>
+  all(
+    ...names.map((name) =>
+      onServer(name, ({ gluster }) => ({ gluster: seen({ ...seenValue(gluster), quorumPercent }) })),
+    ),
+  );
+
 export const entries = (server: string, names: string[]): Change =>
   onServer(server, ({ slots }) => ({
     slots: seen(seenValue(slots).map((slot) => ({ ...slot, entries: names }))),

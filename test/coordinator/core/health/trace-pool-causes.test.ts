@@ -1,7 +1,9 @@
 // Faults of several servers at once. Each case lists the findings without a cause, which are the alarms that an operator gets.
+
 import { expect, test } from 'vitest';
+import { beginMaintenance } from '../../../../coordinator/core/maintenance/follow-maintenance.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
-import type { VolumeName } from '../../../../shared/model/names.ts';
+import type { ServerName, VolumeName } from '../../../../shared/model/names.ts';
 import {
   alikeServers,
   buildState,
@@ -11,7 +13,7 @@ import {
 } from '../../../support/cluster-builder.ts';
 import { type ChangeReading, meshViews, unreachable } from '../../../support/mesh-views.ts';
 import { sampleMount } from '../../../support/sample-mount.ts';
-import { all, bricks, type Change, films, rejected, sees, traced } from './cause-states.ts';
+import { all, bricks, type Change, films, quorumRatio, rejected, sees, traced } from './cause-states.ts';
 import { seen } from './finding-cases.ts';
 
 type Numbers = readonly number[];
@@ -88,6 +90,19 @@ test.each<[string, Fault, string[]]>([
     { change: apart([5, 6], [1, 2, 3, 4], rejected) },
     ['peer-disconnected gluster5', 'peer-disconnected gluster6'],
   ],
+  [
+    'equal sides reject each other, and only one must give up its configuration',
+    { change: apart([1, 3, 5], [2, 4, 6], rejected) },
+    [1, 3, 5].map((n) => `peer-disconnected gluster${n}`),
+  ],
+  [
+    'a wrong name on one server does not explain what the others see',
+    {
+      change: miss([2, 3], [1]),
+      reading: (from, to) => (to === 'gluster1' && from === 'gluster6' ? { address: '10.9.9.9' } : {}),
+    },
+    ['peer-disconnected gluster1', 'name-disagrees gluster1'],
+  ],
   ['stopped glusterds take the server quorum', halfStopped, glusterdsDown],
   [
     'a volume without server quorum does not depend on them',
@@ -130,6 +145,17 @@ test('a brick without server quorum gets no advice to start it, which GlusterFS 
   const { findings } = reconcile(stateOf(halfStopped), morning);
   expect(findings.find(({ code }) => code === 'brick-down')).toMatchObject({
     sentence: expect.stringMatching(/is down: gluster1 sees 3 of 6 servers, and the server quorum needs 4$/),
-    remedy: expect.stringMatching(/^Bring the missing servers back/),
+    remedy: expect.stringMatching(/^Reconnect the servers/),
   });
+});
+
+test('a maintenance does not mute the brick of another server that has lost its quorum', () => {
+  const change = all(miss([1], [6]), quorumRatio(100, ['gluster1']), bricks('gluster1', { isUp: false }));
+  const state = stateOf({ withoutGlusterd: ['gluster6'], change });
+  const request = { limitMs: 60_000, reason: null, by: 'root', total: 1 };
+  const maintenance = beginMaintenance(['gluster6' as ServerName], request, morning);
+  const { findings } = reconcile({ ...state, intent: { ...state.intent, maintenance } }, morning);
+  expect(findings.filter(({ expected }) => expected === undefined)).toMatchObject([
+    { code: 'brick-down', causedBy: [{ code: 'glusterd-down', subject: 'gluster6' }] },
+  ]);
 });

@@ -7,14 +7,11 @@ import {
   buildState,
   type ClusterSpec,
   morning,
-  onServer,
   type StateSpec,
-  seenValue,
   type VolumeSpec,
 } from '../../../support/cluster-builder.ts';
 import { type ChangeReading, meshViews, unreachable } from '../../../support/mesh-views.ts';
-import { all, bricks, type Change, sees } from '../health/cause-states.ts';
-import { seen } from '../health/finding-cases.ts';
+import { all, bricks, type Change, quorumRatio, sees } from '../health/cause-states.ts';
 
 const servers = alikeServers(4, { b1: {} });
 const replicaOn = (...numbers: number[]): VolumeSpec => ({
@@ -83,12 +80,7 @@ describe('blocked connections', () => {
 
 describe('server quorum', () => {
   const films = { ...replicaOn(1, 3, 4), options: { 'cluster.server-quorum-type': 'server' } };
-  const ratio = (quorumPercent: number): Change =>
-    all(
-      ...['gluster1', 'gluster3', 'gluster4'].map((name) =>
-        onServer(name, ({ gluster }) => ({ gluster: seen({ ...seenValue(gluster), quorumPercent }) })),
-      ),
-    );
+  const ratio = (percent: number) => quorumRatio(percent, ['gluster1', 'gluster3', 'gluster4']);
   const stops = (hosts: string, connected: number, needed: number) => [
     `GlusterFS would stop the bricks of films on ${hosts}: ${connected} of 4 servers would be connected, and the server quorum needs ${needed}`,
   ];
@@ -104,6 +96,13 @@ describe('server quorum', () => {
       {},
       sees('gluster1', 'gluster4', 'Peer in Cluster', false),
       stops('gluster1', 2, 3),
+    ],
+    ['only one agent reports the ratio', {}, quorumRatio(76, ['gluster2']), stopsAll],
+    [
+      'no other glusterd can be read',
+      { withoutGlusterd: ['gluster1', 'gluster3', 'gluster4'] },
+      all(),
+      stops('gluster1, gluster3 and gluster4', 0, 3),
     ],
     ['the volume is stopped', { volumes: { films: { ...films, status: 'stopped' } } }, ratio(100), []],
     ['the volume is in another pool', { pools: [['gluster1', 'gluster3', 'gluster4']] }, ratio(100), []],
