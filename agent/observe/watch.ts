@@ -172,6 +172,7 @@ function shortPeriodOf(name: SectionName, sections: Sections): number | null {
 
 function hasTrouble(name: SectionName, sections: Sections): boolean {
   if (name === 'filesystems') return (seen(sections.filesystems) ?? []).some(isSilent);
+  if (name === 'ports') return (seen(sections.ports) ?? []).some(({ isStalled }) => isStalled);
   if (name === 'bricks') return (seen(sections.bricks) ?? []).some(isInTrouble);
   const gluster = name === 'gluster' ? seen(sections.gluster) : null;
   if (gluster === null) return false;

@@ -1,6 +1,7 @@
 // The coordinator's whole decision logic as one pure function: it builds the view, advances running plans, starts pending work of the
 // declaration, decides for each volume, and lists the findings. It never acts; the loop saves the result and then sends the orders. Applied
 // to its own result it changes nothing, so a quiet cluster stays quiet.
+
 import { sortedByText } from '../../shared/lib/compare-text.ts';
 import type { VolumeName } from '../../shared/model/names.ts';
 import type { Order } from '../../shared/model/order.ts';
@@ -23,6 +24,7 @@ import { ordersToSend, unreadOutUntil } from './execution/orders-to-send.ts';
 import { isEmergency, judgeLevel } from './growth/level.ts';
 import { collectFindings } from './health/collect-findings.ts';
 import { followMaintenance } from './maintenance/follow-maintenance.ts';
+import { followUnfilled } from './membership/unfilled-bricks.ts';
 import { policyOf } from './plans/policy-of.ts';
 import { proposePlan } from './plans/propose-plan.ts';
 import { runningPlans } from './plans/stored-plans.ts';
@@ -57,6 +59,7 @@ export function reconcile(state: State, now: number): Reconciliation {
     bundles: pendingBundles(state, cluster, configurations, behind),
     behindSince: behind,
     missingSince: followMissing(state.missingSince, cluster),
+    unfilledSince: followUnfilled(state.unfilledSince ?? {}, cluster),
     ...(sharing === undefined ? {} : { sharing }),
     ...(current.intent === state.intent ? {} : { followed: { intent: current.intent, message } }),
     wakeAt: earliest([...wakes, staleAt(cluster)]),

@@ -66,6 +66,7 @@ export function createLiveState(start: Start) {
   let crossedSince: ReadonlyMap<VolumeName, number> = new Map();
   let emergencySince: ReadonlyMap<VolumeName, number> = new Map();
   let missingSince: State['missingSince'] = {};
+  let unfilledSince: NonNullable<State['unfilledSince']> = {};
   const returnedRuns = new Map<ServerName, { count: number; at: number }>();
   /** The last runs of servers that were removed recently. */
   const forgotten = new Map<ServerName, { run: string; at: number }>();
@@ -162,6 +163,7 @@ export function createLiveState(start: Start) {
       crossedSince,
       emergencySince,
       missingSince,
+      unfilledSince,
       returnedRuns,
       histories: start.histories(),
       dropped: start.dropped(),
@@ -248,6 +250,7 @@ export function createLiveState(start: Start) {
       crossedSince = reconciliation.crossedSince;
       emergencySince = reconciliation.emergencySince;
       missingSince = reconciliation.missingSince;
+      unfilledSince = reconciliation.unfilledSince ?? {};
     },
   };
 }

@@ -14,6 +14,8 @@ export const ListeningPort = Type.Object({
   process: Nullable(Type.String({ maxLength: 64 })),
   /** The addresses of connected hosts, sorted. Only for Gluster’s ports. */
   connected: Type.Optional(Type.Array(Type.String({ maxLength: 64 }), { maxItems: mostConnected })),
+  /** Whether a process of Gluster leaves new connections waiting, because it hangs. Missing if not, and in reports of older agents. */
+  isStalled: Type.Optional(Type.Boolean()),
 });
 export type ListeningPort = Static<typeof ListeningPort>;
 

@@ -2,15 +2,25 @@
 // included.
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
 import { compareText } from '../../../shared/lib/compare-text.ts';
 import { MortarError, systemCodeOf } from '../../../shared/lib/errors.ts';
 import { isLoopbackAddress } from '../../../shared/lib/ip-address.ts';
 import { type ListeningPort, mostConnected } from '../../../shared/model/network.ts';
 import { createSocketOwners } from './find-socket-owners.ts';
-import { type Connection, parseConnections, parseListeningSockets } from './parse-sockets.ts';
+import {
+  type Connection,
+  parseConnections,
+  parseListeningSockets,
+  parseQueuedPorts,
+} from './parse-sockets.ts';
 
 /** The limit of a report. */
 const maxPorts = 2_000;
+
+/** The kernel answers probes for a process that hangs, and queues them. A working one empties the queue at once. */
+const leastQueued = 5;
+const acceptLimitMs = 1_000;
 
 const ofGluster: ReadonlySet<string | undefined> = new Set(['glusterd', 'glusterfsd']);
 
@@ -24,16 +34,35 @@ export async function lookAtPorts(
   const connections = [...parseConnections(tcp, 'tcp'), ...parseConnections(tcp6, 'tcp6')];
   const peersOn = indexPeers(connections);
   const owners = findOwners(new Set(sockets.map((socket) => socket.inode)));
+  const glusterPorts = sockets
+    .filter(({ inode }) => ofGluster.has(owners.get(inode)?.name))
+    .map(({ port }) => port);
+  const queued = parseQueuedPorts(tcp + tcp6, leastQueued).intersection(new Set(glusterPorts));
+  const stalled = await stillQueued(queued, procDirectory);
   return sockets
     .slice(0, maxPorts)
     .map(({ inode, ...socket }) => {
       const owner = owners.get(inode);
       const connected = ofGluster.has(owner?.name) ? { connected: peersOn(socket.port) } : {};
-      return { ...socket, pid: owner?.pid ?? null, process: owner?.name ?? null, ...connected };
+      return {
+        ...socket,
+        pid: owner?.pid ?? null,
+        process: owner?.name ?? null,
+        ...connected,
+        ...(stalled.has(socket.port) && { isStalled: true }),
+      };
     })
     .sort(
       (a, b) => a.port - b.port || compareText(a.address, b.address) || compareText(a.protocol, b.protocol),
     );
+}
+
+/** Many clients connect at the same moment when a brick starts, so one look proves nothing. */
+async function stillQueued(ports: ReadonlySet<number>, procDirectory: string): Promise<ReadonlySet<number>> {
+  if (ports.size === 0) return ports;
+  await delay(acceptLimitMs);
+  const tables = (await readTable(procDirectory, 'tcp')) + (await readTable(procDirectory, 'tcp6'));
+  return ports.intersection(parseQueuedPorts(tables, leastQueued));
 }
 
 /** Returns a function that lists the other hosts that are connected to a port. A server may have ten thousand connections. */

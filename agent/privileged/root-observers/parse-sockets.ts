@@ -18,6 +18,7 @@ export interface Connection {
 
 /** The states 0A and 01 are TCP_LISTEN and TCP_ESTABLISHED of the kernel's tcp_states.h. */
 const listeningLine = /: (\w+):(\w+) \S+ 0A(?: +\S+){5} +(\d+)/g;
+const queueLine = /: \w+:(\w+) \S+ 0A \w+:(\w+)/g;
 const establishedLine = /: \w+:(\w+) (\w+):\w+ 01 /g;
 
 /** Returns the listening sockets in the text of /proc/net/tcp or tcp6. Invalid lines are skipped. */
@@ -27,6 +28,12 @@ export function parseListeningSockets(text: string, protocol: 'tcp' | 'tcp6'): L
     const port = Number.parseInt(hexPort, 16);
     return address !== null && port > 0 ? { protocol, address, port, inode: Number(inode) } : [];
   });
+}
+
+/** Returns the listening ports in the same text on which at least `least` connections wait to be accepted. */
+export function parseQueuedPorts(text: string, least: number): Set<number> {
+  const queued = text.matchAll(queueLine).filter(([, , count = '']) => Number.parseInt(count, 16) >= least);
+  return new Set(queued.map(([, port = '']) => Number.parseInt(port, 16)));
 }
 
 /** Returns the connections in the same text, whichever side opened them. */

@@ -14,6 +14,8 @@ export type MissingSince = Readonly<Record<string, number>>;
 export interface PoolCondition {
   readonly now: number;
   readonly missingSince: MissingSince;
+  /** The bricks that stay unfilled, by `brickKey`. */
+  readonly unfilled?: readonly string[];
 }
 
 /** Whether `member`, a brick of the volume `id`, is up; null if unknown. `isDead`: its server is offline and unreachable. */
@@ -27,7 +29,7 @@ export function isBrickUp(
   if (isDead) return false;
   if (!server.isFresh) return null;
   if (!isMissing) return seen?.isUp ?? null;
-  return now - (missingSince[keyOf(id, brick)] ?? now) >= missingLimitMs ? false : null;
+  return now - (missingSince[brickKey(id, brick)] ?? now) >= missingLimitMs ? false : null;
 }
 
 /** Updates `before` with the bricks that are missing in `cluster`, and removes those that are back. */
@@ -35,7 +37,7 @@ export function followMissing(before: MissingSince, { volumes, now }: Cluster): 
   return Object.fromEntries(
     volumes.flatMap((volume) =>
       missingIn(volume).map(({ brick }) => {
-        const key = keyOf(volume.volume.id, brick);
+        const key = brickKey(volume.volume.id, brick);
         // Limits the time to now, in case the clock was set back.
         return [key, Math.min(before[key] ?? now, now)] as const;
       }),
@@ -45,6 +47,6 @@ export function followMissing(before: MissingSince, { volumes, now }: Cluster): 
 
 const missingIn = searchSubvolumes(({ bricks }) => bricks.filter(({ isMissing }) => isMissing));
 
-function keyOf(id: VolumeId, brick: ClusterBrick['brick']): string {
+export function brickKey(id: VolumeId, brick: ClusterBrick['brick']): string {
   return `${id} ${brickSpec(brick)}`;
 }

@@ -66,6 +66,8 @@ export interface State {
   readonly emergencySince: ReadonlyMap<VolumeName, number>;
   /** Since when bricks are missing on online servers. */
   readonly missingSince: MissingSince;
+  /** Since when bricks lack most files of their set. */
+  readonly unfilledSince?: MissingSince;
   /**
    * The use of each subvolume: one sample per minute for the current hour, and one value per hour for the four weeks before. Histories are
    * immutable. Nothing is added while the space of a subvolume is unknown.
@@ -103,6 +105,7 @@ export interface Reconciliation {
   readonly crossedSince: ReadonlyMap<VolumeName, number>;
   readonly emergencySince: ReadonlyMap<VolumeName, number>;
   readonly missingSince: MissingSince;
+  readonly unfilledSince?: MissingSince;
   /** Changes to the running maintenance that must be saved, and what has ended; omitted if nothing has changed. */
   readonly followed?: { readonly intent: ClusterIntent; readonly message: string | null };
   /** The shares without deleted ones that have left nothing in their volume; omitted if nothing has changed. */

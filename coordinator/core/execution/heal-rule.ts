@@ -12,8 +12,8 @@ import { brickSpec, type Cluster, type ClusterBrick, serverNamed, volumeById } f
 import { ageOf } from '../cluster/server-clock.ts';
 import { listBricks } from '../cluster/wording.ts';
 import { unhealed } from '../gates/heal-backlog.ts';
-import { lastCounted } from '../gates/unfilled-bricks.ts';
 import { type BrickInSet, findBrick } from '../membership/brick-in-set.ts';
+import { lastCounted } from '../membership/unfilled-bricks.ts';
 import { latestPossibleEnd } from './latest-possible-end.ts';
 import { running, type StepObservation, type StepRule, unknown, type WorkDone } from './step-rule.ts';
 

@@ -4,7 +4,7 @@ import { mostPendingHeals } from '../../../shared/model/brick.ts';
 import type { VolumeKind } from '../../../shared/model/volume.ts';
 import type { ClusterBrick, ClusterVolume } from '../cluster/cluster.ts';
 import { listBricks } from '../cluster/wording.ts';
-import { describeUnfilled, unfilledBricks } from './unfilled-bricks.ts';
+import { describeUnfilled, unfilledBricks } from '../membership/unfilled-bricks.ts';
 
 /** The difference between the indices of such a set that is normal without pending heals. */
 const marksInFlight = 64;

@@ -11,6 +11,7 @@ import { listBricks } from '../cluster/wording.ts';
 import { allowCommand, allowOption, withPeerNames } from '../membership/allow-list.ts';
 import { type BrickInSet, livenessOf, toleratedLosses } from '../membership/brick-in-set.ts';
 import { deadMembers, poolOf } from '../membership/pool.ts';
+import { describeUnfilled, hasAllFiles, unfilledBricks } from '../membership/unfilled-bricks.ts';
 import { closedOf, type GateName, type Gates, gateTable } from './gate-table.ts';
 import {
   describeUnknownBacklog,
@@ -20,7 +21,6 @@ import {
   mayStart,
   unknownBacklog,
 } from './heal-backlog.ts';
-import { describeUnfilled, hasAllFiles, unfilledBricks } from './unfilled-bricks.ts';
 import { whyUnsupported } from './unsupported-volume.ts';
 import {
   closedGates,
@@ -86,7 +86,7 @@ const replacementGates: Gates<GateName<'replacement'>, Question> = {
     const { length } = poolOf(cluster, volume);
     const dead = givenUp.members.length;
     if (dead < 2 || 2 * (length - dead) > length) return null;
-    return `only ${length - dead} of the ${length} servers of the pool are online: the others may be cut off, not dead`;
+    return `only ${length - dead} of the ${length} servers of the pool are online: the others may be cut off, not dead. If they are dead, add servers until a majority is online`;
   },
 
   /** A live brick may have data that is still to be healed to the others. So may the one to replace, even if its process has ended. */

@@ -7,8 +7,8 @@ import { searchSubvolumes } from '../cluster/search-subvolumes.ts';
 import type { State } from '../cluster/state.ts';
 import { listBricks } from '../cluster/wording.ts';
 import { healBacklog } from '../gates/heal-backlog.ts';
-import { hasAllFiles, unfilledBricks } from '../gates/unfilled-bricks.ts';
 import { whyUnsupported } from '../gates/unsupported-volume.ts';
+import { hasAllFiles, unfilledBricks } from '../membership/unfilled-bricks.ts';
 import { makeFinding } from './make-finding.ts';
 import { isBeingChanged, isBeingHealed } from './plan-findings.ts';
 import { neededBricks } from './volume-condition.ts';
@@ -55,8 +55,12 @@ function findHeals(state: State, whole: ClusterVolume): Finding[] {
   if (volume.kind === 'distribute') return [];
   const waiting = backlogIn(whole);
   if (waiting.length === 0 || isBeingChanged(state, volume)) return [];
+  const daemon = volume.options[`cluster.${volume.kind === 'disperse' ? 'disperse-' : ''}self-heal-daemon`];
+  const as = /^(off|disable|false|no|0)$/i.test(daemon ?? '') ? 'disabled' : undefined;
   return [
-    makeFinding('heals-waiting', volume.name, `${volume.name} has pending heals on ${listBricks(waiting)}`),
+    makeFinding('heals-waiting', volume.name, `${volume.name} has pending heals on ${listBricks(waiting)}`, {
+      as,
+    }),
   ];
 }
 
@@ -74,10 +78,11 @@ const forgottenIn = searchSubvolumes(({ bricks }, volume): Finding[] => {
   // If all roots are dirty, clients are changing them, and the counts are from different moments.
   if (!isIdle || bricks.every(({ seen }) => seen?.isRootDirty !== false)) return [];
   const unfilled = unfilledBricks(bricks);
+  const ofKind = volume.kind === 'disperse' ? 'dispersed' : undefined;
   return unfilled.map(({ brick, server, filesystem }) => {
     const spec = brickSpec(brick);
     const sentence = `the brick ${spec} of ${volume.name} lacks most files of its subvolume, and no heal is pending`;
-    const ofDisk = filesystem?.isRoot === false ? undefined : 'on-root';
+    const ofDisk = filesystem?.isRoot === false ? ofKind : 'on-root';
     const as = hasAllFiles(volume, bricks, unfilled) ? ofDisk : 'no-source';
     return makeFinding('brick-not-healed', spec, sentence, {
       as,

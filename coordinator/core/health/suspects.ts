@@ -262,7 +262,9 @@ function bricksBehindMount(subject: string, cluster: Cluster): Suspects {
       ...volume.subvolumes.flatMap(({ index }) =>
         named('subvolume-down', `${volume.volume.name}/${index + 1}`),
       ),
-      ...bricksOf(volume).flatMap(({ brick }) => named('brick-down', brickSpec(brick))),
+      ...bricksOf(volume).flatMap(({ brick, isUp }) =>
+        isUp ? [] : named(isUp === null ? 'brick-unknown' : 'brick-down', brickSpec(brick)),
+      ),
     ],
     concludeMesh(cluster).filter(isBlocked),
   ];

@@ -15,13 +15,20 @@ import {
   unknownBacklog,
   whyNotCompared,
 } from '../gates/heal-backlog.ts';
-import { describeUnfilled, unfilledBricks } from '../gates/unfilled-bricks.ts';
 import { neededBricks } from '../health/volume-condition.ts';
 import { toleratedLosses } from '../membership/brick-in-set.ts';
 import { knownNames } from '../membership/known-names.ts';
 import { whyReachUnknown } from '../membership/mesh/unreachable-pairs.ts';
+import { describeUnfilled, unfilledBricks } from '../membership/unfilled-bricks.ts';
 import { runningPlans } from '../plans/stored-plans.ts';
-import { type SharedSet, setsOn, whyCutOff, whyQuorumLost, whyUnavailable } from './lost-access.ts';
+import {
+  type SharedSet,
+  setsOn,
+  whyCutOff,
+  whyImpaired,
+  whyQuorumLost,
+  whyUnavailable,
+} from './lost-access.ts';
 
 export interface Outage {
   /** Why the server must not go down now, one sentence each; empty if it may. */
@@ -50,6 +57,7 @@ export function findObstacles(state: State, cluster: Cluster, server: ClusterSer
     ...otherMaintenance(state, server),
     ...(unknown === null ? [] : [unknown]),
     ...sets.flatMap(whyUnavailable),
+    ...sets.flatMap(whyImpaired),
     ...sets.flatMap((set) => whyCutOff(cluster, server, set)),
     ...whyQuorumLost(cluster, server),
     ...pendingHeals(cluster, server),

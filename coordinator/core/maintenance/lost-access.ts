@@ -2,6 +2,7 @@
 // reached, or GlusterFS would stop them.
 import type { PeerUuid, ServerName } from '../../../shared/model/names.ts';
 import {
+  brickSpec,
   bricksOf,
   type Cluster,
   type ClusterBrick,
@@ -49,6 +50,25 @@ export function whyUnavailable({ volume: { volume }, set, up }: SharedSet): stri
   return volume.kind === 'disperse'
     ? [`${name} would become read-only: ${others}, and writing needs ${needed}`]
     : [`${name} would go offline: ${others}, and its quorum needs ${needed}`];
+}
+
+/** Names the remaining bricks that are up but cannot stand in for those on the server. */
+export function whyImpaired(shared: SharedSet): string[] {
+  const { volume, set, up } = shared;
+  // Btrfs reports no inodes at all.
+  const isFull = ({ freeBytes, filesystem }: ClusterBrick): boolean =>
+    freeBytes === 0 || (filesystem?.inodesFree === 0 && filesystem.inodes > 0);
+  const isWritable =
+    whyUnavailable({ ...shared, up: set.bricks.filter((member) => !isFull(member)) }).length === 0;
+  const faultOf = (member: ClusterBrick): string | null => {
+    // Clients that connect ask glusterd for the port of the brick.
+    if (member.server?.gluster === null) return `glusterd on ${member.server.name} does not respond`;
+    return isWritable && isFull(member) ? `${brickSpec(member.brick)} is full` : null;
+  };
+  const sound = up.filter((member) => faultOf(member) === null);
+  if (whyUnavailable(shared).length > 0 || whyUnavailable({ ...shared, up: sound }).length === 0) return [];
+  const faults = new Set(up.flatMap((member) => faultOf(member) ?? []));
+  return [`writes to subvolume ${set.index + 1} of ${volume.volume.name} could fail: ${listed([...faults])}`];
 }
 
 /** Names the hosts that depend on the bricks of `server`, because they cannot reach enough of the others. */

@@ -7,6 +7,7 @@ import type { Brick } from '../../../shared/model/brick.ts';
 import type { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
 import { answering } from '../../../shared/model/filesystem.ts';
 import type { ServerName, Zone } from '../../../shared/model/names.ts';
+import type { ListeningPort } from '../../../shared/model/network.ts';
 import { isUnderWay } from '../../../shared/model/plan.ts';
 import type { Beat } from '../../../shared/model/report.ts';
 import { type Section, seen } from '../../../shared/model/section.ts';
@@ -18,6 +19,7 @@ import { promisesAmong } from '../cluster/share-promises.ts';
 import { isUseKnown } from '../cluster/share-use.ts';
 import type { ServerState, State } from '../cluster/state.ts';
 import { findDead } from '../membership/mesh/find-gone.ts';
+import { lastingUnfilled } from '../membership/unfilled-bricks.ts';
 import { ownersAmong } from './brick-places.ts';
 import { mapInNameOrder } from './in-name-order.ts';
 import { freshUntil, isFresh } from './server-online.ts';
@@ -33,7 +35,8 @@ export function viewCluster(state: State, now: number): Cluster {
   const servers = viewServers(state, now);
   const dead = findDead(servers, now);
   const owners = ownersAmong(servers, dead);
-  const volumes = viewVolumes(servers, owners, { now, missingSince: state.missingSince });
+  const unfilled = lastingUnfilled(state.unfilledSince ?? {}, now);
+  const volumes = viewVolumes(servers, owners, { now, missingSince: state.missingSince, unfilled });
   const slots = keepLast(() => viewSlots(servers, volumes, owners));
   const serversWithUnknownSlots = keepLast(() => findUnknownSlots(state, servers));
   return {
@@ -99,7 +102,7 @@ const viewServer = memoizeLast(
     isFresh: boolean,
   ): ClusterServer => {
     const { name, report } = state;
-    const { gluster, filesystems, bricks } = report.sections;
+    const { gluster, filesystems, bricks, ports } = report.sections;
     return {
       name,
       state,
@@ -114,7 +117,11 @@ const viewServer = memoizeLast(
         seen(filesystems) ?? none,
         beatAfter(filesystems, state)?.filesystems ?? none,
       ),
-      bricks: bricksAfter(seen(bricks) ?? none, beatAfter(bricks, state)?.bricks ?? none),
+      bricks: bricksAfter(
+        seen(bricks) ?? none,
+        beatAfter(bricks, state)?.bricks ?? none,
+        stalledAmong(seen(ports) ?? none),
+      ),
     };
   },
 );
@@ -146,11 +153,23 @@ const filesystemsAfter = memoizeLast((reported: Reported, news: Beat['filesystem
   }),
 );
 
-const bricksAfter = memoizeLast((reported: readonly Brick[], news: Beat['bricks']) =>
-  renew(bricksByPlace(reported), news, placeOfBrick, (brick, { isUp }) =>
-    isUp === brick.isUp ? brick : { ...brick, isUp },
-  ),
+const bricksAfter = memoizeLast(
+  (reported: readonly Brick[], news: Beat['bricks'], stalled: readonly number[]) => {
+    const bricks = renew(bricksByPlace(reported), news, placeOfBrick, (brick, { isUp }) =>
+      isUp === brick.isUp ? brick : { ...brick, isUp },
+    );
+    if (stalled.length === 0) return bricks;
+    // A process that hangs is neither up nor down.
+    return bricks.map((brick) =>
+      brick.isUp && stalled.includes(brick.port ?? 0) ? { ...brick, isUp: null } : brick,
+    );
+  },
 );
+
+const stalledAmong = memoize((ports: readonly ListeningPort[]): readonly number[] => {
+  const stalled = ports.filter(({ isStalled }) => isStalled).map(({ port }) => port);
+  return stalled.length === 0 ? none : stalled;
+});
 
 const placeOfFilesystem = ({ mountPoint }: { readonly mountPoint: string }): string => mountPoint;
 const placeOfBrick = ({ path }: { readonly path: string }): string => path;

@@ -13,7 +13,7 @@ import {
   type VolumeBrick,
 } from '../../../shared/model/volume.ts';
 import { brickSpace, unknownSpace } from '../cluster/brick-space.ts';
-import { isBrickUp, type PoolCondition } from '../cluster/brick-up.ts';
+import { brickKey, isBrickUp, type PoolCondition } from '../cluster/brick-up.ts';
 import type { ClusterBrick, ClusterServer, ClusterVolume } from '../cluster/cluster.ts';
 import { memoizeVolumeGroups, retainVolumes } from '../cluster/volume-cache.ts';
 import { quotaOf } from '../cluster/volume-quota.ts';
@@ -30,8 +30,9 @@ export function viewVolumes(
   const merged = mergeVolumes(servers);
   retainVolumes(merged.map(({ volume }) => volume));
   const byName = Map.groupBy(merged, ({ volume }) => volume.name);
-  // Whether missing bricks are down depends on the time too, so those of their volumes are not cached.
-  const unsettled = new Set(Object.keys(condition.missingSince).map((key) => key.slice(0, key.indexOf(' '))));
+  // The state of missing and unfilled bricks depends on the time too, so those of their volumes are not cached.
+  const timed = [...Object.keys(condition.missingSince), ...(condition.unfilled ?? [])];
+  const unsettled = new Set(timed.map((key) => key.slice(0, key.indexOf(' '))));
   const viewBricks = (volume: Volume): readonly ClusterBrick[] => {
     const own = ownersOf(volume, owners);
     if (!unsettled.has(volume.id)) return viewSettledBricks(volume, own);
@@ -87,6 +88,7 @@ function viewBrick(
     inodesFree: filesystem?.inodesFree ?? null,
     sharedBy,
     isUp: isBrickUp(volume.id, place, owner?.isDead === true, condition),
+    ...(condition.unfilled?.includes(brickKey(volume.id, brick)) && { staysUnfilled: true }),
   };
 }
 

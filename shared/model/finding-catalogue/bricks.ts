@@ -53,19 +53,23 @@ export const aboutBricks = {
   },
   'brick-not-healed': {
     severity: 'warning',
-    // The self-heal daemons look for work every ten minutes.
-    graceMs: 15 * minuteMs,
+    // Between two steps of a heal, the index can be empty for a minute.
+    graceMs: 5 * minuteMs,
     cause:
-      'The brick was replaced, and GlusterFS has lost the mark that starts its heal. Its subvolume has one copy less than it seems to have.',
+      'The brick was replaced, wiped, or added to a stopped volume, and nothing marks it for a heal. Its subvolume has one copy less than it seems to have.',
     remedy:
       'Restart the heal. The brick stops for a few seconds, which can interrupt the clients of a volume with two copies. On SERVER: gluster volume reset-brick VOLUME BRICK start && gluster volume reset-brick VOLUME BRICK BRICK commit force && sleep 10 && gluster volume heal VOLUME',
     cases: {
+      dispersed: {
+        cause: 'The brick was replaced or wiped, and its files are not in the heal index.',
+        remedy: 'Start a full heal. Run: gluster volume heal VOLUME full',
+      },
       'on-root': {
         cause: 'The brick is on the root filesystem, which a heal could fill.',
         remedy: 'Mount its disk, or move the brick with: mortar replace-brick VOLUME BRICK.',
       },
       'no-source': {
-        cause: 'All data bricks of the subvolume were replaced before one of them was healed.',
+        cause: 'Too many bricks of the subvolume were replaced or wiped before they were healed.',
         remedy: 'Keep the old disks. Copy the files from them, or from a backup, into a mount of VOLUME.',
       },
     },
@@ -77,7 +81,7 @@ export const aboutBricks = {
     cause:
       'The brick process hangs, usually on a disk that does not respond, or its file under /run/gluster/vols cannot be read.',
     remedy:
-      'On that server, check the kernel log (dmesg) and whether the process hangs (state D in: ps -C glusterfsd -o pid,stat,args). VOLUME is not changed until the state of the brick is known.',
+      'On that server, check the kernel log (dmesg) and whether the process hangs (state D or T in: ps -C glusterfsd -o pid,stat,args). If the disk works, kill that process and start the brick again. VOLUME is not changed until the state of the brick is known.',
   },
   'brick-unmounted': {
     severity: 'critical',

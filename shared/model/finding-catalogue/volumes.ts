@@ -96,6 +96,12 @@ export const aboutVolumes = {
     cause: 'A brick was down for a long time, its server lost power, or the self-heal daemon does not work.',
     remedy:
       'First, list the files in split-brain: gluster volume heal VOLUME info split-brain. For each, choose the copy to keep, such as the newest: gluster volume heal VOLUME split-brain latest-mtime FILE. If a server has crashed or lost power, follow /usr/share/doc/mortar-cli/guide/missing-copies.md on the coordinator host. Otherwise, start the self-heal daemon, which heals all other files. Run: gluster volume start VOLUME force',
+    cases: {
+      disabled: {
+        cause: 'The self-heal daemon is turned off for this volume.',
+        remedy: 'Turn it on. Run: gluster volume heal VOLUME enable',
+      },
+    },
   },
   'copies-together': {
     severity: 'warning',

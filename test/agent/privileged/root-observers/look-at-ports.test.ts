@@ -1,6 +1,8 @@
 // Listening ports: those that this very process opens, and the kernel's text in all its forms.
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { createServer, type Server } from 'node:net';
+import { connect, createServer, type Server } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';
@@ -36,6 +38,24 @@ test('a port that this process listens on is seen, with its process', async () =
     pid: process.pid,
     process: expect.any(String),
   });
+});
+
+test('the port of a brick is stalled while its process accepts no connections', async () => {
+  const program = `process.title = 'glusterfsd';
+    const server = require('node:net').createServer().listen(0, '127.0.0.1', () => process.stdout.write(String(server.address().port)));`;
+  const brick = spawn(process.execPath, ['--eval', program]);
+  cleanups.push(() => brick.kill('SIGKILL'));
+  const port = Number(await once(brick.stdout, 'data'));
+  const isStalled = async () => (await lookAtPorts()).find((one) => one.port === port)?.isStalled;
+  brick.kill('SIGSTOP');
+  for (let probe = 0; probe < 10; probe += 1) {
+    const socket = connect(port, '127.0.0.1');
+    await once(socket, 'connect');
+    socket.destroy();
+  }
+  expect(await isStalled()).toBe(true);
+  brick.kill('SIGCONT');
+  await expect.poll(isStalled).toBeUndefined();
 });
 
 test('without IPv6 the others are seen, and a socket without a visible owner is listed without one', async () => {

@@ -6,7 +6,7 @@ import type { Gluster, Unread } from '../../../../shared/model/gluster.ts';
 import type { Report } from '../../../../shared/model/report.ts';
 import { splitRemedy } from '../../../../shared/model/split-remedy.ts';
 import { buildState, morning, onServer, seenValue } from '../../../support/cluster-builder.ts';
-import { all, type Change } from './cause-states.ts';
+import { all, bricks, type Change } from './cause-states.ts';
 import { configured } from './configuration-cases.ts';
 import { clusterWith, seen } from './finding-cases.ts';
 
@@ -46,7 +46,19 @@ function readOnly(type: string): State {
   return buildState({ servers: { ...servers, gluster2 }, volumes }, { change });
 }
 
+function healingWith(options: Record<string, string>): State {
+  const { servers, volumes } = clusterWith();
+  const change = bricks('gluster1', { pendingHeals: 7 });
+  return buildState({ servers, volumes: { vol1: { ...volumes.vol1!, options } } }, { change });
+}
+
 test.each<[string, string, State, string | null]>([
+  [
+    'the self-heal daemon is turned off',
+    'heals-waiting',
+    healingWith({ 'cluster.self-heal-daemon': 'disable' }),
+    'Run: gluster volume heal vol1 enable',
+  ],
   [
     'a read-only disk with XFS',
     'disk-read-only',

@@ -209,6 +209,18 @@ test.each<[string, () => State, string[]]>([
     ['network-split gluster3', 'mount-not-answering gluster2:/mnt/big <- network-split gluster3'],
   ],
   [
+    'a mount that waits for a hanging brick',
+    () =>
+      buildState(
+        { servers, volumes: big },
+        { change: all(bricks('gluster3', { isUp: null }), hangingMount) },
+      ),
+    [
+      'mount-not-answering gluster2:/mnt/big <- brick-unknown gluster3:/bricks/b2/big',
+      'brick-unknown gluster3:/bricks/b2/big',
+    ],
+  ],
+  [
     'a mount of a volume of which a subvolume is offline',
     () =>
       buildState(

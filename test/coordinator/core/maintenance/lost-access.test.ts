@@ -7,11 +7,14 @@ import {
   buildState,
   type ClusterSpec,
   morning,
+  onServer,
   type StateSpec,
+  seenValue,
   type VolumeSpec,
 } from '../../../support/cluster-builder.ts';
 import { type ChangeReading, meshViews, unreachable } from '../../../support/mesh-views.ts';
 import { all, bricks, type Change, quorumRatio, sees } from '../health/cause-states.ts';
+import { seen } from '../health/finding-cases.ts';
 
 const servers = alikeServers(4, { b1: {} });
 const replicaOn = (...numbers: number[]): VolumeSpec => ({
@@ -75,6 +78,41 @@ describe('blocked connections', () => {
   test('the only other server cannot be reached', () => {
     const pair = alikeServers(2, { b1: {} });
     expect(obstaclesWith(cutOff('gluster1'), replicaOn(1, 2), pair)).toEqual(lost('gluster2', 'gluster1'));
+  });
+});
+
+describe('bricks that are up but impaired', () => {
+  const full = { b1: { freePercent: 0 } };
+  const fails = (why: string) => [`writes to subvolume 1 of films could fail: ${why}`];
+  const volumes = { films: replicaOn(1, 2, 3) };
+
+  test.each<[string, Partial<ClusterSpec>, string[]]>([
+    [
+      'another brick is full',
+      { servers: { ...servers, gluster3: full } },
+      fails('gluster3:/bricks/b1/films is full'),
+    ],
+    ['its own brick is full', { servers: { ...servers, gluster2: full } }, []],
+    ['all bricks are full', { servers: alikeServers(4, full) }, []],
+    [
+      'another glusterd does not respond',
+      { withoutGlusterd: ['gluster3'] },
+      fails('glusterd on gluster3 does not respond'),
+    ],
+    [
+      'enough others remain',
+      { withoutGlusterd: ['gluster3'], volumes: { films: replicaOn(1, 2, 3, 4) } },
+      [],
+    ],
+  ])('%s', (_, cluster, obstacles) => {
+    expect(obstaclesIn({ servers, volumes, ...cluster }, {})).toEqual(obstacles);
+  });
+
+  test('the process of another brick hangs', () => {
+    const change = onServer('gluster3', ({ ports }) => ({
+      ports: seen(seenValue(ports).map((port) => ({ ...port, isStalled: true }))),
+    }));
+    expect(obstaclesIn({ servers, volumes }, { change })[0]).toMatch(/would go offline: 1 of 3 bricks/);
   });
 });
 

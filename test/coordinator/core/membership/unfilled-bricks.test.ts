@@ -1,9 +1,10 @@
 // A new brick whose heal GlusterFS has forgotten is up and has no pending heals, but it is not a copy.
 
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { bricksOf } from '../../../../coordinator/core/cluster/cluster.ts';
 import { whyHealsPending } from '../../../../coordinator/core/gates/heal-backlog.ts';
 import { foreseeOutage } from '../../../../coordinator/core/maintenance/foresee-outage.ts';
+import { unfilledLimitMs } from '../../../../coordinator/core/membership/unfilled-bricks.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { Brick } from '../../../../shared/model/brick.ts';
@@ -11,7 +12,7 @@ import type { AbsolutePath } from '../../../../shared/model/names.ts';
 import { alikeServers, buildState, morning } from '../../../support/cluster-builder.ts';
 import { brick, data, healthy, preview, replica, withDeadDisk } from '../../../support/replacement-cases.ts';
 import { withUnfilled } from '../../../support/section-changes.ts';
-import { all, bricks } from '../health/cause-states.ts';
+import { all, bricks, type Change } from '../health/cause-states.ts';
 
 const unfilled = 'most files are missing on gluster1:/bricks/b1/vol1-1 (to see why: mortar health)';
 
@@ -19,7 +20,7 @@ test.each<[string, Partial<Brick>, string | null]>([
   ['is empty', {}, unfilled],
   ['has less than half of the files', { held: [29] }, unfilled],
   ['is written to, and was counted earlier', { held: [30] }, null],
-  ['has a clean root directory', { isRootDirty: false }, null],
+  ['has a clean root directory, and has only just fallen behind', { isRootDirty: false }, null],
   ['could not be counted', { held: null }, null],
 ])('moves of files and shutdowns beside a brick that %s', (_, seen, why) => {
   const state = buildState(healthy, { change: withUnfilled('gluster1', seen) });
@@ -78,4 +79,36 @@ test.each([
 ])('the remedy if the heal %s', (_, cluster, seen, remedy) => {
   const { findings } = reconcile(buildState(cluster, seen), morning);
   expect(findings.find(({ code }) => code === 'brick-not-healed')?.remedy).toMatch(remedy);
+});
+
+describe('a brick with a clean root directory', () => {
+  const empty = withUnfilled('gluster1', { isRootDirty: false });
+  const othersDown = all(empty, bricks('gluster2', { isUp: false }), bricks('gluster3', { isUp: false }));
+  const source = all(empty, bricks('gluster1', { pendingHeals: 5 }));
+
+  /** Whether gluster1 has an unfilled brick after one activation for each change, half of the limit apart. */
+  function isUnfilledAfter(changes: readonly Change[]): boolean {
+    let unfilledSince = {};
+    let isUnfilled = false;
+    for (const [at, change] of changes.entries()) {
+      const now = morning + (at * unfilledLimitMs) / 2;
+      const state = buildState(healthy, { now, change, rest: { unfilledSince } });
+      const cluster = viewCluster(state, now);
+      isUnfilled = foreseeOutage(state, cluster, cluster.servers[1]!).obstacles.includes(unfilled);
+      unfilledSince = reconcile(state, now).unfilledSince ?? {};
+    }
+    return isUnfilled;
+  }
+
+  test.each<[string, Change[], boolean]>([
+    ['is unfilled if it stays behind', [empty, empty, empty], true],
+    ['is not unfilled earlier', [empty, empty], false],
+    ['is not unfilled if it has caught up in between', [empty, all(), empty, empty], false],
+    ['is filled as soon as it catches up', [empty, empty, empty, all()], false],
+    ['may be ahead of bricks that are down', [othersDown, othersDown, othersDown], false],
+    ['may be ahead of bricks that it heals', [source, source, source], false],
+    ['stays unfilled when the others stop', [empty, empty, empty, othersDown, othersDown], true],
+  ])('%s', (_, changes, expected) => {
+    expect(isUnfilledAfter(changes)).toBe(expected);
+  });
 });
