@@ -112,8 +112,8 @@ function whyOthersUnfilled(
   isDead: boolean,
 ): string | null {
   const unfilled = unfilledBricks([member, ...others]);
-  const isUseless = isDead || unfilled.includes(member);
-  if (isUseless && hasAllFiles(volume, others, unfilled)) return null;
+  const isDeadOrUnfilled = isDead || unfilled.includes(member);
+  if (isDeadOrUnfilled && hasAllFiles(volume, others, unfilled)) return null;
   return describeUnfilled(unfilled.filter((each) => each !== member));
 }
 

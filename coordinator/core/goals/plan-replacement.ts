@@ -10,7 +10,7 @@ import { startsFullHeal } from '../execution/heal-rule.ts';
 import { hasOnlyCopies, mayStart, whyNotCompared } from '../gates/heal-backlog.ts';
 import { brickHost } from '../membership/brick-host.ts';
 import { type BrickInSet, livenessOf } from '../membership/brick-in-set.ts';
-import { hasAllFiles } from '../membership/unfilled-bricks.ts';
+import { hasAllFiles, holdsUnderHalf } from '../membership/unfilled-bricks.ts';
 import type { ChosenBrick } from '../placement/brick-set.ts';
 import { type Placement, placeReplacement } from '../placement/place-bricks.ts';
 import { type PlacementInput, requestReplacement } from '../placement/placement-request.ts';
@@ -90,11 +90,14 @@ function warnOfLoss({ volume: { volume }, found: { member } }: ReplacementInput)
   return `${brickSpec(member.brick)} last reported pending heals: data that the other bricks lack is lost, unless it starts again before the replacement`;
 }
 
-/** Without the count of the old brick, nothing proves that the others are complete. A crashed client also leaves a dirty root, so this only warns. */
+/** Only a warning: a crashed client also leaves a dirty root, and the old brick may only have missed deletions. */
 function warnOfUnfilled({ volume: { volume }, found: { member, others } }: ReplacementInput): string | null {
-  const dirty = others.filter(({ seen }) => seen?.isRootDirty === true);
-  if (dirty.length === 0 || member.seen?.held != null || hasAllFiles(volume, others, dirty)) return null;
-  return `the heal of ${listBricks(dirty)} may be incomplete: check the files there, and keep the disk of ${brickSpec(member.brick)}`;
+  const isUncounted = member.seen?.held == null;
+  const doubtful = others.filter((other) =>
+    isUncounted ? other.staysUnfilled || other.seen?.isRootDirty : holdsUnderHalf(other, member),
+  );
+  if (member.isUp === true || doubtful.length === 0 || hasAllFiles(volume, others, doubtful)) return null;
+  return `the heal of ${listBricks(doubtful)} may be incomplete: check the files there, and keep the disk of ${brickSpec(member.brick)}`;
 }
 
 /** Only a warning, because replacements must keep working during an upgrade. */

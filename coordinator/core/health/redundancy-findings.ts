@@ -8,7 +8,7 @@ import type { State } from '../cluster/state.ts';
 import { listBricks } from '../cluster/wording.ts';
 import { healBacklog } from '../gates/heal-backlog.ts';
 import { whyUnsupported } from '../gates/unsupported-volume.ts';
-import { hasAllFiles, unfilledBricks } from '../membership/unfilled-bricks.ts';
+import { hasAllFiles, unevenSets, unfilledBricks } from '../membership/unfilled-bricks.ts';
 import { makeFinding } from './make-finding.ts';
 import { isBeingChanged, isBeingHealed } from './plan-findings.ts';
 import { neededBricks } from './volume-condition.ts';
@@ -70,13 +70,15 @@ const backlogIn = searchSubvolumes(({ bricks }, { kind }) =>
 
 /** A plan restarts a forgotten heal itself. */
 function findUnfilled(state: State, whole: ClusterVolume): Finding[] {
-  return forgottenIn(whole).filter(({ subject }) => !isBeingHealed(state, whole.volume, subject));
+  return unevenSets(whole)
+    .flatMap((set) => findForgotten(whole.volume, set))
+    .filter(({ subject }) => !isBeingHealed(state, whole.volume, subject));
 }
 
-const forgottenIn = searchSubvolumes(({ bricks }, volume): Finding[] => {
+function findForgotten(volume: Volume, { bricks }: Subvolume): Finding[] {
   const isIdle = bricks.every(({ isUp, seen }) => isUp === true && seen?.pendingHeals === 0);
   // If all roots are dirty, clients are changing them, and the counts are from different moments.
-  if (!isIdle || bricks.every(({ seen }) => seen?.isRootDirty !== false)) return [];
+  if (!isIdle || bricks.every(({ seen, staysUnfilled }) => seen?.isRootDirty && !staysUnfilled)) return [];
   const unfilled = unfilledBricks(bricks);
   const ofKind = volume.kind === 'disperse' ? 'dispersed' : undefined;
   return unfilled.map(({ brick, server, filesystem }) => {
@@ -91,7 +93,7 @@ const forgottenIn = searchSubvolumes(({ bricks }, volume): Finding[] => {
       SERVER: server?.name,
     });
   });
-});
+}
 
 /** Skipped if the volume may have a thin arbiter, because Gluster does not accept a normal one in addition. */
 function findPairs({ volume }: ClusterVolume): Finding[] {

@@ -6,6 +6,7 @@ import { minuteMs } from '../../../shared/lib/time.ts';
 import type { ClusterIntent } from '../../../shared/model/cluster-intent.ts';
 import type { Maintenance, MaintenancePhase } from '../../../shared/model/maintenance.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
+import { brickKey } from '../cluster/brick-up.ts';
 import { brickSpec, bricksOf, type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
 import { freshBeatMs, type State } from '../cluster/state.ts';
 import { atTime } from '../cluster/wording.ts';
@@ -14,7 +15,9 @@ import { isServing } from '../membership/mesh/find-gone.ts';
 import { relevantEvidence } from '../membership/mesh/relevant-evidence.ts';
 import { describeUnreachable, unreachablePairs } from '../membership/mesh/unreachable-pairs.ts';
 import { poolWith } from '../membership/pool.ts';
+import { describeUnfilled } from '../membership/unfilled-bricks.ts';
 import { findObstacles, pendingHeals } from './foresee-outage.ts';
+import { setsOn } from './lost-access.ts';
 
 /** How long a server must be healthy before the next one may go down: its services start one after another. */
 export const settledMs = minuteMs;
@@ -36,7 +39,7 @@ export function progressOf(state: State, cluster: Cluster, maintenance: Maintena
     const reasons = [`no recent data from ${maintenance.server}`];
     return { phase: isReturning ? 'returning' : 'waiting', reasons };
   }
-  if (isReturning) return { phase: 'returning', reasons: whyNotBack(cluster, server) };
+  if (isReturning) return { phase: 'returning', reasons: whyNotBack(state, cluster, server) };
   const obstacles = findObstacles(state, cluster, server);
   return { phase: obstacles.length === 0 ? 'ready' : 'waiting', reasons: obstacles };
 }
@@ -129,7 +132,7 @@ function isOffline(
   return server === undefined || evidence === null || !isServing(evidence, server.name);
 }
 
-function whyNotBack(cluster: Cluster, server: ClusterServer): string[] {
+function whyNotBack({ unfilledSince = {} }: State, cluster: Cluster, server: ClusterServer): string[] {
   const { name, gluster, role } = server;
   if (role === 'client') return [];
   if (gluster === null) return [`glusterd on ${name} does not respond`];
@@ -142,6 +145,14 @@ function whyNotBack(cluster: Cluster, server: ClusterServer): string[] {
     .filter(({ volume }) => volume.status === 'started')
     .flatMap(bricksOf)
     .filter((member) => member.server === server && member.isUp !== true);
+  // The first sign counts, because the next server would otherwise go down before it is confirmed.
+  const unfilled = describeUnfilled(
+    setsOn(cluster, server).flatMap(({ volume: { volume }, set }) =>
+      set.bricks.filter(
+        (member) => member.server === server && brickKey(volume.id, member.brick) in unfilledSince,
+      ),
+    ),
+  );
   return [
     ...(disconnected === undefined ? [] : [disconnected]),
     ...describeUnreachable(blocked),
@@ -149,5 +160,6 @@ function whyNotBack(cluster: Cluster, server: ClusterServer): string[] {
       ({ brick, isUp }) => `${brickSpec(brick)} is ${isUp === false ? 'down' : 'in an unknown state'}`,
     ),
     ...pendingHeals(cluster, server),
+    ...(unfilled === null ? [] : [unfilled]),
   ];
 }

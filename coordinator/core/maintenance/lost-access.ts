@@ -65,8 +65,8 @@ export function whyImpaired(shared: SharedSet): string[] {
     if (member.server?.gluster === null) return `glusterd on ${member.server.name} does not respond`;
     return isWritable && isFull(member) ? `${brickSpec(member.brick)} is full` : null;
   };
-  const sound = up.filter((member) => faultOf(member) === null);
-  if (whyUnavailable(shared).length > 0 || whyUnavailable({ ...shared, up: sound }).length === 0) return [];
+  const usable = up.filter((member) => faultOf(member) === null);
+  if (whyUnavailable(shared).length > 0 || whyUnavailable({ ...shared, up: usable }).length === 0) return [];
   const faults = new Set(up.flatMap((member) => faultOf(member) ?? []));
   return [`writes to subvolume ${set.index + 1} of ${volume.volume.name} could fail: ${listed([...faults])}`];
 }

@@ -1,9 +1,10 @@
 // Finds bricks that lack most files of their set. Pending heals do not show them if GlusterFS has forgotten the heal
 // (execution/heal-rule.ts), or if a brick was wiped or added to a stopped volume.
+import { memoize } from '../../../shared/lib/memoize.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
 import { brickKey, type MissingSince } from '../cluster/brick-up.ts';
-import type { Cluster, ClusterBrick } from '../cluster/cluster.ts';
+import type { Cluster, ClusterBrick, ClusterVolume } from '../cluster/cluster.ts';
 import { searchSubvolumes } from '../cluster/search-subvolumes.ts';
 import { listBricks } from '../cluster/wording.ts';
 import { toleratedLosses } from './brick-in-set.ts';
@@ -11,40 +12,70 @@ import { toleratedLosses } from './brick-in-set.ts';
 /** The servers count up to a minute apart, and a small volume can double in that time. */
 export const unfilledLimitMs = 2 * minuteMs;
 
+/** Leftovers of deleted files can cause a smaller difference. */
+const leastMissing = 8;
+
 /** The unfilled members of one set. A dirty root directory marks a new brick, which counts at once. */
 export function unfilledBricks(set: readonly ClusterBrick[]): ClusterBrick[] {
+  // A brick that is down may only have missed deletions.
+  const isReference = ({ isUp, seen }: ClusterBrick) => isUp === true || seen?.isRootDirty === false;
   return set.filter(
     (member) =>
       (member.staysUnfilled || member.seen?.isRootDirty) &&
-      set.some((other) => holdsUnderHalf(member, other)),
+      set.some((other) => isReference(other) && holdsUnderHalf(member, other)),
   );
 }
 
-function holdsUnderHalf(member: ClusterBrick, other: ClusterBrick): boolean {
+export function holdsUnderHalf(member: ClusterBrick, other: ClusterBrick): boolean {
   const { count = 0, wanted = 0 } = lastCounted(member, other);
   return 2 * count < wanted;
 }
 
 /** Since when each brick of `cluster` has looked unfilled without a break. */
 export function followUnfilled(since: MissingSince, { volumes, now }: Cluster): MissingSince {
-  return Object.fromEntries(
-    volumes.flatMap(suspectsIn).map((key) => [key, Math.min(since[key] ?? now, now)]),
-  );
+  return Object.fromEntries(volumes.flatMap(behindIn).map((key) => [key, Math.min(since[key] ?? now, now)]));
 }
 
 export function lastingUnfilled(since: MissingSince, now: number): string[] {
   return Object.entries(since).flatMap(([key, at]) => (now - at >= unfilledLimitMs ? key : []));
 }
 
-/** A brick that is down, or that waits for heals from `member`, may only have missed deletions. */
-const suspectsIn = searchSubvolumes(({ bricks }, { id }) => {
-  const isBehind = (member: ClusterBrick, other: ClusterBrick): boolean =>
-    holdsUnderHalf(member, other) &&
-    (member.staysUnfilled ?? (other.isUp === true && member.seen?.pendingHeals === 0));
-  return bricks
-    .filter((member) => bricks.some((other) => isBehind(member, other)))
-    .map(({ brick }) => brickKey(id, brick));
-});
+/** The subvolumes that may have an unfilled brick. Nearly all volumes have none, so this check is cheap and cached. */
+export const unevenSets = memoize(
+  searchSubvolumes((set) => {
+    const isUneven = set.bricks.some(
+      (member) => member.staysUnfilled || set.bricks.some((other) => holdsUnderHalf(member, other)),
+    );
+    return isUneven ? [set] : [];
+  }),
+);
+
+function behindIn(volume: ClusterVolume): string[] {
+  return unevenSets(volume)
+    .flatMap(({ bricks }) =>
+      bricks.filter((member) =>
+        member.staysUnfilled ? !hasCaughtUp(member, bricks) : isBehind(member, bricks),
+      ),
+    )
+    .map(({ brick }) => brickKey(volume.volume.id, brick));
+}
+
+/** A fuller brick may only have missed deletions: while it is down, before its heal, or in a power failure. So a single one must be far ahead. */
+function isBehind(member: ClusterBrick, set: readonly ClusterBrick[]): boolean {
+  const isAhead = (other: ClusterBrick, factor: number): boolean => {
+    const { count = 0, wanted = 0 } = lastCounted(member, other);
+    return other.isUp === true && wanted > factor * count && wanted >= count + leastMissing;
+  };
+  if (member.seen?.pendingHeals !== 0) return false;
+  const ahead = set.filter((other) => isAhead(other, 2));
+  return ahead.length >= 2 || ahead.some((other) => !other.brick.isArbiter && isAhead(other, 10));
+}
+
+/** Only a comparison proves it. */
+function hasCaughtUp(member: ClusterBrick, set: readonly ClusterBrick[]): boolean {
+  const counted = set.filter((other) => other !== member && lastCounted(member, other).count !== undefined);
+  return counted.length > 0 && !counted.some((other) => holdsUnderHalf(member, other));
+}
 
 /** Whether `bricks` of one set have all its files without the `unfilled` ones. */
 export function hasAllFiles(
@@ -69,5 +100,5 @@ export function describeUnfilled(unfilled: readonly ClusterBrick[]): string | nu
 /** The last part that was counted on both: on the brick, and on `other`. */
 export function lastCounted({ seen: own }: ClusterBrick, { seen: other }: ClusterBrick) {
   const last = Math.min(own?.held?.length ?? 0, other?.held?.length ?? 0) - 1;
-  return { count: own?.held?.[last], wanted: other?.held?.[last] };
+  return last < 0 ? {} : { count: own?.held?.[last], wanted: other?.held?.[last] };
 }

@@ -30,17 +30,31 @@ export function viewVolumes(
   const merged = mergeVolumes(servers);
   retainVolumes(merged.map(({ volume }) => volume));
   const byName = Map.groupBy(merged, ({ volume }) => volume.name);
-  // The state of missing and unfilled bricks depends on the time too, so those of their volumes are not cached.
-  const timed = [...Object.keys(condition.missingSince), ...(condition.unfilled ?? [])];
-  const unsettled = new Set(timed.map((key) => key.slice(0, key.indexOf(' '))));
+  // Whether missing bricks are down depends on the time too, so those of their volumes are not cached.
+  const unsettled = new Set(Object.keys(condition.missingSince).map((key) => key.slice(0, key.indexOf(' '))));
   const viewBricks = (volume: Volume): readonly ClusterBrick[] => {
     const own = ownersOf(volume, owners);
     if (!unsettled.has(volume.id)) return viewSettledBricks(volume, own);
     return volume.bricks.map((brick, at) => viewBrick(volume, brick, own[at] ?? null, condition));
   };
   return merged
-    .map((each) => viewVolume(each, viewBricks(each.volume), byName.get(each.volume.name)?.length === 1))
+    .map((each) => {
+      const bricks = markUnfilled(each.volume, viewBricks(each.volume), condition);
+      return viewVolume(each, bricks, byName.get(each.volume.name)?.length === 1);
+    })
     .sort((a, b) => compareText(a.volume.name, b.volume.name) || compareText(a.volume.id, b.volume.id));
+}
+
+function markUnfilled(
+  { id }: Volume,
+  bricks: readonly ClusterBrick[],
+  { unfilled = [] }: PoolCondition,
+): readonly ClusterBrick[] {
+  if (!unfilled.some((key) => key.startsWith(id))) return bricks;
+  const keys = new Set(unfilled);
+  return bricks.map((member) =>
+    keys.has(brickKey(id, member.brick)) ? { ...member, staysUnfilled: true } : member,
+  );
 }
 
 function viewVolume(
@@ -88,7 +102,6 @@ function viewBrick(
     inodesFree: filesystem?.inodesFree ?? null,
     sharedBy,
     isUp: isBrickUp(volume.id, place, owner?.isDead === true, condition),
-    ...(condition.unfilled?.includes(brickKey(volume.id, brick)) && { staysUnfilled: true }),
   };
 }
 

@@ -58,14 +58,14 @@ export const aboutBricks = {
     cause:
       'The brick was replaced, wiped, or added to a stopped volume, and nothing marks it for a heal. Its subvolume has one copy less than it seems to have.',
     remedy:
-      'Restart the heal. The brick stops for a few seconds, which can interrupt the clients of a volume with two copies. On SERVER: gluster volume reset-brick VOLUME BRICK start && gluster volume reset-brick VOLUME BRICK BRICK commit force && sleep 10 && gluster volume heal VOLUME',
+      'If a server has crashed or lost power, the fuller brick may be the outdated one: follow /usr/share/doc/mortar-cli/guide/missing-copies.md on the coordinator host. Otherwise, restart the heal. The brick stops for a few seconds, which can interrupt the clients of a volume with two copies. On SERVER: gluster volume reset-brick VOLUME BRICK start && gluster volume reset-brick VOLUME BRICK BRICK commit force && sleep 10 && gluster volume heal VOLUME',
     cases: {
       dispersed: {
         cause: 'The brick was replaced or wiped, and its files are not in the heal index.',
         remedy: 'Start a full heal. Run: gluster volume heal VOLUME full',
       },
       'on-root': {
-        cause: 'The brick is on the root filesystem, which a heal could fill.',
+        cause: 'The brick has no known disk of its own, so a heal could fill the root filesystem.',
         remedy: 'Mount its disk, or move the brick with: mortar replace-brick VOLUME BRICK.',
       },
       'no-source': {
@@ -81,7 +81,7 @@ export const aboutBricks = {
     cause:
       'The brick process hangs, usually on a disk that does not respond, or its file under /run/gluster/vols cannot be read.',
     remedy:
-      'On that server, check the kernel log (dmesg) and whether the process hangs (state D or T in: ps -C glusterfsd -o pid,stat,args). If the disk works, kill that process and start the brick again. VOLUME is not changed until the state of the brick is known.',
+      'On that server, check the kernel log (dmesg) and whether the process hangs (state D or T in: ps -C glusterfsd -o pid,stat,args). kill -CONT resumes a process in state T. Otherwise, if the disk works, kill the process, which stops all bricks that it serves, and follow the finding brick-down. VOLUME is not changed until the state of the brick is known.',
   },
   'brick-unmounted': {
     severity: 'critical',

@@ -43,7 +43,7 @@ function describe(part: readonly ServerName[], main: readonly ServerName[]): Mes
   return { code: 'network-split', subject: first ?? '', servers: [...part], sentence };
 }
 
-/** The groups of servers that answered probes connect, the largest first, each sorted by name. */
+/** The groups of servers connected by successful probes, the largest first, each sorted by name. */
 function partsOf(about: readonly (readonly [ServerName, readonly Witness[]])[]): ServerName[][] {
   const next = new Map<ServerName, ServerName[]>();
   const neighboursOf = (server: ServerName): ServerName[] => {

@@ -18,6 +18,7 @@ import {
   seenValue,
 } from '../../../support/cluster-builder.ts';
 import { type ChangeReading, meshViews, unreachable } from '../../../support/mesh-views.ts';
+import { withUnfilled } from '../../../support/section-changes.ts';
 
 const servers = alikeServers(4, { b1: { freePercent: 50 }, b2: {} });
 const films = {
@@ -120,6 +121,15 @@ test('a server is not back while another one cannot reach it', () => {
   expect(run.intent().maintenance?.wellSince).toBeNull();
   run.after(0);
   expect(run.intent().maintenance?.wellSince).toBe(morning);
+});
+
+test('a server is not back with a wiped brick', () => {
+  const run = coordinator(['gluster2']);
+  run.set({ leftAt: morning });
+  const change = withUnfilled('gluster2', { isRootDirty: false });
+  const { unfilledSince = {} } = run.after(0, { change });
+  run.after(settledMs, { change, rest: { unfilledSince } });
+  expect(run.intent().maintenance).toMatchObject({ server: 'gluster2', wellSince: null });
 });
 
 test('one that did not restart is over some time after its work was reported as done', () => {

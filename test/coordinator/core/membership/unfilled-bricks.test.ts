@@ -55,8 +55,10 @@ test('one of two empty bricks can be replaced', () => {
   expect(preview(healthy, brick('gluster1'), twoEmpty).decision.kind).toBe('proposed');
 });
 
-test('the plan warns if the only other copy cannot be compared', () => {
-  const change = all(spec.change, bricks('gluster2', { isRootDirty: null, held: null }));
+test.each([
+  ['cannot be compared', all(spec.change, bricks('gluster2', { isRootDirty: null, held: null }))],
+  ['has fewer files', withUnfilled('gluster1', { isRootDirty: false })],
+])('the plan warns if the only other copy %s', (_, change) => {
   expect(preview(stoppedPair, brick('gluster2'), { change }).decision.reasons).toContainEqual(
     expect.stringMatching(/^the heal of gluster1:\S+ may be incomplete/),
   );
@@ -84,6 +86,10 @@ test.each([
 describe('a brick with a clean root directory', () => {
   const empty = withUnfilled('gluster1', { isRootDirty: false });
   const othersDown = all(empty, bricks('gluster2', { isUp: false }), bricks('gluster3', { isUp: false }));
+  const holding = (...counts: number[]): Change =>
+    all(empty, ...counts.map((count, at) => bricks(`gluster${at + 1}`, { held: [count] })));
+  const lasting = (change: Change) => [change, change, change];
+  const uncounted = all(empty, bricks('gluster1', { held: null }));
   const source = all(empty, bricks('gluster1', { pendingHeals: 5 }));
 
   /** Whether gluster1 has an unfilled brick after one activation for each change, half of the limit apart. */
@@ -94,7 +100,9 @@ describe('a brick with a clean root directory', () => {
       const now = morning + (at * unfilledLimitMs) / 2;
       const state = buildState(healthy, { now, change, rest: { unfilledSince } });
       const cluster = viewCluster(state, now);
-      isUnfilled = foreseeOutage(state, cluster, cluster.servers[1]!).obstacles.includes(unfilled);
+      isUnfilled = foreseeOutage(state, cluster, cluster.servers[1]!).obstacles.some((why) =>
+        why.startsWith('most files are missing on gluster1:'),
+      );
       unfilledSince = reconcile(state, now).unfilledSince ?? {};
     }
     return isUnfilled;
@@ -107,6 +115,11 @@ describe('a brick with a clean root directory', () => {
     ['is filled as soon as it catches up', [empty, empty, empty, all()], false],
     ['may be ahead of bricks that are down', [othersDown, othersDown, othersDown], false],
     ['may be ahead of bricks that it heals', [source, source, source], false],
+    ['is unfilled below half of two others', lasting(holding(100, 400, 400)), true],
+    ['is unfilled below a tenth of one other', lasting(holding(1, 400, 1)), true],
+    ['is not unfilled beside one that has lost deletions', lasting(holding(100, 100, 400)), false],
+    ['is not unfilled beside a few leftovers', lasting(holding(1, 3, 3)), false],
+    ['stays unfilled after a failed count', [...lasting(empty), uncounted, empty], true],
     ['stays unfilled when the others stop', [empty, empty, empty, othersDown, othersDown], true],
   ])('%s', (_, changes, expected) => {
     expect(isUnfilledAfter(changes)).toBe(expected);
