@@ -69,7 +69,7 @@ export const suspectsOf: Partial<Record<FindingCode, FindSuspects>> = {
     const links = peer.observers.slice(0, mostPeers).map((observer) => {
       // A server with a problem of its own sees all others as disconnected.
       const ofObserver = troublesOfPeer(observer, cluster);
-      return ofObserver.some(isFound) ? ofObserver : troublesOfLink(observer, peer, cluster);
+      return ofObserver.some(isFound) ? ofObserver : troublesOfLink(observer, peer, cluster, isFound);
     });
     // If one of these connections has no known cause, the finding stays a problem of its own.
     return links.every((suspects) => suspects.some(isFound)) ? links : [];
@@ -135,15 +135,20 @@ export const suspectsOf: Partial<Record<FindingCode, FindSuspects>> = {
 };
 
 /** Why `observer` may miss `peer` although neither has a problem of its own. */
-function troublesOfLink(observer: ServerName, peer: DoubtedPeer, cluster: Cluster): FindingName[] {
+function troublesOfLink(
+  observer: ServerName,
+  peer: DoubtedPeer,
+  cluster: Cluster,
+  isFound: IsFound,
+): FindingName[] {
   const { name, hostNames, kind } = peer;
   const opposite = findDoubtedPeers(cluster).get(observer);
   const ofNetwork = [
     ...named('path-blocked', name),
     ...named('path-blocked', observer),
     ...[name, ...hostNames]
-      .filter((each) => !isResolvedOn(observer, each, cluster))
-      .flatMap((each) => named('name-disagrees', each)),
+      .map((subject): FindingName => ({ code: 'name-disagrees', subject }))
+      .filter((suspect) => isFound(suspect) && !isResolvedOn(observer, suspect.subject, cluster)),
   ];
   return [
     ...(kind === 'disconnected' ? ofNetwork : []),
@@ -156,8 +161,10 @@ function troublesOfLink(observer: ServerName, peer: DoubtedPeer, cluster: Cluste
 function isMissedMore({ observers }: DoubtedPeer, other: DoubtedPeer): boolean {
   const lead =
     observers.length - other.observers.length || compareText(observers[0] ?? '', other.observers[0] ?? '');
-  return lead > 0 && observers.includes(other.name as ServerName);
+  return lead > 0 && setOf(observers).has(other.name);
 }
+
+const setOf = memoize((names: readonly string[]) => new Set(names));
 
 /** Whether the probes of `observer` show that `name` leads to the right server. */
 function isResolvedOn(observer: ServerName, name: string, cluster: Cluster): boolean {
