@@ -7,6 +7,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { buildPrograms, buildRuntime } from '../../packaging/packages/build-packages.ts';
 import { describeLab } from './describe-lab.ts';
 import { createLab, type Lab } from './lab.ts';
+import { lookupScript } from './missing-copies.ts';
 import { installOptional, provideOptional } from './optional-packages.ts';
 import { syncDisks } from './power-cut.ts';
 import { type GuideBlock, readGuide } from './read-guide.ts';
@@ -106,11 +107,18 @@ describeLab('web servers with shared uploads', () => {
     );
     // The volume is only seconds old. Disks write by themselves what is older than 30 seconds.
     await three.sh(syncDisks);
+    // An upload in flight: the failing server loses the new file, which no heal restores without a lookup.
+    await one.sh(`touch ${uploads}/0.txt`);
     await three.powerCut();
     await follow(during!);
+    await one.sh(`echo 0 >>${uploads}/0.txt; echo 0 >>/run/uploaded`);
     await three.boot();
     await follow(back!);
     await one.sh('systemctl stop uploading');
+    await waitFor('all bricks', limitMs, async () =>
+      (await one.run(['mortar', 'health'])).stdout.includes('3 bricks up'),
+    );
+    await one.sh(lookupScript('/bricks/b1/uploads-1').replaceAll('films', 'uploads'));
     await follow(healed!);
 
     const accepted = (await one.sh('cat /run/uploaded')).trim().split('\n');
