@@ -115,10 +115,9 @@ describeLab('web servers with shared uploads', () => {
     await three.boot();
     await follow(back!);
     await one.sh('systemctl stop uploading');
-    await waitFor('all bricks', limitMs, async () =>
-      (await one.run(['mortar', 'health'])).stdout.includes('3 bricks up'),
-    );
-    await one.sh(lookupScript('/bricks/b1/uploads-1').replaceAll('films', 'uploads'));
+    // GlusterFS refuses a heal until all bricks are connected, which the lookups need too.
+    const repair = `gluster volume heal uploads\n${lookupScript('/bricks/b1/uploads-1').replaceAll('films', 'uploads')}`;
+    await waitFor('the lookups', limitMs, async () => (await one.run(['sh', '-euc', repair])).code === 0);
     await follow(healed!);
 
     const accepted = (await one.sh('cat /run/uploaded')).trim().split('\n');
