@@ -21,6 +21,8 @@ import type { HostEdges } from './host-edges.ts';
 
 /** The info of a volume with 1,000 bricks is about 60 KiB. */
 const maxFileBytes = 4 * 1024 * 1024;
+/** The global options are a few lines. */
+const maxOptionsBytes = 64 * 1024;
 
 /** glusterd changes these at each change of a volume. It rewrites `cksum` in place and replaces all others. */
 const signsOfChange = ['', 'bricks', 'info', 'cksum'];
@@ -112,7 +114,8 @@ export async function readSessions(volume: VolumeName, edges: InfoEdges): Promis
 
 /** Returns the options that were set with `gluster volume set all`. */
 export async function readPoolOptions(edges: InfoEdges): Promise<ReadonlyMap<string, string>> {
-  const text = (await readOrNull(edges, join(edges.storeDirectory, 'options'))) ?? '';
+  const path = join(edges.storeDirectory, 'options');
+  const text = (await readTextOrNull(edges.filesystem, path, maxOptionsBytes)) ?? '';
   return new Map(text.matchAll(/^([^=\n]+)=(.*)$/gm).map(([, key = '', value = '']) => [key, value]));
 }
 

@@ -2,7 +2,7 @@
 // glusterd does not know the brick (lost store, new identity, or a change that failed half-way). Agents report a change within seconds of
 // each other, so a brick counts as down only after it has been missing for longer.
 import type { VolumeId } from '../../../shared/model/names.ts';
-import { brickSpec, type Cluster, type ClusterBrick } from './cluster.ts';
+import { brickSpec, type Cluster, type ClusterBrick, type ClusterVolume } from './cluster.ts';
 import { searchSubvolumes } from './search-subvolumes.ts';
 
 /** glusterd may take this long to answer an agent after a change. */
@@ -33,10 +33,19 @@ export function isBrickUp(
 }
 
 /** Updates `before` with the bricks that are missing in `cluster`, and removes those that are back. */
-export function followMissing(before: MissingSince, { volumes, now }: Cluster): MissingSince {
+export function followMissing(before: MissingSince, cluster: Cluster): MissingSince {
+  return followBricks(before, cluster, missingIn);
+}
+
+/** Since when `search` has found each brick without a break. */
+export function followBricks(
+  before: MissingSince,
+  { volumes, now }: Cluster,
+  search: (volume: ClusterVolume) => readonly ClusterBrick[],
+): MissingSince {
   return Object.fromEntries(
     volumes.flatMap((volume) =>
-      missingIn(volume).map(({ brick }) => {
+      search(volume).map(({ brick }) => {
         const key = brickKey(volume.volume.id, brick);
         // Limits the time to now, in case the clock was set back.
         return [key, Math.min(before[key] ?? now, now)] as const;

@@ -2,6 +2,7 @@
 
 import type { Finding } from '../../../shared/model/finding.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
+import { isSameValue } from '../../../shared/model/volume-options.ts';
 import { brickSpec, type Cluster, type ClusterVolume, type Subvolume } from '../cluster/cluster.ts';
 import { searchSubvolumes } from '../cluster/search-subvolumes.ts';
 import type { State } from '../cluster/state.ts';
@@ -55,8 +56,8 @@ function findHeals(state: State, whole: ClusterVolume): Finding[] {
   if (volume.kind === 'distribute') return [];
   const waiting = backlogIn(whole);
   if (waiting.length === 0 || isBeingChanged(state, volume)) return [];
-  const daemon = volume.options[`cluster.${volume.kind === 'disperse' ? 'disperse-' : ''}self-heal-daemon`];
-  const as = /^(off|disable|false|no|0)$/i.test(daemon ?? '') ? 'disabled' : undefined;
+  const daemon = `cluster.${volume.kind === 'disperse' ? 'disperse-' : ''}self-heal-daemon`;
+  const as = isSameValue(daemon, volume.options[daemon] ?? 'on', 'off') ? 'disabled' : undefined;
   return [
     makeFinding('heals-waiting', volume.name, `${volume.name} has pending heals on ${listBricks(waiting)}`, {
       as,

@@ -7,7 +7,7 @@ import type { ClusterIntent } from '../../../shared/model/cluster-intent.ts';
 import type { Maintenance, MaintenancePhase } from '../../../shared/model/maintenance.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import { brickKey } from '../cluster/brick-up.ts';
-import { brickSpec, bricksOf, type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
+import { brickSpec, type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
 import { freshBeatMs, type State } from '../cluster/state.ts';
 import { atTime } from '../cluster/wording.ts';
 import { findDisconnected } from '../membership/disconnected.ts';
@@ -141,13 +141,13 @@ function whyNotBack({ unfilledSince = {} }: State, cluster: Cluster, server: Clu
   // A restart can load another firewall, and gives the bricks other ports.
   const members = new Set(pool.flatMap((member) => member.server?.name ?? []));
   const blocked = unreachablePairs(cluster, members).filter(({ to }) => to === name);
-  const down = cluster.volumes
-    .filter(({ volume }) => volume.status === 'started')
-    .flatMap(bricksOf)
+  const sets = setsOn(cluster, server);
+  const down = sets
+    .flatMap(({ set }) => set.bricks)
     .filter((member) => member.server === server && member.isUp !== true);
   // The first sign counts, because the next server would otherwise go down before it is confirmed.
   const unfilled = describeUnfilled(
-    setsOn(cluster, server).flatMap(({ volume: { volume }, set }) =>
+    sets.flatMap(({ volume: { volume }, set }) =>
       set.bricks.filter(
         (member) => member.server === server && brickKey(volume.id, member.brick) in unfilledSince,
       ),

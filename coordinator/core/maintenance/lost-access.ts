@@ -52,21 +52,27 @@ export function whyUnavailable({ volume: { volume }, set, up }: SharedSet): stri
     : [`${name} would go offline: ${others}, and its quorum needs ${needed}`];
 }
 
+function isAvailableWith(shared: SharedSet, up: readonly ClusterBrick[]): boolean {
+  return whyUnavailable({ ...shared, up }).length === 0;
+}
+
 /** Names the remaining bricks that are up but cannot stand in for those on the server. */
 export function whyImpaired(shared: SharedSet): string[] {
   const { volume, set, up } = shared;
   // Btrfs reports no inodes at all.
   const isFull = ({ freeBytes, filesystem }: ClusterBrick): boolean =>
     freeBytes === 0 || (filesystem?.inodesFree === 0 && filesystem.inodes > 0);
-  const isWritable =
-    whyUnavailable({ ...shared, up: set.bricks.filter((member) => !isFull(member)) }).length === 0;
+  const isWritable = isAvailableWith(
+    shared,
+    set.bricks.filter((member) => !isFull(member)),
+  );
   const faultOf = (member: ClusterBrick): string | null => {
     // Clients that connect ask glusterd for the port of the brick.
     if (member.server?.gluster === null) return `glusterd on ${member.server.name} does not respond`;
     return isWritable && isFull(member) ? `${brickSpec(member.brick)} is full` : null;
   };
   const usable = up.filter((member) => faultOf(member) === null);
-  if (whyUnavailable(shared).length > 0 || whyUnavailable({ ...shared, up: usable }).length === 0) return [];
+  if (!isAvailableWith(shared, up) || isAvailableWith(shared, usable)) return [];
   const faults = new Set(up.flatMap((member) => faultOf(member) ?? []));
   return [`writes to subvolume ${set.index + 1} of ${volume.volume.name} could fail: ${listed([...faults])}`];
 }
@@ -74,17 +80,23 @@ export function whyImpaired(shared: SharedSet): string[] {
 /** Names the hosts that depend on the bricks of `server`, because they cannot reach enough of the others. */
 export function whyCutOff(cluster: Cluster, server: ClusterServer, shared: SharedSet): string[] {
   const { volume, set, up } = shared;
-  if (whyUnavailable(shared).length > 0) return [];
+  if (!isAvailableWith(shared, up)) return [];
+  const blocked = new Map(
+    set.bricks.map((member) => [member, blockedToBrick(cluster, member).map(({ from }) => from)]),
+  );
   const isBlocked = (host: ServerName, member: ClusterBrick): boolean =>
-    blockedToBrick(cluster, member).some(({ from }) => from === host);
+    blocked.get(member)?.includes(host) === true;
   const own = set.bricks.filter((member) => member.server?.name === server.name && member.isUp !== false);
-  const hosts = new Set(up.flatMap((member) => blockedToBrick(cluster, member).map(({ from }) => from)));
+  const hosts = new Set(up.flatMap((member) => blocked.get(member) ?? []));
   // The fault may be the reason for the shutdown. With only two servers, no third one can show on which side it is.
   if (membersAmong(cluster.servers).length > 2) hosts.delete(server.name);
   const dependent = [...hosts].filter(
     (host) =>
       own.some((member) => !isBlocked(host, member)) &&
-      whyUnavailable({ ...shared, up: up.filter((member) => !isBlocked(host, member)) }).length > 0,
+      !isAvailableWith(
+        shared,
+        up.filter((member) => !isBlocked(host, member)),
+      ),
   );
   if (dependent.length === 0) return [];
   const missed = up.filter((member) => dependent.some((host) => isBlocked(host, member)));

@@ -3,7 +3,7 @@
 import { memoize } from '../../../shared/lib/memoize.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
-import { brickKey, type MissingSince } from '../cluster/brick-up.ts';
+import { followBricks, type MissingSince } from '../cluster/brick-up.ts';
 import type { Cluster, ClusterBrick, ClusterVolume } from '../cluster/cluster.ts';
 import { searchSubvolumes } from '../cluster/search-subvolumes.ts';
 import { listBricks } from '../cluster/wording.ts';
@@ -32,8 +32,8 @@ export function holdsUnderHalf(member: ClusterBrick, other: ClusterBrick): boole
 }
 
 /** Since when each brick of `cluster` has looked unfilled without a break. */
-export function followUnfilled(since: MissingSince, { volumes, now }: Cluster): MissingSince {
-  return Object.fromEntries(volumes.flatMap(behindIn).map((key) => [key, Math.min(since[key] ?? now, now)]));
+export function followUnfilled(since: MissingSince, cluster: Cluster): MissingSince {
+  return followBricks(since, cluster, behindIn);
 }
 
 export function lastingUnfilled(since: MissingSince, now: number): string[] {
@@ -50,14 +50,12 @@ export const unevenSets = memoize(
   }),
 );
 
-function behindIn(volume: ClusterVolume): string[] {
-  return unevenSets(volume)
-    .flatMap(({ bricks }) =>
-      bricks.filter((member) =>
-        member.staysUnfilled ? !hasCaughtUp(member, bricks) : isBehind(member, bricks),
-      ),
-    )
-    .map(({ brick }) => brickKey(volume.volume.id, brick));
+function behindIn(volume: ClusterVolume): ClusterBrick[] {
+  return unevenSets(volume).flatMap(({ bricks }) =>
+    bricks.filter((member) =>
+      member.staysUnfilled ? !hasCaughtUp(member, bricks) : isBehind(member, bricks),
+    ),
+  );
 }
 
 /** A fuller brick may only have missed deletions: while it is down, before its heal, or in a power failure. So a single one must be far ahead. */
