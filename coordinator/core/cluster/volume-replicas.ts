@@ -1,11 +1,11 @@
 // The geo-replication sessions of a volume, combined from the workers of its bricks. One worker of each subvolume copies its files.
 
+import { memoize } from '../../../shared/lib/memoize.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';
 import type { PeerUuid } from '../../../shared/model/names.ts';
 import type { BrickReplica, ReplicaCheck } from '../../../shared/model/replication.ts';
-import type { Volume } from '../../../shared/model/volume.ts';
 import type { ClusterBrick, ClusterVolume, Subvolume } from './cluster.ts';
-import { memoizeVolumeGroups } from './volume-cache.ts';
+import { collectSubvolumes } from './search-subvolumes.ts';
 
 /** From the best to the worst. `unknown`: no online server of a subvolume reports a worker. */
 export const replicaStates = [
@@ -47,12 +47,11 @@ export interface VolumeReplica {
 type Part = VolumeReplica;
 
 /** Returns the sessions of the volume, sorted by their first brick. */
-export function replicasOf({ volume, subvolumes }: ClusterVolume): VolumeReplica[] {
-  const parts = partsIn(volume, subvolumes);
-  const targets = new Set(parts.flat().map(({ target }) => target));
-  return [...targets].map((target) => {
+export function replicasOf(volume: ClusterVolume): VolumeReplica[] {
+  const parts = partsIn(volume);
+  return targetsOf(parts).map((target) => {
     // Every subvolume belongs to every session.
-    const own = subvolumes.map(
+    const own = volume.subvolumes.map(
       (subvolume, index) => parts[index]?.find((part) => part.target === target) ?? partOf(subvolume, target),
     );
     const state = worstOf(own.map((part) => part.state));
@@ -76,9 +75,13 @@ export function replicasOf({ volume, subvolumes }: ClusterVolume): VolumeReplica
 /** Shared by all subvolumes without a session. */
 const none: readonly Part[] = [];
 
-const partsIn = memoizeVolumeGroups((_: Volume, [subvolume]: readonly Subvolume[]): readonly Part[] => {
-  const workers = subvolume?.bricks.flatMap(workersOf) ?? [];
-  if (subvolume === undefined || workers.length === 0) return none;
+const targetsOf = memoize((parts: readonly (readonly Part[])[]): readonly string[] => [
+  ...new Set(parts.flat().map(({ target }) => target)),
+]);
+
+const partsIn = collectSubvolumes((subvolume): readonly Part[] => {
+  const workers = subvolume.bricks.flatMap(workersOf);
+  if (workers.length === 0) return none;
   return [...new Set(workers.map(({ target }) => target))].map((target) => partOf(subvolume, target));
 });
 

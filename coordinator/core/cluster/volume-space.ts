@@ -1,10 +1,11 @@
 // The space of a volume from the values of its bricks: for each subvolume, for all together, and as a mount shows it.
 
+import { haveSameItems, memoize } from '../../../shared/lib/memoize.ts';
 import type { Space } from '../../../shared/model/plan.ts';
 import { dataBricksPerSubvolume, type Volume } from '../../../shared/model/volume.ts';
 import { unknownSpace } from './brick-space.ts';
 import type { ClusterBrick, ClusterVolume, MountedSpace, Subvolume } from './cluster.ts';
-import { memoizeVolumeGroups } from './volume-cache.ts';
+import { collectSubvolumes } from './search-subvolumes.ts';
 import type { VolumeQuota } from './volume-quota.ts';
 
 /** The size is that of the smallest data member, the free space that of the fullest, each times the data bricks. */
@@ -74,21 +75,20 @@ export function sumSpace(subvolumes: readonly Subvolume[]): Pick<Space, 'sizeByt
  * `whole` by only those of its bricks whose space is known, for example while a server is offline. Unknown bricks can only reduce the free
  * space, so a subvolume that looks full is full.
  */
-export function knownPartOf(whole: ClusterVolume): ClusterVolume {
-  const parts = knownParts(whole.volume, whole.subvolumes);
-  if (parts.every((part, index) => part === whole.subvolumes[index])) return whole;
+export const knownPartOf = memoize((whole: ClusterVolume): ClusterVolume => {
+  const parts = knownParts(whole);
+  if (haveSameItems(parts, whole.subvolumes)) return whole;
   const subvolumes = parts.filter(({ freePercent }) => freePercent !== null);
   const space = subvolumes.length === 0 ? null : spaceOf(whole.volume, subvolumes);
   return { ...whole, subvolumes, space, fullest: fullestOf(subvolumes) };
-}
+});
 
-const knownParts = memoizeVolumeGroups(
-  (volume: Volume, [subvolume]: readonly Subvolume[]): Subvolume =>
-    viewWithout(
-      subvolume as Subvolume,
-      dataBricksPerSubvolume(volume),
-      ({ server, sizeBytes }) => server?.isFresh !== true || sizeBytes === null,
-    ),
+const knownParts = collectSubvolumes((subvolume, volume) =>
+  viewWithout(
+    subvolume,
+    dataBricksPerSubvolume(volume),
+    ({ server, sizeBytes }) => server?.isFresh !== true || sizeBytes === null,
+  ),
 );
 
 /** A subvolume without its `missing` bricks; the same object if there are none. */

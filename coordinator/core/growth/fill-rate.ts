@@ -7,6 +7,7 @@ import type { Space } from '../../../shared/model/plan.ts';
 import type { Policy } from '../../../shared/model/policy.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
 import type { ClusterVolume, Subvolume } from '../cluster/cluster.ts';
+import { collectSubvolumes } from '../cluster/search-subvolumes.ts';
 import type { State } from '../cluster/state.ts';
 import { quotaKey, subvolumeKeyAt } from '../cluster/subvolume-key.ts';
 import { type History, noHistory } from '../forecast/fold-history.ts';
@@ -60,15 +61,16 @@ export function lastsForLeadTime(space: Space, policy: Policy, bytesPerDay: numb
   return time === null || policy.forecast === null || time > policy.forecast.leadTimeHours * hourMs;
 }
 
-function forecastsOf({ state, volume, policy }: VolumeFacts): { subvolume: Subvolume; forecast: Forecast }[] {
-  const minimumHistoryMs = (policy.forecast?.minHistoryHours ?? 24) * hourMs;
-  return volume.subvolumes
-    .map((subvolume) => {
-      const forecast = forecastSubvolume(state, volume.volume, subvolume, minimumHistoryMs);
-      return forecast && { subvolume, forecast };
-    })
-    .filter((each) => each !== null);
+function forecastsOf({ state, volume, policy }: VolumeFacts): ReturnType<typeof forecastsIn> {
+  return forecastsIn(volume, state.histories, (policy.forecast?.minHistoryHours ?? 24) * hourMs);
 }
+
+const forecastsIn = collectSubvolumes(
+  (subvolume, volume, histories: State['histories'], minimumHistoryMs: number) => {
+    const forecast = forecastSubvolume({ histories }, volume, subvolume, minimumHistoryMs);
+    return forecast && { subvolume, forecast };
+  },
+);
 
 /**
  * The forecast for `subvolume`, with at least `minimumHistoryMs` of history. Null if its use is flat or shrinks, or if its history is too

@@ -5,7 +5,7 @@ import { formatBytes } from '../../../shared/lib/bytes.ts';
 import type { Policy } from '../../../shared/model/policy.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
 import { brickSpec, type ClusterVolume, type Subvolume } from '../cluster/cluster.ts';
-import { memoizeVolumeGroups } from '../cluster/volume-cache.ts';
+import { collectSubvolumes } from '../cluster/search-subvolumes.ts';
 import { freeInodesPercentOf, knownPartOf } from '../cluster/volume-space.ts';
 import { inPercent } from '../cluster/wording.ts';
 import { isFromClockAhead } from './past-growths.ts';
@@ -30,8 +30,8 @@ export interface Crossed {
 
 /** Compares the volume's fullest subvolume with the policy's threshold; if unknown, the sentence names the first unknown brick. */
 export function judgeLevel(volume: ClusterVolume, policy: Policy): Level {
-  const sentence = reasonsIn(volume.volume, volume.subvolumes).find((reason) => reason !== null);
-  if (sentence != null) return { kind: 'unknown', sentence };
+  const [sentence] = reasonsIn(volume);
+  if (sentence !== undefined) return { kind: 'unknown', sentence };
   const { fullest } = volume;
   if (fullest === null || fullest.freePercent === null) {
     return { kind: 'unknown', sentence: `${volume.volume.name} has no whole subvolume` };
@@ -85,23 +85,21 @@ function belowPercent({ fullest }: ClusterVolume, { level }: Policy): Crossed | 
   return { kind: 'below', fullest, by: 'percent', words };
 }
 
-function belowBytes({ subvolumes }: ClusterVolume, policy: Policy): Crossed | null {
+function belowBytes(volume: ClusterVolume, policy: Policy): Crossed | null {
   const least = policy.level.freeBytes;
   if (least === null) return null;
-  const fullest = subvolumes[placeOfSmallest(subvolumes.map((subvolume) => subvolume.freeBytes))];
-  if (fullest?.freeBytes == null || fullest.freeBytes >= least) return null;
-  const words = `${formatBytes(fullest.freeBytes)} free in subvolume ${fullest.index + 1}, below ${formatBytes(least)}`;
-  return { kind: 'below', fullest, by: 'bytes', words };
+  const worst = worstOf(shortOfBytes(volume, least));
+  if (worst === undefined) return null;
+  const words = `${formatBytes(worst.free)} free in subvolume ${worst.subvolume.index + 1}, below ${formatBytes(least)}`;
+  return { kind: 'below', fullest: worst.subvolume, by: 'bytes', words };
 }
 
-function belowInodes({ volume, subvolumes }: ClusterVolume, policy: Policy): Crossed | null {
+function belowInodes(volume: ClusterVolume, policy: Policy): Crossed | null {
   const least = policy.level.freeInodesPercent;
-  const shares = inodesIn(volume, subvolumes);
-  const place = placeOfSmallest(shares);
-  const [fullest, free] = [subvolumes[place], shares[place] ?? null];
-  if (fullest === undefined || free === null || free >= least) return null;
-  const words = `${inPercent(free)} of its inodes free in subvolume ${fullest.index + 1}, below ${least}%`;
-  return { kind: 'below', fullest, by: 'inodes', words };
+  const worst = worstOf(shortOfInodes(volume, least));
+  if (worst === undefined) return null;
+  const words = `${inPercent(worst.free)} of its inodes free in subvolume ${worst.subvolume.index + 1}, below ${least}%`;
+  return { kind: 'below', fullest: worst.subvolume, by: 'inodes', words };
 }
 
 function belowPromised(volume: ClusterVolume, policy: Policy): Crossed | null {
@@ -112,24 +110,30 @@ function belowPromised(volume: ClusterVolume, policy: Policy): Crossed | null {
   return { kind: 'below', fullest, by: 'promised', words };
 }
 
-const inodesIn = memoizeVolumeGroups((_: Volume, [subvolume]: readonly Subvolume[]) =>
-  freeInodesPercentOf(subvolume as Subvolume),
-);
-
-/** The index of the smallest known amount, the first of several; -1 if none is known. */
-function placeOfSmallest(amounts: readonly (number | null)[]): number {
-  let least = Number.POSITIVE_INFINITY;
-  let place = -1;
-  for (const [at, amount] of amounts.entries()) {
-    if (amount !== null && amount < least) [least, place] = [amount, at];
-  }
-  return place;
+interface Shortage {
+  readonly subvolume: Subvolume;
+  readonly free: number;
 }
 
-/** Why the space of each subvolume is unknown. */
-const reasonsIn = memoizeVolumeGroups((volume: Volume, [subvolume]: readonly Subvolume[]) =>
-  whyUnknown(subvolume as Subvolume, volume),
-);
+function collectShortages(
+  freeOf: (subvolume: Subvolume) => number | null,
+): (volume: ClusterVolume, least: number) => readonly Shortage[] {
+  return collectSubvolumes((subvolume, _volume, least: number) => {
+    const free = freeOf(subvolume);
+    return free === null || free >= least ? null : { subvolume, free };
+  });
+}
+
+const shortOfBytes = collectShortages(({ freeBytes }) => freeBytes);
+const shortOfInodes = collectShortages(freeInodesPercentOf);
+
+/** The first of several equal ones. */
+function worstOf(shortages: readonly Shortage[]): Shortage | undefined {
+  const least = Math.min(...shortages.map(({ free }) => free));
+  return shortages.find(({ free }) => free === least);
+}
+
+const reasonsIn = collectSubvolumes(whyUnknown);
 
 function whyUnknown(subvolume: Subvolume, volume: Volume): string | null {
   const why = whySizeUnknown(subvolume, volume);

@@ -154,7 +154,7 @@ function findFull(
   const planned = detailsOfPlan(state, decision?.plan);
   const obstacle = conclusion && whyHeldBack(state, cluster, conclusion);
   // The version of an offline server is unknown, which is no lasting obstacle.
-  const whyStaying = isSeen ? whyNeverMoved(whole, state.declaration?.cluster ?? null) : null;
+  const whyStaying = () => (isSeen ? whyNeverMoved(whole, state.declaration?.cluster ?? null) : null);
   /** A rebalance adds no space for shares. */
   const detailsFor = (by: Trigger) => {
     // An obstacle also prevents the approval of a proposal.
@@ -168,14 +168,14 @@ function findFull(
       const obstacle = conclusion && obstacleOf(conclusion);
       return obstacle ? { as: obstacle } : {};
     }
-    if (whyStaying !== null) return { as: 'unmovable' };
+    if (whyStaying() !== null) return { as: 'unmovable' };
     const isRefused = lastRefusedRebalance(state, whole.volume, cluster.now) !== undefined;
     return { as: isRefused ? 'cancelled' : 'unbalanced' };
   };
   const found = (code: 'volume-full' | 'volume-low-on-space', words: string, by: Trigger): Finding[] => {
     const details = detailsFor(by);
     const heldBack = obstacle === undefined ? '' : `, and cannot be changed now: ${obstacle}`;
-    const staying = details.as === 'unmovable' ? `, and its files cannot be moved: ${whyStaying}` : '';
+    const staying = details.as === 'unmovable' ? `, and its files cannot be moved: ${whyStaying()}` : '';
     return [makeFinding(code, name, `${name} has ${words}${heldBack}${staying}`, details)];
   };
   if (fullest !== null && (fullest.freePercent ?? 0) < fullPercent)
