@@ -40,12 +40,12 @@ function withoutNulls<V>(values: readonly (V | null)[]): readonly V[] {
   return values.includes(null) ? values.filter((value) => value !== null) : (values as readonly V[]);
 }
 
-/** Cached, because many lists are derived from the same items. */
-function changedPlaces(items: readonly object[], before: readonly object[]): readonly number[] {
+/** The indices at which two lists of the same length differ. Cached, because many lists are derived from the same items. */
+export function changedPlaces(items: readonly object[], before: readonly object[]): readonly number[] {
   const known = comparisonsOf(items).get(before);
   if (known !== undefined) return known;
   const places: number[] = [];
-  for (let at = 0; at < items.length; at += 1) if (items[at] !== before[at]) places.push(at);
+  for (let at = 0; at < items.length; at += 1) if (!Object.is(items[at], before[at])) places.push(at);
   comparisonsOf(items).set(before, places);
   return places;
 }

@@ -70,7 +70,7 @@ export interface State {
   readonly unfilledSince?: MissingSince;
   /**
    * The use of each subvolume: one sample per minute for the current hour, and one value per hour for the four weeks before. Histories are
-   * immutable. Nothing is added while the space of a subvolume is unknown.
+   * immutable, and so is the map. Nothing is added while the space of a subvolume is unknown.
    */
   readonly histories: ReadonlyMap<SubvolumeKey, History>;
   /** How often an earlier run of an agent has sent messages after a newer one, and when last. */

@@ -91,7 +91,8 @@ export const inventoryOf = memoizeLast(
 
 /** The contents of the owner of each brick of `volume`, in the order of its bricks. */
 export function ownersOf(volume: Volume, { places, contents }: Owners): (Owner | null)[] {
-  return placesOf(volume, places).map((place) => contents[place] ?? null);
+  // Testing the place is faster than `?? null`, which reads each owner from memory.
+  return placesOf(volume, places).map((place) => (place < 0 ? null : (contents[place] as Owner | null)));
 }
 
 const placesOf = memoizeLast((volume: Volume, places: ReadonlyMap<PeerUuid, number>): readonly number[] =>

@@ -1,29 +1,14 @@
-// Combines the reports of all servers into a Cluster (cluster.ts). The last data of an offline server is still shown, so code that makes
-// changes must check `isFresh`.
-
-import { sortedByText } from '../../../shared/lib/compare-text.ts';
-import { keepLast, memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
-import type { Brick } from '../../../shared/model/brick.ts';
-import type { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
-import { answering } from '../../../shared/model/filesystem.ts';
-import type { ServerName, Zone } from '../../../shared/model/names.ts';
-import type { ListeningPort } from '../../../shared/model/network.ts';
+import { keepLast } from '../../../shared/lib/memoize.ts';
 import { isUnderWay } from '../../../shared/model/plan.ts';
-import type { Beat } from '../../../shared/model/report.ts';
-import { type Section, seen } from '../../../shared/model/section.ts';
-import type { Cluster, ClusterServer, ClusterVolume } from '../cluster/cluster.ts';
-import { roleOf } from '../cluster/role.ts';
-import type { SeenView } from '../cluster/seen-view.ts';
-import { ageOf } from '../cluster/server-clock.ts';
+import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import { promisesAmong } from '../cluster/share-promises.ts';
 import { isUseKnown } from '../cluster/share-use.ts';
-import type { ServerState, State } from '../cluster/state.ts';
+import type { State } from '../cluster/state.ts';
 import { findDead } from '../membership/mesh/find-gone.ts';
 import { lastingUnfilled } from '../membership/unfilled-bricks.ts';
 import { ownersAmong } from './brick-places.ts';
-import { mapInNameOrder } from './in-name-order.ts';
-import { freshUntil, isFresh } from './server-online.ts';
 import { findUnknownSlots } from './unknown-slots.ts';
+import { viewServers } from './view-servers.ts';
 import { viewSlots } from './view-slots.ts';
 import { viewVolumes } from './view-volumes.ts';
 
@@ -54,27 +39,6 @@ export function viewCluster(state: State, now: number): Cluster {
   };
 }
 
-/** The servers of the last cluster, and what they were viewed with. */
-let last: Pick<Cluster, 'servers' | 'now'> & { readonly declared: DeclaredCluster | null } = {
-  servers: [],
-  now: 0,
-  declared: null,
-};
-
-/** Sorted by name. An online server without news is taken from the last cluster, so that its messages need not be read. */
-function viewServers(state: State, now: number): readonly ClusterServer[] {
-  const declared = state.declaration?.cluster ?? null;
-  const isValid = last.declared === declared && last.now <= now && now <= freshUntil(last.servers);
-  const before = isValid ? last.servers : [];
-  const servers = mapInNameOrder(state, (server, view, at) => {
-    const known = before[at];
-    if (known?.state === server && known.view === view && known.isFresh) return known;
-    return viewServer(server, declared, view, isFresh(server, now));
-  });
-  last = { servers, now, declared };
-  return servers;
-}
-
 function retiringServers({ plans }: State): ReadonlySet<string> {
   const records = [...plans.values()].filter(({ status }) => isUnderWay(status));
   return new Set(records.flatMap(({ plan: { goal } }) => (goal.kind === 'retire' ? goal.server : [])));
@@ -91,119 +55,4 @@ function withPromises(volumes: readonly ClusterVolume[], shares: State['shares']
   );
   const promisesOf = promisesAmong([...known.keys()], [...known.values()].flat());
   return volumes.map((volume) => (known.has(volume) ? { ...volume, promised: promisesOf(volume) } : volume));
-}
-
-/** Cached: a server without new messages is the same object in successive clusters. */
-const viewServer = memoizeLast(
-  (
-    state: ServerState,
-    declared: DeclaredCluster | null,
-    view: SeenView | null,
-    isFresh: boolean,
-  ): ClusterServer => {
-    const { name, report } = state;
-    const { gluster, filesystems, bricks, ports } = report.sections;
-    return {
-      name,
-      state,
-      isFresh,
-      view,
-      // A declared zone takes precedence over the server's own configuration.
-      zone: (declared && zonesOf(declared).get(name)) ?? report.zone ?? null,
-      tags: report.tags ?? none,
-      role: roleOf(report, declared),
-      gluster: seen(gluster),
-      filesystems: filesystemsAfter(
-        seen(filesystems) ?? none,
-        beatAfter(filesystems, state)?.filesystems ?? none,
-      ),
-      bricks: bricksAfter(
-        seen(bricks) ?? none,
-        beatAfter(bricks, state)?.bricks ?? none,
-        stalledAmong(seen(ports) ?? none),
-      ),
-    };
-  },
-);
-
-const zonesOf = memoize(
-  ({ servers }: DeclaredCluster): ReadonlyMap<ServerName, Zone | undefined> =>
-    new Map(servers.map(({ name, zone }) => [name, zone])),
-);
-
-/**
- * The server's beat, if it is newer than this section of its report. A section may be up to half a minute older than the report. Compares
- * arrival times, because the agent's clock may jump between the two messages.
- */
-function beatAfter(section: Section<unknown>, { report, reportAt, beat, beatAt }: ServerState): Beat | null {
-  return beat?.run === report.run && (beatAt ?? 0) >= reportAt - ageOf(section, report.sentAt) ? beat : null;
-}
-
-/** With those that do not respond. */
-type Reported = Parameters<typeof answering>[0];
-
-/** One list, so that everything that is cached with it stays valid. */
-const none: never[] = [];
-
-/** Cached: without news of them, the lists stay the same while other parts of the reports change. */
-const filesystemsAfter = memoizeLast((reported: Reported, news: Beat['filesystems']) =>
-  renew(filesystemsByPlace(reported), news, placeOfFilesystem, (filesystem, { freeBytes, inodesFree }) => {
-    const isSame = filesystem.freeBytes === freeBytes && filesystem.inodesFree === inodesFree;
-    return isSame ? filesystem : { ...filesystem, freeBytes, inodesFree };
-  }),
-);
-
-const bricksAfter = memoizeLast(
-  (reported: readonly Brick[], news: Beat['bricks'], stalled: readonly number[]) => {
-    const bricks = renew(bricksByPlace(reported), news, placeOfBrick, (brick, { isUp }) =>
-      isUp === brick.isUp ? brick : { ...brick, isUp },
-    );
-    if (stalled.length === 0) return bricks;
-    // A process that hangs is neither up nor down.
-    return bricks.map((brick) =>
-      brick.isUp && stalled.includes(brick.port ?? 0) ? { ...brick, isUp: null } : brick,
-    );
-  },
-);
-
-const stalledAmong = memoize((ports: readonly ListeningPort[]): readonly number[] => {
-  const stalled = ports.filter(({ isStalled }) => isStalled).map(({ port }) => port);
-  return stalled.length === 0 ? none : stalled;
-});
-
-const placeOfFilesystem = ({ mountPoint }: { readonly mountPoint: string }): string => mountPoint;
-const placeOfBrick = ({ path }: { readonly path: string }): string => path;
-
-/** A list of a report, sorted by the place of its items, with the positions of the items of each place. */
-interface Placed<T> {
-  readonly items: readonly T[];
-  readonly at: ReadonlyMap<string, readonly number[]>;
-}
-
-function placed<T>(items: readonly T[], placeOf: (item: T) => string): Placed<T> {
-  const inOrder = sortedByText(items, placeOf);
-  return { items: inOrder, at: Map.groupBy(inOrder.keys(), (at) => placeOf(inOrder[at] as T)) };
-}
-
-const filesystemsByPlace = memoize((reported: Reported) => placed(answering(reported), placeOfFilesystem));
-const bricksByPlace = memoize((reported: readonly Brick[]) => placed(reported, placeOfBrick));
-
-/** The items, updated with `news` for the same places; the same list if there is no news. */
-function renew<T, N>(
-  { items, at }: Placed<T>,
-  news: readonly N[],
-  placeOf: (news: N) => string,
-  withNews: (item: T, news: N) => T,
-): readonly T[] {
-  let renewed = items as T[];
-  for (const each of news) {
-    for (const index of at.get(placeOf(each)) ?? []) {
-      const item = renewed[index] as T;
-      const next = withNews(item, each);
-      if (next === item) continue;
-      if (renewed === items) renewed = [...items];
-      renewed[index] = next;
-    }
-  }
-  return renewed;
 }
