@@ -4,6 +4,7 @@
 
 import type { State } from '../../coordinator/core/cluster/state.ts';
 import { subvolumeKeyAt } from '../../coordinator/core/cluster/subvolume-key.ts';
+import { beginMaintenance } from '../../coordinator/core/maintenance/follow-maintenance.ts';
 import { reconcile } from '../../coordinator/core/reconcile.ts';
 import type { LiveState } from '../../coordinator/loop/live-state.ts';
 import { hourMs } from '../../shared/lib/time.ts';
@@ -41,7 +42,7 @@ const changes = new Map<Condition, (report: Report) => Report>(Object.entries(po
 
 function conditionsOf(count: number, isShort = false): readonly Condition[] {
   if (count > poolSize) return isShort ? [null] : conditions;
-  return isShort ? conditions : [...conditions, ...changes.keys()];
+  return isShort ? conditions : [...conditions, 'one in maintenance', ...changes.keys()];
 }
 
 export const activation: Bench = {
@@ -76,6 +77,7 @@ function measure({ count, share, mostMs }: (typeof cases)[number], condition: Co
   });
   const reports = condition === 'declared' ? declareFleet(live, online, now) : online;
   for (const report of new Set(reports).difference(new Set(online))) live.takeReport(report, now);
+  if (condition === 'one in maintenance') startMaintenance(live, fleet[0] as Report, now);
   const [activationMs, intakeMs]: [number[], number[]] = [[], []];
   const cycleMs = 1_000 * share;
   const warmUps = warmUpMs / cycleMs;
@@ -101,6 +103,15 @@ function measure({ count, share, mostMs }: (typeof cases)[number], condition: Co
     besides: { what: 'its messages read and checked', samples: { unit: 'ms', values: meansOf(intakeMs) } },
     goal: { sentence: `at most ${mostMs} ms`, isMet: medianOf(samples) <= mostMs },
   };
+}
+
+function startMaintenance(live: LiveState, { server }: Report, now: number): void {
+  const maintenance = beginMaintenance(
+    [server],
+    { limitMs: hourMs, reason: null, by: 'bench', total: 1 },
+    now,
+  );
+  live.apply({ intent: { ...live.view().intent, maintenance } });
 }
 
 /** A week in which each subvolume grew by 1 GiB an hour, so that each has a forecast. */

@@ -118,7 +118,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'zones are not known',
-    file: 'coordinator/core/view/view-cluster.ts',
+    file: 'coordinator/core/view/view-server.ts',
     find: 'zone: (declared && zonesOf(declared).get(name)) ?? report.zone ?? null,',
     replace: 'zone: null,',
     laws: ['3'],

@@ -20,3 +20,8 @@ export function searchSubvolumes<T>(
   const searcherOf = memoizeVolume(() => searchChanged(search));
   return ({ volume, subvolumes }) => searcherOf(volume)(subvolumes, volume);
 }
+
+/** The subvolumes that have a brick on the server with this name. */
+export const subvolumesOn = collectSubvolumes((subvolume, _volume, name: string) =>
+  subvolume.bricks.some(({ server }) => server?.name === name) ? subvolume : null,
+);

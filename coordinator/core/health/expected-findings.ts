@@ -2,7 +2,8 @@
 // never expected, because the check before the outage has excluded it.
 import type { Finding, FindingCode } from '../../../shared/model/finding.ts';
 import type { Maintenance } from '../../../shared/model/maintenance.ts';
-import { brickSpec, bricksOf, type Cluster } from '../cluster/cluster.ts';
+import { brickSpec, type Cluster } from '../cluster/cluster.ts';
+import { subvolumesOn } from '../cluster/search-subvolumes.ts';
 import { findingId } from './follow-findings.ts';
 
 /** About the server itself, while it is down or its services start. */
@@ -30,10 +31,10 @@ export function markExpected(
 ): readonly Finding[] {
   if (maintenance === undefined) return findings;
   const { server, endsAt } = maintenance;
-  const affected = cluster.volumes.filter((volume) =>
-    bricksOf(volume).some((member) => member.server?.name === server),
-  );
-  const own = affected.flatMap(bricksOf).filter((member) => member.server?.name === server);
+  const affected = cluster.volumes.filter((volume) => subvolumesOn(volume, server).length > 0);
+  const own = affected
+    .flatMap((volume) => subvolumesOn(volume, server).flatMap(({ bricks }) => bricks))
+    .filter((member) => member.server?.name === server);
   const subjects = new Set([
     ...own.map(({ brick }) => findingId({ code: 'brick-down', subject: brickSpec(brick) })),
     ...affected.map(({ volume }) => findingId({ code: 'heals-waiting', subject: volume.name })),

@@ -27,7 +27,7 @@ export interface DoubtedPeer {
 
 export function peerFindings(cluster: Cluster): Finding[] {
   return [
-    ...findDisconnectedPeers(cluster),
+    ...findDisconnectedPeers(findDoubtedPeers(cluster)),
     ...findChangedIdentities(cluster),
     ...findAmongMembers(membersAmong(cluster.servers)),
     ...findPeersWithoutAgent(membersAmong(cluster.servers), unclaimedPeers(cluster.servers)),
@@ -74,14 +74,14 @@ const doubtingMembers = memoize((members: readonly Member[]): readonly Member[] 
 });
 
 /** One finding for each peer, with all observers. This also shows connections that are blocked in one direction. */
-function findDisconnectedPeers(cluster: Cluster): Finding[] {
-  return [...findDoubtedPeers(cluster).values()].map(({ name, observers, states, kind }) => {
+const findDisconnectedPeers = memoize((peers: ReadonlyMap<string, DoubtedPeer>): readonly Finding[] =>
+  [...peers.values()].map(({ name, observers, states, kind }) => {
     const sentence = describePeerState(observers, name, listed(states));
     if (kind === 'disconnected') return makeFinding('peer-disconnected', name, sentence);
     const details = { as: kind, SERVER: name, PEER: listed(observers) };
     return makeFinding('peer-disconnected', name, `${sentence}, although they are connected`, details);
-  });
-}
+  }),
+);
 
 /** Its bricks and its membership belong to the previous identity. */
 function findChangedIdentities({ servers }: Cluster): Finding[] {

@@ -18,7 +18,8 @@ import { serversWithout } from './volume-findings.ts';
 type Suspects = readonly (readonly FindingName[])[];
 
 type IsFound = (finding: FindingName) => boolean;
-type FindSuspects = (subject: string, cluster: Cluster, isFound: IsFound) => Suspects;
+type HasCode = (code: FindingCode) => boolean;
+type FindSuspects = (subject: string, cluster: Cluster, isFound: IsFound, hasCode: HasCode) => Suspects;
 
 /** The number of peers on which causes are searched for one finding. In a split network, each server can miss hundreds. */
 const mostPeers = 8;
@@ -75,10 +76,11 @@ export const suspectsOf: Partial<Record<FindingCode, FindSuspects>> = {
     return links.every((suspects) => suspects.some(isFound)) ? links : [];
   },
 
-  'volume-diverged': (subject, cluster) => {
+  'volume-diverged': (subject, cluster, _isFound, hasCode) => {
     const volume = volumeByName(cluster, subject);
     if (volume === undefined) return [];
-    const holders = new Set(bricksOf(volume).flatMap(({ server }) => server?.name ?? []));
+    const codes = (['peer-identity-changed', 'store-full'] as const).filter(hasCode);
+    const holders = codes.length === 0 ? [] : bricksOf(volume).flatMap(({ server }) => server?.name ?? []);
     // If one server has lost several volumes, the cause is the finding about the first volume by name.
     const without = serversWithout(cluster, volume);
     const first =
@@ -89,10 +91,7 @@ export const suspectsOf: Partial<Record<FindingCode, FindSuspects>> = {
         : undefined;
     return [
       [
-        ...[...holders].flatMap((name) => [
-          ...named('peer-identity-changed', name),
-          ...named('store-full', name),
-        ]),
+        ...holders.flatMap((name) => codes.flatMap((code) => named(code, name))),
         // Its remedy must come first: the one for a diverged volume restarts glusterd, which the peers would then reject.
         ...named('allow-lists-differ', subject),
         ...(first === undefined || first === volume ? [] : named('volume-diverged', first.volume.name)),

@@ -6,7 +6,7 @@ import { isTaskActive } from '../../../shared/model/volume.ts';
 import { type Cluster, type ClusterServer, type ClusterVolume, serverNamed } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { whyVolumesUnknown } from '../cluster/unknown-volumes.ts';
-import { freshReportsOf } from '../cluster/volume-reports.ts';
+import { variantsOf } from '../cluster/volume-reports.ts';
 import { listBricks, listed, listNames } from '../cluster/wording.ts';
 import { mayRunUntil } from '../execution/latest-possible-end.ts';
 import {
@@ -98,9 +98,7 @@ export function pendingHeals(cluster: Cluster, server: ClusterServer): string[] 
 
 /** The part of a rebalance that runs on the server would fail. */
 function whyRebalancing({ servers }: Cluster, { volume }: ClusterVolume): string[] {
-  const isMoving = freshReportsOf(servers, volume).some((report) =>
-    isTaskActive(report.volume.rebalance.status),
-  );
+  const isMoving = variantsOf(servers, volume).some(({ rebalance }) => isTaskActive(rebalance.status));
   return isMoving ? [`files of ${volume.name} are being moved between its bricks`] : [];
 }
 

@@ -11,6 +11,7 @@ import {
   type Subvolume,
 } from '../cluster/cluster.ts';
 import { membersAmong } from '../cluster/members.ts';
+import { subvolumesOn } from '../cluster/search-subvolumes.ts';
 import { listBricks, listed, listNames } from '../cluster/wording.ts';
 import { neededBricks } from '../health/volume-condition.ts';
 import { toleratedLosses } from '../membership/brick-in-set.ts';
@@ -30,11 +31,9 @@ export function setsOn({ volumes }: Cluster, { name }: ClusterServer): SharedSet
   return volumes
     .filter(({ volume }) => volume.status === 'started')
     .flatMap((volume) =>
-      volume.subvolumes.flatMap((set) => {
-        const left = set.bricks.filter(({ server }) => server?.name !== name);
-        return left.length === set.bricks.length
-          ? []
-          : [{ volume, set, up: left.filter(({ isUp }) => isUp) }];
+      subvolumesOn(volume, name).map((set) => {
+        const up = set.bricks.filter(({ server, isUp }) => isUp && server?.name !== name);
+        return { volume, set, up };
       }),
     );
 }
