@@ -18,6 +18,7 @@ import { nextTransition, whilePaused } from './advance-step.ts';
 import { whyAfterOthers } from './concurrent-plans.ts';
 import { isForgotten } from './heal-rule.ts';
 import { mayRunUntil, progressNow } from './latest-possible-end.ts';
+import { whyChecksEnd, withChecksRedone } from './outdated-checks.ts';
 import { orderNextDirectories, withDirectoryOutcomes } from './parallel-directories.ts';
 import { whyPaused } from './pause-plan.ts';
 import { withTimeout } from './retry-and-timeout.ts';
@@ -80,7 +81,7 @@ function advanceInSequence(state: State, cluster: Cluster, record: PlanRecord, n
         continue;
       case 'fail': {
         const { sentence } = transition;
-        const failed = withStep(current, index, { status: 'failed', endedAt: now, message: sentence });
+        const failed = withFailure(current, index, sentence, now);
         // New bricks are complete without the other cluster. A finding names the servers that its session lacks.
         if (isOfSession(step) && record.plan.goal.kind !== 'geo-replicate')
           return end(state, current, { ...failed, status: 'done', message: sentence }, now);
@@ -91,6 +92,12 @@ function advanceInSequence(state: State, cluster: Cluster, record: PlanRecord, n
         continue;
       }
       case 'order': {
+        const redone = withChecksRedone(current, index, state.epoch, now);
+        if (redone !== null) {
+          const why = whyChecksEnd(current, index);
+          if (why === null) return advanceInSequence(state, cluster, redone, now);
+          return stopAfterFailure(state, withFailure(current, index, why, now), why, now);
+        }
         const { isReminder = false } = transition;
         const given = giveOrder(current, { stepIndex: index, step, epoch: state.epoch, isReminder }, cluster);
         return { record: given.record, orders: [given.order], wakeAt: null };
@@ -114,6 +121,10 @@ function advanceInSequence(state: State, cluster: Cluster, record: PlanRecord, n
   const { stop, message } = current;
   const ended = stop == null ? { status: 'done', message: null } : { status: stop.ends, message };
   return end(state, current, { ...current, ...ended } as PlanRecord, now);
+}
+
+function withFailure(record: PlanRecord, index: number, message: string, now: number): PlanRecord {
+  return withStep(record, index, { status: 'failed', endedAt: now, message });
 }
 
 /** The bytes that a finished move of files has moved. The servers lose this figure when the volume's next task starts. */

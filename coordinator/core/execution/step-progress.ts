@@ -83,12 +83,16 @@ export function withStep(record: PlanRecord, index: number, change: Partial<Step
   return { ...record, steps: record.steps.with(index, { ...before, ...change }) };
 }
 
-/** The record with the steps right before `index` set to waiting again, as far as a refusal of the step at `index` may have undone them. */
-export function withRedone(record: PlanRecord, index: number): PlanRecord {
+/** The record with the steps right before `index` set to waiting again, by default those that a refusal of that step may have undone. */
+export function withRedone(
+  record: PlanRecord,
+  index: number,
+  isRedone = ({ kind }: Step): boolean => stepRules[kind].isUndoneByRefusal === true,
+): PlanRecord {
   let redone = record;
   for (let at = index - 1; at >= 0; at -= 1) {
     const step = record.plan.steps[at];
-    if (step === undefined || !stepRules[step.kind].isUndoneByRefusal) break;
+    if (step === undefined || !isRedone(step)) break;
     redone = withStep(redone, at, { status: 'waiting', orderId: null, endedAt: null });
   }
   return redone;

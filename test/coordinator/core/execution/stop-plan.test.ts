@@ -22,7 +22,7 @@ describe('a removal whose commit', () => {
     const pool = commitOrdered();
     answer(pool, kind);
     pool.interfere = ({ step }) => (step.kind === 'remove-brick-commit' ? kind : undefined);
-    expect(run(pool, 40, 31_000)).toMatchObject({
+    expect(run(pool, 70, 31_000)).toMatchObject({
       status: 'failed',
       message: expect.stringMatching(/^given up after 12 attempts/),
     });

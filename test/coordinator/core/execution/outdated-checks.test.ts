@@ -1,0 +1,55 @@
+// A removal is committed only right after its bricks were found empty.
+import { expect, test } from 'vitest';
+import type { StateSpec } from '../../../support/cluster-builder.ts';
+import { ordered, removalApproved, run } from '../../../support/removal-in-flight.ts';
+import { bricksOn } from '../../../support/replacement-cases.ts';
+import { finishRebalances, type SimulatedPool, stateOf } from '../../../support/simulated-pool.ts';
+
+const checks = ['check-emptied', 'check-emptied'];
+const checked = ['remove-brick-start', ...checks];
+const brickDown = bricksOn('gluster1', { isUp: false });
+
+/** The last check was ordered, and its result is not read yet. */
+function checkedPool(): SimulatedPool {
+  const pool = removalApproved();
+  run(pool, 2);
+  finishRebalances(pool);
+  run(pool, 2);
+  expect(ordered(pool)).toEqual(checked);
+  return pool;
+}
+
+const { intent, epoch } = stateOf(removalApproved());
+
+test.each<[string, number, StateSpec, StateSpec, string[]]>([
+  ['a short wait', 5_000, brickDown, {}, []],
+  ['a long wait for a brick', 60_000, brickDown, {}, checks],
+  ['a freeze', 60_000, { rest: { intent: { ...intent, isFrozen: true } } }, {}, checks],
+  ['a restart of the coordinator', 1_000, brickDown, { rest: { epoch: epoch + 1 } }, checks],
+])('the commit after %s', (_, waitMs, during, after, repeated) => {
+  const pool = checkedPool();
+  run(pool, 1, waitMs, during);
+  expect(run(pool, 6, 1_000, after).status).toBe('done');
+  expect(ordered(pool)).toEqual([...checked, ...repeated, 'remove-brick-commit']);
+});
+
+test('a file that was created during the wait stops the removal', () => {
+  const pool = checkedPool();
+  run(pool, 1, 60_000, brickDown);
+  pool.interfere = ({ step }) => (step.kind === 'check-emptied' ? 'failed' : undefined);
+  expect(run(pool, 6).status).toBe('failed');
+  expect(ordered(pool)).toEqual([...checked, 'check-emptied', 'remove-brick-stop']);
+});
+
+test('the removal is stopped if the commit has to wait after every check', () => {
+  const pool = checkedPool();
+  for (let round = 0; round < 20; round += 1) {
+    run(pool, 1, 60_000, brickDown);
+    run(pool, 2);
+  }
+  expect(run(pool, 3)).toMatchObject({
+    status: 'failed',
+    message: expect.stringMatching(/checked 20 times/),
+  });
+  expect(ordered(pool).slice(-2)).toEqual(['check-emptied', 'remove-brick-stop']);
+});
