@@ -179,8 +179,8 @@ function hasTrouble(name: SectionName, sections: Sections): boolean {
   return gluster.unread !== undefined || gluster.peers.some((peer) => !peer.isConnected || !peer.isMember);
 }
 
-function isInTrouble({ pendingHeals, walk }: Brick): boolean {
-  return pendingHeals !== 0 || (walk?.tampered.length ?? 0) > 0;
+function isInTrouble({ pendingHeals, walk, isHealDaemonDown = false }: Brick): boolean {
+  return pendingHeals !== 0 || isHealDaemonDown || (walk?.tampered.length ?? 0) > 0;
 }
 
 function isTaskRunning(sections: Sections): boolean {

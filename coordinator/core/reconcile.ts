@@ -24,6 +24,7 @@ import { ordersToSend, unreadOutUntil } from './execution/orders-to-send.ts';
 import { isEmergency, judgeLevel } from './growth/level.ts';
 import { collectFindings } from './health/collect-findings.ts';
 import { followMaintenance } from './maintenance/follow-maintenance.ts';
+import { followCutOff } from './membership/cut-off-clients.ts';
 import { followUnfilled } from './membership/unfilled-bricks.ts';
 import { policyOf } from './plans/policy-of.ts';
 import { proposePlan } from './plans/propose-plan.ts';
@@ -60,6 +61,7 @@ export function reconcile(state: State, now: number): Reconciliation {
     behindSince: behind,
     missingSince: followMissing(state.missingSince, cluster),
     unfilledSince: followUnfilled(state.unfilledSince ?? {}, cluster),
+    cutOffSince: followCutOff(state.cutOffSince ?? {}, cluster),
     ...(sharing === undefined ? {} : { sharing }),
     ...(current.intent === state.intent ? {} : { followed: { intent: current.intent, message } }),
     wakeAt: earliest([...wakes, staleAt(cluster)]),

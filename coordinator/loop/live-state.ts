@@ -67,6 +67,7 @@ export function createLiveState(start: Start) {
   let emergencySince: ReadonlyMap<VolumeName, number> = new Map();
   let missingSince: State['missingSince'] = {};
   let unfilledSince: NonNullable<State['unfilledSince']> = {};
+  let cutOffSince: NonNullable<State['cutOffSince']> = {};
   const returnedRuns = new Map<ServerName, { count: number; at: number }>();
   /** The last runs of servers that were removed recently. */
   const forgotten = new Map<ServerName, { run: string; at: number }>();
@@ -164,6 +165,7 @@ export function createLiveState(start: Start) {
       emergencySince,
       missingSince,
       unfilledSince,
+      cutOffSince,
       returnedRuns,
       histories: start.histories(),
       dropped: start.dropped(),
@@ -251,6 +253,7 @@ export function createLiveState(start: Start) {
       emergencySince = reconciliation.emergencySince;
       missingSince = reconciliation.missingSince;
       unfilledSince = reconciliation.unfilledSince ?? {};
+      cutOffSince = reconciliation.cutOffSince ?? {};
     },
   };
 }

@@ -64,6 +64,10 @@ export const Brick = Type.Object({
   held: Type.Optional(Nullable(Type.Array(Type.Integer({ minimum: 0 }), { maxItems: 5, ...inPlace }))),
   /** Whether the directory exists without .glusterfs, as on a new disk. Missing if not. */
   isBlank: Type.Optional(Type.Boolean()),
+  /** Whether the root directory has only hidden entries, as after `rm -r *`. Missing if the brick has hardly any files in `held`, or if unknown. */
+  isRootEmpty: Type.Optional(Type.Boolean()),
+  /** Whether the self-heal daemon of the volume on this server has ended. Missing if not, if unknown, and in reports of older agents. */
+  isHealDaemonDown: Type.Optional(Type.Boolean()),
   /** The number by which the brick divides its space in `df` (shared-brick-count). Missing if it is 1. */
   sharers: Type.Optional(Type.Integer({ minimum: 2 })),
   /** Files that were written to the brick outside GlusterFS. Null before the first walk. Missing in reports of older agents. */
@@ -86,3 +90,11 @@ export type Brick = Static<typeof Brick>;
 
 /** Agents stop counting pending heals here, so the real number may be higher. */
 export const mostPendingHeals = 100_000;
+
+/** For each number in `held`, how many of the 256 first bytes of a GFID it covers. */
+export const heldSteps: readonly number[] = [1, 4, 16, 64, 256];
+
+/** The number of files and directories on a brick, estimated from `held`. */
+export function estimateFiles(held: readonly number[]): number {
+  return (held.at(-1) ?? 0) * (256 / (heldSteps[held.length - 1] ?? 256));
+}

@@ -96,6 +96,21 @@ describeLab('servers in maintenance', () => {
     await expect.poll(() => obstaclesOf('gluster2'), patience).toEqual([]);
   });
 
+  test('stay online while a mount misses the brick of another one', async () => {
+    const client = mortar.lab.server(4);
+    // The rule matches only the mount, so the probes of the agent still succeed.
+    await client.sh(`mkdir -p ${mountPoint}; umount -l ${mountPoint} || true
+      nft add table inet trouble
+      nft add chain inet trouble output '{ type filter hook output priority 0; }'
+      nft add rule inet trouble output meta skgid 777 ip daddr ${mortar.lab.server(3).address} reject with tcp reset
+      setpriv --regid 777 --clear-groups glusterfs -s gluster1 --volfile-id vol1 ${mountPoint}`);
+    await expect
+      .poll(() => obstaclesOf('gluster2'), patience)
+      .toEqual([expect.stringMatching(/subvolume 1 of vol1: gluster4 cannot reach gluster3:/)]);
+    await client.sh('nft delete table inet trouble');
+    await expect.poll(() => obstaclesOf('gluster2'), patience).toEqual([]);
+  });
+
   test('stay online if the server quorum needs them', async () => {
     const one = mortar.lab.server(1);
     await one.sh(`gluster --mode=script volume set vol1 cluster.server-quorum-type server

@@ -67,6 +67,19 @@ export const ports =
   });
 type Listening = Extract<Report['sections']['ports'], { kind: 'seen' }>['value'][number];
 
+/** The addresses that are connected to the bricks of gluster1, gluster2 and so on. */
+export const connectedTo =
+  (...lists: string[][]) =>
+  (report: Report): Report => {
+    const connected = lists.find((_, at) => report.server === `gluster${at + 1}`);
+    return connected === undefined
+      ? report
+      : onServer(
+          report.server,
+          ports(() => ({ connected })),
+        )(report);
+  };
+
 /** A section that the agent could not read. */
 export const failed = {
   kind: 'failed' as const,

@@ -3,10 +3,9 @@
 // of a subvolume, whatever else is on their disks.
 import { join } from 'node:path';
 import { dayMs } from '../../../shared/lib/time.ts';
+import { estimateFiles, heldSteps } from '../../../shared/model/brick.ts';
 import type { HostEdges } from '../host-edges.ts';
 
-/** The number of prefixes AB to count, step by step. */
-const steps = [1, 4, 16, 64, 256];
 /** Enough for a comparison; another step would read four times as much. */
 const enough = 500;
 /**
@@ -49,15 +48,14 @@ export function createHeldCounter(
 
 /** The number of inodes that makes no difference to the estimate for a brick. */
 function slackOf(held: readonly number[]): number {
-  const files = (held.at(-1) ?? 0) * (256 / (steps[held.length - 1] ?? 256));
-  return Math.floor(files * slackShare);
+  return Math.floor(estimateFiles(held) * slackShare);
 }
 
 /** Returns the number of entries up to each step, ending with the first sufficient one; null if the store cannot be read. */
 export async function countHeld(path: string, edges: CountEdges): Promise<number[] | null> {
   const perPrefix: number[] = [];
   const counts: number[] = [];
-  for (const step of steps) {
+  for (const step of heldSteps) {
     if (perPrefix.length < step) {
       const more = await countPerPrefix(
         join(path, '.glusterfs'),
@@ -80,7 +78,7 @@ const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a +
 
 /** The step that will probably be sufficient. Reading up to it at once saves starting a program for each step. */
 function likelyStep(perPrefix: readonly number[]): number {
-  return steps.find((step) => sum(perPrefix) * step >= enough * perPrefix.length) ?? 256;
+  return heldSteps.find((step) => sum(perPrefix) * step >= enough * perPrefix.length) ?? 256;
 }
 
 /** Returns the number of entries for each prefix in [from, to). `find` needs half the CPU time of Node for this. */

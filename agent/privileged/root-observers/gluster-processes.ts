@@ -1,4 +1,4 @@
-// Finds the processes of bricks and of the quota daemon from the pid files that glusterd writes. After a crash the PID may belong to another
+// Finds the processes of bricks and daemons from the pid files that glusterd writes. After a crash the PID may belong to another
 // process, so its command line is checked. With brick multiplexing one process serves many bricks but names only the first, so any glusterfsd
 // is accepted.
 import { join } from 'node:path';
@@ -43,6 +43,15 @@ export async function findBrickProcess(
 export async function isQuotaDaemonUp(edges: ProcessEdges): Promise<boolean | null> {
   const found = await readProcess('quotad/quotad.pid', edges);
   return found && wordAfter(found.words, '--volfile-id') === 'gluster/quotad';
+}
+
+/**
+ * The same for the self-heal daemon of `volume`. One process serves many volumes but names only the first. get-state is no help: it
+ * shows all volumes as served once the daemon was restarted for one of them.
+ */
+export async function isHealDaemonUp(volume: string, edges: ProcessEdges): Promise<boolean | null> {
+  const found = await readProcess(`shd/${volume}/${volume}-shd.pid`, edges);
+  return found && wordAfter(found.words, '--process-name') === 'glustershd';
 }
 
 /** The PID in `pidFile` with its command line, which is empty if the process has ended; null if the file has no PID. */

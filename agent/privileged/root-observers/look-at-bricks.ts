@@ -2,15 +2,12 @@
 // down. A hanging disk blocks every thread that accesses it, so a program with a time limit accesses each brick first. A read that still
 // hangs is abandoned, and the brick is not accessed again until it ends.
 
-import { join } from 'node:path';
 import { AssertionError } from '../../../shared/lib/assert.ts';
-import { systemCodeOf } from '../../../shared/lib/errors.ts';
 import type { MountTable } from '../../../shared/lib/mount-table.ts';
-import { Brick, mostBricks, mostPendingHeals } from '../../../shared/model/brick.ts';
+import { Brick, mostBricks } from '../../../shared/model/brick.ts';
 import type { BrickWalk } from '../../../shared/model/brick-walk.ts';
 import { Compile } from '../../../shared/model/compile.ts';
 import type { AbsolutePath, VolumeId, VolumeName } from '../../../shared/model/names.ts';
-import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
 import { mapAtMost } from '../../../shared/runtime/map-at-most.ts';
 import type { HostEdges } from '../host-edges.ts';
 import {
@@ -21,7 +18,7 @@ import {
   type StoredVolume,
 } from '../read-store.ts';
 import { type ReplicaEdges, readReplicas } from '../replication/read-worker.ts';
-import { findBrickProcess } from './gluster-processes.ts';
+import { findBrickProcess, isHealDaemonUp } from './gluster-processes.ts';
 import type { HealMarks } from './heal-marks.ts';
 import {
   type BrickAttributes,
@@ -29,6 +26,7 @@ import {
   readBrickAttributes,
   readBrickShares,
 } from './read-brick-attributes.ts';
+import { type DiskEdges, readBrickDisk } from './read-brick-disk.ts';
 
 /** A brick on a failed disk takes 9 s, so the look ends in time with a dozen of them. */
 const maxAtOnce = 4;
@@ -39,11 +37,10 @@ const rootGfid = '00000000-0000-0000-0000-000000000001';
 
 export interface BrickEdges
   extends ReplicaEdges,
+    DiskEdges,
     Pick<HostEdges, 'runCommand' | 'oneAtATime' | 'readMounts'> {
   /** Entries of the heal indices at earlier looks. */
   healMarks: HealMarks;
-  /** Estimates the number of files on the brick at a path (`count-held.ts`). */
-  countHeld(path: string): Promise<number[] | null>;
   /** The current result of the slow walk of a brick; null before it has started. */
   walkOf(brick: { volumeId: string; path: string }): BrickWalk | null;
 }
@@ -81,16 +78,17 @@ async function lookAtBrick(
 ): Promise<Brick> {
   const { isMultiplexed, mounts } = known;
   const { path, sharers = 1 } = brick;
-  const [process, attributes] = await Promise.all([
+  const [process, healDaemon, attributes] = await Promise.all([
     answered(edges, `the process of ${path}`, () =>
       findBrickProcess({ ...brick, volume: volume.name }, isMultiplexed, edges),
     ),
+    answered(edges, `the self-heal daemon of ${path}`, () => isHealDaemonUp(volume.name, edges)),
     known.attributes ?? readBrickAttributes(path, edges.runCommand),
   ]);
   const isHanging = attributes.kind === 'hanging';
   const disk = isHanging
     ? null
-    : await answered(edges, `the disk of ${path}`, () => touch(path, mounts, edges));
+    : await answered(edges, `the disk of ${path}`, () => readBrickDisk(path, mounts, edges));
   const quota = attributes.kind === 'read' ? attributes.quota : null;
   const shares =
     quota === null || quota.usedBytes === null
@@ -120,6 +118,8 @@ async function lookAtBrick(
     ...healsOf(path, process?.value?.pid ?? null, disk?.value.marks ?? null, edges),
     held: disk?.value.held ?? null,
     ...(disk?.value.isBlank === true && { isBlank: true }),
+    ...(disk?.value.isRootEmpty != null && { isRootEmpty: disk.value.isRootEmpty }),
+    ...(healDaemon?.value === false && { isHealDaemonDown: true }),
     ...(sharers > 1 && { sharers }),
     walk: edges.walkOf({ volumeId: volume.id, path }),
   };
@@ -144,35 +144,6 @@ async function hasMultiplexing(edges: BrickEdges): Promise<boolean> {
   return /^(on|enable|true|yes|1)$/i.test(options.get('cluster.brick-multiplex') ?? '');
 }
 
-async function touch(path: string, mounts: MountTable, { filesystem, countHeld }: BrickEdges) {
-  return {
-    mountPoint: await mountPointOf(path, mounts, filesystem),
-    marks: await readMarks(path, filesystem),
-    held: await countHeld(path),
-    isBlank: await isBlank(path, filesystem),
-  };
-}
-
-/** True only if the directory exists without a gfid store; a read error proves nothing. */
-async function isBlank(path: string, filesystem: Filesystem): Promise<boolean> {
-  const isThere = (file: string) =>
-    filesystem.lstat(file).then(
-      () => true,
-      (error) => (systemCodeOf(error) === 'ENOENT' ? false : null),
-    );
-  return (await isThere(join(path, '.glusterfs'))) === false && (await isThere(path)) === true;
-}
-
-/** Null if the path does not exist, which is the case for a brick on an unmounted disk. */
-async function mountPointOf(
-  path: string,
-  mounts: MountTable,
-  filesystem: Filesystem,
-): Promise<AbsolutePath | null> {
-  const real = await filesystem.realpath(path).catch(() => null);
-  return real === null ? null : (mounts.mountOf(real).mountPoint as AbsolutePath);
-}
-
 function healsOf(
   path: string,
   pid: number | null,
@@ -181,20 +152,4 @@ function healsOf(
 ): Pick<Brick, 'pendingHeals'> & { lingeringHeals: number | null } {
   if (marks === null) return { pendingHeals: null, lingeringHeals: null };
   return { pendingHeals: marks.length, lingeringHeals: healMarks(path, pid, marks, clock.now()) };
-}
-
-/** Returns the entries of the index without the `xattrop-…` file that they link to; null if it cannot be read. */
-async function readMarks(path: string, filesystem: Filesystem): Promise<string[] | null> {
-  const marks: string[] = [];
-  try {
-    for await (const entry of await filesystem.opendir(join(path, '.glusterfs/indices/xattrop'))) {
-      if (entry.name.startsWith('xattrop-')) continue;
-      marks.push(entry.name);
-      if (marks.length === mostPendingHeals) break;
-    }
-  } catch {
-    // No index, no directory or a failed disk: the number is unknown, not 0.
-    return null;
-  }
-  return marks;
 }

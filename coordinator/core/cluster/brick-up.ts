@@ -43,15 +43,16 @@ export function followBricks(
   { volumes, now }: Cluster,
   search: (volume: ClusterVolume) => readonly ClusterBrick[],
 ): MissingSince {
-  return Object.fromEntries(
-    volumes.flatMap((volume) =>
-      search(volume).map(({ brick }) => {
-        const key = brickKey(volume.volume.id, brick);
-        // Limits the time to now, in case the clock was set back.
-        return [key, Math.min(before[key] ?? now, now)] as const;
-      }),
-    ),
+  const keys = volumes.flatMap((volume) =>
+    search(volume).map(({ brick }) => brickKey(volume.volume.id, brick)),
   );
+  return followKeys(before, keys, now);
+}
+
+/** Since when each of `keys` has been listed without a break. */
+export function followKeys(before: MissingSince, keys: readonly string[], now: number): MissingSince {
+  // Limits the time to now, in case the clock was set back.
+  return Object.fromEntries(keys.map((key) => [key, Math.min(before[key] ?? now, now)]));
 }
 
 const missingIn = searchSubvolumes(({ bricks }) => bricks.filter(({ isMissing }) => isMissing));

@@ -68,6 +68,8 @@ export interface State {
   readonly missingSince: MissingSince;
   /** Since when bricks lack most files of their set. */
   readonly unfilledSince?: MissingSince;
+  /** The same for clients that miss a brick (membership/cut-off-clients.ts). */
+  readonly cutOffSince?: MissingSince;
   /**
    * The use of each subvolume: one sample per minute for the current hour, and one value per hour for the four weeks before. Histories are
    * immutable, and so is the map. Nothing is added while the space of a subvolume is unknown.
@@ -106,6 +108,7 @@ export interface Reconciliation {
   readonly emergencySince: ReadonlyMap<VolumeName, number>;
   readonly missingSince: MissingSince;
   readonly unfilledSince?: MissingSince;
+  readonly cutOffSince?: MissingSince;
   /** Changes to the running maintenance that must be saved, and what has ended; omitted if nothing has changed. */
   readonly followed?: { readonly intent: ClusterIntent; readonly message: string | null };
   /** The shares without deleted ones that have left nothing in their volume; omitted if nothing has changed. */

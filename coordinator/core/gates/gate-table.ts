@@ -44,6 +44,8 @@ export const gateTable = {
     'others-alive': ['gluster'],
     'most-are-heard': ['gluster'],
     'set-healed': ['gluster', 'bricks'],
+    'names-survive': ['gluster', 'bricks'],
+    'heal-works': ['gluster', 'bricks'],
   },
   shrink: {
     'something-stays': ['gluster'],
@@ -56,6 +58,7 @@ export const gateTable = {
     'files-may-move': ['gluster'],
     'not-sharded': ['gluster'],
     'space-known': ['gluster', 'bricks', 'filesystems'],
+    'inodes-suffice': ['gluster', 'bricks', 'filesystems'],
   },
 } as const satisfies Record<string, Needs<string>>;
 

@@ -10,6 +10,7 @@ import { declaredOptions } from '../cluster/declared-options.ts';
 import { searchSubvolumes } from '../cluster/search-subvolumes.ts';
 import { listed } from '../cluster/wording.ts';
 import { closedOf, type GateName, type Gates, gateTable } from './gate-table.ts';
+import { whyTooFewInodes } from './inode-room.ts';
 import { spreadEvenly } from './spread-evenly.ts';
 import { whyUnsupported } from './unsupported-volume.ts';
 import { type GateInput, questionOf, type VolumeQuestion } from './volume-gates.ts';
@@ -33,6 +34,8 @@ const rebalanceGates: Gates<GateName<'rebalance'>, Question> = {
     spreadEvenly(subvolumes) === null
       ? `the free space of some subvolumes of ${volume.name} is unknown`
       : null,
+
+  'inodes-suffice': ({ volume: { subvolumes } }) => whyTooFewInodes(subvolumes, subvolumes),
 };
 
 /** Why files of `volume` must not move to another subvolume, in one sentence; null if they may. */

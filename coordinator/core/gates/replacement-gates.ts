@@ -10,6 +10,7 @@ import {
 import { listBricks } from '../cluster/wording.ts';
 import { allowCommand, allowOption, withPeerNames } from '../membership/allow-list.ts';
 import { type BrickInSet, livenessOf, toleratedLosses } from '../membership/brick-in-set.ts';
+import { whyNotHealed } from '../membership/heal-daemons.ts';
 import { deadMembers, poolOf } from '../membership/pool.ts';
 import { describeUnfilled, hasAllFiles, unfilledBricks } from '../membership/unfilled-bricks.ts';
 import { closedOf, type GateName, type Gates, gateTable } from './gate-table.ts';
@@ -72,6 +73,9 @@ const replacementGates: Gates<GateName<'replacement'>, Question> = {
     }
     // While it is unknown whether the brick is up, the gate before is closed.
     if (isDead || spares > 0 || livenessOf(cluster, volume, found.member).kind === 'unknown') return null;
+    const failing = found.others.filter((other) => !isServing(other));
+    if (failing.length > 0)
+      return `${spec} is up, and its subvolume cannot spare it without ${listBricks(failing)} (to see why: mortar health)`;
     return `${spec} is up, and ${volume.volume.name} has too few copies to replace a brick that is up: one more failure during the heal would stop its subvolume. To move it without losing a copy: mortar grow ${volume.volume.name}, then mortar shrink ${volume.volume.name} --subvolume ${found.index + 1}`;
   },
 
@@ -103,6 +107,18 @@ const replacementGates: Gates<GateName<'replacement'>, Question> = {
     if (waiting.length === 0) return whyOthersUnfilled(volume, found, isDead);
     return `${listBricks(waiting)} ${waiting.length === 1 ? 'has' : 'have'} pending heals: the other bricks of the subvolume do not have this data yet`;
   },
+
+  /** The heal of a dispersed set deletes a file whose name is on too few bricks. If the old disk is lost, waiting saves nothing. */
+  'names-survive': ({ volume: { volume }, found: { member, others } }) => {
+    const hasDisk = mayStart(member) && member.seen?.hasVolumeId === true && member.seen.isBlank !== true;
+    const tampered = others.filter(({ seen }) => seen?.walk?.tampered.some(({ kind }) => kind === 'removed'));
+    if (volume.kind !== 'disperse' || !hasDisk || hasAllFiles(volume, others, tampered)) return null;
+    return `files were removed from ${listBricks(tampered)} outside GlusterFS, and the heal would delete them from the other bricks too. First repair them while all bricks are up (to see how: mortar health)`;
+  },
+
+  /** Replacing a dead brick loses no copy, so its heal can wait. */
+  'heal-works': ({ volume: { volume }, found, isDead }) =>
+    isDead ? null : whyNotHealed(volume, found.others),
 };
 
 /** Beside an unfilled brick, only a dead or unfilled one may be replaced, and only if a complete copy remains. */

@@ -60,7 +60,7 @@ function hintOf({ volume, subvolumes }: ClusterVolume, old: Subvolume | undefine
 
 /** Gluster spreads the files over all remaining subvolumes, not over the new one alone. */
 function restWith({ subvolumes }: ClusterVolume, old: Subvolume | undefined, added: Space): Room[] {
-  return [...subvolumes.filter((one) => one !== old), { index: subvolumes.length, ...added }];
+  return [...subvolumes.filter((one) => one !== old), { ...added, index: subvolumes.length, bricks: [] }];
 }
 
 function stepsFor(input: ReplacementInput, old: Subvolume, set: BrickSet, rest: readonly Room[]): Step[] {

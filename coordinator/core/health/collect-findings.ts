@@ -13,6 +13,7 @@ import { diskSupplyFindings } from './disk-supply-findings.ts';
 import { markExpected } from './expected-findings.ts';
 import { glusterFindings } from './gluster-findings.ts';
 import { makeFinding, sortFindings } from './make-finding.ts';
+import { clientFindings } from './mount-findings.ts';
 import { firewallFindings, nameFindings, withMesh } from './network-findings.ts';
 import { withOwn } from './own-findings.ts';
 import { peerFindings } from './peer-findings.ts';
@@ -46,6 +47,7 @@ export function collectFindings(
     ...cluster.volumes.flatMap(subvolumeFindings),
     ...redundancyFindings(state, cluster),
     ...volumeFindings(state, cluster, conclusions),
+    ...clientFindings(state, cluster),
     ...replicationFindings(cluster),
     ...accountFindings(state, cluster),
     ...nameFindings(cluster),

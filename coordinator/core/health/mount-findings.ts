@@ -1,10 +1,13 @@
-// Findings about mounted volumes and declared mounts: not responding, missing, waiting, or mounted again.
+// Findings about mounted volumes and declared mounts: not responding, cut off from bricks, missing, waiting, or mounted again.
 import type { MountsState } from '../../../shared/model/configuration-state.ts';
 import type { Finding } from '../../../shared/model/finding.ts';
 import type { GlusterMount } from '../../../shared/model/gluster-mount.ts';
 import type { Report } from '../../../shared/model/report.ts';
 import { seen } from '../../../shared/model/section.ts';
-import { atTime } from '../cluster/wording.ts';
+import { brickSpec, type Cluster } from '../cluster/cluster.ts';
+import type { State } from '../cluster/state.ts';
+import { atTime, listed } from '../cluster/wording.ts';
+import { lastingMissed } from '../membership/cut-off-clients.ts';
 import { makeFinding } from './make-finding.ts';
 
 export function mountFindings({ server, sections }: Report): Finding[] {
@@ -15,6 +18,25 @@ export function mountFindings({ server, sections }: Report): Finding[] {
     ...declared.flatMap((mount) => findMissing(server, mount)),
   ];
 }
+
+/** One finding for each volume. Clients that miss the same bricks share a clause. */
+export function clientFindings({ cutOffSince = {} }: State, cluster: Cluster): Finding[] {
+  return cluster.volumes.flatMap((volume) => {
+    const missed = lastingMissed(cutOffSince, cluster, volume);
+    const [first] = missed.values();
+    if (first === undefined) return [];
+    const { name } = volume.volume;
+    const clauses = [...Map.groupBy(missed, ([, bricks]) => listed(bricks.map(brickSpec)))].map(
+      ([bricks, alike]) =>
+        `${listed(alike.map(([client]) => client))} ${alike.length === 1 ? 'is' : 'are'} not connected to ${bricks}`,
+    );
+    const more = clauses.length > mostClauses ? '; and more' : '';
+    const sentence = `clients of ${name} miss bricks: ${clauses.slice(0, mostClauses).join('; ')}${more}`;
+    return makeFinding('client-cut-off', name, sentence, { VOLUME: name, SERVER: first[0]?.host });
+  });
+}
+
+const mostClauses = 3;
 
 const answerWords = {
   silent: 'has not responded',

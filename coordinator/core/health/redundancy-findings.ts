@@ -2,13 +2,14 @@
 
 import type { Finding } from '../../../shared/model/finding.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
-import { isSameValue } from '../../../shared/model/volume-options.ts';
+import { isDownOrHanging, isHanging } from '../cluster/brick-port.ts';
 import { brickSpec, type Cluster, type ClusterVolume, type Subvolume } from '../cluster/cluster.ts';
 import { searchSubvolumes } from '../cluster/search-subvolumes.ts';
 import type { State } from '../cluster/state.ts';
 import { listBricks } from '../cluster/wording.ts';
 import { healBacklog } from '../gates/heal-backlog.ts';
 import { whyUnsupported } from '../gates/unsupported-volume.ts';
+import { describeDaemonsDown, isHealingOff, lacksHealDaemon } from '../membership/heal-daemons.ts';
 import { hasAllFiles, unevenSets, unfilledBricks } from '../membership/unfilled-bricks.ts';
 import { makeFinding } from './make-finding.ts';
 import { isBeingChanged, isBeingHealed } from './plan-findings.ts';
@@ -17,7 +18,12 @@ import { neededBricks } from './volume-condition.ts';
 export function redundancyFindings(state: State, cluster: Cluster): Finding[] {
   return cluster.volumes
     .filter(({ volume }) => volume.status === 'started')
-    .flatMap((volume) => [...findHeals(state, volume), ...findUnfilled(state, volume), ...findPairs(volume)]);
+    .flatMap((volume) => [
+      ...findHeals(state, volume),
+      ...findDaemonsDown(volume),
+      ...findUnfilled(state, volume),
+      ...findPairs(volume),
+    ]);
 }
 
 export function setFindings(volume: Volume, subvolume: Subvolume): Finding[] {
@@ -26,11 +32,12 @@ export function setFindings(volume: Volume, subvolume: Subvolume): Finding[] {
 }
 
 function findDown(volume: Volume, { index, bricks }: Subvolume): Finding[] {
-  const down = bricks.filter(({ isUp }) => isUp === false);
-  const needed = neededBricks(volume, bricks[0]?.isUp !== false);
+  const down = bricks.filter(isDownOrHanging);
+  const needed = neededBricks(volume, down[0] !== bricks[0]);
   if (bricks.length - down.length >= needed) return [];
   const rule = bricks.length === 1 ? '' : `, but ${needed} of its ${bricks.length} bricks must be up`;
-  const why = `${listBricks(down)} ${down.length === 1 ? 'is' : 'are'} down${rule}`;
+  const state = down.some(isHanging) ? 'not responding' : 'down';
+  const why = `${listBricks(down)} ${down.length === 1 ? 'is' : 'are'} ${state}${rule}`;
   const sentence = `subvolume ${index + 1} of ${volume.name} is offline: ${why}`;
   return [makeFinding('subvolume-down', nameOf(volume, index), sentence)];
 }
@@ -56,8 +63,7 @@ function findHeals(state: State, whole: ClusterVolume): Finding[] {
   if (volume.kind === 'distribute') return [];
   const waiting = backlogIn(whole);
   if (waiting.length === 0 || isBeingChanged(state, volume)) return [];
-  const daemon = `cluster.${volume.kind === 'disperse' ? 'disperse-' : ''}self-heal-daemon`;
-  const as = isSameValue(daemon, volume.options[daemon] ?? 'on', 'off') ? 'disabled' : undefined;
+  const as = isHealingOff(volume) ? 'disabled' : undefined;
   return [
     makeFinding('heals-waiting', volume.name, `${volume.name} has pending heals on ${listBricks(waiting)}`, {
       as,
@@ -68,6 +74,15 @@ function findHeals(state: State, whole: ClusterVolume): Finding[] {
 const backlogIn = searchSubvolumes(({ bricks }, { kind }) =>
   bricks.every(({ isUp }) => isUp === true) ? healBacklog(kind, bricks) : [],
 );
+
+function findDaemonsDown(whole: ClusterVolume): Finding[] {
+  const { volume } = whole;
+  const bricks = withoutDaemonIn(whole);
+  if (bricks.length === 0 || volume.kind === 'distribute' || isHealingOff(volume)) return [];
+  return [makeFinding('heal-daemon-down', volume.name, describeDaemonsDown(volume, bricks))];
+}
+
+const withoutDaemonIn = searchSubvolumes(({ bricks }) => bricks.filter(lacksHealDaemon));
 
 /** A plan restarts a forgotten heal itself. */
 function findUnfilled(state: State, whole: ClusterVolume): Finding[] {

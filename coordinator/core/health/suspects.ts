@@ -7,7 +7,16 @@ import type { FindingCode, FindingName } from '../../../shared/model/finding.ts'
 import type { ServerName } from '../../../shared/model/names.ts';
 import { isWithoutRoot, seen } from '../../../shared/model/section.ts';
 import { brickBySpec, type PlacedBrick } from '../cluster/brick-by-spec.ts';
-import { brickSpec, bricksOf, type Cluster, serverNamed, volumeByName } from '../cluster/cluster.ts';
+import { isDownOrHanging } from '../cluster/brick-port.ts';
+import {
+  brickSpec,
+  bricksOf,
+  type Cluster,
+  type ClusterBrick,
+  serverNamed,
+  volumeByName,
+} from '../cluster/cluster.ts';
+import { missedBricks } from '../membership/cut-off-clients.ts';
 import { concludeMesh, type MeshConclusion } from '../membership/mesh/conclude-mesh.ts';
 import { relevantEvidence } from '../membership/mesh/relevant-evidence.ts';
 import { lostQuorumFor } from '../membership/server-quorum.ts';
@@ -32,8 +41,8 @@ export const suspectsOf: Partial<Record<FindingCode, FindSuspects>> = {
       .flatMap(({ volume, subvolumes }) =>
         subvolumes.filter(({ index }) => subject === `${volume.name}/${index + 1}`),
       )
-      .flatMap(({ bricks }) => bricks.filter(({ isUp }) => isUp === false))
-      .map(({ brick }) => named('brick-down', brickSpec(brick))),
+      .flatMap(({ bricks }) => bricks.filter(isDownOrHanging))
+      .map(troublesOfBrick),
 
   'brick-down': (subject, cluster) => {
     const found = brickBySpec(cluster, subject);
@@ -54,6 +63,7 @@ export const suspectsOf: Partial<Record<FindingCode, FindSuspects>> = {
     ];
   },
 
+  'heals-waiting': (subject) => [named('heal-daemon-down', subject)],
   'brick-not-healed': (subject, cluster) => [troublesOfDisk(subject, cluster)],
   'brick-unknown': (subject, cluster) => [troublesOfDisk(subject, cluster)],
   'brick-unmounted': (subject, cluster) => [
@@ -128,6 +138,17 @@ export const suspectsOf: Partial<Record<FindingCode, FindSuspects>> = {
   'path-blocked': dropsOf,
   'own-address-blocked': dropsOf,
   'brick-port-blocked': dropsOf,
+
+  // The probes explain it only if they fail on every one of these clients.
+  'client-cut-off': (subject, cluster) => {
+    const volume = volumeByName(cluster, subject);
+    const lists = [...(volume ? missedBricks(cluster, volume).keys() : [])].map((client) =>
+      concludeMesh(cluster).filter(
+        ({ code, servers }) => code.endsWith('-blocked') && servers.includes(client as ServerName),
+      ),
+    );
+    return lists.every((list) => list.length > 0) ? lists : [];
+  },
 
   'mount-not-answering': bricksBehindMount,
   'mount-missing': bricksBehindMount,
@@ -204,6 +225,10 @@ function troublesOfPeer(name: string, cluster: Cluster): FindingName[] {
   return [...troublesOfMachine(name, cluster), ...troublesOfGlusterd(name)];
 }
 
+function troublesOfBrick({ brick, isUp }: ClusterBrick): FindingName[] {
+  return isUp ? [] : named(isUp === null ? 'brick-unknown' : 'brick-down', brickSpec(brick));
+}
+
 function troublesOfDisk(spec: string, cluster: Cluster): FindingName[] {
   const { member } = brickBySpec(cluster, spec) ?? {};
   const place = `${member?.server?.name}:${member?.brick.path}`;
@@ -268,9 +293,7 @@ function bricksBehindMount(subject: string, cluster: Cluster): Suspects {
       ...volume.subvolumes.flatMap(({ index }) =>
         named('subvolume-down', `${volume.volume.name}/${index + 1}`),
       ),
-      ...bricksOf(volume).flatMap(({ brick, isUp }) =>
-        isUp ? [] : named(isUp === null ? 'brick-unknown' : 'brick-down', brickSpec(brick)),
-      ),
+      ...bricksOf(volume).flatMap(troublesOfBrick),
     ],
     concludeMesh(cluster).filter(isBlocked),
   ];

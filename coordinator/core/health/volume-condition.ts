@@ -1,5 +1,6 @@
 // The condition of a volume: whether all bricks of each subvolume are up, and if not, whether it can still be used.
 import { dataBricksPerSubvolume, type Volume } from '../../../shared/model/volume.ts';
+import { isDownOrHanging } from '../cluster/brick-port.ts';
 import type { ClusterVolume, Subvolume } from '../cluster/cluster.ts';
 import { listed } from '../cluster/wording.ts';
 
@@ -53,8 +54,8 @@ function countIn(value: string | undefined): number {
 }
 
 function judge(volume: Volume, { bricks }: Subvolume): Condition {
-  const down = bricks.filter(({ isUp }) => isUp === false).length;
-  if (bricks.length - down < neededBricks(volume, bricks[0]?.isUp !== false)) return 'offline';
-  if (down > 0) return 'degraded';
+  const down = bricks.filter(isDownOrHanging);
+  if (bricks.length - down.length < neededBricks(volume, down[0] !== bricks[0])) return 'offline';
+  if (down.length > 0) return 'degraded';
   return bricks.some(({ isUp }) => isUp === null) ? 'unknown' : 'healthy';
 }

@@ -3,6 +3,7 @@
 
 import { seen } from '../../../shared/model/section.ts';
 import { isTaskActive } from '../../../shared/model/volume.ts';
+import { isHanging } from '../cluster/brick-port.ts';
 import { type Cluster, type ClusterServer, type ClusterVolume, serverNamed } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { whyVolumesUnknown } from '../cluster/unknown-volumes.ts';
@@ -89,7 +90,8 @@ export function pendingHeals(cluster: Cluster, server: ClusterServer): string[] 
     const name = `subvolume ${set.index + 1} of ${volume.name}`;
     const waiting = healBacklog(volume.kind, up, isSharing);
     if (waiting.length > 0) return [`${name} has pending heals on ${listBricks(waiting)}`];
-    const unseen = set.bricks.filter(({ isUp }) => isUp === null);
+    // A brick that hangs counts as down, because a restart of its server may be the only remedy.
+    const unseen = set.bricks.filter((member) => member.isUp === null && !isHanging(member));
     if (unseen.length > 0) return [`the number of pending heals on ${listBricks(unseen)} is unknown`];
     const unknown = unknownBacklog(volume.kind, up, isSharing);
     return unknown.length === 0 ? [] : [describeUnknownBacklog(unknown)];

@@ -1,6 +1,6 @@
 // Finds the files that clients could not read or write without one server: too few bricks would be up, the remaining ones cannot be
 // reached, or GlusterFS would stop them.
-import type { PeerUuid, ServerName } from '../../../shared/model/names.ts';
+import type { PeerUuid } from '../../../shared/model/names.ts';
 import {
   brickSpec,
   bricksOf,
@@ -15,6 +15,7 @@ import { subvolumesOn } from '../cluster/search-subvolumes.ts';
 import { listBricks, listed, listNames } from '../cluster/wording.ts';
 import { neededBricks } from '../health/volume-condition.ts';
 import { toleratedLosses } from '../membership/brick-in-set.ts';
+import { missedBricks } from '../membership/cut-off-clients.ts';
 import { blockedToBrick } from '../membership/mesh/unreachable-pairs.ts';
 import { doubtsOf, offlineMembers, type PoolMember, poolWith } from '../membership/pool.ts';
 import { type LostQuorum, lostQuorum, needsServerQuorum } from '../membership/server-quorum.ts';
@@ -80,10 +81,8 @@ export function whyImpaired(shared: SharedSet): string[] {
 export function whyCutOff(cluster: Cluster, server: ClusterServer, shared: SharedSet): string[] {
   const { volume, set, up } = shared;
   if (!isAvailableWith(shared, up)) return [];
-  const blocked = new Map(
-    set.bricks.map((member) => [member, blockedToBrick(cluster, member).map(({ from }) => from)]),
-  );
-  const isBlocked = (host: ServerName, member: ClusterBrick): boolean =>
+  const blocked = new Map(set.bricks.map((member) => [member, hostsWithout(cluster, volume, member)]));
+  const isBlocked = (host: string, member: ClusterBrick): boolean =>
     blocked.get(member)?.includes(host) === true;
   const own = set.bricks.filter((member) => member.server?.name === server.name && member.isUp !== false);
   const hosts = new Set(up.flatMap((member) => blocked.get(member) ?? []));
@@ -102,6 +101,12 @@ export function whyCutOff(cluster: Cluster, server: ClusterServer, shared: Share
   return [
     `clients would lose access to subvolume ${set.index + 1} of ${volume.volume.name}: ${listed(dependent)} cannot reach ${listBricks(missed)}`,
   ];
+}
+
+/** The hosts whose probes of the brick fail, and the clients that are not connected to it. */
+function hostsWithout(cluster: Cluster, volume: ClusterVolume, member: ClusterBrick): string[] {
+  const clients = [...missedBricks(cluster, volume)].filter(([, bricks]) => bricks.includes(member.brick));
+  return [...blockedToBrick(cluster, member).map(({ from }) => from), ...clients.map(([client]) => client)];
 }
 
 export function whyQuorumLost(cluster: Cluster, server: ClusterServer): string[] {

@@ -15,13 +15,13 @@ export const unfilledLimitMs = 2 * minuteMs;
 /** Leftovers of deleted files can cause a smaller difference. */
 const leastMissing = 8;
 
-/** The unfilled members of one set. A dirty root directory marks a new brick, which counts at once. */
+/** The unfilled members of one set. A new brick, whose root directory is dirty, and an emptied one count at once. */
 export function unfilledBricks(set: readonly ClusterBrick[]): ClusterBrick[] {
   // A brick that is down may only have missed deletions.
   const isReference = ({ isUp, seen }: ClusterBrick) => isUp === true || seen?.isRootDirty === false;
   return set.filter(
     (member) =>
-      (member.staysUnfilled || member.seen?.isRootDirty) &&
+      (member.staysUnfilled || member.seen?.isRootDirty || member.seen?.isRootEmpty) &&
       set.some((other) => isReference(other) && holdsUnderHalf(member, other)),
   );
 }
@@ -98,5 +98,6 @@ export function describeUnfilled(unfilled: readonly ClusterBrick[]): string | nu
 /** The last part that was counted on both: on the brick, and on `other`. */
 export function lastCounted({ seen: own }: ClusterBrick, { seen: other }: ClusterBrick) {
   const last = Math.min(own?.held?.length ?? 0, other?.held?.length ?? 0) - 1;
-  return last < 0 ? {} : { count: own?.held?.[last], wanted: other?.held?.[last] };
+  const isEmptied = own?.isRootEmpty === true && other?.isRootEmpty === false;
+  return last < 0 ? {} : { count: isEmptied ? 0 : own?.held?.[last], wanted: other?.held?.[last] };
 }

@@ -15,6 +15,13 @@ export const aboutMounts = {
       },
     },
   },
+  'client-cut-off': {
+    severity: 'warning',
+    cause:
+      'A firewall blocks the client, it cannot resolve the name of a server, or it has missed a change of the volume. It may not see all files, and its writes can lack copies or get lost.',
+    remedy:
+      'On the client, the log of the mount under /var/log/glusterfs shows why. Check that it resolves the names of these servers (getent hosts SERVER), and that firewalls allow port 24007 and all brick ports. It then connects automatically. If not, mount VOLUME again.',
+  },
   'mount-missing': {
     severity: 'warning',
     cause: 'The directory is not empty, something else is mounted there, or the client package is missing.',

@@ -103,6 +103,15 @@ export const aboutVolumes = {
       },
     },
   },
+  'heal-daemon-down': {
+    severity: 'warning',
+    // glusterd restarts it when the bricks of a volume are changed.
+    graceMs: minuteMs,
+    cause:
+      'The self-heal daemon has crashed or was killed, and GlusterFS does not restart it. Bricks that miss changes can stay incomplete.',
+    remedy:
+      'Start it again. This does not interrupt the volume. If it stops again, check /var/log/glusterfs/glustershd.log. Run: gluster volume start VOLUME force',
+  },
   'copies-together': {
     severity: 'warning',
     cause:

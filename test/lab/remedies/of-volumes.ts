@@ -129,6 +129,13 @@ export const ofVolumes: readonly Trouble[] = [
     isMild: true,
   },
   {
+    what: 'the self-heal daemon of a server is down',
+    provoke: ([, two]) => two.sh(`kill -9 $(cat /run/gluster/shd/films/*.pid); touch ${store}/vols/films`),
+    finding: 'heal-daemon-down films',
+    says: /the self-heal daemon of films is down on gluster2/,
+    isMild: true,
+  },
+  {
     what: 'a subvolume is full beside an empty one',
     async provoke([one, two], mortar) {
       const brick = (server: Server) => `${server.name}:/bricks/b2/vault`;

@@ -14,6 +14,7 @@ import {
   brick,
   bricksOn,
   dead,
+  healthy,
   preview,
   quiet,
   third,
@@ -125,4 +126,25 @@ test('a dead brick is replaced while clients create files, although the servers 
   const [one, other] = [bricksOn('gluster1', marks(361)), bricksOn('gluster2', marks(360))];
   const change = (report: Report): Report => other.change?.(one.change?.(report) ?? report) ?? report;
   expect(preview(withDeadDisk, third, { ...one, change }).decision.kind).toBe('proposed');
+});
+
+const daemonDown = bricksOn('gluster1', { isHealDaemonDown: true });
+const healOff = { vol1: { ...healthy.volumes.vol1, options: { 'cluster.self-heal-daemon': 'disable' } } };
+
+test.each<[string, ClusterSpec, StateSpec, RegExp]>([
+  ['a self-heal daemon is down', healthy, daemonDown, /is down on gluster1, .* start vol1 force$/],
+  ['self-heal is off', { ...healthy, volumes: healOff }, {}, /heal vol1 enable$/],
+  [
+    'another one is down',
+    healthy,
+    bricksOn('gluster1', { isUp: false }),
+    /cannot spare it without gluster1:/,
+  ],
+])('a live brick is not replaced while %s', (_, cluster, spec, why) => {
+  const { decision } = preview(cluster, third, spec);
+  expect([decision.kind, decision.reasons[0]]).toEqual(['blocked', expect.stringMatching(why)]);
+});
+
+test('a dead brick is replaced although a self-heal daemon is down', () => {
+  expect(preview(withDeadDisk, third, daemonDown).decision.kind).toBe('proposed');
 });

@@ -1,9 +1,12 @@
 // Cases of collect-findings.test.ts about volumes that are mounted, or should be.
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
+import { cutOffLimitMs } from '../../../../coordinator/core/membership/cut-off-clients.ts';
+import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import type { MountsState } from '../../../../shared/model/configuration-state.ts';
 import type { GlusterMount } from '../../../../shared/model/gluster-mount.ts';
 import { buildState, morning } from '../../../support/cluster-builder.ts';
 import { sampleMount } from '../../../support/sample-mount.ts';
+import { connectedTo } from '../../../support/section-changes.ts';
 import { clusterWith, found, seen, withChange } from './finding-cases.ts';
 
 const mounted = (over: Partial<GlusterMount>): State =>
@@ -20,6 +23,22 @@ const subject = 'gluster2:/mnt/films';
 
 export const mountCases: [string, () => [string, string, string][], [string, string, string][]][] = [
   ['a mount that answers', () => found(mounted({ isOwn: true })), []],
+  [
+    'clients that miss a brick',
+    () => {
+      const clients = ['192.0.2.1', '192.0.2.2'];
+      const [change, now] = [connectedTo(clients, clients, []), morning - cutOffLimitMs];
+      const { cutOffSince = {} } = reconcile(buildState(clusterWith(), { change, now }), now);
+      return found(buildState(clusterWith(), { change, rest: { cutOffSince } }));
+    },
+    [
+      [
+        'client-cut-off',
+        'vol1',
+        'clients of vol1 miss bricks: 192.0.2.1 and 192.0.2.2 are not connected to gluster3:/bricks/b1/vol1-1',
+      ],
+    ],
+  ],
   [
     'a mount that hangs',
     () => found(mounted({ answer: 'silent', error: 'it does not answer', isOwn: true })),

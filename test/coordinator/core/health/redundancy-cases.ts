@@ -1,9 +1,15 @@
 // What each finding about the redundancy of a volume follows from.
 
 import type { ServerName } from '../../../../shared/model/names.ts';
-import { alikeServers, buildState, seenValue, type VolumeSpec } from '../../../support/cluster-builder.ts';
+import {
+  alikeServers,
+  buildState,
+  onServer,
+  seenValue,
+  type VolumeSpec,
+} from '../../../support/cluster-builder.ts';
 import { meshViews, unreachable } from '../../../support/mesh-views.ts';
-import { withUnfilled } from '../../../support/section-changes.ts';
+import { ports, bricks as withBricks, withUnfilled } from '../../../support/section-changes.ts';
 import { clusterWith, type findingCases, found, seen, withChange } from './finding-cases.ts';
 
 /** The codes and subjects that are found of a volume like this on so many healthy servers. */
@@ -47,6 +53,32 @@ export const redundancyCases: typeof findingCases = [
         'subvolume 1 of vol1 is offline: gluster1:/bricks/b1/vol1-1 and gluster2:/bricks/b1/vol1-1 are down, but 2 of its 3 bricks must be up',
       ],
     ],
+  ],
+  [
+    'the same where one of the two hangs',
+    () => {
+      const cluster = clusterWith();
+      const servers = { ...cluster.servers, gluster1: { b1: { freePercent: 50, isDown: true }, b2: {} } };
+      const change = onServer(
+        'gluster2',
+        ports(() => ({ isStalled: true })),
+      );
+      return found(buildState({ ...cluster, servers }, { change })).filter(
+        ([code]) => code === 'subvolume-down',
+      );
+    },
+    [
+      [
+        'subvolume-down',
+        'vol1/1',
+        'subvolume 1 of vol1 is offline: gluster1:/bricks/b1/vol1-1 and gluster2:/bricks/b1/vol1-1 are not responding, but 2 of its 3 bricks must be up',
+      ],
+    ],
+  ],
+  [
+    'a self-heal daemon that is down',
+    () => found(withChange('gluster2', withBricks({ isHealDaemonDown: true }))),
+    [['heal-daemon-down', 'vol1', 'the self-heal daemon of vol1 is down on gluster2']],
   ],
   [
     'two copies on one server',

@@ -9,12 +9,11 @@ import {
   morning,
   onServer,
   type StateSpec,
-  seenValue,
   type VolumeSpec,
 } from '../../../support/cluster-builder.ts';
 import { type ChangeReading, meshViews, unreachable } from '../../../support/mesh-views.ts';
+import { ports } from '../../../support/section-changes.ts';
 import { all, bricks, type Change, quorumRatio, sees } from '../health/cause-states.ts';
-import { seen } from '../health/finding-cases.ts';
 
 const servers = alikeServers(4, { b1: {} });
 const replicaOn = (...numbers: number[]): VolumeSpec => ({
@@ -108,11 +107,21 @@ describe('bricks that are up but impaired', () => {
     expect(obstaclesIn({ servers, volumes, ...cluster }, {})).toEqual(obstacles);
   });
 
+  const hangsOn = (server: string): StateSpec => ({
+    change: onServer(
+      server,
+      ports(() => ({ isStalled: true })),
+    ),
+  });
+
   test('the process of another brick hangs', () => {
-    const change = onServer('gluster3', ({ ports }) => ({
-      ports: seen(seenValue(ports).map((port) => ({ ...port, isStalled: true }))),
-    }));
-    expect(obstaclesIn({ servers, volumes }, { change })[0]).toMatch(/would go offline: 1 of 3 bricks/);
+    expect(obstaclesIn({ servers, volumes }, hangsOn('gluster3'))[0]).toMatch(
+      /would go offline: 1 of 3 bricks/,
+    );
+  });
+
+  test('the process of its own brick hangs', () => {
+    expect(obstaclesIn({ servers, volumes }, hangsOn('gluster2'))).toEqual([]);
   });
 });
 

@@ -49,6 +49,32 @@ test.each([
   expect(preview(cluster, brick(server), spec).decision.kind).toBe('proposed');
 });
 
+const dispersed = {
+  servers: { ...healthy.servers, gluster3: { ...data, b1: { isDown: true } } },
+  volumes: { vol1: { ...healthy.volumes.vol1, kind: 'disperse' as const, redundancy: 1 } },
+};
+
+test.each([
+  ['one other root is empty', [true, false, false], 'blocked'],
+  ['no root is empty', [false, false, false], 'proposed'],
+  ['the volume has only hidden files', [true, true, true], 'proposed'],
+  ['the other agents are older', [true], 'proposed'],
+])('the replacement of a dead fragment if %s', (_, roots, kind) => {
+  const counted = withUnfilled('gluster1', { isRootDirty: false, held: [60] });
+  const change = all(counted, ...roots.map((isRootEmpty, at) => bricks(`gluster${at + 1}`, { isRootEmpty })));
+  expect(preview(dispersed, brick('gluster3'), { change }).decision.kind).toBe(kind);
+});
+
+test.each([
+  ['its disk works', dispersed, 'blocked'],
+  ['its disk is lost', { ...dispersed, servers: withDeadDisk.servers }, 'proposed'],
+  ['it is a replica', { ...dispersed, volumes: healthy.volumes }, 'proposed'],
+])('the replacement of a dead brick beside one with removed files if %s', (_, cluster, kind) => {
+  const tampered = [{ kind: 'removed' as const, count: 1, examples: [] }];
+  const change = bricks('gluster1', { walk: { passedFrom: 0, entries: 60, tampered, hasMore: false } });
+  expect(preview(cluster, brick('gluster3'), { change }).decision.kind).toBe(kind);
+});
+
 const twoEmpty = { change: all(spec.change, bricks('gluster2', { isRootDirty: true, held: [1] })) };
 
 test('one of two empty bricks can be replaced', () => {

@@ -1,0 +1,85 @@
+// Reads what the directories of a brick show. Each read can hang on a failed disk, so the caller must limit the time.
+import { join } from 'node:path';
+import { systemCodeOf } from '../../../shared/lib/errors.ts';
+import type { MountTable } from '../../../shared/lib/mount-table.ts';
+import { estimateFiles, mostPendingHeals } from '../../../shared/model/brick.ts';
+import type { AbsolutePath } from '../../../shared/model/names.ts';
+import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
+import type { HostEdges } from '../host-edges.ts';
+
+/** A volume without files still has some directories of GlusterFS. */
+const leastFiles = 8;
+
+export interface DiskEdges extends Pick<HostEdges, 'filesystem'> {
+  /** Estimates the number of files on the brick at a path (`count-held.ts`). */
+  countHeld(path: string): Promise<number[] | null>;
+}
+
+/** Null stands for an unknown value. */
+interface BrickDisk {
+  readonly mountPoint: AbsolutePath | null;
+  readonly marks: string[] | null;
+  readonly held: number[] | null;
+  readonly isBlank: boolean;
+  readonly isRootEmpty: boolean | null;
+}
+
+export async function readBrickDisk(
+  path: string,
+  mounts: MountTable,
+  { filesystem, countHeld }: DiskEdges,
+): Promise<BrickDisk> {
+  const mountPoint = await mountPointOf(path, mounts, filesystem);
+  const marks = await readMarks(path, filesystem);
+  const held = await countHeld(path);
+  const hasFiles = estimateFiles(held ?? []) >= leastFiles;
+  return {
+    mountPoint,
+    marks,
+    held,
+    isBlank: await isBlank(path, filesystem),
+    isRootEmpty: hasFiles ? await isRootEmpty(path, filesystem).catch(() => null) : null,
+  };
+}
+
+/** `rm -r *` spares hidden entries. So the links in .glusterfs remain, and the brick seems to have all files. */
+async function isRootEmpty(path: string, filesystem: Filesystem): Promise<boolean> {
+  for await (const { name } of await filesystem.opendir(path)) if (!name.startsWith('.')) return false;
+  return true;
+}
+
+/** True only if the directory exists without a gfid store; a read error proves nothing. */
+async function isBlank(path: string, filesystem: Filesystem): Promise<boolean> {
+  const isThere = (file: string) =>
+    filesystem.lstat(file).then(
+      () => true,
+      (error) => (systemCodeOf(error) === 'ENOENT' ? false : null),
+    );
+  return (await isThere(join(path, '.glusterfs'))) === false && (await isThere(path)) === true;
+}
+
+/** Null if the path does not exist, which is the case for a brick on an unmounted disk. */
+async function mountPointOf(
+  path: string,
+  mounts: MountTable,
+  filesystem: Filesystem,
+): Promise<AbsolutePath | null> {
+  const real = await filesystem.realpath(path).catch(() => null);
+  return real === null ? null : (mounts.mountOf(real).mountPoint as AbsolutePath);
+}
+
+/** Returns the entries of the index without the `xattrop-…` file that they link to; null if it cannot be read. */
+async function readMarks(path: string, filesystem: Filesystem): Promise<string[] | null> {
+  const marks: string[] = [];
+  try {
+    for await (const entry of await filesystem.opendir(join(path, '.glusterfs/indices/xattrop'))) {
+      if (entry.name.startsWith('xattrop-')) continue;
+      marks.push(entry.name);
+      if (marks.length === mostPendingHeals) break;
+    }
+  } catch {
+    // No index, no directory or a failed disk: the number is unknown, not 0.
+    return null;
+  }
+  return marks;
+}

@@ -1,0 +1,19 @@
+// The listening port of a brick, as its own server reports it.
+import type { ListeningPort } from '../../../shared/model/network.ts';
+import { seen } from '../../../shared/model/section.ts';
+import type { ClusterBrick } from './cluster.ts';
+
+/** Undefined without recent data. */
+export function portOf({ server, seen: brick }: ClusterBrick): ListeningPort | undefined {
+  if (server?.isFresh !== true) return undefined;
+  return seen(server.state.report.sections.ports)?.find(({ port }) => port === brick?.port);
+}
+
+/** Whether the process of the brick runs but accepts no connections. */
+export function isHanging(member: ClusterBrick): boolean {
+  return member.isUp === null && portOf(member)?.isStalled === true;
+}
+
+export function isDownOrHanging(member: ClusterBrick): boolean {
+  return member.isUp === false || isHanging(member);
+}

@@ -1,0 +1,133 @@
+// Finds clients that are connected to only some bricks of a volume. A client needs all of them. The servers report the connections to
+// their brick ports, so this also covers clients without an agent.
+import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
+import { minuteMs } from '../../../shared/lib/time.ts';
+import type { ServerName } from '../../../shared/model/names.ts';
+import { mostConnected } from '../../../shared/model/network.ts';
+import { seen } from '../../../shared/model/section.ts';
+import type { Volume, VolumeBrick } from '../../../shared/model/volume.ts';
+import { portOf } from '../cluster/brick-port.ts';
+import { followKeys, type MissingSince } from '../cluster/brick-up.ts';
+import type { Cluster, ClusterBrick, ClusterVolume } from '../cluster/cluster.ts';
+import { collectReported, type ReportedServer } from '../cluster/collect-reported.ts';
+import { searchSubvolumes } from '../cluster/search-subvolumes.ts';
+import { memoizeVolume } from '../cluster/volume-cache.ts';
+
+/** The servers look up to half a minute apart, and take 40 s to notice that a client has died. */
+export const cutOffLimitMs = 2 * minuteMs;
+
+/** A container on a server uses another address for the bricks of that server, so one server proves nothing. */
+const leastServers = 2;
+
+/** The bricks that each client misses, by its name, or by its address if it has no agent. */
+export type MissedBricks = ReadonlyMap<string, readonly VolumeBrick[]>;
+
+interface Connections {
+  readonly brick: VolumeBrick;
+  readonly server: ServerName;
+  readonly addresses: readonly string[];
+  /** With brick multiplexing, the addresses may belong to clients of other volumes. */
+  readonly isShared: boolean;
+}
+
+/** By the newest reports, so it can include a client that is just mounting or unmounting. The mesh covers the servers themselves. */
+export function missedBricks({ servers }: Cluster, volume: ClusterVolume): MissedBricks {
+  return compareConnections(volume.volume, byAddress(hostsAmong(servers)), ...connectionsIn(volume));
+}
+
+/** Since when each client has missed a brick of a volume without a break. */
+export function followCutOff(before: MissingSince, cluster: Cluster): MissingSince {
+  const { now, volumes } = cluster;
+  const keys = volumes.flatMap((volume) =>
+    [...missedBricks(cluster, volume).keys()].map((client) => keyOf(volume, client)),
+  );
+  return followKeys(before, keys, now);
+}
+
+/** The part of `missedBricks` that has lasted for `cutOffLimitMs`. */
+export function lastingMissed(since: MissingSince, cluster: Cluster, volume: ClusterVolume): MissedBricks {
+  const hasLasted = (client: string) =>
+    cluster.now - (since[keyOf(volume, client)] ?? cluster.now) >= cutOffLimitMs;
+  return new Map([...missedBricks(cluster, volume)].filter(([client]) => hasLasted(client)));
+}
+
+function keyOf({ volume }: ClusterVolume, client: string): string {
+  return `${volume.id} ${client}`;
+}
+
+interface Host extends Pick<ReportedServer, 'name' | 'role'> {
+  readonly addresses: readonly string[];
+}
+
+type HostsByAddress = ReadonlyMap<string, Host>;
+
+const hostsAmong = collectReported(({ name, role, report }: ReportedServer) => {
+  const addresses = seen(report.sections.addresses);
+  return addresses && toHost(addresses, name, role);
+});
+
+const toHost = memoizeLast(
+  (addresses: readonly string[], name: ServerName, role: Host['role']): Host => ({ addresses, name, role }),
+);
+
+const byAddress = memoize(
+  (hosts: readonly Host[]): HostsByAddress =>
+    new Map(hosts.flatMap((host) => host.addresses.map((address) => [address, host]))),
+);
+
+const connectionsIn = searchSubvolumes(({ bricks }) =>
+  bricks.flatMap((member) => connectionsOf(member) ?? []),
+);
+
+function connectionsOf(member: ClusterBrick): Connections | null {
+  const { brick, server, seen: own, isUp } = member;
+  const addresses = portOf(member)?.connected;
+  if (isUp !== true || server === null || addresses === undefined) return null;
+  const isShared = server.bricks.some(
+    ({ port, volumeId }) => port === own?.port && volumeId !== own.volumeId,
+  );
+  return toConnections(brick, server.name, addresses, isShared);
+}
+
+/** The same object until a connection changes, so that beats cause no new comparison. */
+const toConnections = memoizeLast(
+  (brick: VolumeBrick, server: ServerName, addresses: readonly string[], isShared: boolean): Connections => ({
+    brick,
+    server,
+    addresses,
+    isShared,
+  }),
+);
+
+const compareConnections = memoizeVolume(
+  (_volume: Volume, hosts: HostsByAddress, ...all: readonly Connections[]): MissedBricks => {
+    const bricks = all.map((each) => ({ ...each, clients: clientsAmong(each.addresses, hosts) }));
+    const witnesses = bricks.filter(({ isShared }) => !isShared);
+    const most = Math.max(0, ...witnesses.map(({ clients }) => clients.size));
+    // A client with several addresses is on each brick under one of them, so the numbers are equal. A full list may be cut short.
+    const short = bricks.filter(
+      ({ clients, addresses }) => clients.size < most && addresses.length < mostConnected,
+    );
+    const missed = new Map<string, readonly VolumeBrick[]>();
+    if (short.length === 0) return missed;
+    for (const client of new Set(witnesses.flatMap(({ clients }) => [...clients]))) {
+      const without = short.filter(({ clients }) => !clients.has(client));
+      const servers = new Set(
+        witnesses.filter(({ clients }) => clients.has(client)).map(({ server }) => server),
+      );
+      if (without.length > 0 && servers.size >= leastServers)
+        missed.set(
+          client,
+          without.map(({ brick }) => brick),
+        );
+    }
+    return missed;
+  },
+);
+
+const clientsAmong = memoizeLast(
+  (addresses: readonly string[], hosts: HostsByAddress): ReadonlySet<string> => {
+    const foreign = addresses.filter((address) => hosts.get(address)?.role !== 'server');
+    return new Set(foreign.map((address) => hosts.get(address)?.name ?? address));
+  },
+);
