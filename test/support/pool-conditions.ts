@@ -24,7 +24,23 @@ function withVolumes(change: (volume: Volume, server: string) => Partial<Volume>
   }));
 }
 
+/** Fifty clients are connected to each brick, except to those of the affected server. */
+const withClients: Change = (report) => {
+  const connected = Array.from({ length: report.server === affected ? 0 : 50 }, (_, at) => `192.0.2.${at}`);
+  const bricks = seenValue(report.sections.bricks).map((brick, at) => ({ ...brick, port: 49_152 + at }));
+  const ports = bricks.map(({ port, pid }) => ({
+    protocol: 'tcp' as const,
+    address: '0.0.0.0',
+    port,
+    pid,
+    process: 'glusterfsd',
+    connected,
+  }));
+  return { ...report, sections: { ...report.sections, bricks: seen(bricks), ports: seen(ports) } };
+};
+
 export const poolConditions = {
+  'one closed to clients': withClients,
   'auth.allow set': withVolumes(({ name, options }) => ({
     options: { ...options, 'auth.allow': `client-of-${name}` },
   })),

@@ -10,7 +10,7 @@ import { portOf } from '../cluster/brick-port.ts';
 import { followKeys, type MissingSince } from '../cluster/brick-up.ts';
 import type { Cluster, ClusterBrick, ClusterVolume } from '../cluster/cluster.ts';
 import { collectReported, type ReportedServer } from '../cluster/collect-reported.ts';
-import { searchSubvolumes } from '../cluster/search-subvolumes.ts';
+import { collectSubvolumes } from '../cluster/search-subvolumes.ts';
 import { memoizeVolume } from '../cluster/volume-cache.ts';
 
 /** The servers look up to half a minute apart, and take 40 s to notice that a client has died. */
@@ -32,7 +32,7 @@ interface Connections {
 
 /** By the newest reports, so it can include a client that is just mounting or unmounting. The mesh covers the servers themselves. */
 export function missedBricks({ servers }: Cluster, volume: ClusterVolume): MissedBricks {
-  return compareConnections(volume.volume, byAddress(hostsAmong(servers)), ...connectionsIn(volume));
+  return compareConnections(volume.volume, byAddress(hostsAmong(servers)), connectionsIn(volume));
 }
 
 /** Since when each client has missed a brick of a volume without a break. */
@@ -75,9 +75,12 @@ const byAddress = memoize(
     new Map(hosts.flatMap((host) => host.addresses.map((address) => [address, host]))),
 );
 
-const connectionsIn = searchSubvolumes(({ bricks }) =>
-  bricks.flatMap((member) => connectionsOf(member) ?? []),
-);
+const connectionsIn = collectSubvolumes(({ bricks }) => {
+  const [first, ...others] = bricks.map(connectionsOf).filter((each) => each !== null);
+  return first === undefined ? null : toList(first, ...others);
+});
+
+const toList = memoizeLast((first: Connections, ...others: readonly Connections[]) => [first, ...others]);
 
 function connectionsOf(member: ClusterBrick): Connections | null {
   const { brick, server, seen: own, isUp } = member;
@@ -100,8 +103,8 @@ const toConnections = memoizeLast(
 );
 
 const compareConnections = memoizeVolume(
-  (_volume: Volume, hosts: HostsByAddress, ...all: readonly Connections[]): MissedBricks => {
-    const bricks = all.map((each) => ({ ...each, clients: clientsAmong(each.addresses, hosts) }));
+  (_volume: Volume, hosts: HostsByAddress, sets: readonly (readonly Connections[])[]): MissedBricks => {
+    const bricks = sets.flat().map((each) => ({ ...each, clients: clientsAmong(each.addresses, hosts) }));
     const witnesses = bricks.filter(({ isShared }) => !isShared);
     const most = Math.max(0, ...witnesses.map(({ clients }) => clients.size));
     // A client with several addresses is on each brick under one of them, so the numbers are equal. A full list may be cut short.
