@@ -66,7 +66,7 @@ export const Brick = Type.Object({
   isBlank: Type.Optional(Type.Boolean()),
   /** Whether the root directory has only hidden entries, as after `rm -r *`. Missing if the brick has hardly any files in `held`, or if unknown. */
   isRootEmpty: Type.Optional(Type.Boolean()),
-  /** Whether the self-heal daemon of the volume on this server has ended. Missing if not, if unknown, and in reports of older agents. */
+  /** Whether the self-heal daemon of the volume on this server has ended while the brick is up. Missing if not, if unknown, and in reports of older agents. */
   isHealDaemonDown: Type.Optional(Type.Boolean()),
   /** The number by which the brick divides its space in `df` (shared-brick-count). Missing if it is 1. */
   sharers: Type.Optional(Type.Integer({ minimum: 2 })),

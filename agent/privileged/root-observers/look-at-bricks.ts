@@ -119,7 +119,7 @@ async function lookAtBrick(
     held: disk?.value.held ?? null,
     ...(disk?.value.isBlank === true && { isBlank: true }),
     ...(disk?.value.isRootEmpty != null && { isRootEmpty: disk.value.isRootEmpty }),
-    ...(healDaemon?.value === false && { isHealDaemonDown: true }),
+    ...(process?.value != null && healDaemon?.value === false && { isHealDaemonDown: true }),
     ...(sharers > 1 && { sharers }),
     walk: edges.walkOf({ volumeId: volume.id, path }),
   };

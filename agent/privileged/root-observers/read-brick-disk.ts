@@ -44,7 +44,8 @@ export async function readBrickDisk(
 
 /** `rm -r *` spares hidden entries. So the links in .glusterfs remain, and the brick seems to have all files. */
 async function isRootEmpty(path: string, filesystem: Filesystem): Promise<boolean> {
-  for await (const { name } of await filesystem.opendir(path)) if (!name.startsWith('.')) return false;
+  for await (const { name } of await filesystem.opendir(path))
+    if (!name.startsWith('.') && name !== 'lost+found') return false;
   return true;
 }
 

@@ -8,7 +8,7 @@ import { searchSubvolumes } from './search-subvolumes.ts';
 /** glusterd may take this long to answer an agent after a change. */
 const missingLimitMs = 10_000;
 
-/** Since when each brick, or most of its content, is missing; ms since 1970, by `brickKey`. */
+/** Since when something is missing, in ms since 1970: a brick or most of its content, by `brickKey`, or a connection of a client. */
 export type MissingSince = Readonly<Record<string, number>>;
 
 export interface PoolCondition {

@@ -60,7 +60,9 @@ export function spaceOf(volume: Volume, subvolumes: readonly Subvolume[]): Space
 }
 
 /** The size and the free space of `subvolumes`; null if one is unknown. */
-export function sumSpace(subvolumes: readonly Subvolume[]): Pick<Space, 'sizeBytes' | 'freeBytes'> | null {
+export function sumSpace(
+  subvolumes: readonly Pick<Subvolume, 'sizeBytes' | 'freeBytes'>[],
+): Pick<Space, 'sizeBytes' | 'freeBytes'> | null {
   let sizeBytes = 0;
   let freeBytes = 0;
   for (const subvolume of subvolumes) {

@@ -18,7 +18,7 @@ import { nextTransition, whilePaused } from './advance-step.ts';
 import { whyAfterOthers } from './concurrent-plans.ts';
 import { isForgotten } from './heal-rule.ts';
 import { mayRunUntil, progressNow } from './latest-possible-end.ts';
-import { whyChecksEnd, withChecksRedone } from './outdated-checks.ts';
+import { whyCheckLimitReached, withChecksRedone } from './outdated-checks.ts';
 import { orderNextDirectories, withDirectoryOutcomes } from './parallel-directories.ts';
 import { whyPaused } from './pause-plan.ts';
 import { withTimeout } from './retry-and-timeout.ts';
@@ -92,9 +92,9 @@ function advanceInSequence(state: State, cluster: Cluster, record: PlanRecord, n
         continue;
       }
       case 'order': {
-        const redone = withChecksRedone(current, index, state.epoch, now);
+        const redone = withChecksRedone(state, current, index, now);
         if (redone !== null) {
-          const why = whyChecksEnd(current, index);
+          const why = whyCheckLimitReached(current, index);
           if (why === null) return advanceInSequence(state, cluster, redone, now);
           return stopAfterFailure(state, withFailure(current, index, why, now), why, now);
         }

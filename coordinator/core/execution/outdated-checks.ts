@@ -1,9 +1,11 @@
 // Repeats the search for remaining files if the commit of a removal had to wait. A client that has missed the removal still creates
 // files on the leaving bricks, and the commit would drop them.
-import type { PlanRecord } from '../../../shared/model/plan.ts';
+import type { PlanRecord, StepProgress } from '../../../shared/model/plan.ts';
+import type { Step } from '../../../shared/model/step.ts';
+import type { State } from '../cluster/state.ts';
 import { epochOf, withRedone, withStep } from './step-progress.ts';
 
-/** Usually the commit follows the last check at once. */
+/** Usually the next step follows a check at once. */
 const checkLifeMs = 10_000;
 
 const mostChecks = 20;
@@ -13,22 +15,33 @@ const mostChecks = 20;
  * without a known result, the bricks may be gone, so they cannot be checked.
  */
 export function withChecksRedone(
+  state: State,
   record: PlanRecord,
   index: number,
-  epoch: number,
   now: number,
 ): PlanRecord | null {
-  const [check, commit] = [record.steps[index - 1], record.steps[index]];
-  const isDue = record.plan.steps[index]?.kind === 'remove-brick-commit' && commit?.status === 'waiting';
-  if (!isDue || check?.endedAt == null) return null;
-  // A restarted coordinator learns of the result late.
-  if (epochOf(check) === epoch && Math.abs(now - check.endedAt) <= checkLifeMs) return null;
-  const redone = withRedone(record, index, ({ kind }) => kind === 'check-emptied');
-  return redone === record ? null : withStep(redone, index, { message: null });
+  const { plan, steps } = record;
+  if (plan.steps[index]?.kind !== 'remove-brick-commit' || steps[index]?.status !== 'waiting') return null;
+  const first = plan.steps.slice(0, index).findLastIndex((step) => !isCheck(step)) + 1;
+  const checks = steps.slice(first, index);
+  if (checks.every((check, at) => isCurrent(state, check, checks[at + 1]?.orderedAt ?? now))) return null;
+  return withStep(withRedone(record, index, isCheck), index, { message: null });
+}
+
+function isCheck({ kind }: Step): boolean {
+  return kind === 'check-emptied';
+}
+
+/** Whether the result of `check` still counted at `usedAt`. Outcomes are dated by their arrival, so a late one seems to have begun late. */
+function isCurrent({ epoch, outcomes }: State, check: StepProgress, usedAt: number): boolean {
+  const { orderId, orderedAt, endedAt } = check;
+  const beganAt = outcomes.get(orderId ?? '')?.beganAt ?? 0;
+  const lateMs = Math.max(0, beganAt - (orderedAt ?? beganAt));
+  return epochOf(check) === epoch && lateMs + Math.abs(usedAt - (endedAt ?? 0)) <= checkLifeMs;
 }
 
 /** Why the checks before the step at `index` are not repeated again; null if they are. */
-export function whyChecksEnd({ steps }: PlanRecord, index: number): string | null {
+export function whyCheckLimitReached({ steps }: PlanRecord, index: number): string | null {
   return (steps[index - 1]?.attempts ?? 0) < mostChecks
     ? null
     : `the bricks were checked ${mostChecks} times, and the removal could never be committed right afterwards`;

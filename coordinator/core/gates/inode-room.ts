@@ -4,32 +4,56 @@
 import { counted } from '../../../shared/lib/counted.ts';
 import { estimateFiles } from '../../../shared/model/brick.ts';
 import { brickSpec, type Subvolume } from '../cluster/cluster.ts';
+import { sumSpace } from '../cluster/volume-space.ts';
 
 /** A subvolume that is only planned has no bricks yet. */
-export type Receiver = Pick<Subvolume, 'sizeBytes'> & { readonly bricks?: Subvolume['bricks'] };
+export type Receiver = Pick<Subvolume, 'sizeBytes' | 'freeBytes' | 'bricks'>;
 
-/** Why the files of `sources` cannot be spread over `receivers` by their sizes, in one sentence; null if they can. A subvolume may be in both lists. */
-export function whyTooFewInodes(sources: readonly Receiver[], receivers: readonly Receiver[]): string | null {
+/** .glusterfs creates up to this many directories, each for its first file. */
+const mostStoreDirectories = 65_536;
+
+/** Why the files of `leaving` cannot be spread over `rest` by their sizes, in one sentence; null if they can. */
+export function whyNoInodesToDrain(leaving: readonly Subvolume[], rest: readonly Receiver[]): string | null {
+  const perByte = filesPerByte(leaving, rest);
+  return whyTooFew(rest, ({ sizeBytes }) => perByte * (sizeBytes ?? 0));
+}
+
+/** The same for a rebalance. Only the emptier subvolumes count, because files move to them, and a full XFS has no free inodes either. */
+export function whyNoInodesToBalance(
+  present: readonly Receiver[],
+  added: readonly Receiver[] = [],
+): string | null {
+  const sum = sumSpace(present);
+  if (sum === null) return null;
+  const emptier = present.filter(
+    ({ freeBytes, sizeBytes }) => (freeBytes ?? 0) * sum.sizeBytes >= sum.freeBytes * (sizeBytes ?? 0),
+  );
+  const perByte = filesPerByte(present, [...present, ...added]);
+  return whyTooFew(emptier, (receiver) => perByte * (receiver.sizeBytes ?? 0) - filesOn(receiver));
+}
+
+function filesPerByte(sources: readonly Receiver[], receivers: readonly Receiver[]): number {
   const files = sources.reduce((sum, source) => sum + filesOn(source), 0);
-  const size = receivers.reduce((sum, { sizeBytes }) => sum + (sizeBytes ?? 0), 0);
+  return files / (sumSpace(receivers)?.sizeBytes ?? Infinity);
+}
+
+function whyTooFew(
+  receivers: readonly Receiver[],
+  arrivingAt: (receiver: Receiver) => number,
+): string | null {
   for (const receiver of receivers) {
-    const own = sources.includes(receiver) ? filesOn(receiver) : 0;
-    const arriving = Math.round((files * (receiver.sizeBytes ?? 0)) / size) - own;
-    for (const { brick, filesystem } of receiver.bricks ?? []) {
+    const files = Math.round(arrivingAt(receiver));
+    const needed = files + Math.min(files, Math.max(0, mostStoreDirectories - filesOn(receiver)));
+    for (const { brick, filesystem } of receiver.bricks) {
       // Btrfs reports no inodes at all.
-      if (filesystem !== null && filesystem.inodes > 0 && filesystem.inodesFree < inodesFor(arriving))
-        return `${brickSpec(brick)} has ${counted(filesystem.inodesFree, 'free inode')}, too few for about ${counted(arriving, 'file')} that would move there`;
+      if (filesystem !== null && filesystem.inodes > 0 && filesystem.inodesFree < needed)
+        return `${brickSpec(brick)} has ${counted(filesystem.inodesFree, 'free inode')}, but the moved files need up to ${needed}. First delete files, or enlarge its filesystem`;
     }
   }
   return null;
 }
 
-/** Each file can also need one of the 65,536 directories of .glusterfs. */
-function inodesFor(files: number): number {
-  return files + Math.min(files, 65_536);
-}
-
 /** Includes directories, which do not move. 0 for agents that do not count. */
-function filesOn({ bricks = [] }: Receiver): number {
+function filesOn({ bricks }: Receiver): number {
   return Math.max(0, ...bricks.map(({ seen }) => estimateFiles(seen?.held ?? [])));
 }

@@ -10,7 +10,7 @@ import { declaredOptions } from '../cluster/declared-options.ts';
 import { searchSubvolumes } from '../cluster/search-subvolumes.ts';
 import { listed } from '../cluster/wording.ts';
 import { closedOf, type GateName, type Gates, gateTable } from './gate-table.ts';
-import { whyTooFewInodes } from './inode-room.ts';
+import { whyNoInodesToBalance } from './inode-room.ts';
 import { spreadEvenly } from './spread-evenly.ts';
 import { whyUnsupported } from './unsupported-volume.ts';
 import { type GateInput, questionOf, type VolumeQuestion } from './volume-gates.ts';
@@ -35,7 +35,7 @@ const rebalanceGates: Gates<GateName<'rebalance'>, Question> = {
       ? `the free space of some subvolumes of ${volume.name} is unknown`
       : null,
 
-  'inodes-suffice': ({ volume: { subvolumes } }) => whyTooFewInodes(subvolumes, subvolumes),
+  'inodes-suffice': ({ volume: { subvolumes } }) => whyNoInodesToBalance(subvolumes),
 };
 
 /** Why files of `volume` must not move to another subvolume, in one sentence; null if they may. */
@@ -46,6 +46,11 @@ export function whyFilesStay(volume: ClusterVolume, declared: DeclaredCluster | 
 /** Why a rebalance moves no files of `volume`, however long it waits, in one sentence; null if it may. */
 export function whyNeverMoved(volume: ClusterVolume, declared: DeclaredCluster | null): string | null {
   return whyFilesStay(volume, declared) ?? whySharded(volume.volume);
+}
+
+/** The same for a rebalance among the present bricks. */
+export function whyUnmovable(volume: ClusterVolume, declared: DeclaredCluster | null): string | null {
+  return whyNeverMoved(volume, declared) ?? whyNoInodesToBalance(volume.subvolumes);
 }
 
 /** A plan first turns the option off. If it is declared as on, it would be turned on again. */

@@ -74,7 +74,7 @@ const replacementGates: Gates<GateName<'replacement'>, Question> = {
     // While it is unknown whether the brick is up, the gate before is closed.
     if (isDead || spares > 0 || livenessOf(cluster, volume, found.member).kind === 'unknown') return null;
     const failing = found.others.filter((other) => !isServing(other));
-    if (failing.length > 0)
+    if (toleratedLosses(volume.volume, found.others) > 0)
       return `${spec} is up, and its subvolume cannot spare it without ${listBricks(failing)} (to see why: mortar health)`;
     return `${spec} is up, and ${volume.volume.name} has too few copies to replace a brick that is up: one more failure during the heal would stop its subvolume. To move it without losing a copy: mortar grow ${volume.volume.name}, then mortar shrink ${volume.volume.name} --subvolume ${found.index + 1}`;
   },
@@ -113,7 +113,7 @@ const replacementGates: Gates<GateName<'replacement'>, Question> = {
     const hasDisk = mayStart(member) && member.seen?.hasVolumeId === true && member.seen.isBlank !== true;
     const tampered = others.filter(({ seen }) => seen?.walk?.tampered.some(({ kind }) => kind === 'removed'));
     if (volume.kind !== 'disperse' || !hasDisk || hasAllFiles(volume, others, tampered)) return null;
-    return `files were removed from ${listBricks(tampered)} outside GlusterFS, and the heal would delete them from the other bricks too. First repair them while all bricks are up (to see how: mortar health)`;
+    return `files were removed from ${listBricks(tampered)} outside GlusterFS, and the heal would delete them from the other bricks too. First repair them while all bricks are up (to see how: mortar health). If the old brick cannot start, unmount its disk to replace it anyway`;
   },
 
   /** Replacing a dead brick loses no copy, so its heal can wait. */

@@ -9,7 +9,7 @@ import { brickSpec, type Subvolume } from '../cluster/cluster.ts';
 import { inPercent } from '../cluster/wording.ts';
 import { whyAddDiverges } from '../membership/allow-list.ts';
 import { closedOf, type GateName, type Gates, gateTable } from './gate-table.ts';
-import { type Receiver, whyTooFewInodes } from './inode-room.ts';
+import { type Receiver, whyNoInodesToDrain } from './inode-room.ts';
 import { whyFilesStay } from './rebalance-gates.ts';
 import type { Spread } from './spread-evenly.ts';
 import { whyUnsupported } from './unsupported-volume.ts';
@@ -41,7 +41,7 @@ const shrinkGates: Gates<GateName<'shrink'>, Question> = {
   'rest-has-room': ({ volume, leaving, rest, level }) => whyNoRoom(volume.volume.name, leaving, rest, level),
 };
 
-export type Room = Receiver & Pick<Subvolume, 'index' | 'freeBytes'>;
+export type Room = Receiver & Pick<Subvolume, 'index'>;
 
 const anyLevel: FreeLevel = { freePercent: 0, freeBytes: null };
 
@@ -64,7 +64,7 @@ export function whyNoRoom(
       return `${what} ${formatBytes(Math.max(0, Math.floor(freeBytesAfter)))} free, below ${formatBytes(leastBytes)}`;
     }
   }
-  return whyTooFewInodes(leaving, rest);
+  return whyNoInodesToDrain(leaving, rest);
 }
 
 /**

@@ -6,7 +6,7 @@ import type { Space } from '../../../shared/model/plan.ts';
 import type { Policy } from '../../../shared/model/policy.ts';
 import type { Subvolume } from '../cluster/cluster.ts';
 import { inPercent } from '../cluster/wording.ts';
-import { whyNeverMoved } from '../gates/rebalance-gates.ts';
+import { whyUnmovable } from '../gates/rebalance-gates.ts';
 import { areInodesEven, describeFill, isEven, spreadEvenly } from '../gates/spread-evenly.ts';
 import type { VolumeFacts } from '../plans/policy-of.ts';
 import { fillRateOf, lastsForLeadTime } from './fill-rate.ts';
@@ -52,7 +52,7 @@ function whyNotCalledFor({ state, volume, policy }: VolumeFacts, level: Level): 
     level.by === 'inodes'
       ? whyInodesEven(subvolumes)
       : (whySpaceEven(subvolumes) ?? whyLittleGain(level.fullest, space, policy));
-  return even ?? whyNeverMoved(volume, state.declaration?.cluster ?? null);
+  return even ?? whyUnmovable(volume, state.declaration?.cluster ?? null);
 }
 
 /** Why moving files would not relieve `fullest` enough in a volume with this space, in one sentence; null if it would. */

@@ -8,6 +8,7 @@ import type { Candidate, Space } from '../../../shared/model/plan.ts';
 import type { ClusterVolume } from '../cluster/cluster.ts';
 import { inPercent } from '../cluster/wording.ts';
 import { ongoing } from '../execution/concurrent-plans.ts';
+import { whyNoInodesToBalance } from '../gates/inode-room.ts';
 import { whyNeverMoved } from '../gates/rebalance-gates.ts';
 import { whatIsNotTold } from '../gates/unsupported-volume.ts';
 import { closedGrowthGates, whyHealing } from '../gates/volume-gates.ts';
@@ -113,7 +114,7 @@ function planBricks(growth: Growth, changed: string | null): GrowthPlan {
     return { ...outcome, kind: 'no-room', reasons: [missing ?? 'no slot can take a brick'] };
   }
   const after = addSpace(before, placement.added);
-  const ending = endingOf(growth, after);
+  const ending = endingOf(growth, placement.added, after);
   const bricks = sets.flatMap((set) => set.bricks);
   const servers = [...new Set(bricks.map(({ server }) => server))];
   const reasons = [
@@ -174,7 +175,7 @@ interface Ending {
  * one or if a subvolume would stay below its threshold, because new bricks do not empty old ones. `balance.intervalSeconds` does not apply:
  * the new bricks certainly take files. Files do not move while heals are pending.
  */
-function endingOf({ state, cluster, volume, policy }: Growth, after: Space): Ending {
+function endingOf({ state, cluster, volume, policy }: Growth, added: Space, after: Space): Ending {
   if (policy.rebalance === 'none') return { kind: null, note: null };
   const isAsked = policy.rebalance === 'data';
   const crossed = policy.balance.mode === 'auto' ? crossedLevels(volume, policy) : [];
@@ -184,6 +185,7 @@ function endingOf({ state, cluster, volume, policy }: Growth, after: Space): End
   const why =
     whyHealing(cluster, volume) ??
     whyNeverMoved(volume, state.declaration?.cluster ?? null) ??
+    whyNoInodesToBalance(volume.subvolumes, [{ ...added, bricks: [] }]) ??
     (isAsked || stays?.by === 'inodes' ? null : whyLittleGain(volume.fullest, after, policy));
   if (why !== null) return { kind: 'fix-layout', note: `only the layout is fixed: ${why}` };
   const note =

@@ -30,8 +30,8 @@ export function clientFindings({ cutOffSince = {} }: State, cluster: Cluster): F
       ([bricks, alike]) =>
         `${listed(alike.map(([client]) => client))} ${alike.length === 1 ? 'is' : 'are'} not connected to ${bricks}`,
     );
-    const more = clauses.length > mostClauses ? '; and more' : '';
-    const sentence = `clients of ${name} miss bricks: ${clauses.slice(0, mostClauses).join('; ')}${more}`;
+    const more = clauses.length > mostClauses ? `; and ${clauses.length - mostClauses} more` : '';
+    const sentence = `clients of ${name} do not reach all bricks: ${clauses.slice(0, mostClauses).join('; ')}${more}`;
     return makeFinding('client-cut-off', name, sentence, { VOLUME: name, SERVER: first[0]?.host });
   });
 }

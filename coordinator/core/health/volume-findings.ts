@@ -19,7 +19,7 @@ import { freeInodesPercentOf, knownPartOf } from '../cluster/volume-space.ts';
 import { inPercent, listed } from '../cluster/wording.ts';
 import { whyNotStarted } from '../decisions/approve-plan.ts';
 import type { GrowthConclusion } from '../decisions/decide-growth.ts';
-import { whyNeverMoved } from '../gates/rebalance-gates.ts';
+import { whyUnmovable } from '../gates/rebalance-gates.ts';
 import { areInodesEven } from '../gates/spread-evenly.ts';
 import { whyUnsupported } from '../gates/unsupported-volume.ts';
 import { whyRemovalOpen } from '../gates/volume-gates.ts';
@@ -154,7 +154,7 @@ function findFull(
   const planned = detailsOfPlan(state, decision?.plan);
   const obstacle = conclusion && whyHeldBack(state, cluster, conclusion);
   // The version of an offline server is unknown, which is no lasting obstacle.
-  const whyStaying = () => (isSeen ? whyNeverMoved(whole, state.declaration?.cluster ?? null) : null);
+  const whyStaying = () => (isSeen ? whyUnmovable(whole, state.declaration?.cluster ?? null) : null);
   /** A rebalance adds no space for shares. */
   const detailsFor = (by: Trigger) => {
     // An obstacle also prevents the approval of a proposal.

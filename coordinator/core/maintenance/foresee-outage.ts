@@ -12,6 +12,7 @@ import { listBricks, listed, listNames } from '../cluster/wording.ts';
 import { mayRunUntil } from '../execution/latest-possible-end.ts';
 import {
   describeUnknownBacklog,
+  hasOnlyCopies,
   healBacklog,
   unknownBacklog,
   whyNotCompared,
@@ -88,9 +89,13 @@ export function pendingHeals(cluster: Cluster, server: ClusterServer): string[] 
     const up = set.bricks.filter(({ isUp }) => isUp === true);
     const isSharing = up.length < set.bricks.length;
     const name = `subvolume ${set.index + 1} of ${volume.name}`;
-    const waiting = healBacklog(volume.kind, up, isSharing);
+    // A brick that hangs may resume, and deliver data that only it has.
+    const hanging = set.bricks.filter(
+      (member) => isHanging(member) && hasOnlyCopies(volume.kind, { ...member, isUp: false }),
+    );
+    const waiting = [...healBacklog(volume.kind, up, isSharing), ...hanging];
     if (waiting.length > 0) return [`${name} has pending heals on ${listBricks(waiting)}`];
-    // A brick that hangs counts as down, because a restart of its server may be the only remedy.
+    // Otherwise it counts as down, because a restart of its server may be the only remedy.
     const unseen = set.bricks.filter((member) => member.isUp === null && !isHanging(member));
     if (unseen.length > 0) return [`the number of pending heals on ${listBricks(unseen)} is unknown`];
     const unknown = unknownBacklog(volume.kind, up, isSharing);

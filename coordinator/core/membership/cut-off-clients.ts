@@ -16,9 +16,6 @@ import { memoizeVolume } from '../cluster/volume-cache.ts';
 /** The servers look up to half a minute apart, and take 40 s to notice that a client has died. */
 export const cutOffLimitMs = 2 * minuteMs;
 
-/** A container on a server uses another address for the bricks of that server, so one server proves nothing. */
-const leastServers = 2;
-
 /** The bricks that each client misses, by its name, or by its address if it has no agent. */
 export type MissedBricks = ReadonlyMap<string, readonly VolumeBrick[]>;
 
@@ -32,7 +29,7 @@ interface Connections {
 
 /** By the newest reports, so it can include a client that is just mounting or unmounting. The mesh covers the servers themselves. */
 export function missedBricks({ servers }: Cluster, volume: ClusterVolume): MissedBricks {
-  return compareConnections(volume.volume, byAddress(hostsAmong(servers)), connectionsIn(volume));
+  return compareConnections(volume.volume, clientFinder(hostsAmong(servers)), connectionsIn(volume));
 }
 
 /** Since when each client has missed a brick of a volume without a break. */
@@ -59,7 +56,8 @@ interface Host extends Pick<ReportedServer, 'name' | 'role'> {
   readonly addresses: readonly string[];
 }
 
-type HostsByAddress = ReadonlyMap<string, Host>;
+/** The name of the client with this address; null if it is no client on another machine. */
+type ClientAt = (address: string) => string | null;
 
 const hostsAmong = collectReported(({ name, role, report }: ReportedServer) => {
   const addresses = seen(report.sections.addresses);
@@ -70,10 +68,23 @@ const toHost = memoizeLast(
   (addresses: readonly string[], name: ServerName, role: Host['role']): Host => ({ addresses, name, role }),
 );
 
-const byAddress = memoize(
-  (hosts: readonly Host[]): HostsByAddress =>
-    new Map(hosts.flatMap((host) => host.addresses.map((address) => [address, host]))),
-);
+/** Several hosts have the same address in the network of their containers, such as 172.17.0.1. */
+const clientFinder = memoize((hosts: readonly Host[]): ClientAt => {
+  const owners = new Map<string, Host>();
+  const localNetworks = new Set<string>();
+  const networkOf = (address: string): string => address.replace(/\w+$/, '');
+  for (const host of hosts) {
+    for (const address of new Set(host.addresses)) {
+      if (owners.has(address)) localNetworks.add(networkOf(address));
+      owners.set(address, host);
+    }
+  }
+  return (address) => {
+    const owner = owners.get(address);
+    if (owner !== undefined) return owner.role === 'server' ? null : owner.name;
+    return localNetworks.size > 0 && localNetworks.has(networkOf(address)) ? null : address;
+  };
+});
 
 const connectionsIn = collectSubvolumes(({ bricks }) => {
   const [first, ...others] = bricks.map(connectionsOf).filter((each) => each !== null);
@@ -103,34 +114,50 @@ const toConnections = memoizeLast(
 );
 
 const compareConnections = memoizeVolume(
-  (_volume: Volume, hosts: HostsByAddress, sets: readonly (readonly Connections[])[]): MissedBricks => {
-    const bricks = sets.flat().map((each) => ({ ...each, clients: clientsAmong(each.addresses, hosts) }));
-    const witnesses = bricks.filter(({ isShared }) => !isShared);
-    const most = Math.max(0, ...witnesses.map(({ clients }) => clients.size));
-    // A client with several addresses is on each brick under one of them, so the numbers are equal. A full list may be cut short.
-    const short = bricks.filter(
-      ({ clients, addresses }) => clients.size < most && addresses.length < mostConnected,
-    );
-    const missed = new Map<string, readonly VolumeBrick[]>();
-    if (short.length === 0) return missed;
-    for (const client of new Set(witnesses.flatMap(({ clients }) => [...clients]))) {
-      const without = short.filter(({ clients }) => !clients.has(client));
-      const servers = new Set(
-        witnesses.filter(({ clients }) => clients.has(client)).map(({ server }) => server),
+  (_volume: Volume, clientAt: ClientAt, sets: readonly (readonly Connections[])[]): MissedBricks => {
+    const clientsOf = ({ addresses }: Connections) => clientsAmong(addresses, clientAt);
+    const all = sets.flat();
+    const witnesses = all.filter(({ isShared }) => !isShared);
+    const known = onSeveralServers(witnesses, clientsOf);
+    const most = witnesses
+      .map(clientsOf)
+      .reduce(
+        (count, clients) =>
+          clients.size > count ? Math.max(count, clients.intersection(known).size) : count,
+        0,
       );
-      if (without.length > 0 && servers.size >= leastServers)
-        missed.set(
-          client,
-          without.map(({ brick }) => brick),
-        );
-    }
-    return missed;
+    // A client with several addresses is on each brick under one of them, so the numbers are equal. A full list may be cut short.
+    const short = all.filter((each) => clientsOf(each).size < most && each.addresses.length < mostConnected);
+    const gaps = short.flatMap((each) =>
+      [...known.difference(clientsOf(each))].map((client) => ({ client, brick: each.brick })),
+    );
+    return new Map(
+      [...Map.groupBy(gaps, ({ client }) => client)].map(([client, own]) => [
+        client,
+        own.map(({ brick }) => brick),
+      ]),
+    );
   },
 );
 
+/** A container on a server uses another address for the bricks of that server, so one server proves nothing. */
+function onSeveralServers(
+  all: readonly Connections[],
+  clientsOf: (connections: Connections) => ReadonlySet<string>,
+): ReadonlySet<string> {
+  const firstServers = new Map<string, ServerName>();
+  const found = new Set<string>();
+  for (const each of all) {
+    for (const client of clientsOf(each)) {
+      if (found.has(client)) continue;
+      if ((firstServers.get(client) ?? each.server) === each.server) firstServers.set(client, each.server);
+      else found.add(client);
+    }
+  }
+  return found;
+}
+
 const clientsAmong = memoizeLast(
-  (addresses: readonly string[], hosts: HostsByAddress): ReadonlySet<string> => {
-    const foreign = addresses.filter((address) => hosts.get(address)?.role !== 'server');
-    return new Set(foreign.map((address) => hosts.get(address)?.name ?? address));
-  },
+  (addresses: readonly string[], clientAt: ClientAt): ReadonlySet<string> =>
+    new Set(addresses.map(clientAt).filter((client) => client !== null)),
 );

@@ -283,3 +283,11 @@ test('a store that cannot be read is an error, and not "no bricks"', async () =>
   writeFileSync(join(edges.storeDirectory, 'glusterd.info'), '');
   await expect(lookAtBricks(edges)).rejects.toMatchObject({ code: 'bad-output' });
 });
+
+test('a self-heal daemon is down only if it has left its pid file', async () => {
+  await startBrick(brick, 49_999);
+  expect((await lookAtBricks(edges))[0]).not.toHaveProperty('isHealDaemonDown');
+  mkdirSync(join(root, 'run/shd/rep'), { recursive: true });
+  writeFileSync(join(root, 'run/shd/rep/rep-shd.pid'), `${process.pid}\n`);
+  expect(await lookAtBricks(edges)).toMatchObject([{ isHealDaemonDown: true }]);
+});

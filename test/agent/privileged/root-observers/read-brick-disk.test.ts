@@ -9,7 +9,7 @@ import { systemFilesystem as filesystem } from '../../../../shared/runtime/files
 
 test.each<[string, string[], number[] | null, boolean | null]>([
   ['has files', ['.glusterfs', 'films'], [600], false],
-  ['was emptied', ['.glusterfs', '.shard'], [600], true],
+  ['was emptied', ['.glusterfs', '.shard', 'lost+found'], [600], true],
   ['is new', ['.glusterfs'], [2, 2, 2, 2, 3], null],
   ['could not be counted', ['.glusterfs'], null, null],
   ['cannot be read', [], [600], null],

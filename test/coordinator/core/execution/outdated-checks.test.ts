@@ -1,7 +1,7 @@
 // A removal is committed only right after its bricks were found empty.
 import { expect, test } from 'vitest';
 import type { StateSpec } from '../../../support/cluster-builder.ts';
-import { ordered, removalApproved, run } from '../../../support/removal-in-flight.ts';
+import { cancel, ordered, removalApproved, run } from '../../../support/removal-in-flight.ts';
 import { bricksOn } from '../../../support/replacement-cases.ts';
 import { finishRebalances, type SimulatedPool, stateOf } from '../../../support/simulated-pool.ts';
 
@@ -20,11 +20,12 @@ function checkedPool(): SimulatedPool {
 }
 
 const { intent, epoch } = stateOf(removalApproved());
+const frozen = { rest: { intent: { ...intent, isFrozen: true } } };
 
 test.each<[string, number, StateSpec, StateSpec, string[]]>([
   ['a short wait', 5_000, brickDown, {}, []],
   ['a long wait for a brick', 60_000, brickDown, {}, checks],
-  ['a freeze', 60_000, { rest: { intent: { ...intent, isFrozen: true } } }, {}, checks],
+  ['a freeze', 60_000, frozen, {}, checks],
   ['a restart of the coordinator', 1_000, brickDown, { rest: { epoch: epoch + 1 } }, checks],
 ])('the commit after %s', (_, waitMs, during, after, repeated) => {
   const pool = checkedPool();
@@ -52,4 +53,34 @@ test('the removal is stopped if the commit has to wait after every check', () =>
     message: expect.stringMatching(/checked 20 times/),
   });
   expect(ordered(pool).slice(-2)).toEqual(['check-emptied', 'remove-brick-stop']);
+});
+
+test('a result that arrives late does not count', () => {
+  const pool = checkedPool();
+  pool.now += 300_000;
+  const outcomes = new Map(pool.memory.outcomes);
+  const { id } = pool.orders.at(-1)!;
+  outcomes.set(id, { ...outcomes.get(id)!, beganAt: pool.now, endedAt: pool.now });
+  pool.memory = { ...pool.memory, outcomes };
+  run(pool, 6);
+  expect(ordered(pool)).toEqual([...checked, ...checks, 'remove-brick-commit']);
+});
+
+test('a wait between two checks outdates the first', () => {
+  const pool = removalApproved();
+  run(pool, 2);
+  finishRebalances(pool);
+  run(pool, 1);
+  run(pool, 1, 60_000, frozen);
+  run(pool, 8);
+  expect(ordered(pool)).toEqual([...checked, ...checks, 'remove-brick-commit']);
+});
+
+test('the plan can be cancelled during the repeated checks', () => {
+  const pool = checkedPool();
+  run(pool, 1, 60_000, brickDown);
+  run(pool, 1);
+  cancel(pool);
+  expect(run(pool, 6).status).toBe('cancelled');
+  expect(ordered(pool)).toEqual([...checked, 'check-emptied', 'remove-brick-stop']);
 });

@@ -35,7 +35,7 @@ export const mountCases: [string, () => [string, string, string][], [string, str
       [
         'client-cut-off',
         'vol1',
-        'clients of vol1 miss bricks: 192.0.2.1 and 192.0.2.2 are not connected to gluster3:/bricks/b1/vol1-1',
+        'clients of vol1 do not reach all bricks: 192.0.2.1 and 192.0.2.2 are not connected to gluster3:/bricks/b1/vol1-1',
       ],
     ],
   ],

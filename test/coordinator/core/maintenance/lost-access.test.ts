@@ -107,7 +107,7 @@ describe('bricks that are up but impaired', () => {
     expect(obstaclesIn({ servers, volumes, ...cluster }, {})).toEqual(obstacles);
   });
 
-  const hangsOn = (server: string): StateSpec => ({
+  const hangsOn = (server: string) => ({
     change: onServer(
       server,
       ports(() => ({ isStalled: true })),
@@ -122,6 +122,10 @@ describe('bricks that are up but impaired', () => {
 
   test('the process of its own brick hangs', () => {
     expect(obstaclesIn({ servers, volumes }, hangsOn('gluster2'))).toEqual([]);
+    const change = all(hangsOn('gluster2').change, bricks('gluster2', { pendingHeals: 900 }));
+    expect(obstaclesIn({ servers, volumes }, { change })).toEqual([
+      expect.stringMatching(/pending heals on gluster2/),
+    ]);
   });
 });
 

@@ -16,6 +16,10 @@ import { seen } from '../health/finding-cases.ts';
 const [one, other] = ['192.0.2.1', '192.0.2.2'];
 const cutOff = connectedTo([one], [one], []);
 const many = Array.from({ length: mostConnected }, (_, at) => `198.51.100.${at}`);
+const container = '172.17.0.2';
+const withBridges = ['gluster1', 'gluster2'].map((name) =>
+  onServer(name, () => ({ addresses: seen(['172.17.0.1']) })),
+);
 const ofServer = onServer('gluster4', () => ({ addresses: seen([one]) }));
 
 function missedIn(change: Change, spec: ClusterSpec = healthy): string[] {
@@ -30,6 +34,12 @@ test.each<[string, Change, string[]]>([
   ['all are connected', connectedTo([one], [one], [one]), []],
   ['a client has two addresses', connectedTo([one], [one], [other]), []],
   ['an address is seen on only one server', connectedTo([one], [], []), []],
+  ['the same beside a client with two addresses', connectedTo([one, container], [one], [other]), []],
+  [
+    'containers on two servers have the same address',
+    all(connectedTo([container], [container], []), ...withBridges),
+    [],
+  ],
   ['the address belongs to a server', all(cutOff, ofServer), []],
   ['the brick is down', all(cutOff, bricks('gluster3', { isUp: false })), []],
   ['an agent reports no connections', connectedTo([one], [one]), []],
