@@ -24,7 +24,9 @@ export function withChecksRedone(
   if (plan.steps[index]?.kind !== 'remove-brick-commit' || steps[index]?.status !== 'waiting') return null;
   const first = plan.steps.slice(0, index).findLastIndex((step) => !isCheck(step)) + 1;
   const checks = steps.slice(first, index);
-  if (checks.every((check, at) => isCurrent(state, check, checks[at + 1]?.orderedAt ?? now))) return null;
+  const hasWaited = steps[index].message !== null;
+  if (checks.every((check, at) => !hasWaited && isCurrent(state, check, checks[at + 1]?.orderedAt ?? now)))
+    return null;
   return withStep(withRedone(record, index, isCheck), index, { message: null });
 }
 

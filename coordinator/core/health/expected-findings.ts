@@ -19,6 +19,9 @@ const ofServer: readonly FindingCode[] = [
   'brick-port-blocked',
 ];
 
+/** About the volumes with a brick on it. */
+const ofVolume: readonly FindingCode[] = ['heals-waiting', 'heal-daemon-down'];
+
 /** While servers are updated one after the other. */
 const ofUpdates: readonly FindingCode[] = ['versions-differ', 'gluster-versions-differ'];
 
@@ -37,7 +40,7 @@ export function markExpected(
     .filter((member) => member.server?.name === server);
   const subjects = new Set([
     ...own.map(({ brick }) => findingId({ code: 'brick-down', subject: brickSpec(brick) })),
-    ...affected.map(({ volume }) => findingId({ code: 'heals-waiting', subject: volume.name })),
+    ...affected.flatMap(({ volume }) => ofVolume.map((code) => findingId({ code, subject: volume.name }))),
     ...ofServer.map((code) => findingId({ code, subject: server })),
   ]);
   const isExplained = (finding: Pick<Finding, 'code' | 'subject'>): boolean =>

@@ -20,13 +20,15 @@ function checkedPool(): SimulatedPool {
 }
 
 const { intent, epoch } = stateOf(removalApproved());
+const restarted = { rest: { epoch: epoch + 1 } };
 const frozen = { rest: { intent: { ...intent, isFrozen: true } } };
 
 test.each<[string, number, StateSpec, StateSpec, string[]]>([
-  ['a short wait', 5_000, brickDown, {}, []],
+  ['no wait', 1_000, {}, {}, []],
+  ['a short wait', 1_000, brickDown, {}, checks],
   ['a long wait for a brick', 60_000, brickDown, {}, checks],
   ['a freeze', 60_000, frozen, {}, checks],
-  ['a restart of the coordinator', 1_000, brickDown, { rest: { epoch: epoch + 1 } }, checks],
+  ['a restart of the coordinator', 1_000, restarted, restarted, checks],
 ])('the commit after %s', (_, waitMs, during, after, repeated) => {
   const pool = checkedPool();
   run(pool, 1, waitMs, during);
