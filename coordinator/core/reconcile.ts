@@ -3,9 +3,11 @@
 // to its own result it changes nothing, so a quiet cluster stays quiet.
 
 import { sortedByText } from '../../shared/lib/compare-text.ts';
+import { keepLast } from '../../shared/lib/memoize.ts';
 import type { VolumeName } from '../../shared/model/names.ts';
 import type { Order } from '../../shared/model/order.ts';
 import { isUnderWay, type Plan, type PlanRecord } from '../../shared/model/plan.ts';
+import type { ServerConfiguration } from '../../shared/model/server-configuration.ts';
 import { followMissing } from './cluster/brick-up.ts';
 import type { Cluster } from './cluster/cluster.ts';
 import type { Reconciliation, State } from './cluster/state.ts';
@@ -56,7 +58,7 @@ export function reconcile(state: State, now: number): Reconciliation {
     findings: collectFindings(current, cluster, conclusions, waiting),
     decisions: conclusions.map((conclusion) => conclusion.decision),
     ordersToSend: ordersToSend(current, now),
-    configurations: configurations.filter((each) => state.configurations.get(each.server) !== each),
+    configurations: [...changedAmong(configurations, state.configurations)],
     bundles: pendingBundles(state, cluster, configurations, behind),
     behindSince: behind,
     missingSince: followMissing(state.missingSince, cluster),
@@ -67,6 +69,10 @@ export function reconcile(state: State, now: number): Reconciliation {
     wakeAt: earliest([...wakes, staleAt(cluster)]),
   };
 }
+
+const changedAmong = keepLast((all: readonly ServerConfiguration[], before: State['configurations']) =>
+  all.filter((each) => before.get(each.server) !== each),
+);
 
 /**
  * Only the decisions, plans and orders of `reconcile`, for simulations: findings and configurations take most of its time. `cluster` is the view

@@ -23,12 +23,12 @@ import { poolConditions } from '../support/pool-conditions.ts';
 import type { Bench, BenchRow } from './bench.ts';
 import { medianOf } from './bench.ts';
 
-/** The servers, the share of them that have sent a beat since the activation before, and how long an activation may take. */
+/** The servers, the share of them that have sent a beat since the activation before, how long an activation may take, and how many are measured. */
 const cases = [
-  { count: 1_000, share: 1 / 40, mostMs: 5 },
-  { count: 10_000, share: 1 / 10, mostMs: 20 },
+  { count: 1_000, share: 1 / 40, mostMs: 5, runs: 360 },
+  { count: 10_000, share: 1 / 10, mostMs: 20, runs: 60 },
 ] as const;
-const runs = 60;
+const sampleCount = 6;
 /** Node compiles the core in the first seconds of the cluster's time. */
 const warmUpMs = 6_000;
 const reportEveryMs = 30_000;
@@ -58,7 +58,7 @@ export const activation: Bench = {
     ),
 };
 
-function measure({ count, share, mostMs }: (typeof cases)[number], condition: Condition): BenchRow {
+function measure({ count, share, mostMs, runs }: (typeof cases)[number], condition: Condition): BenchRow {
   const fleet = fleetOf(count).map((report) => changes.get(condition)?.(report) ?? report);
   const isOneOffline = condition === 'one offline';
   let now = fleet[0]?.sentAt ?? 0;
@@ -182,9 +182,9 @@ function readingsOf(fleet: readonly Report[], at: number, condition: Condition):
   });
 }
 
-/** The means of ten times each: the system counts a thread's time in steps of some ms. */
+/** The means of many times each: the system counts a thread's time in steps of some ms. */
 function meansOf(times: readonly number[]): number[] {
-  const groups = Map.groupBy(times.keys(), (at) => Math.floor(at / 10));
+  const groups = Map.groupBy(times.keys(), (at) => Math.floor((at * sampleCount) / times.length));
   return [...groups.values()].map(
     (group) => group.reduce((sum, at) => sum + (times[at] ?? 0), 0) / group.length,
   );

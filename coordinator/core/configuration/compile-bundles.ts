@@ -4,7 +4,7 @@
 
 import { canonicalJson } from '../../../shared/lib/canonical-json.ts';
 import { compareText, sortedByText } from '../../../shared/lib/compare-text.ts';
-import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
+import { keepLast, memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
 import { type BundleContent, hashOfContent } from '../../../shared/model/bundle.ts';
 import type { ConfigurationState } from '../../../shared/model/configuration-state.ts';
 import { type DeclaredCluster, machinesOf, namesOf } from '../../../shared/model/declared-cluster.ts';
@@ -107,11 +107,13 @@ export function wantedContents(view: Cluster, state: State): ReadonlyMap<ServerN
   const cluster = state.declaration?.cluster ?? nothingDeclared;
   const { declared } = compile(cluster);
   // Clients without an agent come and go by the thousand, and nothing can be pushed to them, so they are left out.
-  const former = [...state.configurations.keys()].filter(
-    (name) => !declared.has(name) && state.servers.has(name),
-  );
+  const former = undeclaredIn(state.configurations, declared).filter((name) => state.servers.has(name));
   return contentsOf(cluster, mountableVolumes(view), state.shares, sameDisks(offeredDisks(state)), ...former);
 }
+
+const undeclaredIn = keepLast((configurations: State['configurations'], declared: ReadonlySetLike<string>) =>
+  [...configurations.keys()].filter((name) => !declared.has(name)),
+);
 
 const sameDisks = keepEqual<ProvidedDisk>();
 

@@ -2,7 +2,7 @@
 // They only inform: no change depends on them alone.
 
 import { normalizeAddress } from '../../../shared/lib/ip-address.ts';
-import { memoizeLast } from '../../../shared/lib/memoize.ts';
+import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
 import { machinesOf } from '../../../shared/model/declared-cluster.ts';
 import type { Finding } from '../../../shared/model/finding.ts';
 import type { FirewallBlock } from '../../../shared/model/firewall.ts';
@@ -14,7 +14,7 @@ import type { State } from '../cluster/state.ts';
 import { listed } from '../cluster/wording.ts';
 import { describeBlock } from '../membership/mesh/blocking-rules.ts';
 import { concludeMesh } from '../membership/mesh/conclude-mesh.ts';
-import { findNameProblems } from '../membership/name-problems.ts';
+import { findNameProblems, type NameProblem } from '../membership/name-problems.ts';
 import { makeFinding } from './make-finding.ts';
 
 /**
@@ -43,8 +43,11 @@ export function withMesh(findings: readonly Finding[], cluster: Cluster): Findin
 }
 
 export function nameFindings(cluster: Cluster): Finding[] {
-  return findNameProblems(cluster).map(({ code, name, sentence }) => makeFinding(code, name, sentence));
+  return findNameProblems(cluster).map(toFinding);
 }
+
+/** Cached, because one server without DNS has a problem for each name. */
+const toFinding = memoize(({ code, name, sentence }: NameProblem) => makeFinding(code, name, sentence));
 
 /** The maximum number of rules in a sentence; the report has all of them. */
 const mostNamed = 3;
