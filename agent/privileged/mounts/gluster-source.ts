@@ -5,9 +5,9 @@ import type { Mount } from '../../../shared/lib/parse-mountinfo.ts';
 const glusterType = 'fuse.glusterfs';
 
 /**
- * Temporary mounts of glusterd, created with mkdtemp or below its run directory. Probing them would prevent glusterd from unmounting them.
+ * Temporary mounts of glusterd and of its hook for add-brick. Probing them could prevent them from being unmounted.
  */
-const momentary = /^\/tmp\/mnt[A-Za-z0-9]{6}$|^(\/var)?\/run\/gluster\//;
+const momentary = /^\/tmp\/(mnt|S13create-subdir-mounts\.sh\.)[A-Za-z0-9]{6}$|^(\/var)?\/run\/gluster\//;
 
 export function isGlusterMount({ type, mountPoint }: Mount): boolean {
   return type === glusterType && !momentary.test(mountPoint);

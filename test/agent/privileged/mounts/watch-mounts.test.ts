@@ -35,6 +35,7 @@ test('only Gluster’s mounts are asked, and not those that glusterd makes for a
     line(3, '/mnt/a'),
     line(4, '/tmp/mntaB3xYz'),
     line(5, '/mnt/nfs', 'nfs4'),
+    line(6, '/tmp/S13create-subdir-mounts.sh.WjBbBg'),
   ];
   const { look, asked } = setUp(root + mounts.join(''));
   expect(await look()).toEqual([
