@@ -49,8 +49,13 @@ export const ofVolumes: readonly Trouble[] = [
         for n in $(seq 20); do until echo $n 2>/dev/null >/mnt/films/unhealed-$n; do sleep 0.1; done; done
         nft delete table inet trouble`);
     },
-    finding: 'heals-waiting films',
-    says: /films has pending heals on gluster1:/,
+    finding: 'heal-daemon-down films',
+    says: /the self-heal daemon of films is down on gluster1/,
+    consequences: [/films has pending heals on gluster1:/],
+    afterwards: ([one]) =>
+      one.sh(`until [ $(gluster volume heal films info | grep -c 'entries: 0$') = 3 ]; do sleep 1; done`, {
+        timeoutMs: 120_000,
+      }),
     isMild: true,
   },
   {
@@ -126,13 +131,6 @@ export const ofVolumes: readonly Trouble[] = [
     finding: 'quota-daemon-down gluster2',
     says: /the quota daemon on gluster2 is down: the quotas and shares of films are not enforced there/,
     afterwards: ([one]) => one.sh('gluster --mode=script volume quota films disable'),
-    isMild: true,
-  },
-  {
-    what: 'the self-heal daemon of a server is down',
-    provoke: ([, two]) => two.sh(`kill -9 $(cat /run/gluster/shd/films/*.pid); touch ${store}/vols/films`),
-    finding: 'heal-daemon-down films',
-    says: /the self-heal daemon of films is down on gluster2/,
     isMild: true,
   },
   {
