@@ -66,7 +66,12 @@ export function unhealed(kind: VolumeKind, bricks: readonly ClusterBrick[]): Clu
  * has marks of the files that were being written then.
  */
 export function hasOnlyCopies(kind: VolumeKind, member: ClusterBrick): boolean {
-  return member.isUp === false && healsOf(member) > (kind === 'disperse' ? marksInFlight : 0);
+  return member.isUp === false && hasUndeliveredData(kind, member);
+}
+
+/** The same for a brick that has stopped serving in any way. */
+export function hasUndeliveredData(kind: VolumeKind, member: ClusterBrick): boolean {
+  return healsOf(member) > (kind === 'disperse' ? marksInFlight : 0);
 }
 
 /** Why equal numbers of marks on `bricks` of one set do not show that they have the same data; null if all were counted. */

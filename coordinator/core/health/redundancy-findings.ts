@@ -2,7 +2,7 @@
 
 import type { Finding } from '../../../shared/model/finding.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
-import { isDownOrHanging, isHanging } from '../cluster/brick-port.ts';
+import { isHanging } from '../cluster/brick-port.ts';
 import { brickSpec, type Cluster, type ClusterVolume, type Subvolume } from '../cluster/cluster.ts';
 import { searchSubvolumes } from '../cluster/search-subvolumes.ts';
 import type { State } from '../cluster/state.ts';
@@ -13,7 +13,7 @@ import { describeDaemonsDown, isHealingOff, lacksHealDaemon } from '../membershi
 import { hasAllFiles, unevenSets, unfilledBricks } from '../membership/unfilled-bricks.ts';
 import { makeFinding } from './make-finding.ts';
 import { isBeingChanged, isBeingHealed } from './plan-findings.ts';
-import { neededBricks } from './volume-condition.ts';
+import { neededBricks, quorumOfSet } from './volume-condition.ts';
 
 export function redundancyFindings(state: State, cluster: Cluster): Finding[] {
   return cluster.volumes
@@ -32,9 +32,8 @@ export function setFindings(volume: Volume, subvolume: Subvolume): Finding[] {
 }
 
 function findDown(volume: Volume, { index, bricks }: Subvolume): Finding[] {
-  const down = bricks.filter(isDownOrHanging);
-  const needed = neededBricks(volume, down[0] !== bricks[0]);
-  if (bricks.length - down.length >= needed) return [];
+  const { down, needed, isLost } = quorumOfSet(volume, bricks);
+  if (!isLost) return [];
   const rule = bricks.length === 1 ? '' : `, but ${needed} of its ${bricks.length} bricks must be up`;
   const state = down.some(isHanging) ? 'not responding' : 'down';
   const why = `${listBricks(down)} ${down.length === 1 ? 'is' : 'are'} ${state}${rule}`;

@@ -1,7 +1,7 @@
 // The condition of a volume: whether all bricks of each subvolume are up, and if not, whether it can still be used.
 import { dataBricksPerSubvolume, type Volume } from '../../../shared/model/volume.ts';
 import { isDownOrHanging } from '../cluster/brick-port.ts';
-import type { ClusterVolume, Subvolume } from '../cluster/cluster.ts';
+import type { ClusterBrick, ClusterVolume, Subvolume } from '../cluster/cluster.ts';
 import { listed } from '../cluster/wording.ts';
 
 /** From best to worst. */
@@ -53,9 +53,23 @@ function countIn(value: string | undefined): number {
   return Number.parseInt(value ?? '0', 10) || 0;
 }
 
-function judge(volume: Volume, { bricks }: Subvolume): Condition {
+interface SetQuorum {
+  /** The bricks that are down or hang. */
+  readonly down: readonly ClusterBrick[];
+  readonly needed: number;
+  readonly isLost: boolean;
+}
+
+/** Bricks in an unknown state count as up. */
+export function quorumOfSet(volume: Volume, bricks: readonly ClusterBrick[]): SetQuorum {
   const down = bricks.filter(isDownOrHanging);
-  if (bricks.length - down.length < neededBricks(volume, down[0] !== bricks[0])) return 'offline';
+  const needed = neededBricks(volume, down[0] !== bricks[0]);
+  return { down, needed, isLost: bricks.length - down.length < needed };
+}
+
+function judge(volume: Volume, { bricks }: Subvolume): Condition {
+  const { down, isLost } = quorumOfSet(volume, bricks);
+  if (isLost) return 'offline';
   if (down.length > 0) return 'degraded';
   return bricks.some(({ isUp }) => isUp === null) ? 'unknown' : 'healthy';
 }

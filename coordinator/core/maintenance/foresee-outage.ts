@@ -12,7 +12,7 @@ import { listBricks, listed, listNames } from '../cluster/wording.ts';
 import { mayRunUntil } from '../execution/latest-possible-end.ts';
 import {
   describeUnknownBacklog,
-  hasOnlyCopies,
+  hasUndeliveredData,
   healBacklog,
   unknownBacklog,
   whyNotCompared,
@@ -91,7 +91,7 @@ export function pendingHeals(cluster: Cluster, server: ClusterServer): string[] 
     const name = `subvolume ${set.index + 1} of ${volume.name}`;
     // A brick that hangs may resume, and deliver data that only it has.
     const hanging = set.bricks.filter(
-      (member) => isHanging(member) && hasOnlyCopies(volume.kind, { ...member, isUp: false }),
+      (member) => isHanging(member) && hasUndeliveredData(volume.kind, member),
     );
     const waiting = [...healBacklog(volume.kind, up, isSharing), ...hanging];
     if (waiting.length > 0) return [`${name} has pending heals on ${listBricks(waiting)}`];
