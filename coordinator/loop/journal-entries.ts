@@ -2,12 +2,12 @@
 // journal contains only real changes.
 
 import type { Decision } from '../../shared/model/decision.ts';
+import { describeStep } from '../../shared/model/describe-step.ts';
 import { volumeOf } from '../../shared/model/goal.ts';
 import type { VolumeName } from '../../shared/model/names.ts';
 import { type PlanRecord, type StepProgress, stepsOf } from '../../shared/model/plan.ts';
 import type { Policy } from '../../shared/model/policy.ts';
 import { changedSettings } from '../../shared/model/policy-settings.ts';
-import { describeStep } from '../../shared/model/step.ts';
 import { describeDecision } from '../../shared/model/volume-words.ts';
 import type { Reconciliation, State } from '../core/cluster/state.ts';
 import { policyOf } from '../core/plans/policy-of.ts';

@@ -1,7 +1,6 @@
 // A step is one idempotent change on one server. The compiler ensures that every table over StepKind is complete: the rules in the
 // coordinator, and the verbs in the privileged process.
 import { type Static, Type } from 'typebox';
-import { formatBytes } from '../lib/bytes.ts';
 import { BrickName, NewBrick } from './goal.ts';
 import {
   AbsolutePath,
@@ -14,11 +13,11 @@ import {
 } from './names.ts';
 import { ProvideDisk } from './provided-disk.ts';
 import { Nullable, OneOf } from './schema.ts';
-import { CreateSession, describeSession, StartSession } from './session-steps.ts';
-import { describeSetShare, SetShare } from './set-share.ts';
+import { CreateSession, StartSession } from './session-steps.ts';
+import { SetShare } from './set-share.ts';
 import { throttles } from './throttles.ts';
 import { longestOptionValue, optionValue } from './volume-options.ts';
-import { describeVolumeType, volumeCounts } from './volume-type.ts';
+import { volumeCounts } from './volume-type.ts';
 
 /** A change to a whole volume runs on one server of its pool. The volume is identified by its ID. */
 const onVolume = { server: ServerName, volume: VolumeName, volumeId: VolumeId };
@@ -113,11 +112,13 @@ export const RemoveBrickStart = Type.Object({
   ...removal,
 });
 
-/** Searches a brick for remaining files before it is removed, because they would be lost to the volume. */
+/** Searches a leaving brick for remaining files, which its removal takes out of the volume. */
 export const CheckEmptied = Type.Object({
   kind: Type.Literal('check-emptied'),
   ...onVolume,
   path: AbsolutePath,
+  /** Set for the search after the commit, when no client can write to the brick any more. */
+  isRemoved: Type.Optional(Type.Literal(true)),
 });
 
 /** Removes the bricks from the volume after their files have moved. */
@@ -239,62 +240,3 @@ export const Step = Type.Union([
 export type Step = Static<typeof Step>;
 export type StepKind = Step['kind'];
 export type StepOf<K extends StepKind> = Extract<Step, { kind: K }>;
-
-/** Describes the step and its location in one line. */
-export function describeStep(step: Step): string {
-  switch (step.kind) {
-    case 'make-brick-directory':
-      return `create the brick directory ${step.path} on ${step.server}`;
-    case 'add-brick':
-      return `add ${step.bricks.map((brick) => `${brick.host}:${brick.path}`).join(', ')} to ${step.volume}`;
-    case 'fix-layout':
-      return `fix the layout of ${step.volume}, so that existing directories use the new bricks`;
-    case 'rebalance':
-      return `rebalance ${step.volume}: fix its layout and move files to emptier subvolumes`;
-    case 'grow-filesystem':
-      return `expand the ${step.type} filesystem on ${step.server}:${step.mountPoint} to its device ${step.device}`;
-    case 'replace-brick':
-      return `replace ${step.old.host}:${step.old.path} of ${step.volume} with ${step.new.host}:${step.new.path}`;
-    case 'heal':
-      return `heal ${step.brick.host}:${step.brick.path} of ${step.volume} from the other bricks of its subvolume`;
-    case 'remove-brick-start':
-      return `move the files of ${specsOf(step)} to the other bricks of ${step.volume}`;
-    case 'check-emptied':
-      return `check that no file is left on ${step.server}:${step.path}`;
-    case 'remove-brick-commit':
-      return `remove ${specsOf(step)} from ${step.volume}`;
-    case 'remove-brick-stop':
-      return `stop the removal of ${specsOf(step)} from ${step.volume}`;
-    case 'rebalance-stop':
-      return `stop the rebalance of ${step.volume}`;
-    case 'set-throttle':
-      return `set cluster.rebal-throttle of ${step.volume} to ${step.throttle}`;
-    case 'format-disk':
-      return `format the blank disk ${step.device} of ${step.server} and mount it on ${step.mountPoint}`;
-    case 'provide-disk':
-      return step.sizeBytes === null
-        ? `remove the disk ${step.name} of ${step.server}`
-        : `provide ${step.server} with the disk ${step.name} of ${formatBytes(step.sizeBytes)}`;
-    case 'detach-peer':
-      return `detach ${step.name} from the pool`;
-    case 'start-glusterd':
-      return `start glusterd on ${step.server}, now and at each boot`;
-    case 'probe-peer':
-      return `add ${step.name} to the pool of ${step.server} (peer probe)`;
-    case 'create-volume':
-      return `create the volume ${step.volume} (${describeVolumeType(step)}) of ${specsOf(step)}`;
-    case 'start-volume':
-      return `start ${step.volume}`;
-    case 'set-option':
-      return `set ${step.option} of ${step.volume} to ${step.value}`;
-    case 'set-share':
-      return describeSetShare(step);
-    case 'create-session':
-    case 'start-session':
-      return describeSession(step);
-  }
-}
-
-function specsOf({ bricks }: { bricks: readonly BrickName[] }): string {
-  return bricks.map(({ host, path }) => `${host}:${path}`).join(', ');
-}

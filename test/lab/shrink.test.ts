@@ -3,12 +3,28 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { describeLab } from './describe-lab.ts';
 import { distributions } from './lab-record.ts';
 import { carryOut, type MortarLab, startMortarLab, untilReported, writerProgram } from './mortar.ts';
+import { codeUnder } from './read-guide.ts';
 import { triedDistributions } from './tried-distributions.ts';
 
 const mebibyte = 1024 ** 2;
 
 const distributed = { name: 'dist', words: '', sets: ['/bricks/b1'], left: 2 };
 const replicated = { name: 'rep', words: 'replica 3', sets: ['/bricks/b1', '/bricks/b2'], left: 3 };
+
+const leftCases = [
+  { name: 'late-rep', words: 'replica 3', heading: 'Replicated and distributed volumes' },
+  { name: 'late-ec', words: 'disperse 3 redundancy 1', heading: 'Dispersed volumes' },
+];
+
+/** A client with a fixed volfile misses the removal. glusterd runs the hook before the start, and again before the commit. */
+const writeBeforeCommit = (name: string) => `
+  mkdir -p /mnt/stale-${name} /root/${name}
+  for n in $(seq 24); do head -c 5000 /dev/urandom > "/root/${name}/file $n"; done
+  glusterfs -f /var/lib/glusterd/vols/${name}/trusted-${name}.tcp-fuse.vol /mnt/stale-${name}
+  ls /mnt/stale-${name}
+  hook=/var/lib/glusterd/hooks/1/remove-brick/pre/S10late.sh
+  printf '#!/bin/sh\\nmkdir /run/started-${name} || { cp -r /root/${name} /mnt/stale-${name}/late; rm $0; }\\n' > $hook
+  chmod +x $hook`;
 
 for (const distribution of distributions) {
   // The fastest goal is tested with every GlusterFS version in each run.
@@ -63,6 +79,31 @@ for (const distribution of distributions) {
         expect(await volume.verify()).toMatchObject({ wrong: 0, examples: [] });
       },
     );
+
+    if (isWhole)
+      test.each(leftCases)(
+        'called $name gets back the files that were created just before the commit',
+        async ({ name, words, heading }) => {
+          const first = mortar.lab.server(1);
+          await makeWide(
+            name,
+            words,
+            replicated.sets.flatMap((slot) => bricksOn(slot, name)),
+          );
+          await first.sh(writeBeforeCommit(name));
+          const shrink = carryOut(mortar, `/v1/volumes/${name}/plans`, { goal: 'shrink', subvolume: 1 });
+          await expect(shrink).rejects.toThrow(
+            new RegExp(`is failed: .*were removed.* gluster1:/bricks/b2/${name}/late/file`),
+          );
+          const compare = `diff -r /root/${name} /mnt/${name}/late 2>&1 || true`;
+          expect(await first.sh(`umount -l /mnt/stale-${name}; ${compare}`)).toMatch(/^Only in \/root/);
+          const recovery = [heading, 'Copy the files']
+            .map((each) => codeUnder('left-files.md', each))
+            .join('');
+          await first.sh(recovery.replaceAll('films', name));
+          expect(await first.sh(compare)).toBe('');
+        },
+      );
 
     if (isWhole)
       test('is left as it was when the removal is cancelled', async () => {

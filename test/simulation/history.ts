@@ -3,10 +3,10 @@
 import type { StoredIntents } from '../../coordinator/store/store.ts';
 import { describeError } from '../../shared/lib/errors.ts';
 import type { ClusterRequest } from '../../shared/model/cluster-intent.ts';
+import { describeStep } from '../../shared/model/describe-step.ts';
 import type { PlanId, VolumeName } from '../../shared/model/names.ts';
 import type { Order, Outcome } from '../../shared/model/order.ts';
 import type { Policy } from '../../shared/model/policy.ts';
-import { describeStep } from '../../shared/model/step.ts';
 import type { SavedChange } from './gated-store.ts';
 
 export type Happening =

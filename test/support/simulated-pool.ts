@@ -88,21 +88,26 @@ function carryOut(pool: SimulatedPool, order: Order): Outcome | null {
 }
 
 /** Gives the last order this outcome without carrying it out. */
-export function answer(pool: SimulatedPool, kind: Outcome['kind']): void {
+export function answer(pool: SimulatedPool, kind: Outcome['kind'], message?: string): void {
   const order = pool.orders.at(-1);
   if (order === undefined) throw new Error('nothing was ordered');
-  const outcomes = new Map(pool.memory.outcomes).set(order.id, outcomeOf(pool, order, kind));
+  const outcomes = new Map(pool.memory.outcomes).set(order.id, outcomeOf(pool, order, kind, message));
   pool.memory = { ...pool.memory, outcomes };
 }
 
-function outcomeOf({ now }: SimulatedPool, order: Order, kind: Outcome['kind']): Outcome {
+function outcomeOf(
+  { now }: SimulatedPool,
+  order: Order,
+  kind: Outcome['kind'],
+  message = kind === 'done' ? 'done' : `Gluster's words for ${kind}`,
+): Outcome {
   return {
     orderId: order.id,
     plan: order.plan,
     stepIndex: order.stepIndex,
     server: order.server,
     kind,
-    message: kind === 'done' ? 'done' : `Gluster's words for ${kind}`,
+    message,
     beganAt: now,
     endedAt: now,
   };

@@ -24,19 +24,26 @@ export const checkEmptied: Verb<'check-emptied'> = {
       return { kind: 'busy', message: `${step.path} cannot be read: ${result.stderr.trim().slice(0, 500)}` };
     }
     const left = result.stdout.trim();
-    if (left !== '') return { kind: 'failed', message: `a file has not moved: ${left.slice(0, 1000)}` };
+    if (left !== '') return { kind: 'failed', message: describeLeft(step, left.slice(0, 1000)) };
     return { kind: 'begun', message: `no files are left on ${step.path}` };
   },
 };
 
-/** An unmounted disk looks empty too. */
+function describeLeft({ server, volume, isRemoved }: StepOf<'check-emptied'>, file: string): string {
+  return isRemoved
+    ? `the bricks were removed, but still have files that ${volume} lacks, such as ${server}:${file}. Do not wipe them. To copy the files back, follow /usr/share/doc/mortar-cli/guide/left-files.md on the coordinator host`
+    : `a file has not moved: ${file}`;
+}
+
+/** An unmounted disk looks empty too. A removed brick keeps the ID of its volume. */
 async function whyNotLook(
-  { volume, volumeId, path }: StepOf<'check-emptied'>,
+  { volume, volumeId, path, isRemoved }: StepOf<'check-emptied'>,
   { gluster, readMounts, runCommand }: StepEdges,
 ): Promise<string | null> {
-  const found = await gluster.readVolume(volume);
-  if (found?.id !== volumeId || !found.bricks.some((brick) => brick.path === path)) {
-    return `${path} is not a brick of ${volume}`;
+  if (!isRemoved) {
+    const found = await gluster.readVolume(volume);
+    if (found?.id !== volumeId || !found.bricks.some((brick) => brick.path === path))
+      return `${path} is not a brick of ${volume}`;
   }
   const table = await readMounts();
   const mount = table.visible.find(({ mountPoint }) => mountPoint !== '/' && isWithin(path, mountPoint));

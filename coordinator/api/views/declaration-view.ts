@@ -1,8 +1,8 @@
 // A declaration as the API returns it: its changes, the reasons for a refusal, and an export of undeclared state.
 import { type Static, Type } from 'typebox';
 import { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
+import { describeStep } from '../../../shared/model/describe-step.ts';
 import { Nullable, OneOf } from '../../../shared/model/schema.ts';
-import { describeStep } from '../../../shared/model/step.ts';
 import { withPolicies } from '../../core/declared/declared-policies.ts';
 import { withShares } from '../../core/declared/declared-shares.ts';
 import { exportCluster } from '../../core/declared/export-cluster.ts';

@@ -1,11 +1,12 @@
 // A plan as the API returns it, PURE: its goal and progress. The full view adds the steps, all slots considered, and the journal.
 import { type Static, Type } from 'typebox';
 import { Verdict } from '../../../shared/model/decision.ts';
+import { describeStep } from '../../../shared/model/describe-step.ts';
 import { describeGoal, goalKinds, volumeOf } from '../../../shared/model/goal.ts';
 import { VolumeName } from '../../../shared/model/names.ts';
 import { Balance, Plan, PlanRecord, StepProgress, stepsOf } from '../../../shared/model/plan.ts';
 import { Nullable, OneOf } from '../../../shared/model/schema.ts';
-import { describeStep, Step } from '../../../shared/model/step.ts';
+import { Step } from '../../../shared/model/step.ts';
 import type { Cluster } from '../../core/cluster/cluster.ts';
 import { whyNotStarted } from '../../core/decisions/approve-plan.ts';
 import { progressOf } from '../../core/execution/job-progress.ts';

@@ -1,8 +1,9 @@
 // The first questions of the decision about a volume's space. They need only the volume itself, its history and its plans.
+
+import { describeStep } from '../../../shared/model/describe-step.ts';
 import { describeGoal } from '../../../shared/model/goal.ts';
 import { isUnderWay, type PlanRecord, stepsOf } from '../../../shared/model/plan.ts';
 import type { Policy } from '../../../shared/model/policy.ts';
-import { describeStep } from '../../../shared/model/step.ts';
 import type { ClusterVolume } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { isRetirement } from '../execution/concurrent-plans.ts';

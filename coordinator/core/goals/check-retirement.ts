@@ -8,6 +8,7 @@ import { checkDisks } from '../plans/check-disks.ts';
 import {
   checkRemovalOptions,
   checkThrottle,
+  withoutFinalChecks,
   withoutOptionOff,
   withoutThrottle,
 } from '../plans/check-move.ts';
@@ -23,7 +24,9 @@ import { checkSuccession, wholeSuccession } from './check-succession.ts';
 /** Every violation of a law by `plan`; empty if it may run. */
 export function checkRetirement(plan: PlanFor<'retire'>, cluster: Cluster, policyOf: PolicyOf): Violation[] {
   const { goal } = plan;
-  const steps = withoutOptionOff(withoutThrottle(plan)).filter(({ kind }) => kind !== 'format-disk');
+  const steps = withoutFinalChecks(withoutOptionOff(withoutThrottle(plan))).filter(
+    ({ kind }) => kind !== 'format-disk',
+  );
   const detach = steps.at(-1);
   if (detach?.kind !== 'detach-peer' || detach.peer !== goal.peer || detach.server === goal.server) {
     return [broken('form', `another server takes ${goal.server} out of the pool at the end`)];

@@ -7,6 +7,7 @@ import {
   areAllChecked,
   checkRemovalOptions,
   checkThrottle,
+  withoutFinalChecks,
   withoutLimitLowered,
   withoutOptionOff,
   withoutThrottle,
@@ -23,7 +24,7 @@ export function checkShrink(
   { cluster, volume, policy }: VolumeInCluster,
 ): Violation[] {
   const { volumeId, bricks, volume: name } = plan.goal;
-  const [start, ...others] = withoutLimitLowered(withoutOptionOff(withoutThrottle(plan)));
+  const [start, ...others] = withoutLimitLowered(withoutFinalChecks(withoutOptionOff(withoutThrottle(plan))));
   const commit = others.at(-1);
   const wanted = bricks.map(brickSpec).join();
   const isWhole =

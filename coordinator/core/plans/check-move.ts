@@ -44,9 +44,22 @@ export function areAllChecked(
     return `${member?.server?.name ?? brick.host}:${brick.path}`;
   });
   const checked = steps.map((step) =>
-    step.kind === 'check-emptied' ? `${step.server}:${step.path}` : step.kind,
+    step.kind === 'check-emptied' && !step.isRemoved ? `${step.server}:${step.path}` : step.kind,
   );
   return checked.sort().join('\n') === wanted.sort().join('\n');
+}
+
+/** The steps without the checks of bricks that the previous commit has removed. Plans of earlier versions have none. */
+export function withoutFinalChecks(steps: readonly Step[]): Step[] {
+  return steps.filter((step, index) => {
+    if (step.kind !== 'check-emptied' || !step.isRemoved) return true;
+    const commit = steps.slice(0, index).findLast(({ kind }) => kind !== 'check-emptied');
+    return (
+      commit?.kind !== 'remove-brick-commit' ||
+      commit.volumeId !== step.volumeId ||
+      !commit.bricks.some(({ path }) => path === step.path)
+    );
+  });
 }
 
 /** Violations if `steps` move files of `volume` that clients could not find afterwards. */

@@ -1,7 +1,7 @@
 // The steps that move files between the subvolumes of a volume, or off a subvolume that leaves, with the settings that Gluster needs before.
 // Without a throttle, the speed stays as it is.
 import type { ServerName } from '../../../shared/model/names.ts';
-import type { Step } from '../../../shared/model/step.ts';
+import type { Step, StepOf } from '../../../shared/model/step.ts';
 import type { Throttle } from '../../../shared/model/throttles.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
 import type { Subvolume } from '../cluster/cluster.ts';
@@ -51,7 +51,8 @@ export function moveSteps(volume: Volume, throttle: Throttle | null, server: Ser
 
 /**
  * Removes `leaving` from `volume`, which then has `brickCountBefore` bricks; its files move to `rest`. Each brick is checked for remaining
- * files on its own server before the commit. Returns null if the server of a brick is unknown.
+ * files on its own server before the commit, and again afterwards: until then, a client that has missed the removal can create files on
+ * it. Returns null if the server of a brick is unknown.
  */
 export function removalSteps(
   leaving: Subvolume,
@@ -61,7 +62,7 @@ export function removalSteps(
   server: ServerName,
 ): Step[] | null {
   const of = { server, volume: volume.name, volumeId: volume.id };
-  const looks = leaving.bricks.flatMap((member): Step[] =>
+  const looks = leaving.bricks.flatMap((member): StepOf<'check-emptied'>[] =>
     member.server === null
       ? []
       : [{ kind: 'check-emptied', ...of, server: member.server.name, path: member.brick.path }],
@@ -74,6 +75,7 @@ export function removalSteps(
     { kind: 'remove-brick-start', ...of, ...removal, taskIdBefore: null },
     ...looks,
     { kind: 'remove-brick-commit', ...of, ...removal },
+    ...looks.map((look): Step => ({ ...look, isRemoved: true })),
   ];
   const after = spreadOver([leaving], rest);
   return after !== null && isLimitInTheWay(volume, after) ? withLowerLimit(steps, volume, server) : steps;

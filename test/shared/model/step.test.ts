@@ -1,8 +1,9 @@
 // Steps in words, and steps that no schema lets through.
 import { Value } from 'typebox/value';
 import { expect, test } from 'vitest';
+import { describeStep } from '../../../shared/model/describe-step.ts';
 import type { AbsolutePath, ServerName, VolumeId, VolumeName } from '../../../shared/model/names.ts';
-import { describeStep, Step } from '../../../shared/model/step.ts';
+import { Step } from '../../../shared/model/step.ts';
 
 const server = 'g1' as ServerName;
 const volume = 'vol1' as VolumeName;

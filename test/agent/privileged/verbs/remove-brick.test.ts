@@ -160,6 +160,16 @@ describe('a brick that is to go', () => {
     expect(await runStep(check, edges)).toMatchObject({ kind, message: expect.stringMatching(message) });
   });
 
+  test('is searched after its removal only if the step says so', async () => {
+    gluster.set({ info: info.replaceAll('/b/b/dist', '/c/dist') });
+    Object.assign(found, { stdout: '/b/b/dist/d/f\n' });
+    expect(await runStep(check, edges)).toMatchObject({ kind: 'refused' });
+    expect(await runStep({ ...check, isRemoved: true }, edges)).toMatchObject({
+      kind: 'failed',
+      message: expect.stringMatching(/were removed, .*:\/b\/b\/dist\/d\/f\. Do not wipe them/),
+    });
+  });
+
   test('is not looked through where only a disk above its mount point is mounted', async () => {
     gluster.set({ info });
     attributes = '';

@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { previewDeclared } from '../../../../coordinator/core/declared/preview-declared.ts';
 import type { DeclaredCluster } from '../../../../shared/model/declared-cluster.ts';
+import { describeStep } from '../../../../shared/model/describe-step.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
-import { describeStep } from '../../../../shared/model/step.ts';
 import { alikeServers, buildState, type ClusterSpec, morning } from '../../../support/cluster-builder.ts';
 import { declare } from '../../../support/declare.ts';
 import { declaring } from '../../../support/declaring.ts';

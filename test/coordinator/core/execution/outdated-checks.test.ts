@@ -1,9 +1,9 @@
-// A removal is committed only right after its bricks were found empty.
+// A removal is committed only right after its bricks were found empty, and they are searched again afterwards.
 import { expect, test } from 'vitest';
 import type { StateSpec } from '../../../support/cluster-builder.ts';
 import { cancel, ordered, removalApproved, run } from '../../../support/removal-in-flight.ts';
 import { bricksOn } from '../../../support/replacement-cases.ts';
-import { finishRebalances, type SimulatedPool, stateOf } from '../../../support/simulated-pool.ts';
+import { answer, finishRebalances, type SimulatedPool, stateOf } from '../../../support/simulated-pool.ts';
 
 const checks = ['check-emptied', 'check-emptied'];
 const checked = ['remove-brick-start', ...checks];
@@ -33,7 +33,7 @@ test.each<[string, number, StateSpec, StateSpec, string[]]>([
   const pool = checkedPool();
   run(pool, 1, waitMs, during);
   expect(run(pool, 6, 1_000, after).status).toBe('done');
-  expect(ordered(pool)).toEqual([...checked, ...repeated, 'remove-brick-commit']);
+  expect(ordered(pool)).toEqual([...checked, ...repeated, 'remove-brick-commit', ...checks]);
 });
 
 test('a file that was created during the wait stops the removal', () => {
@@ -65,7 +65,7 @@ test('a result that arrives late does not count', () => {
   outcomes.set(id, { ...outcomes.get(id)!, beganAt: pool.now, endedAt: pool.now });
   pool.memory = { ...pool.memory, outcomes };
   run(pool, 6);
-  expect(ordered(pool)).toEqual([...checked, ...checks, 'remove-brick-commit']);
+  expect(ordered(pool)).toEqual([...checked, ...checks, 'remove-brick-commit', ...checks]);
 });
 
 test('a wait between two checks outdates the first', () => {
@@ -75,7 +75,7 @@ test('a wait between two checks outdates the first', () => {
   run(pool, 1);
   run(pool, 1, 60_000, frozen);
   run(pool, 8);
-  expect(ordered(pool)).toEqual([...checked, ...checks, 'remove-brick-commit']);
+  expect(ordered(pool)).toEqual([...checked, ...checks, 'remove-brick-commit', ...checks]);
 });
 
 test('the plan can be cancelled during the repeated checks', () => {
@@ -85,4 +85,25 @@ test('the plan can be cancelled during the repeated checks', () => {
   cancel(pool);
   expect(run(pool, 6).status).toBe('cancelled');
   expect(ordered(pool)).toEqual([...checked, 'check-emptied', 'remove-brick-stop']);
+});
+
+test('a file on a removed brick fails the plan, and nothing is stopped', () => {
+  const pool = checkedPool();
+  run(pool, 2);
+  answer(pool, 'failed', 'a file is left');
+  expect(run(pool, 6)).toMatchObject({ status: 'failed', message: expect.stringMatching(/a file is left/) });
+  expect(ordered(pool)).toEqual([...checked, 'remove-brick-commit', 'check-emptied']);
+});
+
+test.each([
+  ['/b is no brick of vol1', { attempts: 1, message: expect.stringMatching(/^skipped: .* too old/) }],
+  ['/b is not a brick of vol1', { attempts: 1, message: expect.stringMatching(/^skipped: .* too old/) }],
+  ['the disk of /b is not mounted', { attempts: 2, message: null }],
+])('the search of a removed brick after the refusal "%s"', (refusal, progress) => {
+  const pool = checkedPool();
+  run(pool, 2);
+  answer(pool, 'refused', refusal);
+  const { status, steps } = run(pool, 8);
+  expect(status).toBe('done');
+  expect(steps.at(-2)).toMatchObject(progress);
 });

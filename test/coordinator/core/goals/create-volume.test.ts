@@ -9,9 +9,10 @@ import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { present } from '../../../../shared/lib/assert.ts';
 import type { DeclaredCluster } from '../../../../shared/model/declared-cluster.ts';
 import type { DeclaredVolume } from '../../../../shared/model/declared-volumes.ts';
+import { describeStep } from '../../../../shared/model/describe-step.ts';
 import type { AbsolutePath, VolumeName } from '../../../../shared/model/names.ts';
 import { defaultPolicy } from '../../../../shared/model/policy.ts';
-import { describeStep, type Step } from '../../../../shared/model/step.ts';
+import type { Step } from '../../../../shared/model/step.ts';
 import {
   alikeServers,
   buildState,

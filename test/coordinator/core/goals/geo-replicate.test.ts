@@ -2,9 +2,9 @@
 import { describe, expect, test } from 'vitest';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
+import { describeStep } from '../../../../shared/model/describe-step.ts';
 import type { HostName, ServerName, VolumeName } from '../../../../shared/model/names.ts';
 import type { WorkerState } from '../../../../shared/model/replication.ts';
-import { describeStep } from '../../../../shared/model/step.ts';
 import { uuidOf } from '../../../support/build-gluster.ts';
 import { alikeServers, buildState, type ClusterSpec, morning } from '../../../support/cluster-builder.ts';
 import { withWorkers } from '../../../support/geo-replicated.ts';

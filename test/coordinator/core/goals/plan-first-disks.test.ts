@@ -4,9 +4,9 @@ import type { DiskSupply } from '../../../../coordinator/core/cluster/disk-suppl
 import { consentsIn, previewDeclared } from '../../../../coordinator/core/declared/preview-declared.ts';
 import type { DeclaredCluster } from '../../../../shared/model/declared-cluster.ts';
 import type { DeclaredVolume } from '../../../../shared/model/declared-volumes.ts';
+import { describeStep } from '../../../../shared/model/describe-step.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
 import type { ProvidedDisk } from '../../../../shared/model/provided-disk.ts';
-import { describeStep } from '../../../../shared/model/step.ts';
 import {
   alikeServers,
   buildState,

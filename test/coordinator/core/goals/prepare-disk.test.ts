@@ -7,11 +7,12 @@ import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts
 import { hashPlan } from '../../../../coordinator/core/plans/hash-plan.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { DeclaredCluster, DeclaredServer } from '../../../../shared/model/declared-cluster.ts';
+import { describeStep } from '../../../../shared/model/describe-step.ts';
 import type { SlotDisk } from '../../../../shared/model/disk.ts';
 import type { AbsolutePath, ServerName, VolumeName } from '../../../../shared/model/names.ts';
 import { defaultPolicy } from '../../../../shared/model/policy.ts';
 import type { Report } from '../../../../shared/model/report.ts';
-import { describeStep, type Step } from '../../../../shared/model/step.ts';
+import type { Step } from '../../../../shared/model/step.ts';
 import {
   buildState,
   type ClusterSpec,

@@ -45,11 +45,10 @@ test.each(Object.entries(shapes))('%s never has fewer copies', (_, volume) => {
   const { plan, decision } = preview(cluster);
   expect(decision.reasons).toEqual(plan?.reasons);
   const size = volume.members ?? 0;
-  const moving = ['add-brick', 'fix-layout', 'remove-brick-start', ...Array(size).fill('check-emptied')];
+  const checks = Array(size).fill('check-emptied');
   expect(plan?.steps.map(({ kind }) => kind)).toEqual([
     ...Array(size).fill('make-brick-directory'),
-    ...moving,
-    'remove-brick-commit',
+    ...['add-brick', 'fix-layout', 'remove-brick-start', ...checks, 'remove-brick-commit', ...checks],
     'detach-peer',
   ]);
   const pool = createPool(cluster);
@@ -93,8 +92,8 @@ test('files also move where less is free than Gluster leaves on a brick: its lim
   expect(decision).toMatchObject({ kind: 'proposed' });
   expect(plan?.steps.map((step) => (step.kind === 'set-option' ? step.value : step.kind))).toEqual([
     ...['make-brick-directory', 'make-brick-directory', 'add-brick', 'fix-layout'],
-    ...['1%', 'remove-brick-start', 'check-emptied', 'check-emptied', 'remove-brick-commit', '10%'],
-    'detach-peer',
+    ...['1%', 'remove-brick-start', 'check-emptied', 'check-emptied', 'remove-brick-commit'],
+    ...['check-emptied', 'check-emptied', '10%', 'detach-peer'],
   ]);
   const two = ['gluster2:b1/vol1-1', 'gluster3:b1/vol1-1', 'gluster4:b3/vol1-2', 'gluster5:b3/vol1-2'];
   const beside = preview({

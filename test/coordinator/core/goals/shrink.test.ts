@@ -79,6 +79,8 @@ describe('a preview', () => {
       'check-emptied',
       'check-emptied',
       'remove-brick-commit',
+      'check-emptied',
+      'check-emptied',
     ]);
     expect(plan?.goal).toMatchObject({
       kind: 'shrink',
@@ -192,6 +194,24 @@ describe('the judge', () => {
 
   test.each<[string, string[], RegExp | null]>([
     ['nothing in a plan as it was written', judge((plan) => plan), null],
+    [
+      'nothing in a plan of an earlier version',
+      judge((plan) => ({ ...plan, steps: plan.steps.slice(0, 4) })),
+      null,
+    ],
+    [
+      'a final check before the commit',
+      judge((plan) => ({ ...plan, steps: plan.steps.with(1, plan.steps[4]!) })),
+      /^form/,
+    ],
+    [
+      'a final check of a brick that stays',
+      judge((plan) => ({
+        ...plan,
+        steps: plan.steps.with(4, { ...plan.steps[4]!, path: '/bricks/b1/vol1-1' } as Step),
+      })),
+      /^form/,
+    ],
     ['half a subvolume', judge((plan) => withBricks(plan, 1)), /^10 .*not whole subvolumes/m],
     [
       'a brick that is not walked',

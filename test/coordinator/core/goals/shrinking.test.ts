@@ -19,6 +19,8 @@ describe('a plan', () => {
       'check-emptied',
       'check-emptied',
       'remove-brick-commit',
+      'check-emptied',
+      'check-emptied',
     ]);
     expect(pool.cluster.volumes.vol1?.bricks).toHaveLength(2);
   });

@@ -12,11 +12,11 @@ import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts'
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { present } from '../../../../shared/lib/assert.ts';
 import { dayMs, hourMs } from '../../../../shared/lib/time.ts';
+import { describeStep } from '../../../../shared/model/describe-step.ts';
 import { describeGoal } from '../../../../shared/model/goal.ts';
 import type { AbsolutePath, VolumeName } from '../../../../shared/model/names.ts';
 import { defaultPolicy, type Policy } from '../../../../shared/model/policy.ts';
 import type { ProvidedDisk } from '../../../../shared/model/provided-disk.ts';
-import { describeStep } from '../../../../shared/model/step.ts';
 import { autoPolicy, buildState, GiB, morning } from '../../../support/cluster-builder.ts';
 import { crossing, decideIn } from '../../../support/decided-growth.ts';
 import type { DiskSpec } from '../../../support/disk-spec.ts';
