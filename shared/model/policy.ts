@@ -74,7 +74,7 @@ export const Policy = Strict({
   }),
   emergency: Strict({
     freePercent: percent(
-      'Below this free space, the hold time is only 10s, and one expansion may start during the cooldown. 0 disables this. Reason for the default: a volume can fill up during the cooldown, and at 0% writes fail',
+      'Below this percentage of free space or inodes, the hold time is only 10s, and one expansion may start during the cooldown. 0 disables this. Reason for the default: a volume can fill up during the cooldown, and at 0% writes fail',
     ),
   }),
   limits: Strict({

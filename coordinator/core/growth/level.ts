@@ -57,10 +57,12 @@ export function crossedLevels(volume: ClusterVolume, policy: Policy): Crossed[] 
   );
 }
 
-/** Whether the fullest subvolume is below the policy's emergency threshold; null if unknown. */
-export function isEmergency({ fullest }: ClusterVolume, level: Level, policy: Policy): boolean | null {
+/** Whether the free space or the free inodes of a subvolume are below the policy's emergency threshold; null if unknown. */
+export function isEmergency(volume: ClusterVolume, level: Level, policy: Policy): boolean | null {
+  const { fullest } = volume;
   if (level.kind === 'unknown' || fullest?.freePercent == null) return null;
-  return fullest.freePercent < policy.emergency.freePercent;
+  const inodes = worstOf(shortOfInodes(volume, policy.level.freeInodesPercent));
+  return Math.min(fullest.freePercent, inodes?.free ?? 100) < policy.emergency.freePercent;
 }
 
 /**

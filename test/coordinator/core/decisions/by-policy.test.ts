@@ -235,6 +235,16 @@ describe('level.freeInodesPercent', () => {
     expect(decide(cluster(60), policyWith({}), 0, inodes(10)).decision.kind).toBe('nothing-to-do');
   });
 
+  test.each([
+    [4, {}, true],
+    [5, {}, false],
+    [4, { level: { freeInodesPercent: 3 } }, false],
+    [0, { emergency: { freePercent: 0 } }, false],
+  ])('%i percent free with %j is an emergency: %s', (free, change, isEmergency) => {
+    const { emergencySince } = decide(cluster(60), policyWith(change), 0, inodes(free));
+    expect(emergencySince !== null).toBe(isEmergency);
+  });
+
   test('does not while the other subvolumes have enough of them', () => {
     expect(decide(two, policyWith({}), 0, inodes(9, 90)).decision.sentence).toMatch(
       /below 10%, but its subvolumes have 49\.5% of their inodes free on average: more bricks/,
