@@ -3,7 +3,7 @@
 // as the others.
 
 import { minuteMs } from '../../../shared/lib/time.ts';
-import { lingeringMs } from '../../../shared/model/brick.ts';
+import { estimateFiles, lingeringMs } from '../../../shared/model/brick.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { StepProgress } from '../../../shared/model/plan.ts';
 import type { StepOf } from '../../../shared/model/step.ts';
@@ -142,9 +142,11 @@ function workDone(step: Heal, cluster: Cluster): WorkDone | null {
   const pending = counts.includes(null) ? null : Math.max(...counts.map((count) => count ?? 0));
   const shares = others.flatMap((other) => {
     const { count, wanted = 0 } = lastCounted(member, other);
-    return count === undefined || wanted === 0 ? [] : count / wanted;
+    if (count === undefined || wanted === 0) return [];
+    // A heal first creates the files of a directory empty. They are pending until their content has arrived.
+    return Math.max(0, Math.min(1, count / wanted) - (pending ?? 0) / estimateFiles(other.seen?.held ?? []));
   });
-  return { files: null, bytes: null, pending, share: shares.length === 0 ? null : Math.min(1, ...shares) };
+  return { files: null, bytes: null, pending, share: shares.length === 0 ? null : Math.min(...shares) };
 }
 
 /**

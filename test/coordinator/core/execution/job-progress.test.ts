@@ -80,10 +80,16 @@ test('the share of a rebalance is estimated from what it is expected to move', (
     });
 });
 
-test('a heal is as far as what the brick holds says', () => {
+test.each([
+  { held: [10, 40], pending: 0, share: 0.2, timeLeftMs: 400_000 },
+  { held: [50, 200, 800], pending: 6_400, share: 0.5, timeLeftMs: 100_000 },
+  { held: [10, 40], pending: 6_400, share: 0, timeLeftMs: null },
+])('a heal with $held files, of which $pending are still empty, is at $share', ({ held, ...expected }) => {
   const change = (report: Parameters<NonNullable<StateSpec['change']>>[0]) => {
-    const own = bricksOn('gluster1', { held: [10, 40], pendingHeals: 0 }).change?.(report) ?? report;
-    return bricksOn('gluster2', { held: [50, 200, 800], pendingHeals: 7 }).change?.(own) ?? own;
+    const own = bricksOn('gluster1', { held, pendingHeals: 0 }).change?.(report) ?? report;
+    return (
+      bricksOn('gluster2', { held: [50, 200, 800], pendingHeals: expected.pending }).change?.(own) ?? own
+    );
   };
   const two: ClusterSpec = {
     ...moving,
@@ -92,7 +98,7 @@ test('a heal is as far as what the brick holds says', () => {
     },
   };
   const job = progress({ kind: 'heal', brick: brick('gluster1') }, two, { change });
-  expect(job).toMatchObject({ pending: 7, share: 0.2, timeLeftMs: 400_000, bytesPerSecond: null });
+  expect(job).toMatchObject({ ...expected, bytesPerSecond: null });
 });
 
 test('nothing is told of what is over in a moment, or not under way', () => {
