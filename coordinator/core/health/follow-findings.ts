@@ -19,6 +19,12 @@ export type KnownFindings = ReadonlyMap<string, KnownFinding>;
 /** A finding that returns within this time was not resolved: a restart of a server takes a few minutes. */
 export const returnMs = 10 * minuteMs;
 
+/** A finding that must last longer than this is not about moments. Its gaps are those of the evidence, so they count as its age. */
+const longestBriefMs = minuteMs;
+
+/** The age that a brief finding loses per ms of a gap. It still lasts if it keeps existing for a tenth of the time. */
+const fadingRate = 0.1;
+
 export function findingId({ code, subject }: Pick<Finding, 'code' | 'subject'>): string {
   return `${code} ${subject}`;
 }
@@ -35,7 +41,7 @@ export function followFindings(
     const before = known.get(id);
     if (before === undefined || isForgotten(before, now)) {
       next.set(id, { code, subject, since: now, goneAt: null });
-    } else next.set(id, before.goneAt === null ? before : { ...before, goneAt: null });
+    } else next.set(id, before.goneAt === null ? before : returned(before, before.goneAt, now));
   }
   for (const [id, before] of known) {
     if (next.has(id) || isForgotten(before, now)) continue;
@@ -45,17 +51,27 @@ export function followFindings(
   return isSame ? known : next;
 }
 
+/** Two normal operations within minutes are not one lasting problem, so the time between them does not count. */
+function returned(before: KnownFinding, goneAt: number, now: number): KnownFinding {
+  const { code, since } = before;
+  const ageMs = goneAt - since;
+  if (hasLasted(code, ageMs) || !hasLasted(code, longestBriefMs)) return { ...before, goneAt: null };
+  const fadedMs = Math.round(fadingRate * Math.abs(now - goneAt));
+  return { ...before, since: now - Math.max(0, ageMs - fadedMs), goneAt: null };
+}
+
 function isForgotten({ goneAt }: KnownFinding, now: number): boolean {
   return goneAt !== null && now - goneAt >= returnMs;
 }
 
 /** Whether a finding that is `ageMs` old has lasted longer than normal short interruptions, such as a restart of glusterd. */
 export function hasLasted(code: FindingCode, ageMs: number): boolean {
-  const { graceMs = 0 }: FindingKind = findingCatalogue[code];
-  return ageMs >= graceMs;
+  const { graceMs, quietMs }: FindingKind = findingCatalogue[code];
+  return ageMs >= (graceMs ?? quietMs ?? 0);
 }
 
-/** The finding with its severity after `ageMs`: `info` until it has lasted. */
+/** The finding with its severity after `ageMs`: `info` during its grace period. */
 export function damp<T extends Finding>(finding: T, ageMs: number): T {
-  return hasLasted(finding.code, ageMs) ? finding : { ...finding, severity: 'info' };
+  const { graceMs = 0 }: FindingKind = findingCatalogue[finding.code];
+  return ageMs >= graceMs ? finding : { ...finding, severity: 'info' };
 }

@@ -23,7 +23,6 @@ import { makeFinding } from './make-finding.ts';
  */
 export function withMesh(findings: readonly Finding[], cluster: Cluster): Finding[] {
   // An agent that restarts, or waits for a busy disk, misses a few beats. That harms no volume, so it is no alarm while its data is fresh.
-  // A `graceMs` would not cover a second pause, because a finding that soon returns keeps its age.
   const mesh = concludeMesh(cluster).filter(
     ({ code, subject }) => code !== 'server-off-bus' || !serverNamed(cluster, subject)?.isFresh,
   );

@@ -28,8 +28,10 @@ export function findMatters(
   plans: Iterable<PlanRecord>,
   now: number,
 ): Matter[] {
+  const brief = new Set(findings.filter(({ code, since }) => !hasLasted(code, now - since)).map(findingId));
+  const isLasting = (finding: FindingName): boolean => !brief.has(findingId(finding));
   return [
-    ...findings.flatMap((finding) => matterOfFinding(finding, now)),
+    ...findings.flatMap((finding) => matterOfFinding(finding, isLasting)),
     ...[...plans].flatMap((record) => matterOfPlan(record, now)),
   ];
 }
@@ -38,13 +40,14 @@ export function matterId(finding: FindingName): string {
   return `finding ${findingId(finding)}`;
 }
 
-function matterOfFinding(finding: ListedFinding, now: number): Matter[] {
+function matterOfFinding(finding: ListedFinding, isLasting: (finding: FindingName) => boolean): Matter[] {
   const { code, severity, subject, sentence, remedy, since, mutedUntil, causedBy } = finding;
   const consequences = finding.consequences ?? [];
   // Failed plans are reported as plan events instead.
   if (code === 'plan-failed') return [];
   // A finding may be recent while its consequences have lasted, and they are sent together.
-  const isDue = hasLasted(code, now - since) || consequences.some((each) => each.severity !== 'info');
+  const isDue =
+    isLasting(finding) || consequences.some((each) => each.severity !== 'info' && isLasting(each));
   const following = consequences.slice(0, mostConsequences).map((each) => each.sentence);
   const news: News = {
     event: 'finding',

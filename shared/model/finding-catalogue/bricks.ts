@@ -29,6 +29,8 @@ export const aboutBricks = {
   },
   'brick-down': {
     severity: 'critical',
+    // A brick is down for some seconds while it is started, stopped, replaced or removed.
+    quietMs: 10_000,
     cause: 'The brick process crashed, was killed, or stopped because its disk did not respond.',
     remedy:
       'Start the brick again. If it does not stay up, check its disk and its log under /var/log/glusterfs/bricks. Run: gluster volume start VOLUME force',

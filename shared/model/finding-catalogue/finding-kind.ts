@@ -17,6 +17,8 @@ export interface FindingKind extends Advice {
   readonly severity: Severity;
   /** In ms. The finding is only `info` until this time has passed, because normal operations can cause it briefly. */
   readonly graceMs?: number;
+  /** In ms, instead of `graceMs`. The finding has its severity at once, but is sent and journaled only after this time. */
+  readonly quietMs?: number;
   /** Other causes and remedies for cases that the reports can distinguish. */
   readonly cases?: Readonly<Record<string, Advice>>;
 }

@@ -34,6 +34,8 @@ export const aboutNetwork = {
   },
   'brick-port-blocked': {
     severity: 'critical',
+    // When a brick stops, some servers notice its closed port before the others.
+    graceMs: 10_000,
     cause: 'A firewall allows only some brick ports. A brick can get another port at each start.',
     remedy:
       'Open the whole range of brick ports (base-port to max-port in /etc/glusterfs/glusterd.vol) between all servers and clients.',

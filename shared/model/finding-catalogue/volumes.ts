@@ -85,6 +85,7 @@ const takeFromOthers =
 export const aboutVolumes = {
   'subvolume-down': {
     severity: 'critical',
+    quietMs: 10_000,
     cause: 'More bricks of the subvolume are down than its redundancy allows.',
     remedy:
       'Bring one of these bricks up first: start its server, mount its disk or start its process. Until then, files on that subvolume cannot be written, and some cannot be read.',

@@ -60,7 +60,8 @@ test('new findings and their ends are recorded once, with the server or volume',
   const [began, ...ends] = entries;
   if (began === undefined) throw new Error('no entries');
   expect(endOfFinding(began, [])).toBeNull();
-  expect(endOfFinding(began, ends)).toBe(began.at + 5 * 60_000);
+  // In its first minute, it was too new for an entry.
+  expect(endOfFinding(began, ends)).toBe(began.at + 4 * 60_000);
   // The same finding later is another one.
   expect(endOfFinding({ ...began, at: clock.now() }, ends)).toBeNull();
   await during(2, []);

@@ -13,9 +13,12 @@ const away = makeFinding('peer-disconnected', 'gluster2', 'it is away');
 const probed = makeFinding('peer-unreadable', 'gluster9', 'it has no UUID');
 
 /** What is known after each of these moments, at which `down` was there or not. */
-function followed(moments: readonly (readonly [at: number, isThere: boolean])[]): KnownFindings {
+function followed(
+  moments: readonly (readonly [at: number, isThere: boolean])[],
+  finding = down,
+): KnownFindings {
   return moments.reduce<KnownFindings>(
-    (known, [at, isThere]) => followFindings(known, isThere ? [down] : [], at),
+    (known, [at, isThere]) => followFindings(known, isThere ? [finding] : [], at),
     new Map(),
   );
 }
@@ -42,8 +45,8 @@ test.each([
     'comes back soon',
     [
       [5, true],
-      [9, false],
-      [8 + returnMs, true],
+      [20_000, false],
+      [19_999 + returnMs, true],
     ],
     { since: 5, goneAt: null },
   ],
@@ -86,4 +89,24 @@ test.each([
   [probed, 20_000, 'warning'],
 ] as const)('%o counts after %i ms as %s', (finding, ageMs, severity) => {
   expect(damp(finding, ageMs).severity).toBe(severity);
+});
+
+test.each([
+  ['volume-diverged', 1_400, 20_000, 'info'],
+  ['volume-diverged', 5_000, 60_000, 'info'],
+  ['peer-disconnected', 15_000, 300_000, 'info'],
+  ['peer-disconnected', 5_000, 20_000, 'critical'],
+  ['brick-not-healed', 1_000, 60_000, 'warning'],
+] as const)('%s for %i ms in every %i ms ends as %s', (code, forMs, everyMs, severity) => {
+  const finding = makeFinding(code, 'it', 'it flaps');
+  const starts = Array.from({ length: 50 }, (_, round) => round * everyMs);
+  const moments = starts.flatMap(
+    (at) =>
+      [
+        [at, true],
+        [at + forMs, false],
+      ] as const,
+  );
+  const [known] = followed(moments, finding).values();
+  expect(damp(finding, known!.goneAt! - known!.since).severity).toBe(severity);
 });

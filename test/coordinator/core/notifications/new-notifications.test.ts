@@ -43,7 +43,7 @@ function tellAll(moments: readonly Moment[]): string[][] {
 }
 
 const full = found('volume-full', 'vol1');
-const down = found('brick-down', 'gluster1:/b');
+const down = found('brick-down', 'gluster1:/b', { since: start - minuteMs });
 const dead = found('server-dead', 'gluster1');
 
 test('a finding is told when it has lasted, and once', () => {
@@ -80,7 +80,7 @@ test('what is muted is not told, neither that it is over; it is told when it is 
 });
 
 test('nothing is over only because a server is not heard', () => {
-  const away = found('brick-down', 'gluster10:/b');
+  const away = found('brick-down', 'gluster10:/b', { since: start - minuteMs });
   const moments = [
     { at: 0, findings: [full, down, away] },
     { at: 1, findings: [dead], silent: ['gluster1'] },
@@ -117,6 +117,15 @@ test('people are not told again what follows from what they know, unless it is g
   const later = newNotifications(told, { findings: [cause, away], plans: [], silent: [] }, start + hourMs);
   expect(later.news).toMatchObject([{ code: 'peer-disconnected' }]);
   expect(later.news[0]?.isImplied).toBeUndefined();
+});
+
+test('a brick that is down only while it restarts is not sent, nor is its subvolume', () => {
+  const offline = found('subvolume-down', 'vol1/1');
+  const findings = [found('brick-down', 'gluster1:/b', { consequences: [offline] }), offline];
+  expect(tellAll([9_999, 10_000].map((at) => ({ at, findings })))).toEqual([
+    [],
+    ['finding brick-down gluster1:/b', 'finding subvolume-down vol1/1'],
+  ]);
 });
 
 test('a cause is told as soon as something that counts follows from it', () => {
