@@ -27,7 +27,7 @@ export function renderBalance(
   );
   const duration =
     expectedMs === null
-      ? 'unknown (no plan has finished a rebalance of this volume yet)'
+      ? 'unknown (no plan has moved enough data of this volume yet)'
       : `${formatDuration(expectedMs)} (at the rate measured on this volume)`;
   return `${table}Data to move: ${size(movingBytes)}\nExpected duration: ${duration}\n`;
 }

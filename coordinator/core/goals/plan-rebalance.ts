@@ -9,7 +9,7 @@ import type { ClusterVolume } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { inPercent } from '../cluster/wording.ts';
 import { describeFill, spreadEvenly } from '../gates/spread-evenly.ts';
-import { measuredRate } from '../growth/past-rebalances.ts';
+import { expectedMoveMs } from '../growth/past-rebalances.ts';
 import { isLimitReached, noteOnLimit, withLowerLimit } from '../plans/free-disk-limit.ts';
 import type { PlanFor } from '../plans/goal-rule.ts';
 import { moveSteps, optionNote } from '../plans/move-steps.ts';
@@ -48,8 +48,7 @@ function stepsFor(context: VolumeContext, goal: GoalOf<'rebalance'>, balance: Ba
 /** How full each subvolume is and will be, and how long the rebalance takes; null if unknown. */
 function balanceOf(state: State, { volume, subvolumes }: ClusterVolume): Balance | null {
   const spread = spreadEvenly(subvolumes);
-  const rate = measuredRate(state, volume);
-  return spread && { ...spread, expectedMs: rate === null ? null : Math.round(spread.movingBytes / rate) };
+  return spread && { ...spread, expectedMs: expectedMoveMs(state, volume, spread.movingBytes) };
 }
 
 function describeBalance(balance: Balance): string[] {

@@ -85,14 +85,15 @@ export function openRebalance(state: State, volume: Volume): RecordFor<'rebalanc
   return newestOpen(plansOfKind(state, volume, 'rebalance').filter(({ plan }) => !plan.goal.isLayoutOnly));
 }
 
-/**
- * How fast the files of `volume` move between its subvolumes: the bytes per millisecond of the largest move by an earlier plan; null if none
- * was measured. Small moves spend most of their time searching for files.
- */
-export function measuredRate(state: State, volume: Volume): number | null {
+/** Small moves spend most of their time searching for files, so they say nothing about one that is this many times larger. */
+const mostScale = 100;
+
+/** How long `bytes` take to move between the subvolumes of `volume`, at the rate of the largest earlier move; null if unknown. */
+export function expectedMoveMs(state: State, volume: Volume, bytes: number): number | null {
   const moves = plansFor(state, volume).flatMap(movesOf);
   const [largest] = moves.sort((a, b) => b.bytes - a.bytes || a.ms - b.ms);
-  return largest === undefined ? null : largest.bytes / largest.ms;
+  if (largest === undefined || bytes > mostScale * largest.bytes) return null;
+  return Math.round((largest.ms * bytes) / largest.bytes);
 }
 
 function movesOf({ steps }: PlanRecord): { bytes: number; ms: number }[] {

@@ -18,7 +18,7 @@ export function BalanceTable({ balance: { subvolumes, movingBytes, expectedMs } 
             value: <Duration ms={expectedMs} />,
             note:
               expectedMs === null
-                ? 'unknown until data has been moved on this volume'
+                ? 'unknown until enough data has been moved on this volume'
                 : 'at the rate measured on this volume',
           },
         ]}

@@ -219,5 +219,8 @@ describe('a plan that was approved', () => {
     const ms = steps[1]!.endedAt! - steps[1]!.firstOrderedAt!;
     const next = preview(uneven, {}, { rest: { plans: pool.memory.plans } });
     expect(next.plan?.balance?.expectedMs).toBe(2 * ms);
+    const tiny = { ...recordOf(pool), steps: steps.with(1, { ...steps[1]!, movedBytes: 4_096 }) };
+    const plans = new Map([[tiny.plan.id, tiny]]);
+    expect(preview(uneven, {}, { rest: { plans } }).plan?.balance?.expectedMs).toBeNull();
   });
 });
