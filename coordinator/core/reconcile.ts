@@ -4,19 +4,20 @@
 
 import { sortedByText } from '../../shared/lib/compare-text.ts';
 import { keepLast } from '../../shared/lib/memoize.ts';
-import type { VolumeName } from '../../shared/model/names.ts';
+import type { VolumeId, VolumeName } from '../../shared/model/names.ts';
 import type { Order } from '../../shared/model/order.ts';
 import { isUnderWay, type Plan, type PlanRecord } from '../../shared/model/plan.ts';
 import type { ServerConfiguration } from '../../shared/model/server-configuration.ts';
 import { followMissing } from './cluster/brick-up.ts';
 import type { Cluster } from './cluster/cluster.ts';
+import type { GrowthConclusion, StandingDecision } from './cluster/conclusion.ts';
 import type { Reconciliation, State } from './cluster/state.ts';
 import { isAnyGlusterdOnline } from './cluster/unknown-volumes.ts';
 import { compileBundles } from './configuration/compile-bundles.ts';
 import { behindSince, pendingBundles } from './configuration/pending-bundles.ts';
 import { endObsoleteProposals, startPlan } from './decisions/approve-plan.ts';
-import { decideGrowth, type GrowthConclusion } from './decisions/decide-growth.ts';
 import { restoreLimit } from './decisions/restore-limit.ts';
+import { decideUnlessStanding } from './decisions/standing-decision.ts';
 import { type AppliedDeclaration, applyDeclaration } from './declared/apply-declaration.ts';
 import { settleShares } from './declared/share-work.ts';
 import { advancePlan } from './execution/advance-plan.ts';
@@ -35,7 +36,8 @@ import { freshUntil } from './view/server-online.ts';
 import { viewCluster } from './view/view-cluster.ts';
 
 /** The part of an activation that changes the pool. */
-interface Decided extends Pick<Reconciliation, 'plans' | 'orders' | 'crossedSince' | 'emergencySince'> {
+interface Decided
+  extends Pick<Reconciliation, 'plans' | 'orders' | 'crossedSince' | 'emergencySince' | 'standingDecisions'> {
   /** `state` with these plans and orders. */
   readonly current: State;
   /** One for each volume. */
@@ -118,8 +120,10 @@ export function decide(state: State, cluster: Cluster): Decided {
     advance();
   }
   const runningBefore = runningPlans(current).length;
+  const standingDecisions = new Map<VolumeId, StandingDecision>();
   const conclusions = cluster.volumes.map((volume) => {
-    const conclusion = decideGrowth(current, cluster, volume, false);
+    const { conclusion, standing } = decideUnlessStanding(current, cluster, volume);
+    if (standing !== undefined) standingDecisions.set(volume.volume.id, standing);
     wakes.push(conclusion.wakeAt);
     for (const record of adoptPlan(current, conclusion, volume.volume.id, now)) {
       plans.set(record.plan.id, record);
@@ -132,6 +136,7 @@ export function decide(state: State, cluster: Cluster): Decided {
   return {
     current,
     conclusions,
+    standingDecisions,
     waiting: declared.waiting,
     message,
     wakes,

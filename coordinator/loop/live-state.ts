@@ -1,6 +1,6 @@
 // The coordinator's memory between activations: the newest report and beat of each server, policies, plans, outcomes. It only accepts
 // messages and rejects those that are older than its data. The core draws all conclusions.
-import type { ServerName, VolumeName } from '../../shared/model/names.ts';
+import type { ServerName } from '../../shared/model/names.ts';
 import type { Order, Outcome } from '../../shared/model/order.ts';
 import { mostSteps } from '../../shared/model/plan.ts';
 import type { Beat, Report } from '../../shared/model/report.ts';
@@ -8,7 +8,13 @@ import type { Share } from '../../shared/model/share.ts';
 import type { ShareIntents } from '../../shared/model/share-intents.ts';
 import type { View } from '../../shared/model/view.ts';
 import { mergeView, type SeenView } from '../core/cluster/seen-view.ts';
-import { type Reconciliation, returnWindowMs, type ServerState, type State } from '../core/cluster/state.ts';
+import {
+  type CarriedOver,
+  type Reconciliation,
+  returnWindowMs,
+  type ServerState,
+  type State,
+} from '../core/cluster/state.ts';
 import { endedPlansInMemory, type StoreChange, type StoredReport } from '../store/store.ts';
 import { createInterning, internBeat } from './intern-reports.ts';
 import { createResizes } from './resized-filesystems.ts';
@@ -62,12 +68,7 @@ export function createLiveState(start: Start) {
   const orders = new Map(start.outbox.map((order) => [order.id, order]));
   const outcomes = new Map(start.outcomes);
   let { intent, declaration, sharing, configurations, providedDisks } = start;
-  let behindSince: ReadonlyMap<ServerName, number> = new Map();
-  let crossedSince: ReadonlyMap<VolumeName, number> = new Map();
-  let emergencySince: ReadonlyMap<VolumeName, number> = new Map();
-  let missingSince: State['missingSince'] = {};
-  let unfilledSince: NonNullable<State['unfilledSince']> = {};
-  let cutOffSince: NonNullable<State['cutOffSince']> = {};
+  let carried = carriedOver({});
   const returnedRuns = new Map<ServerName, { count: number; at: number }>();
   /** The last runs of servers that were removed recently. */
   const forgotten = new Map<ServerName, { run: string; at: number }>();
@@ -157,15 +158,10 @@ export function createLiveState(start: Start) {
       shares: sharing?.shares ?? noShares,
       shareChanges: sharing?.changes,
       configurations,
-      behindSince,
       plans,
       orders,
       outcomes,
-      crossedSince,
-      emergencySince,
-      missingSince,
-      unfilledSince,
-      cutOffSince,
+      ...carried,
       returnedRuns,
       histories: start.histories(),
       dropped: start.dropped(),
@@ -248,12 +244,19 @@ export function createLiveState(start: Start) {
       apply(reconciliation);
       if (reconciliation.plans.length > 0) forgetOldOrders();
       intent = reconciliation.followed?.intent ?? intent;
-      behindSince = reconciliation.behindSince;
-      crossedSince = reconciliation.crossedSince;
-      emergencySince = reconciliation.emergencySince;
-      missingSince = reconciliation.missingSince;
-      unfilledSince = reconciliation.unfilledSince ?? {};
-      cutOffSince = reconciliation.cutOffSince ?? {};
+      carried = carriedOver(reconciliation);
     },
+  };
+}
+
+function carriedOver(from: Partial<CarriedOver>): Required<CarriedOver> {
+  return {
+    behindSince: from.behindSince ?? new Map(),
+    crossedSince: from.crossedSince ?? new Map(),
+    emergencySince: from.emergencySince ?? new Map(),
+    standingDecisions: from.standingDecisions ?? new Map(),
+    missingSince: from.missingSince ?? {},
+    unfilledSince: from.unfilledSince ?? {},
+    cutOffSince: from.cutOffSince ?? {},
   };
 }

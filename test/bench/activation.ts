@@ -7,6 +7,7 @@ import { subvolumeKeyAt } from '../../coordinator/core/cluster/subvolume-key.ts'
 import { beginMaintenance } from '../../coordinator/core/maintenance/follow-maintenance.ts';
 import { reconcile } from '../../coordinator/core/reconcile.ts';
 import type { LiveState } from '../../coordinator/loop/live-state.ts';
+import { assert } from '../../shared/lib/assert.ts';
 import { hourMs } from '../../shared/lib/time.ts';
 import { answering } from '../../shared/model/filesystem.ts';
 import type { Report } from '../../shared/model/report.ts';
@@ -19,7 +20,7 @@ import { declareFleet } from '../support/declare-fleet.ts';
 import { emptyLiveState } from '../support/empty-live-state.ts';
 import { fleetOf, poolSize } from '../support/fleet-of.ts';
 import { tebibyte } from '../support/large-cluster.ts';
-import { poolConditions } from '../support/pool-conditions.ts';
+import { poolConditions, withFullVolume } from '../support/pool-conditions.ts';
 import type { Bench, BenchRow } from './bench.ts';
 import { medianOf } from './bench.ts';
 
@@ -30,15 +31,19 @@ const cases = [
 ] as const;
 const sampleCount = 6;
 /** Node compiles the core in the first seconds of the cluster's time. */
-const warmUpMs = 6_000;
+const usualWarmUpMs = 6_000;
 const reportEveryMs = 30_000;
 const probed = 20;
 
 /** A healthy cluster without a declaration, and the most common differences from it. */
 const conditions = [null, 'one offline', 'one path blocked', 'declared'] as const;
 type Condition = string | null;
+/** The proposal follows the hold time of an emergency. It is checked every 5 s, so each sample covers that long. */
+const pending = { condition: 'an expansion pending approval', warmUpMs: 12_000, runs: 1_200 };
 /** These concern only the pool, so they are measured without clients. */
-const changes = new Map<Condition, (report: Report) => Report>(Object.entries(poolConditions));
+const changes = new Map<Condition, (report: Report) => Report>(
+  Object.entries({ ...poolConditions, [pending.condition]: withFullVolume }),
+);
 
 function conditionsOf(count: number, isShort = false): readonly Condition[] {
   if (count > poolSize) return isShort ? [null] : conditions;
@@ -58,7 +63,10 @@ export const activation: Bench = {
     ),
 };
 
-function measure({ count, share, mostMs, runs }: (typeof cases)[number], condition: Condition): BenchRow {
+function measure(size: (typeof cases)[number], condition: Condition): BenchRow {
+  const { count, share, mostMs } = size;
+  const isPending = condition === pending.condition;
+  const { runs, warmUpMs } = isPending ? pending : { ...size, warmUpMs: usualWarmUpMs };
   const fleet = fleetOf(count).map((report) => changes.get(condition)?.(report) ?? report);
   const isOneOffline = condition === 'one offline';
   let now = fleet[0]?.sentAt ?? 0;
@@ -95,6 +103,7 @@ function measure({ count, share, mostMs, runs }: (typeof cases)[number], conditi
     activationMs.push(took);
     intakeMs.push(intake);
   }
+  assert(live.view().plans.size === (isPending ? 1 : 0), 'only a full volume has a proposal');
   const samples = { unit: 'ms', values: meansOf(activationMs) };
   return {
     group: `${count} servers${condition === null ? '' : `, ${condition}`}`,

@@ -1,7 +1,8 @@
 // A replica 2 volume whose first disks are as full as a test needs, and the decision about its expansion.
 
+import type { GrowthConclusion } from '../../coordinator/core/cluster/conclusion.ts';
 import type { State } from '../../coordinator/core/cluster/state.ts';
-import { decideGrowth, type GrowthConclusion } from '../../coordinator/core/decisions/decide-growth.ts';
+import { decideGrowth } from '../../coordinator/core/decisions/decide-growth.ts';
 import { viewCluster } from '../../coordinator/core/view/view-cluster.ts';
 import type { Policy } from '../../shared/model/policy.ts';
 import { alikeServers, buildState, type ClusterSpec, morning, type StateSpec } from './cluster-builder.ts';

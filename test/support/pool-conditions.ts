@@ -1,4 +1,6 @@
 // Lasting conditions of real pools, as changes to the reports of a healthy one (fleet-of.ts).
+
+import { answering } from '../../shared/model/filesystem.ts';
 import type { Gluster } from '../../shared/model/gluster.ts';
 import type { Report } from '../../shared/model/report.ts';
 import type { Volume } from '../../shared/model/volume.ts';
@@ -37,6 +39,18 @@ const withClients: Change = (report) => {
     connected,
   }));
   return { ...report, sections: { ...report.sections, bricks: seen(bricks), ports: seen(ports) } };
+};
+
+/** The disks of vol0 are nearly full, and nothing prevents its expansion. */
+export const withFullVolume: Change = (report) => {
+  const { sections } = withClients(report);
+  const own = seenValue(sections.bricks).filter(({ volume }) => volume === 'vol0');
+  const filesystems = answering(seenValue(sections.filesystems)).map((each) =>
+    own.some(({ mountPoint }) => mountPoint === each.mountPoint)
+      ? { ...each, freeBytes: Math.floor(0.04 * each.sizeBytes) }
+      : each,
+  );
+  return { ...report, sections: { ...sections, filesystems: seen(filesystems) } };
 };
 
 export const poolConditions = {

@@ -6,7 +6,7 @@ import type { Decision } from '../../../shared/model/decision.ts';
 import type { Declaration } from '../../../shared/model/declared-cluster.ts';
 import type { Dropped } from '../../../shared/model/dropped.ts';
 import type { Finding } from '../../../shared/model/finding.ts';
-import type { PlanId, ServerName, VolumeName } from '../../../shared/model/names.ts';
+import type { PlanId, ServerName, VolumeId, VolumeName } from '../../../shared/model/names.ts';
 import type { Notified } from '../../../shared/model/notification.ts';
 import type { Order, Outcome } from '../../../shared/model/order.ts';
 import type { PlanRecord } from '../../../shared/model/plan.ts';
@@ -18,6 +18,7 @@ import type { Share } from '../../../shared/model/share.ts';
 import type { ShareChanges, ShareIntents } from '../../../shared/model/share-intents.ts';
 import type { History } from '../forecast/fold-history.ts';
 import type { MissingSince } from './brick-up.ts';
+import type { StandingDecision } from './conclusion.ts';
 import type { DiskSupply } from './disk-supply.ts';
 import type { OwnCondition } from './own-condition.ts';
 import type { SeenView } from './seen-view.ts';
@@ -64,6 +65,8 @@ export interface State {
   readonly crossedSince: ReadonlyMap<VolumeName, number>;
   /** The same for the emergency threshold. */
   readonly emergencySince: ReadonlyMap<VolumeName, number>;
+  /** The decisions of the last activation that the next ones may repeat. */
+  readonly standingDecisions?: ReadonlyMap<VolumeId, StandingDecision>;
   /** Since when bricks are missing on online servers. */
   readonly missingSince: MissingSince;
   /** Since when bricks lack most files of their set. */
@@ -89,8 +92,20 @@ export interface State {
   readonly providedDisks?: ReadonlyMap<string, ProvidedDisk> | undefined;
 }
 
+/** What an activation passes on to the next one. It is not saved. */
+export type CarriedOver = Pick<
+  State,
+  | 'behindSince'
+  | 'crossedSince'
+  | 'emergencySince'
+  | 'standingDecisions'
+  | 'missingSince'
+  | 'unfilledSince'
+  | 'cutOffSince'
+>;
+
 /** The result of one activation. Nothing has been done yet: the loop saves it, then sends the orders. */
-export interface Reconciliation {
+export interface Reconciliation extends CarriedOver {
   readonly findings: Finding[];
   readonly decisions: Decision[];
   /** New or changed plans. */
@@ -103,12 +118,6 @@ export interface Reconciliation {
   readonly configurations: ServerConfiguration[];
   /** The configurations to send, again, to servers that have not applied them. */
   readonly bundles: Bundle[];
-  readonly behindSince: ReadonlyMap<ServerName, number>;
-  readonly crossedSince: ReadonlyMap<VolumeName, number>;
-  readonly emergencySince: ReadonlyMap<VolumeName, number>;
-  readonly missingSince: MissingSince;
-  readonly unfilledSince?: MissingSince;
-  readonly cutOffSince?: MissingSince;
   /** Changes to the running maintenance that must be saved, and what has ended; omitted if nothing has changed. */
   readonly followed?: { readonly intent: ClusterIntent; readonly message: string | null };
   /** The shares without deleted ones that have left nothing in their volume; omitted if nothing has changed. */

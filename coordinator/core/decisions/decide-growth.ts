@@ -2,13 +2,12 @@
 // have a fixed order, and the first obstacle gives the decision its sentence.
 
 import { counted } from '../../../shared/lib/counted.ts';
-import type { ExplainedDecision } from '../../../shared/model/decision.ts';
-import type { Plan } from '../../../shared/model/plan.ts';
 import { policyObstacles } from '../../../shared/model/policy.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
+import type { GrowthConclusion } from '../cluster/conclusion.ts';
 import type { State } from '../cluster/state.ts';
 import { whyTooEarly } from '../growth/defer-growth.ts';
-import { type Crossings, waitForNewSizes } from '../growth/hold-and-cooldown.ts';
+import { waitForNewSizes } from '../growth/hold-and-cooldown.ts';
 import { openProposal } from '../growth/past-growths.ts';
 import { gatesOfGrowth } from '../growth/plan-growth.ts';
 import { whyBricksAddNothing } from '../growth/weigh-quota.ts';
@@ -16,22 +15,6 @@ import { decideBricks, decideInPlace } from './decide-bricks.ts';
 import { decideRebalance, withoutBricks } from './decide-rebalance.ts';
 import { type Answer, blocked, type Question, type VolumeQuestion, waiting } from './question.ts';
 import { answerAlone, askAbout } from './volume-questions.ts';
-
-export interface GrowthConclusion extends Crossings {
-  readonly decision: ExplainedDecision;
-  /** The plan to propose or run, or null. */
-  readonly plan: Plan | null;
-  /** Whether the policy runs the plan without approval. */
-  readonly isAuto: boolean;
-  /** Why the volume's open proposal no longer holds; null if it does, if there is none, or if it was not checked. */
-  readonly changed: string | null;
-  /** The limits that prevent a growth; one sentence each. */
-  readonly limits: readonly string[];
-  /** Whether a rebalance that an operator requests would free space, although the decision plans none. */
-  readonly isRebalanceUseful: boolean;
-  /** When the decision may change without a new report; null if it cannot. */
-  readonly wakeAt: number | null;
-}
 
 /**
  * Decides about `volume` of `cluster`, which is the view of `state`. If the volume stays unchanged, the considered slots are listed only if

@@ -1,5 +1,5 @@
 // The rules of all kinds of goals. The compiler reports a new kind that is missing in this table.
-import { type GoalKind, volumesOf } from '../../../shared/model/goal.ts';
+import { type GoalKind, isSameBrick, volumesOf } from '../../../shared/model/goal.ts';
 import type { Plan } from '../../../shared/model/plan.ts';
 import type { Step } from '../../../shared/model/step.ts';
 import { brickSpec, type Cluster, type ClusterVolume, volumeById, volumeByName } from '../cluster/cluster.ts';
@@ -90,8 +90,9 @@ export function whyObsolete(state: State, cluster: Cluster, plan: Plan): string 
 
 function whyChanged(steps: readonly Step[], { volume }: ClusterVolume): string | null {
   const own = steps.filter((step) => 'volumeId' in step && step.volumeId === volume.id);
-  const names = new Set(volume.bricks.map(brickSpec));
-  const gone = own.flatMap(bricksThatGo).find((brick) => !names.has(brickSpec(brick)));
+  const gone = own
+    .flatMap(bricksThatGo)
+    .find((brick) => !volume.bricks.some((other) => isSameBrick(other, brick)));
   if (gone !== undefined) return `${brickSpec(gone)} is no longer a brick of ${volume.name}`;
   const count = volume.bricks.length;
   // Later steps expect what earlier ones leave.

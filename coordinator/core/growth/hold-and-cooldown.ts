@@ -7,6 +7,7 @@ import type { Policy } from '../../../shared/model/policy.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
 import { nextOpening } from '../../../shared/model/window.ts';
 import { type Cluster, filesystemAt } from '../cluster/cluster.ts';
+import type { Crossings } from '../cluster/conclusion.ts';
 import type { State } from '../cluster/state.ts';
 import { atTime } from '../cluster/wording.ts';
 import type { VolumeFacts } from '../plans/policy-of.ts';
@@ -20,12 +21,6 @@ const emergencyHoldMs = 10_000;
 export interface Wait {
   readonly words: string;
   readonly endsAt: number;
-}
-
-/** Since when the threshold and the emergency threshold have been crossed, ms since 1970; null if they are not. */
-export interface Crossings {
-  readonly crossedSince: number | null;
-  readonly emergencySince: number | null;
 }
 
 export interface CrossedVolume extends VolumeFacts {

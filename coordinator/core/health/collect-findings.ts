@@ -2,8 +2,8 @@
 // offline servers are not treated as current.
 import type { Finding } from '../../../shared/model/finding.ts';
 import type { Cluster } from '../cluster/cluster.ts';
+import type { GrowthConclusion } from '../cluster/conclusion.ts';
 import type { State } from '../cluster/state.ts';
-import type { GrowthConclusion } from '../decisions/decide-growth.ts';
 import type { AppliedDeclaration } from '../declared/apply-declaration.ts';
 import { accountFindings } from './account-findings.ts';
 import { subvolumeFindings } from './brick-findings.ts';

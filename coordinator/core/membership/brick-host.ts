@@ -2,6 +2,7 @@
 // named like the others of its volume, so clients that reach those can reach it too.
 import { normalizeAddress } from '../../../shared/lib/ip-address.ts';
 import { networkAround, parseNetwork } from '../../../shared/lib/ip-network.ts';
+import { memoize } from '../../../shared/lib/memoize.ts';
 import { isHost, type NewBrick, placeOf } from '../../../shared/model/goal.ts';
 import type { HostName, ServerName } from '../../../shared/model/names.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
@@ -20,9 +21,7 @@ export function brickHost(cluster: Cluster, { name: volume, bricks }: Volume, se
   const uuid = found?.gluster?.uuid;
   const own = bricks.find(({ peer }) => peer === uuid);
   if (own !== undefined) return { host: own.host, note: null };
-  const hosts = [...new Set<string>(bricks.map(({ host }) => host))];
-  const form = formOf(hosts);
-  const others = hosts.filter((host) => formOf([host]) === form);
+  const { form, others } = usualNamesOf(bricks);
   const rank = (name: string): number => (formOf([name]) === form ? rankOf(name, others) : unfit);
   const isOwnNameUsual = bricks.some(({ host, peer }) => serverNamed(cluster, host)?.gluster?.uuid === peer);
   if (form === null || rank(server) === 0 || (rank(server) < unfit && isOwnNameUsual))
@@ -48,6 +47,13 @@ export function whyMisnamed(cluster: Cluster, volume: Volume, bricks: readonly N
   }
   return null;
 }
+
+/** The usual form of the host names, and those that have it. Cached, because one plan can add hundreds of bricks. */
+const usualNamesOf = memoize((bricks: Volume['bricks']) => {
+  const hosts = [...new Set<string>(bricks.map(({ host }) => host))];
+  const form = formOf(hosts);
+  return { form, others: hosts.filter((host) => formOf([host]) === form) };
+});
 
 type Form = 'address' | 'fully qualified name' | 'short name';
 

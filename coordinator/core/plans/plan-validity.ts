@@ -39,9 +39,10 @@ export function whyNoLongerHolds(
 function whySlotUnusable(bricks: readonly BrickName[], input: PlacementInput): string | null {
   const { members, data } = shapeOf(input.volume.volume);
   const judged = judgeSlots(input, new Set(bricks.map(({ host }) => host)));
+  const byServer = Map.groupBy(judged, ({ slot }): string => slot.server);
   for (const [index, brick] of bricks.entries()) {
     const directory = slotPathOf(brick.path);
-    const found = judged.find(({ slot }) => slot.server === brick.host && slot.slot.path === directory);
+    const found = byServer.get(brick.host)?.find(({ slot }) => slot.slot.path === directory);
     const where = `${brick.host}:${directory}`;
     if (found === undefined) return `the slot ${where} is no longer offered`;
     const isArbiter = index % members >= data;

@@ -1,9 +1,10 @@
 // An hour in which a synthetic pool only fills: no plan is open, and its hardware and bricks are as the core saw them last. Most decisions
 // then need only the new space of the volumes, and not a new view of all servers, which takes most of the time in a large cluster.
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
+import type { GrowthConclusion } from '../cluster/conclusion.ts';
 import type { State } from '../cluster/state.ts';
 import { fullestOf, spaceOf } from '../cluster/volume-space.ts';
-import { decideAlone, type GrowthConclusion } from '../decisions/decide-growth.ts';
+import { decideAlone } from '../decisions/decide-growth.ts';
 import { leastFree } from './sample-pool.ts';
 import type { SyntheticPool, SyntheticVolume } from './synthetic-pool.ts';
 import type { Memory } from './synthetic-state.ts';

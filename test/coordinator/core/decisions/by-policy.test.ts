@@ -1,7 +1,8 @@
 // What single settings of the policy change in the decision, from the setting to the plan: forecast, window, inodes.
 import { describe, expect, test } from 'vitest';
+import type { GrowthConclusion } from '../../../../coordinator/core/cluster/conclusion.ts';
 import { subvolumeKey } from '../../../../coordinator/core/cluster/subvolume-key.ts';
-import { decideGrowth, type GrowthConclusion } from '../../../../coordinator/core/decisions/decide-growth.ts';
+import { decideGrowth } from '../../../../coordinator/core/decisions/decide-growth.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { hourMs } from '../../../../shared/lib/time.ts';
 import { answering } from '../../../../shared/model/filesystem.ts';

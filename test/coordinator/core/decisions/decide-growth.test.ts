@@ -1,7 +1,7 @@
 // The decision's questions in their order, and its sentences, which people read alone.
 import { describe, expect, test } from 'vitest';
+import type { GrowthConclusion } from '../../../../coordinator/core/cluster/conclusion.ts';
 import { startPlan } from '../../../../coordinator/core/decisions/approve-plan.ts';
-import type { GrowthConclusion } from '../../../../coordinator/core/decisions/decide-growth.ts';
 import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts';
 import type { PlanRecord } from '../../../../shared/model/plan.ts';
 import type { Policy } from '../../../../shared/model/policy.ts';

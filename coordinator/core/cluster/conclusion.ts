@@ -1,0 +1,34 @@
+// What an activation concludes about the space of a volume.
+import type { ExplainedDecision } from '../../../shared/model/decision.ts';
+import type { Plan } from '../../../shared/model/plan.ts';
+
+/** Since when the threshold and the emergency threshold have been crossed, ms since 1970; null if they are not. */
+export interface Crossings {
+  readonly crossedSince: number | null;
+  readonly emergencySince: number | null;
+}
+
+export interface GrowthConclusion extends Crossings {
+  readonly decision: ExplainedDecision;
+  /** The plan to propose or run, or null. */
+  readonly plan: Plan | null;
+  /** Whether the policy runs the plan without approval. */
+  readonly isAuto: boolean;
+  /** Why the volume's open proposal no longer holds; null if it does, if there is none, or if it was not checked. */
+  readonly changed: string | null;
+  /** The limits that prevent a growth; one sentence each. */
+  readonly limits: readonly string[];
+  /** Whether a rebalance that an operator requests would free space, although the decision plans none. */
+  readonly isRebalanceUseful: boolean;
+  /** When the decision may change without a new report; null if it cannot. */
+  readonly wakeAt: number | null;
+}
+
+/** A conclusion that later activations repeat (decisions/standing-decision.ts). */
+export interface StandingDecision {
+  /** Its `wakeAt` is when the volume is decided again. */
+  readonly conclusion: GrowthConclusion & { readonly wakeAt: number };
+  readonly decidedAt: number;
+  /** A change of these values ends it at once, so operators see the effect of their requests. */
+  readonly intents: readonly unknown[];
+}
