@@ -101,4 +101,21 @@ describeLab('a volume that an operator made', () => {
     await servers[1]?.sh('systemctl restart glusterd');
     await waitUntilConnected(servers);
   });
+
+  test('stays up if multiplexing is turned off while its brick shares a process', async () => {
+    const pids = await servers[0]?.sh(`
+      volume() { gluster --mode=script volume "$@" >/dev/null; }
+      volume set all cluster.brick-multiplex on
+      for name in one two; do volume create $name gluster1:/bricks/b2/$name; volume start $name; done
+      sleep 2
+      volume set all cluster.brick-multiplex off
+      volume create later gluster1:/bricks/b2/later; volume start later
+      sort -u /run/gluster/vols/one/*.pid /run/gluster/vols/two/*.pid`);
+    expect(pids).toMatch(/^\d+\s*$/);
+    // The last volume proves that the report is newer than the option.
+    await mortar.until('all three bricks to be up', async () => {
+      const items: { path: string; isUp: boolean }[] = (await mortar.get('/v1/bricks')).items;
+      return items.filter(({ path, isUp }) => isUp && /\/(one|two|later)$/.test(path)).length === 3;
+    });
+  });
 });

@@ -1,9 +1,9 @@
-// Finds the processes that own sockets. The kernel only lists the sockets of each process, as links of its open files. They are read
-// synchronously, because /proc is in memory and thousands of thread pool calls would cost ten times as much. A socket keeps its owner, so
-// later looks only read the link that was found before.
-import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
+// Finds the processes that own sockets. The kernel only lists the sockets of each process, as links of its open files. A socket keeps its
+// owner, so later looks only read the link that was found before.
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { tryOrNull } from '../../../shared/runtime/failures.ts';
+import { listFileLinks, readFileLink } from './open-files.ts';
 
 export interface SocketOwner {
   pid: number;
@@ -49,10 +49,7 @@ function search(procDirectory: string, inodes: ReadonlySet<number>, places: Map<
   for (const entry of readdirSync(procDirectory)) {
     if (!/^[0-9]+$/.test(entry)) continue;
     if (places.size === inodes.size) break;
-    const directory = join(procDirectory, entry, 'fd');
-    // A process may end or close a file between any two reads.
-    for (const descriptor of tryOrNull(() => readdirSync(directory)) ?? []) {
-      const link = join(directory, descriptor);
+    for (const link of listFileLinks(procDirectory, Number(entry))) {
       const inode = inodeAt(link);
       if (inode !== null && inodes.has(inode) && !places.has(inode))
         places.set(inode, { pid: Number(entry), link });
@@ -62,6 +59,6 @@ function search(procDirectory: string, inodes: ReadonlySet<number>, places: Map<
 
 /** Null if the open file is not a socket, or is closed. */
 function inodeAt(link: string): number | null {
-  const inode = /^socket:\[([0-9]+)\]$/.exec(tryOrNull(() => readlinkSync(link)) ?? '')?.[1];
+  const inode = /^socket:\[([0-9]+)\]$/.exec(readFileLink(link) ?? '')?.[1];
   return inode === undefined ? null : Number(inode);
 }

@@ -6,6 +6,7 @@ import { MortarError, systemCodeOf } from '../../../shared/lib/errors.ts';
 import { readTextOrNull } from '../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
 import type { HostEdges } from '../host-edges.ts';
+import { hasOpen } from './open-files.ts';
 
 /** The kernel limits a command line to 6 MiB, and the process may be any program. */
 const maxBytes = 8 * 1024 * 1024;
@@ -34,7 +35,9 @@ export async function findBrickProcess(
   if (found === null) return null;
   const { pid, words } = found;
   if (!(words[0] ?? '').endsWith('glusterfsd')) return null;
-  if (!isMultiplexed && wordAfter(words, '--brick-name') !== brick.path) return null;
+  const isNamed = wordAfter(words, '--brick-name') === brick.path;
+  // A process still serves all its bricks after multiplexing was turned off. It keeps the directory of each one open.
+  if (!isMultiplexed && !isNamed && !hasOpen(edges.procDirectory, pid, brick.path)) return null;
   const port = Number(wordAfter(words, '--brick-port') ?? Number.NaN);
   return { pid, port: Number.isInteger(port) && port > 0 && port < 65_536 ? port : null };
 }

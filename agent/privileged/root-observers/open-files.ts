@@ -1,0 +1,20 @@
+// Reads the open files of a process. The calls are synchronous, because /proc is in memory and thousands of thread pool calls would cost ten
+// times as much. A process may end or close a file between any two reads.
+import { readdirSync, readlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { tryOrNull } from '../../../shared/runtime/failures.ts';
+
+/** One link for each open file; empty if the process has ended. */
+export function listFileLinks(procDirectory: string, pid: number): string[] {
+  const directory = join(procDirectory, `${pid}`, 'fd');
+  return (tryOrNull(() => readdirSync(directory)) ?? []).map((descriptor) => join(directory, descriptor));
+}
+
+/** A path, or a name such as `socket:[123]`; null if the file was closed. */
+export function readFileLink(link: string): string | null {
+  return tryOrNull(() => readlinkSync(link));
+}
+
+export function hasOpen(procDirectory: string, pid: number, path: string): boolean {
+  return listFileLinks(procDirectory, pid).some((link) => readFileLink(link) === path);
+}
