@@ -7,7 +7,7 @@ import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import type { GrowthConclusion } from '../cluster/conclusion.ts';
 import type { State } from '../cluster/state.ts';
 import { whyTooEarly } from '../growth/defer-growth.ts';
-import { waitForNewSizes } from '../growth/hold-and-cooldown.ts';
+import { waitForFreedSpace, waitForNewSizes } from '../growth/hold-and-cooldown.ts';
 import { openProposal } from '../growth/past-growths.ts';
 import { gatesOfGrowth } from '../growth/plan-growth.ts';
 import { whyBricksAddNothing } from '../growth/weigh-quota.ts';
@@ -31,7 +31,7 @@ export function decideGrowth(
   const answer =
     answerAlone(own) ??
     whetherAllowed(question) ??
-    waiting(question, waitForNewSizes(state, cluster, volume.volume)) ??
+    waiting(question, waitForNewSizes(state, cluster, volume.volume) ?? waitForFreedSpace(question)) ??
     whetherRebalanced(question) ??
     decideBricks(question);
   return conclude(own, answer);

@@ -110,6 +110,16 @@ export function waitForNewSizes(state: State, cluster: Cluster, volume: Volume):
   return null;
 }
 
+/** A brick frees the space of a moved file in the background, and the next beat reports it. */
+const freedWithinMs = 5_000;
+
+/** The wait until the servers report the space that a rebalance has freed; null if it is over. The old figures would cause another plan. */
+export function waitForFreedSpace({ state, volume, now }: CrossedVolume): Wait | null {
+  const endedAt = endedRebalances(state, volume.volume).at(-1)?.endedAt ?? null;
+  if (endedAt === null || Math.abs(now - endedAt) >= freedWithinMs) return null;
+  return { words: 'waiting for the free space after its rebalance', endsAt: endedAt + freedWithinMs };
+}
+
 /** The wait for the maintenance window; null if it is open or none is set. */
 export function waitForWindow({ window }: Pick<Policy, 'window'>, now: number): Wait | null {
   const endsAt = window === null ? null : nextOpening(window, now);

@@ -62,12 +62,19 @@ test('the same state in any order gives the same conclusion, byte for byte', () 
     fc.property(arbitraryCluster, fc.integer({ min: 1, max: 1_000_000 }), (cluster, seed) => {
       const state = buildState(cluster, { policies });
       const conclude = (of: typeof state): string => {
-        const { crossedSince, emergencySince, behindSince, ...rest } = reconcile(of, morning);
+        const {
+          crossedSince,
+          emergencySince,
+          behindSince,
+          standingDecisions = [],
+          ...rest
+        } = reconcile(of, morning);
         return canonicalJson({
           ...rest,
           crossedSince: [...crossedSince],
           emergencySince: [...emergencySince],
           behindSince: [...behindSince],
+          standingDecisions: [...standingDecisions],
           preview: previewGrowthAt(of, vol1, morning),
         });
       };

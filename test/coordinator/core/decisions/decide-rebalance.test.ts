@@ -148,6 +148,15 @@ describe('over time', () => {
     expect(plansAfter(pool, 1).length > 2).toBe(isRepeated);
   });
 
+  test('the next plan waits until the bricks have freed the space of the moved files', () => {
+    const pool = rebalanced(false);
+    pool.cluster.servers = uneven(6, 30).servers;
+    pool.now = recordOf(pool).endedAt! + 4_999;
+    expect(activate(pool, { policies }).decisions[0]?.sentence).toMatch(/free space after its rebalance$/);
+    pool.now += 1;
+    expect(activate(pool, { policies }).decisions[0]?.kind).toBe('growing');
+  });
+
   test('an expansion moves files however short ago the last rebalance was', () => {
     const pool = rebalanced(false);
     pool.cluster.servers = uneven(6, 30).servers;

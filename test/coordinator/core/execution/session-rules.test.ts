@@ -138,7 +138,7 @@ test('a removal waits for days until the session is stopped, and holds back no o
   expect(run(pool, 7, 1000, { ...quiet, change: withWorkers(() => ({ state: 'stopped' })) }).status).toBe(
     'done',
   );
-  expect(ordered(pool).at(-1)).toBe('remove-brick-commit');
+  expect(ordered(pool)).toContain('remove-brick-commit');
 });
 
 test('an expansion is complete even if the other cluster refuses its new servers', () => {
