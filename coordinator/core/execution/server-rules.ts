@@ -67,7 +67,9 @@ export const makeBrickDirectoryRule = serverRule<'make-brick-directory'>({
     if (slot.bricks.some((brick) => brick.path === step.path)) return { kind: 'shown', note: null };
     const { problem } = slot.slot;
     if (problem === null) return { kind: 'absent' };
-    return unknown(`the slot ${step.server}:${directory}: ${problem.sentence}`);
+    const sentence = `the slot ${step.server}:${directory}: ${problem.sentence}`;
+    // A server that is starting may still mount a disk. A read-only one stays so, and the wait would hold back all other plans.
+    return problem.code === 'read-only' ? failed(sentence) : unknown(sentence);
   },
 });
 

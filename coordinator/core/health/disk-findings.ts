@@ -92,6 +92,8 @@ const refusedSlots = memoize(({ sections }: Report): readonly RefusedSlot[] =>
 function describeRefused(cluster: Cluster, server: ServerName, slot: RefusedSlot): Finding {
   const subject = `${server}:${slot.path}`;
   const sentence = `the slot ${subject} cannot be used: ${slot.problem.sentence}`;
+  if (slot.problem.code === 'read-only')
+    return makeFinding('slot-refused', subject, sentence, { as: 'read-only', SERVER: server });
   if (slot.problem.code !== 'unmounted') return makeFinding('slot-refused', subject, sentence);
   const isOnSlot = (each: ClusterBrick) =>
     each.server?.name === server && isWithin(each.brick.path, slot.path);

@@ -4,6 +4,7 @@ import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { counted } from '../../../shared/lib/counted.ts';
 import { sha256Hex } from '../../../shared/lib/hash.ts';
 import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
+import { minuteMs } from '../../../shared/lib/time.ts';
 import type { Finding } from '../../../shared/model/finding.ts';
 import { isUnbalanced } from '../../../shared/model/is-unbalanced.ts';
 import type { PlanId } from '../../../shared/model/names.ts';
@@ -151,7 +152,7 @@ function findFull(
   const { fullest } = volume;
   const conclusion = conclusions.find(({ decision }) => decision.volume === name);
   const decision = conclusion?.decision;
-  const planned = detailsOfPlan(state, decision?.plan);
+  const planned = detailsOfPlan(state, cluster.now, decision?.plan);
   const obstacle = conclusion && whyHeldBack(state, cluster, conclusion);
   // The version of an offline server is unknown, which is no lasting obstacle.
   const whyStaying = () => (isSeen ? whyUnmovable(whole, state.declaration?.cluster ?? null) : null);
@@ -206,13 +207,20 @@ function whyHeldBack(
 }
 
 /** The advice for a volume whose current plan `id` gives it space, or null. */
-function detailsOfPlan({ plans }: State, id: PlanId | null = null): { as: string; PLAN: PlanId } | null {
+function detailsOfPlan(
+  { plans }: State,
+  now: number,
+  id: PlanId | null = null,
+): { as: string; PLAN: PlanId } | null {
   const record = id === null ? undefined : plans.get(id);
   if (record === undefined) return null;
-  const { status, plan } = record;
+  const { status, plan, steps } = record;
   const isOpen = status === 'proposed' || status === 'running' || status === 'paused';
   const givesSpace = ['grow', 'add-disks', 'rebalance'].includes(plan.goal.kind);
-  return isOpen && givesSpace ? { as: status, PLAN: plan.id } : null;
+  // Shorter waits, such as for the next reports, are normal.
+  const isStalled =
+    status === 'running' && steps.some(({ stalled }) => now - (stalled?.since ?? now) >= minuteMs);
+  return isOpen && givesSpace ? { as: isStalled ? 'stalled' : status, PLAN: plan.id } : null;
 }
 
 /** A subvolume with this many percentage points more free space could take files of the fullest one. */

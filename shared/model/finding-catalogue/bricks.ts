@@ -23,9 +23,16 @@ export const aboutBricks = {
   'slot-refused': {
     severity: 'warning',
     cause:
-      'The slot is on the root filesystem, on a read-only filesystem, at a path that Gluster cannot handle, or on a declared disk that cannot be formatted because it is not blank.',
+      'The slot is on the root filesystem, at a path that Gluster cannot handle, or on a declared disk that cannot be formatted because it is not blank.',
     remedy:
       'Correct the slot in /etc/mortar/agent.toml or cluster.toml, or wipe the disk if its data is no longer needed. The slot is not used until then.',
+    cases: {
+      'read-only': {
+        cause: 'The kernel has found errors on the filesystem, or it was mounted read-only.',
+        remedy:
+          'Check dmesg on SERVER. Repair the filesystem if it has errors, then mount it read-write. The slot is not used until then.',
+      },
+    },
   },
   'brick-down': {
     severity: 'critical',

@@ -36,6 +36,11 @@ const planned = {
     cause: 'Clients have filled the volume. A plan that gives it space is in progress.',
     remedy: 'No action required, unless the plan fails. To see its progress: mortar plan show PLAN.',
   },
+  stalled: {
+    cause: 'Clients have filled the volume. A plan that gives it space cannot continue.',
+    remedy:
+      'Fix what the plan waits for, or cancel it. It fails after 30 minutes. Run: mortar plan show PLAN',
+  },
   paused: {
     cause: 'Clients have filled the volume. A plan that gives it space is paused.',
     remedy: 'Resume the plan. Run: mortar plan resume PLAN',
