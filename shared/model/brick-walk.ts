@@ -39,5 +39,7 @@ export const BrickWalk = Type.Object({
   ),
   /** Whether there were more files than the maximum. */
   hasMore: Type.Boolean(),
+  /** The holes of sparse files, in the last complete pass or the current one. Missing if none were seen, and in reports of older agents. */
+  holeBytes: Type.Optional(Type.Integer({ minimum: 0 })),
 });
 export type BrickWalk = Static<typeof BrickWalk>;

@@ -14,6 +14,8 @@ export type Entry = {
   readonly type: 'file' | 'directory' | 'other';
   readonly inode: number;
   readonly links: number;
+  /** The part of its size that takes no space on the disk. */
+  readonly holeBytes: number;
   /** ms since 1970. */
   readonly modifiedAt: number;
 } & (

@@ -3,22 +3,26 @@ import { unescapeOctal } from '../unescape-octal.ts';
 import type { Entry, Identity } from './judge-entry.ts';
 
 /** The inode data of one path. */
-export type StatLine = Pick<Entry, 'type' | 'inode' | 'links' | 'modifiedAt'>;
+export type StatLine = Pick<Entry, 'type' | 'inode' | 'links' | 'holeBytes' | 'modifiedAt'>;
 
 /** Format for `stat`. NUL ends each path, because names may contain any other character. */
-export const statFormat = '%f %i %h %.9Y %n\\0';
+export const statFormat = '%f %i %h %s %b %.9Y %n\\0';
+
+/** The unit of `%b` on Linux. */
+const blockBytes = 512;
 
 /** Parses the output of `stat --printf=${statFormat}`, by path. */
 export function parseStat(text: string): Map<string, StatLine> {
   const lines = new Map<string, StatLine>();
   for (const record of text.split('\0')) {
-    const [, mode, inode, links, seconds, path] =
-      /^([0-9a-f]+) (\d+) (\d+) (-?\d+\.\d+) (.+)$/s.exec(record) ?? [];
+    const [, mode, inode, links, size, blocks, seconds, path] =
+      /^([0-9a-f]+) (\d+) (\d+) (\d+) (\d+) (-?\d+\.\d+) (.+)$/s.exec(record) ?? [];
     if (path === undefined) continue;
     lines.set(path, {
       type: typeOf(Number.parseInt(mode ?? '', 16)),
       inode: Number(inode),
       links: Number(links),
+      holeBytes: Math.max(0, Number(size) - Number(blocks) * blockBytes),
       modifiedAt: Math.round(Number(seconds) * 1000),
     });
   }

@@ -53,7 +53,8 @@ export async function walkBrick(brick: BrickKey, edges: BrickWalkEdges): Promise
     if (paths.length === 0) return 0;
     await edges.mustBeThere();
     const found = new Map<string, Found>(paths.map((path) => [path, null]));
-    for (const { entry, kind } of await find(paths, hasTimes)) found.set(entry.path, { entry, kind });
+    for (const { entry, kind } of findSuspects(await edges.look(paths), hasTimes))
+      found.set(entry.path, { entry, kind });
     state = { ...state, watched: lookedAgain(state.watched, found, clock.now()) };
     await save();
     return paths.length;
@@ -66,14 +67,22 @@ export async function walkBrick(brick: BrickKey, edges: BrickWalkEdges): Promise
     tree ??= await walkTree(readWindow, state.cursor);
     const paths = await tree.next(count);
     if (paths === null) return end();
-    const suspects = await find(paths, hasTimes);
+    const entries = await edges.look(paths);
     let { watched, hasMore } = state;
-    for (const suspect of suspects) {
+    for (const suspect of findSuspects(entries, hasTimes)) {
       const added = addSuspect(watched, suspect, clock.now());
       watched = [...added.watched];
       hasMore ||= added.wasFull;
     }
-    state = { ...state, watched, hasMore, entries: state.entries + paths.length, cursor: tree.cursor() };
+    const holeBytes = addHoles(state.holeBytes ?? 0, entries);
+    state = {
+      ...state,
+      watched,
+      hasMore,
+      holeBytes,
+      entries: state.entries + paths.length,
+      cursor: tree.cursor(),
+    };
     if (isOver(savedAt, saveEveryMs, clock.now())) await save();
     return Math.max(1, paths.length + windows - windowsBefore);
   }
@@ -82,23 +91,16 @@ export async function walkBrick(brick: BrickKey, edges: BrickWalkEdges): Promise
   function beginsNow(): boolean {
     if (state.cursor !== null) return true;
     if (state.passed !== null && !isOver(state.passed.to, restMs, clock.now())) return false;
-    state = { ...state, beganAt: Math.round(clock.now()), entries: 0, hasMore: false };
+    state = { ...state, beganAt: Math.round(clock.now()), entries: 0, holeBytes: 0, hasMore: false };
     return true;
   }
 
   async function end(): Promise<number> {
     tree = null;
     const passed = { from: state.beganAt, to: Math.round(clock.now()) };
-    state = { ...state, cursor: null, passed, hadMore: state.hasMore };
+    state = { ...state, cursor: null, passed, passedHoleBytes: state.holeBytes ?? 0, hadMore: state.hasMore };
     await save();
     return 1;
-  }
-
-  async function find(paths: readonly string[], hasTimes: boolean): Promise<NonNullable<Found>[]> {
-    return (await edges.look(paths)).flatMap((entry) => {
-      const kind = judgeEntry(entry, hasTimes);
-      return kind === null ? [] : [{ entry, kind }];
-    });
   }
 
   async function save(): Promise<void> {
@@ -120,11 +122,31 @@ export async function walkBrick(brick: BrickKey, edges: BrickWalkEdges): Promise
         throw error;
       }
     },
-    told: () => ({
-      passedFrom: state.passed?.from ?? null,
-      entries: state.entries,
-      tampered: summarize(state.watched),
-      hasMore: state.hadMore || state.hasMore,
-    }),
+    told() {
+      const holeBytes = Math.max(state.passedHoleBytes ?? 0, state.holeBytes ?? 0);
+      return {
+        passedFrom: state.passed?.from ?? null,
+        entries: state.entries,
+        tampered: summarize(state.watched),
+        hasMore: state.hadMore || state.hasMore,
+        ...(holeBytes > 0 && { holeBytes }),
+      };
+    },
   };
+}
+
+function findSuspects(entries: readonly Entry[], hasTimes: boolean): NonNullable<Found>[] {
+  return entries.flatMap((entry) => {
+    const kind = judgeEntry(entry, hasTimes);
+    return kind === null ? [] : [{ entry, kind }];
+  });
+}
+
+/** A file may have many names, but has only one gfid link. A single file can have a hole of 8 EiB. */
+function addHoles(bytes: number, entries: readonly Entry[]): number {
+  const files = entries.filter(({ place, type }) => place === 'links' && type === 'file');
+  return Math.min(
+    Number.MAX_SAFE_INTEGER,
+    files.reduce((sum, { holeBytes }) => sum + holeBytes, bytes),
+  );
 }

@@ -18,6 +18,9 @@ export const WalkState = Type.Object({
   /** Start of the current or last pass. */
   beganAt: Type.Integer({ minimum: 0 }),
   entries: Type.Integer({ minimum: 0 }),
+  /** The holes of sparse files in the last complete pass, and in the current one. Earlier versions did not store them. */
+  passedHoleBytes: Type.Optional(Type.Integer({ minimum: 0 })),
+  holeBytes: Type.Optional(Type.Integer({ minimum: 0 })),
   /** Null between two passes. */
   cursor: Nullable(Cursor),
   watched: Type.Array(Watched, { maxItems: mostWatched }),

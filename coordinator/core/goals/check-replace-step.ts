@@ -4,7 +4,7 @@ import type { ServerName } from '../../../shared/model/names.ts';
 import type { Step, StepOf } from '../../../shared/model/step.ts';
 import { dataBricksPerSubvolume } from '../../../shared/model/volume.ts';
 import { brickSpec, type ClusterBrick, type ClusterVolume, serverNamed } from '../cluster/cluster.ts';
-import { type BrickInSet, findBrick } from '../membership/brick-in-set.ts';
+import { type BrickInSet, filledHoleBytes, findBrick } from '../membership/brick-in-set.ts';
 import { livingMembers, poolOf } from '../membership/pool.ts';
 import { checkAllowed, checkHostNames, checkZones, offeringServers } from '../plans/check-allowed.ts';
 import { checkDisks } from '../plans/check-disks.ts';
@@ -91,7 +91,7 @@ function checkPlace(step: ReplaceBrick, { member, others }: BrickInSet, context:
   const asked = {
     brick: placeOf(step.new),
     isArbiter,
-    holdsBytes: mostHeld(others),
+    holdsBytes: mostHeld(others) + (member.isUp === false ? 0 : filledHoleBytes(context.volume, others)),
     holdsInodes: Math.max(0, ...inodes),
     // An arbiter needs room for one inode per file. A data brick may be smaller than the others, which makes its set smaller.
     likeBytes: sizes.length === 0 || !isArbiter ? null : Math.min(...sizes),

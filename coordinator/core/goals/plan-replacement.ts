@@ -9,7 +9,7 @@ import { inPercent, listBricks } from '../cluster/wording.ts';
 import { startsFullHeal } from '../execution/heal-rule.ts';
 import { hasOnlyCopies, mayStart, whyNotCompared } from '../gates/heal-backlog.ts';
 import { brickHost } from '../membership/brick-host.ts';
-import { type BrickInSet, livenessOf } from '../membership/brick-in-set.ts';
+import { type BrickInSet, filledHoleBytes, livenessOf } from '../membership/brick-in-set.ts';
 import { hasAllFiles, holdsUnderHalf } from '../membership/unfilled-bricks.ts';
 import type { ChosenBrick } from '../placement/brick-set.ts';
 import { type Placement, placeReplacement } from '../placement/place-bricks.ts';
@@ -41,9 +41,8 @@ export interface Replacement {
 /** Finds another place for the brick, and the steps that move it there. */
 export function planReplacement(input: ReplacementInput): Replacement {
   const { cluster, volume, found } = input;
-  const ground = groundOf(input);
-  const { expectedBytes } = requestReplacement(ground, found.index, found.member);
-  const placement = placeReplacement(ground, found.index, found.member);
+  const holeBytes = filledHoleBytes(volume, found.others);
+  const { placement, expectedBytes, hasRoomForHoles } = placeBrick(input, holeBytes);
   const [chosen] = placement.sets.flatMap((set) => set.bricks);
   const liveness = livenessOf(cluster, volume, found.member);
   const why =
@@ -56,6 +55,7 @@ export function planReplacement(input: ReplacementInput): Replacement {
   const reasons = [
     why,
     `${healed} of ${volume.volume.name} will be healed to the new brick`,
+    warnOfHoles(input, holeBytes, hasRoomForHoles),
     warnOfFill(input),
     warnOfLoss(input),
     warnOfUnfilled(input),
@@ -65,7 +65,43 @@ export function planReplacement(input: ReplacementInput): Replacement {
     naming,
     ...sessionNote(volume),
   ].filter((reason) => reason !== null);
-  return { steps, reasons, missing: placement.missing, placement };
+  const missing =
+    placement.missing && holeBytes > 0
+      ? `${placement.missing}; ${describeHoles(holeBytes)}`
+      : placement.missing;
+  return { steps, reasons, missing, placement };
+}
+
+/** A brick that is down also gets a slot without room for the holes, because the sparse files may have been deleted since the scan. */
+function placeBrick(
+  input: ReplacementInput,
+  holeBytes: number,
+): { placement: Placement; expectedBytes: number; hasRoomForHoles: boolean } {
+  const { index, member } = input.found;
+  const ground = groundOf(input);
+  const placement = placeReplacement(ground, index, member, holeBytes);
+  if (placement.sets.length === 0 && holeBytes > 0 && member.isUp === false)
+    return { ...placeBrick(input, 0), hasRoomForHoles: false };
+  const { expectedBytes } = requestReplacement(ground, index, member, holeBytes);
+  return { placement, expectedBytes, hasRoomForHoles: true };
+}
+
+/** Also without known holes, because the last scan can be days old. */
+function warnOfHoles(
+  { volume: { volume } }: ReplacementInput,
+  holeBytes: number,
+  hasRoom: boolean,
+): string | null {
+  if (volume.kind !== 'disperse') return null;
+  if (holeBytes === 0)
+    return 'sparse files, such as disk images, take their full size on the new brick; the scan has seen none so far';
+  return hasRoom
+    ? `${describeHoles(holeBytes)}, which this amount includes`
+    : `${describeHoles(holeBytes)}, and no slot has room for them: unless you move these files off the volume first, the new disk fills up and the heal stops`;
+}
+
+function describeHoles(bytes: number): string {
+  return `the heal fills ${formatBytes(bytes)} of holes in sparse files with zeros`;
 }
 
 /** Where a brick or its whole subvolume may move. The policy's thresholds do not apply: a set that is fuller still needs all its copies. */

@@ -76,3 +76,13 @@ export function toleratedLosses(volume: Volume, good: readonly ClusterBrick[]): 
   const copies = good.filter(({ brick }) => !brick.isArbiter).length;
   return copies - dataBricksPerSubvolume(volume);
 }
+
+/**
+ * The bytes that a heal from `sources` writes in addition to their data, as far as their scans have seen: on a dispersed volume, it fills
+ * the holes of sparse files with zeros. ZFS is left out, because compressed files look sparse there.
+ */
+export function filledHoleBytes({ volume }: ClusterVolume, sources: readonly ClusterBrick[]): number {
+  if (volume.kind !== 'disperse') return 0;
+  const measured = sources.filter(({ filesystem }) => filesystem?.type !== 'zfs');
+  return Math.max(0, ...measured.map(({ seen }) => seen?.walk?.holeBytes ?? 0));
+}

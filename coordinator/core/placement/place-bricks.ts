@@ -73,8 +73,13 @@ export function placeVolume(ground: PlacementGround, volume: NewVolume): Placeme
 }
 
 /** Another place for `brick` of subvolume `index` (from 0); the other members stay where they are. */
-export function placeReplacement(input: PlacementInput, index: number, brick: ClusterBrick): Placement {
-  const request = requestReplacement(input, index, brick);
+export function placeReplacement(
+  input: PlacementInput,
+  index: number,
+  brick: ClusterBrick,
+  extraBytes = 0,
+): Placement {
+  const request = requestReplacement(input, index, brick, extraBytes);
   const placement = withTree(input, (tree) => {
     const found = search(tree, input, request, { count: 1 });
     return found.isShort ? null : explain(found, input);

@@ -145,18 +145,19 @@ export function requestVolume(volume: NewVolume, subvolumes: number): PlacementR
 
 /**
  * The needs of a new place for `brick`, a member of subvolume `index` of `volume`. The current content of the fullest other data member
- * must fit, because it will be healed there.
+ * must fit, because it will be healed there, and so must `extraBytes`.
  */
 export function requestReplacement(
   input: PlacementInput,
   index: number,
   brick: ClusterBrick,
+  extraBytes = 0,
 ): PlacementRequest {
   const fixed = input.volume.subvolumes[index]?.bricks.filter((member) => member !== brick) ?? [];
   const { isArbiter } = brick.brick;
   const held = fixed.filter((member) => !member.brick.isArbiter).map(({ heldBytes }) => heldBytes ?? 0);
   return {
-    ...requestCopy(input, fixed, held.length > 0 ? Math.max(...held) : (brick.heldBytes ?? 0)),
+    ...requestCopy(input, fixed, extraBytes + (held.length > 0 ? Math.max(...held) : (brick.heldBytes ?? 0))),
     // The disk of a dead brick may be reused, as it may be a new one. The filesystem of the brick may also be unknown.
     bricks: bricksOf(input.volume).filter(
       (member) => member !== brick || (member.isUp !== false && member.filesystem !== null),

@@ -5,7 +5,7 @@ import { type Entry, type Identity, judgeEntry } from '../../../../agent/privile
 const day = 86_400_000;
 const at = 1_700_000_000_000;
 const known: Identity = { gfid: 'g', link: 'same', notedAt: at, isPointer: false };
-const file = { path: 'd/f', type: 'file', inode: 7, links: 2, modifiedAt: at } as const;
+const file = { path: 'd/f', type: 'file', inode: 7, links: 2, holeBytes: 0, modifiedAt: at } as const;
 const named = (
   identity: Partial<Identity> | null,
   over: Partial<Pick<Entry, 'type' | 'links' | 'modifiedAt'>> = {},

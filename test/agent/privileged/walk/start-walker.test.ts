@@ -10,6 +10,7 @@ import {
   rmSync,
   statSync,
   symlinkSync,
+  truncateSync,
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -218,4 +219,22 @@ test('many bricks take turns, however often it is looked which there are', async
     expect(Math.min(...entries)).toBeGreaterThan(0);
     expect(Math.max(...entries)).toBeLessThan(1_100);
   });
+});
+
+test('the holes of a sparse file count once, survive a restart, and end with the next pass', async () => {
+  const mebibytesOf = ({ told }: Awaited<ReturnType<typeof start>>) =>
+    Math.round((told()?.holeBytes ?? 0) / 1024 ** 2);
+  makeFile('image');
+  truncateSync(join(brick, 'image'), 100 * 1024 ** 2);
+  linkSync(join(brick, 'image'), join(brick, 'second name'));
+  const first = await start({ restMs: 1e9 });
+  await until(() => expect(first.told()?.passedFrom).toEqual(expect.any(Number)));
+  await first.walker.stop();
+  truncateSync(join(brick, 'image'), 0);
+  const second = await start({ restMs: 1e9 });
+  await until(() => expect(mebibytesOf(second)).toBe(100));
+  await second.walker.stop();
+  const third = await start();
+  await until(() => expect(third.told()).toMatchObject({ passedFrom: expect.any(Number) }));
+  await until(() => expect(mebibytesOf(third)).toBe(0));
 });
