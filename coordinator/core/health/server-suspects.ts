@@ -1,0 +1,135 @@
+// The possible causes of a server that is offline, or that its peers miss. Many entries of suspects.ts lead to them.
+
+import { compareText, valuesByKey } from '../../../shared/lib/compare-text.ts';
+import { memoize } from '../../../shared/lib/memoize.ts';
+import type { FindingCode, FindingName } from '../../../shared/model/finding.ts';
+import type { ServerName } from '../../../shared/model/names.ts';
+import type { PlacedBrick } from '../cluster/brick-by-spec.ts';
+import { type Cluster, serverNamed } from '../cluster/cluster.ts';
+import { concludeMesh } from '../membership/mesh/conclude-mesh.ts';
+import { relevantEvidence } from '../membership/mesh/relevant-evidence.ts';
+import { lostQuorumFor } from '../membership/server-quorum.ts';
+import { type DoubtedPeer, findDoubtedPeers } from './peer-findings.ts';
+
+/** The first existing finding of each list is a cause. If several causes must occur together, each has its own list. */
+export type Suspects = readonly (readonly FindingName[])[];
+
+type IsFound = (finding: FindingName) => boolean;
+type HasCode = (code: FindingCode) => boolean;
+export type FindSuspects = (
+  subject: string,
+  cluster: Cluster,
+  isFound: IsFound,
+  hasCode: HasCode,
+) => Suspects;
+
+/** The number of peers on which causes are searched for one finding. In a split network, each server can miss hundreds. */
+const mostPeers = 8;
+
+export const suspectsOfDisconnect: FindSuspects = (subject, cluster, isFound) => {
+  const peer = findDoubtedPeers(cluster).get(subject);
+  if (peer === undefined) return [];
+  const own = troublesOfPeer(subject, cluster);
+  if (own.some(isFound)) return [own];
+  const links = peer.observers.slice(0, mostPeers).map((observer) => {
+    // A server with a problem of its own sees all others as disconnected.
+    const ofObserver = troublesOfPeer(observer, cluster);
+    return ofObserver.some(isFound) ? ofObserver : troublesOfLink(observer, peer, cluster, isFound);
+  });
+  // If one of these connections has no known cause, the finding stays a problem of its own.
+  return links.every((suspects) => suspects.some(isFound)) ? links : [];
+};
+
+/** Why `observer` may miss `peer` although neither has a problem of its own. */
+function troublesOfLink(
+  observer: ServerName,
+  peer: DoubtedPeer,
+  cluster: Cluster,
+  isFound: IsFound,
+): FindingName[] {
+  const { name, hostNames, kind } = peer;
+  const opposite = findDoubtedPeers(cluster).get(observer);
+  const ofNetwork = [
+    ...named('path-blocked', name),
+    ...named('path-blocked', observer),
+    ...[name, ...hostNames]
+      .map((subject): FindingName => ({ code: 'name-disagrees', subject }))
+      .filter((suspect) => isFound(suspect) && !isResolvedOn(observer, suspect.subject, cluster)),
+  ];
+  return [
+    ...(kind === 'disconnected' ? ofNetwork : []),
+    ...(kind === 'rejected' ? reasonsToReject(cluster) : []),
+    ...(opposite && isMissedMore(opposite, peer) ? named('peer-disconnected', observer) : []),
+  ];
+}
+
+/** If two servers do not see each other, the cause is the one that more servers miss, else the one on the side with the first name. */
+function isMissedMore({ observers }: DoubtedPeer, other: DoubtedPeer): boolean {
+  const lead =
+    observers.length - other.observers.length || compareText(observers[0] ?? '', other.observers[0] ?? '');
+  return lead > 0 && setOf(observers).has(other.name);
+}
+
+const setOf = memoize((names: readonly string[]) => new Set(names));
+
+/** Whether the probes of `observer` show that `name` leads to the right server. */
+function isResolvedOn(observer: ServerName, name: string, cluster: Cluster): boolean {
+  const reading = serverNamed(cluster, observer)?.view?.readings.get(name as ServerName);
+  const misled = relevantEvidence(cluster)?.misled ?? [];
+  return (
+    reading?.reach === 'answers' && !misled.some((each) => each.observer === observer && each.name === name)
+  );
+}
+
+const reasonsToReject = memoize(({ volumes }: Cluster): readonly FindingName[] => [
+  ...volumes
+    .filter(({ isConsistent }) => isConsistent === false)
+    .flatMap(({ volume: { name } }) => [
+      ...named('volume-diverged', name),
+      ...named('allow-lists-differ', name),
+    ]),
+  ...named('gluster-versions-differ', 'servers'),
+]);
+
+export function missingForQuorum(
+  { volume, member: { server } }: PlacedBrick,
+  cluster: Cluster,
+): readonly string[] {
+  if (server === null || lostQuorumFor(volume.volume, server) === null) return [];
+  return missedByObserver(findDoubtedPeers(cluster)).get(server.name) ?? [];
+}
+
+const missedByObserver = memoize((peers: ReadonlyMap<string, DoubtedPeer>) => {
+  const missed = new Map<ServerName, readonly string[]>();
+  for (const { name, observers } of valuesByKey(peers)) {
+    for (const observer of observers) {
+      const names = missed.get(observer) ?? [];
+      if (names.length < mostPeers) missed.set(observer, [...names, name]);
+    }
+  }
+  return missed;
+});
+
+function troublesOfPeer(name: string, cluster: Cluster): FindingName[] {
+  return [...troublesOfMachine(name, cluster), ...troublesOfGlusterd(name)];
+}
+
+export function named(code: FindingCode, subject: string): FindingName[] {
+  return [{ code, subject }];
+}
+
+/** The machine is dead, or no other server can reach it. */
+export function troublesOfMachine(name: string, cluster: Cluster): FindingName[] {
+  const gone = concludeMesh(cluster).filter(
+    ({ code, servers }) =>
+      (code === 'server-dead' || code === 'network-split') && servers.includes(name as ServerName),
+  );
+  return [...gone, ...named('server-silent', name)];
+}
+
+export function troublesOfGlusterd(name: string): FindingName[] {
+  return (['peer-identity-changed', 'peer-outside', 'glusterd-down'] as const).map((code) => ({
+    code,
+    subject: name,
+  }));
+}
