@@ -5,7 +5,7 @@ import { compareText } from '../../../shared/lib/compare-text.ts';
 import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
 import type { Gluster, Peer } from '../../../shared/model/gluster.ts';
 import type { PeerUuid, ServerName } from '../../../shared/model/names.ts';
-import type { Cluster, ClusterServer, ClusterVolume } from '../cluster/cluster.ts';
+import { type Cluster, type ClusterServer, type ClusterVolume, serverNamed } from '../cluster/cluster.ts';
 import { allMembersAmong, type Member } from '../cluster/members.ts';
 
 export interface PoolMember {
@@ -20,9 +20,7 @@ export function poolOf(cluster: Cluster, { knownBy }: ClusterVolume): readonly P
   const pools = poolsIn(cluster);
   const found = pools.get(knownBy);
   if (found !== undefined) return found;
-  const names = new Set(knownBy);
-  const knowers = cluster.servers.filter(({ isFresh, name }) => isFresh && names.has(name));
-  const pool = findPool(cluster, knowers);
+  const pool = withServers(cluster, listedFor(knownBy, allMembersAmong(cluster.servers)));
   pools.set(knownBy, pool);
   return pool;
 }
@@ -30,20 +28,24 @@ export function poolOf(cluster: Cluster, { knownBy }: ClusterVolume): readonly P
 /** The pools found so far, by the list of servers that know a volume, which the volumes of a pool share. */
 const poolsIn = memoize((_: Cluster) => new Map<readonly ServerName[], readonly PoolMember[]>());
 
-/** The members of the volume's pool that report a glusterd, online or not. Unlike `poolOf`, beats do not change this list. */
-export function reportingMembersOf({ servers }: Cluster, { knownBy }: ClusterVolume): readonly Member[] {
-  return listedByKnowers(knownBy, allMembersAmong(servers));
+/** A member of a pool without what beats change. `reported` is null if no agent reports its glusterd. */
+interface ListedMember extends Omit<PoolMember, 'server'> {
+  readonly reported: Member | null;
 }
 
-const listedByKnowers = memoizeLast((knownBy: readonly ServerName[], members: readonly Member[]) => {
+const listedFor = memoizeLast((knownBy: readonly ServerName[], members: readonly Member[]) => {
   const names = new Set(knownBy);
-  const uuids = uuidsListedBy(members.filter(({ isFresh, name }) => isFresh && names.has(name)));
-  // Of several clones the last one counts, as in `poolOf`.
-  const byUuid = new Map(members.map((member) => [member.gluster.uuid, member]));
-  return members.filter(
-    (member) => uuids.has(member.gluster.uuid) && byUuid.get(member.gluster.uuid) === member,
-  );
+  return listPool(members, ({ name }) => names.has(name));
 });
+
+/** The members of the volume's pool that report a glusterd, online or not. Unlike `poolOf`, beats do not change this list. */
+export function reportingMembersOf({ servers }: Cluster, { knownBy }: ClusterVolume): readonly Member[] {
+  return reportingAmong(listedFor(knownBy, allMembersAmong(servers)));
+}
+
+const reportingAmong = memoize((pool: readonly ListedMember[]) =>
+  pool.flatMap(({ reported }) => reported ?? []),
+);
 
 /** The members that any of these servers lists, including themselves. */
 export function uuidsListedBy(servers: readonly Pick<ClusterServer, 'gluster'>[]): ReadonlySet<PeerUuid> {
@@ -53,10 +55,8 @@ export function uuidsListedBy(servers: readonly Pick<ClusterServer, 'gluster'>[]
 
 /** Every member of the pool that a server is or was in, as online servers see it; sorted by name. */
 export function poolWith(cluster: Cluster, uuid: PeerUuid): readonly PoolMember[] {
-  const knowers = cluster.servers.filter(
-    (server) => server.isFresh && (server.gluster?.uuid === uuid || hasPeer(server, uuid)),
-  );
-  return findPool(cluster, knowers);
+  const knows = (member: Member): boolean => member.gluster.uuid === uuid || hasPeer(member, uuid);
+  return withServers(cluster, listPool(allMembersAmong(cluster.servers), knows));
 }
 
 export function hasPeer({ gluster }: Pick<ClusterServer, 'gluster'>, uuid: PeerUuid): boolean {
@@ -89,16 +89,28 @@ export function livingMembers(pool: readonly PoolMember[]): readonly PoolMember[
   return dead.length === 0 ? pool : pool.filter((member) => !dead.includes(member));
 }
 
-function findPool(cluster: Cluster, knowers: readonly ClusterServer[]): PoolMember[] {
-  const glusters = knowers.flatMap(({ gluster }) => gluster ?? []);
+/** The pool as listed by the online ones of `members` that pass `knows`, sorted by name. Of several clones the last one counts. */
+function listPool(members: readonly Member[], knows: (member: Member) => boolean): ListedMember[] {
+  const knowers = members.filter((member) => member.isFresh && knows(member));
   const uuids = uuidsListedBy(knowers);
-  const servers = new Map(cluster.servers.map((server) => [server.gluster?.uuid, server]));
-  const names = namesByPeers(new Set([...uuids].filter((uuid) => !servers.has(uuid))), glusters);
-  const members = [...uuids].map((uuid): PoolMember => {
-    const server = servers.get(uuid) ?? null;
-    return { uuid, name: server?.name ?? names.get(uuid) ?? uuid, server };
+  const byUuid = new Map(members.map((member) => [member.gluster.uuid, member]));
+  const names = namesByPeers(
+    uuids.difference(byUuid),
+    knowers.map(({ gluster }) => gluster),
+  );
+  const pool = [...uuids].map((uuid): ListedMember => {
+    const reported = byUuid.get(uuid) ?? null;
+    return { uuid, name: reported?.name ?? names.get(uuid) ?? uuid, reported };
   });
-  return members.sort((a, b) => compareText(a.name, b.name) || compareText(a.uuid, b.uuid));
+  return pool.sort((a, b) => compareText(a.name, b.name) || compareText(a.uuid, b.uuid));
+}
+
+function withServers(cluster: Cluster, pool: readonly ListedMember[]): PoolMember[] {
+  return pool.map(({ uuid, name, reported }) => ({
+    uuid,
+    name,
+    server: reported && (serverNamed(cluster, name) ?? null),
+  }));
 }
 
 /** For each of `strangers` the smallest name that its peers use, which is independent of their order. */

@@ -23,7 +23,7 @@ function poolFor(lists: Record<string, readonly string[]>) {
   const servers = Object.entries(lists).map(([key, peers]) => {
     const name = key.replace('~', '') as ServerName;
     const gluster = { uuid: name as string as PeerUuid, peers: peers.map(peerOf) } as unknown as Gluster;
-    return { name, isFresh: key === name, gluster } as ClusterServer;
+    return { name, isFresh: key === name, gluster, state: { report: {} } } as ClusterServer;
   });
   const knownBy = servers.map(({ name }) => name);
   const volume = { knownBy } as unknown as ClusterVolume;
