@@ -34,8 +34,9 @@ export function askAbout(state: State, volume: ClusterVolume, now: number): Volu
     emergencySince: track(state.emergencySince.get(name), isUrgent),
   };
   const balancing = judgeBalance(facts, level);
-  // Writes fail, and new bricks are all that still moves files off the full subvolume.
-  const isStuck = balancing.isUseless && isUrgent === true;
+  // Writes fail, and new bricks are all that still moves files off the full subvolume. This does not apply to inodes: directories
+  // stay on every brick, so each expansion would justify the next.
+  const isStuck = balancing.isUseless && (judged.fullest?.freePercent ?? 100) < policy.emergency.freePercent;
   const whyNot = isStuck ? null : weighed.whyNot;
   const whyIncomplete = isWhole ? null : whole.sentence;
   return { state, now, volume, judged, policy, level, whyIncomplete, whyNot, balancing, crossings };
