@@ -14,8 +14,9 @@ import { listBricks } from '../cluster/wording.ts';
 import { unhealed } from '../gates/heal-backlog.ts';
 import { type BrickInSet, findBrick } from '../membership/brick-in-set.ts';
 import { lastCounted } from '../membership/unfilled-bricks.ts';
+import { observeFullDisk } from './full-heal-disk.ts';
 import { latestPossibleEnd } from './latest-possible-end.ts';
-import { failed, running, type StepObservation, type StepRule, unknown, type WorkDone } from './step-rule.ts';
+import { running, type StepObservation, type StepRule, unknown, type WorkDone } from './step-rule.ts';
 
 type Heal = StepOf<'heal'>;
 
@@ -26,9 +27,6 @@ type Heal = StepOf<'heal'>;
 const entriesApart = 8;
 const shareOfFew = 0.25;
 const shareApart = 0.02;
-
-/** A full filesystem still reports some free blocks. */
-const leastFreeBytes = 1024 ** 2;
 
 /** Both kinds of reminders end after about half an hour. GlusterFS then continues a paused heal every ten minutes. */
 const mostFullReminders = 5;
@@ -66,11 +64,7 @@ export const healRule: StepRule<'heal'> = {
     const isOld = (each: ClusterBrick) => bricksSeenAt(each) <= since || bricksSeenAt(each) < least;
     if (bricks.some(isOld)) return running(`waiting for new reports about the subvolume of ${spec}`);
     const observed = lookAtSet(spec, set, since);
-    return observed.kind === 'running' && isDiskFull(member)
-      ? failed(
-          `the disk of ${spec} is full, so its heal is incomplete. Enlarge the disk, or delete files through a mount. Then run: gluster volume heal ${step.volume}`,
-        )
-      : observed;
+    return observed.kind === 'running' ? (observeFullDisk(step, member, cluster.now) ?? observed) : observed;
   },
 
   witnesses: (step, cluster) => findSet(step, cluster)?.bricks.flatMap(({ server }) => server ?? []) ?? [],
@@ -112,12 +106,6 @@ function findSet(step: Heal, cluster: Cluster): HealedSet | undefined {
 
 function isSeenUp(member: ClusterBrick): boolean {
   return member.server?.isFresh === true && member.isUp === true && member.seen?.pendingHeals != null;
-}
-
-/** The self-heal daemon also writes into storage.reserve. Btrfs reports no inodes at all. */
-function isDiskFull({ filesystem }: ClusterBrick): boolean {
-  if (filesystem === null) return false;
-  return filesystem.freeBytes < leastFreeBytes || (filesystem.inodes > 0 && filesystem.inodesFree === 0);
 }
 
 function lookAtSet(

@@ -84,14 +84,15 @@ function checkSet(step: ReplaceBrick, { others }: BrickInSet, context: MoveConte
   return [...violations, ...checkZones([[...places, placeOf(step.new)]], size, cluster, offering)];
 }
 
-function checkPlace(step: ReplaceBrick, { member, others }: BrickInSet, context: MoveContext): Violation[] {
+function checkPlace(step: ReplaceBrick, found: BrickInSet, context: MoveContext): Violation[] {
+  const { member, others } = found;
   const { isArbiter } = member.brick;
   const sizes = others.flatMap(({ brick, sizeBytes }) => (brick.isArbiter ? [] : (sizeBytes ?? [])));
   const inodes = others.map(({ filesystem: fs }) => (fs === null ? 0 : fs.inodes - fs.inodesFree));
   const asked = {
     brick: placeOf(step.new),
     isArbiter,
-    holdsBytes: mostHeld(others) + (member.isUp === false ? 0 : filledHoleBytes(context.volume, others)),
+    holdsBytes: mostHeld(others) + holesToFit(context.volume, found),
     holdsInodes: Math.max(0, ...inodes),
     // An arbiter needs room for one inode per file. A data brick may be smaller than the others, which makes its set smaller.
     likeBytes: sizes.length === 0 || !isArbiter ? null : Math.min(...sizes),
@@ -104,9 +105,16 @@ function checkPlace(step: ReplaceBrick, { member, others }: BrickInSet, context:
 }
 
 /** The bytes that the replacement adds to the filesystem of its new brick, by what the rest of its set holds now. */
-export function bytesBrought(step: Exchange, volume: ClusterVolume): number {
+export function bytesBrought(step: Exchange, volume: ClusterVolume, isHealed: boolean): number {
   const found = findBrick(volume, step.old);
-  return found === undefined ? 0 : comingBytes(mostHeld(found.others), found.member.brick.isArbiter);
+  if (found === undefined) return 0;
+  const holeBytes = isHealed ? holesToFit(volume, found) : 0;
+  return comingBytes(mostHeld(found.others) + holeBytes, found.member.brick.isArbiter);
+}
+
+/** A brick that is down may be replaced without room for the holes of sparse files. */
+function holesToFit(volume: ClusterVolume, { member, others }: BrickInSet): number {
+  return member.isUp === false ? 0 : filledHoleBytes(volume, others);
 }
 
 /** The bytes on the fullest data brick among `bricks`. */

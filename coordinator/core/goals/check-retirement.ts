@@ -73,7 +73,7 @@ export function checkRetirement(plan: PlanFor<'retire'>, cluster: Cluster, polic
       places.add(key);
       moved.add(`${id} ${brickSpec(exchange.old)}`);
       const bytes = comingBytes.get(place) ?? 0;
-      comingBytes.set(place, bytes + bytesBrought(exchange, volume));
+      comingBytes.set(place, bytes + bytesBrought(exchange, volume, step !== null));
       return bytes;
     });
     const context = { cluster, volume, policy: policyOf(name), leaving: goal.server, besides };

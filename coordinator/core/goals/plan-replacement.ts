@@ -5,7 +5,7 @@ import { formatBytes } from '../../../shared/lib/bytes.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { Step } from '../../../shared/model/step.ts';
 import { brickSpec, type ClusterSlot } from '../cluster/cluster.ts';
-import { inPercent, listBricks } from '../cluster/wording.ts';
+import { inPercent, listBricks, listed } from '../cluster/wording.ts';
 import { startsFullHeal } from '../execution/heal-rule.ts';
 import { hasOnlyCopies, mayStart, whyNotCompared } from '../gates/heal-backlog.ts';
 import { brickHost } from '../membership/brick-host.ts';
@@ -42,7 +42,7 @@ export interface Replacement {
 export function planReplacement(input: ReplacementInput): Replacement {
   const { cluster, volume, found } = input;
   const holeBytes = filledHoleBytes(volume, found.others);
-  const { placement, expectedBytes, hasRoomForHoles } = placeBrick(input, holeBytes);
+  const { placement, expectedBytes, hasRoomForHoles } = placeWithHoles(input, holeBytes);
   const [chosen] = placement.sets.flatMap((set) => set.bricks);
   const liveness = livenessOf(cluster, volume, found.member);
   const why =
@@ -55,7 +55,9 @@ export function planReplacement(input: ReplacementInput): Replacement {
   const reasons = [
     why,
     `${healed} of ${volume.volume.name} will be healed to the new brick`,
-    warnOfHoles(input, holeBytes, hasRoomForHoles),
+    hasRoomForHoles || chosen === undefined
+      ? noteOnHoles(input, holeBytes)
+      : warnOfOverflow(chosen, holeBytes),
     warnOfFill(input),
     warnOfLoss(input),
     warnOfUnfilled(input),
@@ -73,7 +75,7 @@ export function planReplacement(input: ReplacementInput): Replacement {
 }
 
 /** A brick that is down also gets a slot without room for the holes, because the sparse files may have been deleted since the scan. */
-function placeBrick(
+function placeWithHoles(
   input: ReplacementInput,
   holeBytes: number,
 ): { placement: Placement; expectedBytes: number; hasRoomForHoles: boolean } {
@@ -81,23 +83,23 @@ function placeBrick(
   const ground = groundOf(input);
   const placement = placeReplacement(ground, index, member, holeBytes);
   if (placement.sets.length === 0 && holeBytes > 0 && member.isUp === false)
-    return { ...placeBrick(input, 0), hasRoomForHoles: false };
+    return { ...placeWithHoles(input, 0), hasRoomForHoles: false };
   const { expectedBytes } = requestReplacement(ground, index, member, holeBytes);
   return { placement, expectedBytes, hasRoomForHoles: true };
 }
 
-/** Also without known holes, because the last scan can be days old. */
-function warnOfHoles(
-  { volume: { volume } }: ReplacementInput,
-  holeBytes: number,
-  hasRoom: boolean,
-): string | null {
+/** Also without known holes: the last scan can be days old, and not all agents measure them. */
+function noteOnHoles({ volume: { volume } }: ReplacementInput, holeBytes: number): string | null {
   if (volume.kind !== 'disperse') return null;
-  if (holeBytes === 0)
-    return 'sparse files, such as disk images, take their full size on the new brick; the scan has seen none so far';
-  return hasRoom
-    ? `${describeHoles(holeBytes)}, which this amount includes`
-    : `${describeHoles(holeBytes)}, and no slot has room for them: unless you move these files off the volume first, the new disk fills up and the heal stops`;
+  return holeBytes === 0
+    ? 'sparse files, such as disk images, take their full size on the new brick, which this amount does not include'
+    : `${describeHoles(holeBytes)}, which this amount includes`;
+}
+
+function warnOfOverflow({ slot }: ChosenBrick, holeBytes: number): string {
+  const volumes = [...new Set(slot.bricks.map(({ volume }) => volume))];
+  const others = volumes.length === 0 ? '' : `. Writes to ${listed(volumes)} on that disk then fail too`;
+  return `${describeHoles(holeBytes)}, and no slot has room for them: unless you move these files off the volume first, the new disk fills up and the heal stops${others}`;
 }
 
 function describeHoles(bytes: number): string {

@@ -8,7 +8,7 @@ import type { Candidate } from '../../../shared/model/plan.ts';
 import type { Step } from '../../../shared/model/step.ts';
 import { type Cluster, type ClusterVolume, type Subvolume, serverNamed } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
-import { type BrickInSet, isNeededWhileAlive } from '../membership/brick-in-set.ts';
+import { type BrickInSet, filledHoleBytes, isNeededWhileAlive } from '../membership/brick-in-set.ts';
 import type { Reservation } from '../placement/reservations.ts';
 import { contentOf } from '../placement/slot-eligibility.ts';
 import { lowersLimit, restoresLimit } from '../plans/free-disk-limit.ts';
@@ -45,7 +45,7 @@ export function placeMoves(
     const chosen =
       replacement.steps === null ? [] : replacement.placement.sets.flatMap((each) => each.bricks);
     for (const { server, slot, isArbiter } of chosen) {
-      const bytes = contentOf(held, isArbiter);
+      const bytes = contentOf(held, isArbiter) + (isWhole ? 0 : filledHoleBytes(volume, found.others));
       taken.push({ server, mountPoint: slot.slot.mountPoint, volume: name, bytes, isProposal: false });
     }
     return replacement;

@@ -1,7 +1,9 @@
 // The heal of a dispersed volume fills the holes of sparse files, so a new brick needs more space than the others use.
 import { expect, test } from 'vitest';
 import { checkPlan } from '../../../../coordinator/core/decisions/approve-plan.ts';
+import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
+import type { ServerName } from '../../../../shared/model/names.ts';
 import { defaultPolicy } from '../../../../shared/model/policy.ts';
 import { alikeServers, buildState, type ClusterSpec, morning } from '../../../support/cluster-builder.ts';
 import {
@@ -28,7 +30,7 @@ const withHoles = (gibibytes: number) =>
   });
 
 test.each<[string, ClusterSpec, number, string, RegExp]>([
-  ['no known holes', allUp, 0, 'proposed', /40 GiB .* healed.*the scan has seen none/],
+  ['no known holes', allUp, 0, 'proposed', /40 GiB .* healed.*does not include/],
   ['holes that fit', allUp, 30, 'proposed', /70 GiB .* healed.*30 GiB of holes/],
   ['too many holes', allUp, 70, 'no-room', /70 GiB of holes/],
   ['too many holes, while it is down', dispersed, 70, 'proposed', /70 GiB of holes.*no slot has room/],
@@ -52,10 +54,39 @@ test('a proposal from before the scan cannot run', () => {
   ]);
 });
 
-test.each([{ freePercent: 0 }, { freeInodesPercent: 0 }])('a heal onto a disk with %j fails', (full) => {
-  const pool = started(dispersed);
-  run(pool, 10, half);
-  const disks = pool.cluster.servers.gluster3!;
-  pool.cluster.servers.gluster3 = { ...disks, b2: { ...disks.b2, ...full } };
-  expect(run(pool, 2, half)).toMatchObject({ status: 'failed', message: expect.stringMatching(/is full/) });
+test.each([{ freePercent: 0 }, { freeInodesPercent: 0 }])(
+  'a heal onto a disk with %j fails if that lasts',
+  (full) => {
+    const pool = started(dispersed);
+    run(pool, 20, half);
+    const disks = pool.cluster.servers.gluster3!;
+    pool.cluster.servers.gluster3 = { ...disks, b2: { ...disks.b2, ...full } };
+    expect(run(pool, 2, half).steps.at(-1)).toMatchObject({
+      status: 'ordered',
+      message: expect.stringMatching(/is full/),
+    });
+    expect(run(pool, 2, { ...half, silentMs: { gluster3: 10_000 } })).toMatchObject({
+      status: 'failed',
+      message: expect.stringMatching(/is full/),
+    });
+  },
+);
+
+test.each([
+  [20, 'proposed'],
+  [60, 'no-room'],
+])('a retirement of two bricks with %i GiB of holes each onto one disk: %s', (holes, kind) => {
+  const old = alikeServers(6, { b1: { freePercent: 90 }, b2: { freePercent: 90 } });
+  const on = (place: string) => ({
+    ...allUp.volumes.vol1!,
+    bricks: Object.keys(old).map((name) => `${name}:${place}`),
+  });
+  const cluster = {
+    servers: { ...old, gluster7: { b1: {} } },
+    volumes: { vol1: on('b1/vol1'), vol2: on('b2/vol2') },
+  };
+  const request = { kind: 'retire', server: third.host as ServerName } as const;
+  expect(previewRequest(buildState(cluster, withHoles(holes)), request, morning)).toMatchObject({
+    decision: { kind },
+  });
 });
