@@ -29,7 +29,9 @@ function findFailed(state: State, volume: Volume, now: number): Finding[] {
     .sort((a, b) => (b.endedAt ?? 0) - (a.endedAt ?? 0));
   if (last?.status !== 'failed' || now - (last.endedAt ?? 0) > dayMs) return [];
   const sentence = `${last.plan.id} failed: ${last.message ?? 'unknown reason'}`;
-  return [makeFinding('plan-failed', volume.name, sentence, { PLAN: last.plan.id })];
+  const step = last.plan.steps[last.steps.findIndex(({ status }) => status === 'failed')];
+  const as = step?.kind === 'check-emptied' && step.isRemoved ? 'after-removal' : undefined;
+  return [makeFinding('plan-failed', volume.name, sentence, { as, PLAN: last.plan.id })];
 }
 
 /** Whether a plan is changing the volume. That plan monitors what would otherwise be a finding. */

@@ -266,6 +266,13 @@ export const aboutVolumes = {
     cause: 'glusterd refused a step, a server went offline, or a step timed out.',
     remedy:
       'Check which step failed, and why. Fix the cause, then request the change again. If the policy still requires an expansion or a rebalance, Mortar plans it again after the cooldown. This finding ends when a plan for VOLUME succeeds, or after a day. Run: mortar plans PLAN',
+    cases: {
+      'after-removal': {
+        cause: 'The bricks were removed, but files were left on them, or they could not be searched.',
+        remedy:
+          'Do not shrink the volume again, and do not wipe the removed bricks. Follow /usr/share/doc/mortar-cli/guide/left-files.md on the coordinator host. This finding ends when a plan for VOLUME succeeds, or after a day. Run: mortar plan show PLAN',
+      },
+    },
   },
   'removal-open': {
     severity: 'warning',

@@ -3,7 +3,13 @@ import { expect, test } from 'vitest';
 import type { StateSpec } from '../../../support/cluster-builder.ts';
 import { cancel, ordered, removalApproved, run } from '../../../support/removal-in-flight.ts';
 import { bricksOn } from '../../../support/replacement-cases.ts';
-import { answer, finishRebalances, type SimulatedPool, stateOf } from '../../../support/simulated-pool.ts';
+import {
+  activate,
+  answer,
+  finishRebalances,
+  type SimulatedPool,
+  stateOf,
+} from '../../../support/simulated-pool.ts';
 
 const checks = ['check-emptied', 'check-emptied'];
 const checked = ['remove-brick-start', ...checks];
@@ -93,6 +99,8 @@ test('a file on a removed brick fails the plan, and nothing is stopped', () => {
   answer(pool, 'failed', 'a file is left');
   expect(run(pool, 6)).toMatchObject({ status: 'failed', message: expect.stringMatching(/a file is left/) });
   expect(ordered(pool)).toEqual([...checked, 'remove-brick-commit', 'check-emptied']);
+  const finding = activate(pool).findings.find(({ code }) => code === 'plan-failed');
+  expect(finding?.remedy).toMatch(/^Do not shrink the volume again/);
 });
 
 test.each([
