@@ -19,10 +19,10 @@ export type KnownFindings = ReadonlyMap<string, KnownFinding>;
 /** A finding that returns within this time was not resolved: a restart of a server takes a few minutes. */
 export const returnMs = 10 * minuteMs;
 
-/** A finding that must last longer than this is not about moments. Its gaps are those of the evidence, so they count as its age. */
+/** Findings with a longer grace period have lasting causes, which single reports can miss. They keep their start after a gap. */
 const longestBriefMs = minuteMs;
 
-/** The age that a brief finding loses per ms of a gap. It still lasts if it keeps existing for a tenth of the time. */
+/** The age that a finding in a short grace period loses per ms of a gap. It still lasts if it exists for a tenth of the time. */
 const fadingRate = 0.1;
 
 export function findingId({ code, subject }: Pick<Finding, 'code' | 'subject'>): string {
@@ -41,7 +41,7 @@ export function followFindings(
     const before = known.get(id);
     if (before === undefined || isForgotten(before, now)) {
       next.set(id, { code, subject, since: now, goneAt: null });
-    } else next.set(id, before.goneAt === null ? before : returned(before, before.goneAt, now));
+    } else next.set(id, before.goneAt === null ? before : afterGap(before, before.goneAt, now));
   }
   for (const [id, before] of known) {
     if (next.has(id) || isForgotten(before, now)) continue;
@@ -52,11 +52,12 @@ export function followFindings(
 }
 
 /** Two normal operations within minutes are not one lasting problem, so the time between them does not count. */
-function returned(before: KnownFinding, goneAt: number, now: number): KnownFinding {
+function afterGap(before: KnownFinding, goneAt: number, now: number): KnownFinding {
   const { code, since } = before;
   const ageMs = goneAt - since;
   if (hasLasted(code, ageMs) || !hasLasted(code, longestBriefMs)) return { ...before, goneAt: null };
-  const fadedMs = Math.round(fadingRate * Math.abs(now - goneAt));
+  // Findings with `quietMs` are real outages, so they add up.
+  const fadedMs = 'quietMs' in findingCatalogue[code] ? 0 : Math.round(fadingRate * Math.abs(now - goneAt));
   return { ...before, since: now - Math.max(0, ageMs - fadedMs), goneAt: null };
 }
 

@@ -110,3 +110,12 @@ test.each([
   const [known] = followed(moments, finding).values();
   expect(damp(finding, known!.goneAt! - known!.since).severity).toBe(severity);
 });
+
+test('short outages of a brick add up', () => {
+  const [known] = followed([
+    [0, true],
+    [8_000, false],
+    [300_000, true],
+  ]).values();
+  expect(known?.since).toBe(292_000);
+});
