@@ -29,6 +29,6 @@ export interface StandingDecision {
   /** Its `wakeAt` is when the volume is decided again. */
   readonly conclusion: GrowthConclusion & { readonly wakeAt: number };
   readonly decidedAt: number;
-  /** A change of these values ends it at once, so operators see the effect of their requests. */
-  readonly intents: readonly unknown[];
+  /** The crossed thresholds, and what operators have requested. A change of these values ends it at once. */
+  readonly inputs: readonly unknown[];
 }

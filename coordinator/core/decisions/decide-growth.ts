@@ -26,7 +26,12 @@ export function decideGrowth(
   volume: ClusterVolume,
   isExplained = true,
 ): GrowthConclusion {
-  const own = askAbout(state, volume, cluster.now);
+  return decideAsked(askAbout(state, volume, cluster.now), cluster, isExplained);
+}
+
+/** The same for a volume whose thresholds are already evaluated. */
+export function decideAsked(own: VolumeQuestion, cluster: Cluster, isExplained: boolean): GrowthConclusion {
+  const { state, volume } = own;
   const question = { ...own, cluster, isExplained };
   const answer =
     answerAlone(own) ??

@@ -6,9 +6,9 @@ import type { GrowthConclusion, StandingDecision } from '../cluster/conclusion.t
 import { allMembersAmong } from '../cluster/members.ts';
 import type { State } from '../cluster/state.ts';
 import { plansFor } from '../growth/past-growths.ts';
-import { policyOf } from '../plans/policy-of.ts';
 import { runningPlans } from '../plans/stored-plans.ts';
-import { decideAlone, decideGrowth } from './decide-growth.ts';
+import { decideAsked } from './decide-growth.ts';
+import { answerAlone, askAbout } from './volume-questions.ts';
 
 /** With fewer servers, deciding at every activation is cheap enough. */
 const leastServers = 50;
@@ -26,14 +26,15 @@ interface Concluded {
 /** The conclusion about `volume` of `cluster`, which is the view of `state`: the standing one, or a new one. */
 export function decideUnlessStanding(state: State, cluster: Cluster, volume: ClusterVolume): Concluded {
   const { now } = cluster;
-  const { id, name } = volume.volume;
+  const { id } = volume.volume;
+  const own = askAbout(state, volume, now);
   const servers = allMembersAmong(cluster.servers).length;
-  if (servers < leastServers) return { conclusion: decideGrowth(state, cluster, volume, false) };
-  const alone = decideAlone(state, volume, now);
-  if (alone !== null) return { conclusion: alone };
+  if (servers < leastServers || answerAlone(own) !== null)
+    return { conclusion: decideAsked(own, cluster, false) };
 
-  const intents = [
-    policyOf(state, name),
+  const inputs = [
+    own.crossings,
+    own.policy,
     state.intent,
     state.declaration,
     state.shares,
@@ -41,14 +42,14 @@ export function decideUnlessStanding(state: State, cluster: Cluster, volume: Clu
     runningPlans(state).map(({ plan }) => plan.id),
   ];
   const before = state.standingDecisions?.get(id);
-  if (before !== undefined && isCurrent(before, now) && isSameJson(before.intents, intents))
+  if (before !== undefined && isCurrent(before, now) && isSameJson(before.inputs, inputs))
     return { conclusion: before.conclusion, standing: before };
 
-  const decided = decideGrowth(state, cluster, volume, false);
+  const decided = decideAsked(own, cluster, false);
   if (changesPlans(decided, state)) return { conclusion: decided };
   const until = now + Math.min(longestStandMs, servers * standsPerServerMs);
   const conclusion = { ...decided, wakeAt: Math.min(decided.wakeAt ?? until, until) };
-  return { conclusion, standing: { conclusion, decidedAt: now, intents } };
+  return { conclusion, standing: { conclusion, decidedAt: now, inputs } };
 }
 
 /** A decision from the future was made before the clock was set back. */

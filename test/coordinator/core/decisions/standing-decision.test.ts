@@ -33,7 +33,8 @@ function createLoop(servers: number, mode: 'plan' | 'auto' = 'plan') {
       ...state.plans,
       ...result.plans.map((record) => [record.plan.id, record] as const),
     ]);
-    memory = { ...memory, plans, standingDecisions };
+    const { crossedSince, emergencySince } = result;
+    memory = { ...memory, plans, crossedSince, emergencySince, standingDecisions };
     return { ...result, state, kind: result.decisions[0]?.kind };
   };
 }
@@ -84,4 +85,10 @@ test.each(['plan', 'auto'] as const)('a plan that could not be saved in mode %s 
     kind: 'blocked',
     plans: [],
   });
+});
+
+test('an emergency begins and ends at once', () => {
+  const activate = createLoop(50);
+  const since = [3, 10, 3].map((free, at) => activate(at, brickDown, free).emergencySince.get(vol1));
+  expect(since).toEqual([morning, undefined, morning + 2]);
 });
