@@ -23,7 +23,13 @@ const writeBeforeCommit = (name: string) => `
   glusterfs -f /var/lib/glusterd/vols/${name}/trusted-${name}.tcp-fuse.vol /mnt/stale-${name}
   ls /mnt/stale-${name}
   hook=/var/lib/glusterd/hooks/1/remove-brick/pre/S10late.sh
-  printf '#!/bin/sh\\nmkdir /run/started-${name} || { cp -r /root/${name} /mnt/stale-${name}/late; rm $0; }\\n' > $hook
+  echo '#!/bin/sh
+    mkdir /run/started-${name} && exit
+    cp -r /root/${name} /mnt/stale-${name}/late
+    for at in /root/${name} /mnt/stale-${name}/late; do
+      for n in $(seq 12); do mv "$at/file $n" "$at/file renamed $n"; done
+    done
+    rm $0' > $hook
   chmod +x $hook`;
 
 for (const distribution of distributions) {
@@ -96,7 +102,7 @@ for (const distribution of distributions) {
             new RegExp(`is failed: .*were removed.* gluster1:/bricks/b2/${name}/late/file`),
           );
           const compare = `diff -r /root/${name} /mnt/${name}/late 2>&1 || true`;
-          expect(await first.sh(`umount -l /mnt/stale-${name}; ${compare}`)).toMatch(/^Only in \/root/);
+          expect(await first.sh(`umount -l /mnt/stale-${name}; ${compare}`)).toMatch(/^Only in \/root/m);
           const recovery = [heading, 'Copy the files']
             .map((each) => codeUnder('left-files.md', each))
             .join('');
