@@ -47,7 +47,8 @@ export const healRule: StepRule<'heal'> = {
     if (set === undefined) return unknown(`no server knows ${spec}`);
     const { member, others, bricks } = set;
     // The order that restarts the heal was cut off half-way: the next one starts the brick.
-    if (progress.orderedAt !== null && others.every(isSeenUp) && isDown(member)) return { kind: 'absent' };
+    if (progress.orderedAt !== null && others.every(isSeenUp) && isDown(member))
+      return observeFullDisk(step, member, cluster.now) ?? { kind: 'absent' };
     const blind = bricks.filter((each) => !isSeenUp(each));
     if (blind.length > 0)
       return unknown(`the state and the pending heals of ${listBricks(blind)} are unknown`);

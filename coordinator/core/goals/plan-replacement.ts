@@ -92,7 +92,7 @@ function placeWithHoles(
 function noteOnHoles({ volume: { volume } }: ReplacementInput, holeBytes: number): string | null {
   if (volume.kind !== 'disperse') return null;
   return holeBytes === 0
-    ? 'sparse files, such as disk images, take their full size on the new brick, which this amount does not include'
+    ? 'sparse files, such as disk images, take their full size on the new brick, which this amount may not include'
     : `${describeHoles(holeBytes)}, which this amount includes`;
 }
 

@@ -78,11 +78,16 @@ export function toleratedLosses(volume: Volume, good: readonly ClusterBrick[]): 
 }
 
 /**
- * The bytes that a heal from `sources` writes in addition to their data, as far as their scans have seen: on a dispersed volume, it fills
+ * The bytes that a heal from `sources` writes beyond the data of the fullest one, as far as their scans have seen: on a dispersed volume, it fills
  * the holes of sparse files with zeros. ZFS is left out, because compressed files look sparse there.
  */
 export function filledHoleBytes({ volume }: ClusterVolume, sources: readonly ClusterBrick[]): number {
   if (volume.kind !== 'disperse') return 0;
   const measured = sources.filter(({ filesystem }) => filesystem?.type !== 'zfs');
-  return Math.max(0, ...measured.map(({ seen }) => seen?.walk?.holeBytes ?? 0));
+  // A brick that was healed earlier has these zeros already.
+  const fullest = Math.max(0, ...sources.map(({ heldBytes }) => heldBytes ?? 0));
+  return Math.max(
+    0,
+    ...measured.map(({ seen, heldBytes }) => (heldBytes ?? 0) + (seen?.walk?.holeBytes ?? 0) - fullest),
+  );
 }

@@ -24,14 +24,17 @@ const allUp: ClusterSpec = {
   volumes: { vol1: { ...volumes.vol1, kind: 'disperse', redundancy: 2 } },
 };
 
+const oneHealed = { ...allUp, servers: { ...servers, gluster2: { b1: { freePercent: 20 } } } };
+
 const withHoles = (gibibytes: number) =>
   bricksOn('gluster1', {
     walk: { passedFrom: 0, entries: 1, tampered: [], hasMore: false, holeBytes: gibibytes * 1024 ** 3 },
   });
 
 test.each<[string, ClusterSpec, number, string, RegExp]>([
-  ['no known holes', allUp, 0, 'proposed', /40 GiB .* healed.*does not include/],
+  ['no known holes', allUp, 0, 'proposed', /40 GiB .* healed.*may not include/],
   ['holes that fit', allUp, 30, 'proposed', /70 GiB .* healed.*30 GiB of holes/],
+  ['holes that another brick has filled', oneHealed, 40, 'proposed', /80 GiB .* healed/],
   ['too many holes', allUp, 70, 'no-room', /70 GiB of holes/],
   ['too many holes, while it is down', dispersed, 70, 'proposed', /70 GiB of holes.*no slot has room/],
   [
