@@ -1,13 +1,16 @@
 // Moves a whole subvolume to new bricks without ever reducing the number of copies: a new subvolume joins the volume, the files move, and
 // only then the old one leaves. Replacing a live brick would drop its copy at once.
 import { formatBytes } from '../../../shared/lib/bytes.ts';
+import { isSameBrick } from '../../../shared/model/goal.ts';
 import type { Space } from '../../../shared/model/plan.ts';
 import type { Step } from '../../../shared/model/step.ts';
 import { brickSpec, type ClusterVolume, type Subvolume } from '../cluster/cluster.ts';
 import { type Room, whyNoRoom } from '../gates/shrink-gates.ts';
+import { plansOfKind } from '../growth/past-growths.ts';
 import type { BrickSet } from '../placement/brick-set.ts';
 import { placeBricks } from '../placement/place-bricks.ts';
 import { requestCopy } from '../placement/placement-request.ts';
+import { exchangesOf } from '../plans/exchanges.ts';
 import { noteOnLimit } from '../plans/free-disk-limit.ts';
 import { optionNote, removalSteps } from '../plans/move-steps.ts';
 import { sessionNote } from '../plans/session-steps.ts';
@@ -39,6 +42,7 @@ export function planSuccession(input: ReplacementInput): Replacement {
     reasons: [
       `${brickSpec(found.member.brick)} moves to another server or slot`,
       `${name} (${formatBytes(old?.heldBytes ?? 0)}) moves to a new subvolume, because it would have too few copies while a single brick is replaced`,
+      ...warnOfEarlierAttempt(input),
       ...optionNote(volume.volume),
       ...noteOnLimit(steps ?? []),
       ...sessionNote(volume),
@@ -49,6 +53,22 @@ export function planSuccession(input: ReplacementInput): Replacement {
         : null,
     placement,
   };
+}
+
+/** A retirement that ends while files move leaves its new subvolume in the volume, and each further attempt would add another. */
+function warnOfEarlierAttempt({ state, volume, found }: ReplacementInput): string[] {
+  const { name, bricks } = volume.volume;
+  const earlier = plansOfKind(state, volume.volume, 'retire').findLast(({ plan }) =>
+    exchangesOf(plan.steps).some(
+      (exchange) =>
+        isSameBrick(exchange.old, found.member.brick) &&
+        bricks.some((brick) => isSameBrick(brick, exchange.new)),
+    ),
+  );
+  if (earlier === undefined) return [];
+  return [
+    `${earlier.plan.id} has already added a subvolume for these files, and this plan adds another. To avoid that, first run: mortar shrink ${name} --subvolume ${found.index + 1}`,
+  ];
 }
 
 /** The other way: the old subvolume leaves without a new one. */

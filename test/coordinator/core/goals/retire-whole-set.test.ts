@@ -33,9 +33,9 @@ const poolOf = (vol1: VolumeSpec, b2 = { freePercent: 95 }): ClusterSpec => ({
   volumes: { vol1 },
 });
 
-function preview(cluster: ClusterSpec) {
+function preview(cluster: ClusterSpec, spec = off) {
   const request = { kind: 'retire', server: 'gluster3' as ServerName } as const;
-  const found = previewRequest(buildState(cluster, off), request, morning);
+  const found = previewRequest(buildState(cluster, spec), request, morning);
   if ('notFound' in found) throw new Error(found.notFound);
   return found;
 }
@@ -133,6 +133,26 @@ test('a retirement that is cancelled during its second move stops that move and 
   expect(limits()).toEqual(['10%', '10%']);
   expect(pool.orders.filter(({ step }) => step.kind === 'set-option')).toHaveLength(4);
 });
+
+test.each([
+  [0, false],
+  [6, true],
+])(
+  'after a retirement that was cancelled at turn %i, the next one warns of a second subvolume: %s',
+  (turns, isWarned) => {
+    const pool = createPool(poolOf(shapes['replica 2']!));
+    const plan = preview(pool.cluster).plan!;
+    pool.memory = {
+      ...pool.memory,
+      plans: new Map([[plan.id, startPlan(proposePlan(plan), 'ann', pool.now)]]),
+    };
+    run(pool, turns);
+    cancel(pool);
+    expect(run(pool, 10).status).toBe('cancelled');
+    const { reasons } = preview(pool.cluster, { ...off, rest: { plans: pool.memory.plans } }).plan!;
+    expect(reasons.join().includes('first run: mortar shrink vol1 --subvolume 1')).toBe(isWarned);
+  },
+);
 
 test('the judge refuses a removal without a successor, a brick that is not looked through, and one that stays', () => {
   const cluster = poolOf(shapes['disperse 2+1']!);
