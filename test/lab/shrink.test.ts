@@ -102,7 +102,9 @@ for (const distribution of distributions) {
             new RegExp(`is failed: .*were removed.* gluster1:/bricks/b2/${name}/late/file`),
           );
           const compare = `diff -r /root/${name} /mnt/${name}/late 2>&1 || true`;
-          expect(await first.sh(`umount -l /mnt/stale-${name}; ${compare}`)).toMatch(/^Only in \/root/m);
+          expect(await first.sh(`umount -l /mnt/stale-${name}; ${compare}`)).toContain(
+            `Only in /root/${name}`,
+          );
           const recovery = [heading, 'Copy the files']
             .map((each) => codeUnder('left-files.md', each))
             .join('');
