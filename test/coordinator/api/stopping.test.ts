@@ -43,7 +43,7 @@ describe('a plan that is cancelled while its work runs', () => {
     const { served } = await cancelled();
     const { decision } = (await served.api.inject('/v1/volumes/vol1')).json();
     expect(decision.sentence).toMatch(
-      /, stopping \(cancelled by an operator on the coordinator host\), step 5 of 5: stop the removal of /,
+      /, stopping \(cancelled by an operator on the coordinator host\), step 7 of 7: stop the removal of /,
     );
   });
 
