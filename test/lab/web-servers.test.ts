@@ -117,7 +117,11 @@ describeLab('web servers with shared uploads', () => {
     await one.sh('systemctl stop uploading');
     // GlusterFS refuses a heal until all bricks are connected, which the lookups need too.
     const repair = `gluster volume heal uploads\n${lookupScript('/bricks/b1/uploads-1').replaceAll('films', 'uploads')}`;
-    await waitFor('the lookups', limitMs, async () => (await one.run(['sh', '-euc', repair])).code === 0);
+    // The first lookups can miss the lost file, so the guide says to repeat them.
+    await waitFor('the lookups to end all heals', limitMs, async () => {
+      const { stdout } = await one.run(['sh', '-euc', `${repair}sleep 2; gluster volume heal uploads info`]);
+      return stdout.match(/^Number of entries: 0$/gm)?.length === 3;
+    });
     await follow(healed!);
 
     const accepted = (await one.sh('cat /run/uploaded')).trim().split('\n');
