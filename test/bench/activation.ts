@@ -38,8 +38,8 @@ const probed = 20;
 /** A healthy cluster without a declaration, and the most common differences from it. */
 const conditions = [null, 'one offline', 'one path blocked', 'declared'] as const;
 type Condition = string | null;
-/** The proposal follows the hold time of an emergency. It is checked every 5 s, so each sample covers that long. */
-const pending = { condition: 'an expansion pending approval', warmUpMs: 12_000, runs: 1_200 };
+/** The proposals follow the hold time of an emergency. They are checked every 5 s, so each sample covers that long. */
+const pending = { condition: 'two plans pending approval', warmUpMs: 12_000, runs: 1_200 };
 /** These concern only the pool, so they are measured without clients. */
 const changes = new Map<Condition, (report: Report) => Report>(
   Object.entries({ ...poolConditions, [pending.condition]: withFullVolume }),
@@ -103,7 +103,7 @@ function measure(size: (typeof cases)[number], condition: Condition): BenchRow {
     activationMs.push(took);
     intakeMs.push(intake);
   }
-  assert(live.view().plans.size === (isPending ? 1 : 0), 'only a full volume has a proposal');
+  assert(live.view().plans.size === (isPending ? 2 : 0), 'only full volumes have proposals');
   const samples = { unit: 'ms', values: meansOf(activationMs) };
   return {
     group: `${count} servers${condition === null ? '' : `, ${condition}`}`,
