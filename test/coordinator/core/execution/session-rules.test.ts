@@ -129,16 +129,14 @@ test('a removal waits for days until the session is stopped, and holds back no o
   finishRebalances(pool);
   const record = run(pool, 100, 3_600_000, running);
   expect(record.status).toBe('running');
-  expect(record.steps.find(({ status }) => status !== 'done')?.message).toMatch(
-    /^waiting: the geo-replication must be stopped/,
-  );
+  expect(record.steps.at(-3)?.message).toMatch(/^waiting: the geo-replication must be stopped/);
   const state = stateOf(pool, running);
   expect(isChangingPool(state, viewCluster(state, pool.now), record)).toBe(false);
 
   expect(run(pool, 7, 1000, { ...quiet, change: withWorkers(() => ({ state: 'stopped' })) }).status).toBe(
     'done',
   );
-  expect(ordered(pool)).toContain('remove-brick-commit');
+  expect(ordered(pool).slice(-3)).toEqual(['remove-brick-commit', 'check-emptied', 'check-emptied']);
 });
 
 test('an expansion is complete even if the other cluster refuses its new servers', () => {
