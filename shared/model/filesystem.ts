@@ -45,3 +45,8 @@ export function isSilent(filesystem: Filesystem | SilentFilesystem): filesystem 
 export function answering(filesystems: readonly (Filesystem | SilentFilesystem)[]): Filesystem[] {
   return filesystems.filter((filesystem): filesystem is Filesystem => !isSilent(filesystem));
 }
+
+/** Whether fewer than `needed` inodes are free. Filesystems without a fixed number, such as Btrfs, report none and never lack any. */
+export function lacksInodes({ inodes, inodesFree }: Filesystem, needed: number): boolean {
+  return inodes > 0 && inodesFree < needed;
+}

@@ -1,5 +1,5 @@
 // Notices that a heal has filled the disk of its new brick. GlusterFS then retries forever, and the plan would hold back an expansion.
-import { answering, type Filesystem } from '../../../shared/model/filesystem.ts';
+import { answering, type Filesystem, lacksInodes } from '../../../shared/model/filesystem.ts';
 import { seen } from '../../../shared/model/section.ts';
 import type { StepOf } from '../../../shared/model/step.ts';
 import { brickSpec, type ClusterBrick } from '../cluster/cluster.ts';
@@ -26,7 +26,6 @@ export function observeFullDisk(
   return wasFull && now - reportAt >= confirmMs ? failed(sentence) : running(sentence);
 }
 
-/** Btrfs reports no inodes at all. */
-function isFull({ freeBytes, inodes, inodesFree }: Filesystem): boolean {
-  return freeBytes < leastFreeBytes || (inodes > 0 && inodesFree === 0);
+function isFull(filesystem: Filesystem): boolean {
+  return filesystem.freeBytes < leastFreeBytes || lacksInodes(filesystem, 1);
 }

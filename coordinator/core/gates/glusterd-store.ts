@@ -2,7 +2,12 @@
 // the pool has two different configurations. A full disk also prevents its state from being read.
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
-import { type Filesystem, isSilent, type SilentFilesystem } from '../../../shared/model/filesystem.ts';
+import {
+  type Filesystem,
+  isSilent,
+  lacksInodes,
+  type SilentFilesystem,
+} from '../../../shared/model/filesystem.ts';
 import { glusterdStore } from '../../../shared/model/gluster.ts';
 import type { Report } from '../../../shared/model/report.ts';
 import { seen } from '../../../shared/model/section.ts';
@@ -33,15 +38,10 @@ const reportedStore = memoize(({ sections }: Report): Filesystem | SilentFilesys
 export function isStoreFull(server: ClusterServer | undefined): boolean {
   const store = server === undefined ? null : storeOf(server);
   if (store === null || isSilent(store)) return false;
-  return store.isReadOnly || store.freeBytes < leastStoreBytes || isShortOfInodes(store);
+  return store.isReadOnly || store.freeBytes < leastStoreBytes || lacksInodes(store, leastStoreInodes);
 }
 
 /** The consequence for the servers called `names`, in one sentence. */
 export function describeFullStores(names: readonly string[]): string {
   return `on ${listed(names)} glusterd cannot save changes: the filesystem of ${glusterdStore} is read-only or has less than ${formatBytes(leastStoreBytes)} or ${leastStoreInodes} inodes free`;
-}
-
-/** Some filesystems have no fixed number of inodes. */
-function isShortOfInodes({ inodes, inodesFree }: Filesystem): boolean {
-  return inodes > 0 && inodesFree < leastStoreInodes;
 }

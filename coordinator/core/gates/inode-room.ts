@@ -3,6 +3,7 @@
 
 import { counted } from '../../../shared/lib/counted.ts';
 import { estimateFiles } from '../../../shared/model/brick.ts';
+import { lacksInodes } from '../../../shared/model/filesystem.ts';
 import { brickSpec, type Subvolume } from '../cluster/cluster.ts';
 import { sumSpace } from '../cluster/volume-space.ts';
 
@@ -45,8 +46,7 @@ function whyTooFew(
     const files = Math.round(arrivingAt(receiver));
     const needed = files + Math.min(files, Math.max(0, mostStoreDirectories - filesOn(receiver)));
     for (const { brick, filesystem } of receiver.bricks) {
-      // Btrfs reports no inodes at all.
-      if (filesystem !== null && filesystem.inodes > 0 && filesystem.inodesFree < needed)
+      if (filesystem !== null && lacksInodes(filesystem, needed))
         return `${brickSpec(brick)} has ${counted(filesystem.inodesFree, 'free inode')}, but the moved files need up to ${needed}. First delete files, or enlarge its filesystem`;
     }
   }

@@ -1,5 +1,7 @@
 // Finds the files that clients could not read or write without one server: too few bricks would be up, the remaining ones cannot be
 // reached, or GlusterFS would stop them.
+
+import { lacksInodes } from '../../../shared/model/filesystem.ts';
 import type { PeerUuid } from '../../../shared/model/names.ts';
 import {
   brickSpec,
@@ -59,9 +61,8 @@ function isAvailableWith(shared: SharedSet, up: readonly ClusterBrick[]): boolea
 /** Names the remaining bricks that are up but cannot stand in for those on the server. */
 export function whyImpaired(shared: SharedSet): string[] {
   const { volume, set, up } = shared;
-  // Btrfs reports no inodes at all.
   const isFull = ({ freeBytes, filesystem }: ClusterBrick): boolean =>
-    freeBytes === 0 || (filesystem?.inodesFree === 0 && filesystem.inodes > 0);
+    freeBytes === 0 || (filesystem !== null && lacksInodes(filesystem, 1));
   const isWritable = isAvailableWith(
     shared,
     set.bricks.filter((member) => !isFull(member)),
