@@ -43,15 +43,23 @@ export function renderCandidates(candidates: readonly Candidate[], isWide: boole
   ].join('');
 }
 
-/** Returns each reason once, with the first slot that it applies to. */
+/** Returns each kind of reason once, with the first slot that it applies to. */
 export function describeSlots(candidates: readonly Candidate[], most = mostReasons): string[] {
-  const byReason = [...Map.groupBy(candidates, ({ reason }) => reason)].sort(
-    ([, a], [, b]) => b.length - a.length,
-  );
-  const lines = byReason.slice(0, most).map(([reason, slots]) => {
-    const first = slots[0] === undefined ? '' : `${slots[0].server}:${slots[0].slot}`;
-    return slots.length === 1 ? `${first}: ${reason}` : `${first} (and ${slots.length - 1} more): ${reason}`;
+  const byReason = [...Map.groupBy(candidates, kindOfReason).values()].sort((a, b) => b.length - a.length);
+  const lines = byReason.slice(0, most).flatMap(([first, ...others]) => {
+    if (first === undefined) return [];
+    const likeness = others.every(({ reason }) => reason === first.reason) ? 'more' : 'similar';
+    const more = others.length === 0 ? '' : ` (and ${others.length} ${likeness})`;
+    return `${first.server}:${first.slot}${more}: ${first.reason}`;
   });
-  const rest = byReason.slice(most).reduce((sum, [, slots]) => sum + slots.length, 0);
+  const rest = byReason.slice(most).flat().length;
   return rest === 0 ? lines : [...lines, `${counted(rest, 'more slot')}: see --json`];
+}
+
+/** The reason without its server, paths and figures. Otherwise one cause fills the summary with its variants, and hides the others. */
+function kindOfReason({ server, reason }: Candidate): string {
+  return reason
+    .split(' ')
+    .filter((word) => word !== server && !/[\d/]|^(.i)?B\b/.test(word))
+    .join(' ');
 }

@@ -1,5 +1,6 @@
 // Findings about GlusterFS itself: incompatible versions, and rebalances that have failed or were started in an unsafe way.
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
+import { counted } from '../../../shared/lib/counted.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
 import type { Finding } from '../../../shared/model/finding.ts';
 import { losesDataInRebalance } from '../../../shared/model/gluster.ts';
@@ -50,7 +51,9 @@ function findFailedRebalances(state: State, cluster: Cluster, members: readonly 
   return cluster.volumes.flatMap(({ volume }) => {
     const own = failed.get(volume.id);
     if (own === undefined || isBeingChanged(state, volume)) return [];
-    const where = listed(own.map(({ name, rebalance }) => `${name} (${rebalance.failures} failures)`));
+    const where = listed(
+      own.map(({ name, rebalance }) => `${name} (${counted(rebalance.failures, 'failure')})`),
+    );
     const sentence = `the last rebalance of ${volume.name} has failed on ${where}`;
     return [makeFinding('rebalance-failed', volume.name, sentence)];
   });
