@@ -13,12 +13,11 @@ import { poolOf } from '../membership/pool.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
 import { checkSteps } from '../plans/check-steps.ts';
 import type { GoalRule, NotFound, PlanFor, Preview } from '../plans/goal-rule.ts';
-import { contextOf } from '../plans/policy-of.ts';
 import { broken, brokenIf, type Violation } from '../plans/violation.ts';
 import { declaredVolume } from './create-volume-goal.ts';
-import { whyUnwanted } from './grow-goal.ts';
+import { whyWithdrawn } from './grow-goal.ts';
 import { notOnePool, planFirstDisks } from './plan-first-disks.ts';
-import { gatesOfDisks, obstacleOfVolume, volumeOfPlan } from './rule-parts.ts';
+import { gatesOfDisks, obstacleOfVolume } from './rule-parts.ts';
 
 export const addDisksGoal: GoalRule<'add-disks'> = {
   preview: (state, cluster, { volume }) =>
@@ -40,11 +39,7 @@ export const addDisksGoal: GoalRule<'add-disks'> = {
 
   check: checkProvision,
 
-  whyObsolete(state, cluster, plan) {
-    const volume = volumeOfPlan(cluster, plan);
-    if (volume?.space == null || state.plans.get(plan.id)?.askedBy != null) return null;
-    return whyUnwanted(contextOf(state, cluster, volume), volume.space);
-  },
+  whyObsolete: whyWithdrawn,
 };
 
 function previewFirstDisks(state: State, cluster: Cluster, name: VolumeName): Preview | NotFound {

@@ -1,6 +1,8 @@
 // The rule of the goal that expands a volume. The decision when to expand is in core/growth.
 import type { Space } from '../../../shared/model/plan.ts';
 import { policyObstacles } from '../../../shared/model/policy.ts';
+import type { Cluster } from '../cluster/cluster.ts';
+import type { State } from '../cluster/state.ts';
 import { noSuchVolume } from '../cluster/unknown-names.ts';
 import { inPercent } from '../cluster/wording.ts';
 import { judgeTrigger } from '../growth/fill-rate.ts';
@@ -8,9 +10,9 @@ import { gatesOfGrowth, planGrowth } from '../growth/plan-growth.ts';
 import { previewGrowth } from '../growth/preview-growth.ts';
 import { describeTarget, freePercentOf, hasTarget } from '../growth/size-growth.ts';
 import { checkGrowth } from '../plans/check-growth.ts';
-import type { GoalRule } from '../plans/goal-rule.ts';
-import type { VolumeContext } from '../plans/policy-of.ts';
-import { checkOfVolume, obstacleOfVolume } from './rule-parts.ts';
+import type { GoalRule, PlanFor } from '../plans/goal-rule.ts';
+import { contextOf, type VolumeContext } from '../plans/policy-of.ts';
+import { checkOfVolume, obstacleOfVolume, volumeOfPlan } from './rule-parts.ts';
 
 export const growGoal: GoalRule<'grow'> = {
   preview: (state, cluster, { volume }) =>
@@ -32,13 +34,26 @@ export const growGoal: GoalRule<'grow'> = {
   }),
 
   check: checkOfVolume(checkGrowth),
+
+  whyObsolete: whyWithdrawn,
 };
+
+/** Why the policy withdraws its proposal for more space; null if it does not. */
+export function whyWithdrawn(
+  state: State,
+  cluster: Cluster,
+  plan: PlanFor<'grow' | 'add-disks'>,
+): string | null {
+  const volume = volumeOfPlan(cluster, plan);
+  if (volume?.space == null || state.plans.get(plan.id)?.askedBy != null) return null;
+  return whyUnwanted(contextOf(state, cluster, volume), volume.space);
+}
 
 /**
  * Why the policy no longer needs a plan that only the policy has requested. A plan that an operator requested is always needed, whatever
  * the mode and the threshold, and the approving operator decides about hold, cooldown and window.
  */
-export function whyUnwanted(context: VolumeContext, space: Space): string | null {
+function whyUnwanted(context: VolumeContext, space: Space): string | null {
   const { cluster, volume, policy } = context;
   const { name } = volume.volume;
   if (policy.mode === 'off') return `expansion of ${name} is disabled by its policy (mode=off)`;

@@ -98,11 +98,26 @@ describe('a volume in mode plan', () => {
     });
     const plan = previewGrowthAt(stateOf(pool), 'vol1' as VolumeName, pool.now)?.plan;
     if (plan == null) throw new Error('no plan');
-    pool.memory = { ...pool.memory, plans: new Map([[plan.id, proposePlan(plan)]]) };
+    pool.memory = { ...pool.memory, plans: new Map([[plan.id, proposePlan(plan, 'ann')]]) };
     const { plans, decisions } = activate(pool, { policies });
     expect(plans).toEqual([]);
     expect(decisions[0]).toMatchObject({ kind: 'nothing-to-do', plan: plan.id });
   });
+
+  test.each([
+    [25, 'plan', []],
+    [70, 'plan', ['vol1 has 70.0% free by now, and the target is 40%']],
+    [12, 'off', ['expansion of vol1 is disabled by its policy (mode=off)']],
+  ] as const)(
+    'keeps a proposal only while it can be approved: %i percent free, mode %s',
+    (freePercent, mode, ends) => {
+      const pool = createPool(cluster);
+      activate(pool, { policies });
+      for (const server of Object.values(pool.cluster.servers)) server.b1 = { freePercent };
+      const { plans } = activate(pool, { policies: { vol1: { mode } } });
+      expect(plans.map(({ message }) => message)).toEqual(ends);
+    },
+  );
 
   test('loses its proposal when the volume is gone', () => {
     const pool = createPool(cluster);
