@@ -35,7 +35,7 @@ function newBricks(
   // The first step of each move has the number of bricks at the start: a new subvolume takes the place of an old one.
   const [countAtStart = 0] = own.flatMap((step) => {
     if (step.kind === 'replace-brick') return step.brickCount;
-    return step.kind === 'add-brick' ? step.brickCountBefore : [];
+    return 'brickCountBefore' in step ? step.brickCountBefore : [];
   });
   const removed = own
     .flatMap((step) => (step.kind === 'remove-brick-commit' ? step.bricks : []))

@@ -1,8 +1,8 @@
 // Checks the retirement of a server. Each replacement must satisfy the policy of its volume, all must fit on their shared filesystems, and
 // no filesystem may get two bricks of one volume. All bricks of the server must be included, and it must leave the pool last.
-import { isSameBrick, placeOf, slotPathOf } from '../../../shared/model/goal.ts';
-import type { StepOf } from '../../../shared/model/step.ts';
-import { brickSpec, type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
+import { type GoalOf, isSameBrick, placeOf, slotPathOf } from '../../../shared/model/goal.ts';
+import type { Step, StepOf } from '../../../shared/model/step.ts';
+import { brickSpec, type Cluster, type ClusterVolume, serverNamed, volumeById } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
 import { checkDisks } from '../plans/check-disks.ts';
 import {
@@ -14,12 +14,12 @@ import {
 } from '../plans/check-move.ts';
 import { checkReplacedSpace } from '../plans/check-space.ts';
 import { checkSteps } from '../plans/check-steps.ts';
-import { exchangesOf } from '../plans/exchanges.ts';
+import { exchangesOf, leavingBricks } from '../plans/exchanges.ts';
 import type { PlanFor } from '../plans/goal-rule.ts';
 import type { PolicyOf } from '../plans/policy-of.ts';
 import { broken, brokenIf, type Violation } from '../plans/violation.ts';
 import { bytesBrought, checkReplaceStep, wholeReplacement } from './check-replace-step.ts';
-import { checkSuccession, wholeSuccession } from './check-succession.ts';
+import { checkResumed, checkSuccession, wholeRemoval, wholeSuccession } from './check-succession.ts';
 
 /** Every violation of a law by `plan`; empty if it may run. */
 export function checkRetirement(plan: PlanFor<'retire'>, cluster: Cluster, policyOf: PolicyOf): Violation[] {
@@ -42,11 +42,11 @@ export function checkRetirement(plan: PlanFor<'retire'>, cluster: Cluster, polic
     ...checkThrottle(plan, (volume) => policyOf(volume).longWork.throttle),
     ...volumes.flatMap((volume) => checkRemovalOptions(plan, volume)),
   ];
-  const moved = new Set<string>();
+  const moved = new Set(leavingBricks(steps).map(brickSpec));
   const places = new Set<string>();
   const comingBytes = new Map<string, number>();
   const moving = steps.slice(0, -1);
-  while (moving.length > 0) {
+  while (moving.length > 0 && wholeRemoval(moving) === null) {
     const step = wholeReplacement(moving.slice(0, 3));
     const succession = step === null ? wholeSuccession(moving) : null;
     const own = exchangesOf(moving.splice(0, succession?.length ?? 3));
@@ -71,7 +71,6 @@ export function checkRetirement(plan: PlanFor<'retire'>, cluster: Cluster, polic
       if (places.has(key))
         violations.push(broken(3, `two bricks of ${name} would share a filesystem on ${host}`));
       places.add(key);
-      moved.add(`${id} ${brickSpec(exchange.old)}`);
       const bytes = comingBytes.get(place) ?? 0;
       comingBytes.set(place, bytes + bytesBrought(exchange, volume, step !== null));
       return bytes;
@@ -81,14 +80,36 @@ export function checkRetirement(plan: PlanFor<'retire'>, cluster: Cluster, polic
     if (succession !== null) violations.push(...checkSuccession(succession, context));
   }
   const left = cluster.volumes.flatMap(({ volume }) =>
-    volume.bricks.filter(
-      (brick) => brick.peer === goal.peer && !moved.has(`${volume.id} ${brickSpec(brick)}`),
-    ),
+    volume.bricks.filter((brick) => brick.peer === goal.peer && !moved.has(brickSpec(brick))),
   );
   return [
     ...violations,
+    ...checkRemovals(moving, volumes, goal),
     ...left.map((brick) => broken(10, `${brickSpec(brick)} would stay on ${goal.server}`)),
   ];
+}
+
+/** The last moves may only remove a subvolume with a brick of the server, at most one from each of `volumes`. */
+function checkRemovals(
+  steps: readonly Step[],
+  volumes: readonly ClusterVolume[],
+  goal: GoalOf<'retire'>,
+): Violation[] {
+  if (steps.length === 0) return [];
+  const removal = wholeRemoval(steps);
+  const volume = volumes.find((each) => each.volume.id === removal?.start.volumeId);
+  const isNeeded = volume?.volume.bricks.some(
+    (brick) => brick.peer === goal.peer && removal?.start.bricks.some((old) => isSameBrick(brick, old)),
+  );
+  if (removal === null || volume === undefined || !isNeeded)
+    return [
+      broken(
+        'form',
+        `only the last moves remove subvolumes of ${goal.server} without a new one, one per volume`,
+      ),
+    ];
+  const others = volumes.filter((each) => each !== volume);
+  return [...checkResumed(removal, volume), ...checkRemovals(steps.slice(removal.length), others, goal)];
 }
 
 /** The server that leaves must be the one of the goal, under the name that the pool uses for it. */

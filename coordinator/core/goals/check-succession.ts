@@ -2,17 +2,18 @@
 // remaining files before the commit, and the new places are allowed.
 import { isSameBrick, placeOf } from '../../../shared/model/goal.ts';
 import type { Step, StepOf } from '../../../shared/model/step.ts';
-import { brickSpec } from '../cluster/cluster.ts';
+import { brickSpec, type ClusterVolume, type Subvolume } from '../cluster/cluster.ts';
+import { whyNoRoom } from '../gates/shrink-gates.ts';
 import { livingMembers, poolOf } from '../membership/pool.ts';
 import { checkAllowed, checkHostNames } from '../plans/check-allowed.ts';
 import { checkSets } from '../plans/check-growth.ts';
 import { areAllChecked, setsLimit } from '../plans/check-move.ts';
 import { checkSlot } from '../plans/check-slot.ts';
+import { checkBrickCount } from '../plans/check-steps.ts';
 import { broken, brokenIf, type Violation } from '../plans/violation.ts';
 import { type MoveContext, mostHeld } from './check-replace-step.ts';
 
-export interface Succession {
-  readonly add: StepOf<'add-brick'>;
+export interface Removal {
   readonly start: StepOf<'remove-brick-start'>;
   readonly commit: StepOf<'remove-brick-commit'>;
   readonly looks: readonly Step[];
@@ -20,50 +21,58 @@ export interface Succession {
   readonly length: number;
 }
 
+export interface Succession extends Removal {
+  readonly add: StepOf<'add-brick'>;
+}
+
 /** The succession at the start of `steps`; null if they start with something else. */
 export function wholeSuccession(steps: readonly Step[]): Succession | null {
   const first = steps.findIndex(({ kind }) => kind !== 'make-brick-directory');
   const [add, layout, ...after] = steps.slice(Math.max(0, first));
-  const isLowered = setsLimit(after[0], '1%');
-  const [start, ...rest] = after.slice(isLowered ? 1 : 0);
-  if (add?.kind !== 'add-brick' || layout?.kind !== 'fix-layout' || start?.kind !== 'remove-brick-start')
-    return null;
+  const removal = wholeRemoval(after);
+  if (add?.kind !== 'add-brick' || layout?.kind !== 'fix-layout' || removal === null) return null;
+  const isWhole =
+    first === add.bricks.length && [layout, removal.start].every(({ volumeId }) => volumeId === add.volumeId);
+  return isWhole ? { ...removal, add, length: first + 2 + removal.length } : null;
+}
+
+/** The same for the removal of a subvolume. */
+export function wholeRemoval(steps: readonly Step[]): Removal | null {
+  const isLowered = setsLimit(steps[0], '1%');
+  const [start, ...rest] = steps.slice(isLowered ? 1 : 0);
+  if (start?.kind !== 'remove-brick-start') return null;
   const looks = rest.slice(0, start.bricks.length);
-  const commit = rest[start.bricks.length];
-  const restored = rest[start.bricks.length + 1];
-  const limits = isLowered ? [after[0], restored] : [];
+  const [commit, restored] = rest.slice(start.bricks.length);
+  const limits = isLowered ? [steps[0], restored] : [];
   const isWhole =
     commit?.kind === 'remove-brick-commit' &&
-    first === add.bricks.length &&
-    [layout, start, commit, ...limits].every(
-      (step) => step !== undefined && 'volumeId' in step && step.volumeId === add.volumeId,
+    [commit, ...limits].every(
+      (step) => step !== undefined && 'volumeId' in step && step.volumeId === start.volumeId,
     ) &&
     (!isLowered || setsLimit(restored, '10%')) &&
     looks.every(({ kind }) => kind === 'check-emptied') &&
     commit.bricks.map(brickSpec).join() === start.bricks.map(brickSpec).join();
-  return isWhole ? { add, start, commit, looks, length: first + 4 + looks.length + limits.length } : null;
+  return isWhole ? { start, commit, looks, length: 2 + looks.length + limits.length } : null;
+}
+
+/** Violations by the removal of a subvolume whose successor is already in `volume`. */
+export function checkResumed(removal: Removal, volume: ClusterVolume): Violation[] {
+  const { name } = volume.volume;
+  const old = leavingSet(removal, volume);
+  const rest = volume.subvolumes.filter((set) => set !== old);
+  const lack = old && (rest.length === 0 ? `${name} has only this subvolume` : whyNoRoom(name, [old], rest));
+  return [...checkRemoval(removal, volume, 0), ...(lack == null ? [] : [broken(10, lack)])];
 }
 
 /** Violations by the succession in the volume as it is now. */
-export function checkSuccession(
-  { add, start, commit, looks }: Succession,
-  context: MoveContext,
-): Violation[] {
+export function checkSuccession(succession: Succession, context: MoveContext): Violation[] {
+  const { add } = succession;
   const { cluster, volume, leaving, besides } = context;
-  const { name, bricks } = volume.volume;
-  const old = volume.subvolumes.find(
-    (set) =>
-      set.bricks.length === start.bricks.length &&
-      set.bricks.every(({ brick }) => start.bricks.some((other) => isSameBrick(other, brick))),
-  );
-  if (old === undefined) return [broken(10, `the bricks that go are not one whole subvolume of ${name}`)];
-  const count = bricks.length + add.bricks.length;
-  const isCounted =
-    add.brickCountBefore === bricks.length &&
-    start.brickCountBefore === count &&
-    commit.brickCountBefore === count;
+  const { name } = volume.volume;
+  const ofRemoval = checkRemoval(succession, volume, add.bricks.length);
+  const old = leavingSet(succession, volume);
+  if (old === undefined) return ofRemoval;
   const isAlike = add.bricks.length === old.bricks.length;
-  const isChecked = areAllChecked(looks, start.bricks, volume);
   const places = add.bricks.map(placeOf);
   const data = old.bricks.filter(({ brick }) => !brick.isArbiter);
   const wanted = {
@@ -76,12 +85,40 @@ export function checkSuccession(
     return checkSlot({ ...wanted, brick, isArbiter, besidesBytes: besides?.[index] }, context);
   });
   return [
-    ...brokenIf(!isCounted, 6, `${name} has ${bricks.length} bricks and not ${add.brickCountBefore}`),
+    ...checkBrickCount(volume.volume, add.brickCountBefore),
     ...brokenIf(!isAlike, 10, `the new subvolume of ${name} has another number of bricks`),
-    ...brokenIf(!isChecked, 'form', 'each brick that goes is looked through before'),
+    ...ofRemoval,
     ...slots,
     ...checkHostNames(add.bricks, context),
     ...checkAllowed(places, context),
     ...checkSets(places, context, leaving),
   ];
+}
+
+/** `added` is the number of bricks that join `volume` before the removal. */
+function checkRemoval(removal: Removal, volume: ClusterVolume, added: number): Violation[] {
+  const { start, commit, looks } = removal;
+  if (leavingSet(removal, volume) === undefined)
+    return [broken(10, `the bricks that go are not one whole subvolume of ${volume.volume.name}`)];
+  return [
+    ...checkBrickCount(volume.volume, start.brickCountBefore - added),
+    ...brokenIf(
+      commit.brickCountBefore !== start.brickCountBefore,
+      6,
+      'the commit expects another number of bricks than the removal',
+    ),
+    ...brokenIf(
+      !areAllChecked(looks, start.bricks, volume),
+      'form',
+      'each brick that goes is looked through before',
+    ),
+  ];
+}
+
+function leavingSet({ start }: Removal, { subvolumes }: ClusterVolume): Subvolume | undefined {
+  return subvolumes.find(
+    ({ bricks }) =>
+      bricks.length === start.bricks.length &&
+      bricks.every(({ brick }) => start.bricks.some((other) => isSameBrick(other, brick))),
+  );
 }

@@ -7,6 +7,7 @@ import type { State } from '../cluster/state.ts';
 import { isPoolKnown } from '../cluster/unknown-volumes.ts';
 import { whyUnsupported } from '../gates/unsupported-volume.ts';
 import { answerWithoutPlan } from '../plans/answer-preview.ts';
+import { leavingBricks } from '../plans/exchanges.ts';
 import type { GoalRule, NotFound, Preview } from '../plans/goal-rule.ts';
 import type { PlanRequest } from '../plans/plan-request.ts';
 import { newestProposal } from '../plans/stored-plans.ts';
@@ -90,9 +91,7 @@ export function whyObsolete(state: State, cluster: Cluster, plan: Plan): string 
 
 function whyChanged(steps: readonly Step[], { volume }: ClusterVolume): string | null {
   const own = steps.filter((step) => 'volumeId' in step && step.volumeId === volume.id);
-  const gone = own
-    .flatMap(bricksThatGo)
-    .find((brick) => !volume.bricks.some((other) => isSameBrick(other, brick)));
+  const gone = leavingBricks(own).find((brick) => !volume.bricks.some((other) => isSameBrick(other, brick)));
   if (gone !== undefined) return `${brickSpec(gone)} is no longer a brick of ${volume.name}`;
   const count = volume.bricks.length;
   // Later steps expect what earlier ones leave.
@@ -100,11 +99,6 @@ function whyChanged(steps: readonly Step[], { volume }: ClusterVolume): string |
   return planned === undefined || planned === count
     ? null
     : `${volume.name} has ${count} bricks now, and the plan was written for ${planned}`;
-}
-
-function bricksThatGo(step: Step) {
-  if (step.kind === 'replace-brick') return [step.old];
-  return step.kind === 'remove-brick-start' ? step.bricks : [];
 }
 
 function countBefore(step: Step): number | null {

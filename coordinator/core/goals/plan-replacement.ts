@@ -30,13 +30,16 @@ export interface ReplacementInput extends VolumeContext {
   readonly taken?: readonly Reservation[];
 }
 
-export interface Replacement {
+export interface Move {
   /** Null if there is no place; `missing` gives the reason. */
   readonly steps: Step[] | null;
   readonly missing: string | null;
   readonly reasons: readonly string[];
-  readonly placement: Placement;
+  /** Missing if the move needs no new bricks. */
+  readonly placement?: Placement;
 }
+
+export type Replacement = Required<Move>;
 
 /** Finds another place for the brick, and the steps that move it there. */
 export function planReplacement(input: ReplacementInput): Replacement {

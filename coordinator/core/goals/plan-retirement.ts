@@ -15,8 +15,8 @@ import { lowersLimit, restoresLimit } from '../plans/free-disk-limit.ts';
 import type { PlanFor } from '../plans/goal-rule.ts';
 import { contextOf } from '../plans/policy-of.ts';
 import { writePlan } from '../plans/write-plan.ts';
-import { planReplacement, type Replacement } from './plan-replacement.ts';
-import { planSuccession } from './plan-succession.ts';
+import { type Move, planReplacement } from './plan-replacement.ts';
+import { planSuccession, resumeSuccession } from './plan-succession.ts';
 import { spaceWith } from './space-with.ts';
 
 export interface PlacedBrick {
@@ -30,10 +30,12 @@ export function placeMoves(
   cluster: Cluster,
   leaving: ServerName,
   bricks: readonly PlacedBrick[],
-): Replacement[] {
+): Move[] {
   const taken: Reservation[] = [];
   const moved = new Set<Subvolume | undefined>();
-  return bricks.flatMap(({ volume, found }) => {
+  // These come last, at most one per volume, because they change the number of its bricks.
+  const resumed = new Map<ClusterVolume, Move>();
+  const placed = bricks.flatMap(({ volume, found }) => {
     const { name } = volume.volume;
     const set = volume.subvolumes[found.index];
     if (moved.has(set)) return [];
@@ -41,6 +43,11 @@ export function placeMoves(
     const isWhole = isNeededWhileAlive(cluster, volume, found);
     if (isWhole) moved.add(set);
     const replacement = isWhole ? planSuccession(input) : planReplacement(input);
+    const remainder = isWhole && !resumed.has(volume) ? resumeSuccession(input, replacement) : null;
+    if (remainder !== null) {
+      resumed.set(volume, remainder);
+      return [];
+    }
     const held = Math.max(0, ...(set?.bricks ?? []).map(({ heldBytes }) => heldBytes ?? 0));
     const chosen =
       replacement.steps === null ? [] : replacement.placement.sets.flatMap((each) => each.bricks);
@@ -50,6 +57,7 @@ export function placeMoves(
     }
     return replacement;
   });
+  return [...placed, ...resumed.values()];
 }
 
 /** The plan with these moves, after which `server` detaches the retired one from the pool; dated `cluster.now`. */
@@ -57,7 +65,7 @@ export function planRetirement(
   state: State,
   cluster: Cluster,
   goal: GoalOf<'retire'>,
-  moves: readonly Replacement[],
+  moves: readonly Move[],
   server: ServerName,
 ): PlanFor<'retire'> {
   const volumes = cluster.volumes.filter(({ volume }) => concerns(goal, volume.id));
@@ -65,7 +73,7 @@ export function planRetirement(
   const name = (known?.hostNames[0] ?? goal.server) as ServerName;
   const moving = withoutRepeats(moves.flatMap((move) => move.steps ?? []));
   const steps: Step[] = [...moving, { kind: 'detach-peer', server, peer: goal.peer, name }];
-  const last = moves.at(-1);
+  const last = moves.flatMap(({ placement }) => placement ?? []).at(-1);
   return writePlan(state, cluster, goal, steps, {
     reasons: [
       moves.length === 0
@@ -75,7 +83,7 @@ export function planRetirement(
     ],
     before: spaceWith(cluster, volumes, []),
     after: spaceWith(cluster, volumes, moving),
-    placement: last && { ...last.placement, candidates: candidatesOf(moves) },
+    placement: last && { ...last, candidates: candidatesOf(moves) },
   });
 }
 
@@ -91,9 +99,9 @@ function withoutRepeats(steps: readonly Step[]): Step[] {
 }
 
 /** Each slot once: as chosen for any brick, or else as last considered. */
-export function candidatesOf(moves: readonly Replacement[]): Candidate[] {
+export function candidatesOf(moves: readonly Move[]): Candidate[] {
   const seen = new Map<string, Candidate>();
-  for (const candidate of moves.flatMap(({ placement }) => placement.candidates)) {
+  for (const candidate of moves.flatMap(({ placement }) => placement?.candidates ?? [])) {
     const key = `${candidate.server} ${candidate.slot}`;
     if (seen.get(key)?.verdict !== 'chosen') seen.set(key, candidate);
   }

@@ -2,7 +2,8 @@
 // only then the old one leaves. Replacing a live brick would drop its copy at once.
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { isSameBrick } from '../../../shared/model/goal.ts';
-import type { Space } from '../../../shared/model/plan.ts';
+import type { PlanId, ServerName } from '../../../shared/model/names.ts';
+import type { PlanRecord, Space } from '../../../shared/model/plan.ts';
 import type { Step } from '../../../shared/model/step.ts';
 import { brickSpec, type ClusterVolume, type Subvolume } from '../cluster/cluster.ts';
 import { type Room, whyNoRoom } from '../gates/shrink-gates.ts';
@@ -10,13 +11,13 @@ import { plansOfKind } from '../growth/past-growths.ts';
 import type { BrickSet } from '../placement/brick-set.ts';
 import { placeBricks } from '../placement/place-bricks.ts';
 import { requestCopy } from '../placement/placement-request.ts';
-import { exchangesOf } from '../plans/exchanges.ts';
+import { type Exchange, exchangesOf } from '../plans/exchanges.ts';
 import { noteOnLimit } from '../plans/free-disk-limit.ts';
 import { optionNote, removalSteps } from '../plans/move-steps.ts';
 import { sessionNote } from '../plans/session-steps.ts';
 import { addSteps, layoutStep } from '../plans/write-plan.ts';
 import { serversOf } from '../view/view-volumes.ts';
-import { groundOf, type Replacement, type ReplacementInput } from './plan-replacement.ts';
+import { groundOf, type Move, type Replacement, type ReplacementInput } from './plan-replacement.ts';
 
 /** The new subvolume for the one that contains `found`, and the steps that replace it. */
 export function planSuccession(input: ReplacementInput): Replacement {
@@ -37,16 +38,10 @@ export function planSuccession(input: ReplacementInput): Replacement {
   const steps =
     set === undefined || old === undefined || missing !== null ? null : stepsFor(input, old, set, rest);
   const name = `subvolume ${found.index + 1} of ${volume.volume.name}`;
+  const why = `${name} (${formatBytes(old?.heldBytes ?? 0)}) moves to a new subvolume, because it would have too few copies while a single brick is replaced`;
   return {
     steps,
-    reasons: [
-      `${brickSpec(found.member.brick)} moves to another server or slot`,
-      `${name} (${formatBytes(old?.heldBytes ?? 0)}) moves to a new subvolume, because it would have too few copies while a single brick is replaced`,
-      ...warnOfEarlierAttempt(input),
-      ...optionNote(volume.volume),
-      ...noteOnLimit(steps ?? []),
-      ...sessionNote(volume),
-    ],
+    reasons: reasonsFor(input, why, steps ?? []),
     missing:
       steps === null
         ? `${name} needs a new subvolume first: ${missing ?? 'no slot can take it'}${hintOf(volume, old)}`
@@ -55,20 +50,51 @@ export function planSuccession(input: ReplacementInput): Replacement {
   };
 }
 
-/** A retirement that ends while files move leaves its new subvolume in the volume, and each further attempt would add another. */
-function warnOfEarlierAttempt({ state, volume, found }: ReplacementInput): string[] {
-  const { name, bricks } = volume.volume;
-  const earlier = plansOfKind(state, volume.volume, 'retire').findLast(({ plan }) =>
-    exchangesOf(plan.steps).some(
-      (exchange) =>
-        isSameBrick(exchange.old, found.member.brick) &&
-        bricks.some((brick) => isSameBrick(brick, exchange.new)),
-    ),
+/**
+ * A retirement that ends while files move leaves its new subvolume in the volume. Returns the rest of that move, instead of the `fresh`
+ * one that adds another subvolume. Null if there is no such move, or if the volume needs another subvolume by now and can get it.
+ */
+export function resumeSuccession(input: ReplacementInput, fresh: Replacement): Move | null {
+  const { volume, subvolumes } = input.volume;
+  const old = subvolumes[input.found.index];
+  const earlier = earlierAttempt(input);
+  const server = stayingServer(input);
+  if (old === undefined || earlier === undefined || server === undefined) return null;
+  const rest = subvolumes.filter((one) => one !== old);
+  const level = fresh.steps === null ? undefined : input.policy.level;
+  if (rest.length === 0 || whyNoRoom(volume.name, [old], rest, level) !== null) return null;
+  const steps = removalSteps(old, rest, input, volume.bricks.length, server);
+  const why = `subvolume ${old.index + 1} of ${volume.name} is emptied and removed: ${earlier} has already added a subvolume for its files`;
+  return steps && { steps, reasons: reasonsFor(input, why, steps), missing: null };
+}
+
+function earlierAttempt({ state, volume: { volume }, found }: ReplacementInput): PlanId | undefined {
+  const isHalfDone = (exchange: Exchange): boolean =>
+    isSameBrick(exchange.old, found.member.brick) &&
+    volume.bricks.some((brick) => isSameBrick(brick, exchange.new));
+  return plansOfKind(state, volume, 'retire').findLast((record) => begunExchanges(record).some(isHalfDone))
+    ?.plan.id;
+}
+
+/** The names of bricks are no proof: an expansion may have used the places that a cancelled retirement never reached. */
+function begunExchanges({ plan, steps }: PlanRecord): Exchange[] {
+  return exchangesOf(
+    plan.steps.filter(({ kind }, index) => kind === 'remove-brick-start' || steps[index]?.status === 'done'),
   );
-  if (earlier === undefined) return [];
+}
+
+function reasonsFor({ volume, found }: ReplacementInput, why: string, steps: readonly Step[]): string[] {
   return [
-    `${earlier.plan.id} has already added a subvolume for these files, and this plan adds another. To avoid that, first run: mortar shrink ${name} --subvolume ${found.index + 1}`,
+    `${brickSpec(found.member.brick)} moves to another server or slot`,
+    why,
+    ...optionNote(volume.volume),
+    ...noteOnLimit(steps),
+    ...sessionNote(volume),
   ];
+}
+
+function stayingServer({ volume, leaving }: ReplacementInput): ServerName | undefined {
+  return serversOf(volume).find((each) => each.isFresh && each.name !== leaving)?.name;
 }
 
 /** The other way: the old subvolume leaves without a new one. */
@@ -84,8 +110,8 @@ function restWith({ subvolumes }: ClusterVolume, old: Subvolume | undefined, add
 }
 
 function stepsFor(input: ReplacementInput, old: Subvolume, set: BrickSet, rest: readonly Room[]): Step[] {
-  const { volume, leaving } = input;
-  const server = serversOf(volume).find((each) => each.isFresh && each.name !== leaving)?.name;
+  const { volume } = input;
+  const server = stayingServer(input);
   if (server === undefined) return [];
   const count = volume.volume.bricks.length + set.bricks.length;
   const removal = removalSteps(old, rest, input, count, server);

@@ -19,7 +19,7 @@ import { findBrick, isNeededWhileAlive } from '../membership/brick-in-set.ts';
 import { knownNames } from '../membership/known-names.ts';
 import { deadMembers, poolWith } from '../membership/pool.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
-import { exchangesOf } from '../plans/exchanges.ts';
+import { leavingBricks } from '../plans/exchanges.ts';
 import type { GoalRule, PlanFor } from '../plans/goal-rule.ts';
 import { policiesOf } from '../plans/policy-of.ts';
 import { validProposal } from '../plans/stored-plans.ts';
@@ -56,7 +56,7 @@ export const retireGoal: GoalRule<'retire'> = {
 
   whyNotNow(state, cluster, { plan }) {
     const bricks = bricksToMove(cluster, plan.goal);
-    const moved = new Set(exchangesOf(plan.steps).map(({ old }) => brickSpec(old)));
+    const moved = new Set(leavingBricks(plan.steps).map(brickSpec));
     const added = bricks.filter(({ found }) => !moved.has(brickSpec(found.member.brick)));
     if (added.length > 0) {
       return `${plan.goal.server} has ${counted(added.length, 'brick')} more now than the plan was written for`;

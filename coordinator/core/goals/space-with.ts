@@ -9,7 +9,7 @@ import { brickSpec, type Cluster, type ClusterVolume, type Subvolume } from '../
 import { slotAt } from '../cluster/cluster-index.ts';
 import { viewSubvolume } from '../cluster/volume-space.ts';
 import { noSpace } from '../placement/brick-set.ts';
-import { exchangesOf } from '../plans/exchanges.ts';
+import { droppedAmong, exchangesOf } from '../plans/exchanges.ts';
 
 /** The space of the volumes together, with the new bricks of `steps` in place of the old ones. */
 export function spaceWith(
@@ -22,15 +22,17 @@ export function spaceWith(
   for (const { volume, subvolumes } of volumes) {
     const own = exchanges.filter(({ volumeId }) => volumeId === volume.id);
     const news = new Map(own.map((each) => [brickSpec(each.old), placeOf(each.new)]));
-    space.subvolumes += subvolumes.length;
-    space.bricks += volume.bricks.length;
-    for (const subvolume of subvolumes) {
+    const dropped = droppedAmong(subvolumes, steps);
+    space.subvolumes += subvolumes.length - dropped.length;
+    space.bricks += volume.bricks.length - dropped.flatMap(({ bricks }) => bricks).length;
+    for (const { heldBytes } of dropped) space.freeBytes -= heldBytes ?? 0;
+    for (const subvolume of subvolumes.filter((each) => !dropped.includes(each))) {
       const { sizeBytes, freeBytes } = subvolumeWith(cluster, volume, subvolume, news);
       space.sizeBytes += sizeBytes ?? 0;
       space.freeBytes += freeBytes ?? 0;
     }
   }
-  return space;
+  return { ...space, freeBytes: Math.max(0, space.freeBytes) };
 }
 
 /** The subvolume by its known data bricks, with `news` in place of the bricks that are their keys. */

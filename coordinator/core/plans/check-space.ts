@@ -7,9 +7,15 @@ import { type BrickName, placeOf, slotPathOf } from '../../../shared/model/goal.
 import type { Plan, Space } from '../../../shared/model/plan.ts';
 import type { Policy } from '../../../shared/model/policy.ts';
 import { dataBricksPerSubvolume, subvolumeSize, type Volume } from '../../../shared/model/volume.ts';
-import { brickSpec, type Cluster, type ClusterBrick, type ClusterVolume } from '../cluster/cluster.ts';
+import {
+  brickSpec,
+  type Cluster,
+  type ClusterBrick,
+  type ClusterVolume,
+  type Subvolume,
+} from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
-import type { Exchange } from './exchanges.ts';
+import { droppedAmong, type Exchange } from './exchanges.ts';
 import type { VolumeInCluster } from './policy-of.ts';
 import { broken, brokenIf, type Violation } from './violation.ts';
 
@@ -98,12 +104,17 @@ export function checkReplacedSpace(
   cluster: Cluster,
 ): Violation[] {
   const seen = sumOfSizes(volumes.map(({ space }) => space));
-  const after = sumOfSizes(volumes.map((volume) => sizeWithReplaced(steps, volume, cluster)));
+  const dropped = droppedAmong(
+    volumes.flatMap(({ subvolumes }) => subvolumes),
+    plan.steps,
+  );
+  const after = sumOfSizes(volumes.map((volume) => sizeWithReplaced(steps, dropped, volume, cluster)));
   if (seen !== null && after !== null) return checkSpace(plan, subject, seen, after);
   const count = volumes.reduce((sum, { volume }) => sum + volume.bricks.length, 0);
   const { before, after: stated } = plan;
-  const sentence = `${subject} has ${counted(count, 'brick')} now and afterwards, but the plan says ${before.bricks} now and ${stated.bricks} afterwards`;
-  return brokenIf(before.bricks !== count || stated.bricks !== count, 5, sentence);
+  const countAfter = count - dropped.flatMap(({ bricks }) => bricks).length;
+  const sentence = `${subject} has ${counted(count, 'brick')} now and ${countAfter} afterwards, but the plan says ${before.bricks} now and ${stated.bricks} afterwards`;
+  return brokenIf(before.bricks !== count || stated.bricks !== countAfter, 5, sentence);
 }
 
 /** Violations of the policy's limits by a volume of that size. */
@@ -135,15 +146,23 @@ export function filesystemOf({ host, path }: BrickName, cluster: Cluster): Files
   return slotAt(cluster, host, slotPathOf(path))?.filesystem ?? null;
 }
 
-/** The size of `volume` after the replacements in `steps`; null if its space is unknown. */
-function sizeWithReplaced(steps: readonly Exchange[], volume: ClusterVolume, cluster: Cluster): Size | null {
+/** The size of `volume` after the replacements in `steps` and without `dropped`; null if its space is unknown. */
+function sizeWithReplaced(
+  steps: readonly Exchange[],
+  dropped: readonly Subvolume[],
+  volume: ClusterVolume,
+  cluster: Cluster,
+): Size | null {
   const own = steps.filter(({ volumeId }) => volumeId === volume.volume.id);
   const news = new Map(own.map((step) => [brickSpec(step.old), placeOf(step.new)]));
   const sizeOf = ({ brick, sizeBytes }: ClusterBrick): number => {
     const replaced = news.get(brickSpec(brick));
     return (replaced === undefined ? sizeBytes : filesystemOf(replaced, cluster)?.sizeBytes) ?? 0;
   };
-  return volume.space && { ...volume.space, sizeBytes: sizeBy(volume, sizeOf) };
+  const subvolumes = volume.subvolumes.filter((each) => !dropped.includes(each));
+  const bricks = subvolumes.flatMap((each) => each.bricks).length;
+  const sizeBytes = sizeBy({ ...volume, subvolumes }, sizeOf);
+  return volume.space && { subvolumes: subvolumes.length, bricks, sizeBytes };
 }
 
 /** The sum of the sizes of several volumes; null if one is unknown. */

@@ -1,6 +1,7 @@
 // Finds which new brick replaces which old one in a plan, for single bricks and for whole subvolumes.
-import type { NewBrick } from '../../../shared/model/goal.ts';
+import type { BrickName, NewBrick } from '../../../shared/model/goal.ts';
 import type { Step, StepOf } from '../../../shared/model/step.ts';
+import { brickSpec, type Subvolume } from '../cluster/cluster.ts';
 
 export type Exchange = Pick<StepOf<'replace-brick'>, 'volumeId' | 'old' | 'new'>;
 
@@ -12,9 +13,26 @@ export function exchangesOf(steps: readonly Step[]): Exchange[] {
     if (step.kind === 'add-brick') added.set(step.volumeId, step.bricks);
     if (step.kind !== 'remove-brick-start') return [];
     const { volumeId, bricks } = step;
-    return (added.get(volumeId) ?? []).flatMap((brick, index) => {
+    const successors = added.get(volumeId) ?? [];
+    added.delete(volumeId);
+    return successors.flatMap((brick, index) => {
       const old = bricks[index];
       return old === undefined ? [] : [{ volumeId, old, new: brick }];
     });
   });
+}
+
+/** The bricks that `steps` replace or remove. */
+export function leavingBricks(steps: readonly Step[]): BrickName[] {
+  return steps.flatMap((step) => {
+    if (step.kind === 'replace-brick') return [step.old];
+    return step.kind === 'remove-brick-start' ? step.bricks : [];
+  });
+}
+
+/** Those of `subvolumes` that `steps` remove without a successor. */
+export function droppedAmong(subvolumes: readonly Subvolume[], steps: readonly Step[]): Subvolume[] {
+  const dropped = new Set(leavingBricks(steps).map(brickSpec));
+  for (const { old } of exchangesOf(steps)) dropped.delete(brickSpec(old));
+  return subvolumes.filter(({ bricks }) => bricks.some(({ brick }) => dropped.has(brickSpec(brick))));
 }

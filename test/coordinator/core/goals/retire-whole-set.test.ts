@@ -1,5 +1,5 @@
 // A live server whose bricks cannot be spared while others take their place: a new subvolume joins before the old one leaves.
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { approvePlan, checkPlan, startPlan } from '../../../../coordinator/core/decisions/approve-plan.ts';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
 import { hashPlan } from '../../../../coordinator/core/plans/hash-plan.ts';
@@ -134,25 +134,82 @@ test('a retirement that is cancelled during its second move stops that move and 
   expect(pool.orders.filter(({ step }) => step.kind === 'set-option')).toHaveLength(4);
 });
 
-test.each([
-  [0, false],
-  [6, true],
-])(
-  'after a retirement that was cancelled at turn %i, the next one warns of a second subvolume: %s',
-  (turns, isWarned) => {
-    const pool = createPool(poolOf(shapes['replica 2']!));
-    const plan = preview(pool.cluster).plan!;
-    pool.memory = {
-      ...pool.memory,
-      plans: new Map([[plan.id, startPlan(proposePlan(plan), 'ann', pool.now)]]),
-    };
+describe('a retirement that is repeated', () => {
+  type Pool = ReturnType<typeof createPool>;
+  const again = (pool: Pool) => preview(pool.cluster, { ...off, rest: { plans: pool.memory.plans } });
+  const addsBricks = (pool: Pool) => again(pool).plan?.steps.some(({ kind }) => kind === 'add-brick');
+
+  function start(pool: Pool): Plan {
+    const { plan, decision } = again(pool);
+    expect(decision).toMatchObject({ kind: 'proposed' });
+    pool.memory = { ...pool.memory, plans: new Map(pool.memory.plans).set(plan!.id, proposePlan(plan!)) };
+    const change = approvePlan(stateOf(pool, off), { ...plan!, who: 'ann' }, pool.now);
+    if (!change.ok) throw new Error(change.sentence);
+    pool.memory = { ...pool.memory, plans: new Map(pool.memory.plans).set(plan!.id, change.record) };
+    return plan!;
+  }
+
+  function cancelledAfter(turns: number, cluster = poolOf(shapes['replica 2']!)): Pool {
+    const pool = createPool(cluster);
+    start(pool);
     run(pool, turns);
     cancel(pool);
     expect(run(pool, 10).status).toBe('cancelled');
-    const { reasons } = preview(pool.cluster, { ...off, rest: { plans: pool.memory.plans } }).plan!;
-    expect(reasons.join().includes('first run: mortar shrink vol1 --subvolume 1')).toBe(isWarned);
-  },
-);
+    return pool;
+  }
+
+  const twoSets: ClusterSpec = {
+    servers: alikeServers(5, { b1: { freePercent: 70 }, b2: { freePercent: 70 }, b3: {}, b4: {} }),
+    volumes: {
+      vol1: { ...shapes['replica 2']!, bricks: [...bricksOn(2, 3), 'gluster3:b2/x', 'gluster4:b2/x'] },
+    },
+  };
+
+  test.each([
+    ...Object.entries(shapes).map(([name, volume]) => [name, poolOf(volume)] as const),
+    ['two subvolumes', twoSets] as const,
+  ])('ends with as many bricks as before the first attempt: %s', (_, cluster) => {
+    const count = cluster.volumes?.vol1?.bricks.length;
+    const pool = cancelledAfter(6, cluster);
+    const plan = start(pool);
+    expect(plan.reasons.join()).toMatch(/retire-gluster3-\S+ has already added a subvolume/);
+    expect(plan.after.bricks).toBe(count);
+    for (let turn = 0; turn < 60; turn += 1) {
+      run(pool, 1, 1000, off);
+      finishRebalances(pool);
+    }
+    expect(pool.memory.plans.get(plan.id)).toMatchObject({ status: 'done', message: null });
+    expect(pool.cluster.volumes.vol1?.bricks.length).toBe(count);
+    expect(pool.cluster.volumes.vol1?.bricks.join()).not.toContain('gluster3');
+  });
+
+  test('does not take an expansion onto the same places for its own subvolume', () => {
+    const pool = cancelledAfter(0);
+    pool.cluster.volumes.vol1!.bricks = cancelledAfter(6).cluster.volumes.vol1!.bricks;
+    expect(addsBricks(pool)).toBe(true);
+  });
+
+  test('adds another subvolume if the volume needs one by now, unless no slot is left', () => {
+    const pool = cancelledAfter(6);
+    const servers = Object.values(pool.cluster.servers);
+    for (const disks of servers) disks.b2 = { freePercent: 70 };
+    expect(addsBricks(pool)).toBe(true);
+    const used = pool.cluster.volumes.vol1!.bricks.join();
+    for (const [name, disks] of Object.entries(pool.cluster.servers))
+      if (!used.includes(`${name}:b2`)) disks.b2 = { freePercent: 5 };
+    expect(addsBricks(pool)).toBe(false);
+  });
+
+  test('is refused by the judge once the files no longer fit', () => {
+    const pool = cancelledAfter(6);
+    const { plan } = again(pool);
+    for (const disks of Object.values(pool.cluster.servers)) disks.b2 = { freePercent: 30 };
+    const view = viewCluster(buildState(pool.cluster), morning);
+    expect(checkPlan(plan!, view, () => defaultPolicy)).toEqual([
+      { law: 10, sentence: expect.stringContaining('subvolume 2 would have 0.0% free') },
+    ]);
+  });
+});
 
 test('the judge refuses a removal without a successor, a brick that is not looked through, and one that stays', () => {
   const cluster = poolOf(shapes['disperse 2+1']!);
