@@ -54,7 +54,10 @@ export async function isQuotaDaemonUp(edges: ProcessEdges): Promise<boolean | nu
  */
 export async function isHealDaemonUp(volume: string, edges: ProcessEdges): Promise<boolean | null> {
   const found = await readProcess(`shd/${volume}/${volume}-shd.pid`, edges);
-  return found && wordAfter(found.words, '--process-name') === 'glustershd';
+  if (found !== null) return wordAfter(found.words, '--process-name') === 'glustershd';
+  // glusterd deletes the pid file when it cannot restart the daemon, but keeps the directory.
+  const files = await edges.filesystem.readdir(join(edges.runDirectory, 'shd', volume)).catch(() => null);
+  return files === null ? null : false;
 }
 
 /** The PID in `pidFile` with its command line, which is empty if the process has ended; null if the file has no PID. */

@@ -284,10 +284,11 @@ test('a store that cannot be read is an error, and not "no bricks"', async () =>
   await expect(lookAtBricks(edges)).rejects.toMatchObject({ code: 'bad-output' });
 });
 
-test('a self-heal daemon is down only if it has left its pid file', async () => {
+test('a self-heal daemon is down only if it was once started', async () => {
   await startBrick(brick, 49_999);
   expect((await lookAtBricks(edges))[0]).not.toHaveProperty('isHealDaemonDown');
   mkdirSync(join(root, 'run/shd/rep'), { recursive: true });
+  expect(await lookAtBricks(edges)).toMatchObject([{ isHealDaemonDown: true }]);
   writeFileSync(join(root, 'run/shd/rep/rep-shd.pid'), `${process.pid}\n`);
   expect(await lookAtBricks(edges)).toMatchObject([{ isHealDaemonDown: true }]);
 });
