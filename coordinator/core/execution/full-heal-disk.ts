@@ -22,7 +22,7 @@ export function observeFullDisk(
   const wasFull = answering(seen(report.sections.filesystems) ?? []).some(
     (each) => each.mountPoint === filesystem.mountPoint && isFull(each),
   );
-  const sentence = `the disk of ${brickSpec(brick)} is full, so its heal is incomplete. Enlarge the disk, or delete files through a mount. GlusterFS may stop the brick, so then run: gluster volume start ${volume} force && gluster volume heal ${volume}`;
+  const sentence = `the disk of ${brickSpec(brick)} is full, so its heal is incomplete. Enlarge the disk, or delete files through a mount. GlusterFS may stop the brick, so then run: gluster volume start ${volume} force && sleep 10 && gluster volume heal ${volume}`;
   return wasFull && now - reportAt >= confirmMs ? failed(sentence) : running(sentence);
 }
 

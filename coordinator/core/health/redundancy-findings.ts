@@ -56,13 +56,14 @@ function findTogether(volume: Volume, { index, bricks }: Subvolume): Finding[] {
   return [makeFinding('copies-together', nameOf(volume, index), sentence, details)];
 }
 
-/** Only if all members are up: heals for an offline one must wait. A heal that belongs to a plan is monitored by that plan. */
+/** Only if all members are up: heals for an offline one must wait. A plan monitors its own heal, but cannot turn self-heal on. */
 function findHeals(state: State, whole: ClusterVolume): Finding[] {
   const { volume } = whole;
   if (volume.kind === 'distribute') return [];
   const waiting = backlogIn(whole);
-  if (waiting.length === 0 || isBeingChanged(state, volume)) return [];
-  const as = isHealingOff(volume) ? 'disabled' : undefined;
+  if (waiting.length === 0 || (isBeingChanged(state, volume) && !isHealingOff(volume))) return [];
+  const ofKind = volume.kind === 'disperse' ? 'dispersed' : undefined;
+  const as = isHealingOff(volume) ? 'disabled' : ofKind;
   return [
     makeFinding('heals-waiting', volume.name, `${volume.name} has pending heals on ${listBricks(waiting)}`, {
       as,

@@ -87,6 +87,9 @@ const rebalanceMeanwhile =
 const takeFromOthers =
   'Make sure that all other servers are online, then remove the configuration of the volume on SERVER. glusterd copies the configuration from the other servers again, and the bricks on SERVER stop for a moment. On SERVER: systemctl stop glusterd && mv /var/lib/glusterd/vols/VOLUME "$(mktemp -d)" && sed -i s/^state=.*/state=3/ /var/lib/glusterd/peers/* && systemctl start glusterd';
 
+const requestHeal =
+  'If a server has crashed or lost power, follow /usr/share/doc/mortar-cli/guide/missing-copies.md on the coordinator host. Otherwise, request a heal. If that fails because the self-heal daemon is not running, start it (gluster volume start VOLUME force) and try again. Run: gluster volume heal VOLUME';
+
 export const aboutVolumes = {
   'subvolume-down': {
     severity: 'critical',
@@ -100,12 +103,16 @@ export const aboutVolumes = {
     // Enough to heal what a server missed during a restart.
     graceMs: 15 * minuteMs,
     cause: 'A brick was down for a long time, its server lost power, or the self-heal daemon does not work.',
-    remedy:
-      'First, list the files in split-brain: gluster volume heal VOLUME info split-brain. For each, choose the copy to keep, such as the newest: gluster volume heal VOLUME split-brain latest-mtime FILE. If a server has crashed or lost power, follow /usr/share/doc/mortar-cli/guide/missing-copies.md on the coordinator host. Otherwise, start the self-heal daemon, which heals all other files. Run: gluster volume start VOLUME force',
+    remedy: `First, list the files in split-brain: gluster volume heal VOLUME info split-brain. Back up all their copies from the bricks, because the next command deletes the others, and for a directory also the files in them. Then choose the copy to keep, such as the newest: gluster volume heal VOLUME split-brain latest-mtime FILE. ${requestHeal}`,
     cases: {
+      dispersed: {
+        cause:
+          'A brick of a dispersed volume was down or did not respond, or the self-heal daemon does not work.',
+        remedy: requestHeal,
+      },
       disabled: {
         cause: 'The self-heal daemon is turned off for this volume.',
-        remedy: 'Turn it on. Run: gluster volume heal VOLUME enable',
+        remedy: 'Self-heal is turned off. Turn it on. Run: gluster volume heal VOLUME enable',
       },
     },
   },

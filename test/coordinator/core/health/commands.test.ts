@@ -107,6 +107,21 @@ test.each<[string, string, State, string | null]>([
   expect(said && `${said.where} ${said.text}`).toBe(command);
 });
 
+test.each([
+  [{ kind: 'replicate' }, true],
+  [{ kind: 'disperse', redundancy: 1 }, false],
+] as const)(
+  'pending heals are requested, and only replicas have commands for a split-brain: %j',
+  (shape, isNamed) => {
+    const { servers, volumes } = clusterWith();
+    const change = bricks('gluster1', { pendingHeals: 7, lingeringHeals: 7 });
+    const state = buildState({ servers, volumes: { vol1: { ...volumes.vol1!, ...shape } } }, { change });
+    const remedy = reconcile(state, morning).findings.find(({ code }) => code === 'heals-waiting')?.remedy;
+    expect(remedy).toMatch(/Run: gluster volume heal vol1$/);
+    expect(remedy?.includes('split-brain')).toBe(isNamed);
+  },
+);
+
 test('an edit that was put back asks for nothing', () => {
   const state = configured({ repaired: { at: morning - 60_000, difference: ['+ 10.9.9.9 x'] } });
   const { findings } = reconcile(state, morning);
