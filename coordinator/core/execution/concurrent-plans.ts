@@ -1,8 +1,10 @@
 // Which plans may be carried out at the same time. A pool makes one change at a time, but GlusterFS may move or heal the files of a volume for
-// days, and meanwhile another volume can run out of space or lose a brick. So a plan that only waits for such work, or for an operator, holds
-// back no plans of other volumes. A retirement moves the bricks of many volumes one after the other, so it does not hold back the expansion of
-// its own volumes either: it waits for that before it changes the volume again. Only a volume whose cluster.min-free-disk it has lowered has to
-// wait for it.
+// days, and meanwhile another volume can run out of space or lose a brick. So a plan that only waits for such work, for an operator or for an
+// obstacle to end, holds back no plans of other volumes.
+//
+// A retirement moves the bricks of many volumes one after the other, so it does not hold back the expansion of its own volumes either: it
+// waits for that before it changes the volume again. Only a volume whose cluster.min-free-disk it has lowered has to wait for it.
+import { minuteMs } from '../../../shared/lib/time.ts';
 import { concerns, volumeOf } from '../../../shared/model/goal.ts';
 import { type PlanRecord, stepsOf } from '../../../shared/model/plan.ts';
 import type { Step, StepKind } from '../../../shared/model/step.ts';
@@ -13,6 +15,9 @@ import { hasLoweredLimit } from '../plans/free-disk-limit.ts';
 import { runningPlans } from '../plans/stored-plans.ts';
 import { mayRunUntil } from './latest-possible-end.ts';
 import { ruleOf, waitsForWindow } from './step-rules.ts';
+
+/** A plan that cannot order its next step keeps its turn for this long, because most obstacles end with the next report. */
+const keepsTurnMs = minuteMs;
 
 /**
  * What operators have set for the cluster, and the plans that prevent a change of `volume`; null stands for a change that concerns no
@@ -44,6 +49,7 @@ export function isChangingPool(state: State, cluster: Cluster, record: PlanRecor
   const step = stepsOf(record)[at];
   if (step === undefined) return true;
   if (steps[at]?.status === 'ordered') return ruleOf(step).outcomeDone !== 'starts';
+  if (cluster.now - (steps[at]?.stalled?.since ?? cluster.now) >= keepsTurnMs) return false;
   const awaited = ruleOf(step).awaitsOperator?.(step, cluster) ?? null;
   return awaited === null && !waitsForWindow(step) && whyAfterOthers(state, record, at) === null;
 }

@@ -99,6 +99,23 @@ test('a paused plan does not hold back the end of another one', () => {
   expect([planOf(pool, 'vol1')?.status, planOf(pool, 'vol2')?.status]).toEqual(['done', 'paused']);
 });
 
+test('a plan that cannot continue gives way after a minute, and finishes later', () => {
+  const pool = createPool(twoVolumes(80));
+  pass(pool, 1);
+  pool.cluster.volumes.vol1!.status = 'stopped';
+  fill(pool, 'b3');
+  pass(pool, 50);
+  expect(planOf(pool, 'vol2')).toBeUndefined();
+  pass(pool, 30);
+  expect(pool.cluster.volumes.vol2?.bricks).toHaveLength(4);
+
+  pool.cluster.volumes.vol1!.status = 'started';
+  pass(pool, 10);
+  finishRebalances(pool);
+  pass(pool, 10);
+  expect([planOf(pool, 'vol1')?.status, planOf(pool, 'vol2')?.status]).toEqual(['done', 'done']);
+});
+
 test.each<[string, PlanRequest]>([
   ['another change of the same volume', { kind: 'grow', volume: 'vol1' as VolumeName }],
   ['a change of the pool itself', { kind: 'retire', server: 'gluster1' as ServerName }],
