@@ -116,15 +116,7 @@ export async function carryOut(
   wanted: object,
   limitMs = planLimitMs,
 ): Promise<Answer> {
-  // A recent change on a server may close a gate for a moment.
-  const id = await mortar.until(`${JSON.stringify(wanted)} to be approved`, async () => {
-    const { body } = await mortar.send('POST', path, { ...wanted, propose: true });
-    const proposed = body.proposed ?? null;
-    if (proposed === null) throw new MortarError('conflict', JSON.stringify(body));
-    const approval = await mortar.send('POST', `/v1/plans/${proposed.id}/approve`, { hash: proposed.hash });
-    if (approval.status !== 200) throw new MortarError('conflict', JSON.stringify(approval.body));
-    return proposed.id as string;
-  });
+  const id = await startPlan(mortar, path, wanted);
   let seen: Answer = null;
   const hasEnded = async () => {
     seen = await mortar.get(`/v1/plans/${id}`);
@@ -134,6 +126,19 @@ export async function carryOut(
   if (seen?.status === 'done') return seen;
   const steps = JSON.stringify(seen?.steps);
   throw new MortarError('conflict', `${id} is ${seen?.status}: ${seen?.message}: ${steps}`, { cause });
+}
+
+/** Proposes and approves a plan, and returns its id. */
+export function startPlan(mortar: MortarLab, path: string, wanted: object): Promise<string> {
+  // A recent change on a server may close a gate for a moment.
+  return mortar.until(`${JSON.stringify(wanted)} to be approved`, async () => {
+    const { body } = await mortar.send('POST', path, { ...wanted, propose: true });
+    const proposed = body.proposed ?? null;
+    if (proposed === null) throw new MortarError('conflict', JSON.stringify(body));
+    const approval = await mortar.send('POST', `/v1/plans/${proposed.id}/approve`, { hash: proposed.hash });
+    if (approval.status !== 200) throw new MortarError('conflict', JSON.stringify(approval.body));
+    return proposed.id as string;
+  });
 }
 
 async function prepareServers(

@@ -1,8 +1,9 @@
 // Retires a real server while a client keeps writing: its brick is replaced and healed, then the server leaves the pool.
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { describeLab } from './describe-lab.ts';
-import { carryOut, type MortarLab, startMortarLab, writerProgram } from './mortar.ts';
+import { carryOut, type MortarLab, startMortarLab, startPlan, writerProgram } from './mortar.ts';
 import { triedDistributions } from './tried-distributions.ts';
+import { unmount } from './unmount.ts';
 import { makeVolume, spaceOf } from './volume.ts';
 
 const mebibyte = 1024 ** 2;
@@ -76,6 +77,43 @@ describeLab('a live server with a brick that cannot be spared', () => {
     expect(plan.steps.map(({ step }: { step: { kind: string } }) => step.kind)).toContain('add-brick');
     expect(await first.sh('gluster pool list')).not.toContain(third.name);
     const verified = await first.sh(`${writerProgram} verify ${mountPoint} /var/tmp/list.jsonl`);
+    expect(JSON.parse(verified)).toMatchObject({ wrong: 0, examples: [] });
+  });
+
+  test('is retired at the second attempt, onto the subvolume that the first has added', async () => {
+    const [first, second] = [mortar.lab.server(1), mortar.lab.server(2)];
+    await first.sh(`${unmount('/mnt/vol1')}
+      gluster --mode=script volume stop vol1; gluster --mode=script volume delete vol1`);
+    await Promise.all(mortar.lab.servers.map((server) => server.sh('rm -rf /bricks/b?/vol1*')));
+    const { mountPoint } = await makeVolume([first, second], {
+      name: 'vol2',
+      shape: 'replica 2',
+      slot: '/bricks/b1',
+    });
+    await first.sh(`${writerProgram} write ${mountPoint} /var/tmp/second.jsonl ${10 * mebibyte} 1000000000`);
+    await mortar.until(
+      'the volume to be known',
+      async () => (await mortar.get('/v1/bricks')).items.length === 2,
+    );
+
+    const path = `/v1/servers/${second.name}/plans`;
+    const attempt = `/v1/plans/${await startPlan(mortar, path, { goal: 'retire' })}`;
+    await mortar.until('the new subvolume', async () => (await mortar.get('/v1/bricks')).items.length === 4);
+    await mortar.until(
+      'the cancellation',
+      async () => (await mortar.send('POST', `${attempt}/cancel`, {})).status === 200,
+    );
+    await mortar.until('the end of the plan', async () => (await mortar.get(attempt)).endedAt !== null);
+    // The new bricks can have pending heals, for which GlusterFS would wait ten minutes.
+    await mortar.until('the heals', async () => {
+      const pending = await first.sh('gluster volume heal vol2 && gluster volume heal vol2 info');
+      return pending.match(/entries: 0$/gm)?.length === 4;
+    });
+    await carryOut(mortar, path, { goal: 'retire' });
+
+    expect(await first.sh('gluster volume info vol2')).toContain('Number of Bricks: 1 x 2 = 2');
+    expect(await first.sh('gluster pool list')).not.toContain(second.name);
+    const verified = await first.sh(`${writerProgram} verify ${mountPoint} /var/tmp/second.jsonl`);
     expect(JSON.parse(verified)).toMatchObject({ wrong: 0, examples: [] });
   });
 });
