@@ -128,7 +128,8 @@ export class RefusedError extends MortarError {
   readonly reasons: readonly string[];
 
   constructor({ code, reasons }: { readonly code: ErrorCode; readonly reasons: readonly string[] }) {
-    super(code, reasons.join(' '));
+    // The first sentence often ends with the second.
+    super(code, reasons.filter((reason, index) => !reasons[index - 1]?.endsWith(reason)).join(' '));
     this.reasons = reasons;
   }
 }
