@@ -115,6 +115,8 @@ export const StepProgress = Type.Object({
   failedTasks: Type.Optional(Type.Integer({ minimum: 0 })),
   /** Whether the task of the newest order was seen in progress, so that it can only disappear if another program stops it. */
   hasBegun: Type.Optional(Type.Boolean()),
+  /** The ID of that task. */
+  taskId: Type.Optional(Nullable(Type.String({ maxLength: 64 }))),
   /** For completed file moves: the bytes moved by all servers. Missing if one of them did not report them. */
   movedBytes: Type.Optional(Type.Integer({ minimum: 0 })),
   /** The earliest time for the next attempt. */

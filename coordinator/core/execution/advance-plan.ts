@@ -5,26 +5,22 @@
 import type { Order } from '../../../shared/model/order.ts';
 import { type PlanRecord, type StepProgress, stepsOf } from '../../../shared/model/plan.ts';
 import type { Step } from '../../../shared/model/step.ts';
-import { type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
+import type { Cluster } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
-import { freshReportsOf } from '../cluster/volume-reports.ts';
-import { allowOption } from '../membership/allow-list.ts';
-import { withPresentAccess } from '../membership/share-access.ts';
 import { movesFiles } from '../plans/check-move.ts';
 import { hasLoweredLimit } from '../plans/free-disk-limit.ts';
 import { isOfSession } from '../plans/session-steps.ts';
-import { withAddedBricks } from './added-bricks.ts';
 import { nextTransition, whilePaused } from './advance-step.ts';
 import { whyAfterOthers } from './concurrent-plans.ts';
-import { isForgotten } from './heal-rule.ts';
 import { mayRunUntil, progressNow } from './latest-possible-end.ts';
 import { whyCheckLimitReached, withChecksRedone } from './outdated-checks.ts';
 import { orderNextDirectories, withDirectoryOutcomes } from './parallel-directories.ts';
 import { whyPaused } from './pause-plan.ts';
 import { withTimeout } from './retry-and-timeout.ts';
+import { stepAsOrdered } from './step-as-ordered.ts';
 import { awaitingRetry, giveOrder, withRedone, withStep } from './step-progress.ts';
 import { beginStop, stepsToStop, waitForNews, withFailedStop, withQuiet } from './stop-plan.ts';
-import { filesMoved } from './volume-task.ts';
+import { filesMoved, taskOn } from './volume-task.ts';
 
 export interface Advance {
   /** The same object when nothing has changed. */
@@ -57,8 +53,7 @@ function advanceInSequence(state: State, cluster: Cluster, record: PlanRecord, n
     if (index < first || stored === undefined || stored.status === 'done') continue;
     if (isStopping && stored.status === 'failed') continue;
     const progress = progressNow(stored, state, now);
-    const known = withAddedBricks(stepAsOrdered(planned, progress, cluster), record, state, cluster);
-    const step = withAccess(known, record, cluster);
+    const step = stepAsOrdered(planned, progress, record, state, cluster);
     const hold = paused ?? whyAfterOthers(state, record, index);
     const isLimitLowered = hasLoweredLimit(current);
     const next =
@@ -109,7 +104,10 @@ function advanceInSequence(state: State, cluster: Cluster, record: PlanRecord, n
       }
       case 'watch': {
         const { message, hasBegun } = transition;
-        const watched = withStep(current, index, { message, ...(hasBegun && { hasBegun }) });
+        const watched = withStep(current, index, {
+          message,
+          ...(hasBegun && !progress.hasBegun && begunTask(step, cluster)),
+        });
         return { record: watched, orders: [], wakeAt: null };
       }
       case 'wait': {
@@ -125,6 +123,11 @@ function advanceInSequence(state: State, cluster: Cluster, record: PlanRecord, n
 
 function withFailure(record: PlanRecord, index: number, message: string, now: number): PlanRecord {
   return withStep(record, index, { status: 'failed', endedAt: now, message });
+}
+
+/** The note that the work of `step` was seen in progress. */
+function begunTask(step: Step, cluster: Cluster): Partial<StepProgress> {
+  return { hasBegun: true, ...('taskIdBefore' in step && { taskId: taskOn(step, cluster) }) };
 }
 
 /** The bytes that a finished move of files has moved. The servers lose this figure when the volume's next task starts. */
@@ -147,40 +150,4 @@ function stopAfterFailure(state: State, record: PlanRecord, sentence: string, no
 function end(state: State, record: PlanRecord, ended: PlanRecord, now: number): Advance {
   const wakeAt = mayRunUntil(state, record.steps, now);
   return { record: wakeAt === null ? { ...ended, endedAt: now } : record, orders: [], wakeAt };
-}
-
-/**
- * Completes a step with what was unknown when its plan was written, as reported now: the UUID of the probed glusterd, the id of the new volume,
- * and whether Gluster has forgotten a heal. `taskIdBefore` is the task that its server shows now, because an operator may have rebalanced the
- * volume since; after the first order it is the one recorded then.
- */
-function stepAsOrdered(step: Step, progress: StepProgress, cluster: Cluster): Step {
-  if (step.kind === 'probe-peer' && step.peer === null) {
-    return { ...step, peer: serverNamed(cluster, step.name)?.gluster?.uuid ?? null };
-  }
-  if ((step.kind === 'start-volume' || step.kind === 'set-option') && step.volumeId === null) {
-    const volumes = serverNamed(cluster, step.server)?.gluster?.volumes;
-    return { ...step, volumeId: volumes?.find(({ name }) => name === step.volume)?.id ?? null };
-  }
-  if (step.kind === 'heal') {
-    return { ...step, beginsAnew: progress.attempts === 0 || isForgotten(step, cluster, progress) };
-  }
-  if (!('taskIdBefore' in step)) return step;
-  if (progress.attempts === 0) return { ...step, taskIdBefore: taskOn(step, cluster) };
-  // Plans that an earlier version of Mortar began have it in the plan.
-  return { ...step, taskIdBefore: progress.taskIdBefore ?? step.taskIdBefore };
-}
-
-/** The clients of shares are part of an option with others, which may have changed since the plan was written. */
-function withAccess(step: Step, { plan }: PlanRecord, cluster: Cluster): Step {
-  if (step.kind !== 'set-option' || step.option !== allowOption || plan.goal.kind !== 'set-shares')
-    return step;
-  const volume = volumeById(cluster, plan.goal.volumeId);
-  return volume === undefined ? step : { ...step, value: withPresentAccess(cluster, volume, step.value) };
-}
-
-function taskOn(step: Extract<Step, { taskIdBefore: unknown }>, cluster: Cluster): string | null {
-  const volume = volumeById(cluster, step.volumeId);
-  const reports = volume === undefined ? [] : freshReportsOf(cluster.servers, volume.volume);
-  return reports.find(({ server }) => server.name === step.server)?.volume.rebalance.taskId ?? null;
 }

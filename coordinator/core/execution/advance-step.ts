@@ -17,7 +17,7 @@ import { ruleOf, waitsForWindow } from './step-rules.ts';
 interface StepInput<K extends StepKind> {
   readonly state: State;
   readonly cluster: Cluster;
-  /** As it is ordered (`stepAsOrdered` in advance-plan.ts). */
+  /** As it is ordered (step-as-ordered.ts). */
   readonly step: StepOf<K>;
   readonly progress: StepProgress;
   /** ms since 1970. */

@@ -4,19 +4,21 @@
 
 import { minuteMs } from '../../../shared/lib/time.ts';
 import { estimateFiles, lingeringMs } from '../../../shared/model/brick.ts';
+import { isSameBrick } from '../../../shared/model/goal.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { StepProgress } from '../../../shared/model/plan.ts';
 import type { StepOf } from '../../../shared/model/step.ts';
-import type { VolumeKind } from '../../../shared/model/volume.ts';
+import type { Volume } from '../../../shared/model/volume.ts';
 import { brickSpec, type Cluster, type ClusterBrick, serverNamed, volumeById } from '../cluster/cluster.ts';
-import { ageOf } from '../cluster/server-clock.ts';
+import { ageOf, changesSeenAt } from '../cluster/server-clock.ts';
 import { listBricks } from '../cluster/wording.ts';
 import { unhealed } from '../gates/heal-backlog.ts';
 import { type BrickInSet, findBrick } from '../membership/brick-in-set.ts';
-import { lastCounted } from '../membership/unfilled-bricks.ts';
+import { whyHealingOff } from '../membership/heal-daemons.ts';
+import { holdsUnderHalf, lastCounted } from '../membership/unfilled-bricks.ts';
 import { observeFullDisk } from './full-heal-disk.ts';
 import { latestPossibleEnd } from './latest-possible-end.ts';
-import { running, type StepObservation, type StepRule, unknown, type WorkDone } from './step-rule.ts';
+import { failed, running, type StepObservation, type StepRule, unknown, type WorkDone } from './step-rule.ts';
 
 type Heal = StepOf<'heal'>;
 
@@ -44,8 +46,10 @@ export const healRule: StepRule<'heal'> = {
   observe(step, cluster, progress) {
     const set = findSet(step, cluster);
     const spec = brickSpec(step.brick);
-    if (set === undefined) return unknown(`no server knows ${spec}`);
-    const { member, others, bricks } = set;
+    if (set === undefined) return observeMissing(step, cluster, progress);
+    const { volume, member, others, bricks } = set;
+    if (volume.status === 'stopped')
+      return unknown(`${volume.name} is stopped. To continue the heal: gluster volume start ${volume.name}`);
     // The order that restarts the heal was cut off half-way: the next one starts the brick.
     if (progress.orderedAt !== null && others.every(isSeenUp) && isDown(member))
       return observeFullDisk(step, member, cluster.now) ?? { kind: 'absent' };
@@ -65,7 +69,8 @@ export const healRule: StepRule<'heal'> = {
     const isOld = (each: ClusterBrick) => bricksSeenAt(each) <= since || bricksSeenAt(each) < least;
     if (bricks.some(isOld)) return running(`waiting for new reports about the subvolume of ${spec}`);
     const observed = lookAtSet(spec, set, since);
-    return observed.kind === 'running' ? (observeFullDisk(step, member, cluster.now) ?? observed) : observed;
+    if (observed.kind !== 'running') return observed;
+    return observeFullDisk(step, member, cluster.now) ?? running(whyHealingOff(volume) ?? observed.sentence);
   },
 
   witnesses: (step, cluster) => findSet(step, cluster)?.bricks.flatMap(({ server }) => server ?? []) ?? [],
@@ -79,9 +84,9 @@ export const healRule: StepRule<'heal'> = {
  */
 function repeatAfterMs(step: Heal, cluster: Cluster, progress: StepProgress): number {
   const { reminders = 0 } = progress;
-  const isRestart = isForgotten(step, cluster, progress);
+  const isRestart = restartsHeal(step, cluster, progress);
   const afterFullHealMs = reminders < mostFullReminders ? minuteMs * 2 ** reminders : Infinity;
-  if (findSet(step, cluster)?.kind === 'disperse') return afterFullHealMs;
+  if (findSet(step, cluster)?.volume.kind === 'disperse') return afterFullHealMs;
   // A paused heal continues without a reminder. Only a forgotten one is worth the risk of another full heal.
   if (startsFullHeal(cluster, step.server)) return isRestart ? afterFullHealMs : Infinity;
   if (reminders >= mostIndexReminders) return Infinity;
@@ -94,7 +99,7 @@ export function startsFullHeal(cluster: Cluster, server: ServerName): boolean {
 }
 
 interface HealedSet extends BrickInSet {
-  readonly kind: VolumeKind;
+  readonly volume: Volume;
   /** The healed brick, then the others. */
   readonly bricks: readonly ClusterBrick[];
 }
@@ -102,7 +107,23 @@ interface HealedSet extends BrickInSet {
 function findSet(step: Heal, cluster: Cluster): HealedSet | undefined {
   const volume = volumeById(cluster, step.volumeId);
   const found = volume && findBrick(volume, step.brick);
-  return volume && found && { ...found, kind: volume.volume.kind, bricks: [found.member, ...found.others] };
+  return volume && found && { ...found, volume: volume.volume, bricks: [found.member, ...found.others] };
+}
+
+/** Only a report from after the step began counts, because a cached one may be older than the replacement. */
+function observeMissing(
+  step: Heal,
+  cluster: Cluster,
+  { firstOrderedAt, stalled }: StepProgress,
+): StepObservation {
+  const spec = brickSpec(step.brick);
+  const server = serverNamed(cluster, step.server);
+  const bricks = server?.gluster?.volumes.find(({ id }) => id === step.volumeId)?.bricks;
+  const isNew =
+    server?.isFresh === true && changesSeenAt(server.state) > (firstOrderedAt ?? stalled?.since ?? Infinity);
+  return isNew && bricks?.some((brick) => isSameBrick(brick, step.brick)) === false
+    ? failed(`${spec} was removed from ${step.volume} by another operator or program`)
+    : unknown(`no server knows ${spec}`);
 }
 
 function isSeenUp(member: ClusterBrick): boolean {
@@ -111,10 +132,10 @@ function isSeenUp(member: ClusterBrick): boolean {
 
 function lookAtSet(
   spec: string,
-  { kind, member, others, bricks }: HealedSet,
+  { volume, member, others, bricks }: HealedSet,
   since: number,
 ): StepObservation {
-  if (unhealed(kind, bricks).length > 0) return running(`${spec} is being healed`);
+  if (unhealed(volume.kind, bricks).length > 0) return running(`${spec} is being healed`);
   // Pending heals and files in flight look the same until `lingeringMs` have passed, so until then no marks may be left at all.
   const isEarly = bricks.some((each) => bricksSeenAt(each) <= since + lingeringMs);
   if (isEarly && bricks.some(({ seen }) => seen?.pendingHeals !== 0))
@@ -153,13 +174,27 @@ function workDone(step: Heal, cluster: Cluster): WorkDone | null {
 }
 
 /**
+ * Whether the next order restarts the heal, which takes the new brick offline and marks it as outdated. The first order does so as a
+ * precaution. But it can come hours after the replacement, when the brick is healed or has data that the others lack.
+ */
+export function restartsHeal(step: Heal, cluster: Cluster, progress: StepProgress): boolean {
+  const set = findSet(step, cluster);
+  if (set === undefined) return false;
+  const { member, others } = set;
+  if (others.some((other) => holdsUnderHalf(other, member))) return false;
+  if (progress.attempts > 0) return isForgotten(step, cluster, progress);
+  const isFilled = member.seen?.isRootDirty === false && !others.some((other) => holdsLess(member, other));
+  return !isFilled && member.seen?.pendingHeals === 0;
+}
+
+/**
  * Whether Gluster has forgotten the heal: the root directory of the new brick is still waiting for its content, and no other brick has a mark
  * that would start the heal. On real servers this happened to two of four replacements of a live brick right after the start of its volume.
  *
- * Uses only what was reported for the whole set since the heal was ordered; false if a report is missing or something is unknown. Every
- * heal begins with the fix (agent/privileged/verbs/heal.ts), but the order may have been cut off, or the mark lost again.
+ * Uses only what was reported for the whole set since the heal was ordered; false if a report is missing or something is unknown. A
+ * heal usually begins with the fix (agent/privileged/verbs/heal.ts), but the order may have been cut off, or the mark lost again.
  */
-export function isForgotten(step: Heal, cluster: Cluster, { orderedAt }: StepProgress): boolean {
+function isForgotten(step: Heal, cluster: Cluster, { orderedAt }: StepProgress): boolean {
   const set = findSet(step, cluster);
   if (set === undefined || orderedAt === null) return false;
   const { member, others, bricks } = set;

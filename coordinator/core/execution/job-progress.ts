@@ -1,6 +1,6 @@
 // The progress of a plan's long work: how much was moved or healed, the average speed and the time left. It is computed from the newest
 // reports and the time of the first order. Nothing is stored, so a restarted coordinator returns the same.
-import { type Plan, type PlanRecord, stepsOf } from '../../../shared/model/plan.ts';
+import { isUnderWay, type Plan, type PlanRecord, stepsOf } from '../../../shared/model/plan.ts';
 import type { Step } from '../../../shared/model/step.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { WorkDone } from './step-rule.ts';
@@ -19,6 +19,7 @@ export interface JobProgress extends WorkDone {
 }
 
 export function progressOf(record: PlanRecord, cluster: Cluster): JobProgress | null {
+  if (!isUnderWay(record.status)) return null;
   for (const [stepIndex, step] of stepsOf(record).entries()) {
     const progress = record.steps[stepIndex];
     const startedAt = progress?.firstOrderedAt ?? progress?.orderedAt ?? null;

@@ -1,5 +1,6 @@
 // The rebalance or removal that a step has started: its ID, and the files and bytes that it has moved.
 import { type BrickName, isSameBrick } from '../../../shared/model/goal.ts';
+import type { StepProgress } from '../../../shared/model/plan.ts';
 import type { StepOf } from '../../../shared/model/step.ts';
 import { type Cluster, volumeById } from '../cluster/cluster.ts';
 import { freshReportsOf, type VolumeReport } from '../cluster/volume-reports.ts';
@@ -48,4 +49,16 @@ function sumOf(values: readonly (number | null)[]): number | null {
   return values.length === 0 || known.length < values.length
     ? null
     : known.reduce((sum, value) => sum + value, 0);
+}
+
+/** The ID of the task that the step's server shows now. */
+export function taskOn(step: Pick<TaskStep, 'server' | 'volumeId'>, cluster: Cluster): string | null {
+  const volume = volumeById(cluster, step.volumeId);
+  const reports = volume === undefined ? [] : freshReportsOf(cluster.servers, volume.volume);
+  return reports.find(({ server }) => server.name === step.server)?.volume.rebalance.taskId ?? null;
+}
+
+/** Whether the task `id` is known not to be the one that the step has started. */
+export function isForeignTask(id: string | null, { hasBegun, taskId }: StepProgress): boolean {
+  return id !== null && hasBegun === true && taskId != null && taskId !== id;
 }

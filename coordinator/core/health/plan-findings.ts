@@ -1,7 +1,8 @@
 // Findings about plans: the last plan of a volume failed recently, a freeze blocks all plans, or too many proposals wait for a decision.
 import { dayMs } from '../../../shared/lib/time.ts';
 import type { Finding } from '../../../shared/model/finding.ts';
-import { isUnderWay } from '../../../shared/model/plan.ts';
+import { isSameBrick } from '../../../shared/model/goal.ts';
+import { isUnderWay, type PlanRecord } from '../../../shared/model/plan.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
 import { brickSpec, type Cluster } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
@@ -29,9 +30,18 @@ function findFailed(state: State, volume: Volume, now: number): Finding[] {
     .sort((a, b) => (b.endedAt ?? 0) - (a.endedAt ?? 0));
   if (last?.status !== 'failed' || now - (last.endedAt ?? 0) > dayMs) return [];
   const sentence = `${last.plan.id} failed: ${last.message ?? 'unknown reason'}`;
-  const step = last.plan.steps[last.steps.findIndex(({ status }) => status === 'failed')];
-  const as = step?.kind === 'check-emptied' && step.isRemoved ? 'after-removal' : undefined;
+  const as = hasUnsearchedBricks(last, volume) ? 'after-removal' : undefined;
   return [makeFinding('plan-failed', volume.name, sentence, { as, PLAN: last.plan.id })];
+}
+
+/** Whether bricks have left `volume`, also by an operator's command, without a successful search for files afterwards. */
+function hasUnsearchedBricks({ plan, steps }: PlanRecord, volume: Volume): boolean {
+  return plan.steps.some((step, index) => {
+    if (step.kind !== 'check-emptied' || step.volumeId !== volume.id || steps[index]?.status === 'done')
+      return false;
+    const removal = plan.steps.slice(0, index).findLast((each) => each.kind === 'remove-brick-start');
+    return removal?.bricks.every((old) => !volume.bricks.some((brick) => isSameBrick(brick, old)));
+  });
 }
 
 /** Whether a plan is changing the volume. That plan monitors what would otherwise be a finding. */

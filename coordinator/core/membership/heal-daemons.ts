@@ -19,11 +19,18 @@ export function describeDaemonsDown({ name }: Volume, bricks: readonly ClusterBr
   return `the self-heal daemon of ${name} is down on ${listNames([...servers])}`;
 }
 
+export function whyHealingOff(volume: Volume): string | null {
+  const { name } = volume;
+  return isHealingOff(volume)
+    ? `self-heal is turned off for ${name}, so the new brick would stay empty. To turn it on: gluster volume heal ${name} enable`
+    : null;
+}
+
 /** Why a new brick would not be healed from `sources`, in one sentence; null if it would. */
 export function whyNotHealed(volume: Volume, sources: readonly ClusterBrick[]): string | null {
   const { name } = volume;
-  if (isHealingOff(volume))
-    return `self-heal is turned off for ${name}, so the new brick would stay empty. To turn it on: gluster volume heal ${name} enable`;
+  const off = whyHealingOff(volume);
+  if (off !== null) return off;
   const without = sources.filter(lacksHealDaemon);
   if (without.length === 0) return null;
   return `${describeDaemonsDown(volume, without)}, so the new brick could stay empty. To start it: gluster volume start ${name} force`;

@@ -31,7 +31,12 @@ function under(step: object): PlanRecord {
     orderedAt: morning - 50_000,
     firstOrderedAt: morning - 100_000,
   };
-  return { ...record, plan: { ...record.plan, steps: [{ ...of, ...step } as Step] }, steps: [progress] };
+  return {
+    ...record,
+    status: 'running',
+    plan: { ...record.plan, steps: [{ ...of, ...step } as Step] },
+    steps: [progress],
+  };
 }
 function progress(step: object, cluster: ClusterSpec, spec: StateSpec = {}) {
   return progressOf(under(step), viewCluster(buildState(cluster, spec), morning));

@@ -38,10 +38,12 @@ test.each<[string, ClusterSpec, PolicyChange]>([
   ['a limit', cluster(12), limited({ maxBricks: 2 })],
   ['a missing slot', cluster(12, { b2: noSpare }), {}],
 ])(
-  'with mode=off the proposal stays, and the finding names %s instead of the approval',
+  'with mode=off a requested proposal stays, and the finding names %s instead of the approval',
   (_, after, policy) => {
     const proposed = reconcile(buildState(cluster(12), { policies: { vol1: {} } }), morning).plans;
-    const rest = { plans: new Map(proposed.map((record) => [record.plan.id, record])) };
+    const rest = {
+      plans: new Map(proposed.map((record) => [record.plan.id, { ...record, askedBy: 'ann' }])),
+    };
     const state = buildState(after, { policies: { vol1: { ...policy, mode: 'off' } }, rest });
     const low = reconcile(state, morning).findings.find(({ code }) => code === 'volume-low-on-space');
     expect(low?.sentence).toContain('and cannot be changed now: ');

@@ -1,0 +1,58 @@
+// Completes a step with what was unknown when its plan was written.
+import type { PlanRecord, StepProgress } from '../../../shared/model/plan.ts';
+import type { Step, StepOf } from '../../../shared/model/step.ts';
+import { type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
+import type { State } from '../cluster/state.ts';
+import { allowOption } from '../membership/allow-list.ts';
+import { withPresentAccess } from '../membership/share-access.ts';
+import { withAddedBricks } from './added-bricks.ts';
+import { restartsHeal } from './heal-rule.ts';
+import { isForeignTask, taskOn } from './volume-task.ts';
+
+/** The step `planned` of `record`, as it would be ordered now. */
+export function stepAsOrdered(
+  planned: Step,
+  progress: StepProgress,
+  record: PlanRecord,
+  state: State,
+  cluster: Cluster,
+): Step {
+  if (planned.kind === 'rebalance-stop') return sparingForeignTask(planned, record, cluster);
+  const step = withAddedBricks(withReported(planned, progress, cluster), record, state, cluster);
+  return withAccess(step, record, cluster);
+}
+
+/**
+ * Adds the UUID of the probed glusterd, the id of the new volume, or whether a heal is restarted. `taskIdBefore` is the task that its server
+ * shows now, because an operator may have rebalanced the volume since; after the first order it is the one recorded then.
+ */
+function withReported(step: Step, progress: StepProgress, cluster: Cluster): Step {
+  if (step.kind === 'probe-peer' && step.peer === null) {
+    return { ...step, peer: serverNamed(cluster, step.name)?.gluster?.uuid ?? null };
+  }
+  if ((step.kind === 'start-volume' || step.kind === 'set-option') && step.volumeId === null) {
+    const volumes = serverNamed(cluster, step.server)?.gluster?.volumes;
+    return { ...step, volumeId: volumes?.find(({ name }) => name === step.volume)?.id ?? null };
+  }
+  if (step.kind === 'heal') {
+    return { ...step, beginsAnew: restartsHeal(step, cluster, progress) };
+  }
+  if (!('taskIdBefore' in step)) return step;
+  if (progress.attempts === 0) return { ...step, taskIdBefore: taskOn(step, cluster) };
+  // Plans that an earlier version of Mortar began have it in the plan.
+  return { ...step, taskIdBefore: progress.taskIdBefore ?? step.taskIdBefore };
+}
+
+/** The clients of shares are part of an option with others, which may have changed since the plan was written. */
+function withAccess(step: Step, { plan }: PlanRecord, cluster: Cluster): Step {
+  if (step.kind !== 'set-option' || step.option !== allowOption || plan.goal.kind !== 'set-shares')
+    return step;
+  const volume = volumeById(cluster, plan.goal.volumeId);
+  return volume === undefined ? step : { ...step, value: withPresentAccess(cluster, volume, step.value) };
+}
+
+function sparingForeignTask(step: StepOf<'rebalance-stop'>, { steps }: PlanRecord, cluster: Cluster): Step {
+  const task = taskOn(step, cluster);
+  const isForeign = steps.some((progress) => progress.status !== 'done' && isForeignTask(task, progress));
+  return isForeign ? { ...step, sparedTaskId: task } : step;
+}

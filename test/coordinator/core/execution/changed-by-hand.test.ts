@@ -1,0 +1,96 @@
+// An operator types gluster commands while a plan is in progress.
+import { describe, expect, test } from 'vitest';
+import { progressOf } from '../../../../coordinator/core/execution/job-progress.ts';
+import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
+import type { StateSpec } from '../../../support/cluster-builder.ts';
+import { fixLayout, poolAt } from '../../../support/plan-in-flight.ts';
+import { cancel, ordered, removalApproved } from '../../../support/removal-in-flight.ts';
+import { bricksOn, quiet } from '../../../support/replacement-cases.ts';
+import { half, holding, run, started } from '../../../support/running-replacement.ts';
+import { activate, answer, type SimulatedPool, stateOf } from '../../../support/simulated-pool.ts';
+
+const remedyOf = (pool: SimulatedPool, code: string, spec: StateSpec = {}) =>
+  activate(pool, { ...quiet, ...spec }).findings.find((finding) => finding.code === code)?.remedy;
+
+describe('a replacement', () => {
+  function healing(): SimulatedPool {
+    const pool = started();
+    run(pool, 5, half);
+    return pool;
+  }
+
+  test.each<[string, StateSpec, boolean]>([
+    ['is still empty', bricksOn('gluster3', { isRootDirty: true }), true],
+    ['is healed', bricksOn('gluster3', { isRootDirty: false }), false],
+    ['has data that another lacks', bricksOn('gluster3', { isRootDirty: true, pendingHeals: 3 }), false],
+    ['is fuller than another', holding({ gluster1: [2], gluster2: [40], gluster3: [20] }), false],
+  ])('restarts the new brick only if it can be spared: it %s', (_, spec, beginsAnew) => {
+    const pool = started();
+    run(pool, 2);
+    run(pool, 3, spec);
+    expect(pool.orders[2]?.step).toMatchObject({ kind: 'heal', beginsAnew });
+  });
+
+  test('fails if its new brick is replaced', () => {
+    const pool = healing();
+    pool.cluster.volumes.vol1!.bricks[2] = 'gluster3:b2/by-hand';
+    expect(run(pool, 10, half)).toMatchObject({
+      status: 'failed',
+      message: 'gluster3:/bricks/b2/vol1-1 was removed from vol1 by another operator or program',
+    });
+  });
+
+  test('says that self-heal was turned off', () => {
+    const pool = healing();
+    pool.cluster.volumes.vol1!.options = { 'cluster.self-heal-daemon': 'off' };
+    const pending = bricksOn('gluster1', { pendingHeals: 5 });
+    expect(run(pool, 2, pending).steps[2]?.message).toContain('gluster volume heal vol1 enable');
+    expect(remedyOf(pool, 'heals-waiting', pending)).toContain('gluster volume heal vol1 enable');
+  });
+
+  test('says that the volume was stopped', () => {
+    const pool = started();
+    run(pool, 2);
+    pool.cluster.volumes.vol1!.status = 'stopped';
+    expect(run(pool, 2).steps[2]?.message).toContain('gluster volume start vol1');
+  });
+
+  test('shows no progress once it is cancelled', () => {
+    const pool = healing();
+    cancel(pool);
+    expect(progressOf(run(pool, 2, half), viewCluster(stateOf(pool, half), pool.now))).toBeNull();
+  });
+});
+
+describe('a task that has taken the place of ours', () => {
+  function replacedBy(status: 'started' | 'completed'): SimulatedPool {
+    const { pool } = poolAt(fixLayout);
+    answer(pool, 'done');
+    pool.cluster.volumes.vol1!.rebalance = { taskId: 'ours', status: 'started' };
+    run(pool, 2);
+    pool.cluster.volumes.vol1!.rebalance = { taskId: 'theirs', status };
+    return pool;
+  }
+
+  test.each(['started', 'completed'] as const)('fails the plan if it has %s', (status) => {
+    const pool = replacedBy(status);
+    expect(run(pool, 5)).toMatchObject({ status: 'failed', message: expect.stringContaining('a new task') });
+    expect(ordered(pool)).not.toContain('rebalance-stop');
+  });
+
+  test('continues if the plan is cancelled', () => {
+    const pool = replacedBy('started');
+    cancel(pool);
+    expect(run(pool, 5).status).toBe('cancelled');
+    expect(ordered(pool)).not.toContain('rebalance-stop');
+  });
+});
+
+test('bricks that were removed by force must not be wiped', () => {
+  const pool = removalApproved();
+  run(pool, 2);
+  pool.interfere = () => 'failed';
+  pool.cluster.volumes.vol1!.bricks.length = 2;
+  expect(run(pool, 10).status).toBe('failed');
+  expect(remedyOf(pool, 'plan-failed')).toContain('do not wipe the removed bricks');
+});
