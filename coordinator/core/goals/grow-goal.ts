@@ -1,6 +1,6 @@
 // The rule of the goal that expands a volume. The decision when to expand is in core/growth.
 import type { Space } from '../../../shared/model/plan.ts';
-import { policyObstacles } from '../../../shared/model/policy.ts';
+import { type Policy, policyObstacles } from '../../../shared/model/policy.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { noSuchVolume } from '../cluster/unknown-names.ts';
@@ -57,8 +57,23 @@ function whyUnwanted(context: VolumeContext, space: Space): string | null {
   const { cluster, volume, policy } = context;
   const { name } = volume.volume;
   if (policy.mode === 'off') return `expansion of ${name} is disabled by its policy (mode=off)`;
-  const isCrossed = judgeTrigger(context, cluster.now).kind !== 'above';
-  return isCrossed || !hasTarget(space, policy)
+  if (!hasTarget(space, policy)) return null;
+  const isNear = judgeTrigger({ ...context, policy: withMargins(policy) }, cluster.now).kind !== 'above';
+  return isNear
     ? null
     : `${name} has ${inPercent(freePercentOf(space))} free by now, and ${describeTarget(policy)}`;
+}
+
+/** Without margins, a volume at a threshold would get a new proposal again and again. For the share of free space, the target is the margin. */
+function withMargins(policy: Policy): Policy {
+  const { level, forecast } = policy;
+  return {
+    ...policy,
+    level: {
+      ...level,
+      freeBytes: level.freeBytes && 2 * level.freeBytes,
+      freeInodesPercent: 2 * level.freeInodesPercent,
+    },
+    forecast: forecast && { ...forecast, leadTimeHours: 2 * forecast.leadTimeHours },
+  };
 }

@@ -119,6 +119,16 @@ describe('a volume in mode plan', () => {
     },
   );
 
+  test('keeps its proposal while its free inodes are near their threshold', () => {
+    const pool = createPool(cluster);
+    const changes = [9.9, 10.1, 9.9, 25].map((freeInodesPercent) => {
+      for (const server of Object.values(pool.cluster.servers))
+        server.b1 = { freePercent: 70, freeInodesPercent };
+      return activate(pool, { policies }).plans.map(({ status }) => status);
+    });
+    expect(changes).toEqual([['proposed'], [], [], ['cancelled']]);
+  });
+
   test('loses its proposal when the volume is gone', () => {
     const pool = createPool(cluster);
     activate(pool, { policies });
