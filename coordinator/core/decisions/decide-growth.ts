@@ -26,11 +26,15 @@ export function decideGrowth(
   volume: ClusterVolume,
   isExplained = true,
 ): GrowthConclusion {
-  return decideAsked(askAbout(state, volume, cluster.now), cluster, isExplained);
+  return decideEvaluated(askAbout(state, volume, cluster.now), cluster, isExplained);
 }
 
 /** The same for a volume whose thresholds are already evaluated. */
-export function decideAsked(own: VolumeQuestion, cluster: Cluster, isExplained: boolean): GrowthConclusion {
+export function decideEvaluated(
+  own: VolumeQuestion,
+  cluster: Cluster,
+  isExplained: boolean,
+): GrowthConclusion {
   const { state, volume } = own;
   const question = { ...own, cluster, isExplained };
   const answer =

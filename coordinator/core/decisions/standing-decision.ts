@@ -7,7 +7,7 @@ import { allMembersAmong } from '../cluster/members.ts';
 import type { State } from '../cluster/state.ts';
 import { plansFor } from '../growth/past-growths.ts';
 import { runningPlans } from '../plans/stored-plans.ts';
-import { decideAsked } from './decide-growth.ts';
+import { decideEvaluated } from './decide-growth.ts';
 import { answerAlone, askAbout } from './volume-questions.ts';
 
 /** With fewer servers, deciding at every activation is cheap enough. */
@@ -30,7 +30,7 @@ export function decideUnlessStanding(state: State, cluster: Cluster, volume: Clu
   const own = askAbout(state, volume, now);
   const servers = allMembersAmong(cluster.servers).length;
   if (servers < leastServers || answerAlone(own) !== null)
-    return { conclusion: decideAsked(own, cluster, false) };
+    return { conclusion: decideEvaluated(own, cluster, false) };
 
   const inputs = [
     own.crossings,
@@ -45,7 +45,7 @@ export function decideUnlessStanding(state: State, cluster: Cluster, volume: Clu
   if (before !== undefined && isCurrent(before, now) && isSameJson(before.inputs, inputs))
     return { conclusion: before.conclusion, standing: before };
 
-  const decided = decideAsked(own, cluster, false);
+  const decided = decideEvaluated(own, cluster, false);
   if (changesPlans(decided, state)) return { conclusion: decided };
   const until = now + Math.min(longestStandMs, servers * standsPerServerMs);
   const conclusion = { ...decided, wakeAt: Math.min(decided.wakeAt ?? until, until) };

@@ -105,10 +105,10 @@ function checkPlace(step: ReplaceBrick, found: BrickInSet, context: MoveContext)
 }
 
 /** The bytes that the replacement adds to the filesystem of its new brick, by what the rest of its set holds now. */
-export function bytesBrought(step: Exchange, volume: ClusterVolume, isHealed: boolean): number {
+export function bytesBrought(step: Exchange, volume: ClusterVolume, isFilledByHeal: boolean): number {
   const found = findBrick(volume, step.old);
   if (found === undefined) return 0;
-  const holeBytes = isHealed ? holesToFit(volume, found) : 0;
+  const holeBytes = isFilledByHeal ? holesToFit(volume, found) : 0;
   return comingBytes(mostHeld(found.others) + holeBytes, found.member.brick.isArbiter);
 }
 

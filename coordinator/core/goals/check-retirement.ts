@@ -105,7 +105,7 @@ function checkRemovals(
     return [
       broken(
         'form',
-        `only the last moves remove subvolumes of ${goal.server} without a new one, one per volume`,
+        `a subvolume without a successor must have a brick on ${goal.server}, and leave after all other moves`,
       ),
     ];
   const others = volumes.filter((each) => each !== volume);

@@ -13,7 +13,7 @@ import { checkBrickCount } from '../plans/check-steps.ts';
 import { broken, brokenIf, type Violation } from '../plans/violation.ts';
 import { type MoveContext, mostHeld } from './check-replace-step.ts';
 
-export interface Removal {
+interface Removal {
   readonly start: StepOf<'remove-brick-start'>;
   readonly commit: StepOf<'remove-brick-commit'>;
   readonly looks: readonly Step[];
