@@ -50,9 +50,8 @@ export const healRule: StepRule<'heal'> = {
     const { volume, member, others, bricks } = set;
     if (volume.status === 'stopped')
       return unknown(`${volume.name} is stopped. To continue the heal: gluster volume start ${volume.name}`);
-    // The order that restarts the heal was cut off half-way: the next one starts the brick.
     if (progress.orderedAt !== null && others.every(isSeenUp) && isDown(member))
-      return observeFullDisk(step, member, cluster.now) ?? { kind: 'absent' };
+      return observeFullDisk(step, member, cluster.now) ?? observeDown(spec, set);
     const blind = bricks.filter((each) => !isSeenUp(each));
     if (blind.length > 0)
       return unknown(`the state and the pending heals of ${listBricks(blind)} are unknown`);
@@ -75,6 +74,10 @@ export const healRule: StepRule<'heal'> = {
 
   witnesses: (step, cluster) => findSet(step, cluster)?.bricks.flatMap(({ server }) => server ?? []) ?? [],
   whyNotYet: () => null,
+  awaitsOperator(step, cluster) {
+    const set = findSet(step, cluster);
+    return set === undefined || isDown(set.member) ? null : whyHealingOff(set.volume);
+  },
   workDone,
 };
 
@@ -124,6 +127,18 @@ function observeMissing(
   return isNew && bricks?.some((brick) => isSameBrick(brick, step.brick)) === false
     ? failed(`${spec} was removed from ${step.volume} by another operator or program`)
     : unknown(`no server knows ${spec}`);
+}
+
+/** The order that restarts the heal may have been cut off half-way. The next one starts the brick, if it may restart the heal. */
+function observeDown(spec: string, set: HealedSet): StepObservation {
+  return set.volume.kind === 'disperse' || isSource(set)
+    ? unknown(`${spec} is down. To continue its heal: gluster volume start ${set.volume.name} force`)
+    : { kind: 'absent' };
+}
+
+/** Whether the new brick may have data that another one lacks. */
+function isSource({ member, others }: HealedSet): boolean {
+  return member.seen?.pendingHeals !== 0 || others.some((other) => holdsUnderHalf(other, member));
 }
 
 function isSeenUp(member: ClusterBrick): boolean {
@@ -179,12 +194,10 @@ function workDone(step: Heal, cluster: Cluster): WorkDone | null {
  */
 export function restartsHeal(step: Heal, cluster: Cluster, progress: StepProgress): boolean {
   const set = findSet(step, cluster);
-  if (set === undefined) return false;
+  if (set === undefined || isSource(set)) return false;
+  if (progress.attempts > 0) return isForgotten(set, progress);
   const { member, others } = set;
-  if (others.some((other) => holdsUnderHalf(other, member))) return false;
-  if (progress.attempts > 0) return isForgotten(step, cluster, progress);
-  const isFilled = member.seen?.isRootDirty === false && !others.some((other) => holdsLess(member, other));
-  return !isFilled && member.seen?.pendingHeals === 0;
+  return member.seen?.isRootDirty !== false || others.some((other) => holdsLess(member, other));
 }
 
 /**
@@ -194,11 +207,8 @@ export function restartsHeal(step: Heal, cluster: Cluster, progress: StepProgres
  * Uses only what was reported for the whole set since the heal was ordered; false if a report is missing or something is unknown. A
  * heal usually begins with the fix (agent/privileged/verbs/heal.ts), but the order may have been cut off, or the mark lost again.
  */
-function isForgotten(step: Heal, cluster: Cluster, { orderedAt }: StepProgress): boolean {
-  const set = findSet(step, cluster);
-  if (set === undefined || orderedAt === null) return false;
-  const { member, others, bricks } = set;
-  if (bricks.some((each) => bricksSeenAt(each) <= orderedAt)) return false;
+function isForgotten({ member, others, bricks }: HealedSet, { orderedAt }: StepProgress): boolean {
+  if (orderedAt === null || bricks.some((each) => bricksSeenAt(each) <= orderedAt)) return false;
   if (isDown(member)) return true;
   return member.seen?.isRootDirty === true && others.every(({ seen }) => seen?.isRootMarked === false);
 }

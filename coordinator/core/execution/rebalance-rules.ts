@@ -22,7 +22,7 @@ import {
   unknown,
   whyVolumeClosed,
 } from './step-rule.ts';
-import { filesMoved, isForeignTask, startedTask } from './volume-task.ts';
+import { filesMoved, observeForeignTask, startedTask } from './volume-task.ts';
 
 type RebalanceTask = StepOf<'fix-layout' | 'rebalance'>;
 
@@ -74,12 +74,8 @@ function observe(step: RebalanceTask, cluster: Cluster, progress: StepProgress):
   const started = startedTask(step, allReports);
   const ours = started ?? null;
   const what = `the ${step.kind} of ${step.volume}`;
-  if (progress.status === 'ordered' && isForeignTask(ours, progress)) {
-    // A cached report may be older than the order.
-    return reports.every(({ server }) => changesSeenAt(server.state) > (progress.orderedAt ?? 0))
-      ? failed(`${what} may be incomplete: another operator or program has started a new task`)
-      : unknown(`no recent data about ${what}`);
-  }
+  const foreign = observeForeignTask(what, ours, reports, progress);
+  if (foreign !== null) return foreign;
   const halted = reports.filter(({ volume: report }) => hasFailed(report, step, ours));
   if (halted.length > 0) {
     const sentence = `${what} failed or was stopped on ${listServers(halted)}`;

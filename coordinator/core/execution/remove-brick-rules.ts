@@ -3,6 +3,7 @@
 // the plan and the removal is stopped: the bricks stay and accept files again.
 import { isSameJson } from '../../../shared/lib/same-json.ts';
 import { isSameBrick } from '../../../shared/model/goal.ts';
+import type { StepProgress } from '../../../shared/model/plan.ts';
 import type { StepOf } from '../../../shared/model/step.ts';
 import { isTaskActive, type Volume } from '../../../shared/model/volume.ts';
 import { bricksOf, type ClusterVolume, volumeById } from '../cluster/cluster.ts';
@@ -23,7 +24,7 @@ import {
   unknown,
   whyVolumeClosed,
 } from './step-rule.ts';
-import { filesMoved, startedTask } from './volume-task.ts';
+import { filesMoved, observeForeignTask, startedTask } from './volume-task.ts';
 
 type Removal = StepOf<'remove-brick-start' | 'remove-brick-commit' | 'remove-brick-stop'>;
 
@@ -38,8 +39,8 @@ export const removeBrickStartRule: StepRule<'remove-brick-start'> = {
   ...common,
   outcomeDone: 'starts',
   startsInWindow: true,
-  observe: (step, cluster) =>
-    observePool(step, cluster, (volume, reports) => lookAtTask(step, volume, reports)),
+  observe: (step, cluster, progress) =>
+    observePool(step, cluster, (volume, reports) => lookAtTask(step, volume, reports, progress)),
   whyNotYet(step, cluster) {
     const volume = volumeById(cluster, step.volumeId);
     if (volume === undefined) return `no server knows ${step.volume}`;
@@ -119,6 +120,7 @@ function lookAtTask(
   step: StepOf<'remove-brick-start'>,
   volume: ClusterVolume,
   reports: readonly VolumeReport[],
+  progress: StepProgress,
 ): StepObservation {
   if (reports.every((report) => isGone(report.volume, step)))
     return { kind: 'shown', note: 'the bricks are gone already' };
@@ -129,6 +131,12 @@ function lookAtTask(
   );
   const ours = startedTask(step, reports);
   if (ours === null) return { kind: 'absent' };
+  // An operator may start the same removal again.
+  const isOpen = reports.some((report) => hasOpenRemoval(report.volume, step));
+  const foreign = isOpen
+    ? null
+    : observeForeignTask(`the removal of bricks from ${step.volume}`, ours ?? null, reports, progress);
+  if (foreign !== null) return foreign;
   const shares = reports.filter(
     ({ server, volume: { rebalance } }) => holders.has(server.name) && rebalance.taskId === ours,
   );
@@ -163,7 +171,7 @@ function isGone({ bricks }: Volume, step: Removal): boolean {
 /** An agent of an earlier version does not report whether a brick is leaving; a running task implies it. */
 function hasOpenRemoval(volume: Volume, step: Removal): boolean {
   const leaving = volume.bricks.filter((brick) => step.bricks.some((other) => isSameBrick(other, brick)));
-  return leaving.some(({ isLeaving }) => isLeaving === true) || isTaskActive(volume.rebalance.status);
+  return leaving.some(({ isLeaving }) => isLeaving ?? isTaskActive(volume.rebalance.status));
 }
 
 /** A task that was running before ours must not be stopped. */

@@ -3,8 +3,9 @@ import { type BrickName, isSameBrick } from '../../../shared/model/goal.ts';
 import type { StepProgress } from '../../../shared/model/plan.ts';
 import type { StepOf } from '../../../shared/model/step.ts';
 import { type Cluster, volumeById } from '../cluster/cluster.ts';
+import { changesSeenAt } from '../cluster/server-clock.ts';
 import { freshReportsOf, type VolumeReport } from '../cluster/volume-reports.ts';
-import type { WorkDone } from './step-rule.ts';
+import { failed, type StepObservation, unknown, type WorkDone } from './step-rule.ts';
 
 type TaskStep = StepOf<'fix-layout' | 'rebalance' | 'remove-brick-start'>;
 
@@ -61,4 +62,18 @@ export function taskOn(step: Pick<TaskStep, 'server' | 'volumeId'>, cluster: Clu
 /** Whether the task `id` is known not to be the one that the step has started. */
 export function isForeignTask(id: string | null, { hasBegun, taskId }: StepProgress): boolean {
   return id !== null && hasBegun === true && taskId != null && taskId !== id;
+}
+
+/** What follows if the task `id` has taken the place of ours, which `what` names; null if it has not. */
+export function observeForeignTask(
+  what: string,
+  id: string | null,
+  reports: readonly VolumeReport[],
+  progress: StepProgress,
+): StepObservation | null {
+  if (progress.status !== 'ordered' || !isForeignTask(id, progress)) return null;
+  // A cached report may be older than the order.
+  return reports.every(({ server }) => changesSeenAt(server.state) > (progress.orderedAt ?? 0))
+    ? failed(`${what} may be incomplete: another operator or program has started a new task`)
+    : unknown(`no recent data about ${what}`);
 }

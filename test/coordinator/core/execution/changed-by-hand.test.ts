@@ -31,6 +31,25 @@ describe('a replacement', () => {
     expect(pool.orders[2]?.step).toMatchObject({ kind: 'heal', beginsAnew });
   });
 
+  test('does not mark a brick that has stopped with newer data as outdated', () => {
+    const pool = healing();
+    const { steps } = run(pool, 200, bricksOn('gluster3', { isUp: false, pid: null, pendingHeals: 3 }));
+    expect(steps[2]).toMatchObject({
+      attempts: 1,
+      message: expect.stringContaining('gluster volume start vol1 force'),
+    });
+  });
+
+  test('orders no heal while self-heal is turned off', () => {
+    const pool = started();
+    run(pool, 2);
+    pool.cluster.volumes.vol1!.options = { 'cluster.self-heal-daemon': 'off' };
+    expect(run(pool, 5).steps[2]).toMatchObject({
+      attempts: 0,
+      message: expect.stringContaining('heal vol1 enable'),
+    });
+  });
+
   test('fails if its new brick is replaced', () => {
     const pool = healing();
     pool.cluster.volumes.vol1!.bricks[2] = 'gluster3:b2/by-hand';
@@ -78,6 +97,17 @@ describe('a task that has taken the place of ours', () => {
     expect(ordered(pool)).not.toContain('rebalance-stop');
   });
 
+  test('fails a removal, and continues', () => {
+    const pool = removalApproved();
+    run(pool, 3);
+    Object.assign(pool.cluster.volumes.vol1!, {
+      leaving: [],
+      rebalance: { taskId: 'theirs', status: 'started' },
+    });
+    expect(run(pool, 5)).toMatchObject({ status: 'failed', message: expect.stringMatching(/a new task$/) });
+    expect(ordered(pool)).toEqual(['remove-brick-start']);
+  });
+
   test('continues if the plan is cancelled', () => {
     const pool = replacedBy('started');
     cancel(pool);
@@ -89,8 +119,8 @@ describe('a task that has taken the place of ours', () => {
 test('bricks that were removed by force must not be wiped', () => {
   const pool = removalApproved();
   run(pool, 2);
-  pool.interfere = () => 'failed';
+  pool.interfere = () => 'refused';
   pool.cluster.volumes.vol1!.bricks.length = 2;
-  expect(run(pool, 10).status).toBe('failed');
+  expect(run(pool, 400).status).toBe('failed');
   expect(remedyOf(pool, 'plan-failed')).toContain('do not wipe the removed bricks');
 });

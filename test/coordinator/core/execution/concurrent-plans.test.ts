@@ -100,19 +100,21 @@ test('a paused plan does not hold back the end of another one', () => {
 });
 
 test('a plan that cannot continue gives way after a minute, and finishes later', () => {
-  const pool = createPool(twoVolumes(80));
+  const pool = createPool(twoVolumes(8));
+  for (const disks of Object.values(pool.cluster.servers)) disks.b1 = { freePercent: 90 };
   pass(pool, 1);
-  pool.cluster.volumes.vol1!.status = 'stopped';
-  fill(pool, 'b3');
+  pool.cluster.volumes.vol2!.status = 'stopped';
+  for (const disks of Object.values(pool.cluster.servers)) disks.b1 = { freePercent: 2 };
   pass(pool, 50);
-  expect(planOf(pool, 'vol2')).toBeUndefined();
+  expect(planOf(pool, 'vol1')).toBeUndefined();
   pass(pool, 30);
-  expect(pool.cluster.volumes.vol2?.bricks).toHaveLength(4);
+  expect(pool.cluster.volumes.vol1?.rebalance?.status).toBe('started');
 
-  pool.cluster.volumes.vol1!.status = 'started';
-  pass(pool, 10);
-  finishRebalances(pool);
-  pass(pool, 10);
+  pool.cluster.volumes.vol2!.status = 'started';
+  for (let task = 0; task < 4; task += 1) {
+    finishRebalances(pool);
+    pass(pool, 10);
+  }
   expect([planOf(pool, 'vol1')?.status, planOf(pool, 'vol2')?.status]).toEqual(['done', 'done']);
 });
 
