@@ -28,31 +28,30 @@ export interface Succession extends Removal {
 /** The succession at the start of `steps`; null if they start with something else. */
 export function wholeSuccession(steps: readonly Step[]): Succession | null {
   const first = steps.findIndex(({ kind }) => kind !== 'make-brick-directory');
-  const [add, layout, ...after] = steps.slice(Math.max(0, first));
+  const [add, ...after] = steps.slice(Math.max(0, first));
   const removal = wholeRemoval(after);
-  if (add?.kind !== 'add-brick' || layout?.kind !== 'fix-layout' || removal === null) return null;
-  const isWhole =
-    first === add.bricks.length && [layout, removal.start].every(({ volumeId }) => volumeId === add.volumeId);
-  return isWhole ? { ...removal, add, length: first + 2 + removal.length } : null;
+  if (add?.kind !== 'add-brick' || removal === null) return null;
+  const isWhole = first === add.bricks.length && removal.start.volumeId === add.volumeId;
+  return isWhole ? { ...removal, add, length: first + 1 + removal.length } : null;
 }
 
-/** The same for the removal of a subvolume. */
-export function wholeRemoval(steps: readonly Step[]): Removal | null {
+/** The same for its part after the add-brick. */
+export function wholeRemoval([layout, ...steps]: readonly Step[]): Removal | null {
   const isLowered = setsLimit(steps[0], '1%');
   const [start, ...rest] = steps.slice(isLowered ? 1 : 0);
-  if (start?.kind !== 'remove-brick-start') return null;
+  if (layout?.kind !== 'fix-layout' || start?.kind !== 'remove-brick-start') return null;
   const looks = rest.slice(0, start.bricks.length);
   const [commit, restored] = rest.slice(start.bricks.length);
   const limits = isLowered ? [steps[0], restored] : [];
   const isWhole =
     commit?.kind === 'remove-brick-commit' &&
-    [commit, ...limits].every(
+    [layout, commit, ...limits].every(
       (step) => step !== undefined && 'volumeId' in step && step.volumeId === start.volumeId,
     ) &&
     (!isLowered || setsLimit(restored, '10%')) &&
     looks.every(({ kind }) => kind === 'check-emptied') &&
     commit.bricks.map(brickSpec).join() === start.bricks.map(brickSpec).join();
-  return isWhole ? { start, commit, looks, length: 2 + looks.length + limits.length } : null;
+  return isWhole ? { start, commit, looks, length: 3 + looks.length + limits.length } : null;
 }
 
 /** Violations by the removal of a subvolume whose successor is already in `volume`. */

@@ -63,7 +63,9 @@ export function resumeSuccession(input: ReplacementInput, fresh: Replacement): M
   const rest = subvolumes.filter((one) => one !== old);
   const level = fresh.steps === null ? undefined : input.policy.level;
   if (rest.length === 0 || whyNoRoom(volume.name, [old], rest, level) !== null) return null;
-  const steps = removalSteps(old, rest, input, volume.bricks.length, server);
+  const removal = removalSteps(old, rest, input, volume.bricks.length, server);
+  // The earlier fix-layout may be incomplete, and a removal then leaves files behind.
+  const steps = removal && [layoutStep(volume, server), ...removal];
   const why = `subvolume ${old.index + 1} of ${volume.name} is emptied and removed: ${earlier} has already added a subvolume for its files`;
   return steps && { steps, reasons: reasonsFor(input, why, steps), missing: null };
 }

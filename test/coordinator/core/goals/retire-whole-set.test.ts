@@ -173,6 +173,9 @@ describe('a retirement that is repeated', () => {
     const pool = cancelledAfter(6, cluster);
     const plan = start(pool);
     expect(plan.reasons.join()).toMatch(/retire-gluster3-\S+ has already added a subvolume/);
+    expect(plan.steps[plan.steps.findLastIndex(({ kind }) => kind === 'remove-brick-start') - 1]?.kind).toBe(
+      'fix-layout',
+    );
     expect(plan.after.bricks).toBe(count);
     for (let turn = 0; turn < 60; turn += 1) {
       run(pool, 1, 1000, off);
