@@ -4,7 +4,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { describeLab } from './describe-lab.ts';
 import { distributions } from './lab-record.ts';
-import { carryOut, type MortarLab, startMortarLab, writerProgram } from './mortar.ts';
+import { carryOut, type MortarLab, startMortarLab, startPlan, writerProgram } from './mortar.ts';
 import { triedDistributions } from './tried-distributions.ts';
 import { makeVolume, type Shape } from './volume.ts';
 
@@ -103,6 +103,42 @@ for (const distribution of distributions) {
 
     // The expensive cases.
     if (!triedDistributions().includes(distribution)) return;
+    test('that has the only current copy stays up when its paused replacement is resumed', async () => {
+      const first = mortar.lab.server(1);
+      const gluster = (words: string) => first.sh(`gluster --mode=script volume ${words}`);
+      const { mountPoint } = await makeVolume(mortar.lab.servers, {
+        name: 'late',
+        shape: 'replica 2',
+        slot: '/bricks/b1',
+      });
+      const path = '/bricks/b1/late-1';
+      await first.sh(`echo old >${mountPoint}/file`);
+      await gluster('heal late disable');
+      await gluster(`reset-brick late gluster2:${path} start`);
+      const wanted = { goal: 'replace-brick', brick: { host: 'gluster2', path } };
+      const plan = `/v1/plans/${await startPlan(mortar, '/v1/volumes/late/plans', wanted)}`;
+      const { server, brick } = await mortar.until('the plan to ask for self-heal', async () => {
+        const { progress, step } = (await mortar.get(plan)).steps.at(-1);
+        return progress.message?.includes('heal late enable') ? step : null;
+      });
+      const holder = mortar.lab.servers.find(({ name }) => name === server)!;
+      await mortar.send('POST', `${plan}/pause`, {});
+      await gluster('heal late enable');
+      await mortar.until('the heal', () =>
+        holder.sh(`gluster volume heal late && grep old ${brick.path}/file`),
+      );
+      await gluster(`reset-brick late gluster1:${path} start`);
+      await first.sh(`cd ${mountPoint}; echo new >next; mv next file`);
+      await gluster('start late force');
+      await mortar.send('POST', `${plan}/resume`, {});
+
+      await mortar.until('the end of the plan', async () => (await mortar.get(plan)).status === 'done');
+      expect(await holder.sh('cat /var/log/glusterfs/cmd_history.log')).not.toContain('reset-brick late');
+      expect(await first.sh(`cat ${path}/file; umount -l ${mountPoint}`)).toBe('new\n');
+      await gluster('stop late force');
+      await gluster('delete late');
+    });
+
     test.each<{ what: string; shape: Shape; slot: string; isDead: boolean }>([
       { what: 'whose disk is gone', shape: 'replica 3', slot: '/bricks/b1', isDead: true },
       { what: 'whose disk is gone', shape: 'disperse 2+1', slot: '/bricks/b2', isDead: true },
