@@ -135,7 +135,7 @@ export function createGlusterCli(edges: GlusterCliEdges): GlusterCli {
 
 /** glusterd misses the end of a rebalance that is over before it has connected to its process. It then refuses all changes of the volume. */
 const missedEnd =
-  '. If no rebalance is running, the glusterd that refuses has missed its end. Run there: systemctl restart glusterd';
+  '. If no rebalance is running, the glusterd that refuses has missed its end. A restart stops its bricks for a moment. Run there: systemctl restart glusterd';
 
 function answerIn(result: CommandResult): ChangeAnswer {
   try {

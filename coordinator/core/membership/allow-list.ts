@@ -93,7 +93,7 @@ export function whyAddDiverges({ servers }: Cluster, { volume }: ClusterVolume):
   if (new Set(reports.map((report) => report.volume.options[oldOption])).size < 2) return null;
   const holders = reports.filter((report) => report.volume.options[oldOption] !== undefined);
   const names = listed(holders.map(({ server }) => server.name));
-  return `glusterd on ${names} has an older ${allowOption} of ${volume.name} in memory, which is not the same on all servers, and adding bricks would bring it back: restart glusterd there first, one server at a time`;
+  return `glusterd on ${names} has an older ${allowOption} of ${volume.name} in memory, which is not the same on all servers, and adding bricks would bring it back: restart glusterd there first, one server at a time. Its bricks stop for a moment`;
 }
 
 /** `gluster volume set films auth.allow '10.0.0.1,gluster1'`, for a shell. */

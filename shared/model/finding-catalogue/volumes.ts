@@ -121,9 +121,9 @@ export const aboutVolumes = {
     // glusterd restarts it when the bricks of a volume are changed.
     graceMs: minuteMs,
     cause:
-      'The self-heal daemon has crashed or was killed, and GlusterFS does not restart it. Bricks that miss changes can stay incomplete.',
+      'The self-heal daemon has crashed, hangs or was killed, and GlusterFS does not restart it. Bricks that miss changes can stay incomplete.',
     remedy:
-      'Start it again. This does not interrupt the volume. If it stops again, check /var/log/glusterfs/glustershd.log. Run: gluster volume start VOLUME force',
+      'Start it again. This does not interrupt the volume. If the finding stays, end the old process on that server first (pkill -KILL -f "process-name glustershd"). If it stops again, check /var/log/glusterfs/glustershd.log. Run: gluster volume start VOLUME force',
   },
   'copies-together': {
     severity: 'warning',
