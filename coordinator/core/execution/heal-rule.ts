@@ -138,6 +138,8 @@ function observeDown(spec: string, set: HealedSet): StepObservation {
 
 /** Whether the new brick may have data that another one lacks. */
 function isSource({ member, others }: HealedSet): boolean {
+  // A beat shows the end of the process before the next report has its last marks.
+  if (isDown(member) && member.seen?.pid !== null) return true;
   return member.seen?.pendingHeals !== 0 || others.some((other) => holdsUnderHalf(other, member));
 }
 

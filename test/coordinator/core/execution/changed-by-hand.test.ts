@@ -31,9 +31,12 @@ describe('a replacement', () => {
     expect(pool.orders[2]?.step).toMatchObject({ kind: 'heal', beginsAnew });
   });
 
-  test('does not mark a brick that has stopped with newer data as outdated', () => {
+  test.each([
+    ['has newer data', { pid: null, pendingHeals: 3 }],
+    ['was last inspected while it ran', { pid: 4711, pendingHeals: 0 }],
+  ])('does not mark a stopped brick as outdated if it %s', (_, seen) => {
     const pool = healing();
-    const { steps } = run(pool, 200, bricksOn('gluster3', { isUp: false, pid: null, pendingHeals: 3 }));
+    const { steps } = run(pool, 200, bricksOn('gluster3', { isUp: false, ...seen }));
     expect(steps[2]).toMatchObject({
       attempts: 1,
       message: expect.stringContaining('gluster volume start vol1 force'),
