@@ -103,7 +103,7 @@ for (const distribution of distributions) {
 
     // The expensive cases.
     if (!triedDistributions().includes(distribution)) return;
-    test('that has the only current copy stays up when its paused replacement is resumed', async () => {
+    test('that has the only current copy keeps it when its paused replacement is resumed', async () => {
       const first = mortar.lab.server(1);
       const gluster = (words: string) => first.sh(`gluster --mode=script volume ${words}`);
       const { mountPoint } = await makeVolume(mortar.lab.servers, {
@@ -133,7 +133,7 @@ for (const distribution of distributions) {
       await mortar.send('POST', `${plan}/resume`, {});
 
       await mortar.until('the end of the plan', async () => (await mortar.get(plan)).status === 'done');
-      expect(await holder.sh('cat /var/log/glusterfs/cmd_history.log')).not.toContain('reset-brick late');
+      expect(await gluster('heal late info')).not.toContain('split-brain');
       expect(await first.sh(`cat ${path}/file; umount -l ${mountPoint}`)).toBe('new\n');
       await gluster('stop late force');
       await gluster('delete late');

@@ -70,7 +70,7 @@ async function mountPointOf(
 }
 
 /** Returns the entries of the index without the `xattrop-…` file that they link to; null if it cannot be read. */
-async function readMarks(path: string, filesystem: Filesystem): Promise<string[] | null> {
+export async function readMarks(path: string, filesystem: Filesystem): Promise<string[] | null> {
   const marks: string[] = [];
   try {
     for await (const entry of await filesystem.opendir(join(path, '.glusterfs/indices/xattrop'))) {

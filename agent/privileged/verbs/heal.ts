@@ -2,6 +2,7 @@
 // covers files written before clients had connected to a new brick; otherwise the index is only read every ten minutes.
 import type { StepOf } from '../../../shared/model/step.ts';
 import { readBrickAttributes } from '../root-observers/read-brick-attributes.ts';
+import { readMarks } from '../root-observers/read-brick-disk.ts';
 import { positionOf, specOf } from './brick-sets.ts';
 import { type Applied, problemOfChange, refused, type StepEdges, type Verb } from './verb.ts';
 import { volumeToRearrange } from './volume-of-step.ts';
@@ -23,9 +24,11 @@ export const heal: Verb<'heal'> = {
     // the new brick offline for some seconds. A heal therefore starts with it, once all daemons know the new brick. Dispersed subvolumes
     // have no such mark.
     const isDispersed = volume.disperseCount > 0;
-    const isAnew = step.beginsAnew === true && !isDispersed;
-    const why = isAnew ? await whyNotThere(step, edges) : null;
+    const isRestartOrdered = step.beginsAnew === true && !isDispersed;
+    const why = isRestartOrdered ? await whyNotThere(step, edges) : null;
     if (why !== null) return refused(why);
+    // The order is based on a report. If the brick has since received data that another one lacks, the restart would cause a split-brain.
+    const isAnew = isRestartOrdered && (await readMarks(step.brick.path, edges.filesystem))?.length === 0;
     // The second command needs the brick down and starts it again. The first one may find it down already.
     const restart = [
       ['reset-brick', step.volume, spec, 'start'],

@@ -41,6 +41,7 @@ beforeEach(async () => {
           };
         },
         readdir: async () => entries,
+        opendir: async () => entries.map((name) => ({ name })) as never,
       },
     },
   ));
@@ -173,6 +174,14 @@ describe('heal', () => {
     ];
     const index = '--mode=script --xml volume heal disp';
     expect(gluster.changes()).toEqual(isAnew ? [...reset, index] : [index, `${index} full`]);
+  });
+
+  test('is not restarted if the brick has data that another one lacks', async () => {
+    gluster.set({ info: replica, answer: glusterFixture('heal-full.txt') });
+    edges = { ...edges, readMounts: () => diskAt('/b'), runCommand: async () => marked(volumeId) };
+    entries = ['00000000-0000-0000-0000-000000000001'];
+    await runStep({ ...heal, beginsAnew: true }, edges);
+    expect(gluster.changes()).toEqual(['--mode=script --xml volume heal disp']);
   });
 
   test('is not a full heal on a replicated volume, where that can overwrite good copies', async () => {
