@@ -44,6 +44,10 @@ export function isSameBrick(a: Place, b: Place): boolean {
   return a.host === b.host && a.path === b.path;
 }
 
+export function includesBrick(bricks: readonly Place[], wanted: Place): boolean {
+  return bricks.some((brick) => isSameBrick(brick, wanted));
+}
+
 /** Returns the path of the slot of the brick at `path`. Bricks are directly in their slot. */
 export function slotPathOf(path: string): AbsolutePath {
   return path.slice(0, path.lastIndexOf('/')) as AbsolutePath;

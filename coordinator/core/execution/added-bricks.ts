@@ -1,6 +1,6 @@
 // Updates the expected number of bricks in the steps of a retirement. Its volumes may be expanded while it runs (concurrent-plans.ts), and
 // the expansion puts its bricks at the end of the volume. Any other change of the bricks still ends the plan.
-import { type BrickName, isSameBrick } from '../../../shared/model/goal.ts';
+import { type BrickName, includesBrick } from '../../../shared/model/goal.ts';
 import type { PlanRecord } from '../../../shared/model/plan.ts';
 import type { Step } from '../../../shared/model/step.ts';
 import { type Cluster, volumeById } from '../cluster/cluster.ts';
@@ -16,7 +16,9 @@ export function withAddedBricks(step: Step, record: PlanRecord, state: State, cl
     ({ plan: { goal } }) => goal.kind === 'grow' && goal.volumeId === step.volumeId,
   );
   const added = expansions.flatMap(({ plan }) => addedBy(plan.steps));
-  const count = newBricks(present, record, step.volumeId).filter((brick) => isIn(added, brick)).length;
+  const count = newBricks(present, record, step.volumeId).filter((brick) =>
+    includesBrick(added, brick),
+  ).length;
   return 'brickCount' in step
     ? { ...step, brickCount: step.brickCount + count }
     : { ...step, brickCountBefore: step.brickCountBefore + count };
@@ -39,15 +41,11 @@ function newBricks(
   });
   const removed = own
     .flatMap((step) => (step.kind === 'remove-brick-commit' ? step.bricks : []))
-    .filter((brick) => !isIn(present, brick));
+    .filter((brick) => !includesBrick(present, brick));
   const ownAdded = addedBy(own);
-  return present.filter((brick) => !isIn(ownAdded, brick)).slice(countAtStart - removed.length);
+  return present.filter((brick) => !includesBrick(ownAdded, brick)).slice(countAtStart - removed.length);
 }
 
 function addedBy(steps: readonly Step[]): BrickName[] {
   return steps.flatMap((step) => (step.kind === 'add-brick' ? step.bricks : []));
-}
-
-function isIn(bricks: readonly BrickName[], wanted: BrickName): boolean {
-  return bricks.some((brick) => isSameBrick(brick, wanted));
 }

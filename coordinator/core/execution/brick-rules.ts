@@ -1,7 +1,7 @@
 // The rules of the steps that create a volume, add bricks to it or replace one of them. They are done when every server that must show the
 // change shows it, with one configuration. If the volume has other bricks than the plan expects, the plan fails.
 import { counted } from '../../../shared/lib/counted.ts';
-import { type BrickName, isSameBrick } from '../../../shared/model/goal.ts';
+import { type BrickName, includesBrick } from '../../../shared/model/goal.ts';
 import type { StepOf } from '../../../shared/model/step.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
 import { brickSpec, type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
@@ -50,9 +50,10 @@ export const replaceBrickRule: StepRule<'replace-brick'> = {
   observe: (step, cluster) =>
     observeChange(step, cluster, {
       what: 'the new brick',
-      isIn: (volume) => hasBrick(volume, step.new),
+      isIn: (volume) => includesBrick(volume.bricks, step.new),
       lookBefore(_, reports) {
-        if (reports.every((report) => hasBrick(report.volume, step.old))) return { kind: 'absent' };
+        if (reports.every((report) => includesBrick(report.volume.bricks, step.old)))
+          return { kind: 'absent' };
         return failed(
           `${step.volume} has neither ${brickSpec(step.old)} nor ${brickSpec(step.new)}: ${byOthers}`,
         );
@@ -118,10 +119,6 @@ function membersBeside({ server }: StepOf<'create-volume'>, cluster: Cluster): r
 function isAsWanted(volume: Volume, step: StepOf<'create-volume'>): boolean {
   const counts = ['replicaCount', 'arbiterCount', 'disperseCount', 'redundancyCount'] as const;
   return counts.every((count) => volume[count] === step[count]) && areBricks(volume.bricks, step.bricks);
-}
-
-function hasBrick({ bricks }: Volume, wanted: BrickName): boolean {
-  return bricks.some((brick) => isSameBrick(brick, wanted));
 }
 
 /** Whether these are exactly the wanted bricks, in this order. */

@@ -4,7 +4,7 @@
 
 import { minuteMs } from '../../../shared/lib/time.ts';
 import { estimateFiles, lingeringMs } from '../../../shared/model/brick.ts';
-import { isSameBrick } from '../../../shared/model/goal.ts';
+import { includesBrick } from '../../../shared/model/goal.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { StepProgress } from '../../../shared/model/plan.ts';
 import type { StepOf } from '../../../shared/model/step.ts';
@@ -124,7 +124,7 @@ function observeMissing(
   const bricks = server?.gluster?.volumes.find(({ id }) => id === step.volumeId)?.bricks;
   const isNew =
     server?.isFresh === true && changesSeenAt(server.state) > (firstOrderedAt ?? stalled?.since ?? Infinity);
-  return isNew && bricks?.some((brick) => isSameBrick(brick, step.brick)) === false
+  return isNew && bricks !== undefined && !includesBrick(bricks, step.brick)
     ? failed(`${spec} was removed from ${step.volume} by another operator or program`)
     : unknown(`no server knows ${spec}`);
 }

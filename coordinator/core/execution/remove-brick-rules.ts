@@ -2,7 +2,7 @@
 // others always show its id and "not started". Gluster reports a removal as complete even if some files could not be moved, so failures end
 // the plan and the removal is stopped: the bricks stay and accept files again.
 import { isSameJson } from '../../../shared/lib/same-json.ts';
-import { isSameBrick } from '../../../shared/model/goal.ts';
+import { includesBrick } from '../../../shared/model/goal.ts';
 import type { StepProgress } from '../../../shared/model/plan.ts';
 import type { StepOf } from '../../../shared/model/step.ts';
 import { isTaskActive, type Volume } from '../../../shared/model/volume.ts';
@@ -126,7 +126,7 @@ function lookAtTask(
     return { kind: 'shown', note: 'the bricks are gone already' };
   const holders = new Set(
     bricksOf(volume)
-      .filter(({ brick }) => step.bricks.some((leaving) => isSameBrick(leaving, brick)))
+      .filter(({ brick }) => includesBrick(step.bricks, brick))
       .map(({ server, brick }) => server?.name ?? brick.host),
   );
   const ours = startedTask(step, reports);
@@ -164,13 +164,13 @@ function lookAtTask(
 function isGone({ bricks }: Volume, step: Removal): boolean {
   return (
     bricks.length === step.brickCountBefore - step.bricks.length &&
-    step.bricks.every((leaving) => !bricks.some((brick) => isSameBrick(leaving, brick)))
+    step.bricks.every((leaving) => !includesBrick(bricks, leaving))
   );
 }
 
 /** An agent of an earlier version does not report whether a brick is leaving; a running task implies it. */
 function hasOpenRemoval(volume: Volume, step: Removal): boolean {
-  const leaving = volume.bricks.filter((brick) => step.bricks.some((other) => isSameBrick(other, brick)));
+  const leaving = volume.bricks.filter((brick) => includesBrick(step.bricks, brick));
   return leaving.some(({ isLeaving }) => isLeaving ?? isTaskActive(volume.rebalance.status));
 }
 

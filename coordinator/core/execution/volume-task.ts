@@ -1,5 +1,5 @@
 // The rebalance or removal that a step has started: its ID, and the files and bytes that it has moved.
-import { type BrickName, isSameBrick } from '../../../shared/model/goal.ts';
+import { type BrickName, includesBrick } from '../../../shared/model/goal.ts';
 import type { StepProgress } from '../../../shared/model/plan.ts';
 import type { StepOf } from '../../../shared/model/step.ts';
 import { type Cluster, volumeById } from '../cluster/cluster.ts';
@@ -37,7 +37,7 @@ export function filesMoved(
   const files = sumOf(reports.map((report) => report.files ?? null));
   const bytes = sumOf(reports.map((report) => report.bytes ?? null));
   const subvolumes = volume.subvolumes.filter(({ bricks }) =>
-    bricks.some(({ brick }) => leaving?.some((other) => isSameBrick(other, brick))),
+    bricks.some(({ brick }) => includesBrick(leaving ?? [], brick)),
   );
   const left = sumOf(subvolumes.map(({ heldBytes }) => heldBytes));
   const all = (bytes ?? 0) + (left ?? 0);

@@ -1,6 +1,6 @@
 // Checks the retirement of a server. Each replacement must satisfy the policy of its volume, all must fit on their shared filesystems, and
 // no filesystem may get two bricks of one volume. All bricks of the server must be included, and it must leave the pool last.
-import { type GoalOf, isSameBrick, placeOf, slotPathOf } from '../../../shared/model/goal.ts';
+import { type GoalOf, includesBrick, isSameBrick, placeOf, slotPathOf } from '../../../shared/model/goal.ts';
 import type { Step, StepOf } from '../../../shared/model/step.ts';
 import { brickSpec, type Cluster, type ClusterVolume, serverNamed, volumeById } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
@@ -99,7 +99,7 @@ function checkRemovals(
   const removal = wholeRemoval(steps);
   const volume = volumes.find((each) => each.volume.id === removal?.start.volumeId);
   const isNeeded = volume?.volume.bricks.some(
-    (brick) => brick.peer === goal.peer && removal?.start.bricks.some((old) => isSameBrick(brick, old)),
+    (brick) => brick.peer === goal.peer && includesBrick(removal?.start.bricks ?? [], brick),
   );
   if (removal === null || volume === undefined || !isNeeded)
     return [

@@ -1,6 +1,6 @@
 // Checks a subvolume that moves to new bricks: the new one is complete before the old one begins to leave, each old brick is checked for
 // remaining files before the commit, and the new places are allowed.
-import { isSameBrick, placeOf } from '../../../shared/model/goal.ts';
+import { includesBrick, placeOf } from '../../../shared/model/goal.ts';
 import type { Step, StepOf } from '../../../shared/model/step.ts';
 import { brickSpec, type ClusterVolume, type Subvolume } from '../cluster/cluster.ts';
 import { whyNoRoom } from '../gates/shrink-gates.ts';
@@ -118,6 +118,6 @@ function leavingSet({ start }: Removal, { subvolumes }: ClusterVolume): Subvolum
   return subvolumes.find(
     ({ bricks }) =>
       bricks.length === start.bricks.length &&
-      bricks.every(({ brick }) => start.bricks.some((other) => isSameBrick(other, brick))),
+      bricks.every(({ brick }) => includesBrick(start.bricks, brick)),
   );
 }

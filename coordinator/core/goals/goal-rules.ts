@@ -1,5 +1,5 @@
 // The rules of all kinds of goals. The compiler reports a new kind that is missing in this table.
-import { type GoalKind, isSameBrick, volumesOf } from '../../../shared/model/goal.ts';
+import { type GoalKind, includesBrick, volumesOf } from '../../../shared/model/goal.ts';
 import type { Plan } from '../../../shared/model/plan.ts';
 import type { Step } from '../../../shared/model/step.ts';
 import { brickSpec, type Cluster, type ClusterVolume, volumeById, volumeByName } from '../cluster/cluster.ts';
@@ -91,7 +91,7 @@ export function whyObsolete(state: State, cluster: Cluster, plan: Plan): string 
 
 function whyChanged(steps: readonly Step[], { volume }: ClusterVolume): string | null {
   const own = steps.filter((step) => 'volumeId' in step && step.volumeId === volume.id);
-  const gone = leavingBricks(own).find((brick) => !volume.bricks.some((other) => isSameBrick(other, brick)));
+  const gone = leavingBricks(own).find((brick) => !includesBrick(volume.bricks, brick));
   if (gone !== undefined) return `${brickSpec(gone)} is no longer a brick of ${volume.name}`;
   const count = volume.bricks.length;
   // Later steps expect what earlier ones leave.

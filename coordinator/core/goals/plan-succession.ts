@@ -1,7 +1,7 @@
 // Moves a whole subvolume to new bricks without ever reducing the number of copies: a new subvolume joins the volume, the files move, and
 // only then the old one leaves. Replacing a live brick would drop its copy at once.
 import { formatBytes } from '../../../shared/lib/bytes.ts';
-import { isSameBrick } from '../../../shared/model/goal.ts';
+import { includesBrick, isSameBrick } from '../../../shared/model/goal.ts';
 import type { PlanId, ServerName } from '../../../shared/model/names.ts';
 import type { PlanRecord, Space } from '../../../shared/model/plan.ts';
 import type { Step } from '../../../shared/model/step.ts';
@@ -72,8 +72,7 @@ export function resumeSuccession(input: ReplacementInput, fresh: Replacement): M
 
 function earlierAttempt({ state, volume: { volume }, found }: ReplacementInput): PlanId | undefined {
   const isHalfDone = (exchange: Exchange): boolean =>
-    isSameBrick(exchange.old, found.member.brick) &&
-    volume.bricks.some((brick) => isSameBrick(brick, exchange.new));
+    isSameBrick(exchange.old, found.member.brick) && includesBrick(volume.bricks, exchange.new);
   return plansOfKind(state, volume, 'retire').findLast((record) => begunExchanges(record).some(isHalfDone))
     ?.plan.id;
 }

@@ -1,7 +1,7 @@
 // Findings about plans: the last plan of a volume failed recently, a freeze blocks all plans, or too many proposals wait for a decision.
 import { dayMs } from '../../../shared/lib/time.ts';
 import type { Finding } from '../../../shared/model/finding.ts';
-import { isSameBrick } from '../../../shared/model/goal.ts';
+import { includesBrick } from '../../../shared/model/goal.ts';
 import { isUnderWay, type PlanRecord } from '../../../shared/model/plan.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
 import { brickSpec, type Cluster } from '../cluster/cluster.ts';
@@ -40,7 +40,7 @@ function hasUnsearchedBricks({ plan, steps }: PlanRecord, volume: Volume): boole
     if (step.kind !== 'check-emptied' || step.volumeId !== volume.id || steps[index]?.status === 'done')
       return false;
     const removal = plan.steps.slice(0, index).findLast((each) => each.kind === 'remove-brick-start');
-    return removal?.bricks.every((old) => !volume.bricks.some((brick) => isSameBrick(brick, old)));
+    return removal?.bricks.every((old) => !includesBrick(volume.bricks, old));
   });
 }
 
