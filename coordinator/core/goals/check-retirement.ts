@@ -42,7 +42,6 @@ export function checkRetirement(plan: PlanFor<'retire'>, cluster: Cluster, polic
     ...checkThrottle(plan, (volume) => policyOf(volume).longWork.throttle),
     ...volumes.flatMap((volume) => checkRemovalOptions(plan, volume)),
   ];
-  const moved = new Set(leavingBricks(steps).map(brickSpec));
   const places = new Set<string>();
   const comingBytes = new Map<string, number>();
   const moving = steps.slice(0, -1);
@@ -79,9 +78,10 @@ export function checkRetirement(plan: PlanFor<'retire'>, cluster: Cluster, polic
     if (step !== null) violations.push(...checkReplaceStep(step, context));
     if (succession !== null) violations.push(...checkSuccession(succession, context));
   }
-  const left = cluster.volumes.flatMap(({ volume }) =>
-    volume.bricks.filter((brick) => brick.peer === goal.peer && !moved.has(brickSpec(brick))),
-  );
+  const left = cluster.volumes.flatMap(({ volume }) => {
+    const moved = leavingBricks(steps.filter((step) => 'volumeId' in step && step.volumeId === volume.id));
+    return volume.bricks.filter((brick) => brick.peer === goal.peer && !includesBrick(moved, brick));
+  });
   return [
     ...violations,
     ...checkRemovals(moving, volumes, goal),
