@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { opendir, readFile } from 'node:fs/promises';
 import { systemCodeOf } from '../../shared/lib/errors.ts';
 import { stat, statfs } from '../../shared/runtime/file-calls.ts';
-import { unlessMissing } from '../../shared/runtime/files.ts';
+import { readFirstNames, unlessMissing } from '../../shared/runtime/files.ts';
 
 export interface Space {
   sizeBytes: number;
@@ -64,13 +64,5 @@ export const systemFiles: Files = {
     const status = await unlessMissing(stat(path));
     return status && { isDirectory: status.isDirectory(), device: status.dev, modifiedAt: status.mtimeMs };
   },
-  async list(path, limit) {
-    const names: string[] = [];
-    // Leaving the loop closes the directory.
-    for await (const { name } of await opendir(path)) {
-      if (names.length >= limit) break;
-      names.push(name);
-    }
-    return names.sort();
-  },
+  list: async (path, limit) => (await readFirstNames({ opendir }, path, limit)).sort(),
 };

@@ -29,6 +29,8 @@ export interface WatchEdges extends Sources {
 const runningTaskPeriodMs = 2_000;
 /** The end of a heal, of direct writes, of a peer's absence, of a probe or of a disk timeout leaves no sign, and expansions wait for it. */
 const troublePeriodMs = 5_000;
+/** A larger backlog does not end before the next full look, and is expensive to count. */
+const mostWatchedHeals = 10_000;
 /** Checking that a socket has no listener is cheap. */
 const momentMs = 1_000;
 /** A client process that ends or hangs leaves no sign. Half a second less than five beats, because the last look took some time. */
@@ -167,7 +169,12 @@ function shortPeriodOf(name: SectionName, sections: Sections): number | null {
   }
   if (name === 'gluster' && isTaskRunning(sections)) return runningTaskPeriodMs;
   if (name === 'mounts' && (seen(sections.mounts)?.length ?? 0) > 0) return mountPeriodMs;
-  return hasTrouble(name, sections) ? troublePeriodMs : null;
+  if (!hasTrouble(name, sections)) return null;
+  return name === 'bricks' && countHeals(sections) > mostWatchedHeals ? null : troublePeriodMs;
+}
+
+function countHeals({ bricks }: Sections): number {
+  return (seen(bricks) ?? []).reduce((sum, { pendingHeals }) => sum + (pendingHeals ?? 0), 0);
 }
 
 function hasTrouble(name: SectionName, sections: Sections): boolean {

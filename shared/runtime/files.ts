@@ -75,6 +75,20 @@ export function readTextOrNull(
   return unlessMissing(readTextFile(filesystem, path, { maxBytes }));
 }
 
+/** Returns at most `most` names, in no particular order, of a directory that others can fill with millions. */
+export async function readFirstNames(
+  filesystem: Pick<Filesystem, 'opendir'>,
+  path: string,
+  most: number,
+): Promise<string[]> {
+  const names: string[] = [];
+  for await (const { name } of await filesystem.opendir(path)) {
+    if (names.length === most) break;
+    names.push(name);
+  }
+  return names;
+}
+
 /** Returns the result of `access`, or null if its file or directory does not exist. Other errors are thrown. */
 export async function unlessMissing<T>(access: Promise<T>): Promise<T | null> {
   try {

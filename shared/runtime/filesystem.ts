@@ -35,6 +35,8 @@ export interface FileStats {
   ino?: number;
   /** Changes with each change of the file, in ms since 1970. Missing in simulations. */
   ctimeMs?: number;
+  /** The number of hard links. Missing in simulations. */
+  nlink?: number;
 }
 
 /** All functions throw system errors with a `code` such as ENOENT. */
@@ -44,6 +46,7 @@ export interface Filesystem {
   /** Does not follow symbolic links. */
   lstat(path: string): Promise<FileStats>;
   realpath(path: string): Promise<string>;
+  /** Only for directories that clients cannot fill; see `readFirstNames`. */
   readdir(path: string): Promise<string[]>;
   /** For directories of unknown size. Leaving the loop closes the directory. */
   opendir(path: string): Promise<AsyncIterable<{ name: string }>>;

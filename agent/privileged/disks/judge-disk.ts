@@ -3,7 +3,7 @@
 // by Mortar is recognised by the UUID in its .mount unit. Any other disk is refused with the reason.
 
 import { formatBytes, formatSizes } from '../../../shared/lib/bytes.ts';
-import { unlessMissing } from '../../../shared/runtime/files.ts';
+import { readFirstNames, unlessMissing } from '../../../shared/runtime/files.ts';
 import type { Devices } from './devices.ts';
 import type { DeclaredDisk, DiskEdges } from './disk-edges.ts';
 import { type BlockDevice, findBlockDevice } from './find-block-device.ts';
@@ -84,7 +84,7 @@ function whyNotDeclared(declared: DeclaredDisk, device: BlockDevice): string | n
 
 /** Files in the directory would be hidden by the mount. */
 async function whyHiding(mountPoint: string, { filesystem }: DiskEdges): Promise<string | null> {
-  const names = (await unlessMissing(filesystem.readdir(mountPoint))) ?? [];
+  const names = (await unlessMissing(readFirstNames(filesystem, mountPoint, 1))) ?? [];
   return names.length === 0 ? null : `${mountPoint} is not empty, and a mount would hide its content`;
 }
 

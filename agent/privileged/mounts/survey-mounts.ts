@@ -4,7 +4,7 @@ import type { MountTable } from '../../../shared/lib/mount-table.ts';
 import type { Mount } from '../../../shared/lib/parse-mountinfo.ts';
 import type { BundleMount } from '../../../shared/model/bundle.ts';
 import { describeFailure } from '../../../shared/runtime/failures.ts';
-import { readTextOrNull, unlessMissing } from '../../../shared/runtime/files.ts';
+import { readFirstNames, readTextOrNull, unlessMissing } from '../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
 import type { HostEdges } from '../host-edges.ts';
 import { parseFstab } from '../parse-fstab.ts';
@@ -100,7 +100,7 @@ async function whyNoPlace(at: string, { filesystem, oneAtATime }: SurveyEdges): 
     if (real !== there) return `${there} is a symbolic link to ${real}: use that path for at`;
     if (!(await filesystem.lstat(there)).isDirectory()) return `${there} is not a directory`;
     if (there !== at) return null;
-    const names = await filesystem.readdir(at);
+    const names = await readFirstNames(filesystem, at, 1);
     return names.length === 0 ? null : `${at} is not empty, and a mount would hide its content`;
   });
 }

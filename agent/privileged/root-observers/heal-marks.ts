@@ -2,20 +2,19 @@
 // time, while real pending heals stay. The entries are links to one common file and have no timestamp of their own, so they are remembered
 // between looks.
 import { lingeringMs } from '../../../shared/model/brick.ts';
+import type { HealIndex } from './read-heal-index.ts';
 
-/** Maximum number of remembered entries per brick. In a larger index, all entries count as lingering. */
-const mostRemembered = 10_000;
 /** Maximum number of remembered bricks, equal to the limit of a report. */
 const mostBricks = 1_000;
 
 /**
- * Stores the entries of a look and returns the number of lingering ones. Takes the brick's path, its PID, its entries, and the time (ms
+ * Stores the entries of a look and returns the number of lingering ones. Takes the brick's path, its PID, its index, and the time (ms
  * since 1970).
  */
 export type HealMarks = (
   path: string,
   pid: number | null,
-  marks: readonly string[],
+  index: Pick<HealIndex, 'count' | 'marks'>,
   now: number,
 ) => number | null;
 
@@ -23,27 +22,43 @@ interface Watched {
   readonly pid: number | null;
   readonly since: number;
   readonly lookedAt: number;
-  readonly firstSeen: ReadonlyMap<string, number>;
+  /** The entries and the time of their first look. A map of their names would need ten times the memory. */
+  readonly ids: Float64Array;
+  readonly firstSeen: Float64Array;
 }
 
 /**
  * Counts the entries that were present at every look for at least `lingeringMs`. Returns null until the brick was observed for that long,
- * by looks at short intervals and with the same process. Otherwise the age of the entries is unknown.
+ * by looks at short intervals and with the same process. Otherwise the age of the entries is unknown. In an index that is too large to
+ * list, all count as lingering.
  */
 export function createHealMarks(): HealMarks {
   const bricks = new Map<string, Watched>();
-  return (path, pid, marks, now) => {
+  return (path, pid, { count, marks }, now) => {
     const last = bricks.get(path);
     const gapMs = now - (last?.lookedAt ?? Number.NEGATIVE_INFINITY);
     const isSame = last !== undefined && last.pid === pid && gapMs >= 0 && gapMs < lingeringMs;
-    const before = isSame ? last : { since: now, firstSeen: new Map<string, number>() };
-    const firstSeen = new Map(
-      marks.slice(0, mostRemembered).map((mark) => [mark, before.firstSeen.get(mark) ?? now]),
-    );
+    const since = isSame ? last.since : now;
+    const ids = new Float64Array(marks?.map(idOf) ?? []).sort();
+    const firstSeen = isSame ? firstSeenOf(ids, last, now) : ids.map(() => now);
     if (last === undefined && bricks.size >= mostBricks) bricks.clear();
-    bricks.set(path, { pid, since: before.since, lookedAt: now, firstSeen });
-    if (marks.length > mostRemembered) return marks.length;
-    if (pid === null || now - before.since < lingeringMs) return null;
-    return [...firstSeen.values()].filter((at) => now - at >= lingeringMs).length;
+    bricks.set(path, { pid, since, lookedAt: now, ids, firstSeen });
+    if (marks === null) return count;
+    if (pid === null || now - since < lingeringMs) return null;
+    return firstSeen.filter((at) => now - at >= lingeringMs).length;
   };
+}
+
+/** The last 48 bits of a gfid are random, which is enough to tell the entries of an index apart. */
+function idOf(gfid: string): number {
+  return Number.parseInt(gfid.slice(-12), 16) || 0;
+}
+
+/** The time of the first look at each of `ids`. Both lists are sorted. */
+function firstSeenOf(ids: Float64Array, last: Watched, now: number): Float64Array {
+  let at = 0;
+  return ids.map((id) => {
+    while ((last.ids[at] ?? id) < id) at += 1;
+    return last.ids[at] === id ? (last.firstSeen[at] ?? now) : now;
+  });
 }

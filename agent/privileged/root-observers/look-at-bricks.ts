@@ -27,18 +27,14 @@ import {
   readBrickShares,
 } from './read-brick-attributes.ts';
 import { type DiskEdges, readBrickDisk } from './read-brick-disk.ts';
+import type { HealIndex } from './read-heal-index.ts';
 
 /** A brick on a failed disk takes 9 s, so the look ends in time with a dozen of them. */
 const maxAtOnce = 4;
 /** A healthy disk responds in ms; counting 100,000 entries takes a second on a slow one. */
 const answerLimitMs = 5_000;
-/** The name of every volume's root directory in a heal index. */
-const rootGfid = '00000000-0000-0000-0000-000000000001';
 
-export interface BrickEdges
-  extends ReplicaEdges,
-    DiskEdges,
-    Pick<HostEdges, 'runCommand' | 'oneAtATime' | 'readMounts'> {
+export interface BrickEdges extends ReplicaEdges, DiskEdges, Pick<HostEdges, 'oneAtATime' | 'readMounts'> {
   /** Entries of the heal indices at earlier looks. */
   healMarks: HealMarks;
   /** The current result of the slow walk of a brick; null before it has started. */
@@ -111,11 +107,11 @@ async function lookAtBrick(
     mountPoint: disk === null ? (mounts.mountOf(path).mountPoint as AbsolutePath) : disk.value.mountPoint,
     hasVolumeId: attributes.kind === 'read' ? attributes.volumeId === volume.id : null,
     isRootDirty: attributes.kind === 'read' ? attributes.isRootDirty : null,
-    isRootMarked: disk?.value.marks?.includes(rootGfid) ?? null,
+    isRootMarked: disk?.value.healIndex?.isRootMarked ?? null,
     quota,
     ...(shares !== undefined && { shares: shares?.value ?? null }),
     ...(replicas !== undefined && { replicas: replicas?.value ?? null }),
-    ...healsOf(path, process?.value?.pid ?? null, disk?.value.marks ?? null, edges),
+    ...healsOf(path, process?.value?.pid ?? null, disk?.value.healIndex ?? null, edges),
     held: disk?.value.held ?? null,
     ...(disk?.value.isBlank === true && { isBlank: true }),
     ...(disk?.value.isRootEmpty != null && { isRootEmpty: disk.value.isRootEmpty }),
@@ -147,9 +143,9 @@ async function hasMultiplexing(edges: BrickEdges): Promise<boolean> {
 function healsOf(
   path: string,
   pid: number | null,
-  marks: readonly string[] | null,
+  index: HealIndex | null,
   { healMarks, clock }: BrickEdges,
 ): Pick<Brick, 'pendingHeals'> & { lingeringHeals: number | null } {
-  if (marks === null) return { pendingHeals: null, lingeringHeals: null };
-  return { pendingHeals: marks.length, lingeringHeals: healMarks(path, pid, marks, clock.now()) };
+  if (index === null) return { pendingHeals: null, lingeringHeals: null };
+  return { pendingHeals: index.count, lingeringHeals: healMarks(path, pid, index, clock.now()) };
 }

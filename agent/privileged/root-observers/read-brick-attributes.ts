@@ -6,6 +6,7 @@ import { Value } from 'typebox/value';
 import { MortarError, systemCodeOf } from '../../../shared/lib/errors.ts';
 import type { BrickQuota, BrickShare } from '../../../shared/model/brick.ts';
 import { mostShares, ShareName } from '../../../shared/model/share.ts';
+import { readFirstNames } from '../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';
 import { splitByPath } from '../walk/parse-entries.ts';
@@ -113,6 +114,8 @@ function uuidOf(hex: string): string {
   return [hex.slice(0, 8), hex.slice(8, 12), hex.slice(12, 16), hex.slice(16, 20), hex.slice(20)].join('-');
 }
 
+const mostShareEntries = 10 * mostShares;
+
 /** Returns the limit and the use of each share of the brick at `path`, sorted by name. Null if they cannot be read. */
 export async function readBrickShares(
   path: string,
@@ -122,9 +125,13 @@ export async function readBrickShares(
   const directory = join(path, 'shares');
   let names: string[];
   try {
-    // Clients can create files with any name there.
-    const all = (await filesystem.readdir(directory)).filter((name) => Value.Check(ShareName, name));
-    names = all.sort().slice(0, mostShares);
+    // Clients can create any number of files there, with any name.
+    const all = await readFirstNames(filesystem, directory, mostShareEntries + 1);
+    if (all.length > mostShareEntries) return null;
+    names = all
+      .filter((name) => Value.Check(ShareName, name))
+      .sort()
+      .slice(0, mostShares);
   } catch (error) {
     return systemCodeOf(error) === 'ENOENT' ? [] : null;
   }

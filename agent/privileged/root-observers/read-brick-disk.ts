@@ -2,15 +2,16 @@
 import { join } from 'node:path';
 import { systemCodeOf } from '../../../shared/lib/errors.ts';
 import type { MountTable } from '../../../shared/lib/mount-table.ts';
-import { estimateFiles, mostPendingHeals } from '../../../shared/model/brick.ts';
+import { estimateFiles } from '../../../shared/model/brick.ts';
 import type { AbsolutePath } from '../../../shared/model/names.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
 import type { HostEdges } from '../host-edges.ts';
+import { type HealIndex, readHealIndex } from './read-heal-index.ts';
 
 /** A volume without files still has some directories of GlusterFS. */
 const leastFiles = 8;
 
-export interface DiskEdges extends Pick<HostEdges, 'filesystem'> {
+export interface DiskEdges extends Pick<HostEdges, 'filesystem' | 'runCommand'> {
   /** Estimates the number of files on the brick at a path (`count-held.ts`). */
   countHeld(path: string): Promise<number[] | null>;
 }
@@ -18,7 +19,7 @@ export interface DiskEdges extends Pick<HostEdges, 'filesystem'> {
 /** Null stands for an unknown value. */
 interface BrickDisk {
   readonly mountPoint: AbsolutePath | null;
-  readonly marks: string[] | null;
+  readonly healIndex: HealIndex | null;
   readonly held: number[] | null;
   readonly isBlank: boolean;
   readonly isRootEmpty: boolean | null;
@@ -27,15 +28,15 @@ interface BrickDisk {
 export async function readBrickDisk(
   path: string,
   mounts: MountTable,
-  { filesystem, countHeld }: DiskEdges,
+  { filesystem, runCommand, countHeld }: DiskEdges,
 ): Promise<BrickDisk> {
   const mountPoint = await mountPointOf(path, mounts, filesystem);
-  const marks = await readMarks(path, filesystem);
+  const healIndex = await readHealIndex(path, { filesystem, runCommand });
   const held = await countHeld(path);
   const hasFiles = estimateFiles(held ?? []) >= leastFiles;
   return {
     mountPoint,
-    marks,
+    healIndex,
     held,
     isBlank: await isBlank(path, filesystem),
     isRootEmpty: hasFiles ? await isRootEmpty(path, filesystem).catch(() => null) : null,
@@ -67,20 +68,4 @@ async function mountPointOf(
 ): Promise<AbsolutePath | null> {
   const real = await filesystem.realpath(path).catch(() => null);
   return real === null ? null : (mounts.mountOf(real).mountPoint as AbsolutePath);
-}
-
-/** Returns the entries of the index without the `xattrop-…` file that they link to; null if it cannot be read. */
-export async function readMarks(path: string, filesystem: Filesystem): Promise<string[] | null> {
-  const marks: string[] = [];
-  try {
-    for await (const entry of await filesystem.opendir(join(path, '.glusterfs/indices/xattrop'))) {
-      if (entry.name.startsWith('xattrop-')) continue;
-      marks.push(entry.name);
-      if (marks.length === mostPendingHeals) break;
-    }
-  } catch {
-    // No index, no directory or a failed disk: the number is unknown, not 0.
-    return null;
-  }
-  return marks;
 }

@@ -2,7 +2,7 @@
 // directories on every server that accepted the request before another one refused it. The next attempt then fails with "already part of a
 // volume", even for the same volume.
 import { join } from 'node:path';
-import { unlessMissing } from '../../../shared/runtime/files.ts';
+import { readFirstNames, unlessMissing } from '../../../shared/runtime/files.ts';
 import type { InfoBrick } from '../gluster/parse-volume-info.ts';
 import { requireRead } from '../gluster/read-each.ts';
 import { nullUuid } from '../gluster/strict-text.ts';
@@ -16,9 +16,12 @@ export type LeafState =
   | { kind: 'marked' }
   | { kind: 'in-use'; sentence: string };
 
+/** A directory with more entries is in use, whether it is a brick or not. */
+const mostNames = 1_000;
+
 /** Returns the state of `path`. Throws MortarError if glusterd must be asked for its owner and does not respond. */
 export async function lookAtLeaf(path: string, edges: StepEdges): Promise<LeafState> {
-  const names = await unlessMissing(edges.filesystem.readdir(path));
+  const names = await unlessMissing(readFirstNames(edges.filesystem, path, mostNames));
   if (names === null) return { kind: 'missing' };
   const isMarked =
     names.length === 0 ? await hasVolumeId(path, edges) : await hasEmptyStore(path, names, edges);
@@ -27,7 +30,7 @@ export async function lookAtLeaf(path: string, edges: StepEdges): Promise<LeafSt
   if (names.includes('.glusterfs')) return { kind: 'in-use', sentence: `${path} is a brick already` };
   return {
     kind: 'in-use',
-    sentence: `${path} is not empty: it holds ${names.slice(0, 5).join(', ')}${names.length > 5 ? ', …' : ''}`,
+    sentence: `${path} is not empty: it holds ${names.toSorted().slice(0, 5).join(', ')}${names.length > 5 ? ', …' : ''}`,
   };
 }
 

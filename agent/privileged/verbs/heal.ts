@@ -2,7 +2,7 @@
 // covers files written before clients had connected to a new brick; otherwise the index is only read every ten minutes.
 import type { StepOf } from '../../../shared/model/step.ts';
 import { readBrickAttributes } from '../root-observers/read-brick-attributes.ts';
-import { readMarks } from '../root-observers/read-brick-disk.ts';
+import { readHealIndex } from '../root-observers/read-heal-index.ts';
 import { positionOf, specOf } from './brick-sets.ts';
 import { type Applied, problemOfChange, refused, type StepEdges, type Verb } from './verb.ts';
 import { volumeToRearrange } from './volume-of-step.ts';
@@ -28,7 +28,7 @@ export const heal: Verb<'heal'> = {
     const why = isRestartOrdered ? await whyNotThere(step, edges) : null;
     if (why !== null) return refused(why);
     // The order is based on a report. If the brick has since received data that another one lacks, the restart would cause a split-brain.
-    const isAnew = isRestartOrdered && (await readMarks(step.brick.path, edges.filesystem))?.length === 0;
+    const isAnew = isRestartOrdered && (await readHealIndex(step.brick.path, edges))?.count === 0;
     // The second command needs the brick down and starts it again. The first one may find it down already.
     const restart = [
       ['reset-brick', step.volume, spec, 'start'],

@@ -1,20 +1,15 @@
-// Reads some entries of a brick: their inodes, Gluster's extended attributes, and their gfid links. External programs do this, because they
-// can run at the lowest CPU and I/O priority, unlike a thread of this process, and have a time limit on a hanging disk. No file is opened,
-// so no timestamps change.
-import { MortarError } from '../../../shared/lib/errors.ts';
+// Reads some entries of a brick: their inodes, Gluster's extended attributes, and their gfid links. No file is opened, so no timestamps
+// change.
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';
 import type { Entry, LinkState } from './judge-entry.ts';
 import { attributePattern, parseAttributes, parseStat, type StatLine, statFormat } from './parse-entries.ts';
+import { runQuietly } from './run-quietly.ts';
 import { isLinkPath } from './walk-tree.ts';
 
 /** Entries per look. Starting the programs costs as much as reading this many. */
 export const mostEntries = 1_024;
 /** For the paths of one program, each of at most 4 KiB. A character has up to three bytes, and a command line 2 MiB. */
 const mostArgumentChars = 512 * 1024;
-/** On a busy disk some thousand inodes may take a minute at the lowest priority. */
-const timeoutMs = 240_000;
-/** Some hundred bytes per path, plus the path itself, in which getfattr may write each byte as four. */
-const maxOutputBytes = 8 * 1024 * 1024;
 
 /**
  * Returns the existing ones of `paths`, `mostEntries` at most, below the brick at `root`. Names that are not UTF-8 are omitted. Throws
@@ -41,38 +36,21 @@ export async function lookAtEntries(
 }
 
 async function readStats(paths: readonly string[], runCommand: RunCommand) {
-  return parseStat(await runQuietly(['stat', `--printf=${statFormat}`], paths, runCommand));
+  return parseStat(await runForAll(['stat', `--printf=${statFormat}`], paths, runCommand));
 }
 
 async function readAttributes(paths: readonly string[], runCommand: RunCommand) {
   const options = ['-h', '--absolute-names', '-d', '-m', attributePattern, '-e', 'hex'];
-  return parseAttributes(await runQuietly(['getfattr', ...options], paths, runCommand));
+  return parseAttributes(await runForAll(['getfattr', ...options], paths, runCommand));
 }
 
-/** Returns the output of `command` for all `paths`. If the program fails for one path, its output for the others is still valid. */
-async function runQuietly(
+async function runForAll(
   command: readonly string[],
   paths: readonly string[],
   runCommand: RunCommand,
 ): Promise<string> {
   let output = '';
-  for (const part of partsOf(paths)) {
-    // The kernel gives a process with this policy the lowest priority for its reads, too.
-    const args = ['--idle', '0', ...command, '--', ...part];
-    const result = await runCommand({ file: 'chrt', args, timeoutMs, maxOutputBytes, ignoresStderr: true });
-    if (result.isTimedOut) {
-      throw new MortarError('command-timed-out', `${command[0]} has not ended within ${timeoutMs / 1000}s`);
-    }
-    // These come from chrt.
-    if (result.code === 126 || result.code === 127) {
-      throw new MortarError('command-failed', `cannot run ${command[0]}: not installed or not executable`);
-    }
-    if (result.code === null || result.code > 1) {
-      const end = result.signal ?? `exit code ${result.code}`;
-      throw new MortarError('command-failed', `${command[0]} failed with ${end}`);
-    }
-    output += result.stdout;
-  }
+  for (const part of partsOf(paths)) output += await runQuietly(command, part, runCommand);
   return output;
 }
 

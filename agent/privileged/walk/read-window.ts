@@ -2,32 +2,64 @@
 // function returns.
 import type { Dirent } from 'node:fs';
 import { opendir } from 'node:fs/promises';
-import { systemCodeOf } from '../../../shared/lib/errors.ts';
+import { MortarError, systemCodeOf } from '../../../shared/lib/errors.ts';
+import { isWithin } from '../../../shared/lib/mount-table.ts';
 import { readEntries } from '../../../shared/runtime/file-calls.ts';
 import type { OneAtATime } from '../../../shared/runtime/one-at-a-time.ts';
+import type { RunCommand } from '../../../shared/runtime/run-command.ts';
+import { runQuietly } from './run-quietly.ts';
 import type { Listed, ReadWindow } from './walk-tree.ts';
 
-/** Skipping a million names takes a second or two. */
 const answerLimitMs = 30_000;
-/** Number of names read from the kernel at a time. */
-const bufferSize = 1_024;
-
-/** Returns a reader for the directories below `root`. It throws MortarError('command-timed-out') if the disk does not respond. */
-export function readWindowsBelow(root: string, oneAtATime: OneAtATime): ReadWindow {
-  return (directory, from, count) =>
-    oneAtATime.run(`the walk of ${root}`, answerLimitMs, () =>
-      readWindow(`${root}/${directory}`, from, count),
-    );
-}
 
 /** A directory of gfid links has one of 65,536 parts of the brick's files, so it can be read at once, which takes a quarter of the calls. */
 const linkDirectory = /\/\.glusterfs\/[0-9a-f]{2}(\/[0-9a-f]{2})?$/;
 
-async function readWindow(path: string, from: number, count: number): Promise<Listed[]> {
+/**
+ * Node cannot seek in a directory, so it would read all earlier names again for each window. Perl can, and is part of every Debian system.
+ * This seeks to a position, skips some names, and prints the next ones, each after `d` or `-`, and then the new position.
+ */
+const script = `
+my ($position, $skip, $count, $path) = @ARGV;
+opendir(my $directory, $path) or do { print 0 if $!{ENOENT} || $!{ENOTDIR}; exit };
+seekdir($directory, $position);
+while ($count > 0 && defined(my $name = readdir $directory)) {
+  next if $name eq '.' || $name eq '..' || $skip-- > 0;
+  print((lstat("$path/$name") && -d _ ? 'd' : '-') . "$name\\0");
+  $count--;
+}
+print telldir $directory;`;
+
+/** Returns a reader for the directories below `root`. It throws MortarError('command-timed-out') if the disk does not respond. */
+export function readWindowsBelow(root: string, oneAtATime: OneAtATime, runCommand: RunCommand): ReadWindow {
+  /** The start of the next window in the current directory and its parents. */
+  let starts: { path: string; from: number; position: string }[] = [];
+
+  async function readLater(path: string, from: number, count: number): Promise<Listed[]> {
+    const start = starts.find((each) => each.path === path && each.from === from);
+    const seek = start === undefined ? ['0', `${from}`] : [start.position, '0'];
+    const records = (await runQuietly(['perl', '-e', script], [...seek, `${count}`, path], runCommand)).split(
+      '\0',
+    );
+    const position = records.pop() ?? '';
+    if (!/^-?\d+$/.test(position)) throw new MortarError('command-failed', `cannot read ${path}`);
+    const parents = starts.filter((each) => each.path !== path && isWithin(path, each.path));
+    starts = [...parents, { path, from: from + count, position }];
+    return records.map((record) => ({ name: record.slice(1), isDirectory: record.startsWith('d') }));
+  }
+
+  return (directory, from, count) => {
+    const path = directory === '' ? root : `${root}/${directory}`;
+    if (from > 0) return readLater(path, from, count);
+    return oneAtATime.run(`the walk of ${root}`, answerLimitMs, () => readFirst(path, count));
+  };
+}
+
+async function readFirst(path: string, count: number): Promise<Listed[]> {
   try {
-    const entries = linkDirectory.test(path)
-      ? (await readEntries(path)).slice(from, from + count)
-      : await readPart(path, from, count);
+    const links = linkDirectory.test(path) ? await readEntries(path) : null;
+    // Later windows follow the order on disk, but `readEntries` sorts.
+    const entries = links !== null && links.length < count ? links : await readPart(path, count);
     return entries.map((entry) => ({ name: entry.name, isDirectory: entry.isDirectory() }));
   } catch (error) {
     // It was deleted, or replaced by a file.
@@ -36,12 +68,10 @@ async function readWindow(path: string, from: number, count: number): Promise<Li
   }
 }
 
-async function readPart(path: string, from: number, count: number): Promise<Dirent[]> {
+async function readPart(path: string, count: number): Promise<Dirent[]> {
   const entries: Dirent[] = [];
-  let index = 0;
-  for await (const entry of await opendir(path, { bufferSize })) {
-    index += 1;
-    if (index > from) entries.push(entry);
+  for await (const entry of await opendir(path, { bufferSize: count })) {
+    entries.push(entry);
     if (entries.length === count) break;
   }
   return entries;

@@ -120,7 +120,7 @@ export async function startWalker(edges: WalkerEdges): Promise<Walker> {
       lookAgainMs: config.lookAgainMs,
       count: mostEntries,
       mustBeThere: () => mustBeThere(brick),
-      readWindow: readWindowsBelow(brick.path, edges.oneAtATime),
+      readWindow: readWindowsBelow(brick.path, edges.oneAtATime, runStoppable),
       look: (paths) => lookAtEntries(brick.path, paths, runStoppable),
     });
     return brick.walk.turn(brick.hasTimes);

@@ -3,8 +3,8 @@
 // walk may be missed or seen twice until the next walk.
 import { type Static, Type } from 'typebox';
 
-/** Number of names read from a directory at a time. Each further window must skip all names before it. */
-export const windowNames = 4_096;
+/** Number of names read from a directory at a time. The current windows of all bricks stay in memory. */
+export const windowNames = 1_024;
 /** Deeper directories are not walked. A name has at most 4 KiB, so the windows of a path take some MB at most. */
 export const mostDepth = 100;
 

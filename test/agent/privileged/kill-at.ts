@@ -38,6 +38,7 @@ export async function killAt(
     },
     lstat: (path) => alive(() => filesystem.lstat(path)),
     readdir: (path) => alive(() => filesystem.readdir(path)),
+    opendir: (path) => alive(() => filesystem.opendir(path)),
     rename: (from, to) => alive(() => filesystem.rename(from, to)),
     rm: (path, options) => alive(() => filesystem.rm(path, options)),
   };

@@ -7,9 +7,10 @@ type Look = readonly [seconds: number, marks: string, pid?: number | null];
 
 function lastOf(looks: readonly Look[]): number | null {
   const heals = createHealMarks();
-  const counts = looks.map(([seconds, marks, pid = 1]) =>
-    heals(brick, pid, marks === '' ? [] : marks.split(' '), seconds * 1000),
-  );
+  const counts = looks.map(([seconds, names, pid = 1]) => {
+    const marks = names === '' ? [] : names.split(' ');
+    return heals(brick, pid, { count: marks.length, marks }, seconds * 1000);
+  });
   return counts.at(-1) ?? null;
 }
 
@@ -104,8 +105,16 @@ test.each<[string, number | null, readonly Look[]]>([
   expect(lastOf(looks)).toBe(count);
 });
 
-test('more than are remembered all linger', () => {
-  const heals = createHealMarks();
-  const marks = Array.from({ length: 10_001 }, (_, index) => `mark-${index}`);
-  expect(heals(brick, 1, marks, 0)).toBe(10_001);
+test('the order of the entries does not matter', () => {
+  expect(
+    lastOf([
+      [0, 'c 10 a 2'],
+      [30, '2 b c 10'],
+      [60, '10 f b c 1 2'],
+    ]),
+  ).toBe(3);
+});
+
+test('all entries of an index that is too large to list linger', () => {
+  expect(createHealMarks()(brick, 1, { count: 10_001, marks: null }, 0)).toBe(10_001);
 });

@@ -1,4 +1,6 @@
 // Reading many bricks, or the shares on one, with one program. What it cannot answer is left for one program per brick, or is unknown.
+
+import { Readable } from 'node:stream';
 import { describe, expect, test } from 'vitest';
 import {
   readAllBrickAttributes,
@@ -45,7 +47,10 @@ test.each([
 });
 
 describe('readBrickShares', () => {
-  const names = (found: readonly string[]) => ({ ...systemFilesystem, readdir: async () => [...found] });
+  const names = (found: readonly string[]) => ({
+    ...systemFilesystem,
+    opendir: async () => Readable.from(found.map((name) => ({ name }))),
+  });
   const printing =
     (stdout: string): RunCommand =>
     async () => ({ code: 0, signal: null, stdout, stderr: '', isTimedOut: false, durationMs: 1 });
@@ -64,6 +69,11 @@ describe('readBrickShares', () => {
     expect(await readBrickShares('/b', names([]), run)).toEqual([]);
     expect(await readBrickShares('/b', names(['No share', '# file: x\n']), run)).toEqual([]);
     expect(await readBrickShares('/no/brick', systemFilesystem, run)).toEqual([]);
+  });
+
+  test('returns null if clients have filled the directory', async () => {
+    const many = Array.from({ length: 10_001 }, (_, at) => `file${at}`);
+    expect(await readBrickShares('/b', names(many), printing(brick))).toBeNull();
   });
 
   test('returns null if nothing could be read', async () => {

@@ -6,6 +6,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { readMounts } from '../../../../agent/privileged/read-mounts.ts';
 import { readBrickDisk } from '../../../../agent/privileged/root-observers/read-brick-disk.ts';
 import { systemFilesystem as filesystem } from '../../../../shared/runtime/filesystem.ts';
+import { runCommand } from '../../../../shared/runtime/run-command.ts';
 
 test.each<[string, string[], number[] | null, boolean | null]>([
   ['has files', ['.glusterfs', 'films'], [600], false],
@@ -20,6 +21,7 @@ test.each<[string, string[], number[] | null, boolean | null]>([
   for (const name of names) mkdirSync(join(brick, name), { recursive: true });
   const disk = await readBrickDisk(brick, await readMounts(filesystem), {
     filesystem,
+    runCommand,
     countHeld: async () => held,
   });
   expect(disk.isRootEmpty).toBe(isRootEmpty);
