@@ -17,9 +17,13 @@ export function createBrickWatch(
   /** Results by brick path; `identity` is the PID and start time of the process. */
   const known = new Map<string, { identity: string; isUp: true | null }>();
 
-  async function isUp({ path, pid, isUp }: Brick): Promise<boolean | null> {
+  async function isUp(
+    { path, pid, isUp }: Brick,
+    starts: Map<number, string | null>,
+  ): Promise<boolean | null> {
     if (pid === null || isUp !== true) return isUp;
-    const start = startOfProcess(files.readKernelText(`/proc/${pid}/stat`) ?? '');
+    const start = starts.get(pid) ?? startOfProcess(files.readKernelText(`/proc/${pid}/stat`) ?? '');
+    starts.set(pid, start);
     if (start === null) return false;
     const identity = `${pid} ${start}`;
     const before = known.get(path);
@@ -37,7 +41,9 @@ export function createBrickWatch(
   return async (bricks) => {
     // Most entries belong to removed bricks; the others are restored at the cost of one read each.
     if (known.size > 2 * bricks.length + 100) known.clear();
-    const states = await Promise.all(bricks.map(isUp));
+    // With multiplexing, hundreds of bricks have one process, and the kernel visits all its threads for each read.
+    const starts = new Map<number, string | null>();
+    const states = await Promise.all(bricks.map((brick) => isUp(brick, starts)));
     return bricks.flatMap(({ path }, index) => {
       const state = states[index] ?? null;
       return state === null ? [] : { path, isUp: state };

@@ -12,6 +12,8 @@ interface GlusterDirectories {
 const debianDirectories: GlusterDirectories = { store: glusterdStore, run: '/run/gluster/vols' };
 /** The volume limit of a report. */
 const maxVolumes = 1000;
+/** Further volumes take turns, so a change of one of 500 is noticed within ten calls. */
+const volumesPerCall = 50;
 
 /**
  * Returns a function that reads a text which changes whenever peers, volumes or brick processes change; empty without glusterd. The volume
@@ -19,21 +21,28 @@ const maxVolumes = 1000;
  */
 export function createStoreReader(files: Files, { store, run } = debianDirectories): () => Promise<string> {
   const volumesDirectory = `${store}/vols`;
-  let volumes: string[] = [];
+  const timeOf = async (path: string) => (await files.stat(path))?.modifiedAt ?? null;
+  const timesOf = async (...paths: string[]) => (await Promise.all(paths.map(timeOf))).join();
+  let volumes: { readonly name: string; times: string }[] = [];
   let listedAt: number | null = null;
+  let turn = 0;
 
   return async () => {
-    const directory = await files.stat(volumesDirectory);
-    if (directory === null) return '';
-    if (directory.modifiedAt !== listedAt) {
-      volumes = await files.list(volumesDirectory, maxVolumes);
-      listedAt = directory.modifiedAt;
+    const changedAt = await timeOf(volumesDirectory);
+    if (changedAt === null) return '';
+    if (changedAt !== listedAt) {
+      volumes = (await files.list(volumesDirectory, maxVolumes)).map((name) => ({ name, times: '' }));
+      listedAt = changedAt;
     }
-    const paths = [`${store}/peers`, run];
-    for (const volume of volumes) paths.push(`${volumesDirectory}/${volume}`, `${run}/${volume}`);
-    const times = await Promise.all(
-      paths.map(async (path) => (await files.stat(path))?.modifiedAt ?? 'none'),
-    );
-    return `${directory.modifiedAt} ${times.join(' ')}`;
+    turn += 1;
+    const turns = Math.ceil(volumes.length / volumesPerCall);
+    const due = volumes.filter(({ times }, index) => times === '' || index % turns === turn % turns);
+    const [common] = await Promise.all([
+      timesOf(`${store}/peers`, run),
+      ...due.map(async (volume) => {
+        volume.times = await timesOf(`${volumesDirectory}/${volume.name}`, `${run}/${volume.name}`);
+      }),
+    ]);
+    return `${changedAt} ${common} ${volumes.map(({ times }) => times).join(' ')}`;
   };
 }

@@ -29,8 +29,8 @@ export interface WatchEdges extends Sources {
 const runningTaskPeriodMs = 2_000;
 /** The end of a heal, of direct writes, of a peer's absence, of a probe or of a disk timeout leaves no sign, and expansions wait for it. */
 const troublePeriodMs = 5_000;
-/** A larger backlog does not end before the next full look, and is expensive to count. */
-const mostWatchedHeals = 10_000;
+/** The least interval of looks, for each thing that they read. With these, early looks cost a large server about 2% of a core. */
+const restMsPer = { ownBrick: 100, brickOfPool: 10, pendingHeal: 0.5 };
 /** Checking that a socket has no listener is cheap. */
 const momentMs = 1_000;
 /** A client process that ends or hangs leaves no sign. Half a second less than five beats, because the last look took some time. */
@@ -159,7 +159,7 @@ function takeFlips(states: Map<string, boolean>, bricks: Beat['bricks'], looked:
 function isDue(name: SectionName, { sections, lookedAt, clock }: WatchEdges): boolean {
   const periodMs = shortPeriodOf(name, sections());
   const at = lookedAt(name);
-  return periodMs !== null && at !== null && clock.now() - at >= periodMs;
+  return periodMs !== null && at !== null && clock.now() - at >= Math.max(periodMs, restOf(name, sections()));
 }
 
 function shortPeriodOf(name: SectionName, sections: Sections): number | null {
@@ -169,12 +169,19 @@ function shortPeriodOf(name: SectionName, sections: Sections): number | null {
   }
   if (name === 'gluster' && isTaskRunning(sections)) return runningTaskPeriodMs;
   if (name === 'mounts' && (seen(sections.mounts)?.length ?? 0) > 0) return mountPeriodMs;
-  if (!hasTrouble(name, sections)) return null;
-  return name === 'bricks' && countHeals(sections) > mostWatchedHeals ? null : troublePeriodMs;
+  return hasTrouble(name, sections) ? troublePeriodMs : null;
 }
 
-function countHeals({ bricks }: Sections): number {
-  return (seen(bricks) ?? []).reduce((sum, { pendingHeals }) => sum + (pendingHeals ?? 0), 0);
+function restOf(name: SectionName, { gluster, bricks }: Sections): number {
+  const { ownBrick, brickOfPool, pendingHeal } = restMsPer;
+  if (name === 'gluster')
+    return (seen(gluster)?.volumes ?? []).reduce((ms, volume) => ms + volume.bricks.length * brickOfPool, 0);
+  if (name === 'bricks')
+    return (seen(bricks) ?? []).reduce(
+      (ms, brick) => ms + ownBrick + (brick.pendingHeals ?? 0) * pendingHeal,
+      0,
+    );
+  return 0;
 }
 
 function hasTrouble(name: SectionName, sections: Sections): boolean {

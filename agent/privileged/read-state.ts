@@ -4,6 +4,7 @@
 
 import { join } from 'node:path';
 import { errorCodeOf, MortarError } from '../../shared/lib/errors.ts';
+import { keepLast } from '../../shared/lib/memoize.ts';
 import { describeFailure } from '../../shared/runtime/failures.ts';
 import { readTextFile, readTextOrNull } from '../../shared/runtime/files.ts';
 import type { CommandResult } from '../../shared/runtime/run-command.ts';
@@ -99,9 +100,12 @@ async function readMembers(text: string, edges: StateEdges): Promise<GetState> {
   return { ...parseGlusterdInfo(info), peers: read, volumes: [], isQuotaServed: null, unread };
 }
 
+/** With hundreds of volumes, parsing takes seconds. */
+const parseVolumes = keepLast(parseVolumeInfo);
+
 async function readVolumes(edges: StateEdges): Promise<Entries<StateVolume>> {
   const { stdout } = await edges.read('volume info', ['--xml', 'volume', 'info']);
-  const { read, unread } = parseVolumeInfo(stdout);
+  const { read, unread } = parseVolumes(stdout);
   // The options of a volume include those of the whole pool, which glusterd stores in a separate file.
   const ofPool = await readPoolOptions(edges);
   const volumes: StateVolume[] = [];

@@ -35,6 +35,11 @@ export function networkAround(inner: Network, length: number): Network {
   return { family: inner.family, first: firstOf(inner.first, inner.family, length), length };
 }
 
+/** Returns the last address of a network as a number. */
+export function lastOf({ family, first, length }: Network): bigint {
+  return first + (1n << BigInt(bitsOf[family] - length)) - 1n;
+}
+
 /** Whether `outer` contains all of `inner`. */
 export function isWithinNetwork(inner: Network, outer: Network): boolean {
   return (

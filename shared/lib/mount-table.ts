@@ -15,14 +15,25 @@ export interface MountTable {
 export function createMountTable(mountinfo: string): MountTable {
   const mounts = parseMountinfo(mountinfo);
   const ids = new Set(mounts.map((mount) => mount.id));
-  const children = Map.groupBy(mounts, ({ parentId }) => parentId);
+  const children = Map.groupBy(mounts, ({ parentId, mountPoint }) => `${parentId} ${mountPoint}`);
   const top = mounts.find((mount) => mount.mountPoint === '/' && !ids.has(mount.parentId)) ?? mounts[0]!;
+
+  /** The mount on `parent` at the shortest prefix of `path`. A host with containers has thousands on one parent. */
+  function firstCrossed(parent: Mount, path: string): Mount | null {
+    let prefix: string | null = null;
+    for (const name of path.split('/')) {
+      prefix = prefix === null ? name : `${prefix}/${name}`;
+      const child = children.get(`${parent.id} ${prefix || '/'}`)?.[0];
+      if (child !== undefined) return child;
+    }
+    return null;
+  }
 
   function mountOf(path: string): Mount {
     let current = top;
     // Each iteration goes one mount down, so their number is limited by the number of mounts.
     for (let turn = 0; turn < mounts.length; turn += 1) {
-      const next = firstCrossed(children.get(current.id) ?? [], path);
+      const next = firstCrossed(current, path);
       if (next === null) break;
       current = next;
     }
@@ -42,13 +53,4 @@ export function isWithin(path: string, directory: string): boolean {
 
 export function isReadOnly(mount: Mount): boolean {
   return mount.options.includes('ro') || mount.superOptions.includes('ro');
-}
-
-function firstCrossed(candidates: readonly Mount[], path: string): Mount | null {
-  let first: Mount | null = null;
-  for (const mount of candidates) {
-    if (!isWithin(path, mount.mountPoint)) continue;
-    if (first === null || mount.mountPoint.length < first.mountPoint.length) first = mount;
-  }
-  return first;
 }

@@ -203,7 +203,7 @@ async function installAgent(
   );
 }
 
-/** The packaged options of Node save memory. These keep its limit, and need a third less CPU time in the short, busy life of a lab. */
+/** The packaged options of Node save memory. These need a third less CPU time in a short, busy lab, and their low limit reveals waste. */
 function withFastNode(unit: string): string {
   const options = '--max-old-space-size=64 --no-turbofan --no-maglev --single-threaded';
   return unit

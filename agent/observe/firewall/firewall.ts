@@ -23,11 +23,16 @@ export function observeFirewall(look: Look, sections: () => Sections): Observer<
       const { json, listing, problem } = await look('firewall');
       if (problem !== null) return { blocks: [], problem };
       if (json === '') return { blocks: [], problem: null };
-      const blocks = blocksIn(json, listing, JSON.stringify(needsOf(sections())));
+      const blocks = blocksIn(withoutCounts(json), listing, JSON.stringify(needsOf(sections())));
       if (blocks === null) return { blocks: [], problem: 'nft printed rules in an unknown format' };
       return { blocks, problem: null };
     },
   };
+}
+
+/** Counters and the remaining times of bans differ at each look. `nft --stateless` would keep the times, and hide quotas. */
+function withoutCounts(json: string): string {
+  return json.replaceAll(/"(packets|bytes|expires|used)": \d+/g, '"$1": 0');
 }
 
 function needsOf({ names, ports }: Sections): Needs {

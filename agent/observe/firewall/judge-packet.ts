@@ -1,5 +1,7 @@
 // Evaluates the kernel's rules for a packet and returns the rule that drops it or may drop it. PURE. An accept only ends the current base
 // chain, so a packet must pass all of them.
+import type { Network } from '../../../shared/lib/ip-network.ts';
+import { memoizeLast } from '../../../shared/lib/memoize.ts';
 import { contains, holds, type Truth } from './match.ts';
 import { fieldOf, type Packet } from './packet.ts';
 import { type Chain, chainKey, isObject, type Json, type JsonObject, type Ruleset } from './ruleset.ts';
@@ -49,7 +51,14 @@ function dropIn(base: Chain, packet: Packet, ruleset: Ruleset): Drop | null {
   }
 
   function walk(chain: Chain, depth: number): End {
-    for (const { handle, statements } of chain.rules) {
+    for (const { handle, statements } of rulesBetween(
+      chain,
+      ruleset,
+      packet.source,
+      packet.target,
+      packet.direction,
+      packet.isLoopback,
+    )) {
       rules += 1;
       const { isMatch, verdict } = readRule(statements, packet, chain.table, ruleset);
       if (isMatch === false || verdict === null) continue;
@@ -81,6 +90,23 @@ function dropIn(base: Chain, packet: Packet, ruleset: Ruleset): Drop | null {
   if (walk(base, 0) === 'through' && base.dropsByPolicy) note(base, null, isCertain);
   return found;
 }
+
+/** The rules of `chain` that may match with some port. The others, often thousands of banned addresses, are not read again for each brick. */
+const rulesBetween = memoizeLast(
+  (
+    chain: Chain,
+    ruleset: Ruleset,
+    source: Network,
+    target: Network,
+    direction: Packet['direction'],
+    isLoopback: boolean,
+  ) => {
+    const packet = { source, target, direction, isLoopback, port: null };
+    return chain.rules.filter(
+      ({ statements }) => readRule(statements, packet, chain.table, ruleset).isMatch !== false,
+    );
+  },
+);
 
 interface ReadRule {
   readonly isMatch: Truth;

@@ -1,6 +1,6 @@
 // Evaluates an nftables condition for a packet. PURE. Returns true, false, or null if unknown. It never guesses, because an operator may
 // delete a rule based on the result.
-import { isWithinNetwork, parseNetwork } from '../../../shared/lib/ip-network.ts';
+import { addressSetOf, isInSpan, spanOf } from './address-set.ts';
 import { type Field, fieldOf, flagNames, type Packet } from './packet.ts';
 import { chainKey, isObject, type Json, type JsonObject, type Ruleset } from './ruleset.ts';
 
@@ -41,11 +41,18 @@ export function contains(
 ): Truth {
   if (field.kind === 'absent') return false;
   if (field.kind === 'unknown' || value === undefined || depth > 8) return null;
-  const any = (values: readonly Json[]): Truth =>
-    values.reduce<Truth>(
+  if (field.kind === 'address') {
+    const span = spanOf(value);
+    if (span !== null) return isInSpan(field.network, span);
+  }
+  const any = (values: readonly Json[]): Truth => {
+    if (field.kind === 'address' && addressSetOf(values).has(field.network)) return true;
+    const open = field.kind === 'address' ? addressSetOf(values).others : values;
+    return open.reduce<Truth>(
       (found, each) => either(found, contains(each, field, table, ruleset, depth + 1)),
       false,
     );
+  };
   if (Array.isArray(value)) return any(value);
   if (typeof value === 'string' && value.startsWith('@')) {
     const elements = ruleset.sets.get(chainKey(table, value.slice(1)));
@@ -56,7 +63,6 @@ export function contains(
     if (Array.isArray(value['|'])) return any(value['|']);
     if (isObject(value.elem)) return contains(value.elem.val, field, table, ruleset, depth + 1);
     if (Array.isArray(value.range)) return isInRange(value.range, field);
-    if (isObject(value.prefix)) return isOne(`${value.prefix.addr}/${value.prefix.len}`, field);
     return null;
   }
   return value === null || typeof value === 'boolean' ? null : isOne(value as string | number, field);
@@ -65,10 +71,6 @@ export function contains(
 function isOne(value: string | number, field: Field): Truth {
   if (value === '*') return true;
   switch (field.kind) {
-    case 'address': {
-      const network = parseNetwork(`${value}`);
-      return network === null ? null : isWithinNetwork(field.network, network);
-    }
     case 'words':
       return field.words.includes(value) || (/\*$/.test(`${value}`) ? null : false);
     case 'not-lo':
@@ -79,15 +81,9 @@ function isOne(value: string | number, field: Field): Truth {
 }
 
 function isInRange([from, to]: readonly Json[], field: Field): Truth {
-  if (field.kind === 'words') {
-    const numbers = field.words.filter((word) => typeof word === 'number');
-    if (numbers.length === 0 || typeof from !== 'number' || typeof to !== 'number') return null;
-    return numbers.some((number) => from <= number && number <= to);
-  }
-  if (field.kind !== 'address') return null;
-  const [first, last] = [parseNetwork(`${from}`), parseNetwork(`${to}`)];
-  if (first === null || last === null || first.family !== field.network.family) return null;
-  return first.first <= field.network.first && field.network.first <= last.first;
+  const numbers = field.kind === 'words' ? field.words.filter((word) => typeof word === 'number') : [];
+  if (numbers.length === 0 || typeof from !== 'number' || typeof to !== 'number') return null;
+  return numbers.some((number) => from <= number && number <= to);
 }
 
 function compared(op: string, field: Field, right: Json | undefined): Truth {

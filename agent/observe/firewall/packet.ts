@@ -5,7 +5,8 @@ import { isObject, type Json } from './ruleset.ts';
 export interface Packet {
   readonly source: Network;
   readonly target: Network;
-  readonly port: number;
+  /** Null stands for any port. */
+  readonly port: number | null;
   /** Whether it uses lo. If not, the interface is unknown. */
   readonly isLoopback: boolean;
   readonly direction: 'in' | 'out';
@@ -62,7 +63,7 @@ function payloadOf(protocol: string, field: string, packet: Packet): Field {
       ? absent
       : unknown;
   }
-  if (field === 'dport') return words(packet.port);
+  if (field === 'dport') return packet.port === null ? unknown : words(packet.port);
   return field === 'flags' ? words('syn', 2) : unknown;
 }
 

@@ -24,6 +24,8 @@ interface Place {
  * not enough, because it may miss a socket that a daemon passes to its child.
  */
 const mostSearches = 3;
+/** Per process. A daemon opens its ports at its start, so they are among its first files. */
+const mostFiles = 1_024;
 
 export function createSocketOwners(procDirectory: string): FindSocketOwners {
   let places = new Map<number, Place>();
@@ -49,7 +51,7 @@ function search(procDirectory: string, inodes: ReadonlySet<number>, places: Map<
   for (const entry of readdirSync(procDirectory)) {
     if (!/^[0-9]+$/.test(entry)) continue;
     if (places.size === inodes.size) break;
-    for (const link of listFileLinks(procDirectory, Number(entry))) {
+    for (const link of listFileLinks(procDirectory, Number(entry)).take(mostFiles)) {
       const inode = inodeAt(link);
       if (inode !== null && inodes.has(inode) && !places.has(inode))
         places.set(inode, { pid: Number(entry), link });

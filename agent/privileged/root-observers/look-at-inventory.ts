@@ -48,7 +48,7 @@ export function createInventory(edges: DiskEdges, oneAtATime: OneAtATime): () =>
   }
 
   return async () => {
-    const disks = (await wholeDisks(edges)).slice(0, mostDisks);
+    const disks = chooseDisks(await wholeDisks(edges));
     const numbers = new Set(disks.map(({ number }) => number));
     for (const number of known.keys()) if (!numbers.has(number)) known.delete(number);
     const links = await linksByNumber(edges);
@@ -70,6 +70,13 @@ export function createInventory(edges: DiskEdges, oneAtATime: OneAtATime): () =>
       };
     });
   };
+}
+
+/** LVM or ZFS can have hundreds of devices, which must not displace the disks. */
+export function chooseDisks<D extends Pick<BlockDevice, 'path'>>(disks: readonly D[]): D[] {
+  const rankOf = ({ path }: D): number => (/^\/dev\/(dm-|loop|zd)/.test(path) ? 1 : 0);
+  const kept = new Set(disks.toSorted((a, b) => rankOf(a) - rankOf(b)).slice(0, mostDisks));
+  return disks.filter((disk) => kept.has(disk));
 }
 
 function judge({ path, partitions, isReadOnly }: BlockDevice, why: string | null): Content {

@@ -1,13 +1,19 @@
 // Reads the open files of a process. The calls are synchronous, because /proc is in memory and thousands of thread pool calls would cost ten
 // times as much. A process may end or close a file between any two reads.
-import { readdirSync, readlinkSync } from 'node:fs';
+import { opendirSync, readlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { tryOrNull } from '../../../shared/runtime/failures.ts';
 
-/** One link for each open file; empty if the process has ended. */
-export function listFileLinks(procDirectory: string, pid: number): string[] {
-  const directory = join(procDirectory, `${pid}`, 'fd');
-  return (tryOrNull(() => readdirSync(directory)) ?? []).map((descriptor) => join(directory, descriptor));
+/** One link for each open file, the lowest descriptor first; none if the process has ended. A busy brick has hundreds of thousands. */
+export function* listFileLinks(procDirectory: string, pid: number): Generator<string> {
+  const directory = tryOrNull(() => opendirSync(join(procDirectory, `${pid}`, 'fd')));
+  if (directory === null) return;
+  const next = () => tryOrNull(() => directory.readSync());
+  try {
+    for (let entry = next(); entry !== null; entry = next()) yield `${directory.path}/${entry.name}`;
+  } finally {
+    directory.closeSync();
+  }
 }
 
 /** A path, or a name such as `socket:[123]`; null if the file was closed. */

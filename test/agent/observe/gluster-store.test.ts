@@ -52,3 +52,14 @@ test('it is empty where there is no glusterd', async () => {
   rmSync(join(root, 'store'), { recursive: true });
   expect(await read()).toBe('');
 });
+
+test('many volumes take turns, and a change of any is noticed once', async () => {
+  for (let at = 0; at < 119; at += 1) mkdirSync(join(root, `store/vols/many${at}`));
+  const round = async () => [await read(), await read(), await read()];
+  expect(new Set(await round()).size).toBe(1);
+  for (const name of ['many96', 'many97', 'many98']) {
+    const before = await read();
+    utimesSync(join(root, 'store/vols', name), 2, 2);
+    expect(new Set([before, ...(await round())]).size).toBe(2);
+  }
+});

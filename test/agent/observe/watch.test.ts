@@ -179,6 +179,7 @@ const cutOff = sampleGluster({
 test.each<[string, Parameters<typeof sampleSections>[0], string[]]>([
   ['entries wait to be healed', { bricks: [sampleBrick({ pendingHeals: 3 })] }, ['bricks']],
   ['a heal is far from its end', { bricks: [sampleBrick({ pendingHeals: 10_001 })] }, []],
+  ['a server has very many bricks to read', { bricks: Array(60).fill(sampleBrick({ pendingHeals: 1 })) }, []],
   ['it is unknown how many entries wait', { bricks: [sampleBrick({ pendingHeals: null })] }, ['bricks']],
   [
     'a disk does not answer',

@@ -162,3 +162,24 @@ test('a chain that jumps to itself ends', () => {
 test.each(['', '{', '[]', '{"nftables": 3}'])('what is no ruleset (%j) is told as that', (json) => {
   expect(findBlocks(json, '', usual)).toBeNull();
 });
+
+test('peers are found in a long block list by address, timed address, prefix and range', () => {
+  const where = { family: 'inet', table: 'bans' };
+  const elem = [
+    ...Array.from({ length: 5_000 }, (_, at) => `172.16.${at >> 8}.${at & 255}`),
+    '10.0.0.2',
+    { elem: { val: '10.0.0.4', timeout: 600, expires: 17 } },
+    { prefix: { addr: '10.0.0.6', len: 31 } },
+    { range: ['10.0.0.9', '10.0.0.10'] },
+  ];
+  const match = { op: '==', left: { payload: { protocol: 'ip', field: 'saddr' } }, right: '@banned' };
+  const nftables = [
+    { set: { ...where, name: 'banned', elem } },
+    { chain: { ...where, name: 'input', type: 'filter', hook: 'input' } },
+    { rule: { ...where, chain: 'input', handle: 3, expr: [{ match }, { drop: null }] } },
+  ];
+  const peers = Array.from({ length: 10 }, (_, at) => `10.0.0.${at + 2}`);
+  expect(findBlocks(JSON.stringify({ nftables }), '', { ...usual, peers })).toMatchObject([
+    { isCertain: true, ports: [24_007, 50_000], peers: [2, 4, 6, 7, 9, 10].map((last) => `10.0.0.${last}`) },
+  ]);
+});

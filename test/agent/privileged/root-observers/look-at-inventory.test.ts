@@ -5,7 +5,10 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { systemDisks } from '../../../../agent/privileged/disks/disk-edges.ts';
 import { readMounts } from '../../../../agent/privileged/read-mounts.ts';
-import { createInventory } from '../../../../agent/privileged/root-observers/look-at-inventory.ts';
+import {
+  chooseDisks,
+  createInventory,
+} from '../../../../agent/privileged/root-observers/look-at-inventory.ts';
 import type { SeenDisk } from '../../../../shared/model/disk.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { createOneAtATime } from '../../../../shared/runtime/one-at-a-time.ts';
@@ -91,4 +94,10 @@ describe.skipIf(!canMakeLoopDisks())('the inventory', () => {
       run('umount', join(root, 'mnt'));
     }
   });
+});
+
+test('hundreds of logical volumes do not displace the disks', () => {
+  const volumes = Array.from({ length: 600 }, (_, at) => ({ path: `/dev/dm-${at}` }));
+  const disks = [{ path: '/dev/nvme0n1' }, { path: '/dev/sda' }];
+  expect(chooseDisks([...volumes, ...disks])).toEqual([...volumes.slice(0, 510), ...disks]);
 });
