@@ -3,8 +3,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Server } from '../lab/server.ts';
 import type { Bench } from './bench.ts';
-import { spreadOf } from './bench.ts';
-import { startFullServer } from './footprint/full-server.ts';
+import { spreadOf, withoutGoals } from './bench.ts';
+import { markForHeal, startFullServer } from './footprint/full-server.ts';
 
 const windows = 5;
 const shortWindows = 2;
@@ -12,6 +12,8 @@ const windowSeconds = 30;
 /** The first reports and the first look at each brick are over by then. */
 const settleSeconds = 60;
 const scrapeSeconds = 15;
+/** As some hours after another server has failed. */
+const pendingHeals = 20_000;
 const mostMebibytes = 80;
 const mostCorePercent = 0.5;
 
@@ -29,7 +31,18 @@ export const footprint: Bench = {
       await giveOwnNode(server);
       await server.sh('systemctl start prometheus-node-exporter');
       await sleep(settleSeconds * 1000);
-      return await measure(server, isShort ? shortWindows : windows, say);
+      const healthy = await measure(server, isShort ? shortWindows : windows, say);
+      if (isShort) return healthy;
+      await markForHeal(server, pendingHeals);
+      await sleep(windowSeconds * 1000);
+      const degraded = withoutGoals(await measure(server, shortWindows, say));
+      return [
+        ...healthy,
+        ...degraded.map((each) => ({
+          ...each,
+          what: `${each.what}, ${pendingHeals} pending heals per brick`,
+        })),
+      ];
     } finally {
       await mortar.stop();
     }

@@ -72,6 +72,18 @@ async function fillWithBricks(server: Server): Promise<void> {
   );
 }
 
+/** Fills the heal index of each brick of the large volume, which has no self-heal daemon to empty it. */
+export async function markForHeal(server: Server, marks: number): Promise<void> {
+  const script = `import os, sys, uuid
+for index in sys.argv[1:]:
+    os.chdir(index)
+    open("xattrop-0", "w").close()
+    for _ in range(${marks}): os.link("xattrop-0", str(uuid.uuid4()))`;
+  await server.sh(`python3 -c '${script}' /bricks/*/films/.glusterfs/indices/xattrop`, {
+    timeoutMs: 300_000,
+  });
+}
+
 interface Other {
   readonly name: string;
   readonly address: string;
