@@ -71,6 +71,8 @@ export const Volume = Type.Object({
     bytes: Type.Optional(Type.Integer({ minimum: 0 })),
     /** Whether Gluster reset the status because a brick was replaced or reset, which means that the task is over. Missing if not. */
     isReset: Type.Optional(Type.Boolean()),
+    /** Whether the task is shown as running although its process has ended. Missing if not, or if unknown. */
+    isProcessGone: Type.Optional(Type.Boolean()),
   }),
   /** glusterd's configuration version and checksum. They must be equal on all servers; otherwise the pool has diverged. */
   version: Nullable(Type.Integer({ minimum: 0 })),

@@ -1,7 +1,7 @@
 // Finds the processes of bricks and daemons from the pid files that glusterd writes. After a crash the PID may belong to another
 // process, so its command line is checked. With brick multiplexing one process serves many bricks but names only the first, so any glusterfsd
 // is accepted.
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { MortarError, systemCodeOf } from '../../../shared/lib/errors.ts';
 import { readTextOrNull } from '../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
@@ -60,12 +60,28 @@ export async function isHealDaemonUp(volume: string, edges: ProcessEdges): Promi
   return files === null ? null : false;
 }
 
-/** The PID in `pidFile` with its command line, which is empty if the process has ended; null if the file has no PID. */
+/** The same for the process of a rebalance or removal of `volume`, on the server with that UUID. */
+export async function isRebalanceUp(
+  volume: string,
+  uuid: string,
+  edges: ProcessEdges & Pick<HostEdges, 'storeDirectory'>,
+): Promise<boolean | null> {
+  const found = await readProcess(
+    join(edges.storeDirectory, 'vols', volume, 'rebalance', `${uuid}.pid`),
+    edges,
+  );
+  return found && wordAfter(found.words, '--volfile-id') === `rebalance/${volume}`;
+}
+
+/**
+ * The PID in `pidFile`, which is absolute or in the run directory, with its command line. That is empty if the process has ended. Null if
+ * the file has no PID.
+ */
 async function readProcess(
   pidFile: string,
   { filesystem, runDirectory, procDirectory }: ProcessEdges,
 ): Promise<{ pid: number; words: string[] } | null> {
-  const text = await readOrEmpty(filesystem, join(runDirectory, pidFile));
+  const text = await readOrEmpty(filesystem, resolve(runDirectory, pidFile));
   if (!/^[1-9][0-9]{0,9}\s*$/.test(text)) return null;
   const pid = Number(text);
   const commandLine = await readOrEmpty(filesystem, join(procDirectory, `${pid}`, 'cmdline'));

@@ -1,4 +1,4 @@
-// Findings about GlusterFS itself: incompatible versions, and rebalances that have failed or were started in an unsafe way.
+// Findings about GlusterFS itself: incompatible versions, and rebalances that have failed, are stuck or were started in an unsafe way.
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import { counted } from '../../../shared/lib/counted.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
@@ -18,6 +18,7 @@ export function glusterFindings(state: State, cluster: Cluster): Finding[] {
   return [
     ...findVersions(members),
     ...findFailedRebalances(state, cluster, members),
+    ...findStuckTasks(members),
     ...findHiddenFiles(cluster, members),
   ];
 }
@@ -70,6 +71,18 @@ function hasFailed({ rebalance: { status, failures } }: Volume): boolean {
   const hasEnded = status === 'completed' || status === 'fix-layout-completed';
   return status.endsWith('failed') || (hasEnded && failures > 0);
 }
+
+const findStuckTasks = memoize((members: readonly Member[]): readonly Finding[] => {
+  const stuck = members.flatMap(({ name, gluster }) =>
+    gluster.volumes
+      .filter(({ rebalance }) => rebalance.isProcessGone)
+      .map((volume) => ({ name, volume: volume.name })),
+  );
+  return [...Map.groupBy(stuck, ({ volume }) => volume)].map(([volume, servers]) => {
+    const sentence = `a rebalance or removal of ${volume} is shown as running on ${listNames(servers)}, but its process has ended`;
+    return makeFinding('rebalance-stuck', volume, sentence, { SERVER: servers[0]?.name });
+  });
+});
 
 function findHiddenFiles({ volumes }: Cluster, members: readonly Member[]): Finding[] {
   const moved = withMovedFiles(members);

@@ -1,6 +1,7 @@
 // Findings about volumes, their space and their plans.
 import { minuteMs } from '../../lib/time.ts';
 import type { Advice, FindingKind } from './finding-kind.ts';
+import { aboutMoves } from './moves.ts';
 
 const unbalanced: Advice = {
   cause: 'Most files are still on the old bricks: subvolumes that were added later only receive new files.',
@@ -143,20 +144,7 @@ export const aboutVolumes = {
     remedy:
       'Mortar shows the volume, but never changes it. If it has a thin arbiter, do not add, remove or replace bricks: GlusterFS does not support that, and add-brick crashes glusterd. For more space, create another volume and copy the files.',
   },
-  'rebalance-failed': {
-    severity: 'warning',
-    cause:
-      'A server or a brick went offline during the rebalance, a disk was full, or clients wrote to files while they were moved. Such files stay intact where they are.',
-    remedy:
-      'Check /var/log/glusterfs/VOLUME-rebalance.log on these servers, fix the cause, and start a new rebalance: mortar rebalance VOLUME. If no rebalance is needed any more, end this finding with mortar rebalance VOLUME --layout-only.',
-  },
-  'files-hidden': {
-    severity: 'warning',
-    cause:
-      'A rebalance or a removal of bricks was started with a gluster command. The option cluster.lookup-optimize was on, which is the default. With this option, clients do not find some of the moved files. Mortar turns it off before moving files; the gluster command leaves it on.',
-    remedy:
-      'GlusterFS 11 may also have deleted files during the move: compare the volume with a backup. To make the hidden files visible again, turn the option off. Run: gluster volume set VOLUME cluster.lookup-optimize off',
-  },
+  ...aboutMoves,
   'volume-diverged': {
     severity: 'critical',
     // After a manual change, the last server reports it within this time.
@@ -280,12 +268,6 @@ export const aboutVolumes = {
           'Do not shrink the volume again, and do not wipe the removed bricks. Follow /usr/share/doc/mortar-cli/guide/left-files.md on the coordinator host. This finding ends when a plan for VOLUME succeeds, or after a day. Run: mortar plan show PLAN',
       },
     },
-  },
-  'removal-open': {
-    severity: 'warning',
-    cause: 'A removal of bricks was started by hand, and neither committed nor stopped.',
-    remedy:
-      'To remove the bricks, wait until every file has moved (gluster volume remove-brick VOLUME BRICK status), then commit the removal (gluster volume remove-brick VOLUME BRICK commit). Otherwise, stop the removal: the bricks then stay. If you stop a removal on a sharded volume, never rebalance that volume again: this can corrupt files. Run: gluster volume remove-brick VOLUME BRICK stop',
   },
   'changes-frozen': {
     severity: 'info',

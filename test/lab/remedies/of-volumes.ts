@@ -182,6 +182,22 @@ export const ofVolumes: readonly Trouble[] = [
     says: /files of vault were moved, and cluster\.lookup-optimize is on/,
   },
   {
+    what: 'a rebalance dies at its start',
+    async provoke([one, two]) {
+      await one.sh(haveVault(one, two));
+      const pidFile = `${store}/vols/vault/rebalance/*.pid`;
+      await Promise.all([
+        two.sh(`rm -f ${pidFile}; until kill -9 $(cat ${pidFile}); do sleep 0.05; done 2>/dev/null`),
+        one.sh('gluster --mode=script volume rebalance vault fix-layout start'),
+      ]);
+    },
+    finding: 'rebalance-stuck vault',
+    says: /is shown as running on gluster2, but its process has ended/,
+    afterwards: ([one]) =>
+      one.sh(`until gluster volume rebalance vault status; do sleep 0.5; done; ${restOfVault}`),
+    isMild: true,
+  },
+  {
     what: 'a plan must not write to a disk',
     async provoke(servers, mortar) {
       await servers[0].sh(haveVault(servers[0], servers[1]));

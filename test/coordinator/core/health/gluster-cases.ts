@@ -119,6 +119,17 @@ export const glusterCases: typeof findingCases = [
     [['rebalance-unsafe', 'servers', 'a rebalance may lose files: GlusterFS 11.0 runs on gluster2']],
   ],
   [
+    'a rebalance without a process',
+    () => foundAfter({ status: 'started', isProcessGone: true }),
+    [
+      [
+        'rebalance-stuck',
+        'vol1',
+        'a rebalance or removal of vol1 is shown as running on gluster1, gluster2 and gluster3, but its process has ended',
+      ],
+    ],
+  ],
+  [
     'a rebalance that failed',
     () => foundAfter({ status: 'failed', failures: 3 }),
     [

@@ -1,0 +1,35 @@
+// Findings about the tasks that move the files of a volume: rebalances and removals of bricks.
+import { minuteMs } from '../../lib/time.ts';
+import type { FindingKind } from './finding-kind.ts';
+
+export const aboutMoves = {
+  'rebalance-stuck': {
+    severity: 'warning',
+    // glusterd shows a task as running some seconds before it starts the process.
+    graceMs: minuteMs,
+    cause:
+      'The process of a rebalance or removal ended before glusterd had connected to it. The task cannot finish or be stopped, and the volume cannot be expanded.',
+    remedy:
+      'Check /var/log/glusterfs/VOLUME-rebalance.log on SERVER. Then restart glusterd there, which continues the task. The bricks on SERVER stop for a moment, so make sure that all other servers are online and no heals are pending. On SERVER: systemctl restart glusterd',
+  },
+  'rebalance-failed': {
+    severity: 'warning',
+    cause:
+      'A server or a brick went offline during the rebalance, a disk was full, or clients wrote to files while they were moved. Such files stay intact where they are.',
+    remedy:
+      'Check /var/log/glusterfs/VOLUME-rebalance.log on these servers, fix the cause, and start a new rebalance: mortar rebalance VOLUME. If no rebalance is needed any more, end this finding with mortar rebalance VOLUME --layout-only.',
+  },
+  'files-hidden': {
+    severity: 'warning',
+    cause:
+      'A rebalance or a removal of bricks was started with a gluster command. The option cluster.lookup-optimize was on, which is the default. With this option, clients do not find some of the moved files. Mortar turns it off before moving files; the gluster command leaves it on.',
+    remedy:
+      'GlusterFS 11 may also have deleted files during the move: compare the volume with a backup. To make the hidden files visible again, turn the option off. Run: gluster volume set VOLUME cluster.lookup-optimize off',
+  },
+  'removal-open': {
+    severity: 'warning',
+    cause: 'A removal of bricks was started by hand, and neither committed nor stopped.',
+    remedy:
+      'To remove the bricks, wait until every file has moved (gluster volume remove-brick VOLUME BRICK status), then commit the removal (gluster volume remove-brick VOLUME BRICK commit). Otherwise, stop the removal: the bricks then stay. If GlusterFS answers "remove-brick not started", start the removal again first (gluster volume remove-brick VOLUME BRICK start). If you stop a removal on a sharded volume, never rebalance that volume again: this can corrupt files. Run: gluster volume remove-brick VOLUME BRICK stop',
+  },
+} as const satisfies Record<string, FindingKind>;
