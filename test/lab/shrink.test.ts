@@ -114,6 +114,25 @@ for (const distribution of distributions) {
       );
 
     if (isWhole)
+      test('is shrunk although the process that moves its files is killed', async () => {
+        const volume = await makeWide('again', '', bricksOn('/bricks/b1', 'again'));
+        await volume.write(60 * mebibyte, 1e9);
+        // glusterd only notices the end of a process that it has connected to, which it does after five seconds.
+        const kill = `until grep -qs 'migrate data called' /var/log/glusterfs/again-rebalance.log; do sleep 0.01; done
+          pid=$(cat /var/lib/glusterd/vols/again/rebalance/*.pid)
+          kill -STOP $pid; sleep 8; kill -KILL $pid`;
+        const [plan] = await Promise.all([
+          carryOut(mortar, '/v1/volumes/again/plans', { goal: 'shrink', subvolume: 1 }),
+          mortar.lab.server(2).sh(kill),
+        ]);
+        expect(plan.steps[1]).toMatchObject({
+          step: { kind: 'remove-brick-start' },
+          progress: { failedTasks: 1 },
+        });
+        expect(await volume.verify()).toMatchObject({ wrong: 0, examples: [] });
+      });
+
+    if (isWhole)
       test('is left as it was when the removal is cancelled', async () => {
         const volume = await makeWide('back', '', bricksOn('/bricks/b2', 'back'));
         await volume.write(160 * mebibyte, 1e9);

@@ -95,8 +95,8 @@ export const mutations: readonly Mutation[] = [
   {
     name: 'an add-brick without effect is done',
     file: 'coordinator/core/execution/brick-rules.ts',
-    find: "if (volume.bricks.length === step.brickCountBefore) return { kind: 'absent' };",
-    replace: "if (volume.bricks.length === step.brickCountBefore) return { kind: 'shown', note: null };",
+    find: 'observeUnchanged(volume, step.brickCountBefore),',
+    replace: "({ kind: 'shown', note: null }),",
     laws: ['7'],
     foundBy: 300,
   },

@@ -8,7 +8,7 @@ import type { TaskReport } from '../gluster/parse-task-status.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
 import { positionOf, specOf } from './brick-sets.ts';
 import { type Applied, applyChange, refused, type StepEdges, type Verb } from './verb.ts';
-import { volumeOfStep, volumeToRearrange } from './volume-of-step.ts';
+import { changeVolume, volumeOfStep, volumeToRearrange } from './volume-of-step.ts';
 
 type Removal = StepOf<'remove-brick-start' | 'remove-brick-commit' | 'remove-brick-stop'>;
 
@@ -16,13 +16,18 @@ type Removal = StepOf<'remove-brick-start' | 'remove-brick-commit' | 'remove-bri
 export const removeBrickStart: Verb<'remove-brick-start'> = {
   async isDone(step, edges) {
     const { isGone, task } = await lookAt(step, edges);
-    return isGone || task.kind === 'task';
+    return isGone || (task.kind === 'task' && !needsRestart(step, task));
   },
 
   async apply(step, edges): Promise<Applied> {
     const version = await edges.gluster.readVersion();
     if (losesDataInRebalance(version))
       return refused(`Gluster ${version} can delete files that it moves; update to 11.1 first`);
+    // Gluster starts no removal while a failed one is open.
+    if (step.taskIdBefore !== null && needsRestart(step, (await lookAt(step, edges)).task)) {
+      const stopped = await stop(step, edges);
+      if (stopped.kind !== 'applied') return stopped;
+    }
     return change(step, 'start', `started to move the files of ${specsOf(step).join(', ')}`, edges);
   },
 };
@@ -43,17 +48,43 @@ export const removeBrickStop: Verb<'remove-brick-stop'> = {
     const { isGone, task } = await lookAt(step, edges);
     return !isGone && task.kind === 'none';
   },
-  apply: (step, edges) => change(step, 'stop', `stopped the removal of bricks from ${step.volume}`, edges),
+  apply: stop,
 };
 
-async function change(step: Removal, word: string, done: string, edges: StepEdges): Promise<Applied> {
-  // A removal that has started may always be stopped.
-  const found = await (word === 'stop' ? volumeOfStep : volumeToRearrange)(step, edges);
+/** A removal that has started may always be stopped, whatever has happened to the volume since. */
+function stop(step: Removal, edges: StepEdges): Promise<Applied> {
+  return changeVolume(
+    step,
+    commandOf(step, 'stop'),
+    `stopped the removal of bricks from ${step.volume}`,
+    edges,
+  );
+}
+
+async function change(
+  step: Removal,
+  word: 'start' | 'commit',
+  done: string,
+  edges: StepEdges,
+): Promise<Applied> {
+  const found = await volumeToRearrange(step, edges);
   if (!found.ok) return refused(found.sentence);
   const sentence = whyNotTouch(step, found.volume);
   if (sentence !== null) return refused(sentence);
-  const words = ['volume', 'remove-brick', step.volume, ...specsOf(step), word];
-  return applyChange(words, done, edges);
+  return applyChange(commandOf(step, word), done, edges);
+}
+
+function commandOf(step: Removal, word: string): string[] {
+  return ['volume', 'remove-brick', step.volume, ...specsOf(step), word];
+}
+
+/** Whether `task` is the failed one that the step replaces. */
+function needsRestart({ taskIdBefore }: StepOf<'remove-brick-start'>, task: TaskReport): boolean {
+  return (
+    task.kind === 'task' &&
+    task.taskId === taskIdBefore &&
+    task.nodes.some(({ status }) => status === 'failed')
+  );
 }
 
 /** Returns whether the bricks have left the volume, and otherwise the task that moves their files. */

@@ -96,7 +96,9 @@ const moves = {
   news({ outcome, overAt, silent, now }) {
     const unknown = outcome?.kind === 'unknown' ? outcome.message : null;
     const said =
-      outcome?.kind === 'done' ? 'GlusterFS has done it; waiting until every server shows it' : unknown;
+      outcome?.kind === 'done'
+        ? 'GlusterFS has accepted the command; waiting until every server shows its effect'
+        : unknown;
     if (now < overAt) return { kind: 'wait', message: said, until: overAt };
     const why = unknown ?? 'its result has not been reported';
     return { kind: 'wait', message: `${why}; waiting for a new report from ${listed(silent)}`, until: null };

@@ -1,6 +1,5 @@
 // The rules of the steps that create a volume, add bricks to it or replace one of them. They are done when every server that must show the
 // change shows it, with one configuration. If the volume has other bricks than the plan expects, the plan fails.
-import { counted } from '../../../shared/lib/counted.ts';
 import { type BrickName, includesBrick } from '../../../shared/model/goal.ts';
 import type { StepOf } from '../../../shared/model/step.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
@@ -10,7 +9,7 @@ import { closedReplacementGates } from '../gates/replacement-gates.ts';
 import { closedGrowthGates } from '../gates/volume-gates.ts';
 import { findBrick } from '../membership/brick-in-set.ts';
 import { livingMembers, offlineMembers, type PoolMember, poolOf, poolWith } from '../membership/pool.ts';
-import { observeChange } from './observe-change.ts';
+import { observeChange, observeUnchanged } from './observe-change.ts';
 import { whySessionRuns } from './session-rules.ts';
 import { changeByCommand, failed, poolServers, type StepRule, unknown } from './step-rule.ts';
 
@@ -27,12 +26,7 @@ export const addBrickRule: StepRule<'add-brick'> = {
         const { brickCountBefore: first, bricks: added } = step;
         return areBricks(bricks.slice(first, first + added.length), added);
       },
-      lookBefore({ volume }) {
-        if (volume.bricks.length === step.brickCountBefore) return { kind: 'absent' };
-        return failed(
-          `${volume.name} has ${counted(volume.bricks.length, 'brick')}, and the plan was written for ${step.brickCountBefore}: ${byOthers}`,
-        );
-      },
+      lookBefore: (volume) => observeUnchanged(volume, step.brickCountBefore),
     }),
 
   witnesses: poolServers,
@@ -51,9 +45,9 @@ export const replaceBrickRule: StepRule<'replace-brick'> = {
     observeChange(step, cluster, {
       what: 'the new brick',
       isIn: (volume) => includesBrick(volume.bricks, step.new),
-      lookBefore(_, reports) {
+      lookBefore(volume, reports) {
         if (reports.every((report) => includesBrick(report.volume.bricks, step.old)))
-          return { kind: 'absent' };
+          return observeUnchanged(volume, step.brickCount);
         return failed(
           `${step.volume} has neither ${brickSpec(step.old)} nor ${brickSpec(step.new)}: ${byOthers}`,
         );

@@ -1,12 +1,21 @@
 // What the reports show of a change to a volume's bricks. Gluster's "success" is not enough: a commit that failed on one server leaves the
 // pool diverged without a rollback, and the volume must not be changed further in that state. So all relevant servers must show the change
 // and the same configuration.
+
+import { counted } from '../../../shared/lib/counted.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import { freshReportsOf, type VolumeReport } from '../cluster/volume-reports.ts';
 import { listNames } from '../cluster/wording.ts';
 import { offlineMembers, type PoolMember, poolOf } from '../membership/pool.ts';
-import { partial, type StepObservation, unknown, type VolumeStep, volumeOfStep } from './step-rule.ts';
+import {
+  failed,
+  partial,
+  type StepObservation,
+  unknown,
+  type VolumeStep,
+  volumeOfStep,
+} from './step-rule.ts';
 
 interface VolumeChange {
   /** The object of the change, as used in a sentence: `the new bricks`. */
@@ -54,4 +63,13 @@ export function observeAgreement(step: VolumeStep, { isConsistent }: ClusterVolu
 
 export function listServers(reports: readonly VolumeReport[]): string {
   return listNames(reports.map(({ server }) => server));
+}
+
+/** What `volume` shows of a change that it lacks, and that was planned for `brickCount` bricks. */
+export function observeUnchanged({ volume }: ClusterVolume, brickCount: number): StepObservation {
+  if (volume.bricks.length === brickCount) return { kind: 'absent' };
+  const has = `${volume.name} has ${counted(volume.bricks.length, 'brick')}`;
+  return failed(
+    `${has}, and the plan was written for ${brickCount}: it was changed by another operator or program`,
+  );
 }

@@ -7,12 +7,12 @@ import type { StepProgress } from '../../../shared/model/plan.ts';
 import type { StepOf } from '../../../shared/model/step.ts';
 import { isTaskActive, type Volume } from '../../../shared/model/volume.ts';
 import { bricksOf, type ClusterVolume, volumeById } from '../cluster/cluster.ts';
-import type { VolumeReport } from '../cluster/volume-reports.ts';
+import { freshReportsOf, type VolumeReport } from '../cluster/volume-reports.ts';
 import { listed, listNames } from '../cluster/wording.ts';
 import { whyNoDataMove } from '../gates/rebalance-gates.ts';
 import { closedShrinkGates } from '../gates/shrink-gates.ts';
 import { offlineMembers, poolOf } from '../membership/pool.ts';
-import { listServers, observeAgreement, observeVolume } from './observe-change.ts';
+import { listServers, observeAgreement, observeUnchanged, observeVolume } from './observe-change.ts';
 import { whySessionRuns } from './session-rules.ts';
 import {
   failed,
@@ -44,7 +44,13 @@ export const removeBrickStartRule: StepRule<'remove-brick-start'> = {
   whyNotYet(step, cluster) {
     const volume = volumeById(cluster, step.volumeId);
     if (volume === undefined) return `no server knows ${step.volume}`;
-    return whyNoDataMove(volume) ?? closedShrinkGates({ cluster, volume }, step.bricks, {})[0] ?? null;
+    const isRestart = freshReportsOf(cluster.servers, volume.volume).some((report) =>
+      hasFailedRemoval(report.volume, step),
+    );
+    const except = isRestart ? (['no-removal-open'] as const) : [];
+    return (
+      whyNoDataMove(volume) ?? closedShrinkGates({ cluster, volume }, step.bricks, { except })[0] ?? null
+    );
   },
   stop({ server, volume, volumeId, brickCountBefore, bricks }, _, done) {
     const isCommitted = done.some(
@@ -65,7 +71,7 @@ export const removeBrickCommitRule: StepRule<'remove-brick-commit'> = {
   observe: (step, cluster) =>
     observePool(step, cluster, (volume, reports) => {
       const still = reports.filter((report) => !isGone(report.volume, step));
-      if (still.length === reports.length) return { kind: 'absent' };
+      if (still.length === reports.length) return observeUnchanged(volume, step.brickCountBefore);
       if (still.length === 0 && volume.isConsistent !== false) return observeAgreement(step, volume);
       return partial(`${listServers(still) || 'not every server'} shows ${step.volume} without the bricks`);
     }),
@@ -81,7 +87,11 @@ export const removeBrickStopRule: StepRule<'remove-brick-stop'> = {
       if (reports.some(({ volume }) => isGone(volume, step)))
         return failed(`the bricks are already removed from ${step.volume}`);
       const open = reports.filter(({ volume }) => hasOpenRemoval(volume, step));
-      return open.length === 0 ? { kind: 'shown', note: null } : { kind: 'absent' };
+      if (open.length === 0) return { kind: 'shown', note: null };
+      // Gluster forgets the task when the number of replicas is lowered, but the other bricks stay marked as leaving.
+      return open.every(({ volume }) => step.bricks.some((brick) => !includesBrick(volume.bricks, brick)))
+        ? failed('some of its bricks were removed by another operator or program')
+        : { kind: 'absent' };
     }),
   whyNotYet: () => null,
 };
@@ -130,7 +140,7 @@ function lookAtTask(
       .map(({ server, brick }) => server?.name ?? brick.host),
   );
   const ours = startedTask(step, reports);
-  if (ours === null) return { kind: 'absent' };
+  if (ours === null) return observeUnchanged(volume, step.brickCountBefore);
   // An operator may start the same removal again.
   const isOpen = reports.some((report) => hasOpenRemoval(report.volume, step));
   const foreign = isOpen
@@ -144,13 +154,24 @@ function lookAtTask(
     const without = [...holders].filter((name) => !shares.some(({ server }) => server.name === name));
     return unknown(`no data about the removal of bricks from ${listed(without)}`);
   }
+  return observeMove(step, shares);
+}
+
+/** What the `shares` of the task on the servers of the leaving bricks show. */
+function observeMove(step: Removal, shares: readonly VolumeReport[]): StepObservation {
   const halted = shares.filter(({ volume: { rebalance } }) =>
     ['failed', 'stopped'].includes(rebalance.status),
   );
-  if (halted.length > 0)
-    return failed(`the files of ${step.volume} stopped moving on ${listServers(halted)}`);
-  const busy = shares.filter(({ volume: { rebalance } }) => rebalance.status !== 'completed');
+  const sentence = `the files of ${step.volume} stopped moving on ${listServers(halted)}`;
+  if (halted.some(({ volume: { rebalance } }) => rebalance.status === 'stopped' || rebalance.failures > 0))
+    return failed(sentence);
+  const busy = shares.filter(
+    (share) => !halted.includes(share) && share.volume.rebalance.status !== 'completed',
+  );
   if (busy.length > 0) return running(`files of ${step.volume} are being moved on ${listServers(busy)}`);
+  // Its process was killed, or a busy glusterd has missed its successful end. A new task moves what is left.
+  const endedTask = halted[0]?.volume.rebalance.taskId;
+  if (endedTask != null) return { kind: 'failed', sentence, endedTask };
   const withFailures = shares.filter(({ volume: { rebalance } }) => rebalance.failures > 0);
   if (withFailures.length > 0)
     return failed(`some files of ${step.volume} could not be moved from ${listServers(withFailures)}`);
@@ -172,6 +193,15 @@ function isGone({ bricks }: Volume, step: Removal): boolean {
 function hasOpenRemoval(volume: Volume, step: Removal): boolean {
   const leaving = volume.bricks.filter((brick) => includesBrick(step.bricks, brick));
   return leaving.some(({ isLeaving }) => isLeaving ?? isTaskActive(volume.rebalance.status));
+}
+
+/** Whether the task before the step is a failed removal of the same bricks. */
+function hasFailedRemoval({ rebalance, bricks }: Volume, step: StepOf<'remove-brick-start'>): boolean {
+  return (
+    rebalance.status === 'failed' &&
+    rebalance.taskId === step.taskIdBefore &&
+    bricks.every((brick) => brick.isLeaving === includesBrick(step.bricks, brick))
+  );
 }
 
 /** A task that was running before ours must not be stopped. */

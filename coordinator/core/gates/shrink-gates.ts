@@ -98,11 +98,16 @@ export function closedSuccessionGates(
   return diverging === null ? closed : [diverging, ...closed];
 }
 
+interface ShrinkOptions extends Partial<Pick<Question, 'level' | 'declared'>> {
+  /** The gates of the volume that are skipped. */
+  readonly except?: readonly GateName<'volume'>[];
+}
+
 /** The sentences of all closed gates for removing the subvolumes of `bricks` from the volume; empty if they may be removed. */
 export function closedShrinkGates(
   input: GateInput,
   bricks: readonly BrickName[],
-  { level = anyLevel, declared = null }: Partial<Pick<Question, 'level' | 'declared'>>,
+  { level = anyLevel, declared = null, except }: ShrinkOptions,
   names?: readonly GateName<'shrink'>[],
 ): string[] {
   const { subvolumes, volume } = input.volume;
@@ -119,5 +124,5 @@ export function closedShrinkGates(
     declared,
   };
   const own = closedOf(gateTable.shrink, shrinkGates, question, names);
-  return [...new Set([...own, ...closedGates(input)])];
+  return [...new Set([...own, ...closedGates(input, except)])];
 }

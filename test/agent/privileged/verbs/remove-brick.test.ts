@@ -62,6 +62,21 @@ describe('a removal', () => {
     expect(gluster.changes()).toEqual([command('start')]);
   });
 
+  test('that has failed is started again, if the order names it', async () => {
+    const task = done.replaceAll('<status>3', '<status>4').replaceAll('>completed<', '>failed<');
+    gluster.set({ info, task, answer: glusterFixture('remove-brick-start.xml'), 'task-after': running });
+    expect(await runStep(start, edges)).toEqual({ kind: 'done', message: 'already done' });
+    const [, taskIdBefore = ''] = /<task-id>([^<]+)/.exec(task) ?? [];
+    expect(await runStep({ ...start, taskIdBefore }, edges)).toMatchObject({ kind: 'done' });
+    expect(gluster.changes()).toEqual([command('stop'), command('start')]);
+  });
+
+  test('is stopped although the number of bricks has changed', async () => {
+    gluster.set({ info, task: done, answer: glusterFixture('remove-brick-start.xml'), 'task-after': none });
+    expect(await runStep({ ...stop, brickCountBefore: 3 }, edges)).toMatchObject({ kind: 'done' });
+    expect(gluster.changes()).toEqual([command('stop')]);
+  });
+
   test('is not begun on a version that loses files in it', async () => {
     gluster.set({
       version: 'glusterfs 11.0\n',

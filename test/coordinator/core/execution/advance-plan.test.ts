@@ -44,7 +44,7 @@ describe('an order in flight', () => {
     expect(said.orders).toEqual([]);
     expect(said.record.steps[addBrick]).toMatchObject({
       status: 'ordered',
-      message: 'GlusterFS has done it; waiting until every server shows it',
+      message: 'GlusterFS has accepted the command; waiting until every server shows its effect',
     });
     apply(at.pool, at.order);
     const shown = advance(at, 'done', 2000);

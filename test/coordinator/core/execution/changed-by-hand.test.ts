@@ -7,7 +7,13 @@ import { fixLayout, poolAt } from '../../../support/plan-in-flight.ts';
 import { cancel, ordered, removalApproved } from '../../../support/removal-in-flight.ts';
 import { bricksOn, quiet } from '../../../support/replacement-cases.ts';
 import { half, holding, run, started } from '../../../support/running-replacement.ts';
-import { activate, answer, type SimulatedPool, stateOf } from '../../../support/simulated-pool.ts';
+import {
+  activate,
+  answer,
+  finishRebalances,
+  type SimulatedPool,
+  stateOf,
+} from '../../../support/simulated-pool.ts';
 
 const remedyOf = (pool: SimulatedPool, code: string, spec: StateSpec = {}) =>
   activate(pool, { ...quiet, ...spec }).findings.find((finding) => finding.code === code)?.remedy;
@@ -59,6 +65,15 @@ describe('a replacement', () => {
     expect(run(pool, 10, half)).toMatchObject({
       status: 'failed',
       message: 'gluster3:/bricks/b2/vol1-1 was removed from vol1 by another operator or program',
+    });
+  });
+
+  test('fails at once if bricks were added before it', () => {
+    const pool = started();
+    pool.cluster.volumes.vol1!.bricks.push(...[1, 2, 3].map((server) => `gluster${server}:b2/by-hand`));
+    expect(run(pool, 3)).toMatchObject({
+      status: 'failed',
+      message: expect.stringContaining('has 6 bricks'),
     });
   });
 
@@ -126,4 +141,48 @@ test('bricks that were removed by force must not be wiped', () => {
   pool.cluster.volumes.vol1!.bricks.length = 2;
   expect(run(pool, 400).status).toBe('failed');
   expect(remedyOf(pool, 'plan-failed')).toContain('do not wipe the removed bricks');
+});
+
+describe('a removal', () => {
+  test('is stopped instead of committed if bricks were added', () => {
+    const pool = removalApproved();
+    run(pool, 2);
+    finishRebalances(pool);
+    pool.cluster.volumes.vol1!.bricks.push('gluster1:b1/by-hand', 'gluster2:b1/by-hand');
+    expect(run(pool, 10)).toMatchObject({
+      status: 'failed',
+      message: expect.stringContaining('has 6 bricks'),
+    });
+    expect(ordered(pool).slice(-2)).toEqual(['check-emptied', 'remove-brick-stop']);
+  });
+
+  test('is left to the operator if it has lost a replica', () => {
+    const pool = removalApproved();
+    run(pool, 2);
+    const volume = pool.cluster.volumes.vol1!;
+    const bricks = volume.bricks.filter((brick) => brick.startsWith('gluster1'));
+    Object.assign(volume, { kind: 'distribute', members: 1, bricks });
+    cancel(pool);
+    expect(run(pool, 5)).toMatchObject({
+      status: 'failed',
+      message: expect.stringContaining('some of its bricks'),
+    });
+    expect(remedyOf(pool, 'removal-open')).toContain('remove-brick vol1 gluster1:/bricks/b2/vol1-2 start');
+  });
+
+  test.each([
+    [2, 'done'],
+    [3, 'failed'],
+  ])('whose process is killed %i times ends as %s', (kills, status) => {
+    const pool = removalApproved();
+    run(pool, 2);
+    for (let kill = 0; kill < kills; kill += 1) {
+      const volume = pool.cluster.volumes.vol1!;
+      volume.rebalance = { ...volume.rebalance!, status: 'failed' };
+      run(pool, 50);
+    }
+    finishRebalances(pool);
+    expect(run(pool, 10).status).toBe(status);
+    expect(ordered(pool).filter((kind) => kind === 'remove-brick-start')).toHaveLength(3);
+  });
 });
