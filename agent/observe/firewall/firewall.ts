@@ -30,7 +30,7 @@ export function observeFirewall(look: Look, sections: () => Sections): Observer<
   };
 }
 
-/** Counters and the remaining times of bans differ at each look. `nft --stateless` would keep the times, and hide quotas. */
+/** Counters and the remaining times of bans differ at each look. In JSON, `--stateless` would keep the times, and hide quotas. */
 function withoutCounts(json: string): string {
   return json.replaceAll(/"(packets|bytes|expires|used)": \d+/g, '"$1": 0');
 }

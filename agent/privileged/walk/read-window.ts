@@ -17,15 +17,21 @@ const linkDirectory = /\/\.glusterfs\/[0-9a-f]{2}(\/[0-9a-f]{2})?$/;
 
 /**
  * Node cannot seek in a directory, so it would read all earlier names again for each window. Perl can, and is part of every Debian system.
- * This seeks to a position, skips some names, and prints the next ones, each after `d` or `-`, and then the new position.
+ * This seeks to a position, skips some names, and prints the next ones, each after `d` or `-`, and then the new position. After
+ * a read error, that is missing.
  */
 const script = `
 my ($position, $skip, $count, $path) = @ARGV;
-opendir(my $directory, $path) or do { print 0 if $!{ENOENT} || $!{ENOTDIR}; exit };
+sub fail_unless_gone { $!{ENOENT} || $!{ENOTDIR} || $!{ENAMETOOLONG} or exit 1 }
+opendir(my $directory, $path) or do { fail_unless_gone; print 0; exit };
 seekdir($directory, $position);
-while ($count > 0 && defined(my $name = readdir $directory)) {
+while ($count > 0) {
+  $! = 0;
+  my $name = readdir $directory;
+  unless (defined $name) { fail_unless_gone if $!; last }
   next if $name eq '.' || $name eq '..' || $skip-- > 0;
-  print((lstat("$path/$name") && -d _ ? 'd' : '-') . "$name\\0");
+  lstat "$path/$name" or fail_unless_gone;
+  print((-d _ ? 'd' : '-') . "$name\\0");
   $count--;
 }
 print telldir $directory;`;

@@ -178,8 +178,6 @@ const cutOff = sampleGluster({
 
 test.each<[string, Parameters<typeof sampleSections>[0], string[]]>([
   ['entries wait to be healed', { bricks: [sampleBrick({ pendingHeals: 3 })] }, ['bricks']],
-  ['a heal is far from its end', { bricks: [sampleBrick({ pendingHeals: 10_001 })] }, []],
-  ['a server has very many bricks to read', { bricks: Array(60).fill(sampleBrick({ pendingHeals: 1 })) }, []],
   ['it is unknown how many entries wait', { bricks: [sampleBrick({ pendingHeals: null })] }, ['bricks']],
   [
     'a disk does not answer',
@@ -238,3 +236,23 @@ function allSeen(sections: Sections): Sections {
   const gluster = sections.gluster.kind === 'seen' ? sections.gluster.value : sampleGluster();
   return { ...Object.fromEntries(seenOrEmpty), gluster: { kind: 'seen', seenAt: 1, value: gluster } };
 }
+
+const running = sampleVolume({ rebalance: { taskId: 'a', status: 'started', failures: 0, skipped: 0 } });
+
+test.each<[string, number, Parameters<typeof sampleSections>[0]]>([
+  ['bricks', 8_100, { bricks: [sampleBrick({ pendingHeals: 16_000 })] }],
+  ['bricks', 8_080, { bricks: Array(80).fill(sampleBrick({ pendingHeals: 2 })) }],
+  [
+    'gluster',
+    3_000 * running.bricks.length,
+    { gluster: sampleGluster({ volumes: Array(300).fill(running) }) },
+  ],
+])('an expensive look at %s is only repeated after %i ms', async (name, restMs, values) => {
+  let at: number | null = null;
+  const { look, clock } = await watched(sampleSections(values), () => at);
+  at = clock.now();
+  await clock.advance(restMs - 1);
+  expect(await look()).toEqual([]);
+  await clock.advance(1);
+  expect(await look()).toEqual([name]);
+});

@@ -66,3 +66,12 @@ test('without rules, without glusterd, and with unparsable rules nothing is foun
   const client = observe({ json }, { ...sections, gluster });
   expect([await client.look(), client.looks()]).toEqual([{ blocks: [], problem: null }, 0]);
 });
+
+test('rules are not evaluated again if only their counters have changed', async () => {
+  const counting = (packets: number) => json.replace(']}', `,{"counter": {"packets": ${packets}}}]}`);
+  const answer = { json: counting(1) };
+  const { look } = observe(answer);
+  const { blocks } = await look();
+  answer.json = counting(2);
+  expect((await look()).blocks).toBe(blocks);
+});
