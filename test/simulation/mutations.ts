@@ -95,7 +95,7 @@ export const mutations: readonly Mutation[] = [
   {
     name: 'an add-brick without effect is done',
     file: 'coordinator/core/execution/brick-rules.ts',
-    find: 'observeUnchanged(volume, step.brickCountBefore),',
+    find: 'observeAbsent(volume, step.brickCountBefore),',
     replace: "({ kind: 'shown', note: null }),",
     laws: ['7'],
     foundBy: 300,
@@ -127,7 +127,7 @@ export const mutations: readonly Mutation[] = [
   {
     name: 'a removal is committed though the bricks are there',
     file: 'coordinator/core/execution/remove-brick-rules.ts',
-    find: "if (still.length === reports.length) return { kind: 'absent' };",
+    find: 'if (still.length === reports.length) return observeAbsent(volume, step.brickCountBefore);',
     replace: "if (still.length === reports.length) return { kind: 'shown', note: null };",
     laws: ['7'],
     foundBy: 221,

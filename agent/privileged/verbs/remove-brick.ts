@@ -12,7 +12,7 @@ import { changeVolume, volumeOfStep, volumeToRearrange } from './volume-of-step.
 
 type Removal = StepOf<'remove-brick-start' | 'remove-brick-commit' | 'remove-brick-stop'>;
 
-/** Done when started; the reports show whether the files have moved. */
+/** Done when started; the reports show whether the files have moved. It replaces the task before it if that has failed. */
 export const removeBrickStart: Verb<'remove-brick-start'> = {
   async isDone(step, edges) {
     const { isGone, task } = await lookAt(step, edges);

@@ -9,11 +9,9 @@ import { closedReplacementGates } from '../gates/replacement-gates.ts';
 import { closedGrowthGates } from '../gates/volume-gates.ts';
 import { findBrick } from '../membership/brick-in-set.ts';
 import { livingMembers, offlineMembers, type PoolMember, poolOf, poolWith } from '../membership/pool.ts';
-import { observeChange, observeUnchanged } from './observe-change.ts';
+import { byOthers, observeAbsent, observeChange } from './observe-change.ts';
 import { whySessionRuns } from './session-rules.ts';
 import { changeByCommand, failed, poolServers, type StepRule, unknown } from './step-rule.ts';
-
-const byOthers = 'it was changed by another operator or program';
 
 /** The new bricks must be at the end of the volume. */
 export const addBrickRule: StepRule<'add-brick'> = {
@@ -26,7 +24,7 @@ export const addBrickRule: StepRule<'add-brick'> = {
         const { brickCountBefore: first, bricks: added } = step;
         return areBricks(bricks.slice(first, first + added.length), added);
       },
-      lookBefore: (volume) => observeUnchanged(volume, step.brickCountBefore),
+      lookBefore: (volume) => observeAbsent(volume, step.brickCountBefore),
     }),
 
   witnesses: poolServers,
@@ -47,7 +45,7 @@ export const replaceBrickRule: StepRule<'replace-brick'> = {
       isIn: (volume) => includesBrick(volume.bricks, step.new),
       lookBefore(volume, reports) {
         if (reports.every((report) => includesBrick(report.volume.bricks, step.old)))
-          return observeUnchanged(volume, step.brickCount);
+          return observeAbsent(volume, step.brickCount);
         return failed(
           `${step.volume} has neither ${brickSpec(step.old)} nor ${brickSpec(step.new)}: ${byOthers}`,
         );

@@ -65,11 +65,11 @@ export function listServers(reports: readonly VolumeReport[]): string {
   return listNames(reports.map(({ server }) => server));
 }
 
+export const byOthers = 'it was changed by another operator or program';
+
 /** What `volume` shows of a change that it lacks, and that was planned for `brickCount` bricks. */
-export function observeUnchanged({ volume }: ClusterVolume, brickCount: number): StepObservation {
+export function observeAbsent({ volume }: ClusterVolume, brickCount: number): StepObservation {
   if (volume.bricks.length === brickCount) return { kind: 'absent' };
   const has = `${volume.name} has ${counted(volume.bricks.length, 'brick')}`;
-  return failed(
-    `${has}, and the plan was written for ${brickCount}: it was changed by another operator or program`,
-  );
+  return failed(`${has}, and the plan was written for ${brickCount}: ${byOthers}`);
 }

@@ -1,6 +1,6 @@
 // The rules of the steps that start, watch, commit or stop a removal of bricks. Only the servers of the leaving bricks run the task; the
 // others always show its id and "not started". Gluster reports a removal as complete even if some files could not be moved, so failures end
-// the plan and the removal is stopped: the bricks stay and accept files again.
+// the plan and the removal is stopped: the bricks stay and accept files again. A task that fails without a failed file is started again.
 import { isSameJson } from '../../../shared/lib/same-json.ts';
 import { includesBrick } from '../../../shared/model/goal.ts';
 import type { StepProgress } from '../../../shared/model/plan.ts';
@@ -12,7 +12,7 @@ import { listed, listNames } from '../cluster/wording.ts';
 import { whyNoDataMove } from '../gates/rebalance-gates.ts';
 import { closedShrinkGates } from '../gates/shrink-gates.ts';
 import { offlineMembers, poolOf } from '../membership/pool.ts';
-import { listServers, observeAgreement, observeUnchanged, observeVolume } from './observe-change.ts';
+import { listServers, observeAbsent, observeAgreement, observeVolume } from './observe-change.ts';
 import { whySessionRuns } from './session-rules.ts';
 import {
   failed,
@@ -71,7 +71,7 @@ export const removeBrickCommitRule: StepRule<'remove-brick-commit'> = {
   observe: (step, cluster) =>
     observePool(step, cluster, (volume, reports) => {
       const still = reports.filter((report) => !isGone(report.volume, step));
-      if (still.length === reports.length) return observeUnchanged(volume, step.brickCountBefore);
+      if (still.length === reports.length) return observeAbsent(volume, step.brickCountBefore);
       if (still.length === 0 && volume.isConsistent !== false) return observeAgreement(step, volume);
       return partial(`${listServers(still) || 'not every server'} shows ${step.volume} without the bricks`);
     }),
@@ -140,9 +140,16 @@ function lookAtTask(
       .map(({ server, brick }) => server?.name ?? brick.host),
   );
   const ours = startedTask(step, reports);
-  if (ours === null) return observeUnchanged(volume, step.brickCountBefore);
   // An operator may start the same removal again.
   const isOpen = reports.some((report) => hasOpenRemoval(report.volume, step));
+  if (ours !== undefined && !isOpen && awaitsRestart(progress))
+    return failed(`the files of ${step.volume} stopped moving, and the removal is no longer open`);
+  const stillFailed = reports.filter((report) => hasFailedRemoval(report.volume, step));
+  if (ours === null && progress.status === 'ordered' && stillFailed.length > 0)
+    return partial(
+      `${describeHalt(step, stillFailed)}, and the agent of ${step.server} has not started the move again`,
+    );
+  if (ours === null) return observeAbsent(volume, step.brickCountBefore);
   const foreign = isOpen
     ? null
     : observeForeignTask(`the removal of bricks from ${step.volume}`, ours ?? null, reports, progress);
@@ -162,24 +169,35 @@ function observeMove(step: Removal, shares: readonly VolumeReport[]): StepObserv
   const halted = shares.filter(({ volume: { rebalance } }) =>
     ['failed', 'stopped'].includes(rebalance.status),
   );
-  const sentence = `the files of ${step.volume} stopped moving on ${listServers(halted)}`;
+  const sentence = describeHalt(step, halted);
   if (halted.some(({ volume: { rebalance } }) => rebalance.status === 'stopped' || rebalance.failures > 0))
     return failed(sentence);
   const busy = shares.filter(
     (share) => !halted.includes(share) && share.volume.rebalance.status !== 'completed',
   );
-  if (busy.length > 0) return running(`files of ${step.volume} are being moved on ${listServers(busy)}`);
-  // Its process was killed, or a busy glusterd has missed its successful end. A new task moves what is left.
-  const endedTask = halted[0]?.volume.rebalance.taskId;
-  if (endedTask != null) return { kind: 'failed', sentence, endedTask };
+  const moving = `files of ${step.volume} are being moved on ${listServers(busy)}`;
+  if (busy.length > 0)
+    return running(halted.length === 0 ? moving : `${moving}; the move has failed on ${listServers(halted)}`);
   const withFailures = shares.filter(({ volume: { rebalance } }) => rebalance.failures > 0);
   if (withFailures.length > 0)
     return failed(`some files of ${step.volume} could not be moved from ${listServers(withFailures)}`);
+  // Its process was killed, or a busy glusterd has missed its successful end. A new task moves what is left.
+  const endedTask = halted[0]?.volume.rebalance.taskId;
+  if (endedTask != null) return { kind: 'failed', sentence, endedTask };
   const skipped = shares.filter(({ volume: { rebalance } }) => rebalance.skipped > 0);
   return {
     kind: 'shown',
     note: skipped.length === 0 ? null : `files were skipped on ${listServers(skipped)}`,
   };
+}
+
+function describeHalt({ volume }: Removal, halted: readonly VolumeReport[]): string {
+  return `the files of ${volume} stopped moving on ${listServers(halted)}`;
+}
+
+/** Whether the task has failed, and no order was given since. A refused one may have stopped the removal itself. */
+function awaitsRestart({ status, failedTasks = 0, refusals = 0 }: StepProgress): boolean {
+  return status === 'waiting' && failedTasks > 0 && refusals === 0;
 }
 
 function isGone({ bricks }: Volume, step: Removal): boolean {
@@ -195,10 +213,11 @@ function hasOpenRemoval(volume: Volume, step: Removal): boolean {
   return leaving.some(({ isLeaving }) => isLeaving ?? isTaskActive(volume.rebalance.status));
 }
 
-/** Whether the task before the step is a failed removal of the same bricks. */
+/** Whether the task before the step is a removal of the same bricks that has failed without a failed file. */
 function hasFailedRemoval({ rebalance, bricks }: Volume, step: StepOf<'remove-brick-start'>): boolean {
   return (
     rebalance.status === 'failed' &&
+    rebalance.failures === 0 &&
     rebalance.taskId === step.taskIdBefore &&
     bricks.every((brick) => brick.isLeaving === includesBrick(step.bricks, brick))
   );

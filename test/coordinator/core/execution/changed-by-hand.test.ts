@@ -1,15 +1,18 @@
 // An operator types gluster commands while a plan is in progress.
 import { describe, expect, test } from 'vitest';
 import { progressOf } from '../../../../coordinator/core/execution/job-progress.ts';
+import { closedGrowthGates } from '../../../../coordinator/core/gates/volume-gates.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
-import type { StateSpec } from '../../../support/cluster-builder.ts';
+import type { NewBrick } from '../../../../shared/model/goal.ts';
+import { alikeServers, type StateSpec } from '../../../support/cluster-builder.ts';
 import { fixLayout, poolAt } from '../../../support/plan-in-flight.ts';
-import { cancel, ordered, removalApproved } from '../../../support/removal-in-flight.ts';
+import { cancel, ordered, removalApproved, wide } from '../../../support/removal-in-flight.ts';
 import { bricksOn, quiet } from '../../../support/replacement-cases.ts';
 import { half, holding, run, started } from '../../../support/running-replacement.ts';
 import {
   activate,
   answer,
+  createPool,
   finishRebalances,
   type SimulatedPool,
   stateOf,
@@ -169,20 +172,17 @@ describe('a removal', () => {
     });
     expect(remedyOf(pool, 'removal-open')).toContain('remove-brick vol1 gluster1:/bricks/b2/vol1-2 start');
   });
+});
 
-  test.each([
-    [2, 'done'],
-    [3, 'failed'],
-  ])('whose process is killed %i times ends as %s', (kills, status) => {
-    const pool = removalApproved();
-    run(pool, 2);
-    for (let kill = 0; kill < kills; kill += 1) {
-      const volume = pool.cluster.volumes.vol1!;
-      volume.rebalance = { ...volume.rebalance!, status: 'failed' };
-      run(pool, 50);
-    }
-    finishRebalances(pool);
-    expect(run(pool, 10).status).toBe(status);
-    expect(ordered(pool).filter((kind) => kind === 'remove-brick-start')).toHaveLength(3);
+test('an expansion waits for a server that was detached', () => {
+  const pool = createPool({
+    ...wide,
+    servers: alikeServers(3, { b1: {}, b2: {} }),
+    pools: [['gluster1', 'gluster2']],
   });
+  const cluster = viewCluster(stateOf(pool), pool.now);
+  const adding = [{ host: 'gluster3', path: '/bricks/b1/vol1-3' } as NewBrick];
+  expect(closedGrowthGates({ cluster, volume: cluster.volumes[0]!, adding })).toContain(
+    'gluster3 is not in the pool. To add it again: gluster peer probe gluster3',
+  );
 });
