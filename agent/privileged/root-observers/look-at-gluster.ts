@@ -63,7 +63,7 @@ export async function lookAtGluster(edges: GlusterEdges): Promise<Gluster> {
   }
 }
 
-/** If the process of a task dies in its first seconds, glusterd shows the task as running forever. */
+/** glusterd often misses that the process of a task has died, and then shows the task as running forever. */
 async function withProcess(volume: Volume, uuid: string, edges: GlusterEdges): Promise<Volume> {
   const { name, rebalance } = volume;
   if (!isTaskActive(rebalance.status)) return volume;

@@ -8,9 +8,9 @@ export const aboutMoves = {
     // glusterd shows a task as running some seconds before it starts the process.
     graceMs: minuteMs,
     cause:
-      'The process of a rebalance or removal ended before glusterd had connected to it. The task cannot finish or be stopped, and the volume cannot be expanded.',
+      'The process of a rebalance or removal has crashed or was killed, and glusterd has not noticed. The task cannot finish, and the volume cannot be expanded.',
     remedy:
-      'Check /var/log/glusterfs/VOLUME-rebalance.log on SERVER. Then restart glusterd there, which continues the task. The bricks on SERVER stop for a moment, so make sure that all other servers are online and no heals are pending. On SERVER: systemctl restart glusterd',
+      'Check /var/log/glusterfs/VOLUME-rebalance.log on SERVER. Then restart glusterd there, which continues the task. The bricks on SERVER stop for a moment, which interrupts volumes without replicas. For the others, make sure that all servers are online and no heals are pending. On SERVER: systemctl restart glusterd',
   },
   'rebalance-failed': {
     severity: 'warning',
