@@ -117,6 +117,8 @@ export const StepProgress = Type.Object({
   hasBegun: Type.Optional(Type.Boolean()),
   /** The ID of that task. */
   taskId: Type.Optional(Nullable(Type.String({ maxLength: 64 }))),
+  /** For file moves: the used bytes of each subvolume at the first order; null if they were unknown. */
+  heldBefore: Type.Optional(Type.Array(Nullable(Type.Number()))),
   /** For completed file moves: the bytes moved by all servers. Missing if one of them did not report them. */
   movedBytes: Type.Optional(Type.Integer({ minimum: 0 })),
   /** The earliest time for the next attempt. */

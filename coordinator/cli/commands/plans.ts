@@ -84,7 +84,7 @@ export function describeJob(job: Job): string {
 export function progressOf({ files, bytes, pending, share, bytesPerSecond, timeLeftMs }: Job): string {
   const parts = [
     timeLeftMs === null ? null : `about ${formatDuration(timeLeftMs)} left`,
-    files === null || bytes === null ? null : `${files} files and ${size(bytes)} moved`,
+    bytes === null ? null : `${files === null ? '' : `${files} files and `}${size(bytes)} moved`,
     bytesPerSecond === null ? null : `${size(bytesPerSecond)}/s`,
     pending === null ? null : `${pending} pending heals`,
   ];

@@ -12,6 +12,7 @@ import { hasLoweredLimit } from '../plans/free-disk-limit.ts';
 import { isOfSession } from '../plans/session-steps.ts';
 import { nextTransition, whilePaused } from './advance-step.ts';
 import { whyAfterOthers } from './concurrent-plans.ts';
+import { countedMoves } from './files-moved.ts';
 import { mayRunUntil, progressNow } from './latest-possible-end.ts';
 import { whyCheckLimitReached, withChecksRedone } from './outdated-checks.ts';
 import { orderNextDirectories, withDirectoryOutcomes } from './parallel-directories.ts';
@@ -20,7 +21,7 @@ import { withTimeout } from './retry-and-timeout.ts';
 import { stepAsOrdered } from './step-as-ordered.ts';
 import { awaitingRetry, giveOrder, withRedone, withStep } from './step-progress.ts';
 import { beginStop, stepsToStop, waitForNews, withFailedStop, withQuiet } from './stop-plan.ts';
-import { filesMoved, taskOn } from './volume-task.ts';
+import { taskOn } from './volume-task.ts';
 
 export interface Advance {
   /** The same object when nothing has changed. */
@@ -132,7 +133,7 @@ function begunTask(step: Step, cluster: Cluster): Partial<StepProgress> {
 
 /** The bytes that a finished move of files has moved. The servers lose this figure when the volume's next task starts. */
 function movedBy(step: Step, cluster: Cluster): { movedBytes?: number } {
-  const bytes = movesFiles(step) ? filesMoved(step, cluster, null)?.bytes : null;
+  const bytes = movesFiles(step) ? countedMoves(step, cluster).bytes : null;
   return bytes == null ? {} : { movedBytes: bytes };
 }
 

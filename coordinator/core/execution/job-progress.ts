@@ -1,5 +1,5 @@
 // The progress of a plan's long work: how much was moved or healed, the average speed and the time left. It is computed from the newest
-// reports and the time of the first order. Nothing is stored, so a restarted coordinator returns the same.
+// reports and what was stored with the first order, so a restarted coordinator returns the same.
 import { isUnderWay, type Plan, type PlanRecord, stepsOf } from '../../../shared/model/plan.ts';
 import type { Step } from '../../../shared/model/step.ts';
 import type { Cluster } from '../cluster/cluster.ts';
@@ -24,7 +24,7 @@ export function progressOf(record: PlanRecord, cluster: Cluster): JobProgress | 
     const progress = record.steps[stepIndex];
     const startedAt = progress?.firstOrderedAt ?? progress?.orderedAt ?? null;
     if (progress?.status !== 'ordered' || startedAt === null) continue;
-    const done = ruleOf(step).workDone?.(step, cluster) ?? null;
+    const done = ruleOf(step).workDone?.(step, cluster, progress) ?? null;
     if (done === null) return null;
     const elapsedMs = Math.max(0, cluster.now - startedAt);
     const { bytes } = done;

@@ -12,6 +12,7 @@ import { freshReportsOf, type VolumeReport } from '../cluster/volume-reports.ts'
 import { listed, listNames } from '../cluster/wording.ts';
 import { whyNoDataMove } from '../gates/rebalance-gates.ts';
 import { serversOf } from '../view/view-volumes.ts';
+import { filesMoved } from './files-moved.ts';
 import { outcomeWayMs } from './latest-possible-end.ts';
 import { listServers } from './observe-change.ts';
 import {
@@ -22,7 +23,7 @@ import {
   unknown,
   whyVolumeClosed,
 } from './step-rule.ts';
-import { filesMoved, observeForeignTask, startedTask } from './volume-task.ts';
+import { observeForeignTask, startedTask } from './volume-task.ts';
 
 type RebalanceTask = StepOf<'fix-layout' | 'rebalance'>;
 
@@ -45,7 +46,7 @@ const common = {
     if (done.includes(step)) return null;
     return { kind: 'rebalance-stop', server, volume, volumeId, sparedTaskId: taskIdBefore };
   },
-  workDone: (step: RebalanceTask, cluster: Cluster) => filesMoved(step, cluster, null),
+  workDone: filesMoved,
 } as const;
 
 export const fixLayoutRule: StepRule<'fix-layout'> = {

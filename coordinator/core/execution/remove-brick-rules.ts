@@ -12,6 +12,7 @@ import { listed, listNames } from '../cluster/wording.ts';
 import { whyNoDataMove } from '../gates/rebalance-gates.ts';
 import { closedShrinkGates } from '../gates/shrink-gates.ts';
 import { offlineMembers, poolOf } from '../membership/pool.ts';
+import { filesMoved } from './files-moved.ts';
 import { listServers, observeAbsent, observeAgreement, observeVolume } from './observe-change.ts';
 import { whySessionRuns } from './session-rules.ts';
 import {
@@ -24,7 +25,7 @@ import {
   unknown,
   whyVolumeClosed,
 } from './step-rule.ts';
-import { filesMoved, observeForeignTask, startedTask } from './volume-task.ts';
+import { observeForeignTask, startedTask } from './volume-task.ts';
 
 type Removal = StepOf<'remove-brick-start' | 'remove-brick-commit' | 'remove-brick-stop'>;
 
@@ -61,7 +62,7 @@ export const removeBrickStartRule: StepRule<'remove-brick-start'> = {
       ? null
       : { kind: 'remove-brick-stop', server, volume, volumeId, brickCountBefore, bricks };
   },
-  workDone: (step, cluster) => filesMoved(step, cluster, step.bricks),
+  workDone: filesMoved,
 };
 
 export const removeBrickCommitRule: StepRule<'remove-brick-commit'> = {

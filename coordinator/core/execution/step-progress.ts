@@ -5,6 +5,8 @@ import type { PlanRecord, StepProgress } from '../../../shared/model/plan.ts';
 import type { Step } from '../../../shared/model/step.ts';
 import { type Cluster, serverNamed } from '../cluster/cluster.ts';
 import { lateBy } from '../cluster/server-clock.ts';
+import { movesFiles } from '../plans/check-move.ts';
+import { heldNow } from './files-moved.ts';
 import type { Transition } from './step-rule.ts';
 import { stepRules } from './step-rules.ts';
 
@@ -53,6 +55,7 @@ export function giveOrder(
     ...('taskIdBefore' in step ? { taskIdBefore: step.taskIdBefore } : {}),
     orderedAt: now,
     ...(attempts > 1 && step.kind === 'heal' && step.beginsAnew === true && { restartedAt: now }),
+    ...(attempts === 1 && movesFiles(step) && { heldBefore: heldNow(step, cluster) }),
     firstOrderedAt: before?.firstOrderedAt ?? now,
     ...(before?.hasBegun === true ? { hasBegun: false } : {}),
     // The ticket was issued before the report with it was sent.

@@ -95,7 +95,7 @@ export interface StepRule<K extends StepKind> {
   /** Set for steps that load the whole volume for a long time: they begin only in the maintenance window. */
   readonly startsInWindow?: true;
   /** For long work: its progress; null if unknown. */
-  workDone?(step: StepOf<K>, cluster: Cluster): WorkDone | null;
+  workDone?(step: StepOf<K>, cluster: Cluster, progress: StepProgress): WorkDone | null;
 }
 
 /** The rule of a step that is one gluster command which changes the pool or a volume on all servers. */

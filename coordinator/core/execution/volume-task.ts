@@ -1,13 +1,12 @@
-// The rebalance or removal that a step has started: its ID, and the files and bytes that it has moved.
-import { type BrickName, includesBrick } from '../../../shared/model/goal.ts';
+// The rebalance or removal that a step has started, told apart from others by its ID.
 import type { StepProgress } from '../../../shared/model/plan.ts';
 import type { StepOf } from '../../../shared/model/step.ts';
 import { type Cluster, volumeById } from '../cluster/cluster.ts';
 import { changesSeenAt } from '../cluster/server-clock.ts';
 import { freshReportsOf, type VolumeReport } from '../cluster/volume-reports.ts';
-import { failed, type StepObservation, unknown, type WorkDone } from './step-rule.ts';
+import { failed, type StepObservation, unknown } from './step-rule.ts';
 
-type TaskStep = StepOf<'fix-layout' | 'rebalance' | 'remove-brick-start'>;
+export type TaskStep = StepOf<'fix-layout' | 'rebalance' | 'remove-brick-start'>;
 
 /**
  * The ID of the task that was started on the step's server since its first order, which is the same on all servers. Null if there is none;
@@ -20,36 +19,6 @@ export function startedTask(
   const shown = reports.find((report) => report.server.name === server)?.volume.rebalance;
   if (shown === undefined || shown.status === 'unknown') return undefined;
   return shown.taskId === taskIdBefore ? null : shown.taskId;
-}
-
-/**
- * The progress of a removal is measured by what is left on the bricks in `leaving`. A rebalance has no such measure, because it may move
- * any file.
- */
-export function filesMoved(
-  step: TaskStep,
-  cluster: Cluster,
-  leaving: readonly BrickName[] | null,
-): WorkDone | null {
-  const volume = volumeById(cluster, step.volumeId);
-  if (volume === undefined) return null;
-  const reports = freshReportsOf(cluster.servers, volume.volume).map((report) => report.volume.rebalance);
-  const files = sumOf(reports.map((report) => report.files ?? null));
-  const bytes = sumOf(reports.map((report) => report.bytes ?? null));
-  const subvolumes = volume.subvolumes.filter(({ bricks }) =>
-    bricks.some(({ brick }) => includesBrick(leaving ?? [], brick)),
-  );
-  const left = sumOf(subvolumes.map(({ heldBytes }) => heldBytes));
-  const all = (bytes ?? 0) + (left ?? 0);
-  const share = leaving === null || bytes === null || left === null || all === 0 ? null : bytes / all;
-  return { files, bytes, pending: null, share };
-}
-
-function sumOf(values: readonly (number | null)[]): number | null {
-  const known = values.filter((value) => value !== null);
-  return values.length === 0 || known.length < values.length
-    ? null
-    : known.reduce((sum, value) => sum + value, 0);
 }
 
 /** The ID of the task that the step's server shows now. */

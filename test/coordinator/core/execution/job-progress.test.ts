@@ -13,7 +13,9 @@ import {
   morning,
   type StateSpec,
 } from '../../../support/cluster-builder.ts';
+import { removalApproved, run } from '../../../support/removal-in-flight.ts';
 import { brick, bricksOn, planFor, third, withDeadDisk } from '../../../support/replacement-cases.ts';
+import { stateOf } from '../../../support/simulated-pool.ts';
 
 const record = proposePlan(planFor(withDeadDisk, third));
 const of = {
@@ -24,12 +26,13 @@ const of = {
 const leaving = brick('gluster2');
 
 /** A plan of one step that was ordered 100 s ago. */
-function under(step: object): PlanRecord {
+function under(step: object, more: Partial<StepProgress> = {}): PlanRecord {
   const progress: StepProgress = {
     ...record.steps[0]!,
     status: 'ordered',
     orderedAt: morning - 50_000,
     firstOrderedAt: morning - 100_000,
+    ...more,
   };
   return {
     ...record,
@@ -64,6 +67,30 @@ test('a removal is as far as what is left on its bricks says', () => {
     startedAt: morning - 100_000,
   });
   expect(job?.bytesPerSecond).toBe(Math.round((10 * GiB) / 100));
+});
+
+test('a removal advances while the counters of glusterd stand still', () => {
+  const pool = removalApproved();
+  run(pool, 1, 99_000);
+  for (const disks of Object.values(pool.cluster.servers)) disks.b2 = { freePercent: 85 };
+  const job = progressOf(run(pool, 1), viewCluster(stateOf(pool), pool.now));
+  expect(job).toMatchObject({ files: null, bytes: 5 * GiB, share: 0.25, timeLeftMs: 300_000 });
+});
+
+test.each([
+  [[50 * GiB, 10 * GiB], { files: null, bytes: 20 * GiB }],
+  [[35 * GiB, null], { files: 6, bytes: 10 * GiB }],
+])('a rebalance from %j has moved what is freed or counted, whichever is more', (heldBefore, moved) => {
+  const cluster = viewCluster(buildState(moving), morning);
+  expect(progressOf(under({ kind: 'rebalance' }, { heldBefore }), cluster)).toMatchObject(moved);
+});
+
+test('the counters of the previous task are no progress', () => {
+  const job = progressOf(
+    under({ kind: 'rebalance' }, { taskIdBefore: 't' }),
+    viewCluster(buildState(moving), morning),
+  );
+  expect(job).toMatchObject({ files: 0, bytes: 0 });
 });
 
 test('the share of a rebalance is estimated from what it is expected to move', () => {
