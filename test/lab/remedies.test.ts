@@ -26,7 +26,15 @@ describeLab('what is wrong is named by its cause, and what is said to help does'
 
   async function failWithHealth(error: Error): Promise<never> {
     const { findings } = await readHealth(mortar);
-    throw new Error(`${error.message}; the findings are ${JSON.stringify([...findings])}`, { cause: error });
+    // Tells a false finding from a process that has really ended.
+    const { stdout } = await mortar.lab
+      .server(1)
+      .run(['timeout', '10', 'gluster', 'volume', 'status', 'films'])
+      .catch(() => ({ stdout: '' }));
+    throw new Error(
+      `${error.message}; the findings are ${JSON.stringify([...findings])}; Gluster shows: ${stdout.replaceAll(/\s+/g, ' ')}`,
+      { cause: error },
+    );
   }
 
   async function start(): Promise<void> {
