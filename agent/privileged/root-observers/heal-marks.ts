@@ -35,15 +35,18 @@ interface Watched {
 export function createHealMarks(): HealMarks {
   const bricks = new Map<string, Watched>();
   return (path, pid, { count, marks }, now) => {
+    if (marks === null) {
+      bricks.delete(path);
+      return count;
+    }
     const last = bricks.get(path);
     const gapMs = now - (last?.lookedAt ?? Number.NEGATIVE_INFINITY);
     const isSame = last !== undefined && last.pid === pid && gapMs >= 0 && gapMs < lingeringMs;
     const since = isSame ? last.since : now;
-    const ids = new Float64Array(marks?.map(idOf) ?? []).sort();
+    const ids = new Float64Array(marks.map(idOf)).sort();
     const firstSeen = isSame ? firstSeenOf(ids, last, now) : ids.map(() => now);
     if (last === undefined && bricks.size >= mostBricks) bricks.clear();
     bricks.set(path, { pid, since, lookedAt: now, ids, firstSeen });
-    if (marks === null) return count;
     if (pid === null || now - since < lingeringMs) return null;
     return firstSeen.filter((at) => now - at >= lingeringMs).length;
   };

@@ -118,3 +118,10 @@ test('the order of the entries does not matter', () => {
 test('all entries of an index that is too large to list linger', () => {
   expect(createHealMarks()(brick, 1, { count: 10_001, marks: null }, 0)).toBe(10_001);
 });
+
+test('the age of entries is unknown for a minute after the index was too large to list', () => {
+  const heals = createHealMarks();
+  for (const seconds of [0, 30, 60]) heals(brick, 1, { count: 10_001, marks: null }, seconds * 1000);
+  const later = [90, 120, 150].map((seconds) => heals(brick, 1, { count: 1, marks: ['a'] }, seconds * 1000));
+  expect(later).toEqual([null, null, 1]);
+});
