@@ -66,3 +66,8 @@ export const systemFiles: Files = {
   },
   list: async (path, limit) => (await readFirstNames({ opendir }, path, limit)).sort(),
 };
+
+/** Returns the time of the last change of a file; null if it does not exist. */
+export async function timeOf(path: string, files: Files): Promise<number | null> {
+  return (await files.stat(path))?.modifiedAt ?? null;
+}

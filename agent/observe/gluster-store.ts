@@ -1,7 +1,7 @@
 // Detects changes of glusterd's store from the timestamps of its directories, which are world-readable, unlike the files in them. glusterd
 // replaces a file at each change on every server, which updates the directory. Querying glusterd itself costs fifty times as much.
 import { glusterdStore } from '../../shared/model/gluster.ts';
-import type { Files } from './files.ts';
+import { type Files, timeOf } from './files.ts';
 
 interface GlusterDirectories {
   store: string;
@@ -21,14 +21,14 @@ const volumesPerCall = 50;
  */
 export function createStoreReader(files: Files, { store, run } = debianDirectories): () => Promise<string> {
   const volumesDirectory = `${store}/vols`;
-  const timeOf = async (path: string) => (await files.stat(path))?.modifiedAt ?? null;
-  const timesOf = async (...paths: string[]) => (await Promise.all(paths.map(timeOf))).join();
+  const timesOf = async (...paths: string[]) =>
+    (await Promise.all(paths.map((path) => timeOf(path, files)))).join();
   let volumes: { readonly name: string; times: string }[] = [];
   let listedAt: number | null = null;
   let turn = 0;
 
   return async () => {
-    const changedAt = await timeOf(volumesDirectory);
+    const changedAt = await timeOf(volumesDirectory, files);
     if (changedAt === null) return '';
     if (changedAt !== listedAt) {
       volumes = (await files.list(volumesDirectory, maxVolumes)).map((name) => ({ name, times: '' }));

@@ -11,7 +11,7 @@ import type { Beat, SectionName, Sections } from '../../shared/model/report.ts';
 import { hasFailed, seen } from '../../shared/model/section.ts';
 import { isTaskActive } from '../../shared/model/volume.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';
-import type { Files } from './files.ts';
+import { timeOf } from './files.ts';
 import { chooseMounts, holdersOf } from './filesystems.ts';
 import { createStoreReader } from './gluster-store.ts';
 import type { Resolver } from './names.ts';
@@ -29,7 +29,7 @@ export interface WatchEdges extends Sources {
 const runningTaskPeriodMs = 2_000;
 /** The end of a heal, of direct writes, of a peer's absence, of a probe or of a disk timeout leaves no sign, and expansions wait for it. */
 const troublePeriodMs = 5_000;
-/** The least interval of looks, for each thing that they read. With these, early looks cost a large server about 2% of a core. */
+/** The least interval of looks, for each thing that they read. It keeps early looks cheap on a large server. */
 const restMsPer = { ownBrick: 100, brickOfPool: 10, pendingHeal: 0.5 };
 /** Checking that a socket has no listener is cheap. */
 const momentMs = 1_000;
@@ -109,11 +109,6 @@ export function createWatch(edges: WatchEdges): (beat: Beat) => Promise<Set<Sect
     for (const name of sectionNames) if (isDue(name, edges)) names.add(name);
     return names;
   };
-}
-
-/** Null if the file does not exist. */
-async function timeOf(path: string, files: Files): Promise<number | null> {
-  return (await files.stat(path))?.modifiedAt ?? null;
 }
 
 /** Leaves out the temporary mounts that systemd creates for each service. Null if the mounts cannot be read. */
