@@ -117,10 +117,13 @@ for (const distribution of distributions) {
       test('is shrunk although the process that moves its files is killed', async () => {
         const volume = await makeWide('again', '', bricksOn('/bricks/b1', 'again'));
         await volume.write(60 * mebibyte, 1e9);
-        // glusterd only notices the end of a process that it has connected to, which it does after five seconds.
+        // glusterd only notices the end of a process that it has connected to, which it does after five seconds. Even then it often
+        // misses it, unless it is paused while the process dies.
         const kill = `until grep -qs 'migrate data called' /var/log/glusterfs/again-rebalance.log; do sleep 0.01; done
           pid=$(cat /var/lib/glusterd/vols/again/rebalance/*.pid)
-          kill -STOP $pid; sleep 8; kill -KILL $pid`;
+          glusterd=$(systemctl show -p MainPID --value glusterd)
+          kill -STOP $pid; sleep 8
+          kill -STOP $glusterd; kill -KILL $pid; sleep 1; kill -CONT $glusterd`;
         const [plan] = await Promise.all([
           carryOut(mortar, '/v1/volumes/again/plans', { goal: 'shrink', subvolume: 1 }),
           mortar.lab.server(2).sh(kill),
