@@ -4,24 +4,24 @@
 
 import { sortedByText } from '../../shared/lib/compare-text.ts';
 import { keepLast } from '../../shared/lib/memoize.ts';
-import type { VolumeId, VolumeName } from '../../shared/model/names.ts';
+import type { VolumeName } from '../../shared/model/names.ts';
 import type { Order } from '../../shared/model/order.ts';
-import { isUnderWay, type Plan, type PlanRecord } from '../../shared/model/plan.ts';
+import { isUnderWay, type PlanRecord } from '../../shared/model/plan.ts';
 import type { ServerConfiguration } from '../../shared/model/server-configuration.ts';
 import { followMissing } from './cluster/brick-up.ts';
 import type { Cluster } from './cluster/cluster.ts';
-import type { GrowthConclusion, StandingDecision } from './cluster/conclusion.ts';
+import type { GrowthConclusion } from './cluster/conclusion.ts';
+import { withRecords } from './cluster/plan-index.ts';
 import type { Reconciliation, State } from './cluster/state.ts';
 import { isAnyGlusterdOnline } from './cluster/unknown-volumes.ts';
 import { compileBundles } from './configuration/compile-bundles.ts';
 import { behindSince, pendingBundles } from './configuration/pending-bundles.ts';
-import { endObsoleteProposals, startPlan } from './decisions/approve-plan.ts';
+import { endObsoleteProposals } from './decisions/approve-plan.ts';
+import { decideVolumes, yieldsToEmergency } from './decisions/decide-volumes.ts';
 import { restoreLimit } from './decisions/restore-limit.ts';
-import { decideUnlessStanding } from './decisions/standing-decision.ts';
 import { type AppliedDeclaration, applyDeclaration } from './declared/apply-declaration.ts';
 import { settleShares } from './declared/share-work.ts';
 import { advancePlan } from './execution/advance-plan.ts';
-import { endPlan } from './execution/cancel-plan.ts';
 import { isChangingPool, plansInTurn } from './execution/concurrent-plans.ts';
 import { ordersToSend, unreadOutUntil } from './execution/orders-to-send.ts';
 import { isEmergency, judgeLevel } from './growth/level.ts';
@@ -30,7 +30,6 @@ import { followMaintenance } from './maintenance/follow-maintenance.ts';
 import { followCutOff } from './membership/cut-off-clients.ts';
 import { followUnfilled } from './membership/unfilled-bricks.ts';
 import { policyOf } from './plans/policy-of.ts';
-import { proposePlan } from './plans/propose-plan.ts';
 import { runningPlans } from './plans/stored-plans.ts';
 import { freshUntil } from './view/server-online.ts';
 import { viewCluster } from './view/view-cluster.ts';
@@ -82,11 +81,14 @@ const changedAmong = keepLast((all: readonly ServerConfiguration[], before: Stat
  */
 export function decide(state: State, cluster: Cluster): Decided {
   const { now } = cluster;
-  const plans = new Map(state.plans);
+  const plans = withRecords(state.plans);
   const known = new Map(state.orders);
   const { intent, message, wakeAt } = followMaintenance(state, cluster);
   const emergencySince = lastingEmergencies(state, cluster);
-  const current: State = { ...state, intent, plans, orders: known, emergencySince };
+  let current: State = { ...state, intent, plans, orders: known, emergencySince };
+  const adopt = (...records: readonly PlanRecord[]): void => {
+    current = { ...current, plans: withRecords(current.plans, records) };
+  };
   const orders: Order[] = [];
   const wakes: (number | null)[] = [wakeAt];
 
@@ -96,7 +98,7 @@ export function decide(state: State, cluster: Cluster): Decided {
     if (unreadUntil !== null) return;
     for (const record of plansInTurn(current, cluster)) {
       const next = advancePlan(current, cluster, record, now);
-      plans.set(record.plan.id, next.record);
+      adopt(next.record);
       orders.push(...next.orders);
       for (const order of next.orders) known.set(order.id, order);
       wakes.push(next.wakeAt);
@@ -104,35 +106,29 @@ export function decide(state: State, cluster: Cluster): Decided {
     }
   };
 
-  if (isAnyGlusterdOnline(cluster)) {
-    for (const record of endObsoleteProposals(state, cluster, now)) plans.set(record.plan.id, record);
-  }
+  if (isAnyGlusterdOnline(cluster)) adopt(...endObsoleteProposals(state, cluster, now));
   advance();
   const restoring = restoreLimit(current, cluster);
   if (restoring !== null) {
-    plans.set(restoring.plan.id, restoring);
+    adopt(restoring);
     advance();
   }
   const declared = applyDeclaration(current, cluster);
   wakes.push(declared.wakeAt);
-  if (declared.record !== null) {
-    plans.set(declared.record.plan.id, declared.record);
+  if (declared.record !== null && !yieldsToEmergency(current, cluster, declared.record.plan)) {
+    adopt(declared.record);
     advance();
   }
   const runningBefore = runningPlans(current).length;
-  const standingDecisions = new Map<VolumeId, StandingDecision>();
-  const conclusions = cluster.volumes.map((volume) => {
-    const { conclusion, standing } = decideUnlessStanding(current, cluster, volume);
-    if (standing !== undefined) standingDecisions.set(volume.volume.id, standing);
-    wakes.push(conclusion.wakeAt);
-    for (const record of adoptPlan(current, conclusion, volume.volume.id, now)) {
-      plans.set(record.plan.id, record);
-    }
-    return conclusion;
-  });
+  const { conclusions, standingDecisions, plans: decided } = decideVolumes(current, cluster);
+  current = { ...current, plans: decided };
+  wakes.push(...conclusions.map((conclusion) => conclusion.wakeAt));
   if (runningPlans(current).length > runningBefore) advance();
 
-  const changed = [...plans.values()].filter((record) => state.plans.get(record.plan.id) !== record);
+  const changed =
+    current.plans === plans
+      ? []
+      : [...current.plans.values()].filter((record) => plans.get(record.plan.id) !== record);
   return {
     current,
     conclusions,
@@ -154,40 +150,6 @@ function lastingEmergencies(state: State, { volumes }: Cluster): State['emergenc
     if (isEmergency(volume, judgeLevel(volume, policy), policy) === false) lasting.delete(volume.volume.name);
   }
   return lasting;
-}
-
-/** The records that a conclusion changes: the plan that it starts or proposes, and the proposals that it replaces. */
-function adoptPlan(
-  { plans }: State,
-  { plan, changed, isAuto }: GrowthConclusion,
-  volumeId: string,
-  now: number,
-): PlanRecord[] {
-  const others = sortedByText(plans.values(), (record) => record.plan.id).filter(
-    (record) =>
-      record.status === 'proposed' && isReplaced(record, volumeId, plan) && record.plan.id !== plan?.id,
-  );
-  if (plan === null) {
-    return changed === null
-      ? []
-      : others
-          .filter((record) => record.plan.goal.kind === 'grow')
-          .map((record) => endPlan(record, `it is no longer valid: ${changed}`, now));
-  }
-  const replaced = others.map((record) =>
-    endPlan(record, `replaced by ${plan.id}${changed === null ? '' : `: ${changed}`}`, now),
-  );
-  const known = plans.get(plan.id);
-  const record = known ?? proposePlan(plan);
-  if (isAuto) return [...replaced, startPlan(record, 'policy', now)];
-  return known === undefined ? [...replaced, record] : replaced;
-}
-
-/** A growth replaces any other growth. A requested plan is not replaced by a plan of the other kind (growth or rebalance). */
-function isReplaced({ plan: { goal }, askedBy }: PlanRecord, volumeId: string, plan: Plan | null): boolean {
-  const isForSpace = goal.kind === 'grow' || goal.kind === 'add-disks';
-  if ((!isForSpace && goal.kind !== 'rebalance') || goal.volumeId !== volumeId) return false;
-  return askedBy == null || (isForSpace && plan?.goal.kind !== 'rebalance');
 }
 
 /** Since when each volume is below its thresholds. While no server that knows the volumes is online, the others stay. */

@@ -1,5 +1,6 @@
 // The coordinator's memory between activations: the newest report and beat of each server, policies, plans, outcomes. It only accepts
 // messages and rejects those that are older than its data. The core draws all conclusions.
+
 import type { ServerName } from '../../shared/model/names.ts';
 import type { Order, Outcome } from '../../shared/model/order.ts';
 import { mostSteps } from '../../shared/model/plan.ts';
@@ -7,6 +8,7 @@ import type { Beat, Report } from '../../shared/model/report.ts';
 import type { Share } from '../../shared/model/share.ts';
 import type { ShareIntents } from '../../shared/model/share-intents.ts';
 import type { View } from '../../shared/model/view.ts';
+import { withRecords } from '../core/cluster/plan-index.ts';
 import { mergeView, type SeenView } from '../core/cluster/seen-view.ts';
 import {
   type CarriedOver,
@@ -64,7 +66,7 @@ export function createLiveState(start: Start) {
   const views = new Map<ServerName, SeenView>();
   const retiredRuns = new Map<ServerName, Map<string, number>>();
   const policies = new Map(start.policies);
-  const plans = new Map(start.plans);
+  let plans = withRecords(start.plans);
   const orders = new Map(start.outbox.map((order) => [order.id, order]));
   const outcomes = new Map(start.outcomes);
   let { intent, declaration, sharing, configurations, providedDisks } = start;
@@ -119,7 +121,8 @@ export function createLiveState(start: Start) {
     if (plans.size <= endedPlansInMemory) return;
     const ended = [...plans.values()].filter(({ endedAt }) => endedAt !== null);
     ended.sort((a, b) => b.plan.writtenAt - a.plan.writtenAt);
-    for (const { plan } of ended.slice(endedPlansInMemory)) plans.delete(plan.id);
+    const old = new Set(ended.slice(endedPlansInMemory));
+    if (old.size > 0) plans = withRecords(new Map([...plans].filter(([, record]) => !old.has(record))));
   }
 
   /** Only the newest order of each step in unfinished plans is needed. */
@@ -130,9 +133,9 @@ export function createLiveState(start: Start) {
     }
   }
 
-  /** Applies a change after it was saved. Configurations and disks get new maps, so that a comparison of references shows the change. */
+  /** Applies a change after it was saved. Plans, configurations and disks get new maps, so that a comparison of references shows the change. */
   function apply({ plans: records = [], configurations: changed = [], ...change }: LiveChange): void {
-    for (const record of records) plans.set(record.plan.id, record);
+    plans = withRecords(plans, records);
     if (records.length > 0) forgetOldPlans();
     for (const order of change.orders ?? []) orders.set(order.id, order);
     for (const { volume, policy } of change.policies ?? []) policies.set(volume, policy);

@@ -2,33 +2,61 @@
 // report come every 30 s. Only the CPU time of the thread counts, beside that for reading the beats and views: both depend on the machine, and
 // neither on its other work.
 
+import { openPlans } from '../../coordinator/core/cluster/plan-index.ts';
 import type { State } from '../../coordinator/core/cluster/state.ts';
 import { subvolumeKeyAt } from '../../coordinator/core/cluster/subvolume-key.ts';
 import { beginMaintenance } from '../../coordinator/core/maintenance/follow-maintenance.ts';
 import { reconcile } from '../../coordinator/core/reconcile.ts';
 import type { LiveState } from '../../coordinator/loop/live-state.ts';
+import { endedPlansInMemory } from '../../coordinator/store/store.ts';
 import { assert } from '../../shared/lib/assert.ts';
-import { hourMs } from '../../shared/lib/time.ts';
+import { dayMs, hourMs } from '../../shared/lib/time.ts';
 import { answering } from '../../shared/model/filesystem.ts';
+import type { PlanId } from '../../shared/model/names.ts';
+import type { PlanRecord } from '../../shared/model/plan.ts';
 import type { Report } from '../../shared/model/report.ts';
 import { seen } from '../../shared/model/section.ts';
 import type { Reading, View } from '../../shared/model/view.ts';
-import { subvolumeSize } from '../../shared/model/volume.ts';
+import { subvolumeSize, type Volume } from '../../shared/model/volume.ts';
 import { decodeMessage, encodeMessage } from '../../shared/protocol/messages.ts';
 import { beatOf } from '../support/beat-of.ts';
 import { declareFleet } from '../support/declare-fleet.ts';
 import { emptyLiveState } from '../support/empty-live-state.ts';
-import { fleetOf, poolSize } from '../support/fleet-of.ts';
+import { fleetOf, manyVolumes, poolSize } from '../support/fleet-of.ts';
 import { tebibyte } from '../support/large-cluster.ts';
+import { addBrick, poolAt, recordOf } from '../support/plan-in-flight.ts';
 import { poolConditions, withFullVolume } from '../support/pool-conditions.ts';
 import type { Bench, BenchRow } from './bench.ts';
 import { medianOf } from './bench.ts';
 
-/** The servers, the share of them that have sent a beat since the activation before, how long an activation may take, and how many are measured. */
-const cases = [
-  { count: 1_000, share: 1 / 40, mostMs: 5, runs: 360 },
-  { count: 10_000, share: 1 / 10, mostMs: 20, runs: 60 },
-] as const;
+interface Size {
+  readonly name: string;
+  readonly fleet: (condition: Condition) => Report[];
+  readonly conditions: (isShort: boolean) => readonly Condition[];
+  /** The share of the servers that have sent a beat since the activation before. */
+  readonly share: number;
+  /** How long an activation may take. */
+  readonly mostMs?: number;
+  /** How many are measured. */
+  readonly runs: number;
+}
+
+const sizes: readonly Size[] = [
+  {
+    ...{ name: '1000 servers', fleet: () => fleetOf(1_000), share: 1 / 40, mostMs: 5, runs: 360 },
+    conditions: (isShort) =>
+      isShort ? conditions : [...conditions, 'one in maintenance', ...changes.keys()],
+  },
+  {
+    ...{ name: '10000 servers', fleet: () => fleetOf(10_000), share: 1 / 10, mostMs: 20, runs: 60 },
+    conditions: (isShort) => (isShort ? [null] : conditions),
+  },
+  {
+    ...{ name: '300 volumes on 6 servers', share: 1 / 6, runs: 60 },
+    fleet: (condition) => manyVolumes(300, condition === allPending ? 4 : 50),
+    conditions: (isShort) => (isShort ? [longPast] : [null, 'declared', longPast, allPending]),
+  },
+];
 const sampleCount = 6;
 /** Node compiles the core in the first seconds of the cluster's time. */
 const usualWarmUpMs = 6_000;
@@ -40,22 +68,23 @@ const conditions = [null, 'one offline', 'one path blocked', 'declared'] as cons
 type Condition = string | null;
 /** The proposals follow the hold time of an emergency. They are checked every 5 s, so each sample covers that long. */
 const pending = { condition: 'two plans pending approval', warmUpMs: 12_000, runs: 1_200 };
+const allPending = 'all pending approval';
+const proposalsIn = new Map<Condition, number>([
+  [pending.condition, 2],
+  [allPending, 300],
+]);
+const longPast = `${endedPlansInMemory} ended plans`;
 /** These concern only the pool, so they are measured without clients. */
 const changes = new Map<Condition, (report: Report) => Report>(
   Object.entries({ ...poolConditions, [pending.condition]: withFullVolume }),
 );
 
-function conditionsOf(count: number, isShort = false): readonly Condition[] {
-  if (count > poolSize) return isShort ? [null] : conditions;
-  return isShort ? conditions : [...conditions, 'one in maintenance', ...changes.keys()];
-}
-
 export const activation: Bench = {
   name: 'activation',
   question: 'What does an activation cost as the cluster grows?',
   run: async (say, isShort) =>
-    cases.flatMap((size) =>
-      conditionsOf(size.count, isShort).map((condition) => {
+    sizes.flatMap((size) =>
+      size.conditions(isShort === true).map((condition) => {
         const row = measure(size, condition);
         say(`  ${row.group}: ${medianOf(row.samples).toFixed(1)} ms`);
         return row;
@@ -63,11 +92,12 @@ export const activation: Bench = {
     ),
 };
 
-function measure(size: (typeof cases)[number], condition: Condition): BenchRow {
-  const { count, share, mostMs } = size;
-  const isPending = condition === pending.condition;
-  const { runs, warmUpMs } = isPending ? pending : { ...size, warmUpMs: usualWarmUpMs };
-  const fleet = fleetOf(count).map((report) => changes.get(condition)?.(report) ?? report);
+function measure(size: Size, condition: Condition): BenchRow {
+  const { share, mostMs } = size;
+  const proposals = proposalsIn.get(condition) ?? 0;
+  const { runs } = condition === pending.condition ? pending : size;
+  const warmUpMs = proposals > 0 ? pending.warmUpMs : usualWarmUpMs;
+  const fleet = size.fleet(condition).map((report) => changes.get(condition)?.(report) ?? report);
   const isOneOffline = condition === 'one offline';
   let now = fleet[0]?.sentAt ?? 0;
   const histories = growingHistories(fleet[0] as Report, now);
@@ -86,12 +116,13 @@ function measure(size: (typeof cases)[number], condition: Condition): BenchRow {
   const reports = condition === 'declared' ? declareFleet(live, online, now) : online;
   for (const report of new Set(reports).difference(new Set(online))) live.takeReport(report, now);
   if (condition === 'one in maintenance') startMaintenance(live, fleet[0] as Report, now);
+  if (condition === longPast) live.apply({ plans: endedGrowths(fleet[0] as Report, now) });
   const [activationMs, intakeMs]: [number[], number[]] = [[], []];
-  const cycleMs = 1_000 * share;
-  const warmUps = warmUpMs / cycleMs;
+  const cycleMs = Math.round(1_000 * share);
+  const warmUps = Math.ceil(warmUpMs / cycleMs);
   for (let run = 0; run < warmUps + runs; run += 1) {
     now += cycleMs;
-    const sendersOf = (everyMs: number) => inTurn(reports, run, (count * cycleMs) / everyMs);
+    const sendersOf = (everyMs: number) => inTurn(reports, run, (fleet.length * cycleMs) / everyMs);
     const [beating, reporting] = [sendersOf(1_000), sendersOf(reportEveryMs)];
     const intake = cpuMs(() => {
       for (const [report] of beating) hearBeat(live, report, now);
@@ -103,14 +134,15 @@ function measure(size: (typeof cases)[number], condition: Condition): BenchRow {
     activationMs.push(took);
     intakeMs.push(intake);
   }
-  assert(live.view().plans.size === (isPending ? 2 : 0), 'only full volumes have proposals');
+  assert(openPlans(live.view()).length === proposals, 'only full volumes have proposals');
   const samples = { unit: 'ms', values: meansOf(activationMs) };
   return {
-    group: `${count} servers${condition === null ? '' : `, ${condition}`}`,
+    group: `${size.name}${condition === null ? '' : `, ${condition}`}`,
     what: 'an activation',
     samples,
     besides: { what: 'its messages read and checked', samples: { unit: 'ms', values: meansOf(intakeMs) } },
-    goal: { sentence: `at most ${mostMs} ms`, isMet: medianOf(samples) <= mostMs },
+    goal:
+      mostMs === undefined ? null : { sentence: `at most ${mostMs} ms`, isMet: medianOf(samples) <= mostMs },
   };
 }
 
@@ -121,6 +153,19 @@ function startMaintenance(live: LiveState, { server }: Report, now: number): voi
     now,
   );
   live.apply({ intent: { ...live.view().intent, maintenance } });
+}
+
+/** One a day, of each volume in turn. */
+function endedGrowths({ sections }: Report, now: number): PlanRecord[] {
+  const volumes = seen(sections.gluster)?.volumes ?? [];
+  const sample = recordOf(poolAt(addBrick).pool);
+  return Array.from({ length: endedPlansInMemory }, (_, ago): PlanRecord => {
+    const { name, id } = volumes[ago % volumes.length] as Volume;
+    const at = now - ago * dayMs;
+    const goal = { kind: 'grow', volume: name, volumeId: id } as const;
+    const plan = { ...sample.plan, id: `grow-${name}-${at}` as PlanId, goal, writtenAt: at };
+    return { ...sample, plan, status: 'done', startedAt: at, endedAt: at };
+  });
 }
 
 /** A week in which each subvolume grew by 1 GiB an hour, so that each has a forecast. */
@@ -179,8 +224,8 @@ function hearBeat(live: LiveState, report: Report, now: number): void {
 function readingsOf(fleet: readonly Report[], at: number, condition: Condition): Reading[] {
   const missesFirst =
     condition === 'one offline' || (condition === 'one path blocked' && at === poolSize - 7);
-  return Array.from({ length: probed }, (_, next): Reading => {
-    const other = (at + 7 * next) % poolSize;
+  return Array.from({ length: Math.min(probed, fleet.length) }, (_, next): Reading => {
+    const other = (at + 7 * next) % Math.min(poolSize, fleet.length);
     return {
       ...{ server: (fleet[other] as Report).server, address: `10.1.${other >> 8}.${other & 255}` },
       ...{ probedAgoMs: 100, helpers: { reached: 0, failed: 0 }, closed: [] },

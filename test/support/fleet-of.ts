@@ -5,6 +5,7 @@ import type { NameResolution } from '../../shared/model/network.ts';
 import type { Report } from '../../shared/model/report.ts';
 import { seenValue } from './cluster-builder.ts';
 import { largeState, tebibyte } from './large-cluster.ts';
+import { withClients } from './pool-conditions.ts';
 
 /** What one glusterd may list; each report of a member has all of them. */
 export const poolSize = 1_000;
@@ -28,6 +29,16 @@ export function fleetOf(count: number): Report[] {
     { length: count },
     (_, index) => pool[(index * members) / count] ?? clientOf(first, index, names),
   );
+}
+
+/** The reports of six servers with 200 disks each, and `volumes` of one subvolume with disks of its own. */
+export function manyVolumes(volumes: number, freePercent: number): Report[] {
+  const { servers } = largeState({
+    zones: Array.from({ length: 6 }, () => null),
+    disksOf: () => Array.from({ length: 200 }, () => 10 * tebibyte),
+    ...{ volumes, subvolumes: 1, freePercent, emptyFreePercent: 99 },
+  });
+  return [...servers.values()].map(({ report }) => withClients(report, 2));
 }
 
 function clientOf(member: Report, index: number, names: NameResolution[]): Report {

@@ -26,9 +26,9 @@ function withVolumes(change: (volume: Volume, server: string) => Partial<Volume>
   }));
 }
 
-/** Fifty clients are connected to each brick, except to those of the affected server. */
-const withClients: Change = (report) => {
-  const connected = Array.from({ length: report.server === affected ? 0 : 50 }, (_, at) => `192.0.2.${at}`);
+/** `count` clients are connected to each brick: by default fifty, and none on the affected server. */
+export function withClients(report: Report, count = report.server === affected ? 0 : 50): Report {
+  const connected = Array.from({ length: count }, (_, at) => `192.0.2.${at}`);
   const bricks = seenValue(report.sections.bricks).map((brick, at) => ({ ...brick, port: 49_152 + at }));
   const ports = bricks.map(({ port, pid }) => ({
     protocol: 'tcp' as const,
@@ -39,7 +39,7 @@ const withClients: Change = (report) => {
     connected,
   }));
   return { ...report, sections: { ...report.sections, bricks: seen(bricks), ports: seen(ports) } };
-};
+}
 
 /** The disks of vol0 are nearly full, and nothing prevents its expansion. */
 export const withFullVolume: Change = (report) => {
@@ -54,7 +54,7 @@ export const withFullVolume: Change = (report) => {
 };
 
 export const poolConditions = {
-  'one closed to clients': withClients,
+  'one closed to clients': (report) => withClients(report),
   'auth.allow set': withVolumes(({ name, options }) => ({
     options: { ...options, 'auth.allow': `client-of-${name}` },
   })),

@@ -1,7 +1,8 @@
 // Prometheus metrics of the cluster, PURE. Labels are only servers, slots, bricks, subvolumes, volumes and open plans, never texts, times
 // or users. This limits the number of series.
+
 import type { Notified } from '../../../shared/model/notification.ts';
-import { isUnderWay, type PlanRecord } from '../../../shared/model/plan.ts';
+import type { PlanRecord } from '../../../shared/model/plan.ts';
 import { reaches } from '../../../shared/model/view.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
 import {
@@ -12,6 +13,7 @@ import {
   type ClusterVolume,
   type Subvolume,
 } from '../../core/cluster/cluster.ts';
+import { openPlans } from '../../core/cluster/plan-index.ts';
 import { conditionOf } from '../../core/health/volume-condition.ts';
 import { policyOf } from '../../core/plans/policy-of.ts';
 import type { Snapshot } from '../../loop/coordination.ts';
@@ -117,7 +119,7 @@ export function* exposeCluster(snapshot: Snapshot): Generator<string> {
     ),
   );
   const readings = cluster.servers.flatMap(({ view }) => [...(view?.readings.values() ?? [])]);
-  const open = [...state.plans.values()].filter(({ status }) => status === 'proposed' || isUnderWay(status));
+  const open = openPlans(state);
   const heeded = findings.filter(({ mutedUntil }) => mutedUntil === null);
   const found = [...Map.groupBy(heeded, ({ code, severity }) => `${code} ${severity}`).values()];
   const one = [null];

@@ -1,4 +1,5 @@
 // A slot as the API returns it, PURE: its filesystem, its bricks, and why it is unusable, if it is.
+
 import { type Static, Type } from 'typebox';
 import { SlotDisk } from '../../../shared/model/disk.ts';
 import { AbsolutePath, ServerName, VolumeName } from '../../../shared/model/names.ts';
@@ -7,6 +8,7 @@ import { isBlankDisk, Slot } from '../../../shared/model/slot.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
 import { brickSpace } from '../../core/cluster/brick-space.ts';
 import type { ClusterSlot } from '../../core/cluster/cluster.ts';
+import { openPlans } from '../../core/cluster/plan-index.ts';
 import { plannedPlaces, type Reservation } from '../../core/placement/reservations.ts';
 import type { Snapshot } from '../../loop/coordination.ts';
 import { Amount, Count } from './page.ts';
@@ -41,7 +43,7 @@ export type SlotView = Static<typeof SlotView>;
 
 /** Returns slots with the space of their filesystems and the planned bricks. */
 export function viewSlots(slots: readonly ClusterSlot[], { state, cluster }: Snapshot): SlotView[] {
-  const planned = Map.groupBy(plannedPlaces(state.plans.values(), cluster), keyOf);
+  const planned = Map.groupBy(plannedPlaces(openPlans(state), cluster), keyOf);
   const volumes = new Map(cluster.volumes.map(({ volume }) => [volume.name, volume]));
   return slots.map((slot) => ({
     ...viewSlot(slot),

@@ -1,4 +1,5 @@
 // The listening port of a brick, as its own server reports it.
+import { memoize } from '../../../shared/lib/memoize.ts';
 import type { ListeningPort } from '../../../shared/model/network.ts';
 import { seen } from '../../../shared/model/section.ts';
 import type { ClusterBrick } from './cluster.ts';
@@ -6,8 +7,11 @@ import type { ClusterBrick } from './cluster.ts';
 /** Undefined without recent data. */
 export function portOf({ server, seen: brick }: ClusterBrick): ListeningPort | undefined {
   if (server?.isFresh !== true) return undefined;
-  return seen(server.state.report.sections.ports)?.find(({ port }) => port === brick?.port);
+  const ports = seen(server.state.report.sections.ports);
+  return ports == null || brick?.port == null ? undefined : byNumber(ports).get(brick.port)?.[0];
 }
+
+const byNumber = memoize((ports: readonly ListeningPort[]) => Map.groupBy(ports, ({ port }) => port));
 
 /** Whether the process of the brick runs but accepts no connections. */
 export function isHanging(member: ClusterBrick): boolean {

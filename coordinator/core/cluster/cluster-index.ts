@@ -20,6 +20,11 @@ export const volumesById = memoize(
     new Map(volumes.map((each) => [each.volume.id, each])),
 );
 
+export const volumesByName = memoize(
+  (volumes: readonly ClusterVolume[]): ReadonlyMap<string, readonly ClusterVolume[]> =>
+    Map.groupBy(volumes, ({ volume }) => volume.name),
+);
+
 /** The slots of each server, sorted by path. */
 export const slotsByServer = memoize(
   ({ slots }: Cluster): ReadonlyMap<string, readonly ClusterSlot[]> =>

@@ -8,7 +8,7 @@ import type { Space } from '../../../shared/model/plan.ts';
 import type { Slot } from '../../../shared/model/slot.ts';
 import type { Volume, VolumeBrick } from '../../../shared/model/volume.ts';
 import type { SpaceIfKnown } from './brick-space.ts';
-import { placesByName, volumesById } from './cluster-index.ts';
+import { placesByName, volumesById, volumesByName } from './cluster-index.ts';
 import type { Role } from './role.ts';
 import type { SeenView } from './seen-view.ts';
 import type { ServerState } from './state.ts';
@@ -131,9 +131,14 @@ export function volumeById(cluster: Cluster, id: VolumeId): ClusterVolume | unde
   return volumesById(cluster).get(id);
 }
 
-/** The first volume of that name; several pools may have one. */
-export function volumeByName({ volumes }: Cluster, name: string): ClusterVolume | undefined {
-  return volumes.find(({ volume }) => volume.name === name);
+/** Several pools may have a volume of the same name. */
+export function volumesNamed({ volumes }: Cluster, name: string): readonly ClusterVolume[] {
+  return volumesByName(volumes).get(name) ?? [];
+}
+
+/** The first of them. */
+export function volumeByName(cluster: Cluster, name: string): ClusterVolume | undefined {
+  return volumesNamed(cluster, name)[0];
 }
 
 /** All bricks of a volume with their state, in Gluster's order. */

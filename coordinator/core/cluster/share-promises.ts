@@ -1,9 +1,10 @@
 // The space that shares may still take on the filesystems of a volume. Volumes with bricks on the same filesystem use the same free space, so
 // the shares of all of them count.
+
 import type { Share } from '../../../shared/model/share.ts';
 import { dataBricksPerSubvolume } from '../../../shared/model/volume.ts';
 import type { ClusterBrick, ClusterVolume, Promises } from './cluster.ts';
-import { shareUseOf } from './share-use.ts';
+import { sharesIn, shareUseOf } from './share-use.ts';
 
 export function promisesAmong(
   volumes: readonly ClusterVolume[],
@@ -53,7 +54,8 @@ function dataPlaces({ bricks }: { readonly bricks: readonly ClusterBrick[] }): s
 
 /** What the clients of all `shares` of the volume may still write. A share whose use is unknown counts as empty. */
 function promisedIn(volume: ClusterVolume, shares: readonly Share[]): number {
-  return shares
-    .filter((share) => share.volume === volume.volume.name)
-    .reduce((sum, { name, size }) => sum + Math.max(0, size - (shareUseOf(volume, name)?.usedBytes ?? 0)), 0);
+  return sharesIn(shares, volume.volume.name).reduce(
+    (sum, { name, size }) => sum + Math.max(0, size - (shareUseOf(volume, name)?.usedBytes ?? 0)),
+    0,
+  );
 }

@@ -1,7 +1,9 @@
 // The limit and the use of a share, from the quota of its directory on each brick.
-import { memoize } from '../../../shared/lib/memoize.ts';
+
+import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
 import type { BrickShare } from '../../../shared/model/brick.ts';
-import { dataBricksPerSubvolume, isOptionOn } from '../../../shared/model/volume.ts';
+import type { Share } from '../../../shared/model/share.ts';
+import { dataBricksPerSubvolume, isOptionOn, type Volume } from '../../../shared/model/volume.ts';
 import type { ClusterVolume } from './cluster.ts';
 
 export interface ShareUse {
@@ -15,8 +17,28 @@ const sharesByName = memoize(
   (shares: readonly BrickShare[]) => new Map(shares.map((share) => [share.name, share])),
 );
 
+const sharesByVolume = memoize((shares: readonly Share[]) =>
+  Map.groupBy(shares, ({ volume }): string => volume),
+);
+
+/** Those of `shares` whose files are in `volume`. */
+export function sharesIn(shares: readonly Share[], volume: string): readonly Share[] {
+  return sharesByVolume(shares).get(volume) ?? [];
+}
+
 /** The share `name` of the volume; null while no brick of a subvolume reports it. */
-export function shareUseOf({ volume, subvolumes }: ClusterVolume, name: string): ShareUse | null {
+export function shareUseOf(volume: ClusterVolume, name: string): ShareUse | null {
+  const known = usesIn(volume.subvolumes, volume.volume);
+  if (!known.has(name)) known.set(name, readUse(volume, name));
+  return known.get(name) ?? null;
+}
+
+/** Cached, because an activation asks several times for each share. */
+const usesIn = memoizeLast(
+  (_subvolumes: ClusterVolume['subvolumes'], _volume: Volume) => new Map<string, ShareUse | null>(),
+);
+
+function readUse({ volume, subvolumes }: ClusterVolume, name: string): ShareUse | null {
   if (!isOptionOn(volume, 'features.quota', false)) return { limitBytes: null, usedBytes: null };
   const sets = subvolumes.map(({ bricks }) =>
     bricks.flatMap(({ brick, seen }) => {

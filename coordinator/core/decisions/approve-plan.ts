@@ -4,6 +4,7 @@
 import type { PlanId } from '../../../shared/model/names.ts';
 import type { Plan, PlanRecord } from '../../../shared/model/plan.ts';
 import type { Cluster } from '../cluster/cluster.ts';
+import { openPlans } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';
 import { endPlan } from '../execution/cancel-plan.ts';
 import { goalRuleOf, whyObsolete } from '../goals/goal-rules.ts';
@@ -54,7 +55,7 @@ export function checkPlan(plan: Plan, cluster: Cluster, policyOf: PolicyOf): Vio
  * wait for as long as necessary. Call this only while a server that knows the volumes is online.
  */
 export function endObsoleteProposals(state: State, cluster: Cluster, now: number): PlanRecord[] {
-  return [...state.plans.values()].flatMap((record) => {
+  return openPlans(state).flatMap((record) => {
     const why = record.status === 'proposed' ? whyObsolete(state, cluster, record.plan) : null;
     return why === null ? [] : [endPlan(record, why, now)];
   });

@@ -5,13 +5,13 @@ import { describeGoal } from '../../../shared/model/goal.ts';
 import { isUnderWay, type PlanRecord, stepsOf } from '../../../shared/model/plan.ts';
 import type { Policy } from '../../../shared/model/policy.ts';
 import type { ClusterVolume } from '../cluster/cluster.ts';
+import { openPlansFor } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';
 import { isRetirement } from '../execution/concurrent-plans.ts';
 import { whyUnsupported } from '../gates/unsupported-volume.ts';
 import { waitForHold } from '../growth/hold-and-cooldown.ts';
 import { judgeBalance } from '../growth/judge-balance.ts';
 import { describeFullest, isEmergency, judgeLevel, reportingPartOf, trackCrossing } from '../growth/level.ts';
-import { plansFor } from '../growth/past-growths.ts';
 import { weighLevels } from '../growth/weigh-levels.ts';
 import { describeLowQuota, whyBricksAddNothing } from '../growth/weigh-quota.ts';
 import { policyOf } from '../plans/policy-of.ts';
@@ -55,7 +55,7 @@ export function answerAlone(question: VolumeQuestion): Answer | null {
 
 /** A retirement does not prevent an expansion, so it is an answer only while none is needed. */
 function whileRunning({ state, level, volume: { volume } }: VolumeQuestion): Answer | null {
-  const running = plansFor(state, volume).filter(({ status }) => isUnderWay(status));
+  const running = openPlansFor(state, volume).filter(({ status }) => isUnderWay(status));
   const record = running.find((each) => level.kind !== 'below' || !isRetirement(each));
   return record === undefined ? null : describeRunning(record);
 }

@@ -1,10 +1,12 @@
 // Implements the declaration, one plan at a time. Applying the declaration is the approval. Pieces without a choice run automatically, and
 // a new volume and its disks are created as previewed. Failed plans are retried only when the declaration is applied again, except those for
 // shares.
+
 import { volumeOf } from '../../../shared/model/goal.ts';
 import type { VolumeName } from '../../../shared/model/names.ts';
 import type { PlanRecord } from '../../../shared/model/plan.ts';
 import type { Cluster } from '../cluster/cluster.ts';
+import { openPlans } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';
 import { approvePlan, startPlan } from '../decisions/approve-plan.ts';
 import { ongoing } from '../execution/concurrent-plans.ts';
@@ -102,7 +104,7 @@ function actionForDisks(
 /** The placement of a new volume is a choice: only the previewed plan may run, otherwise it must be previewed again. */
 function actionForShown(state: State, volume: VolumeName, hash: string, now: number): Action {
   const again = 'to choose other slots, apply the declaration again';
-  const shown = [...state.plans.values()].find(
+  const shown = openPlans(state).find(
     ({ plan, status }) => status === 'proposed' && plan.hash === hash && volumeOf(plan.goal) === volume,
   );
   if (shown === undefined) return { kind: 'wait', sentence: `the plan shown before has ended; ${again}` };

@@ -4,7 +4,7 @@
 import type { PlacedProblem } from '../../../shared/lib/json-pointer.ts';
 import { pointerOf } from '../../../shared/lib/json-pointer.ts';
 import type { Declaration } from '../../../shared/model/declared-cluster.ts';
-import type { Cluster } from '../cluster/cluster.ts';
+import { type Cluster, volumesNamed } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { describeUnread, unreadOn } from '../cluster/unread.ts';
 import { compareVolume } from '../goals/compare-volume.ts';
@@ -58,7 +58,7 @@ function volumeWork(cluster: Cluster, { cluster: whole }: Declaration): Declared
     const { name } = declared;
     const about = { subject: name, obstacles: [] };
     const piece = (sentence: string, request: PlanRequest | null = null) => ({ ...about, request, sentence });
-    const [real, ...others] = cluster.volumes.filter(({ volume }) => volume.name === name);
+    const [real, ...others] = volumesNamed(cluster, name);
     if (real === undefined) {
       const unread = unreadOn(cluster.servers, 'volume').find(({ entry }) => entry.name === name);
       if (unread !== undefined) return [piece(describeUnread(unread.server.name, unread.entry))];

@@ -1,8 +1,16 @@
 // What is left to do for shares, as pieces of work like those of the declaration, and what remains when it is done.
+
 import type { DeletedShare, ShareIntents } from '../../../shared/model/share-intents.ts';
 import type { Step } from '../../../shared/model/step.ts';
-import { type Cluster, type ClusterServer, volumeById, volumeByName } from '../cluster/cluster.ts';
-import { shareUseOf } from '../cluster/share-use.ts';
+import {
+  type Cluster,
+  type ClusterServer,
+  volumeById,
+  volumeByName,
+  volumesNamed,
+} from '../cluster/cluster.ts';
+import { plansNaming } from '../cluster/plan-index.ts';
+import { sharesIn, shareUseOf } from '../cluster/share-use.ts';
 import type { State } from '../cluster/state.ts';
 import { isDeclaredVolume } from '../cluster/unknown-names.ts';
 import { hadTimeToReport, isAnyGlusterdOnline, whyVolumesUnknown } from '../cluster/unknown-volumes.ts';
@@ -14,8 +22,8 @@ export function shareWork(state: State, cluster: Cluster): DeclaredWork[] {
   for (const { volume } of state.shareChanges?.deleted ?? []) volumes.add(volume);
   return [...volumes].sort().flatMap((volume): DeclaredWork[] => {
     const about = { subject: `${volume}/shares`, obstacles: [] };
-    const [real, ...others] = cluster.volumes.filter((each) => each.volume.name === volume);
-    const names = state.shares.filter((share) => share.volume === volume).map(({ name }) => name);
+    const [real, ...others] = volumesNamed(cluster, volume);
+    const names = sharesIn(state.shares, volume).map(({ name }) => name);
     if (real === undefined || others.length > 0) {
       const what = `the shares of ${volume} (${names.join(', ')})`;
       const missing = isDeclaredVolume(state, volume)
@@ -81,8 +89,8 @@ function isCancelled(share: DeletedShare, state: State): boolean {
 }
 
 /** The plans since the deletion that remove the rest of the share, and whether they have done so. */
-function endingsOf({ name, volume, deletedAt }: DeletedShare, { plans }: State) {
-  return [...plans.values()].flatMap((record) => {
+function endingsOf({ name, volume, deletedAt }: DeletedShare, state: State) {
+  return plansNaming(state, volume).flatMap((record) => {
     const { plan, steps } = record;
     const isEnding = (step: Step) =>
       step.kind === 'set-share' && step.share === name && step.volume === volume && step.sizeBytes === null;

@@ -1,8 +1,10 @@
 // Why a piece of the declaration is not worked on now: its last plan failed or has just ended, or the difference is a manual change that is
 // only to be reported.
+
 import { volumeOf } from '../../../shared/model/goal.ts';
 import type { Plan, PlanRecord } from '../../../shared/model/plan.ts';
 import type { Cluster } from '../cluster/cluster.ts';
+import { plansNaming } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';
 import { endedSince } from '../goals/ended-since.ts';
 import { poolToForm } from '../goals/plan-pool.ts';
@@ -24,10 +26,11 @@ export function whyHeldBack(
   subject: string,
 ): Held | null {
   if (request.kind === 'set-shares') return whySharesWait(state, cluster, request.volume);
-  const { declaration, plans } = state;
+  const { declaration } = state;
   const { now } = cluster;
   if (declaration === null) return null;
-  const own = [...plans.values()].filter(({ plan }) => isAbout(plan, request));
+  const named = plansNaming(state, 'volume' in request ? request.volume : null);
+  const own = named.filter(({ plan }) => isAbout(plan, request));
   const timeOf = ({ endedAt }: PlanRecord) => endedAt ?? 0;
   const last = endedSince(state, own, { since: declaration.changedAt, now, timeOf }).at(-1);
   if (last !== undefined && last.status !== 'done') {
@@ -57,7 +60,7 @@ export function whyHeldBack(
 /** Whether a plan has already formed one pool of all online servers. Missing members were then removed manually. */
 function wasFormed(state: State, cluster: Cluster): boolean {
   const { servers } = poolToForm(state, cluster);
-  return [...state.plans.values()].some(
+  return plansNaming(state, null).some(
     ({ plan: { goal }, status }) =>
       goal.kind === 'form-pool' &&
       status === 'done' &&

@@ -1,5 +1,6 @@
 // Writes the steps that create a declared volume: first blank disks and directories, then the volume, its options and its start. A crash
 // between two steps leaves empty directories, or a volume that clients cannot mount yet.
+
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { counted } from '../../../shared/lib/counted.ts';
 import { type DeclaredVolume, sizeOf, typeOf } from '../../../shared/model/declared-volumes.ts';
@@ -11,6 +12,7 @@ import { whyNotWithoutQuota } from '../../../shared/model/unsettable-options.ts'
 import { describeVolumeType } from '../../../shared/model/volume-type.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { declaredOptions, type WantedOption } from '../cluster/declared-options.ts';
+import { openPlans } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';
 import { allowOption, joinAllowLists } from '../membership/allow-list.ts';
 import { poolOf } from '../membership/pool.ts';
@@ -73,7 +75,7 @@ function placeCreation({ state, cluster, volume, policy }: VolumeContext, declar
   const shape = shapeOf(volume.volume);
   const ground = {
     cluster,
-    reserved: reservationsFor(cluster, volume.volume, state.plans.values(), undefined),
+    reserved: reservationsFor(cluster, volume.volume, openPlans(state), undefined),
     ...rulesOf(policy, volume.volume),
     ...(tags.length > 0 && { allowTags: [...tags] }),
   };

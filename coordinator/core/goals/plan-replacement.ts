@@ -5,6 +5,7 @@ import { formatBytes } from '../../../shared/lib/bytes.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { Step } from '../../../shared/model/step.ts';
 import { brickSpec, type ClusterSlot } from '../cluster/cluster.ts';
+import { openPlans } from '../cluster/plan-index.ts';
 import { inPercent, listBricks, listed } from '../cluster/wording.ts';
 import { startsFullHeal } from '../execution/heal-rule.ts';
 import { hasOnlyCopies, mayStart, whyNotCompared } from '../gates/heal-backlog.ts';
@@ -116,7 +117,7 @@ export function groundOf(input: ReplacementInput): PlacementInput {
   return {
     cluster,
     volume,
-    reserved: [...reservationsFor(cluster, volume.volume, state.plans.values(), undefined), ...taken],
+    reserved: [...reservationsFor(cluster, volume.volume, openPlans(state), undefined), ...taken],
     minFreePercent: 0,
     ...placement,
     excludeServers: [...placement.excludeServers, ...(leaving === undefined ? [] : [leaving])],

@@ -1,6 +1,13 @@
 // The parts that the rules of several goals share: finding the volume of a request or a plan, and asking the gates.
+
 import type { VolumeId, VolumeName } from '../../../shared/model/names.ts';
-import { type Cluster, type ClusterVolume, volumeById, volumeByName } from '../cluster/cluster.ts';
+import {
+  type Cluster,
+  type ClusterVolume,
+  volumeById,
+  volumeByName,
+  volumesNamed,
+} from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { noSuchVolume } from '../cluster/unknown-names.ts';
 import { ongoing } from '../execution/concurrent-plans.ts';
@@ -53,7 +60,7 @@ export function volumeOfPlan(cluster: Cluster, { goal }: OfVolume): ClusterVolum
 /** The answer if the name of the volume does not identify it; else null. */
 export function whyAmbiguous({ cluster, volume }: VolumeContext): NotFound | null {
   const { name } = volume.volume;
-  const hasNamesake = cluster.volumes.some((other) => other !== volume && other.volume.name === name);
+  const hasNamesake = volumesNamed(cluster, name).some((other) => other !== volume);
   return hasNamesake ? { notFound: `there are several volumes called ${name}` } : null;
 }
 

@@ -1,9 +1,10 @@
 // Sets the declared options of a volume. Also starts it if the plan that created it ended before the start.
+
 import { canonicalJson } from '../../../shared/lib/canonical-json.ts';
 import type { VolumeName } from '../../../shared/model/names.ts';
 import type { Step } from '../../../shared/model/step.ts';
 import { isVolumeOption } from '../../../shared/model/volume-options.ts';
-import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
+import { type Cluster, type ClusterVolume, volumesNamed } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { closedGates, gatesWithoutOptions } from '../gates/volume-gates.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
@@ -54,7 +55,7 @@ function findSteps(
   name: VolumeName,
 ): { volume: ClusterVolume; steps: Step[] } | null {
   const declared = declaredVolume(state, name);
-  const [volume, ...others] = cluster.volumes.filter((each) => each.volume.name === name);
+  const [volume, ...others] = volumesNamed(cluster, name);
   if (state.declaration === null || declared === undefined || volume === undefined || others.length > 0)
     return null;
   const { options, needsStart } = compareVolume(state.declaration.cluster, declared, cluster, volume);

@@ -1,9 +1,10 @@
 // Gives the shares of a volume their directories, limits and clients, as operators requested them. Clients are admitted after their share has
 // its limit, and refused before the limit of a deleted share is removed.
+
 import type { Share } from '../../../shared/model/share.ts';
 import type { Step } from '../../../shared/model/step.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
-import { shareUseOf } from '../cluster/share-use.ts';
+import { sharesIn, shareUseOf } from '../cluster/share-use.ts';
 import type { State } from '../cluster/state.ts';
 import { gatesWithoutShares } from '../execution/set-share-rule.ts';
 import { lookupOption } from '../gates/rebalance-gates.ts';
@@ -71,7 +72,7 @@ function stepsFor(
   isPossible: (step: Step) => boolean,
 ): Step[] {
   const { name, id } = volume.volume;
-  const shares = state.shares.filter((share) => share.volume === name);
+  const shares = sharesIn(state.shares, name);
   const deleted = (state.shareChanges?.deleted ?? []).filter(
     (share) => share.volume === name && (share.volumeId ?? id) === id,
   );

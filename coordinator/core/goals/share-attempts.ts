@@ -1,9 +1,11 @@
 // When Mortar tries a change to the shares of a volume again, concluded from its plans. Each share counts separately, so one that cannot be set
 // up does not hold back the others.
+
 import { minuteMs } from '../../../shared/lib/time.ts';
 import type { VolumeName } from '../../../shared/model/names.ts';
 import type { PlanRecord } from '../../../shared/model/plan.ts';
 import type { Step } from '../../../shared/model/step.ts';
+import { plansNaming } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';
 import { allowOption } from '../membership/allow-list.ts';
 import { shareAccessIn } from '../membership/share-access.ts';
@@ -47,11 +49,9 @@ export function shareAttempts(state: State, volume: VolumeName, now: number): At
 
 /** The ended plans for the shares of `volume` since an operator last changed a share, oldest first. */
 export function sharePlans(state: State, volume: VolumeName, now: number): PlanRecord[] {
-  const { plans, shareChanges } = state;
+  const { shareChanges } = state;
   if (shareChanges === undefined) return [];
-  const own = [...plans.values()].filter(
-    ({ plan: { goal } }) => goal.kind === 'set-shares' && goal.volume === volume,
-  );
+  const own = plansNaming(state, volume).filter(({ plan: { goal } }) => goal.kind === 'set-shares');
   // A share that was requested while a plan was running is not part of it.
   const timeOf = ({ plan }: PlanRecord) => plan.writtenAt;
   return endedSince(state, own, { since: shareChanges.changedAt, now, timeOf });

@@ -59,10 +59,14 @@ export function crossedLevels(volume: ClusterVolume, policy: Policy): Crossed[] 
 
 /** Whether the free space or the free inodes of a subvolume are below the policy's emergency threshold; null if unknown. */
 export function isEmergency(volume: ClusterVolume, level: Level, policy: Policy): boolean | null {
-  const { fullest } = volume;
-  if (level.kind === 'unknown' || fullest?.freePercent == null) return null;
+  if (level.kind === 'unknown' || volume.fullest?.freePercent == null) return null;
+  return leastFreePercent(volume, policy) < policy.emergency.freePercent;
+}
+
+/** The least free space of any subvolume, or its free inodes if these are fewer and below their threshold. */
+export function leastFreePercent(volume: ClusterVolume, policy: Policy): number {
   const inodes = worstOf(shortOfInodes(volume, policy.level.freeInodesPercent));
-  return Math.min(fullest.freePercent, inodes?.free ?? 100) < policy.emergency.freePercent;
+  return Math.min(volume.fullest?.freePercent ?? 100, inodes?.free ?? 100);
 }
 
 /**

@@ -1,46 +1,29 @@
 // Finds earlier plans for a volume that affect the next one: the number of growths per day, and when the last one ended. Plans are matched
 // by the volume's id, so a new volume with an old name starts without a history.
 
-import { compareText, sortedByText } from '../../../shared/lib/compare-text.ts';
-import { memoize } from '../../../shared/lib/memoize.ts';
+import { compareText } from '../../../shared/lib/compare-text.ts';
 import { dayMs } from '../../../shared/lib/time.ts';
-import { type GoalKind, volumesOf } from '../../../shared/model/goal.ts';
+import type { GoalKind } from '../../../shared/model/goal.ts';
 import type { PlanRecord } from '../../../shared/model/plan.ts';
 import type { StepKind } from '../../../shared/model/step.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
-import { collectChanged } from '../cluster/collect-changed.ts';
+import { openPlansFor, plansFor } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';
 import type { RecordFor } from '../plans/goal-rule.ts';
 import { newestOpen } from '../plans/stored-plans.ts';
 
-/** All plans that change a volume, whatever their goal, sorted by id. */
-export function plansFor(state: State, volume: Volume): PlanRecord[] {
-  return [...(plansByVolume(sameRecords([...state.plans.values()])).get(volume.id) ?? [])];
+/** The volume's plans with a goal of that kind. */
+export function plansOfKind<K extends GoalKind>(state: State, volume: Volume, kind: K): RecordFor<K>[] {
+  return ofKind(plansFor(state, volume), kind);
 }
 
-/** Returns the last list if it has the same records. */
-const sameRecords = collectChanged((record: PlanRecord) => record);
-
-/** Cached, because an activation asks several times for each volume, and thousands of ended plans are kept. */
-const plansByVolume = memoize(
-  (records: readonly PlanRecord[]): ReadonlyMap<string, readonly PlanRecord[]> => {
-    const inOrder = sortedByText(records, ({ plan }) => plan.id);
-    const subjects = inOrder.flatMap((record) =>
-      [...new Set(volumesOf(record.plan.goal).map(({ volumeId }) => volumeId))].map((id) => ({ id, record })),
-    );
-    const groups = Map.groupBy(subjects, ({ id }) => id);
-    return new Map([...groups].map(([id, group]) => [id, group.map(({ record }) => record)]));
-  },
-);
-
-/** Those with a goal of that kind. */
-export function plansOfKind<K extends GoalKind>(state: State, volume: Volume, kind: K): RecordFor<K>[] {
-  return plansFor(state, volume).filter((record): record is RecordFor<K> => record.plan.goal.kind === kind);
+function ofKind<K extends GoalKind>(records: readonly PlanRecord[], kind: K): RecordFor<K>[] {
+  return records.filter((record): record is RecordFor<K> => record.plan.goal.kind === kind);
 }
 
 /** The newest proposed growth that waits for approval, or undefined. An activation ends all others. */
 export function openProposal(state: State, volume: Volume): RecordFor<'grow'> | undefined {
-  return newestOpen(plansOfKind(state, volume, 'grow'));
+  return newestOpen(ofKind(openPlansFor(state, volume), 'grow'));
 }
 
 /**

@@ -4,13 +4,14 @@ import { formatBytes } from '../../../shared/lib/bytes.ts';
 import type { PlanRecord, Space } from '../../../shared/model/plan.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
 import type { ClusterVolume } from '../cluster/cluster.ts';
+import { plansFor } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';
 import { sumSpace } from '../cluster/volume-space.ts';
 import { spreadEvenly } from '../gates/spread-evenly.ts';
 import { isLimitReached, lowersLimit } from '../plans/free-disk-limit.ts';
 import type { RecordFor } from '../plans/goal-rule.ts';
 import { newestOpen } from '../plans/stored-plans.ts';
-import { plansFor, plansOfKind, refusalsAmong } from './past-growths.ts';
+import { plansOfKind, refusalsAmong } from './past-growths.ts';
 
 /** The done or failed plans that began a rebalance of the volume, including those at the end of a growth; sorted by end time. */
 export function endedRebalances(state: State, volume: Volume): PlanRecord[] {

@@ -6,6 +6,7 @@ import { counted } from '../../../shared/lib/counted.ts';
 import { formatDuration } from '../../../shared/lib/duration.ts';
 import type { Candidate, Space } from '../../../shared/model/plan.ts';
 import type { ClusterVolume } from '../cluster/cluster.ts';
+import { openPlans } from '../cluster/plan-index.ts';
 import { inPercent } from '../cluster/wording.ts';
 import { ongoing } from '../execution/concurrent-plans.ts';
 import { whyNoInodesToBalance } from '../gates/inode-room.ts';
@@ -95,7 +96,7 @@ function inputOf({ state, cluster, volume, policy, proposal, isExplained }: Grow
   return {
     cluster,
     volume,
-    reserved: reservationsFor(cluster, volume.volume, state.plans.values(), proposal),
+    reserved: reservationsFor(cluster, volume.volume, openPlans(state), proposal),
     ...rulesOf(policy, volume.volume),
     isExplained: (sets) => sets > 0 || isExplained === true,
     ...(isExplained === false && { mostOthers: mostNotChosen }),

@@ -113,8 +113,8 @@ function slotOf({ state }: ClusterServer, path: string): Slot | undefined {
 }
 
 /** Without the volume's mark the directory is not a brick but the mount point below one, which has its own finding. */
-function findOnRoot({ brick, seen, server }: ClusterBrick): Finding[] {
-  if (server?.isFresh !== true || seen?.hasVolumeId !== true) return [];
+function findOnRoot({ brick, seen, server, filesystem }: ClusterBrick): Finding[] {
+  if (filesystem !== null || server?.isFresh !== true || seen?.hasVolumeId !== true) return [];
   if (server.filesystems.find(({ mountPoint }) => mountPoint === seen.mountPoint)?.isRoot !== true) return [];
   const spec = brickSpec(brick);
   const sentence = `the brick ${spec} is on the root filesystem of its server`;

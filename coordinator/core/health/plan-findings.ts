@@ -1,13 +1,15 @@
 // Findings about plans: the last plan of a volume failed recently, a freeze blocks all plans, or too many proposals wait for a decision.
+
+import { memoize } from '../../../shared/lib/memoize.ts';
 import { dayMs } from '../../../shared/lib/time.ts';
 import type { Finding } from '../../../shared/model/finding.ts';
 import { includesBrick } from '../../../shared/model/goal.ts';
 import { isUnderWay, type PlanRecord } from '../../../shared/model/plan.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
 import { brickSpec, type Cluster } from '../cluster/cluster.ts';
+import { openPlansFor, plansFor } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';
 import { describeFreeze } from '../gates/pool-gates.ts';
-import { plansFor } from '../growth/past-growths.ts';
 import { askedProposals, mostAskedProposals } from '../plans/stored-plans.ts';
 import { makeFinding } from './make-finding.ts';
 
@@ -25,14 +27,19 @@ export function planFindings(state: State, cluster: Cluster): Finding[] {
 
 /** It ends when a later plan succeeds, or after a day. */
 function findFailed(state: State, volume: Volume, now: number): Finding[] {
-  const [last] = plansFor(state, volume)
-    .filter(({ status }) => status === 'done' || status === 'failed')
-    .sort((a, b) => (b.endedAt ?? 0) - (a.endedAt ?? 0));
+  const last = lastFinished(plansFor(state, volume));
   if (last?.status !== 'failed' || now - (last.endedAt ?? 0) > dayMs) return [];
   const sentence = `${last.plan.id} failed: ${last.message ?? 'unknown reason'}`;
   const as = hasUnsearchedBricks(last, volume) ? 'after-removal' : undefined;
   return [makeFinding('plan-failed', volume.name, sentence, { as, PLAN: last.plan.id })];
 }
+
+const lastFinished = memoize(
+  (records: readonly PlanRecord[]): PlanRecord | undefined =>
+    records
+      .filter(({ status }) => status === 'done' || status === 'failed')
+      .sort((a, b) => (b.endedAt ?? 0) - (a.endedAt ?? 0))[0],
+);
 
 /** Whether bricks have left `volume`, also by an operator's command, without a successful search for files afterwards. */
 function hasUnsearchedBricks({ plan, steps }: PlanRecord, volume: Volume): boolean {
@@ -46,12 +53,12 @@ function hasUnsearchedBricks({ plan, steps }: PlanRecord, volume: Volume): boole
 
 /** Whether a plan is changing the volume. That plan monitors what would otherwise be a finding. */
 export function isBeingChanged(state: State, volume: Volume): boolean {
-  return plansFor(state, volume).some(({ status }) => isUnderWay(status));
+  return openPlansFor(state, volume).some(({ status }) => isUnderWay(status));
 }
 
 /** Whether a running plan is at the heal of the brick `spec`. */
 export function isBeingHealed(state: State, volume: Volume, spec: string): boolean {
-  return plansFor(state, volume).some(({ status, plan, steps }) => {
+  return openPlansFor(state, volume).some(({ status, plan, steps }) => {
     const step = plan.steps[steps.findIndex((progress) => progress.status !== 'done')];
     return status === 'running' && step?.kind === 'heal' && brickSpec(step.brick) === spec;
   });

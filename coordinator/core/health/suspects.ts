@@ -13,6 +13,7 @@ import {
   type ClusterBrick,
   serverNamed,
   volumeByName,
+  volumesNamed,
 } from '../cluster/cluster.ts';
 import { missedBricks } from '../membership/cut-off-clients.ts';
 import { concludeMesh, type MeshConclusion } from '../membership/mesh/conclude-mesh.ts';
@@ -30,9 +31,8 @@ import { serversWithout } from './volume-findings.ts';
 
 /** By the code of the possible consequence. The entries must not form a cycle. */
 export const suspectsOf: Partial<Record<FindingCode, FindSuspects>> = {
-  'subvolume-down': (subject, { volumes }) =>
-    volumes
-      .filter(({ volume }) => subject.startsWith(`${volume.name}/`))
+  'subvolume-down': (subject, cluster) =>
+    volumesNamed(cluster, subject.slice(0, subject.lastIndexOf('/')))
       .flatMap(({ volume, subvolumes }) =>
         subvolumes.filter(({ index }) => subject === `${volume.name}/${index + 1}`),
       )

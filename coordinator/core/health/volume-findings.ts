@@ -46,10 +46,11 @@ export function volumeFindings(
   cluster: Cluster,
   conclusions: readonly GrowthConclusion[],
 ): Finding[] {
+  const byName = Map.groupBy(conclusions, ({ decision }) => decision.volume);
   return [
     ...cluster.volumes.flatMap((volume) => [
       ...findDivergence(state, cluster, volume),
-      ...findFull(state, cluster, volume, conclusions),
+      ...findFull(state, cluster, volume, byName.get(volume.volume.name)?.[0]),
       ...findLowQuota(state, volume),
       ...findRemoval(state, volume),
       ...findUnsupported(volume),
@@ -140,7 +141,7 @@ function findFull(
   state: State,
   cluster: Cluster,
   whole: ClusterVolume,
-  conclusions: readonly GrowthConclusion[],
+  conclusion: GrowthConclusion | undefined,
 ): Finding[] {
   const { name } = whole.volume;
   const policy = policyOf(state, name);
@@ -150,7 +151,6 @@ function findFull(
   const lastKnown = whole.space === null ? volume : whole;
   const hasEnough = isUnbalanced(lastKnown, policy.level);
   const { fullest } = volume;
-  const conclusion = conclusions.find(({ decision }) => decision.volume === name);
   const decision = conclusion?.decision;
   const planned = detailsOfPlan(state, cluster.now, decision?.plan);
   const obstacle = conclusion && whyHeldBack(state, cluster, conclusion);

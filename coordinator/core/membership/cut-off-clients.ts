@@ -1,7 +1,9 @@
 // Finds clients that are connected to only some bricks of a volume. A client needs all of them. The servers report the connections to
 // their brick ports, so this also covers clients without an agent.
+
 import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';
+import type { Brick } from '../../../shared/model/brick.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import { mostConnected } from '../../../shared/model/network.ts';
 import { seen } from '../../../shared/model/section.ts';
@@ -97,11 +99,12 @@ function connectionsOf(member: ClusterBrick): Connections | null {
   const { brick, server, seen: own, isUp } = member;
   const addresses = portOf(member)?.connected;
   if (isUp !== true || server === null || addresses === undefined) return null;
-  const isShared = server.bricks.some(
-    ({ port, volumeId }) => port === own?.port && volumeId !== own.volumeId,
-  );
+  const neighbours = bricksByPort(server.bricks).get(own?.port ?? null) ?? [];
+  const isShared = neighbours.some(({ volumeId }) => volumeId !== own?.volumeId);
   return toConnections(brick, server.name, addresses, isShared);
 }
+
+const bricksByPort = memoize((bricks: readonly Brick[]) => Map.groupBy(bricks, ({ port }) => port));
 
 /** The same object until a connection changes, so that beats cause no new comparison. */
 const toConnections = memoizeLast(

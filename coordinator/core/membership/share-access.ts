@@ -1,4 +1,5 @@
 // The clients of shares in auth.allow. It is one value for the whole volume, so everything else in it is kept.
+import { memoize } from '../../../shared/lib/memoize.ts';
 import { filesOfShare, pathOfShare, type Share } from '../../../shared/model/share.ts';
 import { patternsOf } from '../../../shared/model/share-clients.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
@@ -19,7 +20,7 @@ export function accessToSet(
   const wanted = new Map(
     shares
       .filter(({ allow }) => allow.length > 0)
-      .map((share) => [filesOfShare(share), new Set(share.allow.flatMap(patternsOf))] as const),
+      .map((share) => [filesOfShare(share), patternsFor(share)] as const),
   );
   for (const { name } of [...shares, ...deleted]) {
     for (const directory of [pathOfShare({ name }), filesOfShare({ name, keys: [] })])
@@ -37,6 +38,8 @@ export function withPresentAccess(cluster: Cluster, volume: ClusterVolume, plann
   const shares = [...readAllowList(planned)].filter(([directory]) => isOfShare(directory));
   return write(cluster, volume, new Map([...others, ...shares]));
 }
+
+const patternsFor = memoize(({ allow }: Share) => new Set(allow.flatMap(patternsOf)));
 
 function presentIn({ volume }: ClusterVolume): string {
   return volume.options[allowOption] ?? '*';
@@ -77,7 +80,7 @@ export function withoutShareAccess(value: string): string {
 
 /** Whether auth.allow of the volume has exactly the clients of `share` for its directory. */
 export function admits({ volume }: ClusterVolume, share: Share): boolean {
-  const wanted = new Set(share.allow.flatMap(patternsOf));
+  const wanted = patternsFor(share);
   const present = readAllowList(volume.options[allowOption] ?? '').get(filesOfShare(share)) ?? new Set();
   return wanted.size === present.size && wanted.isSubsetOf(present);
 }

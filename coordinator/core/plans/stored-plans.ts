@@ -1,8 +1,11 @@
 // Finds stored plans that are not over: those in progress, and proposals. Only the newest proposal for a goal waits for approval.
+
 import { canonicalJson } from '../../../shared/lib/canonical-json.ts';
-import { compareText, sortedByText } from '../../../shared/lib/compare-text.ts';
+import { compareText } from '../../../shared/lib/compare-text.ts';
+import { memoize } from '../../../shared/lib/memoize.ts';
 import type { Goal } from '../../../shared/model/goal.ts';
 import { isUnderWay, type Plan, type PlanRecord } from '../../../shared/model/plan.ts';
+import { openPlans } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';
 import type { PlanWith } from './goal-rule.ts';
 
@@ -13,8 +16,8 @@ import type { PlanWith } from './goal-rule.ts';
 export const mostAskedProposals = 100;
 
 /** The proposals that an operator requested, oldest first. */
-export function askedProposals({ plans }: Pick<State, 'plans'>): PlanRecord[] {
-  return [...plans.values()]
+export function askedProposals(state: Pick<State, 'plans'>): PlanRecord[] {
+  return openPlans(state)
     .filter(({ status, askedBy }) => status === 'proposed' && askedBy != null)
     .sort((a, b) => a.plan.writtenAt - b.plan.writtenAt || compareText(a.plan.id, b.plan.id));
 }
@@ -31,15 +34,17 @@ export function whyTooManyProposals(state: State, plan: Plan): string | null {
 
 /** The newest proposal for exactly `goal`, or undefined. */
 export function newestProposal<G extends Goal>(
-  { plans }: Pick<State, 'plans'>,
+  state: Pick<State, 'plans'>,
   goal: G,
 ): PlanWith<G> | undefined {
-  const wanted = canonicalJson(goal);
-  const open = [...plans.values()].filter(
-    ({ status, plan }) => status === 'proposed' && canonicalJson(plan.goal) === wanted,
+  const wanted = textOf(goal);
+  const open = openPlans(state).filter(
+    ({ status, plan }) => status === 'proposed' && textOf(plan.goal) === wanted,
   );
   return newestOpen(open)?.plan as PlanWith<G> | undefined;
 }
+
+const textOf = memoize((goal: Goal) => canonicalJson(goal));
 
 /** The newest proposal for `goal` if it still `holds`. Otherwise operators would get a new plan whenever two slots swap ranks. */
 export function validProposal<G extends Goal>(
@@ -64,7 +69,7 @@ export function proposedBefore<G extends Goal>(state: State, plan: PlanWith<G>):
 }
 
 /** All plans in progress, including paused ones, sorted by start time, then by id. */
-export function runningPlans({ plans }: Pick<State, 'plans'>): PlanRecord[] {
-  const running = [...plans.values()].filter((record) => isUnderWay(record.status));
-  return sortedByText(running, ({ plan }) => plan.id).sort((a, b) => (a.startedAt ?? 0) - (b.startedAt ?? 0));
+export function runningPlans(state: Pick<State, 'plans'>): PlanRecord[] {
+  const running = openPlans(state).filter((record) => isUnderWay(record.status));
+  return running.sort((a, b) => (a.startedAt ?? 0) - (b.startedAt ?? 0));
 }

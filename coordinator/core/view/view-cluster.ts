@@ -1,8 +1,10 @@
 // Combines the reports of all servers into a Cluster (cluster.ts). The last data of an offline server is still shown, so code that makes
 // changes must check `isFresh`.
+
 import { keepLast } from '../../../shared/lib/memoize.ts';
 import { isUnderWay } from '../../../shared/model/plan.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
+import { openPlans } from '../cluster/plan-index.ts';
 import { promisesAmong } from '../cluster/share-promises.ts';
 import { isUseKnown } from '../cluster/share-use.ts';
 import type { State } from '../cluster/state.ts';
@@ -41,8 +43,8 @@ export function viewCluster(state: State, now: number): Cluster {
   };
 }
 
-function retiringServers({ plans }: State): ReadonlySet<string> {
-  const records = [...plans.values()].filter(({ status }) => isUnderWay(status));
+function retiringServers(state: State): ReadonlySet<string> {
+  const records = openPlans(state).filter(({ status }) => isUnderWay(status));
   return new Set(records.flatMap(({ plan: { goal } }) => (goal.kind === 'retire' ? goal.server : [])));
 }
 

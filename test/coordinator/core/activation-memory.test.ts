@@ -4,7 +4,7 @@ import { setImmediate } from 'node:timers/promises';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { expect, test } from 'vitest';
-import { plansFor } from '../../../coordinator/core/growth/past-growths.ts';
+import { plansFor } from '../../../coordinator/core/cluster/plan-index.ts';
 import { proposePlan } from '../../../coordinator/core/plans/propose-plan.ts';
 import { reconcile } from '../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../coordinator/core/view/view-cluster.ts';
