@@ -30,6 +30,7 @@ export const gateTable = {
     'volume-consistent': ['gluster'],
     'bricks-up': ['gluster', 'bricks'],
     'brick-ports-listening': ['gluster', 'bricks', 'ports'],
+    'targets-in-pool': ['gluster'],
     'targets-mounted': ['slots', 'filesystems'],
     'brick-filesystems-mounted': ['gluster', 'bricks', 'filesystems'],
     'no-task-running': ['gluster'],

@@ -92,14 +92,22 @@ export const volumeGates: Gates<GateName<'volume'>, VolumeQuestion> = {
     return `${listBricks(unheard)} ${unheard.length === 1 ? 'is up but listens' : 'are up but listen'} on no known port`;
   },
 
-  'targets-mounted': ({ cluster, members, adding = [] }) => {
+  'targets-in-pool': ({ members, adding = [] }) => {
+    // A member without an agent could be any of them.
+    if (adding.length === 0 || members.some(({ server }) => server === null)) return null;
+    const inPool = new Set(members.map(({ server }) => server?.name));
+    const host = adding.map((brick) => placeOf(brick).host).find((each) => !inPool.has(each));
+    return host === undefined
+      ? null
+      : `${host} is not in the pool. To add it again: gluster peer probe ${host}`;
+  },
+
+  'targets-mounted': ({ cluster, adding = [] }) => {
     for (const { host, path } of adding.map(placeOf)) {
       const directory = slotPathOf(path);
       const slot = slotAt(cluster, host, directory);
       const where = `the slot ${host}:${directory}`;
       if (slot === undefined || !slot.isFresh) return `no recent data about ${where}`;
-      if (members.every(({ server }) => server !== null && server.name !== host))
-        return `${host} is not in the pool. To add it again: gluster peer probe ${host}`;
       if (slot.slot.problem !== null) return `${where}: ${slot.slot.problem.sentence}`;
       if (isBlankDisk(slot.slot)) return `${where} is a blank disk that is not formatted yet`;
       if (slot.filesystem === null || slot.filesystem.isRoot || slot.filesystem.isReadOnly) {
