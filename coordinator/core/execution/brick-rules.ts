@@ -1,5 +1,6 @@
 // The rules of the steps that create a volume, add bricks to it or replace one of them. They are done when every server that must show the
 // change shows it, with one configuration. If the volume has other bricks than the plan expects, the plan fails.
+
 import { type BrickName, includesBrick } from '../../../shared/model/goal.ts';
 import type { StepOf } from '../../../shared/model/step.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
@@ -9,7 +10,8 @@ import { closedReplacementGates } from '../gates/replacement-gates.ts';
 import { closedGrowthGates } from '../gates/volume-gates.ts';
 import { findBrick } from '../membership/brick-in-set.ts';
 import { livingMembers, offlineMembers, type PoolMember, poolOf, poolWith } from '../membership/pool.ts';
-import { byOthers, observeAbsent, observeChange } from './observe-change.ts';
+import { byOthers, observeChange } from './observe-change.ts';
+import { observeBeforeAdding } from './observe-new-bricks.ts';
 import { whySessionRuns } from './session-rules.ts';
 import { changeByCommand, failed, poolServers, type StepRule, unknown } from './step-rule.ts';
 
@@ -24,7 +26,7 @@ export const addBrickRule: StepRule<'add-brick'> = {
         const { brickCountBefore: first, bricks: added } = step;
         return areBricks(bricks.slice(first, first + added.length), added);
       },
-      lookBefore: (volume) => observeAbsent(volume, step.brickCountBefore),
+      lookBefore: (volume) => observeBeforeAdding(step, volume, cluster),
     }),
 
   witnesses: poolServers,
@@ -45,7 +47,7 @@ export const replaceBrickRule: StepRule<'replace-brick'> = {
       isIn: (volume) => includesBrick(volume.bricks, step.new),
       lookBefore(volume, reports) {
         if (reports.every((report) => includesBrick(report.volume.bricks, step.old)))
-          return observeAbsent(volume, step.brickCount);
+          return observeBeforeAdding(step, volume, cluster);
         return failed(
           `${step.volume} has neither ${brickSpec(step.old)} nor ${brickSpec(step.new)}: ${byOthers}`,
         );

@@ -5,7 +5,7 @@ import { closedGrowthGates } from '../../../../coordinator/core/gates/volume-gat
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { NewBrick } from '../../../../shared/model/goal.ts';
 import { alikeServers, type StateSpec } from '../../../support/cluster-builder.ts';
-import { fixLayout, poolAt } from '../../../support/plan-in-flight.ts';
+import { fillingCluster, fixLayout, policies, poolAt } from '../../../support/plan-in-flight.ts';
 import { cancel, ordered, removalApproved, wide } from '../../../support/removal-in-flight.ts';
 import { bricksOn, quiet } from '../../../support/replacement-cases.ts';
 import { half, holding, run, started } from '../../../support/running-replacement.ts';
@@ -185,4 +185,23 @@ test('an expansion waits for a server that was detached', () => {
   expect(closedGrowthGates({ cluster, volume: cluster.volumes[0]!, adding })).toContain(
     'gluster3 is not in the pool. To add it again: gluster peer probe gluster3',
   );
+});
+
+test('a replacement fails if another brick of its subvolume was moved to its server', () => {
+  const pool = started();
+  pool.cluster.volumes.vol1!.bricks[0] = 'gluster3:b2/by-hand';
+  expect(run(pool, 5)).toMatchObject({
+    status: 'failed',
+    message: expect.stringContaining('now has gluster3:/bricks/b2/by-hand on the server of the planned'),
+  });
+});
+
+test('an expansion fails if a brick was moved to one of its filesystems', () => {
+  const pool = createPool(fillingCluster);
+  activate(pool, { policies });
+  pool.cluster.volumes.vol1!.bricks[0] = 'gluster1:b2/by-hand';
+  expect(run(pool, 5)).toMatchObject({
+    status: 'failed',
+    message: expect.stringContaining('now has gluster1:/bricks/b2/by-hand on the filesystem of the planned'),
+  });
 });

@@ -1,0 +1,39 @@
+// Checks law 3 again right before new bricks join a volume. A plan can be paused or wait for days, and a brick that an operator replaces
+// meanwhile does not change the number of bricks.
+import { placeOf, slotPathOf } from '../../../shared/model/goal.ts';
+import type { StepOf } from '../../../shared/model/step.ts';
+import { brickSpec, bricksOf, type Cluster, type ClusterVolume } from '../cluster/cluster.ts';
+import { slotAt } from '../cluster/cluster-index.ts';
+import { findBrick } from '../membership/brick-in-set.ts';
+import { byOthers, observeAbsent } from './observe-change.ts';
+import { failed, type StepObservation } from './step-rule.ts';
+
+type AddingStep = StepOf<'add-brick' | 'replace-brick'>;
+
+/** What `volume` shows while it lacks the bricks of `step`: a failure if they no longer fit. */
+export function observeBeforeAdding(
+  step: AddingStep,
+  volume: ClusterVolume,
+  cluster: Cluster,
+): StepObservation {
+  const observed = observeAbsent(volume, step.kind === 'add-brick' ? step.brickCountBefore : step.brickCount);
+  const why = observed.kind === 'absent' ? whyPlaceTaken(step, volume, cluster) : null;
+  return why === null ? observed : failed(`${why}: ${byOthers}`);
+}
+
+function whyPlaceTaken(step: AddingStep, volume: ClusterVolume, cluster: Cluster): string | null {
+  const isAdding = step.kind === 'add-brick';
+  const replaced = isAdding ? undefined : findBrick(volume, step.old);
+  const staying = bricksOf(volume).filter((member) => member !== replaced?.member);
+  const byServer = Map.groupBy(staying, ({ server }) => server?.name);
+  for (const place of (isAdding ? step.bricks : [step.new]).map(placeOf)) {
+    const device = slotAt(cluster, place.host, slotPathOf(place.path))?.filesystem?.deviceNumber;
+    for (const member of byServer.get(place.host) ?? []) {
+      const isOfSet = replaced?.others.includes(member) === true;
+      if (!isOfSet && (device === undefined || member.filesystem?.deviceNumber !== device)) continue;
+      const where = `on the ${isOfSet ? 'server' : 'filesystem'} of the planned ${brickSpec(place)}`;
+      return `${step.volume} now has ${brickSpec(member.brick)} ${where}`;
+    }
+  }
+  return null;
+}
