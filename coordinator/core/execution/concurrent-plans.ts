@@ -6,7 +6,7 @@
 // waits for that before it changes the volume again. Only a volume whose cluster.min-free-disk it has lowered has to wait for it.
 import { minuteMs } from '../../../shared/lib/time.ts';
 import { concerns, volumeOf } from '../../../shared/model/goal.ts';
-import { type PlanRecord, stepsOf } from '../../../shared/model/plan.ts';
+import { type PlanRecord, type StepProgress, stepsOf } from '../../../shared/model/plan.ts';
 import type { Step, StepKind } from '../../../shared/model/step.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
@@ -18,6 +18,9 @@ import { ruleOf, waitsForWindow } from './step-rules.ts';
 
 /** A plan that cannot order its next step keeps its turn for this long, because most obstacles end with the next report. */
 const keepsTurnMs = minuteMs;
+
+/** The same for a step that is refused, which takes about half a minute. Most locks of glusterd concern only one volume. */
+const refusalsPerTurn = 6;
 
 /**
  * What operators have set for the cluster, and the plans that prevent a change of `volume`; null stands for a change that concerns no
@@ -47,11 +50,19 @@ export function isChangingPool(state: State, cluster: Cluster, record: PlanRecor
   if (status === 'paused') return false;
   const at = steps.findIndex((progress) => progress.status !== 'done');
   const step = stepsOf(record)[at];
-  if (step === undefined) return true;
-  if (steps[at]?.status === 'ordered') return ruleOf(step).outcomeDone !== 'starts';
-  if (cluster.now - (steps[at]?.stalled?.since ?? cluster.now) >= keepsTurnMs) return false;
+  const progress = steps[at];
+  if (step === undefined || progress === undefined) return true;
+  if (progress.status === 'ordered') return ruleOf(step).outcomeDone !== 'starts';
+  if (isHeldUp(progress, cluster.now)) return false;
   const awaited = ruleOf(step).awaitsOperator?.(step, cluster) ?? null;
   return awaited === null && !waitsForWindow(step) && whyAfterOthers(state, record, at) === null;
+}
+
+/** Whether the step has waited, or was refused, for longer than is normal. */
+export function isHeldUp({ status, stalled, refusals = 0 }: StepProgress, now: number): boolean {
+  return (
+    now - (stalled?.since ?? now) >= keepsTurnMs || (status === 'waiting' && refusals >= refusalsPerTurn)
+  );
 }
 
 export function isRetirement({ plan }: PlanRecord): boolean {

@@ -4,7 +4,6 @@ import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { counted } from '../../../shared/lib/counted.ts';
 import { sha256Hex } from '../../../shared/lib/hash.ts';
 import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
-import { minuteMs } from '../../../shared/lib/time.ts';
 import type { Finding } from '../../../shared/model/finding.ts';
 import { isUnbalanced } from '../../../shared/model/is-unbalanced.ts';
 import type { PlanId } from '../../../shared/model/names.ts';
@@ -20,6 +19,7 @@ import { freshReportsOf } from '../cluster/volume-reports.ts';
 import { freeInodesPercentOf, knownPartOf } from '../cluster/volume-space.ts';
 import { inPercent, listed } from '../cluster/wording.ts';
 import { whyNotStarted } from '../decisions/approve-plan.ts';
+import { isHeldUp } from '../execution/concurrent-plans.ts';
 import { whyUnmovable } from '../gates/rebalance-gates.ts';
 import { areInodesEven } from '../gates/spread-evenly.ts';
 import { whyUnsupported } from '../gates/unsupported-volume.ts';
@@ -217,9 +217,7 @@ function detailsOfPlan(
   const { status, plan, steps } = record;
   const isOpen = status === 'proposed' || status === 'running' || status === 'paused';
   const givesSpace = ['grow', 'add-disks', 'rebalance'].includes(plan.goal.kind);
-  // Shorter waits, such as for the next reports, are normal.
-  const isStalled =
-    status === 'running' && steps.some(({ stalled }) => now - (stalled?.since ?? now) >= minuteMs);
+  const isStalled = status === 'running' && steps.some((progress) => isHeldUp(progress, now));
   return isOpen && givesSpace ? { as: isStalled ? 'stalled' : status, PLAN: plan.id } : null;
 }
 

@@ -142,3 +142,18 @@ test('a second volume is rebalanced at the same time only in an emergency', () =
   });
   expect(decisionWith(2)?.kind).toBe('changing');
 });
+
+test('a step that is refused again and again lets another volume grow, and continues afterwards', () => {
+  const pool = createPool(twoVolumes(80));
+  pool.interfere = ({ step }) => ('volume' in step && step.volume === 'vol1' ? 'busy' : undefined);
+  pass(pool, 5);
+  fill(pool, 'b3');
+  pass(pool, 20);
+  expect(planOf(pool, 'vol2')).toBeUndefined();
+  pass(pool, 60);
+  expect(pool.cluster.volumes.vol2?.bricks).toHaveLength(4);
+
+  pool.interfere = () => undefined;
+  pass(pool, 60);
+  expect(pool.cluster.volumes.vol1?.rebalance?.status).toBe('started');
+});
