@@ -53,7 +53,7 @@ export function collectFindings(
     ...nameFindings(cluster),
     ...configurationFindings(state, cluster),
     ...firewallFindings(state, cluster),
-    ...planFindings(state, cluster),
+    ...planFindings(state, cluster, conclusions),
     ...waiting.map(({ subject, sentence }) => makeFinding('not-as-declared', subject, sentence)),
   ];
   const traced = traceCauses(withOwn(withMesh(findings, cluster), state, cluster.now), cluster);

@@ -7,14 +7,21 @@ import { includesBrick } from '../../../shared/model/goal.ts';
 import { isUnderWay, type PlanRecord } from '../../../shared/model/plan.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
 import { brickSpec, type Cluster } from '../cluster/cluster.ts';
+import type { GrowthConclusion } from '../cluster/conclusion.ts';
 import { openPlansFor, plansFor } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';
 import { describeFreeze } from '../gates/pool-gates.ts';
 import { askedProposals, mostAskedProposals } from '../plans/stored-plans.ts';
 import { makeFinding } from './make-finding.ts';
 
-export function planFindings(state: State, cluster: Cluster): Finding[] {
-  const findings = cluster.volumes.flatMap(({ volume }) => findFailed(state, volume, cluster.now));
+export function planFindings(
+  state: State,
+  cluster: Cluster,
+  conclusions: readonly GrowthConclusion[] = [],
+): Finding[] {
+  const findings = cluster.volumes.flatMap(({ volume }) =>
+    findFailed(state, volume, cluster.now, conclusions),
+  );
   if (state.intent.isFrozen)
     findings.push(makeFinding('changes-frozen', 'cluster', describeFreeze(state.intent)));
   const open = askedProposals(state);
@@ -25,10 +32,19 @@ export function planFindings(state: State, cluster: Cluster): Finding[] {
   return findings;
 }
 
-/** It ends when a later plan succeeds, or after a day. */
-function findFailed(state: State, volume: Volume, now: number): Finding[] {
+/** It ends when a later plan succeeds, when an expansion without effect is no longer needed, or after a day. */
+function findFailed(
+  state: State,
+  volume: Volume,
+  now: number,
+  conclusions: readonly GrowthConclusion[],
+): Finding[] {
   const last = lastFinished(plansFor(state, volume));
   if (last?.status !== 'failed' || now - (last.endedAt ?? 0) > dayMs) return [];
+  const hasRoom = conclusions.some(
+    ({ decision }) => decision.volume === volume.name && decision.kind === 'nothing-to-do',
+  );
+  if (hasRoom && isWithoutEffect(last, volume)) return [];
   const sentence = `${last.plan.id} failed: ${last.message ?? 'unknown reason'}`;
   const as = hasUnsearchedBricks(last, volume) ? 'after-removal' : undefined;
   return [makeFinding('plan-failed', volume.name, sentence, { as, PLAN: last.plan.id })];
@@ -40,6 +56,16 @@ const lastFinished = memoize(
       .filter(({ status }) => status === 'done' || status === 'failed')
       .sort((a, b) => (b.endedAt ?? 0) - (a.endedAt ?? 0))[0],
 );
+
+/** Whether the policy has started the plan to add bricks, and `volume` has none of them. */
+function isWithoutEffect({ plan, approvedBy }: PlanRecord, volume: Volume): boolean {
+  const bricks = plan.steps.flatMap((step) => (step.kind === 'add-brick' ? step.bricks : []));
+  return (
+    approvedBy === 'policy' &&
+    bricks.length > 0 &&
+    !bricks.some((brick) => includesBrick(volume.bricks, brick))
+  );
+}
 
 /** Whether bricks have left `volume`, also by an operator's command, without a successful search for files afterwards. */
 function hasUnsearchedBricks({ plan, steps }: PlanRecord, volume: Volume): boolean {
