@@ -73,7 +73,9 @@ function summarize(counts: HealthView['counts'], worst: Finding | undefined): st
   const { critical, warning } = counts.findings;
   if (worst === undefined || critical + warning === 0) {
     const clients = counts.clients.total === 0 ? '' : `${counted(counts.clients.fresh, 'client')}, `;
-    return `Healthy: ${counted(counts.servers.fresh, 'server')}, ${clients}${counted(counts.volumes, 'volume')}, ${counted(counts.bricks.up, 'brick')} up.`;
+    const { up, total } = counts.bricks;
+    const bricks = `${up === total ? '' : `${up} of `}${counted(total, 'brick')}`;
+    return `Healthy: ${counted(counts.servers.fresh, 'server')}, ${clients}${counted(counts.volumes, 'volume')}, ${bricks} up.`;
   }
   const others = critical + warning - counts.consequences - 1;
   return others <= 0 ? worst.sentence : `${worst.sentence} (other findings: ${others})`;
