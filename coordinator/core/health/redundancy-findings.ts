@@ -9,7 +9,13 @@ import type { State } from '../cluster/state.ts';
 import { listBricks } from '../cluster/wording.ts';
 import { healBacklog } from '../gates/heal-backlog.ts';
 import { whyUnsupported } from '../gates/unsupported-volume.ts';
-import { describeDaemonsDown, isHealingOff, lacksHealDaemon } from '../membership/heal-daemons.ts';
+import {
+  bricksWithoutDaemon,
+  describeDaemonsDown,
+  isHealingOff,
+  needsHealDaemon,
+  volumesWithoutDaemon,
+} from '../membership/heal-daemons.ts';
 import { hasAllFiles, unevenSets, unfilledBricks } from '../membership/unfilled-bricks.ts';
 import { makeFinding } from './make-finding.ts';
 import { isBeingChanged, isBeingHealed } from './plan-findings.ts';
@@ -77,12 +83,13 @@ const backlogIn = searchSubvolumes(({ bricks }, { kind }) =>
 
 function findDaemonsDown(whole: ClusterVolume): Finding[] {
   const { volume } = whole;
-  const bricks = withoutDaemonIn(whole);
-  if (bricks.length === 0 || volume.kind === 'distribute' || isHealingOff(volume)) return [];
-  return [makeFinding('heal-daemon-down', volume.name, describeDaemonsDown(volume, bricks))];
+  const bricks = bricksWithoutDaemon(whole);
+  if (bricks.length === 0 || !needsHealDaemon(volume)) return [];
+  const [first, ...others] = volumesWithoutDaemon(bricks);
+  const details =
+    first === volume.name && others.length > 0 ? { as: 'several', VOLUME: [first, ...others].join(' ') } : {};
+  return [makeFinding('heal-daemon-down', volume.name, describeDaemonsDown(volume, bricks), details)];
 }
-
-const withoutDaemonIn = searchSubvolumes(({ bricks }) => bricks.filter(lacksHealDaemon));
 
 /** A plan restarts a forgotten heal itself. */
 function findUnfilled(state: State, whole: ClusterVolume): Finding[] {

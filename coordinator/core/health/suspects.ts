@@ -16,6 +16,7 @@ import {
   volumesNamed,
 } from '../cluster/cluster.ts';
 import { missedBricks } from '../membership/cut-off-clients.ts';
+import { bricksWithoutDaemon, volumesWithoutDaemon } from '../membership/heal-daemons.ts';
 import { concludeMesh, type MeshConclusion } from '../membership/mesh/conclude-mesh.ts';
 import { findDoubtedPeers } from './peer-findings.ts';
 import {
@@ -58,6 +59,13 @@ export const suspectsOf: Partial<Record<FindingCode, FindSuspects>> = {
     ];
   },
 
+  // If the daemon of several volumes is down, the cause is the finding about the first by name.
+  'heal-daemon-down': (subject, cluster) => {
+    const [first = subject] = volumesWithoutDaemon(
+      volumesNamed(cluster, subject).flatMap(bricksWithoutDaemon),
+    );
+    return [named('heal-daemon-down', first)];
+  },
   'heals-waiting': (subject) => [named('heal-daemon-down', subject)],
   'brick-not-healed': (subject, cluster) => [troublesOfDisk(subject, cluster)],
   'brick-unknown': (subject, cluster) => [troublesOfDisk(subject, cluster)],

@@ -40,7 +40,7 @@ const planned = {
   stalled: {
     cause: 'Clients have filled the volume. A plan that gives it space cannot continue.',
     remedy:
-      'Fix what the plan waits for, or cancel it. It fails after 30 minutes. Run: mortar plan show PLAN',
+      'Fix what the plan waits for, or cancel it. It fails after 30 minutes, or when GlusterFS has refused a step 12 times. Run: mortar plan show PLAN',
   },
   paused: {
     cause: 'Clients have filled the volume. A plan that gives it space is paused.',
@@ -86,7 +86,10 @@ const rebalanceMeanwhile =
   'Until the volume can be expanded, use the space of its emptier subvolumes: create a plan to rebalance the volume, then approve it. Run: mortar rebalance VOLUME';
 
 const takeFromOthers =
-  'Make sure that all other servers are online, then remove the configuration of the volume on SERVER. glusterd copies the configuration from the other servers again, and the bricks on SERVER stop for a moment. On SERVER: systemctl stop glusterd && mv /var/lib/glusterd/vols/VOLUME "$(mktemp -d)" && sed -i s/^state=.*/state=3/ /var/lib/glusterd/peers/* && systemctl start glusterd';
+  'Make sure that all other servers are online, then remove the configuration of the volume on SERVER. glusterd copies the configuration from the other servers again, and the bricks on SERVER stop for a moment. Do not change the volume during the next minute. On SERVER: systemctl stop glusterd && mv /var/lib/glusterd/vols/VOLUME "$(mktemp -d)" && sed -i s/^state=.*/state=3/ /var/lib/glusterd/peers/* && systemctl start glusterd';
+
+const startHealDaemon =
+  'Start it again. This does not interrupt clients. If the finding stays or returns, end the old process on that server first (pkill -KILL -f "process-name glustershd"), then start it for each of its volumes. If it stops again, check /var/log/glusterfs/glustershd.log.';
 
 const requestHeal =
   'If a server has crashed or lost power, follow /usr/share/doc/mortar-cli/guide/missing-copies.md on the coordinator host. Otherwise, request a heal. If that fails because the self-heal daemon is not running, start it (gluster volume start VOLUME force) and try again. Run: gluster volume heal VOLUME';
@@ -123,8 +126,14 @@ export const aboutVolumes = {
     graceMs: minuteMs,
     cause:
       'The self-heal daemon has crashed, hangs or was killed, and GlusterFS does not restart it. Bricks that miss changes can stay incomplete.',
-    remedy:
-      'Start it again. This does not interrupt the volume. If the finding stays, end the old process on that server first (pkill -KILL -f "process-name glustershd"). If it stops again, check /var/log/glusterfs/glustershd.log. Run: gluster volume start VOLUME force',
+    remedy: `${startHealDaemon} Run: gluster volume start VOLUME force`,
+    cases: {
+      several: {
+        cause:
+          'One self-heal daemon serves all volumes of a server. It has crashed or was killed, and GlusterFS does not restart it. Bricks that miss changes can stay incomplete.',
+        remedy: `${startHealDaemon} Run: for v in VOLUME; do gluster volume start $v force; done`,
+      },
+    },
   },
   'copies-together': {
     severity: 'warning',
@@ -162,7 +171,7 @@ export const aboutVolumes = {
       'one-lacks-it': {
         cause: 'The volume was lost from /var/lib/glusterd on that server, or a change failed half-way.',
         remedy:
-          'Do not change the volume until the servers agree. Make sure that all other servers are online, then restart glusterd on SERVER: it copies the missing configuration. Its bricks stop for a moment. On SERVER: systemctl stop glusterd && sed -i s/^state=.*/state=3/ /var/lib/glusterd/peers/* && systemctl start glusterd',
+          'Do not change the volume until the servers agree. Make sure that all other servers are online, then restart glusterd on SERVER: it copies the missing configuration. Its bricks stop for a moment. Do not change the volume during the next minute. On SERVER: systemctl stop glusterd && sed -i s/^state=.*/state=3/ /var/lib/glusterd/peers/* && systemctl start glusterd',
       },
     },
   },
@@ -260,7 +269,7 @@ export const aboutVolumes = {
     severity: 'critical',
     cause: 'glusterd refused a step, a server went offline, or a step timed out.',
     remedy:
-      'Check which step failed, and why. Fix the cause, then request the change again. If the policy still requires an expansion or a rebalance, Mortar plans it again after the cooldown. This finding ends when a plan for VOLUME succeeds, or after a day. Run: mortar plans PLAN',
+      'Check which step failed, and why. Fix the cause, then request the change again. If the policy still requires an expansion or a rebalance, Mortar plans it again after the cooldown. This finding ends when a plan for VOLUME succeeds, or after a day. If an automatic expansion added no bricks, it also ends when VOLUME has enough space again. Run: mortar plans PLAN',
     cases: {
       'after-removal': {
         cause: 'The bricks were removed, but files were left on them, or they could not be searched.',

@@ -120,6 +120,10 @@ export const ofVolumes: readonly Trouble[] = [
     provoke: ([, two]) => two.sh(`rm ${store}/vols/films/bricks/gluster3:*; touch ${store}/vols/films`),
     finding: 'volume-unreadable films',
     says: /gluster2 cannot read the volume films: glusterd's store does not have its brick gluster3:/,
+    // If the volume changes while glusterd starts the self-heal daemon, glusterd loses track of that.
+    afterwards: ([, two]) =>
+      two.sh(`calm=0; until [ $calm = 5 ]; do
+        sleep 1; gluster volume status films shd | grep -q 'localhost .* Y ' && calm=$((calm + 1)) || calm=0; done`),
     isMild: true,
   },
   {
