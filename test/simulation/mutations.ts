@@ -95,7 +95,7 @@ export const mutations: readonly Mutation[] = [
   {
     name: 'an add-brick without effect is done',
     file: 'coordinator/core/execution/brick-rules.ts',
-    find: 'observeAbsent(volume, step.brickCountBefore),',
+    find: 'observeBeforeAdding(step, volume, cluster),',
     replace: "({ kind: 'shown', note: null }),",
     laws: ['7'],
     foundBy: 300,
