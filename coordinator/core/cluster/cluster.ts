@@ -150,3 +150,12 @@ export function bricksOf(volume: ClusterVolume): ClusterBrick[] {
 export function brickSpec(brick: { readonly host: string; readonly path: string }): string {
   return `${brick.host}:${brick.path}`;
 }
+
+/** The filesystems with the files of a subvolume, as keys. */
+export function dataFilesystemsOf({ bricks }: { readonly bricks: readonly ClusterBrick[] }): string[] {
+  return bricks.flatMap(({ brick, server, filesystem }) =>
+    brick.isArbiter || server === null || filesystem === null
+      ? []
+      : [`${server.name} ${filesystem.deviceNumber}`],
+  );
+}

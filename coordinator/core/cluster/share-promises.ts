@@ -3,7 +3,7 @@
 
 import type { Share } from '../../../shared/model/share.ts';
 import { dataBricksPerSubvolume } from '../../../shared/model/volume.ts';
-import type { ClusterBrick, ClusterVolume, Promises } from './cluster.ts';
+import { type ClusterVolume, dataFilesystemsOf, type Promises } from './cluster.ts';
 import { sharesIn, shareUseOf } from './share-use.ts';
 
 export function promisesAmong(
@@ -18,7 +18,7 @@ export function promisesAmong(
   for (const [volume, bytes] of own) {
     // GlusterFS distributes files evenly.
     const perBrick = bytes / volume.subvolumes.length / dataBricksPerSubvolume(volume.volume);
-    for (const place of volume.subvolumes.flatMap(dataPlaces)) {
+    for (const place of volume.subvolumes.flatMap(dataFilesystemsOf)) {
       const known = onFilesystems.get(place) ?? new Map<ClusterVolume, number>();
       onFilesystems.set(place, known.set(volume, (known.get(volume) ?? 0) + perBrick));
     }
@@ -33,7 +33,7 @@ export function promisesAmong(
       return others.reduce((sum, [, bytes]) => sum + bytes, 0);
     };
     const taken = volume.subvolumes.map((subvolume) =>
-      Math.max(0, ...dataPlaces(subvolume).map(takenBeside)),
+      Math.max(0, ...dataFilesystemsOf(subvolume).map(takenBeside)),
     );
     const beside = taken.reduce((sum, bytes) => sum + bytes, 0) * dataBricksPerSubvolume(volume.volume);
     return {
@@ -41,15 +41,6 @@ export function promisesAmong(
       beside: [...neighbours].map((each) => each.volume.name).sort(),
     };
   };
-}
-
-/** The filesystems with the files of a subvolume. */
-function dataPlaces({ bricks }: { readonly bricks: readonly ClusterBrick[] }): string[] {
-  return bricks.flatMap(({ brick, server, filesystem }) =>
-    brick.isArbiter || server === null || filesystem === null
-      ? []
-      : [`${server.name} ${filesystem.deviceNumber}`],
-  );
 }
 
 /** What the clients of all `shares` of the volume may still write. A share whose use is unknown counts as empty. */

@@ -1,9 +1,11 @@
 // Checks the retirement of a server. Each replacement must satisfy the policy of its volume, all must fit on their shared filesystems, and
 // no filesystem may get two bricks of one volume. All bricks of the server must be included, and it must leave the pool last.
-import { type GoalOf, includesBrick, isSameBrick, placeOf, slotPathOf } from '../../../shared/model/goal.ts';
+
+import { type GoalOf, includesBrick, placeOf, slotPathOf } from '../../../shared/model/goal.ts';
 import type { Step, StepOf } from '../../../shared/model/step.ts';
 import { brickSpec, type Cluster, type ClusterVolume, serverNamed, volumeById } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
+import { findBrick, sourceOf } from '../membership/brick-in-set.ts';
 import { checkDisks } from '../plans/check-disks.ts';
 import {
   checkRemovalOptions,
@@ -43,7 +45,8 @@ export function checkRetirement(plan: PlanFor<'retire'>, cluster: Cluster, polic
     ...volumes.flatMap((volume) => checkRemovalOptions(plan, volume)),
   ];
   const places = new Set<string>();
-  const comingBytes = new Map<string, number>();
+  /** By the filesystem of the new bricks, and their source. */
+  const comingBytes = new Map<string, Map<string, number>>();
   const moving = steps.slice(0, -1);
   while (moving.length > 0 && wholeRemoval(moving) === null) {
     const step = wholeReplacement(moving.slice(0, 3));
@@ -52,11 +55,11 @@ export function checkRetirement(plan: PlanFor<'retire'>, cluster: Cluster, polic
     const volume = own[0] && volumeById(cluster, own[0].volumeId);
     if (own[0] !== undefined && volume === undefined)
       return [broken(6, `the volume of ${brickSpec(own[0].old)} is unknown`)];
-    const isNeeded = own.some(({ old }) =>
-      volume?.volume.bricks.some((brick) => brick.peer === goal.peer && isSameBrick(brick, old)),
-    );
+    const found = own
+      .flatMap(({ old }) => (volume && findBrick(volume, old)) ?? [])
+      .find(({ member }) => member.brick.peer === goal.peer);
     const isBack = own.some((one) => placeOf(one.new).host === goal.server);
-    if (volume === undefined || (step ?? succession) === null || !isNeeded || isBack) {
+    if (volume === undefined || (step ?? succession) === null || found === undefined || isBack) {
       const sentence =
         'a brick gets a directory, takes the place of an old one and is healed, or a new subvolume takes over from an old one, before the next';
       return [broken('form', sentence)];
@@ -70,9 +73,12 @@ export function checkRetirement(plan: PlanFor<'retire'>, cluster: Cluster, polic
       if (places.has(key))
         violations.push(broken(3, `two bricks of ${name} would share a filesystem on ${host}`));
       places.add(key);
-      const bytes = comingBytes.get(place) ?? 0;
-      comingBytes.set(place, bytes + bytesBrought(exchange, volume, step !== null));
-      return bytes;
+      const isArbiter = findBrick(volume, exchange.old)?.member.brick.isArbiter === true;
+      const source = (isArbiter ? undefined : sourceOf(volume, found, step === null)) ?? key;
+      const coming = comingBytes.get(place) ?? new Map<string, number>();
+      const bytes = Math.max(coming.get(source) ?? 0, bytesBrought(exchange, volume, step !== null));
+      comingBytes.set(place, coming.set(source, bytes));
+      return coming.values().reduce((sum, each) => sum + each) - bytes;
     });
     const context = { cluster, volume, policy: policyOf(name), leaving: goal.server, besides };
     if (step !== null) violations.push(...checkReplaceStep(step, context));

@@ -8,8 +8,13 @@ import type { Candidate } from '../../../shared/model/plan.ts';
 import type { Step } from '../../../shared/model/step.ts';
 import { type Cluster, type ClusterVolume, type Subvolume, serverNamed } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
-import { type BrickInSet, filledHoleBytes, isNeededWhileAlive } from '../membership/brick-in-set.ts';
-import type { Reservation } from '../placement/reservations.ts';
+import {
+  type BrickInSet,
+  filledHoleBytes,
+  isNeededWhileAlive,
+  sourceOf,
+} from '../membership/brick-in-set.ts';
+import { type Reservation, sharingSources } from '../placement/reservations.ts';
 import { contentOf } from '../placement/slot-eligibility.ts';
 import { lowersLimit, restoresLimit } from '../plans/free-disk-limit.ts';
 import type { PlanFor } from '../plans/goal-rule.ts';
@@ -39,9 +44,14 @@ export function placeMoves(
     const { name } = volume.volume;
     const set = volume.subvolumes[found.index];
     if (moved.has(set)) return [];
-    const input = { ...contextOf(state, cluster, volume), found, leaving, taken };
     const isWhole = isNeededWhileAlive(cluster, volume, found);
     if (isWhole) moved.add(set);
+    const source = sourceOf(volume, found, isWhole);
+    // The need of this brick includes theirs.
+    const besides = taken.map((each) =>
+      source !== undefined && each.source === source ? { ...each, bytes: 0 } : each,
+    );
+    const input = { ...contextOf(state, cluster, volume), found, leaving, taken: sharingSources(besides) };
     const replacement = isWhole ? planSuccession(input) : planReplacement(input);
     const remainder = isWhole && !resumed.has(volume) ? resumeSuccession(input, replacement) : null;
     if (remainder !== null) {
@@ -53,7 +63,15 @@ export function placeMoves(
       replacement.steps === null ? [] : replacement.placement.sets.flatMap((each) => each.bricks);
     for (const { server, slot, isArbiter } of chosen) {
       const bytes = contentOf(held, isArbiter) + (isWhole ? 0 : filledHoleBytes(volume, found.others));
-      taken.push({ server, mountPoint: slot.slot.mountPoint, volume: name, bytes, isProposal: false });
+      const { mountPoint } = slot.slot;
+      taken.push({
+        server,
+        mountPoint,
+        volume: name,
+        bytes,
+        isProposal: false,
+        ...(!isArbiter && { source }),
+      });
     }
     return replacement;
   });

@@ -4,7 +4,13 @@ import { counted } from '../../../shared/lib/counted.ts';
 import type { Peer } from '../../../shared/model/gluster.ts';
 import { type BrickName, isSameBrick } from '../../../shared/model/goal.ts';
 import { dataBricksPerSubvolume, type Volume } from '../../../shared/model/volume.ts';
-import { brickSpec, type Cluster, type ClusterBrick, type ClusterVolume } from '../cluster/cluster.ts';
+import {
+  brickSpec,
+  type Cluster,
+  type ClusterBrick,
+  type ClusterVolume,
+  dataFilesystemsOf,
+} from '../cluster/cluster.ts';
 import { deadMembers, poolOf } from './pool.ts';
 
 export interface BrickInSet {
@@ -90,4 +96,24 @@ export function filledHoleBytes({ volume }: ClusterVolume, sources: readonly Clu
     0,
     ...measured.map(({ seen, heldBytes }) => (heldBytes ?? 0) + (seen?.walk?.holeBytes ?? 0) - fullest),
   );
+}
+
+/**
+ * The key of a filesystem from which the brick is healed, or of all from which its subvolume `isMoved`. Only the usage of whole filesystems
+ * is known, so bricks with the same source need it once together. Undefined if this brick needs another amount than that.
+ */
+export function sourceOf(
+  volume: ClusterVolume,
+  { member, others }: BrickInSet,
+  isMoved = false,
+): string | undefined {
+  const bricks = isMoved ? [member, ...others] : others;
+  const isKnown = bricks.every(
+    ({ isUp, sharedBy, heldBytes }) => isUp && sharedBy === 1 && heldBytes !== null,
+  );
+  if (!isKnown) return undefined;
+  const filesystems = dataFilesystemsOf({ bricks }).sort();
+  // Moves share nothing with heals: each checks the room again, and a heal does not empty its source.
+  if (isMoved) return `moved from ${filesystems.join()}`;
+  return member.brick.isArbiter || filledHoleBytes(volume, others) > 0 ? undefined : filesystems[0];
 }

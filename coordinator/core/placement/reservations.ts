@@ -7,7 +7,7 @@ import { isUnderWay, type Plan, type PlanRecord } from '../../../shared/model/pl
 import type { Step, StepKind, StepOf } from '../../../shared/model/step.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
 import { brickSpec, type Cluster, type ClusterVolume, volumeById } from '../cluster/cluster.ts';
-import { findBrick } from '../membership/brick-in-set.ts';
+import { findBrick, sourceOf } from '../membership/brick-in-set.ts';
 import { shapeOf } from './brick-set.ts';
 import { contentOf } from './slot-eligibility.ts';
 
@@ -18,6 +18,8 @@ export interface Reservation {
   readonly volume: string;
   /** The expected content of the brick. */
   readonly bytes: number;
+  /** Bricks with the same source share these bytes (`sourceOf`). */
+  readonly source?: string | undefined;
   /** Whether its bytes affect only the ranking, not whether a brick fits. */
   readonly isProposal: boolean;
 }
@@ -51,6 +53,19 @@ export function plannedPlaces(records: Iterable<PlanRecord>, cluster: Cluster): 
   });
 }
 
+/** `reservations`, of which those with the same source and filesystem together have only the bytes of the largest. */
+export function sharingSources(reservations: readonly Reservation[]): Reservation[] {
+  const largest = new Map<string, number>();
+  return reservations.map((reservation) => {
+    const { server, mountPoint, source, bytes } = reservation;
+    if (source === undefined) return reservation;
+    const key = `${source} ${server} ${mountPoint}`;
+    const before = largest.get(key) ?? 0;
+    largest.set(key, Math.max(before, bytes));
+    return { ...reservation, bytes: Math.max(0, bytes - before) };
+  });
+}
+
 /** Plans of one activation have the same time; they were written in the order of their volumes. */
 function isOlder(a: Plan, b: Plan): boolean {
   return (a.writtenAt - b.writtenAt || compareText(subjectOf(a), subjectOf(b))) < 0;
@@ -70,15 +85,16 @@ function placesOf({ plan, steps }: PlanRecord, isProposal: boolean, cluster: Clu
   );
   const other = { volume: subjectOf(plan), bytes: bytesOfAdded(plan) };
   const bricks = new Map(plan.steps.flatMap((step) => bricksMadeBy(step, plan, cluster)));
-  return plan.steps.slice(filled + 1).flatMap((step) => {
+  const places = plan.steps.slice(filled + 1).flatMap((step) => {
     if (step.kind !== 'make-brick-directory') return [];
     const { server, mountPoint, path } = step;
     const brick = bricks.get(brickSpec({ host: server, path })) ?? other;
     return [{ server, mountPoint, ...brick, isProposal }];
   });
+  return sharingSources(places);
 }
 
-type MadeBrick = [place: string, content: Pick<Reservation, 'volume' | 'bytes'>];
+type MadeBrick = [place: string, content: Pick<Reservation, 'volume' | 'bytes' | 'source'>];
 
 /** The bricks that a step of `plan` creates. Bricks of an unknown volume count as full copies. */
 function bricksMadeBy(step: Step, plan: Plan, cluster: Cluster): MadeBrick[] {
@@ -95,7 +111,8 @@ function bricksMadeBy(step: Step, plan: Plan, cluster: Cluster): MadeBrick[] {
   const volume = volumeById(cluster, step.volumeId);
   if (step.kind === 'replace-brick') {
     const found = volume && (findBrick(volume, step.old) ?? findBrick(volume, step.new));
-    return [made(step.new, step.expectedBytes, found?.member.brick.isArbiter === true)];
+    const [place, content] = made(step.new, step.expectedBytes, found?.member.brick.isArbiter === true);
+    return [[place, { ...content, source: volume && found && sourceOf(volume, found) }]];
   }
   if (volume === undefined) return step.bricks.map((brick) => made(brick, bytesOfAdded(plan), false));
   const { members, data, dataBricks } = shapeOf(volume.volume);
