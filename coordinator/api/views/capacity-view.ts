@@ -1,10 +1,12 @@
 // The capacity of all volumes together as the API returns it, PURE: now, in the past, and by its trend. The histories in memory cover four
 // weeks, so these stay cheap with thousands of subvolumes.
+
 import { type Static, Type } from 'typebox';
 import { dayMs, hourMs } from '../../../shared/lib/time.ts';
 import { VolumeName } from '../../../shared/model/names.ts';
 import { Nullable } from '../../../shared/model/schema.ts';
 import type { Cluster } from '../../core/cluster/cluster.ts';
+import { countedPartOf, countedParts } from '../../core/cluster/counted-space.ts';
 import type { State } from '../../core/cluster/state.ts';
 import { type SubvolumeKey, subvolumeKey } from '../../core/cluster/subvolume-key.ts';
 import type { Sample } from '../../core/forecast/sample.ts';
@@ -19,9 +21,10 @@ export const daysInMemory = usefulHistoryMs / dayMs;
 
 export const CapacityView = Type.Object({
   asOf: Type.Integer(),
-  /** Of the volumes with known space, as `df` shows it. Null if there is none. */
+  /** Of the volumes with known space, as `df` shows it. Filesystems that they share count once. Null if there is none. */
   sizeBytes: Amount,
   usedBytes: Amount,
+  freeBytes: Type.Optional(Amount),
   /** Usable slots without a brick, and their raw free space. */
   emptySlots: Type.Object({ total: Count, freeBytes: Type.Number() }),
   /** The growth of the used space per day: the range and the mean of its recent rates. Null if the history is too short. */
@@ -38,18 +41,25 @@ export type PastOf = (key: SubvolumeKey) => readonly Sample[];
 
 interface PresentUse {
   readonly key: SubvolumeKey;
+  /** How much of it counts, because other volumes use the same filesystems: up to 1. */
+  readonly part: number;
   /** Null if it is unknown. */
   readonly present: Pick<Sample, 'usedBytes' | 'sizeBytes'> | null;
 }
 
-/** Returns the keys of all subvolumes with their current usage. */
-export function subvolumesIn({ cluster }: Snapshot): PresentUse[] {
+/** Returns the keys of all subvolumes that count, with their current usage. */
+export function subvolumesIn(
+  { state, cluster }: Snapshot,
+  parts = countedParts(state, cluster),
+): PresentUse[] {
   return cluster.volumes.flatMap(({ volume, subvolumes }) =>
-    subvolumes.map((subvolume) => {
+    subvolumes.flatMap((subvolume) => {
+      const part = parts.get(subvolume) ?? 1;
+      if (part === 0) return [];
       const { sizeBytes, freeBytes } = subvolume;
       const isKnown = sizeBytes !== null && freeBytes !== null;
       const present = isKnown ? { usedBytes: sizeBytes - freeBytes, sizeBytes } : null;
-      return { key: subvolumeKey(volume.id, subvolume), present };
+      return { key: subvolumeKey(volume.id, subvolume), part, present };
     }),
   );
 }
@@ -61,16 +71,21 @@ export function viewCapacity(
   pastOf: PastOf = (key) => snapshot.state.histories.get(key)?.hours ?? [],
 ): CapacityView {
   const { state, cluster, now } = snapshot;
-  const known = cluster.volumes.flatMap(({ mounted }) => mounted ?? []);
-  const sum = (values: readonly number[]) => (known.length === 0 ? null : values.reduce((a, b) => a + b, 0));
-  const subvolumes = subvolumesIn(snapshot);
-  const histories = subvolumes.map(({ key }) => pastOf(key));
+  const parts = countedParts(state, cluster);
+  const known = cluster.volumes.flatMap((volume) =>
+    volume.mounted === null ? [] : { ...volume.mounted, part: countedPartOf(volume, parts) },
+  );
+  const sum = (key: 'sizeBytes' | 'usedBytes' | 'freeBytes') =>
+    known.length === 0 ? null : Math.round(known.reduce((all, each) => all + each[key] * each.part, 0));
+  const subvolumes = subvolumesIn(snapshot, parts);
+  const histories = subvolumes.map(({ key, part }) => ({ hours: pastOf(key), part }));
   const past = sumHistories(histories, now, (days * dayMs) / hourMs);
   const hoursPerPoint = Math.ceil(past.length / capacityPoints);
   return {
     asOf: now,
-    sizeBytes: sum(known.map(({ sizeBytes }) => sizeBytes)),
-    usedBytes: sum(known.map(({ usedBytes }) => usedBytes)),
+    sizeBytes: sum('sizeBytes'),
+    usedBytes: sum('usedBytes'),
+    freeBytes: sum('freeBytes'),
     emptySlots: emptySlotsOf(cluster),
     bytesPerDay: rateOf(state, subvolumes),
     points: [
@@ -84,10 +99,10 @@ export function viewCapacity(
 /** The current usage of all subvolumes. One of unknown space counts with its last sample. */
 function sumNow(subvolumes: readonly PresentUse[], pastOf: PastOf): Omit<Sample, 'at'> {
   const sum = { usedBytes: 0, sizeBytes: 0 };
-  for (const { key, present } of subvolumes) {
+  for (const { key, part, present } of subvolumes) {
     const { usedBytes, sizeBytes } = present ?? pastOf(key).at(-1) ?? { usedBytes: 0, sizeBytes: 0 };
-    sum.usedBytes += usedBytes;
-    sum.sizeBytes += sizeBytes;
+    sum.usedBytes += part * usedBytes;
+    sum.sizeBytes += part * sizeBytes;
   }
   return sum;
 }
@@ -111,9 +126,9 @@ function expansionsIn({ plans }: State, from: number): CapacityView['expansions'
 
 /** The sum of the trends of all subvolumes. A trend of their sum would take a volume that was added with its files for growth. */
 function rateOf({ histories }: State, subvolumes: readonly PresentUse[]): CapacityView['bytesPerDay'] {
-  const trends = subvolumes.flatMap(({ key }) => {
+  const trends = subvolumes.flatMap(({ key, part }) => {
     const { fast, slow } = trendOf(histories.get(key)?.hours ?? []);
-    return fast === null ? [] : [{ fast: fast.bytesPerDay, slow: (slow ?? fast).bytesPerDay }];
+    return fast === null ? [] : [{ fast: part * fast.bytesPerDay, slow: part * (slow ?? fast).bytesPerDay }];
   });
   if (trends.length === 0) return null;
   const rates = (['fast', 'slow'] as const).map((pace) =>
@@ -121,6 +136,10 @@ function rateOf({ histories }: State, subvolumes: readonly PresentUse[]): Capaci
   );
   const [least, most] = [Math.min(...rates), Math.max(...rates)];
   return { least, likely: (least + most) / 2, most };
+}
+
+interface History extends Pick<PresentUse, 'part'> {
+  readonly hours: readonly Sample[];
 }
 
 interface Sums {
@@ -132,10 +151,10 @@ interface Sums {
  * Returns the sum of `histories` for each of the `count` hours before `now`, oldest first, from the first hour with a sample. Each history
  * counts from its first sample. In a gap, the last value counts: a server that does not report still holds its data.
  */
-function sumHistories(histories: readonly (readonly Sample[])[], now: number, count: number): Sample[] {
+function sumHistories(histories: readonly History[], now: number, count: number): Sample[] {
   const sums = { used: new Float64Array(count), size: new Float64Array(count) };
   const firstHour = Math.floor(now / hourMs) - count;
-  const starts = histories.map((hours) => addHours(sums, hours, firstHour));
+  const starts = histories.map((history) => addHours(sums, history, firstHour));
   const start = starts.reduce((least, each) => Math.min(least, each), count);
   return Array.from(sums.used.subarray(start), (usedBytes, index) => ({
     at: (firstHour + start + index) * hourMs + hourMs / 2,
@@ -145,7 +164,7 @@ function sumHistories(histories: readonly (readonly Sample[])[], now: number, co
 }
 
 /** Adds one history. Returns the index of its first hour, or the number of hours if it has none. */
-function addHours({ used, size }: Sums, hours: readonly Sample[], firstHour: number): number {
+function addHours({ used, size }: Sums, { hours, part }: History, firstHour: number): number {
   const [first] = hours;
   if (first === undefined) return used.length;
   const indexOf = ({ at }: Sample) => Math.floor(at / hourMs) - firstHour;
@@ -154,8 +173,8 @@ function addHours({ used, size }: Sums, hours: readonly Sample[], firstHour: num
   let next = start;
   const fillUntil = (end: number) => {
     for (; next < end; next += 1) {
-      used[next] = (used[next] ?? 0) + last.usedBytes;
-      size[next] = (size[next] ?? 0) + last.sizeBytes;
+      used[next] = (used[next] ?? 0) + part * last.usedBytes;
+      size[next] = (size[next] ?? 0) + part * last.sizeBytes;
     }
   };
   for (const sample of hours) {

@@ -37,7 +37,7 @@ export const BrickCounts = Type.Object({ total: Count, up: Count, down: Count })
 export const SpaceView = Type.Object({
   sizeBytes: Type.Number(),
   freeBytes: Type.Number(),
-  /** Free space of the fullest filesystem. */
+  /** Free space of the fullest filesystem, including those of bricks outside slots. */
   leastFreePercent: Type.Number({ minimum: 0, maximum: 100 }),
 });
 

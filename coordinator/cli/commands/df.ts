@@ -1,4 +1,5 @@
 // `mortar df`: shows the capacity of the cluster, its volumes and its zones, and the slots that are free for new bricks.
+import type { CapacityView } from '../../api/views/capacity-view.ts';
 import type { ServerSummary } from '../../api/views/server-view.ts';
 import type { SlotView } from '../../api/views/slot-view.ts';
 import type { VolumeSummary } from '../../api/views/volume-view.ts';
@@ -18,12 +19,14 @@ interface Capacity {
 export function addDfCommand(program: MortarCommand): void {
   const summary = 'Show capacity: total, per volume and per zone';
   program.listCommand('df', summary).watchAction(async (run) => {
-    const [volumes, slots, servers] = await Promise.all([
+    const [volumes, slots, servers, total] = await Promise.all([
       run.client.list<VolumeSummary>('/v1/volumes'),
       run.client.list<SlotView>('/v1/slots'),
       run.client.list<ServerSummary>('/v1/servers'),
+      // Older coordinators lack it. The sum of the volumes then counts shared filesystems several times.
+      run.client.get<CapacityView>('/v1/capacity', { days: 1 }).catch(() => null),
     ]);
-    await run.showList({ items: capacitiesOf(volumes, slots, servers) }, capacityList);
+    await run.showList({ items: capacitiesOf(volumes, slots, servers, total) }, capacityList);
   });
 }
 
@@ -31,6 +34,7 @@ function capacitiesOf(
   volumes: readonly VolumeSummary[],
   slots: readonly SlotView[],
   servers: readonly ServerSummary[],
+  total: CapacityView | null,
 ): Capacity[] {
   const spaces = volumes.map(({ name, space }): Capacity => {
     const { sizeBytes = null, freeBytes = null } = space ?? {};
@@ -38,8 +42,10 @@ function capacitiesOf(
   });
   const zones = new Map(servers.map(({ name, zone }) => [name, zone]));
   const byZone = [...Map.groupBy(slots, ({ server }) => zones.get(server) ?? 'no zone')];
+  const sum = sumOf(spaces);
+  const { sizeBytes, freeBytes = null } = sum.sizeBytes !== null && total?.freeBytes != null ? total : sum;
   return [
-    { ...sumOf(spaces), name: 'all volumes', kind: 'volumes', freeSlots: null },
+    { sizeBytes, freeBytes, name: 'all volumes', kind: 'volumes', freeSlots: null },
     ...spaces,
     slotsOf('all slots', 'slots', slots),
     ...(byZone.length < 2 ? [] : byZone.map(([zone, some]) => slotsOf(zone, 'zone', some))),

@@ -1,18 +1,28 @@
 // The space that servers offer for bricks: the filesystems of their usable slots, each counted once.
 import type { ServerName } from '../../../shared/model/names.ts';
-import type { Cluster, ClusterSlot } from './cluster.ts';
+import { type Cluster, type ClusterServer, type ClusterSlot, serverNamed } from './cluster.ts';
 import { slotsOfServer } from './cluster-index.ts';
 
 export interface ServerSpace {
   readonly sizeBytes: number;
   readonly freeBytes: number;
-  /** The free space of the fullest filesystem, in percent. */
+  /** The free space of the fullest filesystem, including those of bricks outside slots, in percent. */
   readonly leastFreePercent: number;
 }
 
 /** The total space of the servers called `names`; null if no usable slot is known. */
 export function spaceOn(cluster: Cluster, names: readonly ServerName[]): ServerSpace | null {
-  return together(names.flatMap((name) => spaceUnder(slotsOfServer(cluster, name)) ?? []));
+  const space = together(names.flatMap((name) => spaceUnder(slotsOfServer(cluster, name)) ?? []));
+  const underBricks = names.flatMap((name) => serverNamed(cluster, name) ?? []).map(leastFreeUnderBricks);
+  return space && { ...space, leastFreePercent: Math.min(space.leastFreePercent, ...underBricks) };
+}
+
+function leastFreeUnderBricks({ bricks, filesystems }: ClusterServer): number {
+  const mountPoints = new Set(bricks.map(({ mountPoint }) => mountPoint));
+  const used = filesystems.filter(
+    ({ mountPoint, isRoot, sizeBytes }) => mountPoints.has(mountPoint) && !isRoot && sizeBytes > 0,
+  );
+  return Math.min(...used.map(({ freeBytes, sizeBytes }) => (100 * freeBytes) / sizeBytes));
 }
 
 function spaceUnder(slots: readonly ClusterSlot[]): ServerSpace | null {
