@@ -9,3 +9,11 @@ export function causesAmong<T extends ListedFinding>(findings: readonly T[]): T[
     ({ causedBy = [] }) => !causedBy.some(({ code, subject }) => named.has(`${code} ${subject}`)),
   );
 }
+
+/** Returns the first finding of each code, then the second, and so on. Hundreds of one code must not push the others off a short list. */
+export function evenlyByCode<T extends { readonly code: string }>(findings: readonly T[]): T[] {
+  return [...Map.groupBy(findings, ({ code }) => code).values()]
+    .flatMap((group) => group.map((finding, turn) => ({ finding, turn })))
+    .sort((a, b) => a.turn - b.turn)
+    .map(({ finding }) => finding);
+}

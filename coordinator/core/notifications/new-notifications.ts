@@ -1,5 +1,6 @@
-// Selects what is new since the last notification. Nothing is sent twice, even if it disappears for a short time and comes back. The
+// Selects what is new since the last notification. Nothing is sent again because it disappears for a short time and comes back. The
 // functions have no state: what was sent is passed in and returned.
+import { minuteMs } from '../../../shared/lib/time.ts';
 import type { ListedFinding } from '../../../shared/model/finding.ts';
 import { aboutVolumes } from '../../../shared/model/finding-catalogue/volumes.ts';
 import type { News } from '../../../shared/model/notification.ts';
@@ -9,7 +10,7 @@ import type { State } from '../cluster/state.ts';
 import { returnMs } from '../health/follow-findings.ts';
 import { serverIn } from '../health/trouble-by-server.ts';
 import { gravityOf } from './choose-news.ts';
-import { findMatters, matterId } from './find-matters.ts';
+import { findMatters, type Matter, matterId } from './find-matters.ts';
 
 /** Something that was sent in a notification and is not known to be over. */
 export interface Told {
@@ -71,6 +72,11 @@ export function newNotifications(
       const one = isImplied(fresh, next) ? { ...fresh, isImplied: true } : fresh;
       news.push(one);
       next.set(id, { id, news: one, goneAt: null });
+    } else if (isDue && outlivesCauses(before.news, told, matters, now)) {
+      // It may have a new cause that was sent too.
+      const isExplained = isImplied(fresh, next);
+      if (!isExplained) news.push(fresh);
+      next.set(id, { id, news: isExplained ? { ...fresh, isImplied: true } : fresh, goneAt: null });
     } else if (before.goneAt !== null) next.set(id, { ...before, goneAt: null });
   }
   for (const [id, before] of told) {
@@ -83,6 +89,21 @@ export function newNotifications(
   }
   const isSame = next.size === told.size && [...next].every(([id, one]) => told.get(id) === one);
   return { told: isSame ? told : next, news };
+}
+
+/** Bricks start a little later than their server. */
+const outliveMs = minuteMs;
+
+/** Whether `news` was only sent as a consequence, and its causes are over. People would otherwise last hear that all is resolved. */
+function outlivesCauses(
+  news: News,
+  told: ToldMatters,
+  matters: ReadonlyMap<string, Matter>,
+  now: number,
+): boolean {
+  const isOver = (id: string): boolean =>
+    !matters.has(id) && (!told.has(id) || now - (told.get(id)?.goneAt ?? now) >= outliveMs);
+  return news.isImplied === true && (news.causedBy ?? []).map(matterId).every(isOver);
 }
 
 /** Whether all its causes were already sent with at least the same severity. Causes come before their consequences. */

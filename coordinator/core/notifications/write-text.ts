@@ -18,10 +18,18 @@ export function subjectOf({ news, more }: Notification): string {
   return `${head.length > room ? `${head.slice(0, room - 1)}…` : head}${end}`;
 }
 
-/** One paragraph for each news item; `page` is the base address for links. */
+/** Hundreds of bricks or volumes can have the same news, and chat services cut off long messages. */
+const mostAlike = 5;
+
+/** One paragraph for each news item, but only a few of the same kind; `page` is the base address for links. */
 export function textOf({ news, more }: Notification, page: string | null): string {
-  const rest = more === 0 ? [] : [`There are ${more} more: mortar findings shows all of them.`];
-  return [...news.map((each) => describeNews(each, page)), ...rest].join('\n\n');
+  const kinds = Map.groupBy(news, ({ event, code }) => `${event} ${code}`);
+  const omitted = [...kinds.values()].flatMap((alike) => alike.slice(mostAlike));
+  const paragraphs = news.filter((each) => !omitted.includes(each)).map((each) => describeNews(each, page));
+  const others = more + omitted.length;
+  const list = omitted.every(({ event }) => event === 'finding') ? 'findings' : 'journal';
+  const rest = `There ${others === 1 ? 'is' : 'are'} ${others} more: mortar ${list} shows all of them.`;
+  return [...paragraphs, ...(others === 0 ? [] : [rest])].join('\n\n');
 }
 
 function describeNews(

@@ -242,3 +242,14 @@ test('however findings come and go, beginnings and ends of each take turns, and 
   });
   fc.assert(property, { numRuns: randomCases(500) });
 });
+
+test('a consequence that outlasts its cause by a minute is told as a finding of its own, once', () => {
+  const outage = { at: hourMs, findings: [dead, { ...down, causedBy: [dead] }] };
+  const later = [0, minuteMs - 1, minuteMs, minuteMs + 1].map((ms) => 2 * hourMs + ms);
+  const after = (findings: ListedFinding[]) =>
+    tellAll([outage, ...later.map((at) => ({ at, findings }))]).slice(1);
+  expect(after([down])).toEqual([[], [], ['finding brick-down gluster1:/b'], []]);
+
+  const disk = found('disk-read-only', 'gluster1:/b');
+  expect(after([disk, { ...down, causedBy: [disk] }]).flat()).toEqual(['finding disk-read-only gluster1:/b']);
+});
