@@ -1,9 +1,11 @@
 // Findings, most severe first, and their mutes.
+
 import { Type } from 'typebox';
 import { findingCodes, ListedFinding } from '../../../shared/model/finding.ts';
 import { longestMuteMs } from '../../../shared/model/longest-mute.ts';
 import { Mute } from '../../../shared/model/mute.ts';
 import { ServerName } from '../../../shared/model/names.ts';
+import { causesAmong } from '../../../shared/model/root-causes.ts';
 import { OneOf, Strict } from '../../../shared/model/schema.ts';
 import { severities } from '../../../shared/model/severity.ts';
 import { serverIn } from '../../core/health/trouble-by-server.ts';
@@ -38,6 +40,7 @@ export function addFindingRoutes(api: Api, coordination: Coordination): void {
       subject: Type.Optional(
         Type.String({ maxLength: 4096, 'x-kind': 'place', description: 'Subject of the findings.' }),
       ),
+      causes: Type.Optional(Type.Boolean({ description: 'Leave out the consequences of other findings.' })),
       server: Type.Optional(
         Type.Unsafe<ServerName>({
           ...ServerName,
@@ -50,7 +53,8 @@ export function addFindingRoutes(api: Api, coordination: Coordination): void {
     handler(request) {
       const { query } = request;
       const snapshot = coordination.snapshot();
-      const wanted = snapshot.findings.filter(
+      const findings = query.causes === true ? causesAmong(snapshot.findings) : snapshot.findings;
+      const wanted = findings.filter(
         (finding) =>
           passes(finding.code, query.code) &&
           passes(finding.severity, query.severity) &&

@@ -1,11 +1,14 @@
 // The health of the cluster as the API returns it, PURE. The most severe finding determines the status.
 
 import { type Static, Type } from 'typebox';
+import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import { counted } from '../../../shared/lib/counted.ts';
 import { type Finding, ListedFinding } from '../../../shared/model/finding.ts';
+import { causesAmong, evenlyByCode } from '../../../shared/model/root-causes.ts';
 import { OneOf } from '../../../shared/model/schema.ts';
 import { type Severity, severities } from '../../../shared/model/severity.ts';
 import { bricksOf, type Cluster } from '../../core/cluster/cluster.ts';
+import { openPlans } from '../../core/cluster/plan-index.ts';
 import type { Role } from '../../core/cluster/role.ts';
 import { healthOf } from '../../core/health/health-of.ts';
 import type { Snapshot } from '../../loop/coordination.ts';
@@ -20,7 +23,7 @@ export const HealthView = Type.Object({
   status: OneOf(['ok', 'warning', 'critical']),
   /** One sentence. */
   summary: Type.String(),
-  /** Most severe first, at most 50, without muted ones. `counts` includes all findings that are not muted. */
+  /** Most severe first, at most 50, without muted ones. Causes, and some of each code, are preferred. `counts` includes all findings that are not muted. */
   findings: Type.Array(ListedFinding),
   counts: Type.Object({
     servers: Type.Object({ total: Count, fresh: Count }),
@@ -35,6 +38,8 @@ export const HealthView = Type.Object({
     consequences: Count,
     /** Muted findings, which are not in the list or the other counts. */
     muted: Count,
+    /** Causes that do not fit into the list. Missing if all do. */
+    unlisted: Type.Optional(Count),
   }),
   /** The current maintenance. Missing if there is none. */
   maintenance: Type.Optional(MaintenanceView),
@@ -51,12 +56,15 @@ export function viewHealth(snapshot: Snapshot): HealthView {
   const health = healthOf(open);
   const knowsNothing = counts.servers.total === 0 || (health === 'ok' && counts.servers.fresh === 0);
   const maintenance = viewMaintenance(snapshot);
-  const findings = open.sort((a, b) => (findingKey(a) < findingKey(b) ? -1 : 1));
+  const findings = sortedByText(open, findingKey);
+  const causes = causesAmong(findings);
+  const shown = new Set(new Set([...evenlyByCode(causes), ...findings]).values().take(shownFindings));
+  const unlisted = causes.length - shownFindings;
   return {
     status: health === 'ok' && knowsNothing ? 'warning' : health,
     summary: knowsNothing ? 'No agent has reported yet.' : summarize(counts, findings[0]),
-    findings: findings.slice(0, shownFindings),
-    counts,
+    findings: findings.filter((finding) => shown.has(finding)),
+    counts: { ...counts, ...(unlisted > 0 && { unlisted }) },
     ...(maintenance === null ? {} : { maintenance }),
     asOf: snapshot.now,
     epoch: snapshot.state.epoch,
@@ -88,7 +96,7 @@ function countMachines({ servers }: Cluster, role: Role): { total: number; fresh
 
 function countAll({ state, cluster, findings }: Snapshot, open: readonly Finding[]): HealthView['counts'] {
   const bricks = cluster.volumes.flatMap(bricksOf);
-  const plans = [...state.plans.values()];
+  const plans = openPlans(state);
   const bySeverity = (severity: Severity) => open.filter((finding) => finding.severity === severity).length;
   return {
     servers: countMachines(cluster, 'server'),

@@ -28,6 +28,7 @@ export function addHealthCommand(program: MortarCommand): void {
 
 /** An offline server can cause findings for hundreds of bricks. */
 const mostConsequences = 8;
+const mostPerCode = 8;
 
 export const severityColours = { ok: 'green', info: 'green', warning: 'yellow', critical: 'red' } as const;
 
@@ -39,13 +40,17 @@ export function renderHealth({ status, summary }: HealthView, terminal: Terminal
 function renderFindings({ summary, findings, counts }: HealthView): string {
   // The most severe one is in the first line already.
   const wordsOf = (sentence: string) => (summary.startsWith(sentence) ? '' : `  ${printable(sentence)}\n`);
-  const lines = causesAmong(findings).map(
+  const causes = causesAmong(findings);
+  const shown = [...Map.groupBy(causes, ({ code }) => code).values()].flatMap((same) =>
+    same.slice(0, mostPerCode),
+  );
+  const lines = shown.map(
     ({ severity, code, subject, sentence, remedy, consequences }) =>
       `\n${severity} ${code} ${printable(subject)}\n${wordsOf(sentence)}${renderRemedy(remedy)}${renderConsequences(consequences)}`,
   );
   if (counts.muted > 0) lines.push(`\n${counted(counts.muted, 'finding')} muted: mortar findings\n`);
-  const total = counts.findings.critical + counts.findings.warning + counts.findings.info;
-  if (total > findings.length) lines.push(`\nand ${total - findings.length} more: mortar findings\n`);
+  const rest = causes.length - shown.length + (counts.unlisted ?? 0);
+  if (rest > 0) lines.push(`\nand ${rest} more: mortar findings\n`);
   return lines.join('');
 }
 

@@ -61,18 +61,24 @@ async function openPlans({ client }: Run): Promise<OpenPlan[]> {
 }
 
 function renderStatus({ health, servers, volumes, plans }: Status, terminal: Terminal): string {
-  const jobs = plans.flatMap(({ id, job }) => (job === null ? [] : [`${id}: ${describeJob(job)}\n`]));
   const parts = [
     `${renderHealth(health, terminal)}${renderOthers(health, terminal)}${health.maintenance === undefined ? '' : renderMaintenance(health.maintenance)}as of ${moment(health.asOf)}\n`,
     renderMost(serverList, servers, troubleOf, terminal.width, 'server'),
     renderMost(volumeList, volumes, needOf, terminal.width, 'volume'),
-    ...(plans.length === 0 ? [] : [renderList(planList, plans, terminal.width) + jobs.join('')]),
+    ...(plans.length === 0 ? [] : [renderPlans(plans, terminal.width)]),
   ];
   return parts.join('\n');
 }
 
+function renderPlans(plans: readonly OpenPlan[], width: number | null): string {
+  const shown = plans.slice(0, mostLines);
+  const jobs = shown.flatMap(({ id, job }) => (job === null ? [] : [`${id}: ${describeJob(job)}\n`]));
+  const rest = plans.length - shown.length;
+  return `${renderList(planList, shown, width)}${jobs.join('')}${rest > 0 ? `${counted(rest, 'other plan')}: mortar plans\n` : ''}`;
+}
+
 /** Returns all findings except the first one if it is already the summary. A healthy cluster has another summary. */
-function renderOthers({ status, findings }: HealthView, { paint }: Terminal): string {
+function renderOthers({ status, findings, counts }: HealthView, { paint }: Terminal): string {
   if (findings.length === 0) return '';
   // A freeze explains why nothing is done about the others.
   const others = causesAmong(findings)
@@ -84,7 +90,7 @@ function renderOthers({ status, findings }: HealthView, { paint }: Terminal): st
       ({ severity, sentence }) =>
         `  - ${paint(severity, severityColours[severity])}: ${printable(sentence)}\n`,
     );
-  const rest = others.length - lines.length;
+  const rest = others.length - lines.length + (counts.unlisted ?? 0);
   return `${lines.join('')}${rest > 0 ? `  - ${counted(rest, 'more finding')}\n` : ''}For remedies: mortar health\n`;
 }
 

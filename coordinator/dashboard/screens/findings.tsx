@@ -1,7 +1,6 @@
 // All findings, most severe first, and the mutes.
 
 import type { Mute } from '../../../shared/model/mute.ts';
-import { causesAmong } from '../../../shared/model/root-causes.ts';
 import { questions } from '../client/questions.ts';
 import { linkTo, useFilters } from '../client/route.ts';
 import { useAnswer } from '../client/use-answer.ts';
@@ -35,12 +34,12 @@ export function FindingsScreen() {
       <Listing
         key={`${severity} ${code}`}
         question={questions.findings}
-        filters={{ severity, code }}
+        filters={isFiltered ? { severity, code } : { causes: true }}
         file="findings"
         nothing={isFiltered ? 'No matching findings.' : 'No findings.'}
       >
         {(findings) =>
-          (isFiltered ? findings : causesAmong(findings)).map((finding) => (
+          findings.map((finding) => (
             <FindingCard key={`${finding.code} ${finding.subject} ${finding.sentence}`} finding={finding}>
               {finding.mutedUntil === null ? (
                 <div class="actions">

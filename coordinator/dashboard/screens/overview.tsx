@@ -120,15 +120,18 @@ function Status({ health: { status, counts, findings, maintenance } }: { health:
 
 function ActionRequired({ health, plans }: { health: HealthView; plans: readonly ListedPlan[] }) {
   const { findings, counts } = health;
-  const problems = problemsIn(
-    findings,
-    plans.filter(({ status }) => status === 'proposed'),
-  );
+  const proposals = plans.filter(({ status }) => status === 'proposed');
+  const problems = problemsIn(findings, proposals);
   const rest = problems.length - shownProblems;
+  const isComplete = counts.unlisted === undefined && proposals.length >= counts.plans.proposed;
   return (
     <Section
       title="Action required"
-      aside={<a href={linkTo('findings')}>{rest > 0 ? `${rest} more` : 'All findings'}</a>}
+      aside={
+        <a href={linkTo('findings')}>
+          {rest > 0 ? `${isComplete ? '' : 'At least '}${rest} more` : 'All findings'}
+        </a>
+      }
     >
       {problems.length === 0 ? (
         <p class="fine">

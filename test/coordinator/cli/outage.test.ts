@@ -85,3 +85,8 @@ test('status names the freeze of a healthy cluster', async () => {
   const { stdout } = await runMortar(['status'], { url: address });
   expect(stdout).toMatch(/^OK {2}Healthy: .*\n {2}- info: .*new disks/);
 });
+
+test('the API can list the causes alone, so that consequences do not fill a page', async () => {
+  const { items } = (await served.api.inject('/v1/findings?causes=true&severity=critical')).json();
+  expect(items).toMatchObject([{ code: 'server-dead', subject: dead }]);
+});
