@@ -105,6 +105,7 @@ export function createCoordination(edges: {
     moveTo: edges.moving.moveTo,
     usage: store.usage,
     sparseUsage: store.sparseUsage,
+    storedPlan: store.storedPlan,
     journal: store.journal,
   };
 }

@@ -10,7 +10,7 @@ import type { Order, Outcome } from '../../shared/model/order.ts';
 import { isUnderWay, type PlanRecord } from '../../shared/model/plan.ts';
 import { ShareIntents } from '../../shared/model/share-intents.ts';
 import type { Journal } from './journal.ts';
-import { loadIntents } from './load-intents.ts';
+import { loadIntents, readPlan } from './load-intents.ts';
 import { membershipIn } from './membership.ts';
 import { endedPlansInMemory, type JournalEntry, type StoreChange, type StoredIntents } from './store.ts';
 import { writerOf } from './stored-json.ts';
@@ -86,6 +86,12 @@ export function intentsIn(database: Database, journal: Journal) {
       unreadMutes = loaded.leftOut.flatMap(({ kind, name }) => (kind === 'mute' ? [name] : []));
       return loaded;
     },
+    /** Reads any stored plan, including one that is too old for `load`. Null if it is missing or this version cannot read it. */
+    storedPlan(id: PlanId): PlanRecord | null {
+      const found = sql.getPlan.get(id);
+      const row = found && readPlan(found.record);
+      return row !== undefined && 'value' in row ? row.value : null;
+    },
     loadMembership: membership.load,
     /** One transaction. A new order replaces an older one for the same step. The orders of a plan are deleted when it ends. */
     save: database.transaction(writeChange).immediate,
@@ -148,6 +154,7 @@ function prepareStatements(database: Database) {
     getMutes: database.prepare<[], { mute: string }>('SELECT mute FROM mutes ORDER BY id'),
     dropMutes: database.prepare('DELETE FROM mutes'),
     putMute: database.prepare('INSERT INTO mutes (mute) VALUES (?)'),
+    getPlan: database.prepare<[PlanId], { record: string }>('SELECT record FROM plans WHERE id = ?'),
     getPlans: database.prepare<[], { id: PlanId; isOpen: 0 | 1; record: string }>(
       `SELECT id, is_open AS isOpen, record FROM plans WHERE is_open = 1
        UNION ALL

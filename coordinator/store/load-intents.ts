@@ -19,7 +19,7 @@ import { type Statements, sharingKey } from './intents.ts';
 import type { StoredIntents } from './store.ts';
 import { type Row, rowReaderOf } from './stored-json.ts';
 
-const readPlan = rowReaderOf(PlanRecord);
+export const readPlan = rowReaderOf(PlanRecord);
 const readPolicy = rowReaderOf(Policy, completePolicy);
 const readIntent = rowReaderOf(ClusterIntent, completeIntent);
 /** Declarations from an earlier version lack settings that did not exist then. */

@@ -73,7 +73,10 @@ export function addJournalRoutes(api: Api, coordination: Coordination): void {
         // A server, volume or plan that is gone has entries, perhaps of another time or kind.
         const { event: _event, ...names } = filter;
         const anyOfThem = read({ limit: 1, from: null }, names);
-        if (anyOfThem.next === null) foundBy(request, coordination.snapshot(), anyOfThem.items);
+        const isStored = names.plan !== undefined && coordination.storedPlan(names.plan) !== null;
+        const query = { ...names, plan: isStored ? undefined : names.plan };
+        if (anyOfThem.next === null)
+          foundBy({ headers: request.headers, query }, coordination.snapshot(), anyOfThem.items);
       }
       return viewJournal(found);
     },

@@ -8,7 +8,7 @@ import { isUnderWay, Plan, type PlanRecord, type PlanStatus } from '../../../sha
 import { planStatuses } from '../../../shared/model/plan-statuses.ts';
 import { OneOf, Strict } from '../../../shared/model/schema.ts';
 import type { PlanRequest } from '../../core/plans/plan-request.ts';
-import type { Coordination, Snapshot } from '../../loop/coordination.ts';
+import type { Coordination } from '../../loop/coordination.ts';
 import type { PlanAnswer } from '../../loop/plan-requests.ts';
 import { RefusedError } from '../errors.ts';
 import { foundBy, noSuchPlan } from '../known-names.ts';
@@ -101,7 +101,7 @@ export function addPlanRoutes(api: Api, coordination: Coordination): void {
     response: { 200: PlanView },
     async handler(request) {
       const snapshot = coordination.snapshot();
-      const record = findPlan(snapshot, request.params.id);
+      const record = findPlan(coordination, request.params.id);
       const page = journalPage(request.query);
       const read = (position: typeof page) =>
         coordination.journal({ plan: record.plan.id, order: 'oldest-first', ...position });
@@ -116,7 +116,7 @@ export function addPlanRoutes(api: Api, coordination: Coordination): void {
     body: Strict({ hash: Plan.properties.hash }),
     response: { 200: PlanSummary },
     handler(request) {
-      const { plan } = findPlan(coordination.snapshot(), request.params.id);
+      const { plan } = findPlanToChange(coordination, request.params.id);
       return summarizePlan(recordOf(coordination.approve(plan.id, request.body.hash, askerOf(request))));
     },
   });
@@ -134,7 +134,7 @@ export function addPlanRoutes(api: Api, coordination: Coordination): void {
       body: Strict({}),
       response: { 200: PlanSummary },
       handler(request) {
-        const { plan } = findPlan(coordination.snapshot(), request.params.id);
+        const { plan } = findPlanToChange(coordination, request.params.id);
         return summarizePlan(recordOf(coordination[verb](plan.id, askerOf(request))));
       },
     });
@@ -156,10 +156,18 @@ function answerRequest(
   return viewPreview(preview, record);
 }
 
-function findPlan(snapshot: Snapshot, id: PlanId): PlanRecord {
-  const record = snapshot.state.plans.get(id);
-  if (record === undefined) throw new MortarError('not-found', noSuchPlan(snapshot, id));
+function findPlan(coordination: Coordination, id: PlanId): PlanRecord {
+  const snapshot = coordination.snapshot();
+  const record = snapshot.state.plans.get(id) ?? coordination.storedPlan(id);
+  if (record === null) throw new MortarError('not-found', noSuchPlan(snapshot, id));
   return record;
+}
+
+/** The core knows only the plans in memory. All others have ended. */
+function findPlanToChange(coordination: Coordination, id: PlanId): PlanRecord {
+  const record = findPlan(coordination, id);
+  if (coordination.snapshot().state.plans.has(id)) return record;
+  throw new MortarError('conflict', `${id} has already ended (${record.status})`);
 }
 
 function recordOf(answer: PlanAnswer): PlanRecord {
