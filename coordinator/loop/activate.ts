@@ -3,6 +3,7 @@
 
 import { describeError, errorCodeOf } from '../../shared/lib/errors.ts';
 import type { Bundle } from '../../shared/model/bundle.ts';
+import type { Decision } from '../../shared/model/decision.ts';
 import type { Finding } from '../../shared/model/finding.ts';
 import type { Order } from '../../shared/model/order.ts';
 import type { Clock, Timer } from '../../shared/runtime/clock.ts';
@@ -10,7 +11,7 @@ import type { Log } from '../../shared/runtime/log.ts';
 import type { Reconciliation } from '../core/cluster/state.ts';
 import { reconcile } from '../core/reconcile.ts';
 import type { Store } from '../store/open-store.ts';
-import { journalEntries } from './journal-entries.ts';
+import { decisionsToRecord, journalEntries } from './journal-entries.ts';
 import type { LiveState } from './live-state.ts';
 
 /**
@@ -62,8 +63,8 @@ export function createActivation(edges: {
   let earliestAt = 0;
   let restMs = leastRestMs;
   let latest: Reconciliation | null = null;
-  /** The newest result whose journal entries are saved. */
-  let saved: Reconciliation | null = null;
+  /** The newest decisions whose journal entries are saved. */
+  let recorded: readonly Decision[] = [];
   let isSaving = true;
   let isStopped = false;
 
@@ -108,8 +109,9 @@ export function createActivation(edges: {
     const reconciliation = reconcile(state, now);
     const { plans, orders, configurations, followed, sharing, ...concluded } = reconciliation;
     const intents = { ...(followed && { intent: followed.intent }), ...(sharing && { sharing }) };
-    const before = { plans: state.plans, decisions: saved?.decisions ?? [] };
-    const journal = journalEntries(before, reconciliation, now);
+    const before = { plans: state.plans, decisions: recorded };
+    const decisions = decisionsToRecord(recorded, reconciliation.decisions, state, now);
+    const journal = journalEntries(before, { ...reconciliation, decisions }, now);
     const isSaved =
       isInCharge && attempt(() => store.save({ plans, orders, configurations, ...intents, journal }));
     if (isSaved && !isSaving) log.info({}, 'everything is saved again');
@@ -119,7 +121,7 @@ export function createActivation(edges: {
     // Without a save no plan, order or configuration has changed, but the start times of crossed thresholds are still kept.
     live.adopt(isSaved ? reconciliation : { ...concluded, plans: [], orders: [], configurations: [] });
     if (isSaved) {
-      saved = reconciliation;
+      recorded = decisions;
       for (const { plan, volume, server, event, message } of journal)
         log.info({ plan, volume, server, event }, message);
       edges.send(reconciliation.ordersToSend);

@@ -10,6 +10,7 @@ import type { Policy } from '../../shared/model/policy.ts';
 import { changedSettings } from '../../shared/model/policy-settings.ts';
 import { describeDecision } from '../../shared/model/volume-words.ts';
 import type { Reconciliation, State } from '../core/cluster/state.ts';
+import { hadTimeToReport } from '../core/cluster/unknown-volumes.ts';
 import { policyOf } from '../core/plans/policy-of.ts';
 import type { JournalEntry } from '../store/store.ts';
 
@@ -17,6 +18,21 @@ import type { JournalEntry } from '../store/store.ts';
 export interface Before {
   readonly plans: State['plans'];
   readonly decisions: readonly Decision[];
+}
+
+/**
+ * Returns the decisions that the journal should show. After a start or a change of the clock, servers seem offline until they report. A
+ * blocked volume therefore keeps its `recorded` decision, if it has one, until they have had time to.
+ */
+export function decisionsToRecord(
+  recorded: readonly Decision[],
+  decisions: Decision[],
+  state: State,
+  now: number,
+): Decision[] {
+  if (hadTimeToReport(state, now)) return decisions;
+  const known = new Map(recorded.map((decision) => [decision.volume, decision]));
+  return decisions.flatMap((each) => (each.kind === 'blocked' ? (known.get(each.volume) ?? []) : each));
 }
 
 /**
