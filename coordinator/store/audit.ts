@@ -4,6 +4,8 @@ import { type Static, Type } from 'typebox';
 import { accessRoles } from '../../shared/model/access-roles.ts';
 import { Nullable, OneOf } from '../../shared/model/schema.ts';
 import { pruningOf } from './pruning.ts';
+import { searchOf } from './search-log.ts';
+import type { LogQuery } from './store.ts';
 
 /** Longer texts are cut, because their length depends on the caller. */
 const maxTextLength = 1_000;
@@ -36,10 +38,16 @@ interface AuditRow extends Omit<AuditEntry, 'changes'> {
   readonly changes: string | null;
 }
 
+interface AuditQuery extends LogQuery {
+  /** Texts that these fields must contain, in any case. */
+  readonly who?: string;
+  readonly path?: string;
+}
+
 export interface AuditPage {
   /** Newest first. */
   readonly items: AuditEntry[];
-  /** The start of the next page; null at the end. */
+  /** The start of the next page; null at the end. A page may be short or empty without being the last. */
   readonly next: number | null;
 }
 
@@ -49,9 +57,12 @@ export function auditIn(database: Database) {
     `INSERT INTO audit (at, who, role, address, operation, method, path, status, problem, changes)
      VALUES (@at, @who, @role, @address, @operation, @method, @path, @status, @problem, @changes)`,
   );
-  const select = database.prepare<[number, number], AuditRow>(
-    'SELECT * FROM audit WHERE sequence < ? ORDER BY sequence DESC LIMIT ?',
-  );
+  // The lower() of SQLite converts only ASCII.
+  database.function('folded', { deterministic: true }, (text: string) => text.trim().toLowerCase());
+  const search = searchOf<AuditRow>(database, 'audit', '*', {
+    who: 'instr(folded(who), folded(@who))',
+    path: 'instr(folded(path), folded(@path))',
+  });
   const append = database.transaction((entry: AuditEntry) => {
     const { lastInsertRowid } = insert.run({
       ...entry,
@@ -64,15 +75,14 @@ export function auditIn(database: Database) {
   return {
     append: append.immediate,
     /** At most `limit` entries, starting at `next` of the previous page, or at the newest. */
-    page({ limit, from }: { readonly limit: number; readonly from: number | null }): AuditPage {
-      const rows = select.all(from ?? Number.MAX_SAFE_INTEGER, limit + 1);
-      const shown = rows.slice(0, limit);
+    page(query: AuditQuery): AuditPage {
+      const { rows, next } = search(query);
       return {
-        items: shown.map(({ sequence: _, changes, ...entry }) => ({
+        items: rows.map(({ sequence: _, changes, ...entry }) => ({
           ...entry,
           changes: changes === null ? null : JSON.parse(changes),
         })),
-        next: rows.length > limit ? (shown.at(-1)?.sequence ?? null) : null,
+        next,
       };
     },
   };

@@ -40,11 +40,21 @@ export interface JournalFilter {
   readonly event?: JournalEvent;
 }
 
-export interface JournalQuery extends JournalFilter {
-  readonly order: 'oldest-first' | 'newest-first';
+/** A page of the journal or the audit log. */
+export interface LogQuery {
+  /** ms since 1970. Entries from `since` until before `until` are returned. */
+  readonly since?: number;
+  readonly until?: number;
+  /** Newest first by default. */
+  readonly order?: 'oldest-first' | 'newest-first';
   readonly limit: number;
   /** `next` of the previous page; null for the first page. */
   readonly from: number | null;
+}
+
+export interface JournalQuery extends JournalFilter, LogQuery {
+  /** Events to leave out. */
+  readonly without?: readonly JournalEvent[];
 }
 
 export interface JournalPage {

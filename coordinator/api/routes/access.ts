@@ -5,13 +5,12 @@ import { MortarError } from '../../../shared/lib/errors.ts';
 import { accessRoles, mostLifeSeconds } from '../../../shared/model/access-roles.ts';
 import { OneOf, Strict } from '../../../shared/model/schema.ts';
 import type { Coordination } from '../../loop/coordination.ts';
-import type { AuditEntry } from '../../store/audit.ts';
 import { makeTokenText } from '../bearer-tokens.ts';
 import { readLog } from '../read-log.ts';
 import { type Access, type Api, askerOf, callerOf, routesOf } from '../typed-instance.ts';
 import { AuditView } from '../views/audit-view.ts';
 import { CallerView } from '../views/caller-view.ts';
-import { isLike, pageQuery, writeCursor } from '../views/page.ts';
+import { pageQuery, writeCursor } from '../views/page.ts';
 import { NewTokenView, TokenId, TokenName, TokenView, viewToken } from '../views/token-view.ts';
 import { journalPage, timeQuery } from './journal.ts';
 
@@ -81,13 +80,10 @@ export function addAccessRoutes(api: Api, _: Coordination, { tokens, audit, now,
     }),
     response: { 200: AuditView },
     async handler({ query }) {
-      const { since, until, who, path } = query;
-      const page = journalPage(query);
-      const { items, next } = await readLog(audit.page, page, {
-        ...(since && { since }),
-        ...(until && { until }),
-        isWanted: (entry: AuditEntry) => isLike(entry.who, who) && isLike(entry.path, path),
-      });
+      const { items, next } = await readLog(
+        (position) => audit.page({ ...query, ...position }),
+        journalPage(query),
+      );
       return { items, next: next === null ? null : writeCursor(String(next)) };
     },
   });

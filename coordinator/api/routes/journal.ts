@@ -5,7 +5,7 @@ import { journalEvents } from '../../../shared/model/journal-events.ts';
 import { PlanId, ServerName, VolumeName } from '../../../shared/model/names.ts';
 import { OneOf, Strict } from '../../../shared/model/schema.ts';
 import type { Coordination } from '../../loop/coordination.ts';
-import type { JournalEvent } from '../../store/store.ts';
+import type { JournalEvent, JournalQuery } from '../../store/store.ts';
 import { foundBy } from '../known-names.ts';
 import { readLog } from '../read-log.ts';
 import { type Api, routesOf } from '../typed-instance.ts';
@@ -31,10 +31,6 @@ export const timeQuery = {
 /** Events that only show how a plan or a decision came about. */
 const details: readonly JournalEvent[] = ['decided', 'order-sent', 'outcome', 'step-done', 'backed-up'];
 
-function isOutline({ event }: { event: JournalEvent }): boolean {
-  return !details.includes(event);
-}
-
 /** Default page size, enough for a plan with dozens of steps. */
 const defaultLimit = 500;
 
@@ -59,24 +55,19 @@ export function addJournalRoutes(api: Api, coordination: Coordination): void {
     }),
     response: { 200: JournalView },
     async handler(request) {
-      const { limit: _, cursor, brief, since, until, ...filter } = request.query;
+      const { limit: _, cursor, brief, ...filter } = request.query;
       const page = journalPage(request.query);
-      const read = (position: typeof page, names = filter) =>
-        coordination.journal({ ...names, ...position, order: 'newest-first' });
-      const wanted = {
-        ...(since && { since }),
-        ...(until && { until }),
-        ...(brief && { isWanted: isOutline }),
-      };
-      const found = await readLog(read, page, wanted);
-      if (cursor === undefined && found.next === null && found.items.length === 0) {
+      const read = (query: JournalQuery) =>
+        readLog((position) => coordination.journal({ ...query, ...position }), query);
+      const found = await read({ ...filter, ...page, ...(brief && { without: details }) });
+      if (cursor === undefined && found.items.length === 0) {
         // A server, volume or plan that is gone has entries, perhaps of another time or kind.
-        const { event: _event, ...names } = filter;
-        const anyOfThem = read({ limit: 1, from: null }, names);
+        const { event: _event, since: _since, until: _until, ...names } = filter;
+        const anyOfThem = await read({ ...names, limit: 1, from: null });
         const isStored = names.plan !== undefined && coordination.storedPlan(names.plan) !== null;
         const query = { ...names, plan: isStored ? undefined : names.plan };
-        if (anyOfThem.next === null)
-          foundBy({ headers: request.headers, query }, coordination.snapshot(), anyOfThem.items);
+
+        foundBy({ headers: request.headers, query }, coordination.snapshot(), anyOfThem.items);
       }
       return viewJournal(found);
     },
