@@ -93,12 +93,7 @@ export function historyIn(database: Database) {
     /** The first hour of each `stepMs` in the same range, oldest first. This reads much less than all hours. */
     sparseUsage(key: SubvolumeKey, from: number, to: number, stepMs: number): HourOfUse[] {
       const id = idOf(key);
-      const found: HourOfUse[] = [];
-      for (let at = from; id !== null && at < to; at += stepMs) {
-        const hour = sql.firstHour.get(id, at, Math.min(to, at + stepMs));
-        if (hour !== undefined) found.push(hour);
-      }
-      return found;
+      return id === null ? [] : sql.firstHours.all({ id, from, to, stepMs });
     },
   };
 }
@@ -128,9 +123,15 @@ function prepareStatements(database: Database) {
       `SELECT at, used AS usedBytes, most AS mostUsedBytes, size AS sizeBytes FROM hours
        WHERE subvolume = ? AND at >= ? AND at + 3600000 <= ? ORDER BY at LIMIT ${mostPoints}`,
     ),
-    firstHour: database.prepare<[number, number, number], HourOfUse>(
-      `SELECT at, used AS usedBytes, most AS mostUsedBytes, size AS sizeBytes FROM hours
-       WHERE subvolume = ? AND at >= ? AND at < ? ORDER BY at LIMIT 1`,
+    // CROSS JOIN keeps the steps as the outer loop, so only their hours are looked up.
+    firstHours: database.prepare<{ id: number; from: number; to: number; stepMs: number }, HourOfUse>(
+      `WITH RECURSIVE steps (start) AS (
+         SELECT $from UNION ALL SELECT start + $stepMs FROM steps WHERE start + $stepMs < $to)
+       SELECT at, used AS usedBytes, most AS mostUsedBytes, size AS sizeBytes
+       FROM steps CROSS JOIN hours ON subvolume = $id AND at = (
+         SELECT at FROM hours WHERE subvolume = $id AND at >= start AND at < min($to, start + $stepMs)
+         ORDER BY at LIMIT 1)
+       ORDER BY start`,
     ),
     // Twice the number of rows that an hour adds. This is enough to return to the limit, and a clock that jumps ahead deletes no more than
     // that.

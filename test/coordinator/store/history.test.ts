@@ -1,8 +1,12 @@
 // What cache.db keeps of how subvolumes were used: a day in samples, a year in hours, bounded, and nothing of it is dear.
+
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
+import Database from 'better-sqlite3';
 import { describe, expect, test } from 'vitest';
 import type { SubvolumeKey } from '../../../coordinator/core/cluster/subvolume-key.ts';
+import { historyIn } from '../../../coordinator/store/history.ts';
+import { cacheMigrations } from '../../../coordinator/store/migrations.ts';
 import { openStore, type Store } from '../../../coordinator/store/open-store.ts';
 import { inStateDirectory, recordingLog } from './samples.ts';
 
@@ -48,6 +52,17 @@ test('use is told in samples as far as there are, and in hours before that', () 
   expect(points.map(({ at }) => (at - start) / hourMs)).toEqual([1, 2, 3.5, 4]);
   expect(store.usage(one, start + hourMs, start + 2 * hourMs)).toMatchObject([{ mostUsedBytes: hourMs + 5 }]);
   expect(store.usage(other, 0, start)).toEqual([]);
+});
+
+test('the number of queries does not grow with the number of steps', () => {
+  const queries: unknown[] = [];
+  const database = new Database(':memory:', { verbose: (query) => queries.push(query) });
+  const history = historyIn(database.exec(cacheMigrations.join('')));
+  const hour = { at: start, usedBytes: 1, mostUsedBytes: 2, sizeBytes: 3 };
+  history.saveHistory({ at: start, samples: [], hours: [{ key: one, hour }] });
+  queries.length = 0;
+  expect(history.sparseUsage(one, start - 9 * hourMs, start + 9 * hourMs, hourMs / 7)).toEqual([hour]);
+  expect(queries.length).toBe(2);
 });
 
 test('a long time can be read in steps', () => {
