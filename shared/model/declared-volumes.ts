@@ -4,6 +4,7 @@ import { parseByteCount, parseBytes } from '../lib/bytes.ts';
 import { MortarError } from '../lib/errors.ts';
 import { normalizeAddress } from '../lib/ip-address.ts';
 import { type PlacedProblem, pointerOf, problemAt } from '../lib/json-pointer.ts';
+import { mostEntries } from './gluster.ts';
 import { NewVolumeName } from './names.ts';
 import { defaultPolicy } from './policy.ts';
 import { readPolicyTable } from './policy-table.ts';
@@ -13,8 +14,8 @@ import { whyNeverSet } from './unsettable-options.ts';
 import { nearestOption, whyNoValue } from './volume-options.ts';
 import { parseVolumeType, typeWords, type VolumeType } from './volume-type.ts';
 
-/** glusterd is slow with far fewer volumes. */
-export const mostVolumes = 500;
+/** As many as an agent reports, so the export of a pool can be applied. */
+export const mostVolumes = mostEntries;
 /** More subvolumes than one plan can create. */
 export const mostSubvolumes = 300;
 /** The maximum length of an option's value, in characters. */

@@ -1,5 +1,6 @@
 // A cluster.toml as a text: written for the existing cluster, and read with a preview, or with the place of each mistake.
 import { beforeEach, expect, test } from 'vitest';
+import { mostEntries } from '../../../shared/model/gluster.ts';
 import { alikeServers, buildState } from '../../support/cluster-builder.ts';
 import { type ServedState, serveState } from './served-state.ts';
 
@@ -71,4 +72,19 @@ test('a misspelt tag is refused where it is', async () => {
   expect(first).toMatch(/^line 11, .*no slot has the tag sdd; did you mean ssd\?$/);
   expect(second).toMatch(/no slot has the tag sssd; did you mean ssd\?$/);
   expect(await sentences(volume('ssd', 'nvme'))).not.toContainEqual(expect.stringContaining('has the tag'));
+});
+
+test('the file of as many volumes as an agent reports can be applied', async () => {
+  const volumes = Object.fromEntries(
+    Array.from({ length: mostEntries }, (_, index) => [
+      `vol${index}`,
+      { kind: 'distribute' as const, bricks: [`gluster1:b1/vol${index}`] },
+    ]),
+  );
+  served = await serveState(buildState({ servers: alikeServers(1, { b1: {} }), volumes }));
+  const { text } = (await served.api.inject('/v1/cluster/file')).json();
+  const { status, cluster } = await read(text);
+  expect(status).toBe(200);
+  await served.api.inject({ method: 'PUT', url: '/v1/cluster/declared', payload: { cluster } });
+  expect(served.store.load().declaration?.cluster.volumes).toHaveLength(mostEntries);
 });
