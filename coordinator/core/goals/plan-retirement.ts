@@ -47,7 +47,7 @@ export function placeMoves(
     const isWhole = isNeededWhileAlive(cluster, volume, found);
     if (isWhole) moved.add(set);
     const source = sourceOf(volume, found, isWhole);
-    // The need of this brick includes theirs.
+    // This brick asks for room for its whole source, which includes the earlier bricks from there.
     const besides = taken.map((each) =>
       source !== undefined && each.source === source ? { ...each, bytes: 0 } : each,
     );

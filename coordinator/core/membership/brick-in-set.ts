@@ -99,8 +99,8 @@ export function filledHoleBytes({ volume }: ClusterVolume, sources: readonly Clu
 }
 
 /**
- * The key of a filesystem from which the brick is healed, or of all from which its subvolume `isMoved`. Only the usage of whole filesystems
- * is known, so bricks with the same source need it once together. Undefined if this brick needs another amount than that.
+ * A key for the filesystems from which the brick's files come: by a heal, or by a move of its whole subvolume. Only the usage of whole
+ * filesystems is known, so new bricks with the same source together need that amount only once. Undefined if the brick counts alone.
  */
 export function sourceOf(
   volume: ClusterVolume,

@@ -1,12 +1,10 @@
 // Selects the news for one notification target: the events that it wants, the most severe first, up to a readable number.
-
 import {
   mostNews,
   type News,
   type NewsEvent,
   type Notification,
 } from '../../../shared/model/notification.ts';
-import { evenlyByCode } from '../../../shared/model/root-causes.ts';
 import { type Severity, severities } from '../../../shared/model/severity.ts';
 
 export interface Wanted {
@@ -33,14 +31,9 @@ export function chooseNews(
         ? !isForPeople || each.isImplied !== true
         : !isAboutFinding(each) || codes.includes(each.code),
     )
-    .sort(byGravity);
+    .sort((a, b) => gravityOf(b) - gravityOf(a));
   if (chosen.length === 0) return null;
-  const more = Math.max(0, chosen.length - mostNews);
-  return { news: more === 0 ? chosen : evenlyByCode(chosen).slice(0, mostNews).sort(byGravity), more };
-}
-
-function byGravity(a: News, b: News): number {
-  return gravityOf(b) - gravityOf(a);
+  return { news: chosen.slice(0, mostNews), more: Math.max(0, chosen.length - mostNews) };
 }
 
 function isAboutFinding({ event }: News): boolean {

@@ -7,7 +7,7 @@ import { isUnderWay, type Plan, type PlanRecord } from '../../../shared/model/pl
 import type { Step, StepKind, StepOf } from '../../../shared/model/step.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
 import { brickSpec, type Cluster, type ClusterVolume, volumeById } from '../cluster/cluster.ts';
-import { findBrick, sourceOf } from '../membership/brick-in-set.ts';
+import { type BrickInSet, findBrick, sourceOf } from '../membership/brick-in-set.ts';
 import { shapeOf } from './brick-set.ts';
 import { contentOf } from './slot-eligibility.ts';
 
@@ -99,9 +99,9 @@ type MadeBrick = [place: string, content: Pick<Reservation, 'volume' | 'bytes' |
 /** The bricks that a step of `plan` creates. Bricks of an unknown volume count as full copies. */
 function bricksMadeBy(step: Step, plan: Plan, cluster: Cluster): MadeBrick[] {
   if (step.kind !== 'create-volume' && step.kind !== 'replace-brick' && step.kind !== 'add-brick') return [];
-  const made = (brick: NewBrick, bytes: number, isArbiter: boolean): MadeBrick => [
+  const made = (brick: NewBrick, bytes: number, isArbiter: boolean, source?: string): MadeBrick => [
     brickSpec(placeOf(brick)),
-    { volume: step.volume, bytes: contentOf(bytes, isArbiter) },
+    { volume: step.volume, bytes: contentOf(bytes, isArbiter), source: isArbiter ? undefined : source },
   ];
   if (step.kind === 'create-volume') {
     const { arbiterCount, replicaCount, expectedBytes } = step;
@@ -111,20 +111,25 @@ function bricksMadeBy(step: Step, plan: Plan, cluster: Cluster): MadeBrick[] {
   const volume = volumeById(cluster, step.volumeId);
   if (step.kind === 'replace-brick') {
     const found = volume && (findBrick(volume, step.old) ?? findBrick(volume, step.new));
-    const [place, content] = made(step.new, step.expectedBytes, found?.member.brick.isArbiter === true);
-    return [[place, { ...content, source: volume && found && sourceOf(volume, found) }]];
+    const source = volume && found && sourceOf(volume, found);
+    return [made(step.new, step.expectedBytes, found?.member.brick.isArbiter === true, source)];
   }
   if (volume === undefined) return step.bricks.map((brick) => made(brick, bytesOfAdded(plan), false));
   const { members, data, dataBricks } = shapeOf(volume.volume);
-  const bytes = (bytesTakenOver(step, plan, volume) ?? bytesOfAdded(plan)) / dataBricks;
-  return step.bricks.map((brick, index) => made(brick, bytes, index % members >= data));
+  const old = predecessorOf(step, plan, volume);
+  const bytes = ((old && volume.subvolumes[old.index]?.heldBytes) ?? bytesOfAdded(plan)) / dataBricks;
+  const source = old && sourceOf(volume, old, true);
+  return step.bricks.map((brick, index) => made(brick, bytes, index % members >= data, source));
 }
 
-/** The content of the subvolume that the plan removes after it has added one by `step`; null if there is none, or if it is unknown. */
-function bytesTakenOver(step: StepOf<'add-brick'>, { steps }: Plan, volume: ClusterVolume): number | null {
+/** A brick of the subvolume that the plan removes after it has added one by `step`, or undefined. */
+function predecessorOf(
+  step: StepOf<'add-brick'>,
+  { steps }: Plan,
+  volume: ClusterVolume,
+): BrickInSet | undefined {
   const removal = steps.slice(steps.indexOf(step)).find((later) => later.kind === 'remove-brick-start');
-  const old = removal?.bricks[0] && findBrick(volume, removal.bricks[0]);
-  return old === undefined ? null : (volume.subvolumes[old.index]?.heldBytes ?? null);
+  return removal?.bricks[0] && findBrick(volume, removal.bricks[0]);
 }
 
 /** The expected content of a new subvolume: its share if the files were spread evenly afterwards. */

@@ -40,8 +40,9 @@ test.each([3, 2])('with %i copies, the plan is refused once both disks no longer
   expect(violations.map(({ sentence }) => sentence).join()).toContain('would be too full');
 });
 
-test('the plan reserves each disk once', () => {
-  const { plan, cluster } = retire(3, 60);
-  const bytes = plannedPlaces([proposePlan(plan!)], cluster).reduce((sum, each) => sum + each.bytes, 0);
+test.each([3, 2])('with %i copies, the plan reserves each old disk once on a new one', (members) => {
+  const { plan, cluster } = retire(members, 60);
+  const places = plannedPlaces([proposePlan(plan!)], cluster).filter(({ server }) => server === 'gluster4');
+  const bytes = places.reduce((sum, each) => sum + each.bytes, 0);
   expect(bytes / cluster.slots[0]!.filesystem!.sizeBytes).toBeCloseTo(0.8);
 });
