@@ -1,12 +1,11 @@
 // The capacity of all volumes together as the API returns it, PURE: now, in the past, and by its trend. The histories in memory cover four
 // weeks, so these stay cheap with thousands of subvolumes.
-
 import { type Static, Type } from 'typebox';
 import { dayMs, hourMs } from '../../../shared/lib/time.ts';
 import { VolumeName } from '../../../shared/model/names.ts';
 import { Nullable } from '../../../shared/model/schema.ts';
 import type { Cluster } from '../../core/cluster/cluster.ts';
-import { countedPartOf, countedParts } from '../../core/cluster/counted-space.ts';
+import { countedParts, totalSpace } from '../../core/cluster/counted-space.ts';
 import type { State } from '../../core/cluster/state.ts';
 import { type SubvolumeKey, subvolumeKey } from '../../core/cluster/subvolume-key.ts';
 import type { Sample } from '../../core/forecast/sample.ts';
@@ -72,20 +71,13 @@ export function viewCapacity(
 ): CapacityView {
   const { state, cluster, now } = snapshot;
   const parts = countedParts(state, cluster);
-  const known = cluster.volumes.flatMap((volume) =>
-    volume.mounted === null ? [] : { ...volume.mounted, part: countedPartOf(volume, parts) },
-  );
-  const sum = (key: 'sizeBytes' | 'usedBytes' | 'freeBytes') =>
-    known.length === 0 ? null : Math.round(known.reduce((all, each) => all + each[key] * each.part, 0));
   const subvolumes = subvolumesIn(snapshot, parts);
   const histories = subvolumes.map(({ key, part }) => ({ hours: pastOf(key), part }));
   const past = sumHistories(histories, now, (days * dayMs) / hourMs);
   const hoursPerPoint = Math.ceil(past.length / capacityPoints);
   return {
     asOf: now,
-    sizeBytes: sum('sizeBytes'),
-    usedBytes: sum('usedBytes'),
-    freeBytes: sum('freeBytes'),
+    ...(totalSpace(cluster.volumes, parts) ?? { sizeBytes: null, usedBytes: null, freeBytes: null }),
     emptySlots: emptySlotsOf(cluster),
     bytesPerDay: rateOf(state, subvolumes),
     points: [

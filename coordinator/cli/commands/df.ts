@@ -1,4 +1,5 @@
 // `mortar df`: shows the capacity of the cluster, its volumes and its zones, and the slots that are free for new bricks.
+import { errorCodeOf } from '../../../shared/lib/errors.ts';
 import type { CapacityView } from '../../api/views/capacity-view.ts';
 import type { ServerSummary } from '../../api/views/server-view.ts';
 import type { SlotView } from '../../api/views/slot-view.ts';
@@ -24,7 +25,10 @@ export function addDfCommand(program: MortarCommand): void {
       run.client.list<SlotView>('/v1/slots'),
       run.client.list<ServerSummary>('/v1/servers'),
       // Older coordinators lack it. The sum of the volumes then counts shared filesystems several times.
-      run.client.get<CapacityView>('/v1/capacity', { days: 1 }).catch(() => null),
+      run.client.get<CapacityView>('/v1/capacity', { days: 1 }).catch((error) => {
+        if (errorCodeOf(error) !== 'not-found') throw error;
+        return null;
+      }),
     ]);
     await run.showList({ items: capacitiesOf(volumes, slots, servers, total) }, capacityList);
   });

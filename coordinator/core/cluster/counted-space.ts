@@ -1,20 +1,23 @@
 // Volumes with bricks on the same filesystems each show the whole size and usage of these. In sums, a filesystem counts for only one of them.
+import { dataBricksPerSubvolume, subvolumeSize } from '../../../shared/model/volume.ts';
 import { type Cluster, type ClusterVolume, dataFilesystemsOf, type Subvolume } from './cluster.ts';
 import type { State } from './state.ts';
 import { subvolumeKey } from './subvolume-key.ts';
+import { mountedSpace } from './volume-space.ts';
+
+type Parts = ReadonlyMap<Subvolume, number>;
+type TotalSpace = Readonly<Record<'sizeBytes' | 'usedBytes' | 'freeBytes', number>>;
 
 /** The part of each subvolume that counts, from 0 to 1. It is an estimate where volumes of different types share filesystems. */
-export function countedParts({ histories }: State, { volumes }: Cluster): ReadonlyMap<Subvolume, number> {
+export function countedParts({ histories }: State, { volumes }: Cluster): Parts {
   const all = volumes.flatMap((volume) =>
     volume.subvolumes.map((subvolume) => {
       const hours = histories.get(subvolumeKey(volume.volume.id, subvolume))?.hours.length ?? 0;
       return { volume, subvolume, hours };
     }),
   );
-  // The longest history comes first, so that a new volume does not change the past.
-  all.sort(
-    (a, b) => Number(showsFilesystems(b.volume)) - Number(showsFilesystems(a.volume)) || b.hours - a.hours,
-  );
+  // The type that gets the most out of a disk comes first. Then the longest history, so that a new volume does not change the past.
+  all.sort((a, b) => yieldOf(b.volume) - yieldOf(a.volume) || b.hours - a.hours);
   const owners = new Map<string, ClusterVolume>();
   const parts = new Map<Subvolume, number>();
   for (const { volume, subvolume } of all) {
@@ -26,18 +29,29 @@ export function countedParts({ histories }: State, { volumes }: Cluster): Readon
   return parts;
 }
 
-/** The part of what `df` shows for `volume` that counts. With a quota, that is only the volume's own part, so all of it counts. */
-export function countedPartOf(volume: ClusterVolume, parts: ReadonlyMap<Subvolume, number>): number {
-  let [counted, whole] = [0, 0];
-  for (const subvolume of volume.subvolumes) {
-    // The size is unknown while a disk is lost.
-    const size = subvolume.sizeBytes ?? 1;
-    counted += size * (parts.get(subvolume) ?? 1);
-    whole += size;
-  }
-  return showsFilesystems(volume) && whole > 0 ? counted / whole : 1;
+/** The usable share of the space of its data bricks; 0 if that space is unknown. */
+function yieldOf({ volume, mounted }: ClusterVolume): number {
+  return mounted === null
+    ? 0
+    : dataBricksPerSubvolume(volume) / (subvolumeSize(volume) - volume.arbiterCount);
 }
 
-function showsFilesystems({ mounted, quota }: ClusterVolume): boolean {
-  return mounted !== null && !(quota.kind === 'set' && quota.isShown);
+/** The sum of what `df` shows for `volumes`, but no more than their filesystems have. Null if no space is known. */
+export function totalSpace(volumes: readonly ClusterVolume[], parts: Parts): TotalSpace | null {
+  const known = volumes.flatMap(({ volume, subvolumes, mounted }) => {
+    if (mounted === null) return [];
+    const withoutQuota = subvolumes.map((subvolume) => ({
+      space: mountedSpace(volume, [subvolume], { kind: 'none' }),
+      part: parts.get(subvolume) ?? 1,
+    }));
+    return { mounted, withoutQuota };
+  });
+  if (known.length === 0) return null;
+  const counted = known.flatMap(({ withoutQuota }) => withoutQuota);
+  const total = (key: keyof TotalSpace): number =>
+    Math.min(
+      known.reduce((sum, { mounted }) => sum + mounted[key], 0),
+      Math.round(counted.reduce((sum, { space, part }) => sum + part * (space?.[key] ?? 0), 0)),
+    );
+  return { sizeBytes: total('sizeBytes'), usedBytes: total('usedBytes'), freeBytes: total('freeBytes') };
 }
