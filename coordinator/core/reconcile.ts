@@ -11,7 +11,7 @@ import type { ServerConfiguration } from '../../shared/model/server-configuratio
 import { followMissing } from './cluster/brick-up.ts';
 import type { Cluster } from './cluster/cluster.ts';
 import type { GrowthConclusion } from './cluster/conclusion.ts';
-import { withRecords } from './cluster/plan-index.ts';
+import { indexed, withRecords } from './cluster/plan-index.ts';
 import type { Reconciliation, State } from './cluster/state.ts';
 import { isAnyGlusterdOnline } from './cluster/unknown-volumes.ts';
 import { compileBundles } from './configuration/compile-bundles.ts';
@@ -81,7 +81,7 @@ const changedAmong = keepLast((all: readonly ServerConfiguration[], before: Stat
  */
 export function decide(state: State, cluster: Cluster): Decided {
   const { now } = cluster;
-  const plans = withRecords(state.plans);
+  const plans = indexed(state.plans);
   const known = new Map(state.orders);
   const { intent, message, wakeAt } = followMaintenance(state, cluster);
   const emergencySince = lastingEmergencies(state, cluster);

@@ -1,6 +1,5 @@
 // The coordinator's memory between activations: the newest report and beat of each server, policies, plans, outcomes. It only accepts
 // messages and rejects those that are older than its data. The core draws all conclusions.
-
 import type { ServerName } from '../../shared/model/names.ts';
 import type { Order, Outcome } from '../../shared/model/order.ts';
 import { mostSteps } from '../../shared/model/plan.ts';
@@ -8,7 +7,7 @@ import type { Beat, Report } from '../../shared/model/report.ts';
 import type { Share } from '../../shared/model/share.ts';
 import type { ShareIntents } from '../../shared/model/share-intents.ts';
 import type { View } from '../../shared/model/view.ts';
-import { withRecords } from '../core/cluster/plan-index.ts';
+import { indexed, withRecords } from '../core/cluster/plan-index.ts';
 import { mergeView, type SeenView } from '../core/cluster/seen-view.ts';
 import {
   type CarriedOver,
@@ -66,7 +65,7 @@ export function createLiveState(start: Start) {
   const views = new Map<ServerName, SeenView>();
   const retiredRuns = new Map<ServerName, Map<string, number>>();
   const policies = new Map(start.policies);
-  let plans = withRecords(start.plans);
+  let plans = indexed(start.plans);
   const orders = new Map(start.outbox.map((order) => [order.id, order]));
   const outcomes = new Map(start.outcomes);
   let { intent, declaration, sharing, configurations, providedDisks } = start;
@@ -122,7 +121,7 @@ export function createLiveState(start: Start) {
     const ended = [...plans.values()].filter(({ endedAt }) => endedAt !== null);
     ended.sort((a, b) => b.plan.writtenAt - a.plan.writtenAt);
     const old = new Set(ended.slice(endedPlansInMemory));
-    if (old.size > 0) plans = withRecords(new Map([...plans].filter(([, record]) => !old.has(record))));
+    if (old.size > 0) plans = indexed(new Map([...plans].filter(([, record]) => !old.has(record))));
   }
 
   /** Only the newest order of each step in unfinished plans is needed. */

@@ -10,10 +10,11 @@ export function causesAmong<T extends ListedFinding>(findings: readonly T[]): T[
   );
 }
 
-/** Returns the first finding of each code, then the second, and so on. Hundreds of one code must not push the others off a short list. */
-export function evenlyByCode<T extends { readonly code: string }>(findings: readonly T[]): T[] {
-  return [...Map.groupBy(findings, ({ code }) => code).values()]
-    .flatMap((group) => group.map((finding, turn) => ({ finding, turn })))
-    .sort((a, b) => a.turn - b.turn)
-    .map(({ finding }) => finding);
+const mostPerCode = 8;
+
+/** Returns the first few `findings` of each code, in their order. Hundreds of one code must not push the others off a short list. */
+export function fewOfEachCode<T extends ListedFinding>(findings: readonly T[]): T[] {
+  const byCode = Map.groupBy(findings, ({ code }) => code);
+  const few = new Set([...byCode.values()].flatMap((same) => same.slice(0, mostPerCode)));
+  return findings.filter((finding) => few.has(finding));
 }

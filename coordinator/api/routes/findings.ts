@@ -1,5 +1,4 @@
 // Findings, most severe first, and their mutes.
-
 import { Type } from 'typebox';
 import { findingCodes, ListedFinding } from '../../../shared/model/finding.ts';
 import { longestMuteMs } from '../../../shared/model/longest-mute.ts';

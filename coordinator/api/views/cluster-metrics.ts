@@ -1,6 +1,5 @@
 // Prometheus metrics of the cluster, PURE. Labels are only servers, slots, bricks, subvolumes, volumes and open plans, never texts, times
 // or users. This limits the number of series.
-
 import type { Notified } from '../../../shared/model/notification.ts';
 import type { PlanRecord } from '../../../shared/model/plan.ts';
 import { reaches } from '../../../shared/model/view.ts';

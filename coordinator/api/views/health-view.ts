@@ -4,7 +4,7 @@ import { type Static, Type } from 'typebox';
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import { counted } from '../../../shared/lib/counted.ts';
 import { type Finding, ListedFinding } from '../../../shared/model/finding.ts';
-import { causesAmong, evenlyByCode } from '../../../shared/model/root-causes.ts';
+import { causesAmong, fewOfEachCode } from '../../../shared/model/root-causes.ts';
 import { OneOf } from '../../../shared/model/schema.ts';
 import { type Severity, severities } from '../../../shared/model/severity.ts';
 import { bricksOf, type Cluster } from '../../core/cluster/cluster.ts';
@@ -23,7 +23,7 @@ export const HealthView = Type.Object({
   status: OneOf(['ok', 'warning', 'critical']),
   /** One sentence. */
   summary: Type.String(),
-  /** Most severe first, at most 50, without muted ones. Causes, and some of each code, are preferred. `counts` includes all findings that are not muted. */
+  /** Most severe first, at most 50, without muted ones. The first causes of each code are preferred. `counts` includes all findings that are not muted. */
   findings: Type.Array(ListedFinding),
   counts: Type.Object({
     servers: Type.Object({ total: Count, fresh: Count }),
@@ -58,8 +58,8 @@ export function viewHealth(snapshot: Snapshot): HealthView {
   const maintenance = viewMaintenance(snapshot);
   const findings = sortedByText(open, findingKey);
   const causes = causesAmong(findings);
-  const shown = new Set(new Set([...evenlyByCode(causes), ...findings]).values().take(shownFindings));
-  const unlisted = causes.length - shownFindings;
+  const shown = new Set(new Set([...fewOfEachCode(causes), ...findings]).values().take(shownFindings));
+  const unlisted = causes.filter((cause) => !shown.has(cause)).length;
   return {
     status: health === 'ok' && knowsNothing ? 'warning' : health,
     summary: knowsNothing ? 'No agent has reported yet.' : summarize(counts, findings[0]),

@@ -1,5 +1,4 @@
 // A slot as the API returns it, PURE: its filesystem, its bricks, and why it is unusable, if it is.
-
 import { type Static, Type } from 'typebox';
 import { SlotDisk } from '../../../shared/model/disk.ts';
 import { AbsolutePath, ServerName, VolumeName } from '../../../shared/model/names.ts';

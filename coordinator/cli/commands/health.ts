@@ -1,7 +1,7 @@
 // `mortar health`: shows the status in one line, and the findings. The exit code contains the status for monitoring.
 import { counted } from '../../../shared/lib/counted.ts';
 import type { ListedFinding } from '../../../shared/model/finding.ts';
-import { causesAmong } from '../../../shared/model/root-causes.ts';
+import { causesAmong, fewOfEachCode } from '../../../shared/model/root-causes.ts';
 import { splitRemedy } from '../../../shared/model/split-remedy.ts';
 import type { HealthView } from '../../api/views/health-view.ts';
 import { unbroken } from '../fold.ts';
@@ -28,7 +28,6 @@ export function addHealthCommand(program: MortarCommand): void {
 
 /** An offline server can cause findings for hundreds of bricks. */
 const mostConsequences = 8;
-const mostPerCode = 8;
 
 export const severityColours = { ok: 'green', info: 'green', warning: 'yellow', critical: 'red' } as const;
 
@@ -41,9 +40,7 @@ function renderFindings({ summary, findings, counts }: HealthView): string {
   // The most severe one is in the first line already.
   const wordsOf = (sentence: string) => (summary.startsWith(sentence) ? '' : `  ${printable(sentence)}\n`);
   const causes = causesAmong(findings);
-  const shown = [...Map.groupBy(causes, ({ code }) => code).values()].flatMap((same) =>
-    same.slice(0, mostPerCode),
-  );
+  const shown = fewOfEachCode(causes);
   const lines = shown.map(
     ({ severity, code, subject, sentence, remedy, consequences }) =>
       `\n${severity} ${code} ${printable(subject)}\n${wordsOf(sentence)}${renderRemedy(remedy)}${renderConsequences(consequences)}`,

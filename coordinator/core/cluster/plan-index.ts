@@ -12,10 +12,14 @@ type Plans = State['plans'];
 const immutable = new WeakSet<Plans>();
 let lastCopy: Plans | undefined;
 
-/** `plans` with `records` added or replaced. Searches in the result are cached; any other map is read in full each time. */
-export function withRecords(plans: Plans, records: readonly PlanRecord[] = []): Plans {
+/** An immutable map of `plans` with `records` added or replaced. */
+export function withRecords(plans: Plans, records: readonly PlanRecord[]): Plans {
   const changed = records.filter((record) => plans.get(record.plan.id) !== record);
-  if (changed.length > 0) return copyWith(plans, changed);
+  return changed.length > 0 ? copyWith(plans, changed) : indexed(plans);
+}
+
+/** `plans` as an immutable map. One from elsewhere may have changed, so it is compared with the last copy at each call. */
+export function indexed(plans: Plans): Plans {
   if (immutable.has(plans)) return plans;
   if (lastCopy === undefined || !haveSameItems([...plans.values()], [...lastCopy.values()]))
     lastCopy = copyWith(plans, []);
@@ -31,12 +35,12 @@ function copyWith(plans: Plans, records: readonly PlanRecord[]): Plans {
 
 /** The proposals and the plans in progress, sorted by id. */
 export function openPlans({ plans }: Pick<State, 'plans'>): readonly PlanRecord[] {
-  return openAmong(withRecords(plans));
+  return openAmong(indexed(plans));
 }
 
 /** All plans that change a volume, whatever their goal, sorted by id. It is the same list until a plan changes. */
 export function plansFor({ plans }: Pick<State, 'plans'>, { id }: Volume): readonly PlanRecord[] {
-  return sortedById(byVolume(withRecords(plans)).get(id) ?? none);
+  return sortedById(byVolume(indexed(plans)).get(id) ?? none);
 }
 
 /** Those of them that are proposed or in progress. */
@@ -46,7 +50,7 @@ export function openPlansFor(state: Pick<State, 'plans'>, volume: Volume): reado
 
 /** The plans whose goal names this volume, which need not exist; with null, those that name none. */
 export function plansNaming({ plans }: Pick<State, 'plans'>, name: string | null): readonly PlanRecord[] {
-  return byName(withRecords(plans)).get(name) ?? none;
+  return byName(indexed(plans)).get(name) ?? none;
 }
 
 const none: readonly PlanRecord[] = [];

@@ -1,5 +1,4 @@
 // The limit and the use of a share, from the quota of its directory on each brick.
-
 import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
 import type { BrickShare } from '../../../shared/model/brick.ts';
 import type { Share } from '../../../shared/model/share.ts';

@@ -65,7 +65,7 @@ export function yieldsToEmergency(state: State, cluster: Cluster, { goal }: Plan
     .some((volume) => startsPlan(decideGrowth(state, cluster, volume, false)));
 }
 
-/** Emergencies first, then the fullest. Volumes that start nothing come last, and keep their order by name (placement/reservations.ts). */
+/** Emergencies first, then the fullest. Volumes in other modes than `auto` come last, and keep their order by name (placement/reservations.ts). */
 function rankOf({ judged, policy, level, crossings }: VolumeQuestion): number {
   if (policy.mode !== 'auto' || level.kind !== 'below') return Number.MAX_SAFE_INTEGER;
   return leastFreePercent(judged, policy) + (crossings.emergencySince === null ? 100 : 0);

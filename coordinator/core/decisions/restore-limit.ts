@@ -1,6 +1,5 @@
 // Restores cluster.min-free-disk after a plan that has failed to do so, for example because a server was offline for too long. This is a
 // plan of its own, which needs no approval: the approved plan contained the step.
-
 import { dayMs } from '../../../shared/lib/time.ts';
 import { type PlanRecord, stepsOf } from '../../../shared/model/plan.ts';
 import type { Volume } from '../../../shared/model/volume.ts';

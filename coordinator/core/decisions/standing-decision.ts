@@ -1,6 +1,5 @@
 // Lets a decision that changes nothing stand for a moment in a large cluster. A volume can wait for days, for an approval or a free slot,
 // and each new decision reads all servers and slots. Whatever starts, replaces or ends a plan is decided from the newest reports.
-
 import { isSameJson } from '../../../shared/lib/same-json.ts';
 import type { VolumeId } from '../../../shared/model/names.ts';
 import type { Cluster } from '../cluster/cluster.ts';

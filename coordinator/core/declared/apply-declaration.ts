@@ -1,7 +1,6 @@
 // Implements the declaration, one plan at a time. Applying the declaration is the approval. Pieces without a choice run automatically, and
 // a new volume and its disks are created as previewed. Failed plans are retried only when the declaration is applied again, except those for
 // shares.
-
 import { volumeOf } from '../../../shared/model/goal.ts';
 import type { VolumeName } from '../../../shared/model/names.ts';
 import type { PlanRecord } from '../../../shared/model/plan.ts';

@@ -1,5 +1,4 @@
 // What is left to do for shares, as pieces of work like those of the declaration, and what remains when it is done.
-
 import type { DeletedShare, ShareIntents } from '../../../shared/model/share-intents.ts';
 import type { Step } from '../../../shared/model/step.ts';
 import {

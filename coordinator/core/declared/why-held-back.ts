@@ -1,6 +1,5 @@
 // Why a piece of the declaration is not worked on now: its last plan failed or has just ended, or the difference is a manual change that is
 // only to be reported.
-
 import { volumeOf } from '../../../shared/model/goal.ts';
 import type { Plan, PlanRecord } from '../../../shared/model/plan.ts';
 import type { Cluster } from '../cluster/cluster.ts';

@@ -1,6 +1,5 @@
 // The rules of the steps that create a volume, add bricks to it or replace one of them. They are done when every server that must show the
 // change shows it, with one configuration. If the volume has other bricks than the plan expects, the plan fails.
-
 import { type BrickName, includesBrick } from '../../../shared/model/goal.ts';
 import type { StepOf } from '../../../shared/model/step.ts';
 import type { Volume } from '../../../shared/model/volume.ts';

@@ -1,4 +1,4 @@
-// Checks law 3 again right before new bricks join a volume. A plan can be paused or wait for days, and a brick that an operator replaces
+// Checks the servers and filesystems of new bricks right before they join a volume. A plan can be paused or wait for days, and a brick that an operator replaces
 // meanwhile does not change the number of bricks.
 import { placeOf, slotPathOf } from '../../../shared/model/goal.ts';
 import type { StepOf } from '../../../shared/model/step.ts';

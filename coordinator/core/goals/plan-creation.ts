@@ -1,6 +1,5 @@
 // Writes the steps that create a declared volume: first blank disks and directories, then the volume, its options and its start. A crash
 // between two steps leaves empty directories, or a volume that clients cannot mount yet.
-
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { counted } from '../../../shared/lib/counted.ts';
 import { type DeclaredVolume, sizeOf, typeOf } from '../../../shared/model/declared-volumes.ts';

@@ -1,5 +1,4 @@
 // The parts that the rules of several goals share: finding the volume of a request or a plan, and asking the gates.
-
 import type { VolumeId, VolumeName } from '../../../shared/model/names.ts';
 import {
   type Cluster,

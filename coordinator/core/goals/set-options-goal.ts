@@ -1,5 +1,4 @@
 // Sets the declared options of a volume. Also starts it if the plan that created it ended before the start.
-
 import { canonicalJson } from '../../../shared/lib/canonical-json.ts';
 import type { VolumeName } from '../../../shared/model/names.ts';
 import type { Step } from '../../../shared/model/step.ts';

@@ -1,6 +1,5 @@
 // Gives the shares of a volume their directories, limits and clients, as operators requested them. Clients are admitted after their share has
 // its limit, and refused before the limit of a deleted share is removed.
-
 import type { Share } from '../../../shared/model/share.ts';
 import type { Step } from '../../../shared/model/step.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';

@@ -1,6 +1,5 @@
 // When Mortar tries a change to the shares of a volume again, concluded from its plans. Each share counts separately, so one that cannot be set
 // up does not hold back the others.
-
 import { minuteMs } from '../../../shared/lib/time.ts';
 import type { VolumeName } from '../../../shared/model/names.ts';
 import type { PlanRecord } from '../../../shared/model/plan.ts';

@@ -55,10 +55,12 @@ function withConsequences(listed: readonly ListedFinding[]): ListedFinding[] {
 }
 
 /** A finding that a maintenance does not explain still counts, even if its cause is expected. */
-function mutedWith({ severity }: ListedFinding, causes: readonly ListedFinding[]): number | null {
+function mutedWith({ severity, subject }: ListedFinding, causes: readonly ListedFinding[]): number | null {
   const ends = causes.flatMap((cause) =>
     cause.mutedUntil !== null &&
     cause.expected === undefined &&
+    // This cause only stands for the others because its volume is the first by name.
+    (cause.code !== 'heal-daemon-down' || cause.subject === subject) &&
     severities.indexOf(severity) <= severities.indexOf(cause.severity)
       ? [cause.mutedUntil]
       : [],

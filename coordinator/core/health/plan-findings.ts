@@ -1,5 +1,4 @@
 // Findings about plans: the last plan of a volume failed recently, a freeze blocks all plans, or too many proposals wait for a decision.
-
 import { memoize } from '../../../shared/lib/memoize.ts';
 import { dayMs } from '../../../shared/lib/time.ts';
 import type { Finding } from '../../../shared/model/finding.ts';
@@ -17,7 +16,7 @@ import { makeFinding } from './make-finding.ts';
 export function planFindings(
   state: State,
   cluster: Cluster,
-  conclusions: readonly GrowthConclusion[] = [],
+  conclusions: readonly GrowthConclusion[],
 ): Finding[] {
   const findings = cluster.volumes.flatMap(({ volume }) =>
     findFailed(state, volume, cluster.now, conclusions),

@@ -59,12 +59,12 @@ export const suspectsOf: Partial<Record<FindingCode, FindSuspects>> = {
     ];
   },
 
-  // If the daemon of several volumes is down, the cause is the finding about the first by name.
+  // If the daemon of several volumes is down, the cause is the finding about the first by name, whose command repairs them all.
   'heal-daemon-down': (subject, cluster) => {
-    const [first = subject] = volumesWithoutDaemon(
-      volumesNamed(cluster, subject).flatMap(bricksWithoutDaemon),
-    );
-    return [named('heal-daemon-down', first)];
+    const firstBeside = (name: string): string =>
+      volumesWithoutDaemon(volumesNamed(cluster, name).flatMap(bricksWithoutDaemon))[0] ?? name;
+    const first = firstBeside(subject);
+    return firstBeside(first) === first ? [named('heal-daemon-down', first)] : [];
   },
   'heals-waiting': (subject) => [named('heal-daemon-down', subject)],
   'brick-not-healed': (subject, cluster) => [troublesOfDisk(subject, cluster)],

@@ -1,6 +1,5 @@
 // Finds clients that are connected to only some bricks of a volume. A client needs all of them. The servers report the connections to
 // their brick ports, so this also covers clients without an agent.
-
 import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';
 import type { Brick } from '../../../shared/model/brick.ts';

@@ -1,5 +1,4 @@
 // Whether the self-heal daemons of a volume work. Without them, a brick that has missed changes stays incomplete.
-
 import { memoize } from '../../../shared/lib/memoize.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
 import { isSameValue } from '../../../shared/model/volume-options.ts';

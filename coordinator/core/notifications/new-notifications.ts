@@ -94,7 +94,7 @@ export function newNotifications(
 /** Bricks start a little later than their server. */
 const outliveMs = minuteMs;
 
-/** Whether `news` was only sent as a consequence, and its causes are over. People would otherwise last hear that all is resolved. */
+/** Whether `news` was only sent as a consequence, and its causes are over. People would otherwise only hear that these are resolved. */
 function outlivesCauses(
   news: News,
   told: ToldMatters,

@@ -1,5 +1,4 @@
 // Finds stored plans that are not over: those in progress, and proposals. Only the newest proposal for a goal waits for approval.
-
 import { canonicalJson } from '../../../shared/lib/canonical-json.ts';
 import { compareText } from '../../../shared/lib/compare-text.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';

@@ -1,6 +1,5 @@
 // Combines the reports of all servers into a Cluster (cluster.ts). The last data of an offline server is still shown, so code that makes
 // changes must check `isFresh`.
-
 import { keepLast } from '../../../shared/lib/memoize.ts';
 import { isUnderWay } from '../../../shared/model/plan.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';

@@ -15,11 +15,20 @@ interface Props<T> {
   readonly nothing: ComponentChildren;
   /** The name of the CSV file with all pages. Without it, the list has no such button. */
   readonly file?: string;
+  /** The filters of that file, if they differ. */
+  readonly fileFilters?: Filters;
   readonly children: (items: readonly T[], at: number) => ComponentChildren;
 }
 
 /** One page of a list, with links to the next and previous ones. Pass the filters as `key`, so a new filter starts at the first page. */
-export function Listing<T extends object>({ question, filters = {}, nothing, file, children }: Props<T>) {
+export function Listing<T extends object>({
+  question,
+  filters = {},
+  nothing,
+  file,
+  fileFilters = filters,
+  children,
+}: Props<T>) {
   const [cursors, setCursors] = useState<readonly string[]>([]);
   const answer = useAnswer(question({ ...filters, cursor: cursors.at(-1) }));
   return (
@@ -37,7 +46,7 @@ export function Listing<T extends object>({ question, filters = {}, nothing, fil
             <p class="export">
               <CsvButton
                 name={file}
-                rows={() => readAll((position) => question({ ...filters, ...position }))}
+                rows={() => readAll((position) => question({ ...fileFilters, ...position }))}
               />
             </p>
           )}

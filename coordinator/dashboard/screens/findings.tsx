@@ -36,6 +36,7 @@ export function FindingsScreen() {
         question={questions.findings}
         filters={isFiltered ? { severity, code } : { causes: true }}
         file="findings"
+        fileFilters={{ severity, code }}
         nothing={isFiltered ? 'No matching findings.' : 'No findings.'}
       >
         {(findings) =>

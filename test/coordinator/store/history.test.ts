@@ -1,5 +1,4 @@
 // What cache.db keeps of how subvolumes were used: a day in samples, a year in hours, bounded, and nothing of it is dear.
-
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import Database from 'better-sqlite3';

@@ -1,9 +1,13 @@
 // One process heals all volumes of a server.
 import { expect, test } from 'vitest';
 import { bricksOf } from '../../../../coordinator/core/cluster/cluster.ts';
+import { followFindings } from '../../../../coordinator/core/health/follow-findings.ts';
+import { listFindings } from '../../../../coordinator/core/health/list-findings.ts';
 import { whyNotHealed } from '../../../../coordinator/core/membership/heal-daemons.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
+import { hourMs } from '../../../../shared/lib/time.ts';
+import type { Mute } from '../../../../shared/model/mute.ts';
 import { alikeServers, buildState, morning, type VolumeSpec } from '../../../support/cluster-builder.ts';
 import { bricksOn } from '../../../support/replacement-cases.ts';
 
@@ -35,4 +39,12 @@ test('its crash is one cause, with one command for the volumes that need it', ()
 test('a replacement that waits for it names the other volumes too', () => {
   const music = viewCluster(state, morning).volumes[1]!;
   expect(whyNotHealed(music.volume, bricksOf(music))).toContain('To start it: for v in music films; do');
+});
+
+test('a mute for the first volume does not hide the others', () => {
+  const mute = { code: 'heal-daemon-down', subject: 'films', until: morning + 1 } as Mute;
+  const { findings } = reconcile(state, morning);
+  const known = followFindings(followFindings(new Map(), findings, morning - hourMs), findings, morning);
+  const listed = listFindings(findings, known, [mute], morning).filter(({ code }) => code === mute.code);
+  expect(listed.map(({ mutedUntil }) => mutedUntil)).toEqual([mute.until, null]);
 });

@@ -87,18 +87,11 @@ test('a long subject is cut, and says how many there are anyway', () => {
   expect(subject).toHaveLength(120);
 });
 
-test('many news of one kind give a short text, and do not displace others', () => {
-  const many = Array.from({ length: 100 }, (_, at) => ({ ...low, subject: `vol${at}` }));
-  const chosen = chooseNews([...many, { ...done, code: 'grow' }], {
-    events: newsEvents,
-    severity: 'warning',
-  })!;
-  expect(
-    textOf({ id: 'msg_1', at: low.at, ...chosen }, null)
-      .split('\n\n')
-      .slice(5),
-  ).toEqual([
+test('many news of one kind give a short text that still shows the others', () => {
+  const many = Array.from({ length: 40 }, (_, at) => ({ ...low, subject: `vol${at}` }));
+  const text = textOf({ id: 'msg_1', at: low.at, news: [...many, done], more: 0 }, null);
+  expect(text.split('\n\n').slice(5)).toEqual([
     expect.stringContaining('a plan is done'),
-    'There are 95 more: mortar findings shows all of them.',
+    'There are 35 more: mortar findings shows all of them.',
   ]);
 });

@@ -30,7 +30,9 @@ function withOpen(count: number, who: string | null = 'ann') {
 
 const sentences = (count: number) => {
   const state = withOpen(count);
-  return planFindings(state, viewCluster(state, morning)).map(({ code, subject }) => `${code} ${subject}`);
+  return planFindings(state, viewCluster(state, morning), []).map(
+    ({ code, subject }) => `${code} ${subject}`,
+  );
 };
 
 test('one more than a hundred is refused, and the oldest is named', () => {
