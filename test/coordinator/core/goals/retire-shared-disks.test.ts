@@ -17,10 +17,12 @@ function retire(members: number, freePercent: number) {
     const bricks = Object.keys(old).map((server) => `${server}:b${at % 2}/v${at}`);
     return [`v${at}`, { kind: 'replicate', members, bricks }] as const;
   });
-  const state = buildState({
-    servers: { ...old, ...spare },
-    volumes: Object.fromEntries(volumes),
-  });
+  const placement = { ...defaultPolicy.placement, excludeServers: Object.keys(old) as ServerName[] };
+  const policies = Object.fromEntries(volumes.map(([name]) => [name, { placement }]));
+  const state = buildState(
+    { servers: { ...old, ...spare }, volumes: Object.fromEntries(volumes) },
+    { policies },
+  );
   const preview = previewRequest(state, { kind: 'retire', server: 'gluster1' as ServerName }, morning);
   if ('notFound' in preview) throw new Error(preview.notFound);
   return { ...preview, cluster: viewCluster(state, morning) };
