@@ -1,10 +1,13 @@
 // Records in the journal when findings begin and end, so that an operator can see later what has happened. As for notifications,
 // consequences are left out.
+
 import { minuteMs } from '../../shared/lib/time.ts';
 import type { FindingCode } from '../../shared/model/finding.ts';
-import type { ServerName, VolumeName } from '../../shared/model/names.ts';
+import type { ServerName } from '../../shared/model/names.ts';
 import type { News } from '../../shared/model/notification.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';
+import { brickBySpec } from '../core/cluster/brick-by-spec.ts';
+import { volumeByName } from '../core/cluster/cluster.ts';
 import { atTime } from '../core/cluster/wording.ts';
 import { hasLasted } from '../core/health/follow-findings.ts';
 import { serverIn } from '../core/health/trouble-by-server.ts';
@@ -51,12 +54,12 @@ export function createFindingJournal({
 function entryOf({ event, subject, sentence, at }: News, { cluster }: Snapshot, now: number): JournalEntry {
   const name = serverIn(subject);
   const isServer = cluster.servers.some((server) => server.name === name);
-  const isVolume = cluster.volumes.some(({ volume }) => volume.name === name);
+  const affected = brickBySpec(cluster, subject)?.volume ?? volumeByName(cluster, name);
   return {
     at: now,
     plan: null,
     ...(isServer && { server: name as ServerName }),
-    ...(isVolume && { volume: name as VolumeName }),
+    ...(affected && { volume: affected.volume.name }),
     ...(event === 'finding'
       ? { event: 'finding-began', message: `new finding: ${sentence}` }
       : { event: 'finding-ended', message: `${sentence} (ended at ${atTime(at)})` }),

@@ -14,7 +14,7 @@ import { cluster } from '../../support/decided-growth.ts';
 import { createManualClock } from '../../support/manual-clock.ts';
 
 const full = makeFinding('volume-full', 'vol1', 'vol1 is full');
-const down = makeFinding('brick-down', 'gluster1:/bricks/b1/vol1', 'a brick is down');
+const down = makeFinding('brick-down', 'gluster1:/bricks/b1/vol1-1', 'a brick is down');
 
 test('new findings and their ends are recorded once, with the server or volume', async () => {
   const clock = createManualClock();
@@ -46,7 +46,7 @@ test('new findings and their ends are recorded once, with the server or volume',
   expect(entries).toEqual([]);
   await during(5, [full, down]);
   expect(entries).toMatchObject([
-    { event: 'finding-began', server: 'gluster1', message: 'new finding: a brick is down' },
+    { event: 'finding-began', server: 'gluster1', volume: 'vol1', message: 'new finding: a brick is down' },
   ]);
   // Its end is recorded within two minutes, so that the newest entries do not look like current problems.
   await during(2, [full]);
