@@ -4,7 +4,7 @@
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { Step } from '../../../shared/model/step.ts';
-import { brickSpec, type ClusterSlot } from '../cluster/cluster.ts';
+import { brickSpec, type ClusterBrick, type ClusterSlot } from '../cluster/cluster.ts';
 import { openPlans } from '../cluster/plan-index.ts';
 import { inPercent, listBricks, listed } from '../cluster/wording.ts';
 import { startsFullHeal } from '../execution/heal-rule.ts';
@@ -55,7 +55,8 @@ export function planReplacement(input: ReplacementInput): Replacement {
       : `${brickSpec(found.member.brick)} moves to another server or slot`;
   const steps = chosen === undefined ? null : stepsFor(input, chosen, expectedBytes);
   const naming = chosen === undefined ? null : brickHost(cluster, volume.volume, chosen.server).note;
-  const healed = found.member.brick.isArbiter ? 'the file names and attributes' : formatBytes(expectedBytes);
+  const amount = `${found.others.some(sharesFilesystem) ? 'at most ' : ''}${formatBytes(expectedBytes)}`;
+  const healed = found.member.brick.isArbiter ? 'the file names and attributes' : amount;
   const reasons = [
     why,
     `${healed} of ${volume.volume.name} will be healed to the new brick`,
@@ -76,6 +77,12 @@ export function planReplacement(input: ReplacementInput): Replacement {
       ? `${placement.missing}; ${describeHoles(holeBytes)}`
       : placement.missing;
   return { steps, reasons, missing, placement };
+}
+
+/** Whether the usage of the brick includes the files of another volume. */
+function sharesFilesystem({ server, seen }: ClusterBrick): boolean {
+  const neighbours = (server?.bricks ?? []).filter(({ mountPoint }) => mountPoint === seen?.mountPoint);
+  return neighbours.some(({ volumeId }) => volumeId !== seen?.volumeId);
 }
 
 /** A brick that is down also gets a slot without room for the holes, because the sparse files may have been deleted since the scan. */

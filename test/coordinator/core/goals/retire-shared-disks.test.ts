@@ -48,3 +48,9 @@ test.each([3, 2])('with %i copies, the plan reserves each old disk once on a new
   const bytes = places.reduce((sum, each) => sum + each.bytes, 0);
   expect(bytes / cluster.slots[0]!.filesystem!.sizeBytes).toBeCloseTo(0.8);
 });
+
+test('the amount to heal is shown as a limit', () => {
+  expect(retire(3, 60).plan?.reasons).toContainEqual(
+    expect.stringMatching(/^at most 40.* GiB of v0 will be healed/),
+  );
+});
