@@ -26,7 +26,7 @@ export const mutations: readonly Mutation[] = [
     find: '.map((progress) => latestPossibleEnd(progressNow(progress, state, now).deadline ?? 0));',
     replace: '.map(({ orderedAt }) => (orderedAt ?? 0) + 10_000);',
     laws: ['2', '12'],
-    foundBy: 24,
+    foundBy: 52,
   },
   {
     name: 'a change is acknowledged before it is saved',
@@ -58,7 +58,7 @@ export const mutations: readonly Mutation[] = [
     find: 'if (most === null || starts.length < most) return null;',
     replace: 'if (most === null || starts.length < 1000) return null;',
     laws: ['limits'],
-    foundBy: 93,
+    foundBy: 83,
   },
   {
     name: 'a policy is acknowledged before it is saved',
@@ -106,7 +106,7 @@ export const mutations: readonly Mutation[] = [
     find: 'if (line === undefined) return null;',
     replace: 'return null;',
     laws: ['4'],
-    foundBy: 71,
+    foundBy: 37,
   },
   {
     name: 'what looked blank is formatted by force',
@@ -114,7 +114,7 @@ export const mutations: readonly Mutation[] = [
     find: 'makeFilesystem(path, uuid, [], disks)',
     replace: "makeFilesystem(path, uuid, ['-f'], disks)",
     laws: ['4'],
-    foundBy: 896,
+    foundBy: 663,
   },
   {
     name: 'zones are not known',
