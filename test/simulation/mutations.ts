@@ -122,7 +122,7 @@ export const mutations: readonly Mutation[] = [
     find: 'zone: (declared && zonesOf(declared).get(name)) ?? report.zone ?? null,',
     replace: 'zone: null,',
     laws: ['3'],
-    foundBy: 24,
+    foundBy: 49,
   },
   {
     name: 'a removal is committed though the bricks are there',
@@ -146,7 +146,7 @@ export const mutations: readonly Mutation[] = [
     find: "return waitForWindow(seen) ?? { kind: 'order' };",
     replace: "return { kind: 'order' };",
     laws: ['window'],
-    foundBy: 144,
+    foundBy: 148,
   },
   {
     name: 'a growth starts automatically whatever the window says',
@@ -162,7 +162,7 @@ export const mutations: readonly Mutation[] = [
     find: 'if (now < start + opensAt + lengthMs) return null;',
     replace: 'if (now < start + dayMs) return null;',
     laws: ['window'],
-    foundBy: 339,
+    foundBy: 26,
   },
   {
     name: 'a throttle that was not set counts as set',
@@ -178,7 +178,7 @@ export const mutations: readonly Mutation[] = [
     find: 'if (planned === throttle) return [];',
     replace: 'return [];',
     laws: ['throttle'],
-    foundBy: 883,
+    foundBy: 440,
   },
   {
     name: 'after a restore a coordinator stays below an epoch that a server has obeyed',
@@ -219,7 +219,7 @@ export const mutations: readonly Mutation[] = [
     find: 'if (steps.length > 0 || mayRunUntil(state, record.steps, now) !== null) {',
     replace: 'if (steps.length > 0) {',
     laws: ['12'],
-    foundBy: 70,
+    foundBy: 144,
   },
   {
     name: 'a plan that fails ends although its order is out',
@@ -236,7 +236,7 @@ export const mutations: readonly Mutation[] = [
     find: 'deadline: Math.max(0, Math.round(deadline - (server === null ? 0 : lateBy(server)))),\n    step,\n    ...(ticket === undefined ? {} : { ticket }),',
     replace: 'deadline,\n    step,',
     laws: ['clocks'],
-    foundBy: 125,
+    foundBy: 91,
   },
   {
     name: 'a plan waits for a time that lies a month ahead',
