@@ -12,12 +12,13 @@ type TotalSpace = Readonly<Record<'sizeBytes' | 'usedBytes' | 'freeBytes', numbe
 export function countedParts({ histories }: State, { volumes }: Cluster): Parts {
   const all = volumes.flatMap((volume) =>
     volume.subvolumes.map((subvolume) => {
-      const hours = histories.get(subvolumeKey(volume.volume.id, subvolume))?.hours.length ?? 0;
+      const history = histories.get(subvolumeKey(volume.volume.id, subvolume));
+      const hours = volume.mounted === null ? 0 : (history?.hours.length ?? 0);
       return { volume, subvolume, hours };
     }),
   );
-  // The type that gets the most out of a disk comes first. Then the longest history, so that a new volume does not change the past.
-  all.sort((a, b) => yieldOf(b.volume) - yieldOf(a.volume) || b.hours - a.hours);
+  // The longest history comes first, so that a new volume does not change the past. Then the type that gets the most out of a disk.
+  all.sort((a, b) => b.hours - a.hours || usableShareOf(b.volume) - usableShareOf(a.volume));
   const owners = new Map<string, ClusterVolume>();
   const parts = new Map<Subvolume, number>();
   for (const { volume, subvolume } of all) {
@@ -30,7 +31,7 @@ export function countedParts({ histories }: State, { volumes }: Cluster): Parts 
 }
 
 /** The usable share of the space of its data bricks; 0 if that space is unknown. */
-function yieldOf({ volume, mounted }: ClusterVolume): number {
+function usableShareOf({ volume, mounted }: ClusterVolume): number {
   return mounted === null
     ? 0
     : dataBricksPerSubvolume(volume) / (subvolumeSize(volume) - volume.arbiterCount);
@@ -38,20 +39,45 @@ function yieldOf({ volume, mounted }: ClusterVolume): number {
 
 /** The sum of what `df` shows for `volumes`, but no more than their filesystems have. Null if no space is known. */
 export function totalSpace(volumes: readonly ClusterVolume[], parts: Parts): TotalSpace | null {
-  const known = volumes.flatMap(({ volume, subvolumes, mounted }) => {
-    if (mounted === null) return [];
-    const withoutQuota = subvolumes.map((subvolume) => ({
+  const known = volumes.filter(({ mounted }) => mounted !== null);
+  if (known.length === 0) return null;
+  const groups = groupByFilesystems(known).map((group) => spaceOfGroup(group, parts));
+  const total = (key: keyof TotalSpace): number => groups.reduce((sum, space) => sum + space[key], 0);
+  return { sizeBytes: total('sizeBytes'), usedBytes: total('usedBytes'), freeBytes: total('freeBytes') };
+}
+
+function spaceOfGroup(group: readonly ClusterVolume[], parts: Parts): TotalSpace {
+  const [first] = group;
+  if (group.length === 1 && first?.mounted) return first.mounted;
+  const withoutQuota = group.flatMap(({ volume, subvolumes }) =>
+    subvolumes.map((subvolume) => ({
       space: mountedSpace(volume, [subvolume], { kind: 'none' }),
       part: parts.get(subvolume) ?? 1,
-    }));
-    return { mounted, withoutQuota };
-  });
-  if (known.length === 0) return null;
-  const counted = known.flatMap(({ withoutQuota }) => withoutQuota);
+    })),
+  );
   const total = (key: keyof TotalSpace): number =>
     Math.min(
-      known.reduce((sum, { mounted }) => sum + mounted[key], 0),
-      Math.round(counted.reduce((sum, { space, part }) => sum + part * (space?.[key] ?? 0), 0)),
+      group.reduce((sum, { mounted }) => sum + (mounted?.[key] ?? 0), 0),
+      Math.round(withoutQuota.reduce((sum, { space, part }) => sum + part * (space?.[key] ?? 0), 0)),
     );
-  return { sizeBytes: total('sizeBytes'), usedBytes: total('usedBytes'), freeBytes: total('freeBytes') };
+  const [sizeBytes, freeBytes] = [total('sizeBytes'), total('freeBytes')];
+  return { sizeBytes, usedBytes: sizeBytes - freeBytes, freeBytes };
+}
+
+/** Volumes are in one group if they share a filesystem, directly or through other volumes. */
+function groupByFilesystems(volumes: readonly ClusterVolume[]): ClusterVolume[][] {
+  const mergedInto = new Map<ClusterVolume, ClusterVolume>();
+  const leaderOf = (volume: ClusterVolume): ClusterVolume => {
+    const next = mergedInto.get(volume);
+    return next === undefined ? volume : leaderOf(next);
+  };
+  const firstUsers = new Map<string, ClusterVolume>();
+  for (const volume of volumes) {
+    for (const filesystem of volume.subvolumes.flatMap((subvolume) => dataFilesystemsOf(subvolume))) {
+      const first = firstUsers.get(filesystem) ?? volume;
+      firstUsers.set(filesystem, first);
+      if (leaderOf(first) !== leaderOf(volume)) mergedInto.set(leaderOf(volume), leaderOf(first));
+    }
+  }
+  return [...Map.groupBy(volumes, leaderOf).values()];
 }

@@ -1,6 +1,8 @@
 // The total space of volumes on the same three disks, each with 100 GiB of which 20 are free.
+
 import { expect, test } from 'vitest';
 import { countedParts, totalSpace } from '../../../../coordinator/core/cluster/counted-space.ts';
+import { subvolumeKey } from '../../../../coordinator/core/cluster/subvolume-key.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { alikeServers, buildState, GiB, morning, type VolumeSpec } from '../../../support/cluster-builder.ts';
 
@@ -11,22 +13,38 @@ const limited = (gibibytes: number) => ({
 const grown = ['b1', 'b2'].flatMap((disk) => [1, 2, 3].map((server) => `gluster${server}:${disk}/v1`));
 const dispersed = { kind: 'disperse', redundancy: 1 } as const;
 
-test.each<[string, Partial<VolumeSpec>[], number[]]>([
-  ['equal volumes', [{}, {}], [100, 20]],
-  ['small quotas', [limited(5), limited(5)], [10, 8]],
-  ['quotas that exceed the disks', [limited(70), limited(70)], [100, 20]],
-  ['one that has grown onto empty disks', [{}, { bricks: grown }], [200, 120]],
-  ['one quota', [limited(5), {}], [100, 20]],
-  ['a dispersed volume first', [dispersed, {}], [200, 40]],
-  ['a dispersed volume last', [{}, dispersed], [200, 40]],
-])('%s', (_, specs, expected) => {
+function stateWith(specs: Partial<VolumeSpec>[]) {
   const servers = alikeServers(3, { b1: { freePercent: 20 }, b2: { freePercent: 100 } });
   const volumes = specs.map((spec, at) => {
     const bricks = Object.keys(servers).map((server) => `${server}:b1/v${at}`);
     return [`v${at}`, { kind: 'replicate', members: 3, bricks, ...spec }] as const;
   });
-  const state = buildState({ servers, volumes: Object.fromEntries(volumes) });
+  return buildState({ servers, volumes: Object.fromEntries(volumes) });
+}
+
+test.each<[string, Partial<VolumeSpec>[], number[]]>([
+  ['equal volumes', [{}, {}], [100, 20]],
+  ['small quotas', [limited(5), limited(5)], [10, 8]],
+  ['quotas that exceed the disks', [limited(70), limited(70)], [100, 20]],
+  ['one that has grown onto empty disks', [{}, { bricks: grown }], [200, 120]],
+  ['a quota on other disks', [{}, {}, { ...limited(5), bricks: grown.slice(3) }], [105, 24]],
+  ['quotas that exceed the free space', [limited(15), limited(15)], [30, 20]],
+  ['one quota', [limited(5), {}], [100, 20]],
+  ['a dispersed volume first', [dispersed, {}], [200, 40]],
+  ['a dispersed volume last', [{}, dispersed], [200, 40]],
+])('%s', (_, specs, expected) => {
+  const state = stateWith(specs);
   const cluster = viewCluster(state, morning);
-  const { sizeBytes, freeBytes } = totalSpace(cluster.volumes, countedParts(state, cluster))!;
+  const { sizeBytes, usedBytes, freeBytes } = totalSpace(cluster.volumes, countedParts(state, cluster))!;
   expect([sizeBytes / GiB, freeBytes / GiB]).toEqual(expected);
+  expect(usedBytes + freeBytes).toBe(sizeBytes);
+});
+
+test('a new volume of another type does not replace the history of the disks', () => {
+  const state = stateWith([{}, dispersed]);
+  const cluster = viewCluster(state, morning);
+  const { volume, subvolumes } = cluster.volumes[0]!;
+  const hours = [{ at: morning, usedBytes: 80 * GiB, sizeBytes: 100 * GiB }];
+  const histories = new Map([[subvolumeKey(volume.id, subvolumes[0]!), { hours, recent: [] }]]);
+  expect(countedParts({ ...state, histories }, cluster).get(subvolumes[0]!)).toBe(1);
 });
