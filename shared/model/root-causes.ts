@@ -13,7 +13,7 @@ export function causesAmong<T extends ListedFinding>(findings: readonly T[]): T[
 const mostPerCode = 8;
 
 /** Returns the first few `findings` of each code, in their order. Hundreds of one code must not push the others off a short list. */
-export function fewOfEachCode<T extends ListedFinding>(findings: readonly T[]): T[] {
+export function fewOfEachCode<T extends { readonly code: string }>(findings: readonly T[]): T[] {
   const byCode = Map.groupBy(findings, ({ code }) => code);
   const few = new Set([...byCode.values()].flatMap((same) => same.slice(0, mostPerCode)));
   return findings.filter((finding) => few.has(finding));

@@ -1,10 +1,12 @@
 // Selects the news for one notification target: the events that it wants, the most severe first, up to a readable number.
+
 import {
   mostNews,
   type News,
   type NewsEvent,
   type Notification,
 } from '../../../shared/model/notification.ts';
+import { fewOfEachCode } from '../../../shared/model/root-causes.ts';
 import { type Severity, severities } from '../../../shared/model/severity.ts';
 
 export interface Wanted {
@@ -33,6 +35,10 @@ export function chooseNews(
     )
     .sort((a, b) => gravityOf(b) - gravityOf(a));
   if (chosen.length === 0) return null;
+  if (chosen.length > mostNews) {
+    const few = new Set(fewOfEachCode(chosen));
+    chosen.sort((a, b) => gravityOf(b) - gravityOf(a) || Number(few.has(b)) - Number(few.has(a)));
+  }
   return { news: chosen.slice(0, mostNews), more: Math.max(0, chosen.length - mostNews) };
 }
 

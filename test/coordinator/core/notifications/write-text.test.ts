@@ -95,3 +95,9 @@ test('many news of one kind give a short text that still shows the others', () =
     'There are 35 more: mortar findings shows all of them.',
   ]);
 });
+
+test('many news of one kind do not displace another of the same severity', () => {
+  const many = Array.from({ length: 100 }, (_, at) => ({ ...low, subject: `vol${at}` }));
+  const failed = { ...low, event: 'plan-failed', code: 'grow' } as const;
+  expect(chooseNews([...many, failed], { events: newsEvents, severity: 'warning' })?.news).toContain(failed);
+});
