@@ -35,7 +35,13 @@ function withConsequences(listed: readonly ListedFinding[]): ListedFinding[] {
   const followers = new Map<string, ListedFinding[]>();
   const heeded = listed.map((finding) => {
     const causes = (finding.causedBy ?? []).flatMap((cause) => byId.get(findingId(cause)) ?? []);
-    const follower = { ...finding, mutedUntil: finding.mutedUntil ?? mutedWith(finding, causes) };
+    // One heal-daemon-down stands for all volumes of a server, but each volume is muted on its own.
+    const muting = causes.map((cause) =>
+      cause.code === 'heal-daemon-down'
+        ? (byId.get(findingId({ ...cause, subject: finding.subject })) ?? cause)
+        : cause,
+    );
+    const follower = { ...finding, mutedUntil: finding.mutedUntil ?? mutedWith(finding, muting) };
     for (const cause of finding.mutedUntil === null ? causes : []) {
       const id = findingId(cause);
       if (!followers.has(id)) followers.set(id, []);
@@ -55,12 +61,10 @@ function withConsequences(listed: readonly ListedFinding[]): ListedFinding[] {
 }
 
 /** A finding that a maintenance does not explain still counts, even if its cause is expected. */
-function mutedWith({ severity, subject }: ListedFinding, causes: readonly ListedFinding[]): number | null {
+function mutedWith({ severity }: ListedFinding, causes: readonly ListedFinding[]): number | null {
   const ends = causes.flatMap((cause) =>
     cause.mutedUntil !== null &&
     cause.expected === undefined &&
-    // This cause only stands for the others because its volume is the first by name.
-    (cause.code !== 'heal-daemon-down' || cause.subject === subject) &&
     severities.indexOf(severity) <= severities.indexOf(cause.severity)
       ? [cause.mutedUntil]
       : [],

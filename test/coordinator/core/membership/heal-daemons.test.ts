@@ -1,8 +1,10 @@
 // One process heals all volumes of a server.
+
 import { expect, test } from 'vitest';
 import { bricksOf } from '../../../../coordinator/core/cluster/cluster.ts';
-import { followFindings } from '../../../../coordinator/core/health/follow-findings.ts';
+import { findingId, followFindings } from '../../../../coordinator/core/health/follow-findings.ts';
 import { listFindings } from '../../../../coordinator/core/health/list-findings.ts';
+import { makeFinding } from '../../../../coordinator/core/health/make-finding.ts';
 import { whyNotHealed } from '../../../../coordinator/core/membership/heal-daemons.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
@@ -41,10 +43,18 @@ test('a replacement that waits for it names the other volumes too', () => {
   expect(whyNotHealed(music.volume, bricksOf(music))).toContain('To start it: for v in music films; do');
 });
 
-test('a mute for the first volume does not hide the others', () => {
-  const mute = { code: 'heal-daemon-down', subject: 'films', until: morning + 1 } as Mute;
-  const { findings } = reconcile(state, morning);
+test.each([
+  ['films', ['heal-daemon-down music', 'heals-waiting music']],
+  ['music', ['heal-daemon-down films', 'heals-waiting films']],
+  [null, []],
+])('a mute with the subject %s covers its own volumes and their heals', (subject, open) => {
+  const mute = { code: 'heal-daemon-down', subject, until: morning + 1 } as Mute;
+  const causedBy = [{ code: 'heal-daemon-down' as const, subject: 'films' }];
+  const findings = [
+    ...reconcile(state, morning).findings.filter(({ code }) => code === mute.code),
+    ...['films', 'music'].map((name) => ({ ...makeFinding('heals-waiting', name, 'heals wait'), causedBy })),
+  ];
   const known = followFindings(followFindings(new Map(), findings, morning - hourMs), findings, morning);
-  const listed = listFindings(findings, known, [mute], morning).filter(({ code }) => code === mute.code);
-  expect(listed.map(({ mutedUntil }) => mutedUntil)).toEqual([mute.until, null]);
+  const listed = listFindings(findings, known, [mute], morning);
+  expect(listed.filter(({ mutedUntil }) => mutedUntil === null).map(findingId)).toEqual(open);
 });
