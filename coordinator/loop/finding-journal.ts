@@ -19,6 +19,8 @@ import type { Snapshot } from './coordination.ts';
 /** Earlier than notifications report it: the newest entries should not look like current problems for long. */
 const goneMs = minuteMs;
 
+type Place = Pick<JournalEntry, 'server' | 'volume'>;
+
 /** Returns the function that records what has changed since its last call. */
 export function createFindingJournal({
   store,
@@ -32,6 +34,8 @@ export function createFindingJournal({
 }): () => void {
   const startedAt = clock.now();
   let told: ToldMatters = new Map();
+  /** Where each subject was when its finding began. A finding often ends because its brick or server is gone. */
+  const places = new Map<string, Place>();
   return () => {
     const snapshot = look();
     if (snapshot === null) return;
@@ -41,25 +45,35 @@ export function createFindingJournal({
     );
     const telling = newNotifications(told, concludedIn({ ...snapshot, findings }), clock.now(), goneMs);
     told = telling.told;
+    if (telling.news.length === 0) return;
+    for (const { event, subject } of telling.news)
+      if (event === 'finding') places.set(subject, placeOf(subject, snapshot));
     // The previous coordinator has recorded the findings that had lasted by then.
     const isNew = ({ code, at }: News) => !hasLasted(code as FindingCode, startedAt - at);
     const journal = telling.news
       .filter((news) => news.event === 'finding-over' || (news.event === 'finding' && isNew(news)))
       .filter(({ severity, isImplied }) => severity !== 'info' && isImplied !== true)
-      .map((news) => entryOf(news, snapshot, clock.now()));
+      .map((news) => ({ ...entryOf(news, clock.now()), ...places.get(news.subject) }));
+    const open = new Set([...told.values()].map(({ news }) => news.subject));
+    for (const subject of places.keys()) if (!open.has(subject)) places.delete(subject);
     if (journal.length > 0) store.save({ journal });
   };
 }
 
-function entryOf({ event, subject, sentence, at }: News, { cluster }: Snapshot, now: number): JournalEntry {
+function placeOf(subject: string, { cluster }: Snapshot): Place {
   const name = serverIn(subject);
   const isServer = cluster.servers.some((server) => server.name === name);
   const affected = brickBySpec(cluster, subject)?.volume ?? volumeByName(cluster, name);
   return {
-    at: now,
-    plan: null,
     ...(isServer && { server: name as ServerName }),
     ...(affected && { volume: affected.volume.name }),
+  };
+}
+
+function entryOf({ event, sentence, at }: News, now: number): JournalEntry {
+  return {
+    at: now,
+    plan: null,
     ...(event === 'finding'
       ? { event: 'finding-began', message: `new finding: ${sentence}` }
       : { event: 'finding-ended', message: `${sentence} (ended at ${atTime(at)})` }),

@@ -19,7 +19,7 @@ const down = makeFinding('brick-down', 'gluster1:/bricks/b1/vol1-1', 'a brick is
 test('new findings and their ends are recorded once, with the server or volume', async () => {
   const clock = createManualClock();
   const entries: JournalEntry[] = [];
-  const state = buildState(cluster(50));
+  let state = buildState(cluster(50));
   let findings: Finding[] = [full];
   let known: KnownFindings = new Map([
     ['volume-full vol1', { ...full, since: clock.now() - 1, goneAt: null }],
@@ -48,12 +48,15 @@ test('new findings and their ends are recorded once, with the server or volume',
   expect(entries).toMatchObject([
     { event: 'finding-began', server: 'gluster1', volume: 'vol1', message: 'new finding: a brick is down' },
   ]);
+  // The brick and its server leave the cluster.
+  state = buildState({ servers: {}, volumes: {} });
   // Its end is recorded within two minutes, so that the newest entries do not look like current problems.
   await during(2, [full]);
   expect(entries.slice(1)).toMatchObject([
     {
       event: 'finding-ended',
       server: 'gluster1',
+      volume: 'vol1',
       message: expect.stringMatching(/^resolved: a brick is down \(ended at /),
     },
   ]);
