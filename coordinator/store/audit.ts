@@ -57,11 +57,10 @@ export function auditIn(database: Database) {
     `INSERT INTO audit (at, who, role, address, operation, method, path, status, problem, changes)
      VALUES (@at, @who, @role, @address, @operation, @method, @path, @status, @problem, @changes)`,
   );
-  // The lower() of SQLite converts only ASCII.
   database.function('folded', { deterministic: true }, (text: string) => text.trim().toLowerCase());
   const search = searchOf<AuditRow>(database, 'audit', '*', {
-    who: 'instr(folded(who), folded(@who))',
-    path: 'instr(folded(path), folded(@path))',
+    who: containing('who'),
+    path: containing('path'),
   });
   const append = database.transaction((entry: AuditEntry) => {
     const { lastInsertRowid } = insert.run({
@@ -86,6 +85,12 @@ export function auditIn(database: Database) {
       };
     },
   };
+}
+
+/** The lower() of SQLite converts only ASCII, but is several times as fast as a call of JavaScript. */
+function containing(column: 'who' | 'path'): string {
+  const isAscii = `octet_length(${column}) = length(${column})`;
+  return `instr(iif(${isAscii}, lower(${column}), folded(${column})), folded(@${column}))`;
 }
 
 function shorten(text: string): string {

@@ -17,7 +17,8 @@ export function searchOf<Row extends { readonly sequence: number }>(
   columns: string,
   filters: Readonly<Record<string, string>>,
 ) {
-  const conditions = new Map(Object.entries({ ...filters, since: 'at >= @since', until: 'at < @until' }));
+  // The cheapest conditions come first.
+  const conditions = Object.entries({ since: 'at >= @since', until: 'at < @until', ...filters });
   // Two index lookups. A single query with both MIN and MAX would scan the whole table.
   const ends = database.prepare(
     `SELECT (SELECT min(sequence) FROM ${table}) AS first, (SELECT max(sequence) FROM ${table}) AS last`,
@@ -32,9 +33,7 @@ export function searchOf<Row extends { readonly sequence: number }>(
     const to = isUp ? from + mostLookedAt : from - mostLookedAt;
     const range = isUp ? 'sequence > @from AND sequence <= @to' : 'sequence < @from AND sequence >= @to';
     // Only the given filters, so SQLite can use the matching index.
-    const wanted = Object.entries(query).flatMap(([key, value]) =>
-      value === undefined ? [] : (conditions.get(key) ?? []),
-    );
+    const wanted = conditions.flatMap(([key, sql]) => (Reflect.get(query, key) === undefined ? [] : sql));
     const found = database
       .prepare<[object], Row>(
         `SELECT ${columns} FROM ${table} WHERE ${[range, ...wanted].join(' AND ')}

@@ -6,7 +6,7 @@ import { PlanId, ServerName, VolumeName } from '../../../shared/model/names.ts';
 import { OneOf, Strict } from '../../../shared/model/schema.ts';
 import type { Coordination } from '../../loop/coordination.ts';
 import type { JournalEvent, JournalQuery } from '../../store/store.ts';
-import { foundBy } from '../known-names.ts';
+import { foundBy, isStrict } from '../known-names.ts';
 import { readLog } from '../read-log.ts';
 import { type Api, routesOf } from '../typed-instance.ts';
 import { JournalView, viewJournal } from '../views/journal-view.ts';
@@ -60,13 +60,12 @@ export function addJournalRoutes(api: Api, coordination: Coordination): void {
       const read = (query: JournalQuery) =>
         readLog((position) => coordination.journal({ ...query, ...position }), query);
       const found = await read({ ...filter, ...page, ...(brief && { without: details }) });
-      if (cursor === undefined && found.items.length === 0) {
+      if (cursor === undefined && found.items.length === 0 && isStrict(request)) {
         // A server, volume or plan that is gone has entries, perhaps of another time or kind.
         const { event: _event, since: _since, until: _until, ...names } = filter;
         const anyOfThem = await read({ ...names, limit: 1, from: null });
         const isStored = names.plan !== undefined && coordination.storedPlan(names.plan) !== null;
         const query = { ...names, plan: isStored ? undefined : names.plan };
-
         foundBy({ headers: request.headers, query }, coordination.snapshot(), anyOfThem.items);
       }
       return viewJournal(found);
