@@ -1,7 +1,7 @@
 // Formats a failed run for developers: the violated law, the world, the last events, and the command to repeat it.
 import type { Run } from './simulation.ts';
 
-export function describeFailure({ seed, scenario, failure, simulatedMs }: Run): string {
+export function describeFailure({ seed, focus, scenario, failure, simulatedMs }: Run): string {
   if (failure === null) return `seed ${seed} keeps all laws`;
   const { law, name, sentence, happening, lines } = failure;
   const servers = scenario.servers.map(({ name: server, zone }) =>
@@ -20,6 +20,6 @@ export function describeFailure({ seed, scenario, failure, simulatedMs }: Run): 
     `  troubles: ${scenario.faults.join(', ') || 'none'}`,
     `  the last ${lines.length} events:`,
     ...lines.map((line) => `    ${line}`),
-    `  to see all of it: npm run simulate -- --seed ${seed} --trace`,
+    `  to see all of it: npm run simulate -- --seed ${seed} --trace${focus === undefined ? '' : ` --focus ${focus}`}`,
   ].join('\n');
 }

@@ -1,7 +1,9 @@
 // npm run simulate: runs many seeds (--seeds N, --from N), or one seed with a log of all events (--seed N --trace).
+
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { describeFailure } from './describe-failure.ts';
+import { type FocusName, focusNames } from './focuses.ts';
 import { loadSimulation } from './plant-mutation.ts';
 import { runSeeds } from './run-seeds.ts';
 import type { Run } from './simulation.ts';
@@ -13,6 +15,7 @@ const usage = `npm run simulate -- [OPTIONS]
   --seed N        one seed alone
   --trace         with --seed: everything that happens, as it happens
   --mutation X    with a bug planted, by its name in test/simulation/mutations.ts
+  --focus X       only scenarios of one kind, by its name in test/simulation/focuses.ts
   --keep-going    all seeds, whatever the first failure
   --renew-seeds   look for a seed for each bug of mutations.ts that its own one does not find any more`;
 
@@ -23,6 +26,7 @@ const { values } = parseArgs({
     workers: { type: 'string', default: `${availableParallelism()}` },
     seed: { type: 'string' },
     trace: { type: 'boolean', default: false },
+    focus: { type: 'string' },
     mutation: { type: 'string' },
     'keep-going': { type: 'boolean', default: false },
     'renew-seeds': { type: 'boolean', default: false },
@@ -52,7 +56,7 @@ async function runOne(seed: number): Promise<void> {
   const { runSimulation } = await loadSimulation(values.mutation);
   const beganAt = performance.now();
   const cpuBefore = process.cpuUsage();
-  const run = await runSimulation(seed, values.trace ? say : null);
+  const run = await runSimulation(seed, { focus: chosenFocus(), onLine: values.trace ? say : null });
   const cpu = process.cpuUsage(cpuBefore);
   say(describeFailure(run));
   say(
@@ -83,6 +87,7 @@ async function runMany(): Promise<void> {
     count,
     workers: wholeNumber('workers', values.workers),
     mutation: values.mutation ?? null,
+    focus: chosenFocus(),
     onRun,
   });
   const seconds = (performance.now() - beganAt) / 1000;
@@ -96,5 +101,12 @@ function wholeNumber(name: string, text: string): number {
   const number = Number(text);
   if (Number.isSafeInteger(number) && number > 0) return number;
   say(`--${name} must be a whole number above 0, and is "${text}"\n\n${usage}`);
+  process.exit(2);
+}
+
+function chosenFocus(): FocusName | undefined {
+  const focus = focusNames.find((name) => name === values.focus);
+  if (focus === values.focus) return focus;
+  say(`--focus must be one of ${focusNames.join(', ')}, and is "${values.focus}"`);
   process.exit(2);
 }

@@ -1,6 +1,5 @@
 // Bugs for mutation tests: each changes one place in a function of Mortar to a plausible mistake. The simulation must find all of them.
 
-import { hasClockJumpsInPlans } from './likely-scenarios.ts';
 import type { Mutation } from './plant-mutation.ts';
 
 export const mutations: readonly Mutation[] = [
@@ -10,7 +9,7 @@ export const mutations: readonly Mutation[] = [
     find: "Number(sql.getMeta.get('epoch')?.value ?? 0) + 1",
     replace: "Number(sql.getMeta.get('epoch')?.value ?? 0)",
     laws: ['1'],
-    foundBy: 8,
+    foundBy: { seed: 8 },
   },
   {
     name: 'a second plan may run',
@@ -18,7 +17,7 @@ export const mutations: readonly Mutation[] = [
     find: 'if (running.length === 0) return null;',
     replace: 'if (running.length >= 0) return null;',
     laws: ['2'],
-    foundBy: 318,
+    foundBy: { seed: 1, focus: 'operators' },
   },
   {
     name: 'an order is given again before its time has passed',
@@ -26,7 +25,7 @@ export const mutations: readonly Mutation[] = [
     find: '.map((progress) => latestPossibleEnd(progressNow(progress, state, now).deadline ?? 0));',
     replace: '.map(({ orderedAt }) => (orderedAt ?? 0) + 10_000);',
     laws: ['2', '12'],
-    foundBy: 52,
+    foundBy: { seed: 1, focus: 'changes-by-hand' },
   },
   {
     name: 'a change is acknowledged before it is saved',
@@ -34,7 +33,7 @@ export const mutations: readonly Mutation[] = [
     find: 'store.save(change);',
     replace: 'if (change.plans === undefined) store.save(change);',
     laws: ['5', '9'],
-    foundBy: 21,
+    foundBy: { seed: 1, focus: 'approvals' },
   },
   {
     name: 'a pause holds nothing',
@@ -42,7 +41,7 @@ export const mutations: readonly Mutation[] = [
     find: "if (record.status === 'paused') return record.message ?? 'paused';",
     replace: '',
     laws: ['9'],
-    foundBy: 70,
+    foundBy: { seed: 1, focus: 'operators' },
   },
   {
     name: 'a freeze keeps no plan from starting',
@@ -50,7 +49,7 @@ export const mutations: readonly Mutation[] = [
     find: 'intent?.isFrozen === true ? describeFreeze(intent) : null',
     replace: 'intent?.isFrozen === null ? describeFreeze(intent) : null',
     laws: ['9'],
-    foundBy: 389,
+    foundBy: { seed: 1, focus: 'operators' },
   },
   {
     name: 'the growths of a day are not counted',
@@ -58,7 +57,7 @@ export const mutations: readonly Mutation[] = [
     find: 'if (most === null || starts.length < most) return null;',
     replace: 'if (most === null || starts.length < 1000) return null;',
     laws: ['limits'],
-    foundBy: 83,
+    foundBy: { seed: 1, focus: 'daily-limit' },
   },
   {
     name: 'a policy is acknowledged before it is saved',
@@ -66,7 +65,7 @@ export const mutations: readonly Mutation[] = [
     find: 'store.save(change);',
     replace: 'if (change.policies === undefined) store.save(change);',
     laws: ['9'],
-    foundBy: 1,
+    foundBy: { seed: 1 },
   },
   {
     name: 'every order is the first step',
@@ -74,7 +73,7 @@ export const mutations: readonly Mutation[] = [
     find: '    step,\n    ...(ticket',
     replace: '    step: record.plan.steps[0] ?? step,\n    ...(ticket',
     laws: ['5'],
-    foundBy: 16,
+    foundBy: { seed: 1, focus: 'growth' },
   },
   {
     name: 'the approval of a plan is not recorded',
@@ -82,7 +81,7 @@ export const mutations: readonly Mutation[] = [
     find: 'approvedBy: who',
     replace: 'approvedBy: null',
     laws: ['5'],
-    foundBy: 16,
+    foundBy: { seed: 1, focus: 'approvals' },
   },
   {
     name: 'a rebalance is done when it has begun',
@@ -90,7 +89,7 @@ export const mutations: readonly Mutation[] = [
     find: "outcomeDone: 'starts'",
     replace: "outcomeDone: 'finishes'",
     laws: ['7'],
-    foundBy: 24,
+    foundBy: { seed: 1, focus: 'approvals' },
   },
   {
     name: 'an add-brick without effect is done',
@@ -98,7 +97,7 @@ export const mutations: readonly Mutation[] = [
     find: 'observeBeforeAdding(step, volume, cluster),',
     replace: "({ kind: 'shown', note: null }),",
     laws: ['7'],
-    foundBy: 300,
+    foundBy: { seed: 1, focus: 'no-layout' },
   },
   {
     name: 'a line in fstab keeps no disk from being formatted',
@@ -106,7 +105,7 @@ export const mutations: readonly Mutation[] = [
     find: 'if (line === undefined) return null;',
     replace: 'return null;',
     laws: ['4'],
-    foundBy: 37,
+    foundBy: { seed: 1, focus: 'growth' },
   },
   {
     name: 'what looked blank is formatted by force',
@@ -114,7 +113,7 @@ export const mutations: readonly Mutation[] = [
     find: 'makeFilesystem(path, uuid, [], disks)',
     replace: "makeFilesystem(path, uuid, ['-f'], disks)",
     laws: ['4'],
-    foundBy: 663,
+    foundBy: { seed: 1, focus: 'used-disks' },
   },
   {
     name: 'zones are not known',
@@ -122,7 +121,7 @@ export const mutations: readonly Mutation[] = [
     find: 'zone: (declared && zonesOf(declared).get(name)) ?? report.zone ?? null,',
     replace: 'zone: null,',
     laws: ['3'],
-    foundBy: 49,
+    foundBy: { seed: 1, focus: 'zones' },
   },
   {
     name: 'a removal is committed though the bricks are there',
@@ -130,7 +129,7 @@ export const mutations: readonly Mutation[] = [
     find: 'if (still.length === reports.length) return observeAbsent(volume, step.brickCountBefore);',
     replace: "if (still.length === reports.length) return { kind: 'shown', note: null };",
     laws: ['7'],
-    foundBy: 221,
+    foundBy: { seed: 1, focus: 'rearranging' },
   },
   {
     name: 'a heal is done when it was asked for',
@@ -138,7 +137,7 @@ export const mutations: readonly Mutation[] = [
     find: "outcomeDone: 'starts'",
     replace: "outcomeDone: 'finishes'",
     laws: ['7', '10'],
-    foundBy: 278,
+    foundBy: { seed: 1, focus: 'replacements' },
   },
   {
     name: 'the window holds only what starts automatically',
@@ -146,7 +145,7 @@ export const mutations: readonly Mutation[] = [
     find: "return waitForWindow(seen) ?? { kind: 'order' };",
     replace: "return { kind: 'order' };",
     laws: ['window'],
-    foundBy: 148,
+    foundBy: { seed: 1, focus: 'closed-window' },
   },
   {
     name: 'a growth starts automatically whatever the window says',
@@ -154,7 +153,7 @@ export const mutations: readonly Mutation[] = [
     find: 'const endsAt = window === null ? null : nextOpening(window, now);',
     replace: 'const endsAt = null as number | null;',
     laws: ['window'],
-    foundBy: 1,
+    foundBy: { seed: 1, focus: 'closed-window' },
   },
   {
     name: 'a window that has opened stays open until midnight',
@@ -162,7 +161,7 @@ export const mutations: readonly Mutation[] = [
     find: 'if (now < start + opensAt + lengthMs) return null;',
     replace: 'if (now < start + dayMs) return null;',
     laws: ['window'],
-    foundBy: 26,
+    foundBy: { seed: 1, focus: 'closed-window' },
   },
   {
     name: 'a throttle that was not set counts as set',
@@ -170,7 +169,7 @@ export const mutations: readonly Mutation[] = [
     find: "options['cluster.rebal-throttle'] === step.throttle",
     replace: "options['cluster.rebal-throttle'] !== null",
     laws: ['throttle', '7'],
-    foundBy: 38,
+    foundBy: { seed: 1, focus: 'approvals' },
   },
   {
     name: 'a throttle is set by the policy as it was',
@@ -178,7 +177,7 @@ export const mutations: readonly Mutation[] = [
     find: 'if (planned === throttle) return [];',
     replace: 'return [];',
     laws: ['throttle'],
-    foundBy: 440,
+    foundBy: { seed: 1, focus: 'approvals' },
   },
   {
     name: 'after a restore a coordinator stays below an epoch that a server has obeyed',
@@ -187,7 +186,7 @@ export const mutations: readonly Mutation[] = [
     replace: 'return epoch > own.epoch + 1000 && epoch > 0 &&',
     // Agents also ignore the roster of a lower epoch, so the cluster does not come to rest.
     laws: ['1', '8'],
-    foundBy: 62734,
+    foundBy: { seed: 1, focus: 'restores' },
   },
   {
     name: 'a server is out of the pool even if others list it as a peer',
@@ -195,7 +194,7 @@ export const mutations: readonly Mutation[] = [
     find: 'if (knowing.length === 0) return',
     replace: 'if (knowing.length >= 0) return',
     laws: ['7'],
-    foundBy: 318,
+    foundBy: { seed: 1, focus: 'rearranging' },
   },
   {
     name: 'what Gluster keeps back counts as free',
@@ -203,7 +202,7 @@ export const mutations: readonly Mutation[] = [
     find: 'freeBytes: share(Math.min(freeBytes, unusedBytes - reservedBytes)),',
     replace: 'freeBytes: share(freeBytes),',
     laws: ['13'],
-    foundBy: 3,
+    foundBy: { seed: 3 },
   },
   {
     name: 'what was read is written back over what others have set',
@@ -211,7 +210,7 @@ export const mutations: readonly Mutation[] = [
     find: 'if (!versions.includes(versionOf(value)))',
     replace: 'if (versions.length === 0)',
     laws: ['9'],
-    foundBy: 2,
+    foundBy: { seed: 2 },
   },
   {
     name: 'a cancelled plan ends although its order is out',
@@ -219,7 +218,7 @@ export const mutations: readonly Mutation[] = [
     find: 'if (steps.length > 0 || mayRunUntil(state, record.steps, now) !== null) {',
     replace: 'if (steps.length > 0) {',
     laws: ['12'],
-    foundBy: 144,
+    foundBy: { seed: 1, focus: 'operators' },
   },
   {
     name: 'a plan that fails ends although its order is out',
@@ -228,7 +227,7 @@ export const mutations: readonly Mutation[] = [
     replace:
       "if (steps.length === 0) {\n    return { record: { ...record, status: 'failed', message: sentence, endedAt: now }, orders: [], wakeAt: null };",
     laws: ['2', '12'],
-    foundBy: 1196,
+    foundBy: { seed: 1, focus: 'changes-by-hand' },
   },
   {
     name: 'orders go by the clocks of their servers',
@@ -236,16 +235,15 @@ export const mutations: readonly Mutation[] = [
     find: 'deadline: Math.max(0, Math.round(deadline - (server === null ? 0 : lateBy(server)))),\n    step,\n    ...(ticket === undefined ? {} : { ticket }),',
     replace: 'deadline,\n    step,',
     laws: ['clocks'],
-    foundBy: 91,
+    foundBy: { seed: 1, focus: 'clocks' },
   },
   {
     name: 'a plan waits for a time that lies a month ahead',
     file: 'coordinator/core/execution/latest-possible-end.ts',
     find: 'return at < steadySince || at > now + mostAheadMs ? steadySince : at;',
-    replace: 'return at;',
+    replace: 'return at < steadySince ? steadySince : at;',
     laws: ['7', '8'],
-    foundBy: 274893,
-    isLikelyIn: hasClockJumpsInPlans,
+    foundBy: { seed: 1, focus: 'clocks' },
   },
   {
     name: 'a plan takes its order for over when the clock has jumped',
@@ -253,8 +251,7 @@ export const mutations: readonly Mutation[] = [
     find: 'return at < steadySince || at > now + mostAheadMs ? steadySince : at;',
     replace: 'return at > now + mostAheadMs ? steadySince : at;',
     laws: ['2', '12'],
-    foundBy: 308585,
-    isLikelyIn: hasClockJumpsInPlans,
+    foundBy: { seed: 1, focus: 'clocks' },
   },
   {
     name: 'the gate of the names is open where their resolution is unknown',
@@ -262,7 +259,7 @@ export const mutations: readonly Mutation[] = [
     find: "'names-agree': ['gluster', 'names'],",
     replace: "'names-agree': ['gluster'],",
     laws: ['6'],
-    foundBy: 80,
+    foundBy: { seed: 1, focus: 'unknown-network' },
   },
   {
     name: 'the gate of the ports is open where reachability is unknown',
@@ -270,7 +267,7 @@ export const mutations: readonly Mutation[] = [
     find: "'ports-reachable': ['gluster', 'reach'],",
     replace: "'ports-reachable': ['gluster'],",
     laws: ['6'],
-    foundBy: 78,
+    foundBy: { seed: 1, focus: 'unknown-network' },
   },
   {
     name: 'a server is said to be off the bus although the bus was not told',
@@ -278,7 +275,7 @@ export const mutations: readonly Mutation[] = [
     find: '      return why;\n',
     replace: '      return null;\n',
     laws: ['retired'],
-    foundBy: 5,
+    foundBy: { seed: 5 },
   },
   {
     name: 'what took longer than it may is looked at again at once',
@@ -286,7 +283,7 @@ export const mutations: readonly Mutation[] = [
     find: 'pauseMs = restMs;',
     replace: 'pauseMs = 0;',
     laws: ['load'],
-    foundBy: 103,
+    foundBy: { seed: 1, focus: 'unknown-network' },
   },
   {
     name: 'histories are kept of what is gone',
@@ -294,6 +291,6 @@ export const mutations: readonly Mutation[] = [
     find: 'goneSubvolumes(cluster, next.keys(), state.shares).slice(0, mostForgotten)',
     replace: 'goneSubvolumes(cluster, []).slice(0, mostForgotten)',
     laws: ['gone'],
-    foundBy: 407,
+    foundBy: { seed: 1, focus: 'short-lived-volumes' },
   },
 ];

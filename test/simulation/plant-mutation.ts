@@ -3,8 +3,8 @@
 import { registerHooks } from 'node:module';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import type { FocusName } from './focuses.ts';
 import { mutations } from './mutations.ts';
-import type { Scenario } from './scenario.ts';
 
 export interface Mutation {
   readonly name: string;
@@ -14,10 +14,8 @@ export interface Mutation {
   readonly replace: string;
   /** The laws that the bug violates; a failure must name one of them. */
   readonly laws: readonly string[];
-  /** A seed that finds the bug. For a new bug, or after a change of Mortar, renew-seeds.ts replaces one that does not. */
-  readonly foundBy: number;
-  /** For a bug that few runs find: a search skips the seeds of other scenarios. */
-  readonly isLikelyIn?: (scenario: Scenario) => boolean;
+  /** A run that finds the bug. A change of Mortar changes every run, so a rare bug needs a focus in which other seeds find it too. */
+  readonly foundBy: { readonly seed: number; readonly focus?: FocusName };
 }
 
 const root = join(import.meta.dirname, '../..');

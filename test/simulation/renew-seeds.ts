@@ -15,19 +15,17 @@ export async function renewSeeds(
   say: (line: string) => void,
 ): Promise<string[]> {
   const lost: string[] = [];
-  for (const { name, laws, foundBy } of mutations) {
-    const known = await findPlanted(name, { from: foundBy, count: 1, workers: 1 });
-    if (known !== null && laws.includes(known.failure.law)) continue;
+  for (const { name, foundBy } of mutations) {
+    const known = await findPlanted(name, { from: foundBy.seed, count: 1, workers: 1 });
+    if (known !== null) continue;
     const found = await findPlanted(name, { from, count, workers });
-    if (found === null || !laws.includes(found.failure.law)) {
+    if (found === null) {
       lost.push(name);
-      say(
-        `${name}: ${found === null ? `not in ${count} seeds` : `seed ${found.seed} breaks law ${found.failure.law}`}`,
-      );
+      say(`${name}: not in ${count} seeds`);
       continue;
     }
-    await writeFile(file, withSeed(await readFile(file, 'utf8'), name, found.seed));
-    say(`${name}: seed ${found.seed}`);
+    await writeFile(file, withSeed(await readFile(file, 'utf8'), name, found));
+    say(`${name}: seed ${found}`);
   }
   return lost;
 }

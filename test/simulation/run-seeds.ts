@@ -1,6 +1,8 @@
 // Runs many seeds in worker processes. The seeds are independent, so the order of the results has no meaning.
+
 import { fork } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
+import type { FocusName } from './focuses.ts';
 import type { Run } from './simulation.ts';
 import type { WorkerAnswer } from './worker.ts';
 
@@ -10,30 +12,22 @@ export interface SeedsToRun {
   readonly workers: number;
   /** The bug to plant; null runs Mortar unchanged. */
   readonly mutation: string | null;
-  /** Other seeds are skipped, and not counted. */
-  readonly isWanted?: (seed: number) => boolean;
+  readonly focus?: FocusName | undefined;
   /** Called with each run; returns whether to continue. */
   readonly onRun: (run: Run) => boolean;
 }
 
 /** Few enough that the workers end at about the same time. */
 const atOnce = 4;
-/** Ends a search that skips all seeds. */
-const mostScanned = 10_000_000;
 
 /** Resolves when all have run, or when `onRun` returns false. Rejects if a worker dies. */
 export async function runSeeds(options: SeedsToRun): Promise<void> {
-  const { mutation, onRun, isWanted = () => true } = options;
-  let { from: next, count: left } = options;
+  const { from, count, mutation, focus, onRun } = options;
+  let next = from;
   let isEnough = false;
 
-  const take = (): number[] => {
-    const seeds: number[] = [];
-    for (; !isEnough && seeds.length < Math.min(atOnce, left) && next < options.from + mostScanned; next += 1)
-      if (isWanted(next)) seeds.push(next);
-    left -= seeds.length;
-    return seeds;
-  };
+  const take = (): number[] =>
+    Array.from({ length: isEnough ? 0 : Math.min(atOnce, from + count - next) }, () => next++);
 
   const work = () =>
     new Promise<void>((resolve, reject) => {
@@ -52,7 +46,7 @@ export async function runSeeds(options: SeedsToRun): Promise<void> {
           return;
         }
         const seeds = take();
-        if (seeds.length > 0) child.send(seeds);
+        if (seeds.length > 0) child.send({ seeds, focus });
         else child.disconnect();
       });
     });

@@ -59,6 +59,15 @@ export interface Scenario {
   readonly isCrowded?: boolean;
 }
 
+/** The fixed parts of a scenario (focuses.ts). `usage` and `policy` apply to every volume. */
+export interface Focus extends Partial<Omit<Scenario, 'servers' | 'volumes'>> {
+  readonly pool?: FixedPool;
+  readonly usage?: Pick<ScenarioVolume, 'fill' | 'fillPerSecond'>;
+  readonly policy?: Partial<Policy>;
+}
+
+type FixedPool = Partial<Readonly<Record<'servers' | 'zones' | 'replicas', number>>>;
+
 type Shape = Pick<ScenarioVolume, 'kind' | 'members' | 'redundancy'>;
 
 const shapes: readonly Shape[] = [
@@ -80,15 +89,20 @@ const newerKinds: readonly FaultKind[] = [
   'retire-server',
 ];
 
-/** Generates a random scenario. */
-export function writeScenario(random: Random): Scenario {
+/** Generates a scenario that is random, except for what `focus` sets. */
+export function writeScenario(random: Random, focus: Focus = {}): Scenario {
+  const { pool = {}, usage, policy, ...fixed } = focus;
   const isCalm = random.chance(0.1);
-  const wish = random.stream('wish').chance(0.35) ? 'rearrange' : 'grow';
-  const servers = writeServers(wish, random.stream('servers'));
+  const wish = fixed.wish ?? (random.stream('wish').chance(0.35) ? 'rearrange' : 'grow');
+  const servers = writeServers(wish, random.stream('servers'), pool);
   return {
     wish,
     servers,
-    volumes: writeVolumes(wish, servers, random.stream('volumes')),
+    volumes: writeVolumes(wish, servers, random.stream('volumes'), pool).map((volume) => ({
+      ...volume,
+      ...usage,
+      policy: { ...volume.policy, ...policy },
+    })),
     glusterVersion: random.pick(['10.3', '11.1', '11.1', '11.0']),
     faults: isCalm
       ? []
@@ -100,12 +114,13 @@ export function writeScenario(random: Random): Scenario {
         ? 0
         : random.pick([3_000, 8_000, wish === 'rearrange' ? 3_000 : 20_000]),
     isCrowded: random.stream('crowd').chance(0.3),
+    ...fixed,
   };
 }
 
-function writeServers(wish: Scenario['wish'], random: Random): ScenarioServer[] {
-  const count = random.pick(wish === 'grow' ? [1, 2, 3, 3, 3, 4, 4, 5, 6] : [3, 4, 4, 5, 6]);
-  const zones = random.chance(0.3) ? random.between(2, 3) : 0;
+function writeServers(wish: Scenario['wish'], random: Random, pool: FixedPool): ScenarioServer[] {
+  const count = pool.servers ?? random.pick(wish === 'grow' ? [1, 2, 3, 3, 3, 4, 4, 5, 6] : [3, 4, 4, 5, 6]);
+  const zones = pool.zones ?? (random.chance(0.3) ? random.between(2, 3) : 0);
   const disks = random.between(wish === 'grow' ? 2 : 3, 5);
   const sizeBytes = random.pick([10, 20, 100]) * GiB;
   // Shuffled, because otherwise the first servers by name would always be in different zones.
@@ -129,6 +144,7 @@ function writeVolumes(
   wish: Scenario['wish'],
   servers: readonly ScenarioServer[],
   random: Random,
+  pool: FixedPool,
 ): ScenarioVolume[] {
   // Moving a brick needs one more server and a disk with free space.
   const most = wish === 'grow' ? servers.length : servers.length - 1;
@@ -138,7 +154,10 @@ function writeVolumes(
   const windows = random.stream('windows');
   const reserves = random.stream('reserves');
   for (const name of random.chance(0.5) ? ['vol1', 'vol2'] : ['vol1']) {
-    const shape = random.pick(fitting);
+    const shape: Shape =
+      pool.replicas === undefined
+        ? random.pick(fitting)
+        : { kind: 'replicate', members: pool.replicas, redundancy: 0 };
     const bricks = placeSubvolume(servers, shape, taken, random);
     if (bricks === null) continue;
     if (random.chance(wish === 'grow' ? 0.4 : 0.7))

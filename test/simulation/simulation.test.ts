@@ -18,7 +18,7 @@ test('a seed is the same run each time, event for event, and another seed is ano
 
 test('what is watched is what is not watched', async () => {
   const lines: string[] = [];
-  const watched = await runSimulation(2, (line) => lines.push(line));
+  const watched = await runSimulation(2, { onLine: (line) => lines.push(line) });
   expect(watched.fingerprint).toBe((await runSimulation(2)).fingerprint);
   expect(lines.length).toBeGreaterThan(20);
 });

@@ -10,6 +10,7 @@ import type { Log } from '../../shared/runtime/log.ts';
 import { morning } from '../support/cluster-builder.ts';
 import { createWorld } from './create-world.ts';
 import { createFaults, longestFreezeMs } from './faults.ts';
+import { type FocusName, focuses } from './focuses.ts';
 import { createHistory, type Happening, type History } from './history.ts';
 import { allLaws } from './laws/all-laws.ts';
 import type { End, Evidence } from './laws/law.ts';
@@ -35,6 +36,7 @@ export interface Failure {
 
 export interface Run {
   readonly seed: number;
+  readonly focus: FocusName | undefined;
   readonly scenario: Scenario;
   readonly events: number;
   readonly simulatedMs: number;
@@ -56,10 +58,10 @@ const forgetMs = 150_000;
 /** Runs `seed`; `onLine`, if given, receives each event as it happens. */
 export async function runSimulation(
   seed: number,
-  onLine: ((line: string) => void) | null = null,
+  { focus, onLine = null }: { focus?: FocusName | undefined; onLine?: ((line: string) => void) | null } = {},
 ): Promise<Run> {
   const random = createRandom(seed);
-  const scenario = writeScenario(random.stream('scenario'));
+  const scenario = writeScenario(random.stream('scenario'), focus && focuses[focus]);
   const scheduler = createScheduler(morning);
   const plans = new Map<string, PlanRecord>();
   let failure: Failure | null = null;
@@ -253,6 +255,7 @@ export async function runSimulation(
     [...plans.values()].filter((plan) => plan.status === status).length;
   return {
     seed,
+    focus,
     scenario,
     events: scheduler.count(),
     simulatedMs: scheduler.now() - morning,

@@ -1,5 +1,6 @@
-// A worker process that runs seeds: each message is a list of seeds, each response is one run. If started with the name of a mutation, it
+// A worker process that runs seeds: each message has a list of seeds, each response is one run. If started with the name of a mutation, it
 // plants that bug in Mortar first.
+import type { FocusName } from './focuses.ts';
 import { loadSimulation } from './plant-mutation.ts';
 import type { Run } from './simulation.ts';
 
@@ -7,8 +8,8 @@ const { runSimulation } = await loadSimulation(process.argv[2]);
 
 const answer = (message: WorkerAnswer) => process.send?.(message);
 
-process.on('message', async (seeds: number[]) => {
-  for (const seed of seeds) answer({ kind: 'run', run: await runSimulation(seed) });
+process.on('message', async ({ seeds, focus }: { seeds: number[]; focus?: FocusName }) => {
+  for (const seed of seeds) answer({ kind: 'run', run: await runSimulation(seed, { focus }) });
   answer({ kind: 'ready' });
 });
 answer({ kind: 'ready' });

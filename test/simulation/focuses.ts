@@ -1,0 +1,57 @@
+// A focus fixes some parts of a scenario, so that a rare situation occurs in many of its runs. The seed determines the rest.
+import type { Policy } from '../../shared/model/policy.ts';
+import type { Focus } from './scenario.ts';
+
+/** Volumes fill and are expanded again and again. One server makes a run cheap. */
+const growth = {
+  wish: 'grow',
+  pool: { servers: 1 },
+  usage: { fill: 0.7, fillPerSecond: 0.02 },
+  policy: { mode: 'auto', window: null, cooldownSeconds: 0 },
+  faults: [],
+  stormMs: 120_000,
+  operatorEveryMs: 0,
+} as const satisfies Focus;
+
+const rearranging = {
+  wish: 'rearrange',
+  pool: { servers: 3 },
+  faults: [],
+  stormMs: 90_000,
+  operatorEveryMs: 1_000,
+} as const satisfies Focus;
+
+const closedWindow: Partial<Policy> = {
+  window: { days: ['mon', 'tue', 'wed', 'thu', 'fri', 'sat', 'sun'], from: '00:00', to: '00:01' },
+  emergency: { freePercent: 0 },
+};
+
+export const focuses = {
+  growth,
+  operators: { ...growth, operatorEveryMs: 2_000, isCrowded: true, faults: ['delay-messages'] },
+  approvals: { ...growth, operatorEveryMs: 1_000, policy: { mode: 'plan', rebalance: 'data' } },
+  'closed-window': { ...growth, operatorEveryMs: 3_000, policy: { mode: 'auto', ...closedWindow } },
+  'daily-limit': {
+    ...growth,
+    policy: { ...growth.policy, limits: { maxBricks: 30, maxSizeBytes: null, maxGrowthsPerDay: 1 } },
+  },
+  zones: { ...growth, pool: { servers: 4, zones: 2, replicas: 2 }, stormMs: 40_000 },
+  'no-layout': { ...growth, policy: { ...growth.policy, rebalance: 'none' } },
+  replacements: { ...rearranging, pool: { servers: 4, replicas: 3 } },
+  restores: {
+    ...growth,
+    faults: ['kill-coordinator', 'lose-database'],
+    faultEveryMs: 20_000,
+    stormMs: 240_000,
+    operatorEveryMs: 3_000,
+  },
+  clocks: { ...growth, faults: ['set-clock', 'lose-messages', 'delay-messages'], faultEveryMs: 20_000 },
+  'used-disks': { ...growth, faults: ['use-blank-disk'], faultEveryMs: 120_000 },
+  'changes-by-hand': { ...growth, pool: { servers: 2 }, faults: ['add-by-hand'], faultEveryMs: 120_000 },
+  'short-lived-volumes': { ...growth, faults: ['make-volume'], faultEveryMs: 20_000 },
+  'unknown-network': { ...growth, pool: { servers: 2 }, faults: ['slow-names', 'lose-views'] },
+  rearranging,
+} as const satisfies Record<string, Focus>;
+
+export type FocusName = keyof typeof focuses;
+export const focusNames = Object.keys(focuses) as FocusName[];
