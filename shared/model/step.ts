@@ -19,6 +19,9 @@ import { throttles } from './throttles.ts';
 import { longestOptionValue, optionValue } from './volume-options.ts';
 import { volumeCounts } from './volume-type.ts';
 
+/** For one order of a heal. */
+export const mostDaemonsToStart = 100;
+
 /** A change to a whole volume runs on one server of its pool. The volume is identified by its ID. */
 const onVolume = { server: ServerName, volume: VolumeName, volumeId: VolumeId };
 
@@ -103,6 +106,10 @@ export const Heal = Type.Object({
    * Set when the step is ordered. First marks the whole brick as outdated on the others, which takes the brick offline for some seconds.
    */
   beginsAnew: Type.Optional(Type.Boolean()),
+  /** Set when the step is ordered. The volumes whose self-heal daemons are started first. Agents of the first release ignore it. */
+  daemonsToStart: Type.Optional(
+    Type.Array(Type.Object({ volume: VolumeName, volumeId: VolumeId }), { maxItems: mostDaemonsToStart }),
+  ),
 });
 
 /** Starts to move the files of whole subvolumes to the others. The subvolumes receive no new files any more. */

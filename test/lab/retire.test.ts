@@ -21,7 +21,7 @@ for (const distribution of triedDistributions()) {
     });
     afterAll(() => mortar?.stop());
 
-    test('is retired while its volume is written to', async () => {
+    test('is retired while its volume is written to, and a self-heal daemon crashes', async () => {
       const [first, , third] = mortar.lab.servers;
       if (first === undefined || third === undefined) throw new Error('the lab has four servers');
       const { mountPoint } = await makeVolume(mortar.lab.servers, {
@@ -29,23 +29,37 @@ for (const distribution of triedDistributions()) {
         shape: 'replica 3',
         slot: '/bricks/b1',
       });
+      const [second, fourth] = [mortar.lab.server(2), mortar.lab.server(4)];
+      await makeVolume(mortar.lab.servers, { name: 'vol2', shape: 'replica 3', slot: '/bricks/b2' });
+      await makeVolume([first, second, fourth], { name: 'other', shape: 'replica 3', slot: '/bricks/b2' });
       const write = (bytes: number, bytesPerSecond: number) =>
         first.sh(`${writerProgram} write ${mountPoint} /var/tmp/list.jsonl ${bytes} ${bytesPerSecond}`);
       await write(20 * mebibyte, 1e9);
       await mortar.until('the volume to be known', async () => {
-        const { items } = await mortar.get('/v1/bricks?volume=vol1');
+        const { items } = await mortar.get('/v1/bricks');
         return (
-          items.length === 3 &&
+          items.length === 9 &&
           items.every((brick: { pendingHeals: number | null }) => brick.pendingHeals === 0)
         );
       });
       const during = write(12 * mebibyte, 2 * mebibyte);
-      const plan = await carryOut(mortar, `/v1/servers/${third.name}/plans`, { goal: 'retire' });
+      const crash =
+        second.sh(`until grep -q ${fourth.name} /var/lib/glusterd/vols/vol?/info; do sleep 0.2; done
+        until pkill -KILL -f 'process-name glustersh[d]'; do sleep 0.2; done`);
+      const [plan] = await Promise.all([
+        carryOut(mortar, `/v1/servers/${third.name}/plans`, { goal: 'retire' }),
+        crash,
+      ]);
       expect(plan).toMatchObject({ status: 'done', goal: 'retire', volume: null });
       expect(JSON.parse(await during)).toMatchObject({ error: null });
 
       expect(await first.sh('gluster pool list')).not.toContain(third.name);
       expect(await third.sh('gluster pool list')).not.toContain(first.name);
+      const { items } = await mortar.get(`/v1/journal?plan=${plan.id}&event=outcome`);
+      expect(JSON.stringify(items)).toMatch(/started the self-heal daemon of [^"]*other/);
+      expect(await first.sh('gluster volume status other shd')).toMatch(
+        new RegExp(`on ${second.name} .* Y `),
+      );
       const verified = await first.sh(`${writerProgram} verify ${mountPoint} /var/tmp/list.jsonl`);
       expect(JSON.parse(verified)).toMatchObject({ wrong: 0, examples: [] });
     });

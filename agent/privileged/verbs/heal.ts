@@ -1,9 +1,11 @@
 // Starts the heal of a volume, which can be repeated safely. Its progress is only visible in the reports of all servers. The index heal
 // covers files written before clients had connected to a new brick; otherwise the index is only read every ten minutes.
+
 import type { StepOf } from '../../../shared/model/step.ts';
 import { readBrickAttributes } from '../root-observers/read-brick-attributes.ts';
 import { readHealIndex } from '../root-observers/read-heal-index.ts';
 import { positionOf, specOf } from './brick-sets.ts';
+import { startHealDaemons } from './start-heal-daemons.ts';
 import { type Applied, problemOfChange, refused, type StepEdges, type Verb } from './verb.ts';
 import { volumeToRearrange } from './volume-of-step.ts';
 
@@ -18,35 +20,42 @@ export const heal: Verb<'heal'> = {
       return refused(`${volume.name} is ${volume.status}, and only a started volume heals`);
     const spec = specOf(step.brick);
     if (positionOf(volume, step.brick) < 0) return refused(`${spec} is not a brick of ${volume.name}`);
-    // No heal helps a brick that the self-heal daemons missed. A replacement marks the root directory on the other bricks. A daemon
-    // that still knows the old brick finds nothing to do there and clears the mark. Entries that are missing in the root of the new brick
-    // are then never healed, not even by a full heal, which may only crawl the new brick. `reset-brick` sets the mark again, and takes
-    // the new brick offline for some seconds. A heal therefore starts with it, once all daemons know the new brick. Dispersed subvolumes
-    // have no such mark.
-    const isDispersed = volume.disperseCount > 0;
-    const isRestartOrdered = step.beginsAnew === true && !isDispersed;
-    const why = isRestartOrdered ? await whyNotThere(step, edges) : null;
-    if (why !== null) return refused(why);
-    // The order is based on a report. If the brick has since received data that another one lacks, the restart would cause a split-brain.
-    const isAnew = isRestartOrdered && (await readHealIndex(step.brick.path, edges))?.count === 0;
-    // The second command needs the brick down and starts it again. The first one may find it down already.
-    const restart = [
-      ['reset-brick', step.volume, spec, 'start'],
-      ['reset-brick', step.volume, spec, spec, 'commit', 'force'],
-    ];
-    // A dispersed volume needs a full heal, because a replacement does not always fill its index. A replicated one must not get it: in
-    // every subvolume, it overwrites unmarked copies with the largest one, which is the outdated one if a power failure lost a truncation.
-    const indexHeal = ['heal', step.volume];
-    const asked = isDispersed ? [indexHeal, [...indexHeal, 'full']] : [indexHeal];
-    for (const words of isAnew ? [...restart, ...asked] : asked) {
-      const problem = await problemOfChange(['volume', ...words], edges);
-      if (problem !== null) return problem;
-    }
-    const begun = isAnew ? `restarted the heal of ${spec}, and ` : '';
-    const heals = isDispersed ? 'an index heal and a full heal' : 'an index heal';
-    return { kind: 'begun', message: `${begun}started ${heals} of ${step.volume}` };
+    const { started, problem } = await startHealDaemons(step, edges);
+    const { kind, message } = problem ?? (await requestHeal(step, volume.disperseCount > 0, edges));
+    const daemons = started.length === 0 ? '' : `; started the self-heal daemon of ${started.join(', ')}`;
+    return { kind, message: message + daemons };
   },
 };
+
+async function requestHeal(step: StepOf<'heal'>, isDispersed: boolean, edges: StepEdges): Promise<Applied> {
+  const spec = specOf(step.brick);
+  // No heal helps a brick that the self-heal daemons missed. A replacement marks the root directory on the other bricks. A daemon
+  // that still knows the old brick finds nothing to do there and clears the mark. Entries that are missing in the root of the new brick
+  // are then never healed, not even by a full heal, which may only crawl the new brick. `reset-brick` sets the mark again, and takes
+  // the new brick offline for some seconds. A heal therefore starts with it, once all daemons know the new brick. Dispersed subvolumes
+  // have no such mark.
+  const isRestartOrdered = step.beginsAnew === true && !isDispersed;
+  const why = isRestartOrdered ? await whyNotThere(step, edges) : null;
+  if (why !== null) return refused(why);
+  // The order is based on a report. If the brick has since received data that another one lacks, the restart would cause a split-brain.
+  const isAnew = isRestartOrdered && (await readHealIndex(step.brick.path, edges))?.count === 0;
+  // The second command needs the brick down and starts it again. The first one may find it down already.
+  const restart = [
+    ['reset-brick', step.volume, spec, 'start'],
+    ['reset-brick', step.volume, spec, spec, 'commit', 'force'],
+  ];
+  // A dispersed volume needs a full heal, because a replacement does not always fill its index. A replicated one must not get it: in
+  // every subvolume, it overwrites unmarked copies with the largest one, which is the outdated one if a power failure lost a truncation.
+  const indexHeal = ['heal', step.volume];
+  const asked = isDispersed ? [indexHeal, [...indexHeal, 'full']] : [indexHeal];
+  for (const words of isAnew ? [...restart, ...asked] : asked) {
+    const problem = await problemOfChange(['volume', ...words], edges);
+    if (problem !== null) return problem;
+  }
+  const begun = isAnew ? `restarted the heal of ${spec}, and ` : '';
+  const heals = isDispersed ? 'an index heal and a full heal' : 'an index heal';
+  return { kind: 'begun', message: `${begun}started ${heals} of ${step.volume}` };
+}
 
 /** `commit force` starts a brick at any path, even below an unmounted disk, on the root filesystem. */
 async function whyNotThere(step: StepOf<'heal'>, edges: StepEdges): Promise<string | null> {

@@ -7,7 +7,7 @@ import type { HostEdges } from '../host-edges.ts';
 
 /** The verbs' access to the machine; main.ts creates the real edges. */
 export interface StepEdges
-  extends Pick<HostEdges, 'readMounts' | 'filesystem' | 'storeDirectory' | 'runCommand'> {
+  extends Pick<HostEdges, 'readMounts' | 'filesystem' | 'storeDirectory' | 'runCommand' | 'clock'> {
   gluster: GlusterCli;
   /** The disks that may be formatted, and access to the machine's disks. */
   disks: DiskEdges;

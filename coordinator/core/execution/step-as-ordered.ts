@@ -1,4 +1,5 @@
 // Completes a step with what was unknown when its plan was written.
+
 import type { PlanRecord, StepProgress } from '../../../shared/model/plan.ts';
 import type { Step, StepOf } from '../../../shared/model/step.ts';
 import { type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
@@ -6,6 +7,7 @@ import type { State } from '../cluster/state.ts';
 import { allowOption } from '../membership/allow-list.ts';
 import { withPresentAccess } from '../membership/share-access.ts';
 import { withAddedBricks } from './added-bricks.ts';
+import { daemonsToStart } from './crashed-heal-daemons.ts';
 import { restartsHeal } from './heal-rule.ts';
 import { isForeignTask, taskOn } from './volume-task.ts';
 
@@ -23,7 +25,7 @@ export function stepAsOrdered(
 }
 
 /**
- * Adds the UUID of the probed glusterd, the id of the new volume, or whether a heal is restarted. `taskIdBefore` is the task that its server
+ * Adds the UUID of the probed glusterd, the id of the new volume, or what a heal restarts. `taskIdBefore` is the task that its server
  * shows now, because an operator may have rebalanced the volume since; after the first order it is the one recorded then.
  */
 function withReported(step: Step, progress: StepProgress, cluster: Cluster): Step {
@@ -35,7 +37,12 @@ function withReported(step: Step, progress: StepProgress, cluster: Cluster): Ste
     return { ...step, volumeId: volumes?.find(({ name }) => name === step.volume)?.id ?? null };
   }
   if (step.kind === 'heal') {
-    return { ...step, beginsAnew: restartsHeal(step, cluster, progress) };
+    const daemons = daemonsToStart(step, cluster, progress);
+    return {
+      ...step,
+      beginsAnew: restartsHeal(step, cluster, progress),
+      ...(daemons.length > 0 && { daemonsToStart: daemons }),
+    };
   }
   if (!('taskIdBefore' in step)) return step;
   if (progress.attempts === 0) return { ...step, taskIdBefore: taskOn(step, cluster) };

@@ -41,6 +41,7 @@ const obeyer = createObeyer({
     filesystem: systemFilesystem,
     storeDirectory: directory,
     disks: noDisks,
+    clock: systemClock,
   },
 });
 const outcome = await obeyer.obey(JSON.parse(readFileSync(0, 'utf8')) as SignedOrder);

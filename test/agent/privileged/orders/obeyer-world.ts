@@ -89,6 +89,7 @@ export async function createObeyerWorld(): Promise<ObeyerWorld> {
           filesystem: systemFilesystem,
           storeDirectory: directory,
           disks: noDisks,
+          clock: systemClock,
         },
       });
       return { obeyer, tickets, records, close: () => journal.close() };

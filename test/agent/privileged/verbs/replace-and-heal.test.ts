@@ -1,6 +1,8 @@
 // A replacement and a heal on the stand-in: told to Gluster in their own forms, once, and refused where Gluster would be
 // told to skip its checks of the new directory.
+
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import type { ChangeAnswer, GlusterCli } from '../../../../agent/privileged/gluster-cli.ts';
 import { isStepDone, runStep } from '../../../../agent/privileged/verbs/run-step.ts';
 import type { StepEdges } from '../../../../agent/privileged/verbs/verb.ts';
 import type {
@@ -11,6 +13,7 @@ import type {
   VolumeName,
 } from '../../../../shared/model/names.ts';
 import type { StepOf } from '../../../../shared/model/step.ts';
+import { type Clock, systemClock } from '../../../../shared/runtime/clock.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { type GlusterStandIn, glusterFixture } from '../gluster-stand-in.ts';
 import { self } from '../orders/make-order.ts';
@@ -149,6 +152,42 @@ describe('heal', () => {
     }
     const both = ['--mode=script --xml volume heal disp', '--mode=script --xml volume heal disp full'];
     expect(gluster.changes()).toEqual([...both, ...both]);
+  });
+
+  describe('with daemons to start', () => {
+    /** Returns the commands and the outcome for the volumes a, b and c. Each start takes `ms` and ends with `kind`. */
+    async function starts(kind: ChangeAnswer['kind'], b: object = {}, ms = 0): Promise<string> {
+      gluster.set({ info });
+      const volume = (await edges.gluster.readVolume('disp'))!;
+      const asked: string[] = [];
+      const cli: GlusterCli = {
+        ...edges.gluster,
+        readVolume: async (name) => ({ ...volume, ...(name === 'b' && b) }),
+        async change([, verb, name, last]) {
+          asked.push(verb === 'start' && last === 'force' ? name! : verb!);
+          return { kind: verb === 'start' ? kind : 'accepted', message: '' };
+        },
+      };
+      const clock: Clock = {
+        ...systemClock,
+        elapsed: () => asked.length * ms,
+        after: (_, call) => systemClock.after(0, call),
+      };
+      const daemonsToStart = ['a', 'b', 'c'].map((name) => ({ volume: name as VolumeName, volumeId }));
+      const result = await runStep({ ...heal, daemonsToStart }, { ...edges, gluster: cli, clock });
+      return `${asked.join(' ')}: ${result.kind}`;
+    }
+
+    test.each<[string, Parameters<typeof starts>, string]>([
+      ['starts them first', ['accepted'], 'a b c heal heal: done'],
+      ['skips a volume that was stopped', ['accepted', { status: 'stopped' }], 'a c heal heal: done'],
+      ['skips another volume of the same name', ['accepted', { id: 'another' }], 'a c heal heal: done'],
+      ['heals although the starts fail', ['failed'], 'a b c heal heal: done'],
+      ['ends if a start may still be running', ['unknown'], 'a: unknown'],
+      ['leaves the rest if the starts are slow', ['accepted', {}, 20_000], 'a b heal heal: done'],
+    ])('%s', async (_, given, expected) => {
+      expect(await starts(...given)).toBe(expected);
+    });
   });
 
   /** What getfattr says of a directory with the mark of that volume. */

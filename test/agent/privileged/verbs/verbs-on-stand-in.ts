@@ -1,10 +1,12 @@
 // What verbs run on in their tests: Gluster's stand-in and a real CLI over it, with whatever else a test puts in their place.
+
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createGlusterCli } from '../../../../agent/privileged/gluster-cli.ts';
 import type { StepEdges } from '../../../../agent/privileged/verbs/verb.ts';
 import { createMountTable } from '../../../../shared/lib/mount-table.ts';
+import { systemClock } from '../../../../shared/runtime/clock.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { runCommand } from '../../../../shared/runtime/run-command.ts';
 import { noDisks } from '../disks/no-disks.ts';
@@ -37,6 +39,7 @@ export async function openVerbs(
       filesystem: systemFilesystem,
       storeDirectory: workDirectory,
       disks: noDisks,
+      clock: systemClock,
       ...others,
     },
     async close() {
