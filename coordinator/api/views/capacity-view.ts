@@ -47,10 +47,8 @@ interface PresentUse {
 }
 
 /** Returns the keys of all subvolumes that count, with their current usage. */
-export function subvolumesIn(
-  { state, cluster }: Snapshot,
-  parts = countedParts(state, cluster),
-): PresentUse[] {
+export function subvolumesIn({ state, cluster }: Snapshot): PresentUse[] {
+  const parts = countedParts(cluster.volumes, state.histories);
   return cluster.volumes.flatMap(({ volume, subvolumes }) =>
     subvolumes.flatMap((subvolume) => {
       const part = parts.get(subvolume) ?? 1;
@@ -70,14 +68,13 @@ export function viewCapacity(
   pastOf: PastOf = (key) => snapshot.state.histories.get(key)?.hours ?? [],
 ): CapacityView {
   const { state, cluster, now } = snapshot;
-  const parts = countedParts(state, cluster);
-  const subvolumes = subvolumesIn(snapshot, parts);
+  const subvolumes = subvolumesIn(snapshot);
   const histories = subvolumes.map(({ key, part }) => ({ hours: pastOf(key), part }));
   const past = sumHistories(histories, now, (days * dayMs) / hourMs);
   const hoursPerPoint = Math.ceil(past.length / capacityPoints);
   return {
     asOf: now,
-    ...(totalSpace(cluster.volumes, parts) ?? { sizeBytes: null, usedBytes: null, freeBytes: null }),
+    ...(totalSpace(cluster.volumes) ?? { sizeBytes: null, usedBytes: null, freeBytes: null }),
     emptySlots: emptySlotsOf(cluster),
     bytesPerDay: rateOf(state, subvolumes),
     points: [

@@ -1,6 +1,6 @@
 // Volumes with bricks on the same filesystems each show the whole size and usage of these. In sums, a filesystem counts for only one of them.
 import { dataBricksPerSubvolume, subvolumeSize } from '../../../shared/model/volume.ts';
-import { type Cluster, type ClusterVolume, dataFilesystemsOf, type Subvolume } from './cluster.ts';
+import { type ClusterVolume, dataFilesystemsOf, type Subvolume } from './cluster.ts';
 import type { State } from './state.ts';
 import { subvolumeKey } from './subvolume-key.ts';
 import { mountedSpace } from './volume-space.ts';
@@ -8,16 +8,18 @@ import { mountedSpace } from './volume-space.ts';
 type Parts = ReadonlyMap<Subvolume, number>;
 type TotalSpace = Readonly<Record<'sizeBytes' | 'usedBytes' | 'freeBytes', number>>;
 
-/** The part of each subvolume that counts, from 0 to 1. It is an estimate where volumes of different types share filesystems. */
-export function countedParts({ histories }: State, { volumes }: Cluster): Parts {
+/**
+ * The part of each subvolume that counts, from 0 to 1. A filesystem counts for the volume with the longest of `histories`, so that a new
+ * volume does not change the past. Otherwise it counts for the type that gets the most out of it.
+ */
+export function countedParts(volumes: readonly ClusterVolume[], histories?: State['histories']): Parts {
   const all = volumes.flatMap((volume) =>
     volume.subvolumes.map((subvolume) => {
-      const history = histories.get(subvolumeKey(volume.volume.id, subvolume));
+      const history = histories?.get(subvolumeKey(volume.volume.id, subvolume));
       const hours = volume.mounted === null ? 0 : (history?.hours.length ?? 0);
       return { volume, subvolume, hours };
     }),
   );
-  // The longest history comes first, so that a new volume does not change the past. Then the type that gets the most out of a disk.
   all.sort((a, b) => b.hours - a.hours || usableShareOf(b.volume) - usableShareOf(a.volume));
   const owners = new Map<string, ClusterVolume>();
   const parts = new Map<Subvolume, number>();
@@ -38,17 +40,18 @@ function usableShareOf({ volume, mounted }: ClusterVolume): number {
 }
 
 /** The sum of what `df` shows for `volumes`, but no more than their filesystems have. Null if no space is known. */
-export function totalSpace(volumes: readonly ClusterVolume[], parts: Parts): TotalSpace | null {
+export function totalSpace(volumes: readonly ClusterVolume[]): TotalSpace | null {
   const known = volumes.filter(({ mounted }) => mounted !== null);
   if (known.length === 0) return null;
-  const groups = groupByFilesystems(known).map((group) => spaceOfGroup(group, parts));
+  const groups = groupByFilesystems(known).map(spaceOfGroup);
   const total = (key: keyof TotalSpace): number => groups.reduce((sum, space) => sum + space[key], 0);
   return { sizeBytes: total('sizeBytes'), usedBytes: total('usedBytes'), freeBytes: total('freeBytes') };
 }
 
-function spaceOfGroup(group: readonly ClusterVolume[], parts: Parts): TotalSpace {
+function spaceOfGroup(group: readonly ClusterVolume[]): TotalSpace {
   const [first] = group;
   if (group.length === 1 && first?.mounted) return first.mounted;
+  const parts = countedParts(group);
   const withoutQuota = group.flatMap(({ volume, subvolumes }) =>
     subvolumes.map((subvolume) => ({
       space: mountedSpace(volume, [subvolume], { kind: 'none' }),
@@ -61,6 +64,7 @@ function spaceOfGroup(group: readonly ClusterVolume[], parts: Parts): TotalSpace
       Math.round(withoutQuota.reduce((sum, { space, part }) => sum + part * (space?.[key] ?? 0), 0)),
     );
   const [sizeBytes, freeBytes] = [total('sizeBytes'), total('freeBytes')];
+  // As for one volume, the part of a quota that the disks cannot provide counts as used.
   return { sizeBytes, usedBytes: sizeBytes - freeBytes, freeBytes };
 }
 

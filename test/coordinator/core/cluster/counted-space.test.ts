@@ -1,5 +1,4 @@
 // The total space of volumes on the same three disks, each with 100 GiB of which 20 are free.
-
 import { expect, test } from 'vitest';
 import { countedParts, totalSpace } from '../../../../coordinator/core/cluster/counted-space.ts';
 import { subvolumeKey } from '../../../../coordinator/core/cluster/subvolume-key.ts';
@@ -35,7 +34,7 @@ test.each<[string, Partial<VolumeSpec>[], number[]]>([
 ])('%s', (_, specs, expected) => {
   const state = stateWith(specs);
   const cluster = viewCluster(state, morning);
-  const { sizeBytes, usedBytes, freeBytes } = totalSpace(cluster.volumes, countedParts(state, cluster))!;
+  const { sizeBytes, usedBytes, freeBytes } = totalSpace(cluster.volumes)!;
   expect([sizeBytes / GiB, freeBytes / GiB]).toEqual(expected);
   expect(usedBytes + freeBytes).toBe(sizeBytes);
 });
@@ -46,5 +45,5 @@ test('a new volume of another type does not replace the history of the disks', (
   const { volume, subvolumes } = cluster.volumes[0]!;
   const hours = [{ at: morning, usedBytes: 80 * GiB, sizeBytes: 100 * GiB }];
   const histories = new Map([[subvolumeKey(volume.id, subvolumes[0]!), { hours, recent: [] }]]);
-  expect(countedParts({ ...state, histories }, cluster).get(subvolumes[0]!)).toBe(1);
+  expect(countedParts(cluster.volumes, histories).get(subvolumes[0]!)).toBe(1);
 });
