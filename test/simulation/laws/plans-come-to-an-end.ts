@@ -4,17 +4,22 @@ import { brickSpec } from '../../../coordinator/core/cluster/cluster.ts';
 import type { BrickName } from '../../../shared/model/goal.ts';
 import type { Order } from '../../../shared/model/order.ts';
 import { isUnderWay, type PlanRecord, type StepProgress } from '../../../shared/model/plan.ts';
-import type { Step } from '../../../shared/model/step.ts';
+import type { Step, StepOf } from '../../../shared/model/step.ts';
 import type { LawMaker } from './law.ts';
 
 export const plansComeToAnEnd: LawMaker = ({ plans, truth }) => {
   /** The files of the other bricks in the subvolume at the time of a replacement. All of them must be healed onto the new brick. */
   const heldByOthers = new Map<string, readonly string[]>();
+  /** By volume, the servers that had bricks when its last task was started. An operator may add bricks before the plan ends. */
+  const participants = new Map<string, readonly string[]>();
   return {
     number: '7',
     name: 'a plan finishes, or fails with its reason',
     judge(happening) {
-      if (happening.kind === 'command') noteHeld(happening.order);
+      if (happening.kind === 'command') {
+        noteHeld(happening.order);
+        noteParticipants(happening.order);
+      }
       if (happening.kind !== 'saved') return null;
       for (const record of happening.change.plans) {
         const sentence = record.status === 'done' ? judgeDone(record) : judgeFailed(record);
@@ -44,6 +49,16 @@ export const plansComeToAnEnd: LawMaker = ({ plans, truth }) => {
       }
     }
     return null;
+  }
+
+  function noteParticipants(order: Order | null): void {
+    if (order === null || !isTask(order.step)) return;
+    const { server, volumeId } = order.step;
+    const bricks = truth.volumesOf(server).find(({ id }) => id === volumeId)?.bricks ?? [];
+    participants.set(
+      volumeId,
+      bricks.map(({ host }) => host),
+    );
   }
 
   function noteHeld(order: Order | null): void {
@@ -102,7 +117,8 @@ export const plansComeToAnEnd: LawMaker = ({ plans, truth }) => {
       case 'rebalance': {
         const before = progress?.taskIdBefore ?? step.taskIdBefore;
         const isOver = volume?.task?.id !== before && volume?.task?.status === 'completed';
-        const takesPart = volume?.bricks.some(({ host }) => host === server) ?? false;
+        const hasBrick = volume?.bricks.some(({ host }) => host === server) ?? false;
+        const takesPart = hasBrick && participants.get(step.volumeId)?.includes(server) !== false;
         return isOver || !takesPart ? null : `shows the ${step.kind} as ${volume?.task?.status}`;
       }
       default:
@@ -111,8 +127,8 @@ export const plansComeToAnEnd: LawMaker = ({ plans, truth }) => {
   }
 };
 
-function isTask({ kind }: Step): boolean {
-  return kind === 'fix-layout' || kind === 'rebalance';
+function isTask(step: Step): step is StepOf<'fix-layout' | 'rebalance'> {
+  return step.kind === 'fix-layout' || step.kind === 'rebalance';
 }
 
 function judgeFailed({ plan, status, message }: PlanRecord): string | null {
