@@ -8,6 +8,7 @@ import type { RefusalKind } from './gluster/classify-error.ts';
 import { parseOutcome } from './gluster/parse-outcome.ts';
 import { parseTaskStatus, type TaskReport } from './gluster/parse-task-status.ts';
 import { parseVolumeInfo, type VolumeInfo } from './gluster/parse-volume-info.ts';
+import { parseVolumeStatus, type VolumeProcesses } from './gluster/parse-volume-status.ts';
 import { badOutput, maxOutputCharacters, quote, requireSize } from './gluster/strict-text.ts';
 import { type GlusterdState, readState, type StateEdges } from './read-state.ts';
 
@@ -41,6 +42,8 @@ export interface GlusterCli {
   readVolume(name: string): Promise<VolumeInfo | null>;
   /** Returns the volume's rebalance, or the removal of `bricks` (HOST:PATH). Takes the volume's lock; throws as readState does. */
   readTask(volume: string, bricks: readonly string[] | null): Promise<TaskReport>;
+  /** Takes the volume's lock; throws as readState does. */
+  readProcesses(volume: string): Promise<VolumeProcesses>;
   /** Runs `gluster ARGS`. Throws MortarError('command-failed') only if the program could not be started. */
   change(args: readonly string[]): Promise<ChangeAnswer>;
 }
@@ -87,6 +90,10 @@ export function createGlusterCli(edges: GlusterCliEdges): GlusterCli {
     return parseTaskStatus((await read(`${kind} status`, words)).stdout, kind);
   }
 
+  async function readProcesses(volume: string): Promise<VolumeProcesses> {
+    return parseVolumeStatus((await read('volume status', ['--xml', 'volume', 'status', volume])).stdout);
+  }
+
   async function change(args: readonly string[]): Promise<ChangeAnswer> {
     let result: CommandResult;
     try {
@@ -129,6 +136,7 @@ export function createGlusterCli(edges: GlusterCliEdges): GlusterCli {
     knownVersion,
     readVolume,
     readTask,
+    readProcesses,
     change,
   };
 }

@@ -109,6 +109,8 @@ export const StepProgress = Type.Object({
   repeats: Type.Optional(Type.Integer({ minimum: 0 })),
   /** How many orders repeated one that has started work, but may not have reached every server. */
   reminders: Type.Optional(Type.Integer({ minimum: 0 })),
+  /** How many orders followed the effect of the step, to repair a side effect. */
+  followUps: Type.Optional(Type.Integer({ minimum: 0 })),
   /** For a heal: the time of the last repeated order that restarted it. */
   restartedAt: Type.Optional(Milliseconds),
   /** How many of its tasks have failed and were started again. */

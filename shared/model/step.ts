@@ -19,7 +19,7 @@ import { throttles } from './throttles.ts';
 import { longestOptionValue, optionValue } from './volume-options.ts';
 import { volumeCounts } from './volume-type.ts';
 
-/** For one order of a heal. */
+/** One order of a heal starts the self-heal daemons of at most this many volumes. */
 export const mostDaemonsToStart = 100;
 
 /** A change to a whole volume runs on one server of its pool. The volume is identified by its ID. */

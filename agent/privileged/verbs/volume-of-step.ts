@@ -4,7 +4,7 @@ import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
 import { readUnsupported } from '../read-store.ts';
 import { type Applied, applyChange, refused, type StepEdges } from './verb.ts';
 
-interface OfVolume {
+export interface OfVolume {
   volume: VolumeName;
   volumeId: VolumeId | null;
 }

@@ -94,8 +94,11 @@ function advanceInSequence(state: State, cluster: Cluster, record: PlanRecord, n
           if (why === null) return advanceInSequence(state, cluster, redone, now);
           return stopAfterFailure(state, withFailure(current, index, why, now), why, now);
         }
-        const { isReminder = false } = transition;
-        const given = giveOrder(current, { stepIndex: index, step, epoch: state.epoch, isReminder }, cluster);
+        const given = giveOrder(
+          current,
+          { ...transition, stepIndex: index, step, epoch: state.epoch },
+          cluster,
+        );
         return { record: given.record, orders: [given.order], wakeAt: null };
       }
       case 'retry': {

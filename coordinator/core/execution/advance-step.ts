@@ -33,17 +33,28 @@ export interface ObservedStep<K extends StepKind> extends StepInput<K> {
   readonly observed: StepObservation;
 }
 
+/** A side effect that remains after this many orders needs an operator. */
+const mostFollowUps = 2;
+
 /** The transition of a step that was not done at the last look. */
 export function nextTransition<K extends StepKind>(
   input: StepInput<K> & { readonly step: Step },
 ): Transition {
-  const { cluster, step, progress, now } = input;
+  const { cluster, step, progress } = input;
   const rule = ruleOf<K>(step);
   const observed =
     observeDeleted(step, cluster) ??
     observeMisunderstood(step, cluster, progress) ??
     rule.observe(step, cluster, progress);
-  const seen = { ...input, rule, observed };
+  const transition = transitionOf({ ...input, rule, observed });
+  const mayFollowUp = transition.kind === 'done' && (progress.followUps ?? 0) < mostFollowUps;
+  return mayFollowUp && rule.needsFollowUp?.(step, cluster)
+    ? { kind: 'order', isReminder: true, isFollowUp: true }
+    : transition;
+}
+
+function transitionOf<K extends StepKind>(seen: ObservedStep<K>): Transition {
+  const { progress, observed, now } = seen;
   if (progress.status === 'ordered') {
     const next = afterOrder(seen);
     return next.kind === 'again' ? beforeOrder(seen) : next;

@@ -7,25 +7,19 @@ import { bricksWithoutDaemon, needsHealDaemon } from '../membership/heal-daemons
 
 type Heal = StepOf<'heal'>;
 
-/** A daemon that is still down after this many orders needs an operator. */
-const mostAttempts = 10;
-/** Servers report only the daemons of their own bricks, but GlusterFS refuses a heal if the daemon of any peer is down. */
-const refusalsUntilStart = 3;
-/** Longer than the time until the first reminder. An order whose outcome is lost gets none. */
-const patienceMs = 90_000;
-
 /** The volumes whose daemons the next order starts. The first order starts none, because glusterd is still restarting them. */
 export function daemonsToStart(
   step: Heal,
   cluster: Cluster,
-  { attempts, refusals = 0 }: StepProgress,
+  { attempts, refusals = 0, message }: StepProgress,
 ): NonNullable<Heal['daemonsToStart']> {
-  if (attempts === 0 || attempts >= mostAttempts) return [];
+  if (attempts === 0) return [];
   const isOwn = ({ volume }: ClusterVolume) => volume.id === step.volumeId;
-  const isSuspect = refusals >= refusalsUntilStart;
+  // Servers report only the daemons of their own bricks, but GlusterFS refuses a heal if the daemon of any peer is down.
+  const isRefused = refusals > 1 && /Self-heal daemon is not running/.test(message ?? '');
   return (serverNamed(cluster, step.server)?.gluster?.volumes ?? [])
     .flatMap(({ id }) => volumeById(cluster, id) ?? [])
-    .filter((each) => bricksWithoutDaemon(each).length > 0 || (isSuspect && isOwn(each)))
+    .filter((each) => bricksWithoutDaemon(each).length > 0 || (isRefused && isOwn(each)))
     .filter(isSafeToStart)
     .sort((a, b) => Number(isOwn(b)) - Number(isOwn(a)))
     .slice(0, mostDaemonsToStart)
@@ -38,10 +32,4 @@ function isSafeToStart(volume: ClusterVolume): boolean {
     needsHealDaemon(volume.volume) &&
     bricksOf(volume).every(({ server, isUp }) => server?.isFresh === true && isUp === true)
   );
-}
-
-/** Whether a step whose brick is healed stays open, so that its next order can start daemons. */
-export function awaitsDaemons(step: Heal, cluster: Cluster, progress: StepProgress): boolean {
-  const reportedDown = daemonsToStart(step, cluster, { ...progress, refusals: 0 });
-  return reportedDown.length > 0 && cluster.now < (progress.orderedAt ?? 0) + patienceMs;
 }

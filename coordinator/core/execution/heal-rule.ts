@@ -16,7 +16,6 @@ import { unhealed } from '../gates/heal-backlog.ts';
 import { type BrickInSet, findBrick } from '../membership/brick-in-set.ts';
 import { whyHealingOff } from '../membership/heal-daemons.ts';
 import { holdsUnderHalf, lastCounted } from '../membership/unfilled-bricks.ts';
-import { awaitsDaemons } from './crashed-heal-daemons.ts';
 import { observeFullDisk } from './full-heal-disk.ts';
 import { latestPossibleEnd } from './latest-possible-end.ts';
 import { failed, running, type StepObservation, type StepRule, unknown, type WorkDone } from './step-rule.ts';
@@ -69,12 +68,15 @@ export const healRule: StepRule<'heal'> = {
     const isOld = (each: ClusterBrick) => bricksSeenAt(each) <= since || bricksSeenAt(each) < least;
     if (bricks.some(isOld)) return running(`waiting for new reports about the subvolume of ${spec}`);
     const observed = lookAtSet(spec, set, since);
-    if (observed.kind !== 'running') return observeDaemons(step, cluster, progress) ?? observed;
+    if (observed.kind !== 'running') return observed;
     return observeFullDisk(step, member, cluster.now) ?? running(whyHealingOff(volume) ?? observed.sentence);
   },
 
   witnesses: (step, cluster) => findSet(step, cluster)?.bricks.flatMap(({ server }) => server ?? []) ?? [],
   whyNotYet: () => null,
+  // An agent that still starts full heals is too old to start daemons.
+  needsFollowUp: (step, cluster) =>
+    step.daemonsToStart !== undefined && !startsFullHeal(cluster, step.server),
   awaitsOperator(step, cluster) {
     const set = findSet(step, cluster);
     return set === undefined || isDown(set.member) ? null : whyHealingOff(set.volume);
@@ -128,12 +130,6 @@ function observeMissing(
   return isNew && bricks !== undefined && !includesBrick(bricks, step.brick)
     ? failed(`${spec} was removed from ${step.volume} by another operator or program`)
     : unknown(`no server knows ${spec}`);
-}
-
-/** An agent that still starts full heals is too old to start daemons. */
-function observeDaemons(step: Heal, cluster: Cluster, progress: StepProgress): StepObservation | null {
-  if (startsFullHeal(cluster, step.server) || !awaitsDaemons(step, cluster, progress)) return null;
-  return running(`${brickSpec(step.brick)} is healed; starting self-heal daemons that are down`);
 }
 
 /** The order that restarts the heal may have been cut off half-way. The next one starts the brick, if it may restart the heal. */

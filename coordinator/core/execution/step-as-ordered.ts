@@ -1,5 +1,4 @@
 // Completes a step with what was unknown when its plan was written.
-
 import type { PlanRecord, StepProgress } from '../../../shared/model/plan.ts';
 import type { Step, StepOf } from '../../../shared/model/step.ts';
 import { type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';

@@ -23,7 +23,8 @@ export function giveOrder(
     step,
     epoch,
     isReminder,
-  }: { stepIndex: number; step: Step; epoch: number; isReminder?: boolean },
+    isFollowUp,
+  }: { stepIndex: number; step: Step; epoch: number; isReminder?: boolean; isFollowUp?: boolean },
   cluster: Cluster,
 ): { readonly order: Order; readonly record: PlanRecord } {
   const { now } = cluster;
@@ -51,6 +52,7 @@ export function giveOrder(
     ...(before?.status === 'ordered' && { [counter]: (before[counter] ?? 0) + 1 }),
     // A reminder follows an order that was not refused.
     ...(isReminder && { refusals: 0 }),
+    ...(isFollowUp && { followUps: (before?.followUps ?? 0) + 1 }),
     orderId: order.id,
     ...('taskIdBefore' in step ? { taskIdBefore: step.taskIdBefore } : {}),
     orderedAt: now,

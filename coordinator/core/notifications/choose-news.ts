@@ -1,5 +1,4 @@
 // Selects the news for one notification target: the events that it wants, the most severe first, up to a readable number.
-
 import {
   mostNews,
   type News,

@@ -1,6 +1,5 @@
 // A replacement and a heal on the stand-in: told to Gluster in their own forms, once, and refused where Gluster would be
 // told to skip its checks of the new directory.
-
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { ChangeAnswer, GlusterCli } from '../../../../agent/privileged/gluster-cli.ts';
 import { isStepDone, runStep } from '../../../../agent/privileged/verbs/run-step.ts';
@@ -163,6 +162,10 @@ describe('heal', () => {
       const cli: GlusterCli = {
         ...edges.gluster,
         readVolume: async (name) => ({ ...volume, ...(name === 'b' && b) }),
+        async readProcesses(name) {
+          if (name === 'b' && b instanceof Error) throw b;
+          return { bricksUp: volume.bricks.length, healDaemonsDown: 1, ...(name === 'b' && b) };
+        },
         async change([, verb, name, last]) {
           asked.push(verb === 'start' && last === 'force' ? name! : verb!);
           return { kind: verb === 'start' ? kind : 'accepted', message: '' };
@@ -182,6 +185,9 @@ describe('heal', () => {
       ['starts them first', ['accepted'], 'a b c heal heal: done'],
       ['skips a volume that was stopped', ['accepted', { status: 'stopped' }], 'a c heal heal: done'],
       ['skips another volume of the same name', ['accepted', { id: 'another' }], 'a c heal heal: done'],
+      ['skips a volume with a brick down', ['accepted', { bricksUp: 2 }], 'a c heal heal: done'],
+      ['skips a volume whose daemons run', ['accepted', { healDaemonsDown: 0 }], 'a c heal heal: done'],
+      ['skips a volume that cannot be read', ['accepted', new Error('locked')], 'a c heal heal: done'],
       ['heals although the starts fail', ['failed'], 'a b c heal heal: done'],
       ['ends if a start may still be running', ['unknown'], 'a: unknown'],
       ['leaves the rest if the starts are slow', ['accepted', {}, 20_000], 'a b heal heal: done'],

@@ -1,5 +1,4 @@
 // What verbs run on in their tests: Gluster's stand-in and a real CLI over it, with whatever else a test puts in their place.
-
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,10 +1,13 @@
 // A replacement in vol1 during which the self-heal daemon of gluster2 crashes. That server also has a brick of the volume "other".
 import { expect, test } from 'vitest';
+import { daemonsToStart } from '../../../../coordinator/core/execution/crashed-heal-daemons.ts';
+import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { Report } from '../../../../shared/model/report.ts';
+import type { StepOf } from '../../../../shared/model/step.ts';
 import type { StateSpec, VolumeSpec } from '../../../support/cluster-builder.ts';
-import { bricksOn, withDeadDisk } from '../../../support/replacement-cases.ts';
+import { bricksOn, quiet, withDeadDisk } from '../../../support/replacement-cases.ts';
 import { half, run, started } from '../../../support/running-replacement.ts';
-import type { SimulatedPool } from '../../../support/simulated-pool.ts';
+import { type SimulatedPool, stateOf } from '../../../support/simulated-pool.ts';
 
 function replacingBeside(spec: Partial<VolumeSpec> = {}): SimulatedPool {
   const bricks = ['gluster1:b1/other', 'gluster2:b1/other'];
@@ -18,11 +21,18 @@ const startsIn = ({ orders }: SimulatedPool) =>
     step.kind === 'heal' ? (step.daemonsToStart ?? []).map(({ volume }) => volume).join(' ') : [],
   );
 
-test('the plan starts it for both volumes, and ends when it is back', () => {
+test('the plan starts it for both volumes, although the brick is already healed', () => {
   const pool = replacingBeside();
-  expect(run(pool, 20, crashed).steps.at(-1)?.message).toMatch(/is healed; starting self-heal daemons/);
+  for (let turn = 0; turn < 10 && startsIn(pool).length < 2; turn += 1) run(pool, 1, crashed);
   expect(run(pool, 2).status).toBe('done');
   expect(startsIn(pool)).toEqual(['', 'vol1 other']);
+});
+
+test('a reminder starts it late in a long heal', () => {
+  const pool = replacingBeside();
+  run(pool, 500, half);
+  run(pool, 60, { change: (report) => crashed.change!(half.change!(report)) });
+  expect(startsIn(pool).slice(-2)).toEqual(['', 'vol1 other']);
 });
 
 test.each<[string, Partial<VolumeSpec>]>([
@@ -32,30 +42,33 @@ test.each<[string, Partial<VolumeSpec>]>([
 ])('a volume that %s is left alone', (_, spec) => {
   const pool = replacingBeside(spec);
   run(pool, 20, crashed);
-  expect(startsIn(pool)).toEqual(['', 'vol1']);
+  expect(startsIn(pool)).toEqual(['', 'vol1', 'vol1']);
 });
 
-test.each([undefined, 'busy', 'failed'] as const)(
-  'the plan ends if it stays down (reminders: %s)',
-  (kind) => {
-    const pool = replacingBeside();
-    run(pool, 8, crashed);
-    pool.interfere = () => kind;
-    expect(run(pool, 600, crashed).status).toBe('done');
-    expect(startsIn(pool).length).toBeLessThanOrEqual(10);
-  },
-);
-
-test('it is started after three refused heals, although no server reports it', () => {
+test.each([undefined, 'busy', 'failed'] as const)('the plan ends soon if it stays down (%s)', (kind) => {
   const pool = replacingBeside();
-  pool.interfere = ({ step }) => (step.kind === 'heal' && !step.daemonsToStart ? 'busy' : undefined);
-  run(pool, 22, half);
-  expect(startsIn(pool)).toEqual(['', '', '', 'vol1']);
+  pool.interfere = ({ step }) => (step.kind === 'heal' ? kind : undefined);
+  expect(run(pool, 10, crashed).status).toBe('done');
+  expect(startsIn(pool)).toHaveLength(3);
 });
 
-test('the plan does not wait for an agent of the first release to start it', () => {
+test.each([
+  ['Staging failed on gluster4. Error: Self-heal daemon is not running.', ['vol1']],
+  ['Another transaction is in progress', []],
+])('without a report, the refusal "%s" starts it for %j', (message, expected) => {
+  const pool = replacingBeside();
+  const { plan, steps } = run(pool, 5, half);
+  const cluster = viewCluster(stateOf(pool, quiet), pool.now);
+  const refused = { ...steps.at(-1)!, refusals: 2, message };
+  const wanted = daemonsToStart(plan.steps.at(-1) as StepOf<'heal'>, cluster, refused);
+  expect(wanted.map(({ volume }) => volume)).toEqual(expected);
+});
+
+test('the plan does not ask an agent of the first release to start it', () => {
   const older: StateSpec = {
     change: ({ avoidsFullHeal: _, ...report }: Report) => crashed.change!(report),
   };
-  expect(run(replacingBeside(), 8, older).status).toBe('done');
+  const pool = replacingBeside();
+  expect(run(pool, 8, older).status).toBe('done');
+  expect(startsIn(pool)).toEqual(['']);
 });

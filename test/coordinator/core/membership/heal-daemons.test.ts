@@ -1,5 +1,4 @@
 // One process heals all volumes of a server.
-
 import { expect, test } from 'vitest';
 import { bricksOf } from '../../../../coordinator/core/cluster/cluster.ts';
 import { findingId, followFindings } from '../../../../coordinator/core/health/follow-findings.ts';
