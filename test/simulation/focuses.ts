@@ -36,7 +36,8 @@ export const focuses = {
     policy: { ...growth.policy, limits: { maxBricks: 30, maxSizeBytes: null, maxGrowthsPerDay: 1 } },
   },
   zones: { ...growth, pool: { servers: 4, zones: 2, replicas: 2 }, stormMs: 40_000 },
-  'no-layout': { ...growth, policy: { ...growth.policy, rebalance: 'none' } },
+  'no-layout': { ...growth, pool: { servers: 2 }, policy: { ...growth.policy, rebalance: 'none' } },
+  rebalances: { ...growth, pool: { servers: 2 }, policy: { ...growth.policy, rebalance: 'data' } },
   replacements: { ...rearranging, pool: { servers: 4, replicas: 3 } },
   restores: {
     ...growth,

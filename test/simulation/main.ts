@@ -1,5 +1,4 @@
 // npm run simulate: runs many seeds (--seeds N, --from N), or one seed with a log of all events (--seed N --trace).
-
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { describeFailure } from './describe-failure.ts';

@@ -9,7 +9,7 @@ export const mutations: readonly Mutation[] = [
     find: "Number(sql.getMeta.get('epoch')?.value ?? 0) + 1",
     replace: "Number(sql.getMeta.get('epoch')?.value ?? 0)",
     laws: ['1'],
-    foundBy: { seed: 8 },
+    foundBy: { seed: 7 },
   },
   {
     name: 'a second plan may run',
@@ -17,7 +17,7 @@ export const mutations: readonly Mutation[] = [
     find: 'if (running.length === 0) return null;',
     replace: 'if (running.length >= 0) return null;',
     laws: ['2'],
-    foundBy: { seed: 1, focus: 'operators' },
+    foundBy: { seed: 4, focus: 'operators' },
   },
   {
     name: 'an order is given again before its time has passed',
@@ -25,7 +25,7 @@ export const mutations: readonly Mutation[] = [
     find: '.map((progress) => latestPossibleEnd(progressNow(progress, state, now).deadline ?? 0));',
     replace: '.map(({ orderedAt }) => (orderedAt ?? 0) + 10_000);',
     laws: ['2', '12'],
-    foundBy: { seed: 1, focus: 'changes-by-hand' },
+    foundBy: { seed: 18, focus: 'changes-by-hand' },
   },
   {
     name: 'a change is acknowledged before it is saved',
@@ -57,7 +57,7 @@ export const mutations: readonly Mutation[] = [
     find: 'if (most === null || starts.length < most) return null;',
     replace: 'if (most === null || starts.length < 1000) return null;',
     laws: ['limits'],
-    foundBy: { seed: 1, focus: 'daily-limit' },
+    foundBy: { seed: 2, focus: 'daily-limit' },
   },
   {
     name: 'a policy is acknowledged before it is saved',
@@ -89,7 +89,7 @@ export const mutations: readonly Mutation[] = [
     find: "outcomeDone: 'starts'",
     replace: "outcomeDone: 'finishes'",
     laws: ['7'],
-    foundBy: { seed: 1, focus: 'approvals' },
+    foundBy: { seed: 1, focus: 'rebalances' },
   },
   {
     name: 'an add-brick without effect is done',
@@ -105,7 +105,7 @@ export const mutations: readonly Mutation[] = [
     find: 'if (line === undefined) return null;',
     replace: 'return null;',
     laws: ['4'],
-    foundBy: { seed: 1, focus: 'growth' },
+    foundBy: { seed: 2, focus: 'growth' },
   },
   {
     name: 'what looked blank is formatted by force',
@@ -129,7 +129,7 @@ export const mutations: readonly Mutation[] = [
     find: 'if (still.length === reports.length) return observeAbsent(volume, step.brickCountBefore);',
     replace: "if (still.length === reports.length) return { kind: 'shown', note: null };",
     laws: ['7'],
-    foundBy: { seed: 1, focus: 'rearranging' },
+    foundBy: { seed: 2, focus: 'rearranging' },
   },
   {
     name: 'a heal is done when it was asked for',
@@ -145,7 +145,7 @@ export const mutations: readonly Mutation[] = [
     find: "return waitForWindow(seen) ?? { kind: 'order' };",
     replace: "return { kind: 'order' };",
     laws: ['window'],
-    foundBy: { seed: 1, focus: 'closed-window' },
+    foundBy: { seed: 5, focus: 'closed-window' },
   },
   {
     name: 'a growth starts automatically whatever the window says',
@@ -161,7 +161,7 @@ export const mutations: readonly Mutation[] = [
     find: 'if (now < start + opensAt + lengthMs) return null;',
     replace: 'if (now < start + dayMs) return null;',
     laws: ['window'],
-    foundBy: { seed: 1, focus: 'closed-window' },
+    foundBy: { seed: 3, focus: 'closed-window' },
   },
   {
     name: 'a throttle that was not set counts as set',
@@ -169,7 +169,7 @@ export const mutations: readonly Mutation[] = [
     find: "options['cluster.rebal-throttle'] === step.throttle",
     replace: "options['cluster.rebal-throttle'] !== null",
     laws: ['throttle', '7'],
-    foundBy: { seed: 1, focus: 'approvals' },
+    foundBy: { seed: 2, focus: 'approvals' },
   },
   {
     name: 'a throttle is set by the policy as it was',
@@ -177,7 +177,7 @@ export const mutations: readonly Mutation[] = [
     find: 'if (planned === throttle) return [];',
     replace: 'return [];',
     laws: ['throttle'],
-    foundBy: { seed: 1, focus: 'approvals' },
+    foundBy: { seed: 10, focus: 'approvals' },
   },
   {
     name: 'after a restore a coordinator stays below an epoch that a server has obeyed',
@@ -194,7 +194,7 @@ export const mutations: readonly Mutation[] = [
     find: 'if (knowing.length === 0) return',
     replace: 'if (knowing.length >= 0) return',
     laws: ['7'],
-    foundBy: { seed: 1, focus: 'rearranging' },
+    foundBy: { seed: 18, focus: 'rearranging' },
   },
   {
     name: 'what Gluster keeps back counts as free',
@@ -227,7 +227,7 @@ export const mutations: readonly Mutation[] = [
     replace:
       "if (steps.length === 0) {\n    return { record: { ...record, status: 'failed', message: sentence, endedAt: now }, orders: [], wakeAt: null };",
     laws: ['2', '12'],
-    foundBy: { seed: 1, focus: 'changes-by-hand' },
+    foundBy: { seed: 2, focus: 'changes-by-hand' },
   },
   {
     name: 'orders go by the clocks of their servers',
@@ -235,7 +235,7 @@ export const mutations: readonly Mutation[] = [
     find: 'deadline: Math.max(0, Math.round(deadline - (server === null ? 0 : lateBy(server)))),\n    step,\n    ...(ticket === undefined ? {} : { ticket }),',
     replace: 'deadline,\n    step,',
     laws: ['clocks'],
-    foundBy: { seed: 1, focus: 'clocks' },
+    foundBy: { seed: 2, focus: 'clocks' },
   },
   {
     name: 'a plan waits for a time that lies a month ahead',
@@ -251,7 +251,7 @@ export const mutations: readonly Mutation[] = [
     find: 'return at < steadySince || at > now + mostAheadMs ? steadySince : at;',
     replace: 'return at > now + mostAheadMs ? steadySince : at;',
     laws: ['2', '12'],
-    foundBy: { seed: 1, focus: 'clocks' },
+    foundBy: { seed: 2, focus: 'clocks' },
   },
   {
     name: 'the gate of the names is open where their resolution is unknown',
@@ -267,7 +267,7 @@ export const mutations: readonly Mutation[] = [
     find: "'ports-reachable': ['gluster', 'reach'],",
     replace: "'ports-reachable': ['gluster'],",
     laws: ['6'],
-    foundBy: { seed: 1, focus: 'unknown-network' },
+    foundBy: { seed: 4, focus: 'unknown-network' },
   },
   {
     name: 'a server is said to be off the bus although the bus was not told',
@@ -275,7 +275,7 @@ export const mutations: readonly Mutation[] = [
     find: '      return why;\n',
     replace: '      return null;\n',
     laws: ['retired'],
-    foundBy: { seed: 5 },
+    foundBy: { seed: 2 },
   },
   {
     name: 'what took longer than it may is looked at again at once',
@@ -291,6 +291,6 @@ export const mutations: readonly Mutation[] = [
     find: 'goneSubvolumes(cluster, next.keys(), state.shares).slice(0, mostForgotten)',
     replace: 'goneSubvolumes(cluster, []).slice(0, mostForgotten)',
     laws: ['gone'],
-    foundBy: { seed: 1, focus: 'short-lived-volumes' },
+    foundBy: { seed: 2, focus: 'short-lived-volumes' },
   },
 ];

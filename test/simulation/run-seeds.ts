@@ -1,5 +1,4 @@
 // Runs many seeds in worker processes. The seeds are independent, so the order of the results has no meaning.
-
 import { fork } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import type { FocusName } from './focuses.ts';

@@ -1,5 +1,4 @@
 // Runs the real Mortar in hundreds of worlds with different faults; it must satisfy all laws.
-
 import { availableParallelism } from 'node:os';
 import { expect, test } from 'vitest';
 import { testPart } from '../../support/test-part.ts';
