@@ -1,12 +1,16 @@
 // Starts the heal of a volume, which can be repeated safely. Its progress is only visible in the reports of all servers. The index heal
 // covers files written before clients had connected to a new brick; otherwise the index is only read every ten minutes.
 import type { StepOf } from '../../../shared/model/step.ts';
+import { wait } from '../../../shared/runtime/clock.ts';
 import { readBrickAttributes } from '../root-observers/read-brick-attributes.ts';
 import { readHealIndex } from '../root-observers/read-heal-index.ts';
 import { positionOf, specOf } from './brick-sets.ts';
 import { startHealDaemons } from './start-heal-daemons.ts';
 import { type Applied, problemOfChange, refused, type StepEdges, type Verb } from './verb.ts';
 import { volumeToRearrange } from './volume-of-step.ts';
+
+/** Right after the restart of a brick, every request for a heal failed. After this time, none of 25 did. */
+const reconnectMs = 3_000;
 
 export const heal: Verb<'heal'> = {
   isDone: () => Promise.resolve(false),
@@ -21,8 +25,8 @@ export const heal: Verb<'heal'> = {
     if (positionOf(volume, step.brick) < 0) return refused(`${spec} is not a brick of ${volume.name}`);
     const { started, problem } = await startHealDaemons(step, edges);
     const { kind, message } = problem ?? (await requestHeal(step, volume.disperseCount > 0, edges));
-    const daemons = started.length === 0 ? '' : `; started the self-heal daemon of ${started.join(', ')}`;
-    return { kind, message: message + daemons };
+    const daemons = started.length === 0 ? '' : `started the self-heal daemon of ${started.join(', ')}; `;
+    return { kind, message: daemons + message };
   },
 };
 
@@ -50,6 +54,7 @@ async function requestHeal(step: StepOf<'heal'>, isDispersed: boolean, edges: St
   for (const words of isAnew ? [...restart, ...asked] : asked) {
     const problem = await problemOfChange(['volume', ...words], edges);
     if (problem !== null) return problem;
+    if (words === restart.at(-1)) await wait(edges.clock, reconnectMs);
   }
   const begun = isAnew ? `restarted the heal of ${spec}, and ` : '';
   const heals = isDispersed ? 'an index heal and a full heal' : 'an index heal';

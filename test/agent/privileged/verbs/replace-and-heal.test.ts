@@ -211,7 +211,16 @@ describe('heal', () => {
   ])('%s', async (_, text, isAnew) => {
     gluster.set({ info: text, answer: glusterFixture('heal-full.txt') });
     edges = { ...edges, readMounts: () => diskAt('/b'), runCommand: async () => marked(volumeId) };
-    const { message } = await runStep({ ...heal, beginsAnew: true }, edges);
+    const commandsBeforePause: number[] = [];
+    const after: Clock['after'] = (_, call) => {
+      commandsBeforePause.push(gluster.changes().length);
+      return systemClock.after(0, call);
+    };
+    const { message } = await runStep(
+      { ...heal, beginsAnew: true },
+      { ...edges, clock: { ...systemClock, after } },
+    );
+    expect(commandsBeforePause).toEqual(isAnew ? [2] : []);
     expect(message.startsWith('restarted the heal of fx3:/b/b/disp')).toBe(isAnew);
     const reset = [
       '--mode=script --xml volume reset-brick disp fx3:/b/b/disp start',
