@@ -71,7 +71,10 @@ describeLab('direct writes to bricks', () => {
   afterAll(() => mortar?.stop());
 
   test('a client, a heal, a growth and a rebalance raise no alarm', async () => {
+    // A brick that is killed while it creates a file can leave it without an identity, which is a correct finding.
+    await one.sh('systemctl kill --signal=STOP client; sleep 1');
     await two.sh(`kill -9 $(cat /run/gluster/vols/films/${two.name}-bricks-b1-films.pid)`);
+    await one.sh('systemctl kill --signal=CONT client');
     await one.sh(`for n in $(seq 60 80); do echo $n >${mount}/kept/f$n; done; rm ${mount}/kept/f[12]; touch -d '4 days ago' ${mount}/kept/f[345]
       gluster --mode=script volume start films force
       gluster --mode=script volume add-brick films ${one.name}:/bricks/b2/films ${two.name}:/bricks/b2/films

@@ -116,7 +116,7 @@ export const aboutBricks = {
   'brick-tampered': {
     severity: 'warning',
     cause:
-      'A user, a backup or another program wrote directly to the brick directory instead of through a mount. A write that failed on a full disk can leave the same signs.',
+      'A user, a backup or another program wrote directly to the brick directory instead of through a mount. A write that failed on a full disk, or was interrupted by a crash of the brick, can leave the same signs.',
     remedy:
       'Always write through a mount. To repair the files, follow /usr/share/doc/mortar-cli/guide/tampered-files.md on the coordinator host: compare the copies on all bricks of the subvolume, keep the correct one, delete the wrong one and its hard link in .glusterfs on the same brick, stat the file through a mount, and run: gluster volume heal VOLUME.',
   },
