@@ -59,7 +59,7 @@ const labTest = (name: string): string => `test/lab/${name}.test.ts`;
  * These run without other labs. Some kill labs and look at the remains, which the start of another lab clears. The others print times, or
  * wait for mounts, which systemd gives up when the disks of many servers keep it waiting.
  */
-const labAlone = ['lab', 'leftovers', 'storm', 'format-disk'].map(labTest);
+const labAlone = ['lab', 'leftovers', 'unrecorded', 'storm', 'format-disk'].map(labTest);
 
 /** These mostly wait for timers of Mortar and GlusterFS, so they can run in addition to the other labs. */
 const labWaiting = ['remedies', 'maintenance'].map(labTest);

@@ -8,12 +8,16 @@ import {
   openSync,
   readdirSync,
   readFileSync,
+  statSync,
   truncateSync,
 } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { MortarError } from '../../shared/lib/errors.ts';
 import { mustRunSync, runCommandSync } from './run-command.ts';
 import { waitUntilSync } from './wait.ts';
+
+/** The kernel appends " (deleted)" to the path of a deleted file. */
+type LoopDevice = { device: string; file: string };
 
 /** Returns the path of disk `n` (from 1) inside its server. */
 export function diskPath(n: number): string {
@@ -43,9 +47,10 @@ export function growDisk(directory: string, n: number, sizeBytes: number): void 
 
 /** Detaches every loop device whose file is under `directory`, and waits until the kernel has released them. */
 export function detachDisksUnder(directory: string): void {
-  for (const { device } of loopDevicesUnder(directory)) runCommandSync(['losetup', '--detach', device]);
+  const loops = loopDevicesUnder(directory);
+  for (const { device } of loops) runCommandSync(['losetup', '--detach', device]);
   // If a filesystem was mounted on one, the kernel writes its data first and then detaches the device.
-  if (!waitUntilSync(() => loopDevicesUnder(directory).length === 0, 10_000)) {
+  if (!waitUntilSync(() => loops.every(({ device, file }) => backingFile(device) !== file), 10_000)) {
     throw new MortarError('conflict', `a loop device of ${directory} is still in use; see: losetup --list`);
   }
 }
@@ -56,20 +61,28 @@ function createSparseFile(file: string, sizeBytes: number): void {
   closeSync(descriptor);
 }
 
-/** Returns the attached loop devices whose file is under `directory`. */
-export function loopDevicesUnder(directory: string): { device: string; file: string }[] {
+/** Returns the attached loop devices whose file is or was under `directory`. */
+export function loopDevicesUnder(directory: string): LoopDevice[] {
   return readdirSync('/sys/block')
     .filter((name) => name.startsWith('loop'))
     .map((name) => ({ device: `/dev/${name}`, file: backingFile(name) }))
-    .filter(({ file }) => file.startsWith(join(directory, '/')));
+    .filter(({ file }) => file.startsWith(join(directory, '/')))
+    .filter((loop) => loop.file.endsWith(' (deleted)') || isSameFile(loop));
 }
 
-/** The kernel appends " (deleted)" to the path of a deleted file. */
-function backingFile(loop: string): string {
-  const path = `/sys/block/${loop}/loop/backing_file`;
-  return existsSync(path)
-    ? readFileSync(path, 'utf8')
-        .trimEnd()
-        .replace(/ \(deleted\)$/, '')
-    : '';
+/** The path does not prove it, because a lab in a chroot or container has the same paths. */
+function isSameFile({ device, file }: LoopDevice): boolean {
+  const inode = runCommandSync(['losetup', '--noheadings', '--output=BACK-INO', device]).stdout.trim();
+  return inode === statSync(file, { bigint: true, throwIfNoEntry: false })?.ino.toString();
+}
+
+/** Returns '' if the device is not attached. */
+function backingFile(device: string): string {
+  try {
+    return readFileSync(`/sys/block/${basename(device)}/loop/backing_file`, 'utf8').trimEnd();
+  } catch (error) {
+    // ENODEV: another lab has detached it between opening and reading.
+    if (['ENOENT', 'ENODEV'].includes((error as NodeJS.ErrnoException).code ?? '')) return '';
+    throw error;
+  }
 }

@@ -19,7 +19,7 @@ import {
   writeRecord,
 } from './lab-record.ts';
 import { clearLeftovers } from './leftovers.ts';
-import { allocateSubnet, createBridge, hostAddress, machineAddresses } from './network.ts';
+import { allocateSubnet, bridgedSubnets, createBridge, hostAddress, machineAddresses } from './network.ts';
 import { identifyProcess } from './process-identity.ts';
 import { installTools, missingForLab } from './requirements.ts';
 import { labVariable } from './running-servers.ts';
@@ -73,7 +73,7 @@ export function createLab(options: LabOptions): Lab {
     const started = record;
     servers = oneTo(started.servers).map((index) => openServer(started, index));
     try {
-      createBridge(started.subnet);
+      createBridge(started);
       await allSettled(servers.map((server) => server.boot()));
     } catch (error) {
       await stop();
@@ -119,7 +119,7 @@ async function claim(options: LabOptions): Promise<LabRecord> {
     const subnets = others.map((other) => readRecord(other)?.subnet ?? 0);
     const record: LabRecord = {
       ...{ name, distribution, image, servers, disks },
-      subnet: allocateSubnet(subnets, machineAddresses()),
+      subnet: allocateSubnet([...subnets, ...bridgedSubnets()], machineAddresses()),
       diskSizeBytes: options.diskSizeBytes ?? 1024 ** 3,
       binds: options.binds ?? [],
       owner: present(identifyProcess(process.pid), 'this process'),

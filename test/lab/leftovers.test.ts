@@ -14,6 +14,13 @@ import { waitFor } from './wait.ts';
 
 const labModule = join(import.meta.dirname, 'lab.ts');
 
+/** Fails at once if the owner of a lab ends before the lab is up. */
+async function waitUntilUp(owner: ChildProcess): Promise<void> {
+  const output = owner.stdout as NodeJS.ReadableStream;
+  const [said] = await Promise.race([once(output, 'data'), once(output, 'end')]);
+  expect(said?.toString(), 'the output of the owner').toBe('up');
+}
+
 describeLab('a lab whose process ends', () => {
   const children: ChildProcess[] = [];
   const living = createLab({ name: 'test-living', servers: 1, disks: 1 });
@@ -63,7 +70,7 @@ describeLab('a lab whose process ends', () => {
     const exited = once(owner, 'exit');
     const record = await recordOf(name);
     if (signal !== null) {
-      await once(owner.stdout as NodeJS.ReadableStream, 'data');
+      await waitUntilUp(owner);
       expect(tracesOf(record)).not.toEqual([]);
       owner.kill(signal);
     }
@@ -105,7 +112,7 @@ describeLab('a lab whose process ends', () => {
 
   test('is not touched while its process lives, even if it does nothing', async () => {
     const owner = startOwner('test-asleep');
-    await once(owner.stdout as NodeJS.ReadableStream, 'data');
+    await waitUntilUp(owner);
     const record = await recordOf('test-asleep');
     const before = tracesOf(record);
     owner.kill('SIGSTOP');

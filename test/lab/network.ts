@@ -1,8 +1,11 @@
 // The network of a lab: a bridge on which this machine has the address .254, and server i has .i. nspawn creates the links of the servers,
 // and the kernel removes them with the servers. There is no route to the outside, so servers only reach the lab.
-import { existsSync } from 'node:fs';
+
+import { hash } from 'node:crypto';
+import { existsSync, readFileSync } from 'node:fs';
 import { networkInterfaces } from 'node:os';
 import { MortarError } from '../../shared/lib/errors.ts';
+import type { LabRecord } from './lab-record.ts';
 import { mustRunSync, runCommandSync } from './run-command.ts';
 import { waitUntilSync } from './wait.ts';
 
@@ -21,6 +24,11 @@ export function allocateSubnet(taken: readonly number[], machineAddresses: reado
 
 export function machineAddresses(): string[] {
   return Object.values(networkInterfaces()).flatMap((addresses) => (addresses ?? []).map((a) => a.address));
+}
+
+/** Returns the subnets that have a bridge. `machineAddresses` omits a bridge without running servers, and its lab may have no record here. */
+export function bridgedSubnets(): number[] {
+  return subnets.filter(hasBridge);
 }
 
 export function hostAddress(subnet: number): string {
@@ -45,17 +53,23 @@ export function linkName(subnet: number, index: number): string {
   return `vb-${machineName(subnet, index)}`;
 }
 
-export function createBridge(subnet: number): void {
+export function createBridge(record: LabRecord): void {
+  const { subnet } = record;
   const bridge = bridgeName(subnet);
-  mustRunSync(['ip', 'link', 'add', bridge, 'type', 'bridge']);
+  mustRunSync(['ip', 'link', 'add', bridge, 'address', macAddress(record), 'type', 'bridge']);
   mustRunSync(['ip', 'address', 'add', `${hostAddress(subnet)}/24`, 'dev', bridge]);
   mustRunSync(['ip', 'link', 'set', bridge, 'up']);
 }
 
+/** Whether another lab has the subnet of this record, for example a lab in a chroot that started after a reboot. */
+export function isSubnetTaken(record: LabRecord): boolean {
+  const file = `/sys/class/net/${bridgeName(record.subnet)}/address`;
+  return existsSync(file) && readFileSync(file, 'utf8').trim() !== macAddress(record);
+}
+
 /** Removes the bridge if it exists. */
 export function removeBridge(subnet: number): void {
-  if (existsSync(`/sys/class/net/${bridgeName(subnet)}`))
-    mustRunSync(['ip', 'link', 'delete', bridgeName(subnet)]);
+  if (hasBridge(subnet)) mustRunSync(['ip', 'link', 'delete', bridgeName(subnet)]);
 }
 
 /** Removes the link of an ended server. The kernel does this too, but only some time after the server's last process has ended. */
@@ -70,4 +84,14 @@ export function removeLink(subnet: number, index: number): void {
 /** Disconnects (`down`) or connects (`up`) the link of a running server. */
 export function setLink(subnet: number, index: number, state: 'up' | 'down'): void {
   mustRunSync(['ip', 'link', 'set', linkName(subnet, index), state]);
+}
+
+function hasBridge(subnet: number): boolean {
+  return existsSync(`/sys/class/net/${bridgeName(subnet)}`);
+}
+
+/** Marks a bridge as this lab's. Addresses that begin with 02 are free for local use. */
+function macAddress({ name, owner }: LabRecord): string {
+  const digits = hash('sha256', `${name} ${owner.pid} ${owner.startTicks}`).slice(0, 10);
+  return `02${digits.replace(/../g, ':$&')}`;
 }
