@@ -40,7 +40,7 @@ export type PastOf = (key: SubvolumeKey) => readonly Sample[];
 
 interface PresentUse {
   readonly key: SubvolumeKey;
-  /** How much of it counts, because other volumes use the same filesystems: up to 1. */
+  /** The factor with which it counts; 1 unless other volumes use the same filesystems. */
   readonly part: number;
   /** Null if it is unknown. */
   readonly present: Pick<Sample, 'usedBytes' | 'sizeBytes'> | null;

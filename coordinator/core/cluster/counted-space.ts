@@ -9,25 +9,37 @@ type Parts = ReadonlyMap<Subvolume, number>;
 type TotalSpace = Readonly<Record<'sizeBytes' | 'usedBytes' | 'freeBytes', number>>;
 
 /**
- * The part of each subvolume that counts, from 0 to 1. A filesystem counts for the volume with the longest of `histories`, so that a new
- * volume does not change the past. Otherwise it counts for the type that gets the most out of it.
+ * The factor with which each subvolume counts. A filesystem counts as much as for the type that gets the most out of it. That amount goes to
+ * the volume with the longest of `histories`, so that a new volume does not hide the past. Only then can a factor exceed 1.
  */
 export function countedParts(volumes: readonly ClusterVolume[], histories?: State['histories']): Parts {
   const all = volumes.flatMap((volume) =>
     volume.subvolumes.map((subvolume) => {
       const history = histories?.get(subvolumeKey(volume.volume.id, subvolume));
       const hours = volume.mounted === null ? 0 : (history?.hours.length ?? 0);
-      return { volume, subvolume, hours };
+      return {
+        volume,
+        subvolume,
+        hours,
+        share: usableShareOf(volume),
+        filesystems: dataFilesystemsOf(subvolume),
+      };
     }),
   );
-  all.sort((a, b) => b.hours - a.hours || usableShareOf(b.volume) - usableShareOf(a.volume));
+  all.sort((a, b) => b.hours - a.hours || b.share - a.share);
+  const bestShares = new Map<string, number>();
+  for (const { share, filesystems } of all)
+    for (const each of filesystems) bestShares.set(each, Math.max(share, bestShares.get(each) ?? 0));
   const owners = new Map<string, ClusterVolume>();
   const parts = new Map<Subvolume, number>();
-  for (const { volume, subvolume } of all) {
-    const filesystems = dataFilesystemsOf(subvolume);
+  for (const { volume, subvolume, share, filesystems } of all) {
     const own = filesystems.filter((each) => (owners.get(each) ?? volume) === volume);
     for (const each of own) owners.set(each, volume);
-    parts.set(subvolume, filesystems.length === 0 ? 1 : own.length / filesystems.length);
+    const weight = own.reduce(
+      (sum, each) => sum + (share === 0 ? 1 : (bestShares.get(each) ?? 0) / share),
+      0,
+    );
+    parts.set(subvolume, filesystems.length === 0 ? 1 : weight / filesystems.length);
   }
   return parts;
 }

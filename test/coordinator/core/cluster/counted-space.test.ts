@@ -1,8 +1,12 @@
 // The total space of volumes on the same three disks, each with 100 GiB of which 20 are free.
+
 import { expect, test } from 'vitest';
-import { countedParts, totalSpace } from '../../../../coordinator/core/cluster/counted-space.ts';
+import { viewCapacity } from '../../../../coordinator/api/views/capacity-view.ts';
+import { totalSpace } from '../../../../coordinator/core/cluster/counted-space.ts';
 import { subvolumeKey } from '../../../../coordinator/core/cluster/subvolume-key.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
+import type { Snapshot } from '../../../../coordinator/loop/coordination.ts';
+import { hourMs } from '../../../../shared/lib/time.ts';
 import { alikeServers, buildState, GiB, morning, type VolumeSpec } from '../../../support/cluster-builder.ts';
 
 const limited = (gibibytes: number) => ({
@@ -39,11 +43,13 @@ test.each<[string, Partial<VolumeSpec>[], number[]]>([
   expect(usedBytes + freeBytes).toBe(sizeBytes);
 });
 
-test('a new volume of another type does not replace the history of the disks', () => {
+test('a new volume of another type keeps the history of the disks, on the scale of the total', () => {
   const state = stateWith([{}, dispersed]);
   const cluster = viewCluster(state, morning);
   const { volume, subvolumes } = cluster.volumes[0]!;
-  const hours = [{ at: morning, usedBytes: 80 * GiB, sizeBytes: 100 * GiB }];
+  const hours = [{ at: morning - hourMs, usedBytes: 80 * GiB, sizeBytes: 100 * GiB }];
   const histories = new Map([[subvolumeKey(volume.id, subvolumes[0]!), { hours, recent: [] }]]);
-  expect(countedParts(cluster.volumes, histories).get(subvolumes[0]!)).toBe(1);
+  const snapshot = { state: { ...state, histories }, cluster, now: morning } as unknown as Snapshot;
+  const total = { sizeBytes: 200 * GiB, usedBytes: 160 * GiB };
+  expect(viewCapacity(snapshot)).toMatchObject({ ...total, points: [total, total] });
 });
