@@ -1,5 +1,4 @@
-// Runs the gluster program: the reads that take no lock, and the single function for changes. Arguments are always passed as a list, with
-// --mode=script.
+// Runs the gluster program: the reads, and the single function for changes. Arguments are always passed as a list, with --mode=script.
 
 import { resolve } from 'node:path';
 import { errorCodeOf, MortarError } from '../../shared/lib/errors.ts';

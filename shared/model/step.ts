@@ -110,6 +110,8 @@ export const Heal = Type.Object({
   daemonsToStart: Type.Optional(
     Type.Array(Type.Object({ volume: VolumeName, volumeId: VolumeId }), { maxItems: mostDaemonsToStart }),
   ),
+  /** Set when the step is ordered. The brick is healed, so the order only starts daemons. */
+  isHealed: Type.Optional(Type.Boolean()),
 });
 
 /** Starts to move the files of whole subvolumes to the others. The subvolumes receive no new files any more. */

@@ -23,10 +23,11 @@ export const heal: Verb<'heal'> = {
       return refused(`${volume.name} is ${volume.status}, and only a started volume heals`);
     const spec = specOf(step.brick);
     if (positionOf(volume, step.brick) < 0) return refused(`${spec} is not a brick of ${volume.name}`);
-    const { started, problem } = await startHealDaemons(step, edges);
-    const { kind, message } = problem ?? (await requestHeal(step, volume.disperseCount > 0, edges));
-    const daemons = started.length === 0 ? '' : `started the self-heal daemon of ${started.join(', ')}; `;
-    return { kind, message: daemons + message };
+    const daemons = await startHealDaemons(step, edges);
+    if (daemons?.kind === 'unknown') return daemons;
+    if (step.isHealed) return daemons ?? { kind: 'begun', message: 'no self-heal daemon was started' };
+    const { kind, message } = await requestHeal(step, volume.disperseCount > 0, edges);
+    return { kind, message: daemons === null ? message : `${message}; ${daemons.message}` };
   },
 };
 
@@ -42,23 +43,29 @@ async function requestHeal(step: StepOf<'heal'>, isDispersed: boolean, edges: St
   if (why !== null) return refused(why);
   // The order is based on a report. If the brick has since received data that another one lacks, the restart would cause a split-brain.
   const isAnew = isRestartOrdered && (await readHealIndex(step.brick.path, edges))?.count === 0;
-  // The second command needs the brick down and starts it again. The first one may find it down already.
-  const restart = [
-    ['reset-brick', step.volume, spec, 'start'],
-    ['reset-brick', step.volume, spec, spec, 'commit', 'force'],
-  ];
+  const notRestarted = isAnew ? await restartBrick(step, edges) : null;
+  if (notRestarted !== null) return notRestarted;
   // A dispersed volume needs a full heal, because a replacement does not always fill its index. A replicated one must not get it: in
   // every subvolume, it overwrites unmarked copies with the largest one, which is the outdated one if a power failure lost a truncation.
   const indexHeal = ['heal', step.volume];
   const asked = isDispersed ? [indexHeal, [...indexHeal, 'full']] : [indexHeal];
-  for (const words of isAnew ? [...restart, ...asked] : asked) {
+  for (const words of asked) {
     const problem = await problemOfChange(['volume', ...words], edges);
     if (problem !== null) return problem;
-    if (words === restart.at(-1)) await wait(edges.clock, reconnectMs);
   }
   const begun = isAnew ? `restarted the heal of ${spec}, and ` : '';
   const heals = isDispersed ? 'an index heal and a full heal' : 'an index heal';
   return { kind: 'begun', message: `${begun}started ${heals} of ${step.volume}` };
+}
+
+/** Returns null on success. The second command needs the brick down and starts it again. The first one may find it down already. */
+async function restartBrick({ volume, brick }: StepOf<'heal'>, edges: StepEdges): Promise<Applied | null> {
+  const reset = ['volume', 'reset-brick', volume, specOf(brick)];
+  const problem =
+    (await problemOfChange([...reset, 'start'], edges)) ??
+    (await problemOfChange([...reset, specOf(brick), 'commit', 'force'], edges));
+  if (problem === null) await wait(edges.clock, reconnectMs);
+  return problem;
 }
 
 /** `commit force` starts a brick at any path, even below an unmounted disk, on the root filesystem. */

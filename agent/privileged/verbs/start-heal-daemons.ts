@@ -1,36 +1,53 @@
 // Starts crashed self-heal daemons. Only `volume start force` does that, for one volume at a time. It would also start a stopped volume, and
 // a brick that an operator has stopped because it is outdated. An order can be minutes old, so both are checked right before the command.
+import { MortarError } from '../../../shared/lib/errors.ts';
 import type { VolumeName } from '../../../shared/model/names.ts';
 import type { StepOf } from '../../../shared/model/step.ts';
 import { wait } from '../../../shared/runtime/clock.ts';
-import { type Applied, problemOfChange, type StepEdges } from './verb.ts';
+import { type Applied, applyChange, refused, type StepEdges } from './verb.ts';
 import { type OfVolume, volumeOfStep } from './volume-of-step.ts';
 
-/** No start begins later, so the order ends within the time that the coordinator allows. The next order has the remaining volumes. */
+/** No start begins later, so the order ends within the time that the coordinator allows. */
 const limitMs = 30_000;
 /** Until a new process has connected, glusterd refuses heals and starts another process for each further volume. */
 const connectMs = 4_000;
 
-/** Skips a volume whose start is refused. `problem` is only set if a command may still be running. */
+/** Continues after a volume that cannot be started. The result is `unknown` if a command may still be running, and null if none was due. */
 export async function startHealDaemons(
   { daemonsToStart = [] }: StepOf<'heal'>,
   edges: StepEdges,
-): Promise<{ started: VolumeName[]; problem: Applied | null }> {
+): Promise<Applied | null> {
   const { clock } = edges;
   const endsAt = clock.elapsed() + limitMs;
   const started: VolumeName[] = [];
+  const failures: string[] = [];
   for (const wanted of daemonsToStart) {
     if (clock.elapsed() > endsAt) break;
-    // A volume that is locked or cannot be read must not prevent the heal.
-    const isNeeded = await lacksOnlyDaemons(wanted, edges).catch(() => false);
-    if (!isNeeded || clock.elapsed() > endsAt) continue;
-    const problem = await problemOfChange(['volume', 'start', wanted.volume, 'force'], edges);
-    if (problem?.kind === 'unknown') return { started, problem };
-    if (problem !== null) continue;
+    const result = await startIfNeeded(wanted, endsAt, edges);
+    if (result === null) continue;
+    if (result.kind === 'unknown') return result;
+    if (result.kind !== 'applied') {
+      failures.push(`cannot start the self-heal daemon of ${wanted.volume}: ${result.message}`);
+      continue;
+    }
     if (started.length === 0) await wait(clock, connectMs);
     started.push(wanted.volume);
   }
-  return { started, problem: null };
+  // The names come last, because a long message is cut.
+  const said = failures.slice(0, 1);
+  if (started.length > 0) said.push(`started the self-heal daemon of ${started.join(', ')}`);
+  return said.length === 0 ? null : { kind: 'begun', message: said.join('; ') };
+}
+
+async function startIfNeeded(wanted: OfVolume, endsAt: number, edges: StepEdges): Promise<Applied | null> {
+  try {
+    if (!(await lacksOnlyDaemons(wanted, edges)) || edges.clock.elapsed() > endsAt) return null;
+  } catch (error) {
+    // A volume that is locked or cannot be read must not prevent the heal.
+    if (error instanceof MortarError) return refused(error.message);
+    throw error;
+  }
+  return applyChange(['volume', 'start', wanted.volume, 'force'], 'started', edges);
 }
 
 async function lacksOnlyDaemons(wanted: OfVolume, edges: StepEdges): Promise<boolean> {

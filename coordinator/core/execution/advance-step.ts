@@ -1,5 +1,6 @@
 // Decides what to do about a plan's current step, from the reports, the outcome of its order and the obstacles. A sent order alone proves
 // nothing.
+
 import type { StepProgress } from '../../../shared/model/plan.ts';
 import { balanceWindowOf } from '../../../shared/model/policy.ts';
 import type { Step, StepKind, StepOf } from '../../../shared/model/step.ts';
@@ -10,6 +11,7 @@ import { listsWholePool } from '../cluster/unknown-volumes.ts';
 import { atTime } from '../cluster/wording.ts';
 import { policyOf } from '../plans/policy-of.ts';
 import { afterOrder, sentenceOf } from './after-order.ts';
+import { followUp } from './follow-up.ts';
 import { afterFailure, longestRestMs } from './retry-and-timeout.ts';
 import { failed, type StepObservation, type StepRule, type Transition } from './step-rule.ts';
 import { ruleOf, waitsForWindow } from './step-rules.ts';
@@ -33,9 +35,6 @@ export interface ObservedStep<K extends StepKind> extends StepInput<K> {
   readonly observed: StepObservation;
 }
 
-/** A side effect that remains after this many orders needs an operator. */
-const mostFollowUps = 2;
-
 /** The transition of a step that was not done at the last look. */
 export function nextTransition<K extends StepKind>(
   input: StepInput<K> & { readonly step: Step },
@@ -46,11 +45,10 @@ export function nextTransition<K extends StepKind>(
     observeDeleted(step, cluster) ??
     observeMisunderstood(step, cluster, progress) ??
     rule.observe(step, cluster, progress);
-  const transition = transitionOf({ ...input, rule, observed });
-  const mayFollowUp = transition.kind === 'done' && (progress.followUps ?? 0) < mostFollowUps;
-  return mayFollowUp && rule.needsFollowUp?.(step, cluster)
-    ? { kind: 'order', isReminder: true, isFollowUp: true }
-    : transition;
+  const seen = { ...input, rule, observed };
+  const transition: Transition =
+    progress.followUps === undefined ? transitionOf(seen) : { kind: 'done', message: null };
+  return transition.kind === 'done' ? (followUp(seen) ?? transition) : transition;
 }
 
 function transitionOf<K extends StepKind>(seen: ObservedStep<K>): Transition {

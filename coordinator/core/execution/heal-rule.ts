@@ -34,13 +34,16 @@ const shareApart = 0.02;
 const mostFullReminders = 5;
 const mostIndexReminders = 20;
 const indexReminderMs = 10_000;
+/** A heal does not continue without its daemons, so a few more reminders are reserved for starting them. */
+const mostDaemonReminders = mostIndexReminders + 5;
+const daemonReminderMs = 5 * minuteMs;
 
 /** It does not wait for the maintenance window: a copy is missing until it is done, and Gluster starts the heal automatically anyway. */
 export const healRule: StepRule<'heal'> = {
   /** For the order alone; the heal itself takes hours. */
   limitMs: 150_000,
   outcomeDone: 'starts',
-  repeatAfterMs,
+  repeatAfterMs: (...seen) => Math.min(remindAfterMs(...seen), startDaemonAfterMs(...seen)),
   isWholeAtAnyTime: true,
 
   observe(step, cluster, progress) {
@@ -75,8 +78,10 @@ export const healRule: StepRule<'heal'> = {
   witnesses: (step, cluster) => findSet(step, cluster)?.bricks.flatMap(({ server }) => server ?? []) ?? [],
   whyNotYet: () => null,
   // An agent that still starts full heals is too old to start daemons.
-  needsFollowUp: (step, cluster) =>
-    step.daemonsToStart !== undefined && !startsFullHeal(cluster, step.server),
+  repair: (step, cluster) =>
+    step.daemonsToStart === undefined || startsFullHeal(cluster, step.server)
+      ? null
+      : { ...step, beginsAnew: false, isHealed: true },
   awaitsOperator(step, cluster) {
     const set = findSet(step, cluster);
     return set === undefined || isDown(set.member) ? null : whyHealingOff(set.volume);
@@ -88,7 +93,7 @@ export const healRule: StepRule<'heal'> = {
  * The self-heal daemons lose requests while they restart. If two of them share the work on one directory, both can also stop after it, for
  * ten minutes. Requesting an index heal costs little, unlike a full heal or a restart of the brick.
  */
-function repeatAfterMs(step: Heal, cluster: Cluster, progress: StepProgress): number {
+function remindAfterMs(step: Heal, cluster: Cluster, progress: StepProgress): number {
   const { reminders = 0 } = progress;
   const isRestart = restartsHeal(step, cluster, progress);
   const afterFullHealMs = reminders < mostFullReminders ? minuteMs * 2 ** reminders : Infinity;
@@ -97,6 +102,13 @@ function repeatAfterMs(step: Heal, cluster: Cluster, progress: StepProgress): nu
   if (startsFullHeal(cluster, step.server)) return isRestart ? afterFullHealMs : Infinity;
   if (reminders >= mostIndexReminders) return Infinity;
   return Math.max(indexReminderMs * (reminders + 1), isRestart ? minuteMs : 0);
+}
+
+function startDaemonAfterMs(step: Heal, cluster: Cluster, { reminders = 0 }: StepProgress): number {
+  if (reminders >= mostDaemonReminders || startsFullHeal(cluster, step.server)) return Infinity;
+  return step.daemonsToStart?.some(({ volumeId }) => volumeId === step.volumeId)
+    ? daemonReminderMs
+    : Infinity;
 }
 
 /** Whether the agent also starts a full heal of a replicated volume, which can overwrite good copies (agent/privileged/verbs/heal.ts). */

@@ -20,14 +20,15 @@ export function giveOrder(
   record: PlanRecord,
   {
     stepIndex,
-    step,
+    step: own,
     epoch,
     isReminder,
-    isFollowUp,
-  }: { stepIndex: number; step: Step; epoch: number; isReminder?: boolean; isFollowUp?: boolean },
+    repair,
+  }: { stepIndex: number; step: Step; epoch: number; isReminder?: boolean; repair?: Step },
   cluster: Cluster,
 ): { readonly order: Order; readonly record: PlanRecord } {
   const { now } = cluster;
+  const step = repair ?? own;
   const before = record.steps[stepIndex];
   const attempts = (before?.attempts ?? 0) + 1;
   const server = serverNamed(cluster, step.server)?.state ?? null;
@@ -45,14 +46,13 @@ export function giveOrder(
     step,
     ...(ticket === undefined ? {} : { ticket }),
   };
-  const counter = isReminder ? 'reminders' : 'repeats';
+  const counter = repair ? 'followUps' : isReminder ? 'reminders' : 'repeats';
   const given = withStep(record, stepIndex, {
     status: 'ordered',
     attempts,
-    ...(before?.status === 'ordered' && { [counter]: (before[counter] ?? 0) + 1 }),
+    ...((repair || before?.status === 'ordered') && { [counter]: (before?.[counter] ?? 0) + 1 }),
     // A reminder follows an order that was not refused.
     ...(isReminder && { refusals: 0 }),
-    ...(isFollowUp && { followUps: (before?.followUps ?? 0) + 1 }),
     orderId: order.id,
     ...('taskIdBefore' in step ? { taskIdBefore: step.taskIdBefore } : {}),
     orderedAt: now,

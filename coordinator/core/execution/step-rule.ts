@@ -32,7 +32,8 @@ export type StepObservation =
 export type Transition =
   | { readonly kind: 'done'; readonly message: string | null }
   | { readonly kind: 'fail'; readonly sentence: string }
-  | { readonly kind: 'order'; readonly isReminder?: true; readonly isFollowUp?: true }
+  /** With `repair`, that is ordered instead of the step. */
+  | { readonly kind: 'order'; readonly isReminder?: true; readonly repair?: Step }
   | {
       readonly kind: 'retry';
       readonly at: number;
@@ -80,8 +81,8 @@ export interface StepRule<K extends StepKind> {
   readonly outcomeDone: 'finishes' | 'must-show' | 'starts';
   /** If set, an order that has started work is repeated after this time. Infinity after the last reminder. */
   repeatAfterMs?(step: StepOf<K>, cluster: Cluster, progress: StepProgress): number;
-  /** Whether the step is ordered again although its effect is there, to repair a side effect. It is done even if that fails. */
-  needsFollowUp?(step: StepOf<K>, cluster: Cluster): boolean;
+  /** What to order after the effect of the step, to repair a side effect (follow-up.ts); null if nothing. */
+  repair?(step: StepOf<K>, cluster: Cluster): Step | null;
   /** Set if a refusal of the next step may undo this one. It is then done again before the next attempt. */
   readonly isUndoneByRefusal?: true;
   /**

@@ -83,6 +83,6 @@ export const runsWhatWasPreviewed: LawMaker = ({ plans }) => {
  */
 function deedOf(step: Step, { plan: { goal } }: PlanRecord): string {
   const counts = goal.kind === 'retire' ? ['brickCount', 'brickCountBefore'] : [];
-  const late = ['taskIdBefore', 'beginsAnew', 'daemonsToStart', ...counts];
+  const late = ['taskIdBefore', 'beginsAnew', 'daemonsToStart', 'isHealed', ...counts];
   return canonicalJson(Object.fromEntries(Object.entries(step).filter(([key]) => !late.includes(key))));
 }

@@ -1,9 +1,11 @@
 // A replacement and a heal on the stand-in: told to Gluster in their own forms, once, and refused where Gluster would be
 // told to skip its checks of the new directory.
+
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { ChangeAnswer, GlusterCli } from '../../../../agent/privileged/gluster-cli.ts';
 import { isStepDone, runStep } from '../../../../agent/privileged/verbs/run-step.ts';
 import type { StepEdges } from '../../../../agent/privileged/verbs/verb.ts';
+import { MortarError } from '../../../../shared/lib/errors.ts';
 import type {
   AbsolutePath,
   PeerUuid,
@@ -155,7 +157,7 @@ describe('heal', () => {
 
   describe('with daemons to start', () => {
     /** Returns the commands and the outcome for the volumes a, b and c. Each start takes `ms` and ends with `kind`. */
-    async function starts(kind: ChangeAnswer['kind'], b: object = {}, ms = 0): Promise<string> {
+    async function starts(kind: ChangeAnswer['kind'], b: object = {}, { ms = 0, isHealed = false } = {}) {
       gluster.set({ info });
       const volume = (await edges.gluster.readVolume('disp'))!;
       const asked: string[] = [];
@@ -177,22 +179,31 @@ describe('heal', () => {
         after: (_, call) => systemClock.after(0, call),
       };
       const daemonsToStart = ['a', 'b', 'c'].map((name) => ({ volume: name as VolumeName, volumeId }));
-      const result = await runStep({ ...heal, daemonsToStart }, { ...edges, gluster: cli, clock });
-      return `${asked.join(' ')}: ${result.kind}`;
+      const result = await runStep({ ...heal, daemonsToStart, isHealed }, { ...edges, gluster: cli, clock });
+      return { commands: `${asked.join(' ')}: ${result.kind}`, message: result.message };
     }
 
+    const locked = new MortarError('command-failed', 'locked');
     test.each<[string, Parameters<typeof starts>, string]>([
+      ['requests no heal of a healed brick', ['accepted', {}, { isHealed: true }], 'a b c: done'],
       ['starts them first', ['accepted'], 'a b c heal heal: done'],
       ['skips a volume that was stopped', ['accepted', { status: 'stopped' }], 'a c heal heal: done'],
       ['skips another volume of the same name', ['accepted', { id: 'another' }], 'a c heal heal: done'],
       ['skips a volume with a brick down', ['accepted', { bricksUp: 2 }], 'a c heal heal: done'],
       ['skips a volume whose daemons run', ['accepted', { healDaemonsDown: 0 }], 'a c heal heal: done'],
-      ['skips a volume that cannot be read', ['accepted', new Error('locked')], 'a c heal heal: done'],
+      ['skips a volume that cannot be read', ['accepted', locked], 'a c heal heal: done'],
       ['heals although the starts fail', ['failed'], 'a b c heal heal: done'],
       ['ends if a start may still be running', ['unknown'], 'a: unknown'],
-      ['leaves the rest if the starts are slow', ['accepted', {}, 20_000], 'a b heal heal: done'],
+      ['leaves the rest if the starts are slow', ['accepted', {}, { ms: 20_000 }], 'a b heal heal: done'],
     ])('%s', async (_, given, expected) => {
-      expect(await starts(...given)).toBe(expected);
+      expect((await starts(...given)).commands).toBe(expected);
+    });
+
+    test('says why a daemon was not started', async () => {
+      const { message } = await starts('accepted', locked, { isHealed: true });
+      expect(message).toBe(
+        'cannot start the self-heal daemon of b: locked; started the self-heal daemon of a, c',
+      );
     });
   });
 

@@ -21,18 +21,36 @@ const startsIn = ({ orders }: SimulatedPool) =>
     step.kind === 'heal' ? (step.daemonsToStart ?? []).map(({ volume }) => volume).join(' ') : [],
   );
 
-test('the plan starts it for both volumes, although the brick is already healed', () => {
+const crashedHalfWay: StateSpec = { change: (report) => crashed.change!(half.change!(report)) };
+
+/** Returns the pool right after the first order that starts daemons. */
+function healedWithoutDaemon(): SimulatedPool {
   const pool = replacingBeside();
   for (let turn = 0; turn < 10 && startsIn(pool).length < 2; turn += 1) run(pool, 1, crashed);
+  return pool;
+}
+
+test('the plan starts it for both volumes, although the brick is already healed', () => {
+  const pool = healedWithoutDaemon();
+  expect(pool.orders.at(-1)?.step).toMatchObject({ isHealed: true, beginsAnew: false });
   expect(run(pool, 2).status).toBe('done');
   expect(startsIn(pool)).toEqual(['', 'vol1 other']);
 });
 
-test('a reminder starts it late in a long heal', () => {
+test.each([{ isUp: false, pid: null }, { pendingHeals: 1 }])(
+  'the plan ends although another brick has %j by then',
+  (seen) => {
+    expect(run(healedWithoutDaemon(), 2, bricksOn('gluster1', seen)).status).toBe('done');
+  },
+);
+
+test('hours into a heal, the plan starts it up to five times', () => {
   const pool = replacingBeside();
-  run(pool, 500, half);
-  run(pool, 60, { change: (report) => crashed.change!(half.change!(report)) });
-  expect(startsIn(pool).slice(-2)).toEqual(['', 'vol1 other']);
+  for (let turn = 0; turn < 60; turn += 1) {
+    run(pool, 1, turn < 40 ? half : crashedHalfWay);
+    pool.now += 300_000;
+  }
+  expect(startsIn(pool).filter((volumes) => volumes === 'vol1 other')).toHaveLength(5);
 });
 
 test.each<[string, Partial<VolumeSpec>]>([
@@ -48,8 +66,10 @@ test.each<[string, Partial<VolumeSpec>]>([
 test.each([undefined, 'busy', 'failed'] as const)('the plan ends soon if it stays down (%s)', (kind) => {
   const pool = replacingBeside();
   pool.interfere = ({ step }) => (step.kind === 'heal' ? kind : undefined);
-  expect(run(pool, 10, crashed).status).toBe('done');
+  expect(run(pool, 20, crashed).status).toBe('done');
   expect(startsIn(pool)).toHaveLength(3);
+  const [first, second] = pool.orders.slice(-2);
+  expect(second!.issuedAt - first!.issuedAt).toBeGreaterThanOrEqual(10_000);
 });
 
 test.each([
