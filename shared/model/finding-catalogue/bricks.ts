@@ -71,7 +71,8 @@ export const aboutBricks = {
     cases: {
       dispersed: {
         cause: 'The brick was replaced or wiped, and its files are not in the heal index.',
-        remedy: 'Start a full heal. Run: gluster volume heal VOLUME full',
+        remedy:
+          'A full heal (gluster volume heal VOLUME full) runs in the background, but can miss all files. This command heals each file through a mount, and ends when that is done. On SERVER: cd "$(mktemp -d)" && mkdir volume && mount -t glusterfs localhost:/VOLUME volume && find volume -exec getfattr -h -n trusted.ec.heal {} + >/dev/null; umount volume',
       },
       'on-root': {
         cause: 'The brick has no known disk of its own, so a heal could fill the root filesystem.',

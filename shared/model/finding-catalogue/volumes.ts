@@ -89,7 +89,7 @@ const takeFromOthers =
   'Make sure that all other servers are online, then remove the configuration of the volume on SERVER. glusterd copies the configuration from the other servers again, and the bricks on SERVER stop for a moment. Do not change the volume during the next minute. On SERVER: systemctl stop glusterd && mv /var/lib/glusterd/vols/VOLUME "$(mktemp -d)" && sed -i s/^state=.*/state=3/ /var/lib/glusterd/peers/* && systemctl start glusterd';
 
 const startHealDaemon =
-  'Start it again. This does not interrupt clients. If the finding stays or returns, end the old process on that server first (pkill -KILL -f "process-name glustershd"), then start it for each of its volumes. If it stops again, check /var/log/glusterfs/glustershd.log.';
+  'Start it again. This does not interrupt clients, but it also starts bricks that you have stopped. If the finding stays or returns, end the old process on that server first (pkill -KILL -f "process-name glustershd"), then start it for each of its volumes. If it stops again, check /var/log/glusterfs/glustershd.log.';
 
 const requestHeal =
   'If a server has crashed or lost power, follow /usr/share/doc/mortar-cli/guide/missing-copies.md on the coordinator host. Otherwise, request a heal. If that fails because the self-heal daemon is not running, start it (gluster volume start VOLUME force) and try again. Run: gluster volume heal VOLUME';

@@ -1,6 +1,8 @@
 // Problems with volumes: their configuration, their files and the placement of their bricks.
 
+import { setTimeout } from 'node:timers/promises';
 import { expect } from 'vitest';
+import { unfilledLimitMs } from '../../../coordinator/core/membership/unfilled-bricks.ts';
 import { followCommand } from '../follow-remedy.ts';
 import type { MortarLab } from '../mortar.ts';
 import type { Server } from '../server.ts';
@@ -9,6 +11,7 @@ import { makeVolume } from '../volume.ts';
 import { hasNoRunningPlan, killBrick, onEach, store, type Trouble } from './trouble.ts';
 
 const oldBrick = '/bricks/b2/old-1';
+const codedBrick = '/bricks/b2/coded-1';
 const onDisk = (server: Server, volume: string) => `${server.name}:/bricks/b1/${volume}`;
 
 /** Creates a replica 3 volume that Gluster only accepts with force. */
@@ -87,6 +90,32 @@ export const ofVolumes: readonly Trouble[] = [
       await onEach(servers, `rm -rf ${oldBrick}`);
     },
     isMild: true,
+  },
+  {
+    what: 'a full heal misses the new brick of a dispersed volume',
+    async provoke([one, two, three, four]) {
+      await makeVolume([one, two, three], { name: 'coded', shape: 'disperse 2+1', slot: '/bricks/b2' });
+      await one.sh(`mkdir /mnt/coded/d; ln -s nowhere /mnt/coded/d/link
+        for n in $(seq 20); do echo $n >/mnt/coded/d/$n; done; sleep 3; ${unmount('/mnt/coded')}`);
+      // The root has no version if its only client unmounts right after writing.
+      await onEach([one, two, three], `setfattr -x trusted.ec.version ${codedBrick}`);
+      await one.sh(
+        `gluster --mode=script volume replace-brick coded ${three.name}:${codedBrick} ${four.name}:${codedBrick} commit force
+        until gluster volume heal coded full; do sleep 1; done`,
+      );
+      await setTimeout(unfilledLimitMs);
+    },
+    finding: `brick-not-healed gluster4:${codedBrick}`,
+    says: /lacks most files of its subvolume/,
+    async afterwards(servers) {
+      const [one, , three, four] = servers;
+      const fragments = `cd ${codedBrick}/d; readlink link; md5sum [0-9]*`;
+      expect(await four.sh(fragments)).toBe(await three.sh(fragments));
+      await one.sh('gluster --mode=script volume stop coded; gluster --mode=script volume delete coded');
+      await onEach(servers, `rm -rf ${codedBrick}`);
+    },
+    isMild: true,
+    isLong: true,
   },
   {
     what: 'a server has another configuration of a volume',
