@@ -45,6 +45,8 @@ async function requestHeal(step: StepOf<'heal'>, isDispersed: boolean, edges: St
   const isAnew = isRestartOrdered && (await readHealIndex(step.brick.path, edges))?.count === 0;
   const notRestarted = isAnew ? await restartBrick(step, edges) : null;
   if (notRestarted !== null) return notRestarted;
+  // The first order for a dispersed volume comes right after the start of its new brick.
+  if (isAnew || (isDispersed && step.beginsAnew)) await wait(edges.clock, reconnectMs);
   // A dispersed volume needs a full heal, because a replacement does not always fill its index. A replicated one must not get it: in
   // every subvolume, it overwrites unmarked copies with the largest one, which is the outdated one if a power failure lost a truncation.
   const indexHeal = ['heal', step.volume];
@@ -61,11 +63,10 @@ async function requestHeal(step: StepOf<'heal'>, isDispersed: boolean, edges: St
 /** Returns null on success. The second command needs the brick down and starts it again. The first one may find it down already. */
 async function restartBrick({ volume, brick }: StepOf<'heal'>, edges: StepEdges): Promise<Applied | null> {
   const reset = ['volume', 'reset-brick', volume, specOf(brick)];
-  const problem =
+  return (
     (await problemOfChange([...reset, 'start'], edges)) ??
-    (await problemOfChange([...reset, specOf(brick), 'commit', 'force'], edges));
-  if (problem === null) await wait(edges.clock, reconnectMs);
-  return problem;
+    problemOfChange([...reset, specOf(brick), 'commit', 'force'], edges)
+  );
 }
 
 /** `commit force` starts a brick at any path, even below an unmounted disk, on the root filesystem. */

@@ -117,7 +117,7 @@ function beforeOrder<K extends StepKind>(seen: ObservedStep<K>): Transition {
   if (observed.kind !== 'absent' && observed.kind !== 'running') {
     return { kind: 'wait', message: `waiting: ${sentenceOf(observed)}`, until: null };
   }
-  const awaited = rule.awaitsOperator?.(step, cluster) ?? null;
+  const awaited = rule.awaitsOperator?.(step, cluster, progress) ?? null;
   if (awaited !== null) return { kind: 'watch', message: `waiting: ${awaited}` };
   const why =
     serverNamed(cluster, step.server)?.isFresh === true

@@ -54,7 +54,7 @@ export function isChangingPool(state: State, cluster: Cluster, record: PlanRecor
   if (step === undefined || progress === undefined) return true;
   if (progress.status === 'ordered') return ruleOf(step).outcomeDone !== 'starts';
   if (isHeldUp(progress, cluster.now)) return false;
-  const awaited = ruleOf(step).awaitsOperator?.(step, cluster) ?? null;
+  const awaited = ruleOf(step).awaitsOperator?.(step, cluster, progress) ?? null;
   return awaited === null && !waitsForWindow(step) && whyAfterOthers(state, record, at) === null;
 }
 

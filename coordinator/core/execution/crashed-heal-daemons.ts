@@ -1,9 +1,18 @@
 // On GlusterFS 10, replacing a brick can crash the self-heal daemon of a server, which serves all its volumes. So the heal after a
 // replacement starts the daemons again, also for the other volumes of the pool.
+
 import type { StepProgress } from '../../../shared/model/plan.ts';
 import { mostDaemonsToStart, type StepOf } from '../../../shared/model/step.ts';
-import { bricksOf, type Cluster, type ClusterVolume, serverNamed, volumeById } from '../cluster/cluster.ts';
-import { bricksWithoutDaemon, needsHealDaemon } from '../membership/heal-daemons.ts';
+import {
+  bricksOf,
+  type Cluster,
+  type ClusterBrick,
+  type ClusterVolume,
+  serverNamed,
+  volumeById,
+} from '../cluster/cluster.ts';
+import { listBricks } from '../cluster/wording.ts';
+import { bricksWithoutDaemon, describeDaemonsDown, needsHealDaemon } from '../membership/heal-daemons.ts';
 
 type Heal = StepOf<'heal'>;
 
@@ -20,16 +29,22 @@ export function daemonsToStart(
   return (serverNamed(cluster, step.server)?.gluster?.volumes ?? [])
     .flatMap(({ id }) => volumeById(cluster, id) ?? [])
     .filter((each) => bricksWithoutDaemon(each).length > 0 || (isRefused && isOwn(each)))
-    .filter(isSafeToStart)
+    .filter((each) => needsHealDaemon(each.volume) && bricksNotUp(each).length === 0)
     .sort((a, b) => Number(isOwn(b)) - Number(isOwn(a)))
     .slice(0, mostDaemonsToStart)
     .map(({ volume }) => ({ volume: volume.name, volumeId: volume.id }));
 }
 
+/** Why the operator must start a daemon of the healed volume, in one sentence with the command; null if Mortar does that, or none is down. */
+export function whyDaemonStaysDown(step: Heal, cluster: Cluster): string | null {
+  const whole = volumeById(cluster, step.volumeId);
+  if (whole === undefined) return null;
+  const [without, notUp] = [bricksWithoutDaemon(whole), bricksNotUp(whole)];
+  if (without.length === 0 || notUp.length === 0) return null;
+  return `${describeDaemonsDown(whole.volume, without)}, and starting it can also start ${listBricks(notUp)}. If that is safe: gluster volume start ${step.volume} force`;
+}
+
 /** The command also starts bricks. An operator may have stopped one because it is outdated, or its disk may be missing. */
-function isSafeToStart(volume: ClusterVolume): boolean {
-  return (
-    needsHealDaemon(volume.volume) &&
-    bricksOf(volume).every(({ server, isUp }) => server?.isFresh === true && isUp === true)
-  );
+function bricksNotUp(volume: ClusterVolume): ClusterBrick[] {
+  return bricksOf(volume).filter(({ server, isUp }) => server?.isFresh !== true || isUp !== true);
 }

@@ -16,6 +16,7 @@ import { unhealed } from '../gates/heal-backlog.ts';
 import { type BrickInSet, findBrick } from '../membership/brick-in-set.ts';
 import { whyHealingOff } from '../membership/heal-daemons.ts';
 import { holdsUnderHalf, lastCounted } from '../membership/unfilled-bricks.ts';
+import { whyDaemonStaysDown } from './crashed-heal-daemons.ts';
 import { observeFullDisk } from './full-heal-disk.ts';
 import { latestPossibleEnd } from './latest-possible-end.ts';
 import { failed, running, type StepObservation, type StepRule, unknown, type WorkDone } from './step-rule.ts';
@@ -82,9 +83,10 @@ export const healRule: StepRule<'heal'> = {
     step.daemonsToStart === undefined || startsFullHeal(cluster, step.server)
       ? null
       : { ...step, beginsAnew: false, isHealed: true },
-  awaitsOperator(step, cluster) {
+  awaitsOperator(step, cluster, { refusals = 0 }) {
     const set = findSet(step, cluster);
-    return set === undefined || isDown(set.member) ? null : whyHealingOff(set.volume);
+    if (set === undefined || isDown(set.member)) return null;
+    return whyHealingOff(set.volume) ?? (refusals > 1 ? whyDaemonStaysDown(step, cluster) : null);
   },
   workDone,
 };

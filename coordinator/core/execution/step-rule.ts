@@ -71,7 +71,7 @@ export interface StepRule<K extends StepKind> {
    * What an operator must do first, in one sentence with the command; null if nothing. The plan waits for it without a time limit, and
    * meanwhile holds back no plans of other volumes.
    */
-  awaitsOperator?(step: StepOf<K>, cluster: Cluster): string | null;
+  awaitsOperator?(step: StepOf<K>, cluster: Cluster, progress: Pick<StepProgress, 'refusals'>): string | null;
   /** An older agent, which issues no tickets, does not begin an order later than this. */
   readonly limitMs: number;
   /**

@@ -231,7 +231,7 @@ describe('heal', () => {
       { ...heal, beginsAnew: true },
       { ...edges, clock: { ...systemClock, after } },
     );
-    expect(commandsBeforePause).toEqual(isAnew ? [2] : []);
+    expect(commandsBeforePause).toEqual(isAnew ? [2] : [0]);
     expect(message.startsWith('restarted the heal of fx3:/b/b/disp')).toBe(isAnew);
     const reset = [
       '--mode=script --xml volume reset-brick disp fx3:/b/b/disp start',

@@ -4,7 +4,7 @@ import { daemonsToStart } from '../../../../coordinator/core/execution/crashed-h
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { Report } from '../../../../shared/model/report.ts';
 import type { StepOf } from '../../../../shared/model/step.ts';
-import type { StateSpec, VolumeSpec } from '../../../support/cluster-builder.ts';
+import { alikeServers, type StateSpec, type VolumeSpec } from '../../../support/cluster-builder.ts';
 import { bricksOn, quiet, withDeadDisk } from '../../../support/replacement-cases.ts';
 import { half, run, started } from '../../../support/running-replacement.ts';
 import { type SimulatedPool, stateOf } from '../../../support/simulated-pool.ts';
@@ -91,4 +91,20 @@ test('the plan does not ask an agent of the first release to start it', () => {
   const pool = replacingBeside();
   expect(run(pool, 8, older).status).toBe('done');
   expect(startsIn(pool)).toEqual(['']);
+});
+
+test('the plan waits for the operator if the start would also start a brick of another subvolume', () => {
+  const bricks = [1, 2, 3, 4, 5, 6].map((server) => `gluster${server}:b1/vol1-1`);
+  const pool = started({
+    servers: { ...alikeServers(6, { b1: { freePercent: 60 } }), ...withDeadDisk.servers },
+    volumes: { vol1: { kind: 'replicate', members: 3, bricks } },
+  });
+  const stopped = bricksOn('gluster4', { isUp: false, pid: null });
+  pool.interfere = ({ step }) => (step.kind === 'heal' ? 'busy' : undefined);
+  run(pool, 3, half);
+  const record = run(pool, 400, { change: (report) => stopped.change!(crashedHalfWay.change!(report)) });
+  expect(record).toMatchObject({ status: 'running', message: null });
+  expect(record.steps.at(-1)?.message).toMatch(/can also start gluster4:.*start vol1 force$/);
+  run(pool, 2, crashedHalfWay);
+  expect(startsIn(pool).at(-1)).toBe('vol1');
 });

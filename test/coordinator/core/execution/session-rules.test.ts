@@ -105,13 +105,13 @@ describe('bricks are removed', () => {
     ],
   ])('%s only after: %s', (_, workers, expected) => {
     const { view, step } = viewWith(workers);
-    expect(stepRules['remove-brick-commit'].awaitsOperator?.(step, view)).toBe(expected);
+    expect(stepRules['remove-brick-commit'].awaitsOperator?.(step, view, {})).toBe(expected);
   });
 });
 
 test('a brick is replaced when the session is stopped, without waiting for the last changes', () => {
   const { view, step } = viewWith({ gluster1: { behindSince: morning - 3_600_000 }, gluster2: {} });
-  expect(stepRules['replace-brick'].awaitsOperator?.(step, view)).toMatch(/ Run: .* stop$/);
+  expect(stepRules['replace-brick'].awaitsOperator?.(step, view, {})).toMatch(/ Run: .* stop$/);
 });
 
 test('the preview of a removal names the later stop', () => {
