@@ -74,11 +74,16 @@ describeLab('a live server with a brick that cannot be spared', () => {
   });
   afterAll(() => mortar?.stop());
 
+  /** add-brick and fix-layout can leave pending heals, for which GlusterFS and the plan would wait ten minutes. */
+  const healSoon = (volume: string) =>
+    mortar.lab.server(1).sh(`gluster volume set ${volume} cluster.heal-timeout 5`);
+
   test('is retired with its whole subvolume, although its disks are nearly full', async () => {
     const [first, , third] = mortar.lab.servers;
     if (first === undefined || third === undefined) throw new Error('the lab has four servers');
     const shape = 'disperse 2+1';
     const { mountPoint } = await makeVolume(mortar.lab.servers, { name: 'vol1', shape, slot: '/bricks/b1' });
+    await healSoon('vol1');
     const { sizeBytes, freeBytes } = await spaceOf(first, mountPoint);
     // The new disks will have less free than GlusterFS leaves on a brick by default.
     const bytes = Math.round(freeBytes - 0.085 * sizeBytes);
@@ -104,6 +109,7 @@ describeLab('a live server with a brick that cannot be spared', () => {
       shape: 'replica 2',
       slot: '/bricks/b1',
     });
+    await healSoon('vol2');
     await first.sh(`${writerProgram} write ${mountPoint} /var/tmp/second.jsonl ${10 * mebibyte} 1000000000`);
     await mortar.until(
       'the volume to be known',
@@ -118,11 +124,6 @@ describeLab('a live server with a brick that cannot be spared', () => {
       async () => (await mortar.send('POST', `${attempt}/cancel`, {})).status === 200,
     );
     await mortar.until('the end of the plan', async () => (await mortar.get(attempt)).endedAt !== null);
-    // The new bricks can have pending heals, for which GlusterFS would wait ten minutes.
-    await mortar.until('the heals', async () => {
-      const pending = await first.sh('gluster volume heal vol2 && gluster volume heal vol2 info');
-      return pending.match(/entries: 0$/gm)?.length === 4;
-    });
     await carryOut(mortar, path, { goal: 'retire' });
 
     expect(await first.sh('gluster volume info vol2')).toContain('Number of Bricks: 1 x 2 = 2');

@@ -1,6 +1,7 @@
 // Findings about plans: the last plan of a volume failed recently, a freeze blocks all plans, or too many proposals wait for a decision.
+
 import { memoize } from '../../../shared/lib/memoize.ts';
-import { dayMs } from '../../../shared/lib/time.ts';
+import { dayMs, minuteMs } from '../../../shared/lib/time.ts';
 import type { Finding } from '../../../shared/model/finding.ts';
 import { includesBrick } from '../../../shared/model/goal.ts';
 import { isUnderWay, type PlanRecord } from '../../../shared/model/plan.ts';
@@ -9,6 +10,7 @@ import { brickSpec, type Cluster } from '../cluster/cluster.ts';
 import type { GrowthConclusion } from '../cluster/conclusion.ts';
 import { openPlansFor, plansFor } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';
+import { isHeldUp } from '../execution/concurrent-plans.ts';
 import { describeFreeze } from '../gates/pool-gates.ts';
 import { askedProposals, mostAskedProposals } from '../plans/stored-plans.ts';
 import { makeFinding } from './make-finding.ts';
@@ -81,10 +83,23 @@ export function isBeingChanged(state: State, volume: Volume): boolean {
   return openPlansFor(state, volume).some(({ status }) => isUnderWay(status));
 }
 
-/** Whether a running plan is at the heal of the brick `spec`. */
-export function isBeingHealed(state: State, volume: Volume, spec: string): boolean {
-  return openPlansFor(state, volume).some(({ status, plan, steps }) => {
-    const step = plan.steps[steps.findIndex((progress) => progress.status !== 'done')];
-    return status === 'running' && step?.kind === 'heal' && brickSpec(step.brick) === spec;
+/** The same, unless the plan is paused or waits longer than is normal. It may be waiting for the remedy of such a finding. */
+export function hasAdvancingPlan(state: State, volume: Volume, now: number): boolean {
+  return openPlansFor(state, volume).some(
+    ({ status, steps }) =>
+      isUnderWay(status) && status !== 'paused' && !steps.some((progress) => isHeldUp(progress, now)),
+  );
+}
+
+/** By then, a plan has requested its heal at least three times. */
+const healBeginsMs = 5 * minuteMs;
+
+/** The bricks of the volume whose heal a running plan is about to begin, or has just begun. */
+export function newlyHealing(state: State, volume: Volume, now: number): string[] {
+  return openPlansFor(state, volume).flatMap(({ status, plan, steps }) => {
+    const at = steps.findIndex((progress) => progress.status !== 'done');
+    const step = plan.steps[at];
+    const isNew = now - (steps[at]?.firstOrderedAt ?? now) < healBeginsMs;
+    return status === 'running' && step?.kind === 'heal' && isNew ? brickSpec(step.brick) : [];
   });
 }

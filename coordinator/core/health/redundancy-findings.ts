@@ -18,16 +18,16 @@ import {
 } from '../membership/heal-daemons.ts';
 import { hasAllFiles, unevenSets, unfilledBricks } from '../membership/unfilled-bricks.ts';
 import { makeFinding } from './make-finding.ts';
-import { isBeingChanged, isBeingHealed } from './plan-findings.ts';
+import { hasAdvancingPlan, newlyHealing } from './plan-findings.ts';
 import { neededBricks, quorumOfSet } from './volume-condition.ts';
 
 export function redundancyFindings(state: State, cluster: Cluster): Finding[] {
   return cluster.volumes
     .filter(({ volume }) => volume.status === 'started')
     .flatMap((volume) => [
-      ...findHeals(state, volume),
+      ...findHeals(state, volume, cluster.now),
       ...findDaemonsDown(volume),
-      ...findUnfilled(state, volume),
+      ...findUnfilled(state, volume, cluster.now),
       ...findPairs(volume),
     ]);
 }
@@ -63,11 +63,11 @@ function findTogether(volume: Volume, { index, bricks }: Subvolume): Finding[] {
 }
 
 /** Only if all members are up: heals for an offline one must wait. A plan monitors its own heal, but cannot turn self-heal on. */
-function findHeals(state: State, whole: ClusterVolume): Finding[] {
+function findHeals(state: State, whole: ClusterVolume, now: number): Finding[] {
   const { volume } = whole;
   if (volume.kind === 'distribute') return [];
   const waiting = backlogIn(whole);
-  if (waiting.length === 0 || (isBeingChanged(state, volume) && !isHealingOff(volume))) return [];
+  if (waiting.length === 0 || (hasAdvancingPlan(state, volume, now) && !isHealingOff(volume))) return [];
   const ofKind = volume.kind === 'disperse' ? 'dispersed' : undefined;
   const as = isHealingOff(volume) ? 'disabled' : ofKind;
   return [
@@ -91,11 +91,11 @@ function findDaemonsDown(whole: ClusterVolume): Finding[] {
   return [makeFinding('heal-daemon-down', volume.name, describeDaemonsDown(volume, bricks), details)];
 }
 
-/** A plan restarts a forgotten heal itself. */
-function findUnfilled(state: State, whole: ClusterVolume): Finding[] {
+/** A plan restarts a forgotten heal itself, but that does not always help. */
+function findUnfilled(state: State, whole: ClusterVolume, now: number): Finding[] {
   return unevenSets(whole)
     .flatMap((set) => findForgotten(whole.volume, set))
-    .filter(({ subject }) => !isBeingHealed(state, whole.volume, subject));
+    .filter(({ subject }) => !newlyHealing(state, whole.volume, now).includes(subject));
 }
 
 function findForgotten(volume: Volume, { bricks }: Subvolume): Finding[] {

@@ -36,7 +36,7 @@ import {
 import { reportingMembersOf } from '../membership/pool.ts';
 import { policyOf } from '../plans/policy-of.ts';
 import { makeFinding } from './make-finding.ts';
-import { isBeingChanged } from './plan-findings.ts';
+import { hasAdvancingPlan, isBeingChanged } from './plan-findings.ts';
 
 /** Below this, some writes fail soon: a fast writer fills the rest within seconds. */
 const fullPercent = 5;
@@ -86,7 +86,7 @@ function findDivergence(state: State, cluster: Cluster, seen: ClusterVolume): re
   const { volume, isConsistent } = seen;
   if (isConsistent !== false || differInAllowListAlone(cluster, seen)) return [];
   // While a plan changes the volume, some servers report the change earlier than others; the plan monitors that.
-  if (isBeingChanged(state, volume)) return [];
+  if (hasAdvancingPlan(state, volume, cluster.now)) return [];
   return describeDivergence(volume, membersAmong(cluster.servers), serversWithout(cluster, seen));
 }
 

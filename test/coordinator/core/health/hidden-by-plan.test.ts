@@ -1,0 +1,44 @@
+// A plan hides the findings that it causes, but only while it makes progress.
+import { describe, expect, test } from 'vitest';
+import { minuteMs } from '../../../../shared/lib/time.ts';
+import { onServer, type StateSpec, seenValue } from '../../../support/cluster-builder.ts';
+import { bricksOn, quiet } from '../../../support/replacement-cases.ts';
+import { dispersed, half, run, started } from '../../../support/running-replacement.ts';
+import { withUnfilled } from '../../../support/section-changes.ts';
+import { activate, type SimulatedPool } from '../../../support/simulated-pool.ts';
+
+const codesIn = (pool: SimulatedPool, spec: StateSpec) =>
+  activate(pool, { ...quiet, ...spec }).findings.map(({ code }) => code);
+
+test('a new brick that stays empty is a finding after five minutes', () => {
+  const pool = started(dispersed);
+  const empty = { change: withUnfilled('gluster3') };
+  run(pool, 3);
+  expect(codesIn(pool, empty)).not.toContain('brick-not-healed');
+  pool.now += 5 * minuteMs;
+  expect(codesIn(pool, empty)).toContain('brick-not-healed');
+});
+
+const otherVersion = onServer('gluster1', ({ gluster }) => {
+  const volumes = seenValue(gluster).volumes.map((volume) => ({ ...volume, version: 99 }));
+  return { gluster: { ...gluster, value: { ...seenValue(gluster), volumes } } as never };
+});
+
+describe.each([
+  ['heals-waiting', bricksOn('gluster1', { pendingHeals: 2 })],
+  ['volume-diverged', { change: otherVersion }],
+])('%s', (code, spec) => {
+  test.each([
+    ['running', 0, false],
+    ['running', minuteMs, true],
+    ['paused', 0, true],
+  ] as const)('beside a %s plan that has waited %i ms is shown: %s', (status, waitedMs, isShown) => {
+    const pool = started();
+    const record = run(pool, 5, half);
+    const stalled = { since: pool.now - waitedMs, epoch: 1 };
+    const steps = record.steps.map((progress) => ({ ...progress, stalled }));
+    pool.memory = { ...pool.memory, plans: new Map([[record.plan.id, { ...record, status, steps }]]) };
+    const change: StateSpec['change'] = (report) => spec.change!(half.change!(report));
+    expect(codesIn(pool, { change }).some((each) => each === code)).toBe(isShown);
+  });
+});
