@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { removeCgroups } from './cgroups.ts';
 import { detachDisksUnder } from './disks.ts';
 import { labDirectory, oneTo, readRecord } from './lab-record.ts';
-import { isSubnetTaken, machineName, removeBridge, removeLink } from './network.ts';
+import { hasForeignBridge, machineName, removeBridge, removeLink } from './network.ts';
 import { killHelpers, killServers } from './running-servers.ts';
 
 /** Directories in which nspawn creates an entry per machine that remains if nspawn is killed. */
@@ -19,7 +19,7 @@ export function clearLab(name: string): void {
   // Helpers first, because they could start a server again.
   killHelpers(directory);
   killServers(directory);
-  if (record !== null && !isSubnetTaken(record)) {
+  if (record !== null && !hasForeignBridge(record)) {
     for (const index of oneTo(record.servers)) clearMachine(record.subnet, index);
     removeBridge(record.subnet);
   }

@@ -1,6 +1,5 @@
 // The network of a lab: a bridge on which this machine has the address .254, and server i has .i. nspawn creates the links of the servers,
 // and the kernel removes them with the servers. There is no route to the outside, so servers only reach the lab.
-
 import { hash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { networkInterfaces } from 'node:os';
@@ -62,7 +61,7 @@ export function createBridge(record: LabRecord): void {
 }
 
 /** Whether another lab has the subnet of this record, for example a lab in a chroot that started after a reboot. */
-export function isSubnetTaken(record: LabRecord): boolean {
+export function hasForeignBridge(record: LabRecord): boolean {
   const file = `/sys/class/net/${bridgeName(record.subnet)}/address`;
   return existsSync(file) && readFileSync(file, 'utf8').trim() !== macAddress(record);
 }

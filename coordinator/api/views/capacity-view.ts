@@ -5,7 +5,7 @@ import { dayMs, hourMs } from '../../../shared/lib/time.ts';
 import { VolumeName } from '../../../shared/model/names.ts';
 import { Nullable } from '../../../shared/model/schema.ts';
 import type { Cluster } from '../../core/cluster/cluster.ts';
-import { countedParts, totalSpace } from '../../core/cluster/counted-space.ts';
+import { totalSpace, weighSubvolumes } from '../../core/cluster/counted-space.ts';
 import type { State } from '../../core/cluster/state.ts';
 import { type SubvolumeKey, subvolumeKey } from '../../core/cluster/subvolume-key.ts';
 import type { Sample } from '../../core/forecast/sample.ts';
@@ -41,22 +41,22 @@ export type PastOf = (key: SubvolumeKey) => readonly Sample[];
 interface PresentUse {
   readonly key: SubvolumeKey;
   /** The factor with which it counts; 1 unless other volumes use the same filesystems. */
-  readonly part: number;
+  readonly weight: number;
   /** Null if it is unknown. */
   readonly present: Pick<Sample, 'usedBytes' | 'sizeBytes'> | null;
 }
 
 /** Returns the keys of all subvolumes that count, with their current usage. */
 export function subvolumesIn({ state, cluster }: Snapshot): PresentUse[] {
-  const parts = countedParts(cluster.volumes, state.histories);
+  const weights = weighSubvolumes(cluster.volumes, state.histories);
   return cluster.volumes.flatMap(({ volume, subvolumes }) =>
     subvolumes.flatMap((subvolume) => {
-      const part = parts.get(subvolume) ?? 1;
-      if (part === 0) return [];
+      const weight = weights.get(subvolume) ?? 1;
+      if (weight === 0) return [];
       const { sizeBytes, freeBytes } = subvolume;
       const isKnown = sizeBytes !== null && freeBytes !== null;
       const present = isKnown ? { usedBytes: sizeBytes - freeBytes, sizeBytes } : null;
-      return { key: subvolumeKey(volume.id, subvolume), part, present };
+      return { key: subvolumeKey(volume.id, subvolume), weight, present };
     }),
   );
 }
@@ -69,7 +69,7 @@ export function viewCapacity(
 ): CapacityView {
   const { state, cluster, now } = snapshot;
   const subvolumes = subvolumesIn(snapshot);
-  const histories = subvolumes.map(({ key, part }) => ({ hours: pastOf(key), part }));
+  const histories = subvolumes.map(({ key, weight }) => ({ hours: pastOf(key), weight }));
   const past = sumHistories(histories, now, (days * dayMs) / hourMs);
   const hoursPerPoint = Math.ceil(past.length / capacityPoints);
   return {
@@ -88,10 +88,10 @@ export function viewCapacity(
 /** The current usage of all subvolumes. One of unknown space counts with its last sample. */
 function sumNow(subvolumes: readonly PresentUse[], pastOf: PastOf): Omit<Sample, 'at'> {
   const sum = { usedBytes: 0, sizeBytes: 0 };
-  for (const { key, part, present } of subvolumes) {
+  for (const { key, weight, present } of subvolumes) {
     const { usedBytes, sizeBytes } = present ?? pastOf(key).at(-1) ?? { usedBytes: 0, sizeBytes: 0 };
-    sum.usedBytes += part * usedBytes;
-    sum.sizeBytes += part * sizeBytes;
+    sum.usedBytes += weight * usedBytes;
+    sum.sizeBytes += weight * sizeBytes;
   }
   return sum;
 }
@@ -115,9 +115,11 @@ function expansionsIn({ plans }: State, from: number): CapacityView['expansions'
 
 /** The sum of the trends of all subvolumes. A trend of their sum would take a volume that was added with its files for growth. */
 function rateOf({ histories }: State, subvolumes: readonly PresentUse[]): CapacityView['bytesPerDay'] {
-  const trends = subvolumes.flatMap(({ key, part }) => {
+  const trends = subvolumes.flatMap(({ key, weight }) => {
     const { fast, slow } = trendOf(histories.get(key)?.hours ?? []);
-    return fast === null ? [] : [{ fast: part * fast.bytesPerDay, slow: part * (slow ?? fast).bytesPerDay }];
+    return fast === null
+      ? []
+      : [{ fast: weight * fast.bytesPerDay, slow: weight * (slow ?? fast).bytesPerDay }];
   });
   if (trends.length === 0) return null;
   const rates = (['fast', 'slow'] as const).map((pace) =>
@@ -127,7 +129,7 @@ function rateOf({ histories }: State, subvolumes: readonly PresentUse[]): Capaci
   return { least, likely: (least + most) / 2, most };
 }
 
-interface History extends Pick<PresentUse, 'part'> {
+interface History extends Pick<PresentUse, 'weight'> {
   readonly hours: readonly Sample[];
 }
 
@@ -153,7 +155,7 @@ function sumHistories(histories: readonly History[], now: number, count: number)
 }
 
 /** Adds one history. Returns the index of its first hour, or the number of hours if it has none. */
-function addHours({ used, size }: Sums, { hours, part }: History, firstHour: number): number {
+function addHours({ used, size }: Sums, { hours, weight }: History, firstHour: number): number {
   const [first] = hours;
   if (first === undefined) return used.length;
   const indexOf = ({ at }: Sample) => Math.floor(at / hourMs) - firstHour;
@@ -162,8 +164,8 @@ function addHours({ used, size }: Sums, { hours, part }: History, firstHour: num
   let next = start;
   const fillUntil = (end: number) => {
     for (; next < end; next += 1) {
-      used[next] = (used[next] ?? 0) + part * last.usedBytes;
-      size[next] = (size[next] ?? 0) + part * last.sizeBytes;
+      used[next] = (used[next] ?? 0) + weight * last.usedBytes;
+      size[next] = (size[next] ?? 0) + weight * last.sizeBytes;
     }
   };
   for (const sample of hours) {

@@ -5,14 +5,14 @@ import type { State } from './state.ts';
 import { subvolumeKey } from './subvolume-key.ts';
 import { mountedSpace } from './volume-space.ts';
 
-type Parts = ReadonlyMap<Subvolume, number>;
+type Weights = ReadonlyMap<Subvolume, number>;
 type TotalSpace = Readonly<Record<'sizeBytes' | 'usedBytes' | 'freeBytes', number>>;
 
 /**
  * The factor with which each subvolume counts. A filesystem counts as much as for the type that gets the most out of it. That amount goes to
  * the volume with the longest of `histories`, so that a new volume does not hide the past. Only then can a factor exceed 1.
  */
-export function countedParts(volumes: readonly ClusterVolume[], histories?: State['histories']): Parts {
+export function weighSubvolumes(volumes: readonly ClusterVolume[], histories?: State['histories']): Weights {
   const all = volumes.flatMap((volume) =>
     volume.subvolumes.map((subvolume) => {
       const history = histories?.get(subvolumeKey(volume.volume.id, subvolume));
@@ -31,17 +31,17 @@ export function countedParts(volumes: readonly ClusterVolume[], histories?: Stat
   for (const { share, filesystems } of all)
     for (const each of filesystems) bestShares.set(each, Math.max(share, bestShares.get(each) ?? 0));
   const owners = new Map<string, ClusterVolume>();
-  const parts = new Map<Subvolume, number>();
+  const weights = new Map<Subvolume, number>();
   for (const { volume, subvolume, share, filesystems } of all) {
     const own = filesystems.filter((each) => (owners.get(each) ?? volume) === volume);
     for (const each of own) owners.set(each, volume);
-    const weight = own.reduce(
-      (sum, each) => sum + (share === 0 ? 1 : (bestShares.get(each) ?? 0) / share),
+    const sum = own.reduce(
+      (total, each) => total + (share === 0 ? 1 : (bestShares.get(each) ?? 0) / share),
       0,
     );
-    parts.set(subvolume, filesystems.length === 0 ? 1 : weight / filesystems.length);
+    weights.set(subvolume, filesystems.length === 0 ? 1 : sum / filesystems.length);
   }
-  return parts;
+  return weights;
 }
 
 /** The usable share of the space of its data bricks; 0 if that space is unknown. */
@@ -63,17 +63,17 @@ export function totalSpace(volumes: readonly ClusterVolume[]): TotalSpace | null
 function spaceOfGroup(group: readonly ClusterVolume[]): TotalSpace {
   const [first] = group;
   if (group.length === 1 && first?.mounted) return first.mounted;
-  const parts = countedParts(group);
+  const weights = weighSubvolumes(group);
   const withoutQuota = group.flatMap(({ volume, subvolumes }) =>
     subvolumes.map((subvolume) => ({
       space: mountedSpace(volume, [subvolume], { kind: 'none' }),
-      part: parts.get(subvolume) ?? 1,
+      weight: weights.get(subvolume) ?? 1,
     })),
   );
   const total = (key: keyof TotalSpace): number =>
     Math.min(
       group.reduce((sum, { mounted }) => sum + (mounted?.[key] ?? 0), 0),
-      Math.round(withoutQuota.reduce((sum, { space, part }) => sum + part * (space?.[key] ?? 0), 0)),
+      Math.round(withoutQuota.reduce((sum, { space, weight }) => sum + weight * (space?.[key] ?? 0), 0)),
     );
   const [sizeBytes, freeBytes] = [total('sizeBytes'), total('freeBytes')];
   // As for one volume, the part of a quota that the disks cannot provide counts as used.
