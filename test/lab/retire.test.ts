@@ -75,15 +75,16 @@ describeLab('a live server with a brick that cannot be spared', () => {
   afterAll(() => mortar?.stop());
 
   /** add-brick and fix-layout can leave pending heals, for which GlusterFS and the plan would wait ten minutes. */
-  const healSoon = (volume: string) =>
-    mortar.lab.server(1).sh(`gluster volume set ${volume} cluster.heal-timeout 5`);
+  const healEvery = (volume: string, seconds: number) =>
+    mortar.lab.server(1).sh(`gluster volume set ${volume} cluster.heal-timeout ${seconds}`);
 
   test('is retired with its whole subvolume, although its disks are nearly full', async () => {
     const [first, , third] = mortar.lab.servers;
     if (first === undefined || third === undefined) throw new Error('the lab has four servers');
     const shape = 'disperse 2+1';
     const { mountPoint } = await makeVolume(mortar.lab.servers, { name: 'vol1', shape, slot: '/bricks/b1' });
-    await healSoon('vol1');
+    // The minimum for a dispersed volume.
+    await healEvery('vol1', 60);
     const { sizeBytes, freeBytes } = await spaceOf(first, mountPoint);
     // The new disks will have less free than GlusterFS leaves on a brick by default.
     const bytes = Math.round(freeBytes - 0.085 * sizeBytes);
@@ -109,7 +110,7 @@ describeLab('a live server with a brick that cannot be spared', () => {
       shape: 'replica 2',
       slot: '/bricks/b1',
     });
-    await healSoon('vol2');
+    await healEvery('vol2', 5);
     await first.sh(`${writerProgram} write ${mountPoint} /var/tmp/second.jsonl ${10 * mebibyte} 1000000000`);
     await mortar.until(
       'the volume to be known',
