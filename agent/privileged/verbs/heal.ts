@@ -45,7 +45,7 @@ async function requestHeal(step: StepOf<'heal'>, isDispersed: boolean, edges: St
   const isAnew = isRestartOrdered && (await readHealIndex(step.brick.path, edges))?.count === 0;
   const notRestarted = isAnew ? await restartBrick(step, edges) : null;
   if (notRestarted !== null) return notRestarted;
-  // The first order for a dispersed volume comes right after the start of its new brick.
+  // A dispersed brick is not restarted, but the replacement may have started it a moment ago.
   if (isAnew || (isDispersed && step.beginsAnew)) await wait(edges.clock, reconnectMs);
   // A dispersed volume needs a full heal, because a replacement does not always fill its index. A replicated one must not get it: in
   // every subvolume, it overwrites unmarked copies with the largest one, which is the outdated one if a power failure lost a truncation.

@@ -1,6 +1,5 @@
 // Decides what to do about a plan's current step, from the reports, the outcome of its order and the obstacles. A sent order alone proves
 // nothing.
-
 import type { StepProgress } from '../../../shared/model/plan.ts';
 import { balanceWindowOf } from '../../../shared/model/policy.ts';
 import type { Step, StepKind, StepOf } from '../../../shared/model/step.ts';
@@ -11,7 +10,7 @@ import { listsWholePool } from '../cluster/unknown-volumes.ts';
 import { atTime } from '../cluster/wording.ts';
 import { policyOf } from '../plans/policy-of.ts';
 import { afterOrder, sentenceOf } from './after-order.ts';
-import { followUp } from './follow-up.ts';
+import { nextFollowUp } from './follow-up.ts';
 import { afterFailure, longestRestMs } from './retry-and-timeout.ts';
 import { failed, type StepObservation, type StepRule, type Transition } from './step-rule.ts';
 import { ruleOf, waitsForWindow } from './step-rules.ts';
@@ -48,7 +47,7 @@ export function nextTransition<K extends StepKind>(
   const seen = { ...input, rule, observed };
   const transition: Transition =
     progress.followUps === undefined ? transitionOf(seen) : { kind: 'done', message: null };
-  return transition.kind === 'done' ? (followUp(seen) ?? transition) : transition;
+  return transition.kind === 'done' ? (nextFollowUp(seen) ?? transition) : transition;
 }
 
 function transitionOf<K extends StepKind>(seen: ObservedStep<K>): Transition {

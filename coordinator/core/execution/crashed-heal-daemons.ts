@@ -1,6 +1,5 @@
 // On GlusterFS 10, replacing a brick can crash the self-heal daemon of a server, which serves all its volumes. So the heal after a
 // replacement starts the daemons again, also for the other volumes of the pool.
-
 import type { StepProgress } from '../../../shared/model/plan.ts';
 import { mostDaemonsToStart, type StepOf } from '../../../shared/model/step.ts';
 import {

@@ -1,5 +1,6 @@
 // Repairs a side effect of a step whose own effect was seen. From then on the step cannot fail, whatever the orders and reports say.
 import type { StepKind } from '../../../shared/model/step.ts';
+import { serverNamed } from '../cluster/cluster.ts';
 import type { ObservedStep } from './advance-step.ts';
 import { mayRunUntil, onThisClock } from './latest-possible-end.ts';
 import type { Transition } from './step-rule.ts';
@@ -10,10 +11,11 @@ const mostFollowUps = 2;
 const pauseMs = 10_000;
 
 /** The next order, or the wait for it; null if the step is done. */
-export function followUp<K extends StepKind>(seen: ObservedStep<K>): Transition | null {
+export function nextFollowUp<K extends StepKind>(seen: ObservedStep<K>): Transition | null {
   const { state, cluster, rule, step, progress, now } = seen;
-  const repair = rule.repair?.(step, cluster) ?? null;
-  const order: Transition | null = repair && { kind: 'order', repair };
+  const isOnline = serverNamed(cluster, step.server)?.isFresh === true;
+  const followUp = rule.followUp?.(step, cluster);
+  const order: Transition | null = followUp && isOnline ? { kind: 'order', followUp } : null;
   if (progress.followUps === undefined) return order;
 
   const openUntil = mayRunUntil(state, [progress], now);

@@ -79,7 +79,7 @@ export const healRule: StepRule<'heal'> = {
   witnesses: (step, cluster) => findSet(step, cluster)?.bricks.flatMap(({ server }) => server ?? []) ?? [],
   whyNotYet: () => null,
   // An agent that still starts full heals is too old to start daemons.
-  repair: (step, cluster) =>
+  followUp: (step, cluster) =>
     step.daemonsToStart === undefined || startsFullHeal(cluster, step.server)
       ? null
       : { ...step, beginsAnew: false, isHealed: true },

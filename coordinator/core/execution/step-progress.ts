@@ -23,12 +23,12 @@ export function giveOrder(
     step: own,
     epoch,
     isReminder,
-    repair,
-  }: { stepIndex: number; step: Step; epoch: number; isReminder?: boolean; repair?: Step },
+    followUp,
+  }: { stepIndex: number; step: Step; epoch: number; isReminder?: boolean; followUp?: Step },
   cluster: Cluster,
 ): { readonly order: Order; readonly record: PlanRecord } {
   const { now } = cluster;
-  const step = repair ?? own;
+  const step = followUp ?? own;
   const before = record.steps[stepIndex];
   const attempts = (before?.attempts ?? 0) + 1;
   const server = serverNamed(cluster, step.server)?.state ?? null;
@@ -46,11 +46,11 @@ export function giveOrder(
     step,
     ...(ticket === undefined ? {} : { ticket }),
   };
-  const counter = repair ? 'followUps' : isReminder ? 'reminders' : 'repeats';
+  const counter = followUp ? 'followUps' : isReminder ? 'reminders' : 'repeats';
   const given = withStep(record, stepIndex, {
     status: 'ordered',
     attempts,
-    ...((repair || before?.status === 'ordered') && { [counter]: (before?.[counter] ?? 0) + 1 }),
+    ...((followUp || before?.status === 'ordered') && { [counter]: (before?.[counter] ?? 0) + 1 }),
     // A reminder follows an order that was not refused.
     ...(isReminder && { refusals: 0 }),
     orderId: order.id,

@@ -32,8 +32,8 @@ export type StepObservation =
 export type Transition =
   | { readonly kind: 'done'; readonly message: string | null }
   | { readonly kind: 'fail'; readonly sentence: string }
-  /** With `repair`, that is ordered instead of the step. */
-  | { readonly kind: 'order'; readonly isReminder?: true; readonly repair?: Step }
+  /** With `followUp`, that is ordered instead of the step. */
+  | { readonly kind: 'order'; readonly isReminder?: true; readonly followUp?: Step }
   | {
       readonly kind: 'retry';
       readonly at: number;
@@ -82,7 +82,7 @@ export interface StepRule<K extends StepKind> {
   /** If set, an order that has started work is repeated after this time. Infinity after the last reminder. */
   repeatAfterMs?(step: StepOf<K>, cluster: Cluster, progress: StepProgress): number;
   /** What to order after the effect of the step, to repair a side effect (follow-up.ts); null if nothing. */
-  repair?(step: StepOf<K>, cluster: Cluster): Step | null;
+  followUp?(step: StepOf<K>, cluster: Cluster): Step | null;
   /** Set if a refusal of the next step may undo this one. It is then done again before the next attempt. */
   readonly isUndoneByRefusal?: true;
   /**

@@ -1,5 +1,4 @@
 // Findings about plans: the last plan of a volume failed recently, a freeze blocks all plans, or too many proposals wait for a decision.
-
 import { memoize } from '../../../shared/lib/memoize.ts';
 import { dayMs, minuteMs } from '../../../shared/lib/time.ts';
 import type { Finding } from '../../../shared/model/finding.ts';
@@ -11,6 +10,8 @@ import type { GrowthConclusion } from '../cluster/conclusion.ts';
 import { openPlansFor, plansFor } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';
 import { isHeldUp } from '../execution/concurrent-plans.ts';
+import { mayRunUntil } from '../execution/latest-possible-end.ts';
+import { whyPaused } from '../execution/pause-plan.ts';
 import { describeFreeze } from '../gates/pool-gates.ts';
 import { askedProposals, mostAskedProposals } from '../plans/stored-plans.ts';
 import { makeFinding } from './make-finding.ts';
@@ -85,10 +86,12 @@ export function isBeingChanged(state: State, volume: Volume): boolean {
 
 /** The same, unless the plan is paused or waits longer than is normal. It may be waiting for the remedy of such a finding. */
 export function hasAdvancingPlan(state: State, volume: Volume, now: number): boolean {
-  return openPlansFor(state, volume).some(
-    ({ status, steps }) =>
-      isUnderWay(status) && status !== 'paused' && !steps.some((progress) => isHeldUp(progress, now)),
-  );
+  return openPlansFor(state, volume).some((record) => {
+    const { status, steps } = record;
+    if (!isUnderWay(status)) return false;
+    if (status === 'stopping' || mayRunUntil(state, steps, now) !== null) return true;
+    return whyPaused(state, record) === null && !steps.some((progress) => isHeldUp(progress, now));
+  });
 }
 
 /** By then, a plan has requested its heal at least three times. */
@@ -99,7 +102,7 @@ export function newlyHealing(state: State, volume: Volume, now: number): string[
   return openPlansFor(state, volume).flatMap(({ status, plan, steps }) => {
     const at = steps.findIndex((progress) => progress.status !== 'done');
     const step = plan.steps[at];
-    const isNew = now - (steps[at]?.firstOrderedAt ?? now) < healBeginsMs;
+    const isNew = Math.abs(now - (steps[at]?.firstOrderedAt ?? now)) < healBeginsMs;
     return status === 'running' && step?.kind === 'heal' && isNew ? brickSpec(step.brick) : [];
   });
 }

@@ -67,12 +67,12 @@ export const aboutBricks = {
     cause:
       'The brick was replaced, wiped, or added to a stopped volume, and nothing marks it for a heal. Its subvolume has one copy less than it seems to have.',
     remedy:
-      'If a server has crashed or lost power, the fuller brick may be the outdated one: follow /usr/share/doc/mortar-cli/guide/missing-copies.md on the coordinator host. Otherwise, restart the heal. The brick stops for a few seconds, which can interrupt the clients of a volume with two copies. On SERVER: gluster volume reset-brick VOLUME BRICK start && gluster volume reset-brick VOLUME BRICK BRICK commit force && sleep 10 && gluster volume heal VOLUME',
+      'If a server has crashed or lost power, the fuller brick may be the outdated one: follow /usr/share/doc/mortar-cli/guide/missing-copies.md on the coordinator host. Otherwise, restart the heal. If a plan is healing this brick, pause that plan first. The brick stops for a few seconds, which can interrupt the clients of a volume with two copies. On SERVER: gluster volume reset-brick VOLUME BRICK start && gluster volume reset-brick VOLUME BRICK BRICK commit force && sleep 10 && gluster volume heal VOLUME',
     cases: {
       dispersed: {
         cause: 'The brick was replaced or wiped, and its files are not in the heal index.',
         remedy:
-          'A full heal (gluster volume heal VOLUME full) runs in the background, but can miss all files. This command heals each file through a mount, and ends when that is done. On SERVER: cd "$(mktemp -d)" && mkdir volume && mount -t glusterfs localhost:/VOLUME volume && find volume -exec getfattr -h -n trusted.ec.heal {} + >/dev/null; umount volume',
+          'A full heal (gluster volume heal VOLUME full) runs in the background, but can miss all files. This command heals each file through a mount, and ends when that is done. On SERVER: (m=$(mktemp -d) && mount -t glusterfs localhost:/VOLUME $m && trap "umount $m && rmdir $m" 0 && find $m -exec getfattr --absolute-names -h -n trusted.ec.heal {} + >/dev/null)',
       },
       'on-root': {
         cause: 'The brick has no known disk of its own, so a heal could fill the root filesystem.',

@@ -92,7 +92,7 @@ const startHealDaemon =
   'Start it again. This does not interrupt clients, but it also starts bricks that you have stopped. If the finding stays or returns, end the old process on that server first (pkill -KILL -f "process-name glustershd"), then start it for each of its volumes. If it stops again, check /var/log/glusterfs/glustershd.log.';
 
 const requestHeal =
-  'If a server has crashed or lost power, follow /usr/share/doc/mortar-cli/guide/missing-copies.md on the coordinator host. Otherwise, request a heal. If that fails because the self-heal daemon is not running, start it (gluster volume start VOLUME force) and try again. Run: gluster volume heal VOLUME';
+  'If a server has crashed or lost power, follow /usr/share/doc/mortar-cli/guide/missing-copies.md on the coordinator host. Otherwise, request a heal. If that fails because the self-heal daemon is not running, start it (gluster volume start VOLUME force, which also starts stopped bricks) and try again. Run: gluster volume heal VOLUME';
 
 export const aboutVolumes = {
   'subvolume-down': {

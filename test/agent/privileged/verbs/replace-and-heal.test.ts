@@ -1,6 +1,5 @@
 // A replacement and a heal on the stand-in: told to Gluster in their own forms, once, and refused where Gluster would be
 // told to skip its checks of the new directory.
-
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { ChangeAnswer, GlusterCli } from '../../../../agent/privileged/gluster-cli.ts';
 import { isStepDone, runStep } from '../../../../agent/privileged/verbs/run-step.ts';

@@ -1,5 +1,4 @@
 // The total space of volumes on the same three disks, each with 100 GiB of which 20 are free.
-
 import { expect, test } from 'vitest';
 import { viewCapacity } from '../../../../coordinator/api/views/capacity-view.ts';
 import { totalSpace } from '../../../../coordinator/core/cluster/counted-space.ts';

@@ -108,3 +108,9 @@ test('the plan waits for the operator if the start would also start a brick of a
   run(pool, 2, crashedHalfWay);
   expect(startsIn(pool).at(-1)).toBe('vol1');
 });
+
+test('the second attempt is not sent to a server that has gone offline', () => {
+  const pool = healedWithoutDaemon();
+  pool.now += 60_000;
+  expect(run(pool, 1, { ...crashed, silentMs: { gluster3: 60_000 } }).status).toBe('done');
+});

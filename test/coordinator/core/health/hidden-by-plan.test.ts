@@ -42,3 +42,11 @@ describe.each([
     expect(codesIn(pool, { change }).some((each) => each === code)).toBe(isShown);
   });
 });
+
+test('a paused plan hides different configurations while its order may be running', () => {
+  const pool = started();
+  const record = run(pool, 2);
+  const plans = new Map([[record.plan.id, { ...record, status: 'paused' as const }]]);
+  pool.memory = { ...pool.memory, plans, outcomes: new Map() };
+  expect(codesIn(pool, { change: otherVersion })).not.toContain('volume-diverged');
+});
