@@ -12,7 +12,7 @@ import {
   truncateSync,
 } from 'node:fs';
 import { basename, join } from 'node:path';
-import { MortarError } from '../../shared/lib/errors.ts';
+import { MortarError, systemCodeOf } from '../../shared/lib/errors.ts';
 import { mustRunSync, runCommandSync } from './run-command.ts';
 import { waitUntilSync } from './wait.ts';
 
@@ -82,7 +82,7 @@ function backingFile(device: string): string {
     return readFileSync(`/sys/block/${basename(device)}/loop/backing_file`, 'utf8').trimEnd();
   } catch (error) {
     // ENODEV: another lab has detached it between opening and reading.
-    if (['ENOENT', 'ENODEV'].includes((error as NodeJS.ErrnoException).code ?? '')) return '';
+    if (['ENOENT', 'ENODEV'].includes(systemCodeOf(error) ?? '')) return '';
     throw error;
   }
 }

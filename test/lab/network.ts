@@ -1,9 +1,9 @@
 // The network of a lab: a bridge on which this machine has the address .254, and server i has .i. nspawn creates the links of the servers,
 // and the kernel removes them with the servers. There is no route to the outside, so servers only reach the lab.
-import { hash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { networkInterfaces } from 'node:os';
 import { MortarError } from '../../shared/lib/errors.ts';
+import { sha256Hex } from '../../shared/lib/hash.ts';
 import type { LabRecord } from './lab-record.ts';
 import { mustRunSync, runCommandSync } from './run-command.ts';
 import { waitUntilSync } from './wait.ts';
@@ -91,6 +91,6 @@ function hasBridge(subnet: number): boolean {
 
 /** Marks a bridge as this lab's. Addresses that begin with 02 are free for local use. */
 function macAddress({ name, owner }: LabRecord): string {
-  const digits = hash('sha256', `${name} ${owner.pid} ${owner.startTicks}`).slice(0, 10);
+  const digits = sha256Hex(`${name} ${owner.pid} ${owner.startTicks}`).slice(0, 10);
   return `02${digits.replace(/../g, ':$&')}`;
 }

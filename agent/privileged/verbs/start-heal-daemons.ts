@@ -20,21 +20,21 @@ export async function startHealDaemons(
   const { clock } = edges;
   const endsAt = clock.elapsed() + limitMs;
   const started: VolumeName[] = [];
-  const failures: string[] = [];
+  let firstFailure: string | null = null;
   for (const wanted of daemonsToStart) {
     if (clock.elapsed() > endsAt) break;
     const result = await startIfNeeded(wanted, endsAt, edges);
     if (result === null) continue;
     if (result.kind === 'unknown') return result;
     if (result.kind !== 'applied') {
-      failures.push(`cannot start the self-heal daemon of ${wanted.volume}: ${result.message}`);
+      firstFailure ??= `cannot start the self-heal daemon of ${wanted.volume}: ${result.message}`;
       continue;
     }
     if (started.length === 0) await wait(clock, connectMs);
     started.push(wanted.volume);
   }
   // The names come last, because a long message is cut.
-  const said = failures.slice(0, 1);
+  const said = firstFailure === null ? [] : [firstFailure];
   if (started.length > 0) said.push(`started the self-heal daemon of ${started.join(', ')}`);
   return said.length === 0 ? null : { kind: 'begun', message: said.join('; ') };
 }

@@ -8,6 +8,7 @@ import { alikeServers, type StateSpec, type VolumeSpec } from '../../../support/
 import { bricksOn, quiet, withDeadDisk } from '../../../support/replacement-cases.ts';
 import { half, run, started } from '../../../support/running-replacement.ts';
 import { type SimulatedPool, stateOf } from '../../../support/simulated-pool.ts';
+import { all } from '../health/cause-states.ts';
 
 function replacingBeside(spec: Partial<VolumeSpec> = {}): SimulatedPool {
   const bricks = ['gluster1:b1/other', 'gluster2:b1/other'];
@@ -21,7 +22,7 @@ const startsIn = ({ orders }: SimulatedPool) =>
     step.kind === 'heal' ? (step.daemonsToStart ?? []).map(({ volume }) => volume).join(' ') : [],
   );
 
-const crashedHalfWay: StateSpec = { change: (report) => crashed.change!(half.change!(report)) };
+const crashedHalfWay: StateSpec = { change: all(half.change!, crashed.change!) };
 
 /** Returns the pool right after the first order that starts daemons. */
 function healedWithoutDaemon(): SimulatedPool {
@@ -43,6 +44,13 @@ test.each([{ isUp: false, pid: null }, { pendingHeals: 1 }])(
     expect(run(healedWithoutDaemon(), 2, bricksOn('gluster1', seen)).status).toBe('done');
   },
 );
+
+test('a reminder starts it late in a long heal', () => {
+  const pool = replacingBeside();
+  run(pool, 500, half);
+  run(pool, 60, crashedHalfWay);
+  expect(startsIn(pool).slice(-2)).toEqual(['', 'vol1 other']);
+});
 
 test('hours into a heal, the plan starts it up to five times', () => {
   const pool = replacingBeside();
@@ -102,7 +110,7 @@ test('the plan waits for the operator if the start would also start a brick of a
   const stopped = bricksOn('gluster4', { isUp: false, pid: null });
   pool.interfere = ({ step }) => (step.kind === 'heal' ? 'busy' : undefined);
   run(pool, 3, half);
-  const record = run(pool, 400, { change: (report) => stopped.change!(crashedHalfWay.change!(report)) });
+  const record = run(pool, 400, { change: all(crashedHalfWay.change!, stopped.change!) });
   expect(record).toMatchObject({ status: 'running', message: null });
   expect(record.steps.at(-1)?.message).toMatch(/can also start gluster4:.*start vol1 force$/);
   run(pool, 2, crashedHalfWay);

@@ -1,11 +1,12 @@
 // A plan hides the findings that it causes, but only while it makes progress.
 import { describe, expect, test } from 'vitest';
 import { minuteMs } from '../../../../shared/lib/time.ts';
-import { onServer, type StateSpec, seenValue } from '../../../support/cluster-builder.ts';
+import { onServer, type StateSpec } from '../../../support/cluster-builder.ts';
 import { bricksOn, quiet } from '../../../support/replacement-cases.ts';
 import { dispersed, half, run, started } from '../../../support/running-replacement.ts';
-import { withUnfilled } from '../../../support/section-changes.ts';
+import { gluster, withUnfilled } from '../../../support/section-changes.ts';
 import { activate, type SimulatedPool } from '../../../support/simulated-pool.ts';
+import { all } from './cause-states.ts';
 
 const codesIn = (pool: SimulatedPool, spec: StateSpec) =>
   activate(pool, { ...quiet, ...spec }).findings.map(({ code }) => code);
@@ -19,10 +20,10 @@ test('a new brick that stays empty is a finding after five minutes', () => {
   expect(codesIn(pool, empty)).toContain('brick-not-healed');
 });
 
-const otherVersion = onServer('gluster1', ({ gluster }) => {
-  const volumes = seenValue(gluster).volumes.map((volume) => ({ ...volume, version: 99 }));
-  return { gluster: { ...gluster, value: { ...seenValue(gluster), volumes } } as never };
-});
+const otherVersion = onServer(
+  'gluster1',
+  gluster(({ volumes }) => ({ volumes: volumes.map((volume) => ({ ...volume, version: 99 })) })),
+);
 
 describe.each([
   ['heals-waiting', bricksOn('gluster1', { pendingHeals: 2 })],
@@ -38,7 +39,7 @@ describe.each([
     const stalled = { since: pool.now - waitedMs, epoch: 1 };
     const steps = record.steps.map((progress) => ({ ...progress, stalled }));
     pool.memory = { ...pool.memory, plans: new Map([[record.plan.id, { ...record, status, steps }]]) };
-    const change: StateSpec['change'] = (report) => spec.change!(half.change!(report));
+    const change = all(half.change!, spec.change!);
     expect(codesIn(pool, { change }).some((each) => each === code)).toBe(isShown);
   });
 });
