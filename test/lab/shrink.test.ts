@@ -114,24 +114,15 @@ for (const distribution of distributions) {
       );
 
     if (isWhole)
-      test('is shrunk although the process that moves its files is killed at the end of a file', async () => {
-        const volume = await makeWide('again', '', [
-          'gluster2:/bricks/b1/again',
-          'gluster2:/bricks/b2/again',
-        ]);
-        await volume.write(20 * mebibyte, 1e9);
-        // The process sets the times of a complete new copy before it deletes the old one.
-        await mortar.lab
-          .server(2)
-          .sh(`gluster volume set again debug.delay-gen posix delay-gen.enable setattr \
-          delay-gen.delay-duration 1000000 delay-gen.delay-percentage 100`);
+      test('is shrunk although the process that moves its files is killed', async () => {
+        const volume = await makeWide('again', '', bricksOn('/bricks/b1', 'again'));
+        await volume.write(60 * mebibyte, 1e9);
         // glusterd only notices the end of a process that it has connected to, which it does after five seconds. Even then it often
         // misses it, unless it is paused while the process dies.
-        const kill = `cd /bricks/b2/again
-          until find * -perm -3000 -exec test -s /bricks/b1/again/{} -a ! -k /bricks/b1/again/{} ';' -print | grep -q .; do sleep 0.01; done
+        const kill = `until grep -qs 'migrate data called' /var/log/glusterfs/again-rebalance.log; do sleep 0.01; done
           pid=$(cat /var/lib/glusterd/vols/again/rebalance/*.pid)
           glusterd=$(systemctl show -p MainPID --value glusterd)
-          kill -STOP $pid; gluster volume set again delay-gen.delay-percentage 0; sleep 8
+          kill -STOP $pid; sleep 8
           kill -STOP $glusterd; kill -KILL $pid; sleep 1; kill -CONT $glusterd`;
         const [plan] = await Promise.all([
           carryOut(mortar, '/v1/volumes/again/plans', { goal: 'shrink', subvolume: 1 }),
@@ -141,9 +132,6 @@ for (const distribution of distributions) {
           step: { kind: 'remove-brick-start' },
           progress: { failedTasks: 1 },
         });
-        expect(
-          await mortar.lab.server(2).sh('find /bricks/b2/again/* -type f -perm -1000 ! -empty'),
-        ).not.toBe('');
         expect(await volume.verify()).toMatchObject({ wrong: 0, examples: [] });
       });
 

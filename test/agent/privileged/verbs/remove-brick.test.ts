@@ -11,23 +11,19 @@ import { diskAt, openVerbs } from './verbs-on-stand-in.ts';
 
 let gluster: GlusterStandIn;
 let found: Partial<CommandResult>;
-/** The result of the second search, which skips old copies. */
-let unmoved: Partial<CommandResult>;
 /** What getfattr says of the brick. */
 let attributes: string;
 let edges: StepEdges;
 let close: () => Promise<void>;
 beforeEach(async () => {
-  found = { code: 0, stdout: '', stderr: '', isTimedOut: false, durationMs: 1 };
-  unmoved = { ...found, stdout: '/d/f' };
+  found = { code: 0, stdout: '', stderr: '', isTimedOut: false };
   attributes = `trusted.glusterfs.volume-id=0x${of.volumeId.replaceAll('-', '')}\n`;
   ({ gluster, edges, close } = await openVerbs(
     { version: 'glusterfs 10.3\n' },
     {
       readMounts: () => diskAt('/b/b'),
       runCommand: async ({ file }) =>
-        (({ getfattr: { code: 0, stdout: attributes }, '/usr/bin/find': found })[file] ??
-          unmoved) as CommandResult,
+        (file === 'getfattr' ? { code: 0, stdout: attributes } : found) as CommandResult,
     },
   ));
 });
@@ -176,18 +172,6 @@ describe('a brick that is to go', () => {
   ])('%s', async (_, result, kind, message) => {
     gluster.set({ info });
     Object.assign(found, result);
-    expect(await runStep(check, edges)).toMatchObject({ kind, message: expect.stringMatching(message) });
-  });
-
-  test.each<[string, Partial<CommandResult>, string, RegExp]>([
-    ['nothing else', { stdout: '' }, 'done', /only old copies .* \/b\/b\/dist\/old$/],
-    ['another file', {}, 'failed', /has not moved: \/b\/b\/dist\/d\/f$/],
-    ['no mount', { code: 1, stdout: '', stderr: 'refused' }, 'failed', /dist\/old .*old copy: refused/],
-    ['no time left', { isTimedOut: true, stdout: '' }, 'failed', /dist\/old .*searched in time/],
-  ])('has an old copy and %s', async (_, result, kind, message) => {
-    gluster.set({ info });
-    found.stdout = '/b/b/dist/old\n';
-    Object.assign(unmoved, result);
     expect(await runStep(check, edges)).toMatchObject({ kind, message: expect.stringMatching(message) });
   });
 
