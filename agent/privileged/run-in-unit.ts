@@ -24,7 +24,13 @@ export async function runInUnit(
   { script, args, timeoutMs, maxOutputBytes, properties = [] }: UnitScript,
   runCommand: RunCommand,
 ): Promise<UnitResult> {
-  const settings = ['PrivateMounts=yes', ...properties, `RuntimeMaxSec=${timeoutMs / 1_000}`];
+  // With another type, a unit that is stopped counts as successful.
+  const settings = [
+    'Type=oneshot',
+    'PrivateMounts=yes',
+    ...properties,
+    `TimeoutStartSec=${timeoutMs / 1_000}`,
+  ];
   const { code, isTimedOut, stdout, stderr, durationMs } = await runCommand({
     file: '/usr/bin/systemd-run',
     args: [
