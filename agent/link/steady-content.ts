@@ -39,6 +39,7 @@ const steadyParts: { [K in SectionName]: (value: SectionValue<K>) => unknown } =
           differing: check?.differing,
         })),
         tampered: walk?.tampered ?? [],
+        halfMoved: walk?.halfMoved,
         hasPendingHeals: pendingHeals === null ? null : pendingHeals > 0,
       }),
     ),

@@ -1,5 +1,5 @@
-// The result of a brick walk: files that were created, changed or removed directly on a brick, outside GlusterFS. Each file was checked
-// twice, some time apart, so files that are just being written are not included.
+// The result of a brick walk: files that were created, changed or removed directly on a brick, outside GlusterFS, or whose move was
+// interrupted. Each file was checked twice, some time apart, so files that are just being written are not included.
 import { type Static, Type } from 'typebox';
 
 import { Nullable, OneOf } from './schema.ts';
@@ -23,20 +23,23 @@ export const mostExamples = 3;
 /** The maximum number of remembered files per brick. If there are more, their number is unknown. */
 export const mostWatched = 256;
 
+const FoundFiles = Type.Object({
+  count: Type.Integer({ minimum: 1, maximum: mostWatched }),
+  /** Relative to the path of the brick. */
+  examples: Type.Array(Type.String({ maxLength: 512 }), { maxItems: mostExamples }),
+});
+export type FoundFiles = Static<typeof FoundFiles>;
+
 export const BrickWalk = Type.Object({
   /** Start of the last complete pass, in ms since 1970. It covers all files that existed then. Null before the end of the first pass. */
   passedFrom: Nullable(Type.Integer({ minimum: 0 })),
   /** Number of entries checked in the current pass, or else in the last one. */
   entries: Type.Integer({ minimum: 0 }),
-  tampered: Type.Array(
-    Type.Object({
-      kind: OneOf(tamperKinds),
-      count: Type.Integer({ minimum: 1, maximum: mostWatched }),
-      /** Relative to the path of the brick. */
-      examples: Type.Array(Type.String({ maxLength: 512 }), { maxItems: mostExamples }),
-    }),
-    { maxItems: tamperKinds.length },
-  ),
+  tampered: Type.Array(Type.Object({ kind: OneOf(tamperKinds), ...FoundFiles.properties }), {
+    maxItems: tamperKinds.length,
+  }),
+  /** Files with the marks of a move to another subvolume. Missing if there are none, and in reports of older agents. */
+  halfMoved: Type.Optional(FoundFiles),
   /** Whether there were more files than the maximum. */
   hasMore: Type.Boolean(),
   /** The holes of sparse files, in the last complete pass or the current one. Missing if none were seen, and in reports of older agents. */

@@ -1,6 +1,9 @@
-// Detects whether an entry of a brick was written directly, bypassing Gluster. PURE. A single sign is only a suspicion, because entries
-// that Gluster is creating, healing or moving look the same for a moment.
-import type { TamperKind } from '../../../shared/model/brick-walk.ts';
+// Detects whether an entry of a brick was written directly, bypassing Gluster, or left by an interrupted move. PURE. A single sign is only a
+// suspicion, because entries that Gluster is creating, healing or moving look the same for a moment.
+import { tamperKinds } from '../../../shared/model/brick-walk.ts';
+
+export const signs = [...tamperKinds, 'half-moved'] as const;
+export type Sign = (typeof signs)[number];
 
 /**
  * State of the entry in `.glusterfs` for a gfid. For a directory it is a symbolic link that leads to it through its parents. The kernel
@@ -12,6 +15,8 @@ export type Entry = {
   /** Relative to the brick's path. */
   readonly path: string;
   readonly type: 'file' | 'directory' | 'other';
+  /** Whether it has the setgid and sticky bits, as a file has while it is moved. Users can set them too. */
+  readonly hasMoveBits: boolean;
   readonly inode: number;
   readonly links: number;
   /** The part of its size that takes no space on the disk. */
@@ -36,13 +41,14 @@ export interface Identity {
 /** Gluster stores the client's time, and the disk the server's. Clocks in use differ by less than a day, even one set to local time. */
 const mostClockErrorMs = 86_400_000;
 
-/** Returns the sign of a direct write in `entry`, or null. `hasTimes`: whether the volume stores file times (features.ctime). */
-export function judgeEntry(entry: Entry, hasTimes: boolean): TamperKind | null {
+/** Returns the sign that `entry` shows, or null. `hasTimes`: whether the volume stores file times (features.ctime). */
+export function judgeEntry(entry: Entry, hasTimes: boolean): Sign | null {
   if (entry.place === 'links') return entry.type === 'file' && entry.links === 1 ? 'removed' : null;
   const { identity } = entry;
   if (identity === null) return 'foreign';
   if (identity.link === 'absent') return 'unlinked';
   if (identity.link === 'other') return 'replaced';
+  if (entry.type === 'file' && entry.hasMoveBits && identity.isPointer) return 'half-moved';
   return hasTimes && wasChanged(entry, identity) ? 'changed' : null;
 }
 

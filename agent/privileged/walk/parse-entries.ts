@@ -3,13 +3,14 @@ import { unescapeOctal } from '../unescape-octal.ts';
 import type { Entry, Identity } from './judge-entry.ts';
 
 /** The inode data of one path. */
-export type StatLine = Pick<Entry, 'type' | 'inode' | 'links' | 'holeBytes' | 'modifiedAt'>;
+export type StatLine = Pick<Entry, 'type' | 'hasMoveBits' | 'inode' | 'links' | 'holeBytes' | 'modifiedAt'>;
 
 /** Format for `stat`. NUL ends each path, because names may contain any other character. */
 export const statFormat = '%f %i %h %s %b %.9Y %n\\0';
 
 /** The unit of `%b` on Linux. */
 const blockBytes = 512;
+const moveBits = 0o3000;
 
 /** Parses the output of `stat --printf=${statFormat}`, by path. */
 export function parseStat(text: string): Map<string, StatLine> {
@@ -18,8 +19,10 @@ export function parseStat(text: string): Map<string, StatLine> {
     const [, mode, inode, links, size, blocks, seconds, path] =
       /^([0-9a-f]+) (\d+) (\d+) (\d+) (\d+) (-?\d+\.\d+) (.+)$/s.exec(record) ?? [];
     if (path === undefined) continue;
+    const bits = Number.parseInt(mode ?? '', 16);
     lines.set(path, {
-      type: typeOf(Number.parseInt(mode ?? '', 16)),
+      type: typeOf(bits),
+      hasMoveBits: (bits & moveBits) === moveBits,
       inode: Number(inode),
       links: Number(links),
       holeBytes: Math.max(0, Number(size) - Number(blocks) * blockBytes),

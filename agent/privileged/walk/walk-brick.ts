@@ -5,7 +5,15 @@ import type { Clock } from '../../../shared/runtime/clock.ts';
 import { type Entry, judgeEntry } from './judge-entry.ts';
 import type { BrickKey, WalkState, WalkStore } from './walk-store.ts';
 import { type ReadWindow, type TreeWalk, walkTree } from './walk-tree.ts';
-import { addSuspect, dueForLook, type Found, isOver, lookedAgain, summarize } from './watch-list.ts';
+import {
+  addSuspect,
+  confirmedFiles,
+  dueForLook,
+  type Found,
+  isOver,
+  lookedAgain,
+  summarize,
+} from './watch-list.ts';
 
 /** A restart repeats at most this much of the walk. Each save syncs a small file to the system disk. */
 const saveEveryMs = 60_000;
@@ -124,10 +132,12 @@ export async function walkBrick(brick: BrickKey, edges: BrickWalkEdges): Promise
     },
     told() {
       const holeBytes = Math.max(state.passedHoleBytes ?? 0, state.holeBytes ?? 0);
+      const halfMoved = confirmedFiles(state.watched, 'half-moved');
       return {
         passedFrom: state.passed?.from ?? null,
         entries: state.entries,
         tampered: summarize(state.watched),
+        ...(halfMoved !== null && { halfMoved }),
         hasMore: state.hadMore || state.hasMore,
         ...(holeBytes > 0 && { holeBytes }),
       };

@@ -1,23 +1,23 @@
-// Tracks entries that look as if they were written directly to the brick. PURE. An entry is confirmed if it shows the same sign at a second
+// Tracks entries that show a sign of tampering or of an interrupted move. PURE. An entry is confirmed if it shows the same sign at a second
 // look some time later. All are checked repeatedly and removed once they are fixed.
 import { type Static, Type } from 'typebox';
 import { compareText } from '../../../shared/lib/compare-text.ts';
 import {
   type BrickWalk,
+  type FoundFiles,
   mostExamples,
   mostWatched,
-  type TamperKind,
   tamperKinds,
 } from '../../../shared/model/brick-walk.ts';
 import { OneOf } from '../../../shared/model/schema.ts';
-import type { Entry } from './judge-entry.ts';
+import { type Entry, type Sign, signs } from './judge-entry.ts';
 
 /** Longer paths are truncated; paths below a brick have 4 KiB at most. */
 const maxPathChars = 512;
 
 export const Watched = Type.Object({
   path: Type.String(),
-  kind: OneOf(tamperKinds),
+  kind: OneOf(signs),
   inode: Type.Integer(),
   modifiedAt: Type.Integer(),
   /** Time of the last look, ms since 1970. */
@@ -27,7 +27,7 @@ export const Watched = Type.Object({
 export type Watched = Static<typeof Watched>;
 
 /** The result of a look; null if the entry is missing or shows no sign. */
-export type Found = { entry: Entry; kind: TamperKind } | null;
+export type Found = { entry: Entry; kind: Sign } | null;
 
 /** Adds the first look at `found` to `watched`. Returns the same list if it is known or the list is full. */
 export function addSuspect(
@@ -61,15 +61,21 @@ export function lookedAgain(
   });
 }
 
-/** Returns the confirmed entries for the report: the number of each kind, and the first paths. */
+/** Returns the confirmed signs of tampering for the report. */
 export function summarize(watched: readonly Watched[]): BrickWalk['tampered'] {
   return tamperKinds.flatMap((kind) => {
-    const paths = watched
-      .filter((item) => item.isBelieved && item.kind === kind)
-      .map(({ path }) => path.slice(0, maxPathChars))
-      .sort(compareText);
-    return paths.length === 0 ? [] : [{ kind, count: paths.length, examples: paths.slice(0, mostExamples) }];
+    const files = confirmedFiles(watched, kind);
+    return files === null ? [] : [{ kind, ...files }];
   });
+}
+
+/** Returns the number and the first paths of the confirmed entries with a sign, or null if there are none. */
+export function confirmedFiles(watched: readonly Watched[], kind: Sign): FoundFiles | null {
+  const paths = watched
+    .filter((item) => item.isBelieved && item.kind === kind)
+    .map(({ path }) => path.slice(0, maxPathChars))
+    .sort(compareText);
+  return paths.length === 0 ? null : { count: paths.length, examples: paths.slice(0, mostExamples) };
 }
 
 /** Whether `ms` have passed since `at`; also true if the clock was set back. */
@@ -77,13 +83,13 @@ export function isOver(at: number, ms: number, now: number): boolean {
   return now < at || now - at >= ms;
 }
 
-function suspect(entry: Entry, kind: TamperKind, now: number): Watched {
+function suspect(entry: Entry, kind: Sign, now: number): Watched {
   const { path, inode, modifiedAt } = entry;
   return { path, kind, inode, modifiedAt, lookedAt: now, isBelieved: false };
 }
 
 /** A file that is being written gets its time at the end, so the time must match. For other signs the same file is enough. */
-function isSame(item: Watched, entry: Entry, kind: TamperKind): boolean {
+function isSame(item: Watched, entry: Entry, kind: Sign): boolean {
   if (item.kind !== kind || item.inode !== entry.inode) return false;
   return kind !== 'changed' || item.modifiedAt === entry.modifiedAt;
 }

@@ -113,11 +113,24 @@ function lookAtTask(
       ? { kind: 'failed', sentence: `${what} went on without ${listServers(without)}`, endedTask: ours }
       : unknown(`${what} has not begun on ${listServers(without)}`);
   }
-  // If two servers crawl the same directory, one of them counts a failure. That is worth a note, but does not fail the step.
-  const notes = reports
+  const notes = [...noteFailures(reports), ...noteRestart(step, progress)];
+  return { kind: 'shown', note: notes.join('; ') || null };
+}
+
+/** If two servers crawl the same directory, one of them counts a failure. That is worth a note, but does not fail the step. */
+function noteFailures(reports: readonly VolumeReport[]): string[] {
+  const counts = reports
     .filter(({ volume }) => volume.rebalance.failures > 0)
     .map(({ server, volume }) => `${counted(volume.rebalance.failures, 'failure')} on ${server.name}`);
-  return { kind: 'shown', note: notes.length === 0 ? null : `completed with ${listed(notes)}` };
+  return counts.length === 0 ? [] : [`completed with ${listed(counts)}`];
+}
+
+/** The scan of the bricks finds such files too, but can take days. */
+function noteRestart({ kind }: RebalanceTask, { failedTasks = 0 }: StepProgress): string[] {
+  if (kind !== 'rebalance' || failedTasks === 0) return [];
+  return [
+    'an earlier attempt failed, which can leave files on two subvolumes: follow /usr/share/doc/mortar-cli/guide/half-moved-files.md on the coordinator host',
+  ];
 }
 
 /** A stopped task loses its id. That distinguishes it from a task that failed before the plan, unless there was none. */

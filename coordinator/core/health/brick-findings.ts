@@ -12,6 +12,7 @@ import type { Volume } from '../../../shared/model/volume.ts';
 import { brickSpec, type ClusterBrick, type ClusterServer, type Subvolume } from '../cluster/cluster.ts';
 import { searchSubvolumes } from '../cluster/search-subvolumes.ts';
 import { lostQuorumFor } from '../membership/server-quorum.ts';
+import { halfMovedFindings } from './half-moved-findings.ts';
 import { makeFinding } from './make-finding.ts';
 import { setFindings } from './redundancy-findings.ts';
 
@@ -23,6 +24,7 @@ export const subvolumeFindings = searchSubvolumes((subvolume, volume): Finding[]
     ...findHiddenSpace(volume, member),
     ...findTampering(volume, subvolume, member),
   ]),
+  ...halfMovedFindings(volume, subvolume),
   ...setFindings(volume, subvolume),
 ]);
 

@@ -19,6 +19,13 @@ export const aboutMoves = {
     remedy:
       'Check /var/log/glusterfs/VOLUME-rebalance.log on these servers, fix the cause, and start a new rebalance: mortar rebalance VOLUME. If no rebalance is needed any more, end this finding with mortar rebalance VOLUME --layout-only.',
   },
+  'files-half-moved': {
+    severity: 'warning',
+    cause:
+      'The process of a rebalance or removal has crashed or was killed while it moved these files. They can now be on two subvolumes, and writes may reach only one copy.',
+    remedy:
+      'Repair the files before VOLUME grows again: follow /usr/share/doc/mortar-cli/guide/half-moved-files.md on the coordinator host. Another rebalance does not delete the old copies.',
+  },
   'files-hidden': {
     severity: 'warning',
     cause:

@@ -5,10 +5,18 @@ import { type Entry, type Identity, judgeEntry } from '../../../../agent/privile
 const day = 86_400_000;
 const at = 1_700_000_000_000;
 const known: Identity = { gfid: 'g', link: 'same', notedAt: at, isPointer: false };
-const file = { path: 'd/f', type: 'file', inode: 7, links: 2, holeBytes: 0, modifiedAt: at } as const;
+const file = {
+  path: 'd/f',
+  type: 'file',
+  hasMoveBits: false,
+  inode: 7,
+  links: 2,
+  holeBytes: 0,
+  modifiedAt: at,
+} as const;
 const named = (
   identity: Partial<Identity> | null,
-  over: Partial<Pick<Entry, 'type' | 'links' | 'modifiedAt'>> = {},
+  over: Partial<Pick<Entry, 'type' | 'hasMoveBits' | 'links' | 'modifiedAt'>> = {},
 ) => ({ ...file, ...over, place: 'names', identity: identity && { ...known, ...identity } }) satisfies Entry;
 const link = (over: Partial<Pick<Entry, 'type' | 'links'>>) =>
   ({ ...file, ...over, place: 'links' }) satisfies Entry;
@@ -34,6 +42,8 @@ test.each<[string, Entry, string | null]>([
   ],
   ['a file of before Gluster noted times', named({ notedAt: null }, { modifiedAt: at + 9 * day }), null],
   ['a file of a client whose clock is wrong by hours', named({}, { modifiedAt: at + 14 * 3_600_000 }), null],
+  ['a file whose owner has set the bits of a move', named({}, { hasMoveBits: true }), null],
+  ['a file whose move has not ended', named({ isPointer: true }, { hasMoveBits: true }), 'half-moved'],
   ['a new file', named(null, { links: 1 }), 'foreign'],
   ['a new directory', named(null, { type: 'directory' }), 'foreign'],
   ['a new file with two names', named(null), 'foreign'],

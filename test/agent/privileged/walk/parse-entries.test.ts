@@ -8,15 +8,32 @@ const mdata =
 
 test('the numbers of each path, whatever is in its name', () => {
   const text =
-    '81a4 207 2 1048576 8 1795293780.719677145 /b/a\nb\u000041ed 9 4 4096 8 1577836800.000000000 /b/d d\u0000a1ff 201 2 4 8 -1.500000000 /b/ü\u0000';
+    '87a4 207 2 1048576 8 1795293780.719677145 /b/a\nb\u000043ed 9 4 4096 8 1577836800.000000000 /b/d d\u0000a1ff 201 2 4 8 -1.500000000 /b/ü\u0000';
   expect(parseStat(text)).toEqual(
     new Map([
       [
         '/b/a\nb',
-        { type: 'file', inode: 207, links: 2, holeBytes: 1_044_480, modifiedAt: 1_795_293_780_720 },
+        {
+          type: 'file',
+          hasMoveBits: true,
+          inode: 207,
+          links: 2,
+          holeBytes: 1_044_480,
+          modifiedAt: 1_795_293_780_720,
+        },
       ],
-      ['/b/d d', { type: 'directory', inode: 9, links: 4, holeBytes: 0, modifiedAt: 1_577_836_800_000 }],
-      ['/b/ü', { type: 'other', inode: 201, links: 2, holeBytes: 0, modifiedAt: -1_500 }],
+      [
+        '/b/d d',
+        {
+          type: 'directory',
+          hasMoveBits: false,
+          inode: 9,
+          links: 4,
+          holeBytes: 0,
+          modifiedAt: 1_577_836_800_000,
+        },
+      ],
+      ['/b/ü', { type: 'other', hasMoveBits: false, inode: 201, links: 2, holeBytes: 0, modifiedAt: -1_500 }],
     ]),
   );
 });

@@ -1,7 +1,9 @@
 // What the walk of a brick has found, and what is said of it.
 import type { Brick } from '../../../../shared/model/brick.ts';
 import type { BrickWalk } from '../../../../shared/model/brick-walk.ts';
+import type { RebalanceStatus } from '../../../../shared/model/volume.ts';
 import { seenValue } from '../../../support/cluster-builder.ts';
+import { gluster } from '../../../support/section-changes.ts';
 import { found, seen, withChange } from './finding-cases.ts';
 
 const spec = 'gluster2:/bricks/b1/vol1-1';
@@ -19,6 +21,25 @@ function withWalk(
   );
 }
 
+function withHalfMoved(status: RebalanceStatus) {
+  const walk = {
+    passedFrom: 0,
+    entries: 9,
+    tampered: [],
+    hasMore: false,
+    halfMoved: { count: 2, examples: ['a', 'b'] },
+  };
+  const withTask = gluster(({ volumes }) => ({
+    volumes: volumes.map((volume) => ({ ...volume, rebalance: { ...volume.rebalance, status } })),
+  }));
+  return found(
+    withChange('gluster2', (sections) => ({
+      ...withTask(sections),
+      bricks: seen(seenValue(sections.bricks).map((known) => ({ ...known, walk }))),
+    })),
+  );
+}
+
 export const tamperCases: [string, () => [string, string, string][], [string, string, string][]][] = [
   [
     'a file that was written to a brick',
@@ -31,6 +52,18 @@ export const tamperCases: [string, () => [string, string, string][], [string, st
       ],
     ],
   ],
+  [
+    'files whose move was interrupted',
+    () => withHalfMoved('completed'),
+    [
+      [
+        'files-half-moved',
+        spec,
+        `the move of 2 files from the brick ${spec} was interrupted, such as a, b: clients of vol1 may read outdated copies`,
+      ],
+    ],
+  ],
+  ['nothing while such files may still be moving', () => withHalfMoved('started'), []],
   [
     'more than is told of',
     () =>

@@ -1,0 +1,64 @@
+// A killed rebalance leaves a file on two subvolumes. Mortar must name it, and the commands of the guide must repair it.
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { describeLab } from './describe-lab.ts';
+import { killDuring, slowMoves } from './kill-move.ts';
+import { carryOut, type MortarLab, startMortarLab, untilReported } from './mortar.ts';
+import { codeUnder } from './read-guide.ts';
+import { triedDistributions } from './tried-distributions.ts';
+
+const [from, to] = ['/bricks/b1/films', '/bricks/b2/films'];
+const guide = (heading: string) => codeUnder('half-moved-files.md', heading);
+
+for (const distribution of triedDistributions()) {
+  describeLab(`a killed rebalance on ${distribution}`, () => {
+    let mortar: MortarLab;
+    const sh = (script: string) => mortar.lab.server(1).sh(script);
+    /** A change of glusterd's store makes the agent report its bricks. */
+    const findings = async () => {
+      await sh('touch /var/lib/glusterd/vols/films');
+      return (await mortar.get('/v1/findings?code=files-half-moved')).items;
+    };
+
+    beforeAll(async () => {
+      mortar = await startMortarLab({
+        name: `half-${distribution}`,
+        distribution,
+        servers: 1,
+        agentLines: [
+          '[brick_walk]',
+          'entries_per_second = 1000',
+          'rest_seconds = 2',
+          'look_again_seconds = 2',
+        ],
+      });
+      await sh(`gluster volume create films gluster1:${from}; gluster volume set films ${slowMoves}; gluster volume start films
+        mount -t glusterfs localhost:/films /mnt; mkdir /mnt/d
+        for n in $(seq 40); do { echo $n; head -c 1M /dev/urandom; } > "/mnt/d/file $n"; done
+        md5sum /mnt/d/* > /run/sums; gluster volume add-brick films gluster1:${to}`);
+      await untilReported(mortar, 'films', 2);
+    });
+    afterAll(() => mortar?.stop());
+
+    test('is reported until its files are repaired', async () => {
+      const plan = await killDuring(mortar.lab.server(1), { volume: 'films', from, to }, () =>
+        carryOut(mortar, '/v1/volumes/films/plans', { goal: 'rebalance' }),
+      );
+      expect(JSON.stringify(plan.steps)).toContain('half-moved-files.md');
+      const twice = (await sh('ls /mnt/d | uniq -d')).trim().split('\n');
+      const finding = await mortar.until('the finding', async () => (await findings())[0]);
+      expect(finding).toMatchObject({
+        subject: `gluster1:${from}`,
+        sentence: expect.stringContaining('d/file '),
+      });
+
+      const marked = (await sh(guide('Find the files'))).match(/file \d+/g) ?? [];
+      expect(marked).toEqual(expect.arrayContaining(twice));
+      for (const name of marked) {
+        const heading = twice.includes(name) ? 'Drop the old copy' : 'Keep the only copy';
+        await sh(`file='d/${name}'; ${guide(heading)}`);
+      }
+      await mortar.until('the finding to end', async () => (await findings()).length === 0);
+      expect(await sh('ls /mnt/d | wc -l; md5sum --check --quiet /run/sums')).toMatch(/^40\s*$/);
+    });
+  });
+}
