@@ -1,6 +1,7 @@
 // Shrinks volumes on real servers while a client keeps writing, and cancels a running removal. All written data must be there at the end.
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { describeLab } from './describe-lab.ts';
+import { killDuring, slowMoves } from './kill-move.ts';
 import { distributions } from './lab-record.ts';
 import { carryOut, type MortarLab, startMortarLab, untilReported, writerProgram } from './mortar.ts';
 import { codeUnder } from './read-guide.ts';
@@ -48,10 +49,11 @@ for (const distribution of distributions) {
     });
     afterAll(() => mortar?.stop());
 
-    async function makeWide(name: string, words: string, specs: string[]) {
+    async function makeWide(name: string, words: string, specs: string[], options?: string) {
       const first = mortar.lab.server(1);
       const mountPoint = `/mnt/${name}`;
       await first.sh(`gluster --mode=script volume create ${name} ${words} ${specs.join(' ')}`);
+      if (options !== undefined) await first.sh(`gluster volume set ${name} ${options}`);
       await first.sh(`gluster --mode=script volume start ${name}`);
       await first.sh(`mkdir -p ${mountPoint}; mount -t glusterfs ${first.name}:/${name} ${mountPoint}`);
       await untilReported(mortar, name, specs.length);
@@ -114,24 +116,21 @@ for (const distribution of distributions) {
       );
 
     if (isWhole)
-      test('is shrunk although the process that moves its files is killed', async () => {
-        const volume = await makeWide('again', '', bricksOn('/bricks/b1', 'again'));
-        await volume.write(60 * mebibyte, 1e9);
-        // glusterd only notices the end of a process that it has connected to, which it does after five seconds. Even then it often
-        // misses it, unless it is paused while the process dies.
-        const kill = `until grep -qs 'migrate data called' /var/log/glusterfs/again-rebalance.log; do sleep 0.01; done
-          pid=$(cat /var/lib/glusterd/vols/again/rebalance/*.pid)
-          glusterd=$(systemctl show -p MainPID --value glusterd)
-          kill -STOP $pid; sleep 8
-          kill -STOP $glusterd; kill -KILL $pid; sleep 1; kill -CONT $glusterd`;
-        const [plan] = await Promise.all([
+      test('is shrunk although the process that moves its files is killed at the end of a file', async () => {
+        const bricks = ['gluster2:/bricks/b1/again', 'gluster2:/bricks/b2/again'];
+        const volume = await makeWide('again', '', bricks, slowMoves);
+        await volume.write(20 * mebibyte, 1e9);
+        const move = { volume: 'again', from: '/bricks/b2/again', to: '/bricks/b1/again' };
+        const plan = await killDuring(mortar.lab.server(2), move, () =>
           carryOut(mortar, '/v1/volumes/again/plans', { goal: 'shrink', subvolume: 1 }),
-          mortar.lab.server(2).sh(kill),
-        ]);
+        );
         expect(plan.steps[1]).toMatchObject({
           step: { kind: 'remove-brick-start' },
           progress: { failedTasks: 1 },
         });
+        expect(
+          await mortar.lab.server(2).sh('find /bricks/b2/again/* -type f -perm -1000 ! -empty'),
+        ).not.toBe('');
         expect(await volume.verify()).toMatchObject({ wrong: 0, examples: [] });
       });
 

@@ -1,12 +1,15 @@
 // Searches an evacuated brick for remaining files, on its own server: files that were open, failed to move, or were written directly to the
-// brick. DHT link files (mode ---------T, no content) do not count. Changes nothing.
+// brick. DHT link files (mode ---------T, no content) and old copies of moved files do not count. Changes nothing.
+
 import { isWithin } from '../../../shared/lib/mount-table.ts';
 import type { StepOf } from '../../../shared/model/step.ts';
 import { readBrickAttributes } from '../root-observers/read-brick-attributes.ts';
+import { findUnmoved } from './find-unmoved.ts';
 import { type Applied, refused, type StepEdges, type Verb } from './verb.ts';
 
 /** An idle disk allows about 100,000 directories per second. A timeout is reported, and the search is retried. */
 const limits = { timeoutMs: 600_000, maxOutputBytes: 64 * 1024 };
+const maxPathChars = 1_000;
 
 export const checkEmptied: Verb<'check-emptied'> = {
   isDone: () => Promise.resolve(false),
@@ -23,13 +26,32 @@ export const checkEmptied: Verb<'check-emptied'> = {
     if (result.code !== 0) {
       return { kind: 'busy', message: `${step.path} cannot be read: ${result.stderr.trim().slice(0, 500)}` };
     }
-    const left = result.stdout.trim();
-    if (left !== '') return { kind: 'failed', message: describeLeft(step, left.slice(0, 1000)) };
-    return { kind: 'begun', message: `no files are left on ${step.path}` };
+    const first = result.stdout.trim();
+    if (first === '') return { kind: 'begun', message: `no files are left on ${step.path}` };
+    return searchAgain(step, first, result.durationMs, edges);
   },
 };
 
-function describeLeft({ server, volume, isRemoved }: StepOf<'check-emptied'>, file: string): string {
+/** This search needs a mount, so it only runs if the first one has found a file. Both share the time limit. */
+async function searchAgain(
+  step: StepOf<'check-emptied'>,
+  first: string,
+  spentMs: number,
+  edges: StepEdges,
+): Promise<Applied> {
+  const timeoutMs = Math.max(1, Math.ceil(limits.timeoutMs - spentMs));
+  const { ok, stdout, said } = await findUnmoved(step, { ...limits, timeoutMs }, edges);
+  if (!ok) {
+    const why = said || 'the search did not finish';
+    return { kind: 'unknown', message: `${describeLeft(step, first)} (it may be an old copy: ${why})` };
+  }
+  if (stdout !== '') return { kind: 'failed', message: describeLeft(step, step.path + stdout) };
+  const example = first.slice(0, maxPathChars);
+  return { kind: 'begun', message: `only old copies of moved files are left, such as ${example}` };
+}
+
+function describeLeft({ server, volume, isRemoved }: StepOf<'check-emptied'>, path: string): string {
+  const file = path.slice(0, maxPathChars);
   return isRemoved
     ? `the bricks were removed, but still have files that ${volume} lacks, such as ${server}:${file}. Do not wipe them. To copy the files back, follow /usr/share/doc/mortar-cli/guide/left-files.md on the coordinator host`
     : `a file has not moved: ${file}`;

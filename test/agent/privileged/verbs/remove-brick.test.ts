@@ -11,19 +11,23 @@ import { diskAt, openVerbs } from './verbs-on-stand-in.ts';
 
 let gluster: GlusterStandIn;
 let found: Partial<CommandResult>;
+/** The result of the second search, which skips old copies. */
+let unmoved: Partial<CommandResult>;
 /** What getfattr says of the brick. */
 let attributes: string;
 let edges: StepEdges;
 let close: () => Promise<void>;
 beforeEach(async () => {
-  found = { code: 0, stdout: '', stderr: '', isTimedOut: false };
+  found = { code: 0, stdout: '', stderr: '', isTimedOut: false, durationMs: 1 };
+  unmoved = { ...found, stdout: '/d/f' };
   attributes = `trusted.glusterfs.volume-id=0x${of.volumeId.replaceAll('-', '')}\n`;
   ({ gluster, edges, close } = await openVerbs(
     { version: 'glusterfs 10.3\n' },
     {
       readMounts: () => diskAt('/b/b'),
       runCommand: async ({ file }) =>
-        (file === 'getfattr' ? { code: 0, stdout: attributes } : found) as CommandResult,
+        (({ getfattr: { code: 0, stdout: attributes }, '/usr/bin/find': found })[file] ??
+          unmoved) as CommandResult,
     },
   ));
 });
@@ -172,6 +176,18 @@ describe('a brick that is to go', () => {
   ])('%s', async (_, result, kind, message) => {
     gluster.set({ info });
     Object.assign(found, result);
+    expect(await runStep(check, edges)).toMatchObject({ kind, message: expect.stringMatching(message) });
+  });
+
+  test.each<[string, Partial<CommandResult>, string, RegExp]>([
+    ['nothing else', { stdout: '' }, 'done', /only old copies .* \/b\/b\/dist\/old$/],
+    ['another file', {}, 'failed', /has not moved: \/b\/b\/dist\/d\/f$/],
+    ['no mount', { code: 1, stdout: '', stderr: 'refused' }, 'unknown', /dist\/old .*old copy: refused/],
+    ['no time left', { isTimedOut: true, stdout: '' }, 'unknown', /dist\/old .*did not finish/],
+  ])('has an old copy and %s', async (_, result, kind, message) => {
+    gluster.set({ info });
+    found.stdout = '/b/b/dist/old\n';
+    Object.assign(unmoved, result);
     expect(await runStep(check, edges)).toMatchObject({ kind, message: expect.stringMatching(message) });
   });
 

@@ -1,0 +1,74 @@
+// Tells files that have not moved from old copies of files that have. GlusterFS deletes the old copy last. If its process dies before that,
+// no later removal does it.
+import type { StepOf } from '../../../shared/model/step.ts';
+import { runInUnit, type UnitResult, type UnitScript } from '../run-in-unit.ts';
+import type { StepEdges } from './verb.ts';
+
+/** A killed process leaves at most one old copy per thread. More files than this have another cause. */
+const maxOldCopies = 1_000;
+
+/**
+ * Writes a volfile for each subvolume that stays, from the paragraphs of a client's volfile. A mount of the whole volume hides marks and
+ * shards, and cannot tell where a dispersed file is. GlusterFS ignores its own option `--volume-name`.
+ */
+const splitGraph = `
+  function listAfter(key) { return match($0, key "[^\\n]*") ? substr($0, RSTART + length(key), RLENGTH - length(key)) : "" }
+  function write(name, file,    names, n) {
+    split(children[name], names)
+    for (n = 1; n in names; n++) write(names[n], file)
+    print text[name] > file
+  }
+  BEGIN { RS = "" }
+  { text[$2] = $0; children[$2] = listAfter("\\n    subvolumes ") }
+  $2 == volume "-dht" {
+    leaving = listAfter(" decommissioned-bricks ")
+    if (leaving == "" && isRemoved != "true") exit
+    gsub(/,/, " ", leaving); split(children[$2], all)
+    for (n in all) if (!index(" " leaving " ", " " all[n] " ")) { write(all[n], all[n] ".vol"); close(all[n] ".vol") }
+  }`;
+
+/** Prints those of its arguments that the subvolume at `$mount` lacks. A new copy has the sticky bit until it is complete. */
+const listLacking = `
+  attribute() { getfattr -h --only-values -n "$@" 2>/dev/null | base64 | grep .; }
+  for file; do
+    id=$(attribute trusted.gfid "$file") && [ "$(attribute glusterfs.gfid "$mount/$file")" = "$id" ] &&
+      stat -c %A "$mount/$file" | grep -q '[x-]$' || printf '%s\\0' "$file"
+  done`;
+
+/**
+ * A file with `linkto` and mode 1000 is a link already. With the sticky and setgid bits, its move has begun, and clients repeat their writes
+ * on the new copy. Other types of files get no mark. Both are doubtful until a subvolume is found to have them.
+ *
+ * Names of files stay in the script, because they can have any bytes. The volfiles contain a password. No mount point is used twice,
+ * because a client unmounts it again when it exits.
+ */
+const script = `
+  set -e; graph=$1 volume=$2 brick=$3 isRemoved=$4 splitGraph=$5 listLacking=$6 top=/run/mortar-search
+  report() { head -z -n 1 "$top/$1" | tr -d '\\0' | tail -c +2; exit; }
+  mkdir -p $top; mount -t tmpfs -o mode=700,size=64m tmpfs $top
+  cd $top; awk -v volume="$volume" -v isRemoved="$isRemoved" "$splitGraph" "$graph"
+  cd "$brick"; hasTarget='-exec getfattr -n trusted.glusterfs.dht.linkto {} ;'
+  find . -path ./.glusterfs -prune -o -type d -o -type f -perm 1000 '(' -size 0 -o $hasTarget ')' \\
+    -o '(' ! -type f -o -perm -3000 $hasTarget ')' -fprint0 $top/doubtful -o -fprint0 $top/unmoved -quit >/dev/null
+  if [ -s $top/unmoved ]; then report unmoved; fi
+  if [ "$(grep -zc '' $top/doubtful)" -gt ${maxOldCopies} ]; then report doubtful; fi
+  for graph in $(find $top -name '*.vol' | sort); do
+    [ -s $top/doubtful ] || break
+    export mount=$graph.mount; mkdir $mount
+    glusterfs -f $graph -l /var/log/glusterfs/mortar-search.log --fuse-mountopts=ro $mount >&2 && mountpoint -q $mount ||
+      { echo "the subvolume $(basename $graph .vol) cannot be mounted" >&2; exit 1; }
+    xargs -0 -a $top/doubtful sh -c "$listLacking" sh > $top/lacking
+    mv $top/lacking $top/doubtful; umount $mount
+  done
+  report doubtful`;
+
+/** Prints a file of the brick that is not an old copy, with its path in the volume, or nothing. */
+export function findUnmoved(
+  { volume, path, isRemoved }: StepOf<'check-emptied'>,
+  limits: Pick<UnitScript, 'timeoutMs' | 'maxOutputBytes'>,
+  { storeDirectory, runCommand }: Pick<StepEdges, 'storeDirectory' | 'runCommand'>,
+): Promise<UnitResult> {
+  const graph = `${storeDirectory}/vols/${volume}/trusted-${volume}.tcp-fuse.vol`;
+  const args = [graph, volume, path, String(isRemoved ?? false), splitGraph, listLacking];
+  return runInUnit({ script, args, ...limits }, runCommand);
+}
