@@ -6,7 +6,7 @@ import { carryOut, type MortarLab, startMortarLab, untilReported } from './morta
 import { codeUnder } from './read-guide.ts';
 import { triedDistributions } from './tried-distributions.ts';
 
-const [from, to] = ['/bricks/b1/films', '/bricks/b2/films'];
+const [from, to] = ['/bricks/b1/films', '/bricks/b2/films-1'];
 const guide = (heading: string) => codeUnder('half-moved-files.md', heading);
 
 for (const distribution of triedDistributions()) {
@@ -54,8 +54,9 @@ for (const distribution of triedDistributions()) {
       const marked = (await sh(guide('Find the files'))).match(/file \d+/g) ?? [];
       expect(marked).toEqual(expect.arrayContaining(twice));
       for (const name of marked) {
-        const heading = twice.includes(name) ? 'Drop the old copy' : 'Keep the only copy';
-        await sh(`file='d/${name}'; ${guide(heading)}`);
+        const heading = twice.includes(name) ? 'Delete the old copy' : 'Keep the only copy';
+        const check = guide('Check a file').replace('2026/harbour.mkv', `d/${name}`);
+        await sh(guide('Find the files') + check + guide(heading));
       }
       await mortar.until('the finding to end', async () => (await findings()).length === 0);
       expect(await sh('ls /mnt/d | wc -l; md5sum --check --quiet /run/sums')).toMatch(/^40\s*$/);

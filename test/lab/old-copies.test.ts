@@ -3,7 +3,7 @@
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { runInUnit } from '../../agent/privileged/run-in-unit.ts';
-import { findUnmoved } from '../../agent/privileged/verbs/find-unmoved.ts';
+import { allMoved, findUnmoved } from '../../agent/privileged/verbs/find-unmoved.ts';
 import type { StepOf } from '../../shared/model/step.ts';
 import type { RunCommand } from '../../shared/runtime/run-command.ts';
 import { describeLab } from './describe-lab.ts';
@@ -75,7 +75,7 @@ for (const distribution of triedDistributions()) {
       });
 
       test('are skipped', async () => {
-        expect(await search()).toMatchObject({ ok: true, stdout: '' });
+        expect(await search()).toMatchObject({ ok: true, stdout: allMoved });
       });
 
       test.each([
@@ -88,6 +88,7 @@ for (const distribution of triedDistributions()) {
         ['unmarked', 'copy 644 unmarked'],
         ['chowned', 'copy 1755 chowned'],
         ['aimless', 'copy 3644 aimless; setfattr -x trusted.glusterfs.dht.linkto aimless'],
+        ['only', `echo text > only; mark 1000 only; setfattr -n trusted.gfid -v 0x${'9'.repeat(32)} only`],
         ['sticky', 'echo text > sticky; chmod 1000 sticky'],
         ['alone', `ln -s copied alone; setfattr -h -n trusted.gfid -v 0x${'8'.repeat(32)} alone`],
         ['direct', 'ln -s copied direct'],
@@ -100,7 +101,7 @@ for (const distribution of triedDistributions()) {
 
       test('are skipped after the commit, unless the volume has only a link', async () => {
         await sh(`gluster --mode=script volume remove-brick ${name} ${bricks('leaving')} commit`);
-        expect(await search({ isRemoved: true })).toMatchObject({ ok: true, stdout: '' });
+        expect(await search({ isRemoved: true })).toMatchObject({ ok: true, stdout: allMoved });
         await inLeaving('mv .glusterfs/begun .');
         expect(await search({ isRemoved: true })).toMatchObject({ ok: true, stdout: '/begun' });
       });

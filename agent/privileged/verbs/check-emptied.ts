@@ -4,7 +4,7 @@
 import { isWithin } from '../../../shared/lib/mount-table.ts';
 import type { StepOf } from '../../../shared/model/step.ts';
 import { readBrickAttributes } from '../root-observers/read-brick-attributes.ts';
-import { findUnmoved } from './find-unmoved.ts';
+import { allMoved, findUnmoved } from './find-unmoved.ts';
 import { type Applied, refused, type StepEdges, type Verb } from './verb.ts';
 
 /** An idle disk allows about 100,000 directories per second. A timeout is reported, and the search is retried. */
@@ -28,12 +28,12 @@ export const checkEmptied: Verb<'check-emptied'> = {
     }
     const first = result.stdout.trim();
     if (first === '') return { kind: 'begun', message: `no files are left on ${step.path}` };
-    return searchAgain(step, first, result.durationMs, edges);
+    return checkOldCopies(step, first, result.durationMs, edges);
   },
 };
 
 /** This search needs a mount, so it only runs if the first one has found a file. Both share the time limit. */
-async function searchAgain(
+async function checkOldCopies(
   step: StepOf<'check-emptied'>,
   first: string,
   spentMs: number,
@@ -41,13 +41,16 @@ async function searchAgain(
 ): Promise<Applied> {
   const timeoutMs = Math.max(1, Math.ceil(limits.timeoutMs - spentMs));
   const { ok, stdout, said } = await findUnmoved(step, { ...limits, timeoutMs }, edges);
-  if (!ok) {
-    const why = said || 'the search did not finish';
-    return { kind: 'unknown', message: `${describeLeft(step, first)} (it may be an old copy: ${why})` };
-  }
-  if (stdout !== '') return { kind: 'failed', message: describeLeft(step, step.path + stdout) };
   const example = first.slice(0, maxPathChars);
-  return { kind: 'begun', message: `only old copies of moved files are left, such as ${example}` };
+  if (ok && stdout === allMoved)
+    return { kind: 'begun', message: `only old copies of moved files are left, such as ${example}` };
+  if (ok && stdout.startsWith('/'))
+    return { kind: 'failed', message: describeLeft(step, step.path + stdout) };
+  const message = `cannot check whether ${example} has moved: ${said || 'the search did not finish'}`;
+  return {
+    kind: 'unknown',
+    message: step.isRemoved ? `${message}. Do not wipe the removed bricks` : message,
+  };
 }
 
 function describeLeft({ server, volume, isRemoved }: StepOf<'check-emptied'>, path: string): string {

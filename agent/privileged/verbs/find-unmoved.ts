@@ -7,6 +7,9 @@ import type { StepEdges } from './verb.ts';
 /** A killed process leaves at most one old copy per thread. More files than this have another cause. */
 const maxOldCopies = 1_000;
 
+/** The output if there are only old copies. No output is not enough to allow a commit. */
+export const allMoved = 'all-moved';
+
 /**
  * Writes a volfile for each subvolume that stays, from the paragraphs of a client's volfile. A mount of the whole volume hides marks and
  * shards, and cannot tell where a dispersed file is. GlusterFS ignores its own option `--volume-name`.
@@ -36,8 +39,8 @@ const listLacking = `
   done`;
 
 /**
- * A file with `linkto` and mode 1000 is a link already. With the sticky and setgid bits, its move has begun, and clients repeat their writes
- * on the new copy. Other types of files get no mark. Both are doubtful until a subvolume is found to have them.
+ * An old copy has `linkto`, and either the sticky and setgid bits, which make clients repeat their writes on the new copy, or mode 1000.
+ * Links and special files get no mark. An only copy can look the same, so all these are doubtful until another subvolume has them.
  *
  * Names of files stay in the script, because they can have any bytes. The volfiles contain a password. No mount point is used twice,
  * because a client unmounts it again when it exits.
@@ -47,22 +50,24 @@ const script = `
   report() { head -z -n 1 "$top/$1" | tr -d '\\0' | tail -c +2; exit; }
   mkdir -p $top; mount -t tmpfs -o mode=700,size=64m tmpfs $top
   cd $top; awk -v volume="$volume" -v isRemoved="$isRemoved" "$splitGraph" "$graph"
-  cd "$brick"; hasTarget='-exec getfattr -n trusted.glusterfs.dht.linkto {} ;'
-  find . -path ./.glusterfs -prune -o -type d -o -type f -perm 1000 '(' -size 0 -o $hasTarget ')' \\
-    -o '(' ! -type f -o -perm -3000 $hasTarget ')' -fprint0 $top/doubtful -o -fprint0 $top/unmoved -quit >/dev/null
+  cd "$brick"
+  find . -path ./.glusterfs -prune -o -type d -o -type f -perm 1000 -size 0 \\
+    -o '(' ! -type f -o '(' -perm -3000 -o -perm 1000 ')' -exec getfattr -n trusted.glusterfs.dht.linkto {} ';' ')' \\
+    -fprint0 $top/doubtful -o -fprint0 $top/unmoved -quit >/dev/null
   if [ -s $top/unmoved ]; then report unmoved; fi
   if [ "$(grep -zc '' $top/doubtful)" -gt ${maxOldCopies} ]; then report doubtful; fi
-  for graph in $(find $top -name '*.vol' | sort); do
+  for volfile in $(find $top -name '*.vol' | sort); do
     [ -s $top/doubtful ] || break
-    export mount=$graph.mount; mkdir $mount
-    glusterfs -f $graph -l /var/log/glusterfs/mortar-search.log --fuse-mountopts=ro $mount >&2 && mountpoint -q $mount ||
-      { echo "the subvolume $(basename $graph .vol) cannot be mounted" >&2; exit 1; }
+    export mount=$volfile.mount; mkdir $mount
+    glusterfs -f $volfile -l /var/log/glusterfs/mortar-search.log --fuse-mountopts=ro $mount >&2 && mountpoint -q $mount ||
+      { echo "the subvolume $(basename $volfile .vol) cannot be mounted" >&2; exit 1; }
     xargs -0 -a $top/doubtful sh -c "$listLacking" sh > $top/lacking
     mv $top/lacking $top/doubtful; umount $mount
   done
-  report doubtful`;
+  if [ -s $top/doubtful ]; then report doubtful; fi
+  printf ${allMoved}`;
 
-/** Prints a file of the brick that is not an old copy, with its path in the volume, or nothing. */
+/** Prints a file of the brick that is not an old copy, with its path in the volume, or `allMoved`. */
 export function findUnmoved(
   { volume, path, isRemoved }: StepOf<'check-emptied'>,
   limits: Pick<UnitScript, 'timeoutMs' | 'maxOutputBytes'>,

@@ -12,7 +12,7 @@ export function halfMovedFindings(volume: Volume, subvolume: Subvolume): Finding
   const files = member?.seen?.walk?.halfMoved;
   if (member === undefined || files === undefined || isMoving(volume, subvolume)) return [];
   const spec = brickSpec(member.brick);
-  const sentence = `the move of ${counted(files.count, 'file')} from the brick ${spec} was interrupted, such as ${files.examples.join(', ')}: clients of ${volume.name} may read outdated copies`;
+  const sentence = `the brick ${spec} has ${counted(files.count, 'half-moved file')}, such as ${files.examples.join(', ')}: clients of ${volume.name} may read outdated copies`;
   return [makeFinding('files-half-moved', spec, sentence, { VOLUME: volume.name })];
 }
 

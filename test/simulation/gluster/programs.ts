@@ -1,5 +1,6 @@
 // The `RunCommand` edge on a simulated machine: gluster, and the few other programs that Mortar runs as root.
 import { basename } from 'node:path';
+import { allMoved } from '../../../agent/privileged/verbs/find-unmoved.ts';
 import { assert } from '../../../shared/lib/assert.ts';
 import { wait } from '../../../shared/runtime/clock.ts';
 import type { Command, CommandResult, RunCommand } from '../../../shared/runtime/run-command.ts';
@@ -51,10 +52,21 @@ async function answerTo(world: World, daemon: Daemon, command: Command): Promise
     const { code, ...said } = await nftOf(machine).runCommand(command);
     return { ...said, code: code ?? 1 };
   }
-  if (program === 'systemd-run') return machine.isOn ? changeDirectory(world, args) : never;
+  if (program === 'systemd-run') return machine.isOn ? runUnit(world, machine, args) : never;
   const run = programs[program];
   assert(run !== undefined, `the simulated machine has no program ${file}`);
   return machine.isOn ? run(machine, args) : never;
+}
+
+/** Old copies of moved files are not simulated, so the search for them finds the first file. */
+function runUnit(world: World, machine: Machine, args: readonly string[]): Answer {
+  if (args.includes('/run/mortar-share')) return changeDirectory(world, args);
+  const [script = '', , , , brick = ''] = args.slice(args.indexOf('-c') + 1);
+  if (!script.includes('/run/mortar-search')) return failure('this unit is not simulated');
+  const directory = directoryAt(machine, brick)?.node;
+  if (directory === undefined) return failure(`sh: cannot cd to ${brick}`);
+  const [file] = directory.data.keys();
+  return plainText(file === undefined ? allMoved : `/${file}`);
 }
 
 const programs: Readonly<Record<string, Program>> = {

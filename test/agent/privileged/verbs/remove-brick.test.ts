@@ -180,9 +180,10 @@ describe('a brick that is to go', () => {
   });
 
   test.each<[string, Partial<CommandResult>, string, RegExp]>([
-    ['nothing else', { stdout: '' }, 'done', /only old copies .* \/b\/b\/dist\/old$/],
+    ['no result', { stdout: '' }, 'unknown', /cannot check/],
+    ['nothing else', { stdout: 'all-moved' }, 'done', /only old copies .* \/b\/b\/dist\/old$/],
     ['another file', {}, 'failed', /has not moved: \/b\/b\/dist\/d\/f$/],
-    ['no mount', { code: 1, stdout: '', stderr: 'refused' }, 'unknown', /dist\/old .*old copy: refused/],
+    ['no mount', { code: 1, stdout: '', stderr: 'refused' }, 'unknown', /dist\/old has moved: refused/],
     ['no time left', { isTimedOut: true, stdout: '' }, 'unknown', /dist\/old .*did not finish/],
   ])('has an old copy and %s', async (_, result, kind, message) => {
     gluster.set({ info });

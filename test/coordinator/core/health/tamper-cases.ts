@@ -59,7 +59,7 @@ export const tamperCases: [string, () => [string, string, string][], [string, st
       [
         'files-half-moved',
         spec,
-        `the move of 2 files from the brick ${spec} was interrupted, such as a, b: clients of vol1 may read outdated copies`,
+        `the brick ${spec} has 2 half-moved files, such as a, b: clients of vol1 may read outdated copies`,
       ],
     ],
   ],
