@@ -27,7 +27,7 @@ export interface Api {
   /** Whether `path` exists. */
   has(path: string): Promise<boolean>;
   send<T = Answer>(method: string, path: string, body?: unknown): Promise<{ status: number; body: T }>;
-  /** Calls `question` until the result is neither null nor false, and returns it. */
+  /** Calls `question` until the result is not null, undefined or false, and returns it. */
   until<T extends NonNullable<unknown>>(
     what: string,
     question: () => Promise<T | null | false>,
@@ -89,7 +89,7 @@ export function createCoordinatorProcess(options: CoordinatorOptions): Coordinat
       while (performance.now() - beganAt < limitMs) {
         try {
           const answer = await question();
-          if (answer !== null && answer !== false) return answer;
+          if (answer != null && answer !== false) return answer;
         } catch (error) {
           lastError = error;
         }
