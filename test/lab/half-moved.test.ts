@@ -1,8 +1,8 @@
-// A killed rebalance leaves a file on two subvolumes. Mortar must name it, and the commands of the guide must repair it.
+// A killed rebalance leaves a file on two subvolumes. Mortar must name it and wait, and the commands of the guide must repair it.
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { describeLab } from './describe-lab.ts';
 import { killDuring, slowMoves } from './kill-move.ts';
-import { carryOut, type MortarLab, startMortarLab, untilReported } from './mortar.ts';
+import { type MortarLab, planLimitMs, startMortarLab, startPlan, untilReported } from './mortar.ts';
 import { codeUnder } from './read-guide.ts';
 import { triedDistributions } from './tried-distributions.ts';
 
@@ -39,17 +39,25 @@ for (const distribution of triedDistributions()) {
     });
     afterAll(() => mortar?.stop());
 
-    test('is reported until its files are repaired', async () => {
-      const plan = await killDuring(mortar.lab.server(1), { volume: 'films', from, to }, () =>
-        carryOut(mortar, '/v1/volumes/films/plans', { goal: 'rebalance' }),
+    test('is reported and not repeated until its files are repaired', async () => {
+      const id = await killDuring(mortar.lab.server(1), { volume: 'films', from, to }, () =>
+        startPlan(mortar, '/v1/volumes/films/plans', { goal: 'rebalance' }),
       );
-      expect(JSON.stringify(plan.steps)).toContain('half-moved-files.md');
+      const untilPlanSays = (text: string) =>
+        mortar.until(
+          text,
+          async () => JSON.stringify(await mortar.get(`/v1/plans/${id}`)).includes(text),
+          planLimitMs,
+        );
       const twice = (await sh('ls /mnt/d | uniq -d')).trim().split('\n');
       const finding = await mortar.until('the finding', async () => (await findings())[0]);
       expect(finding).toMatchObject({
         subject: `gluster1:${from}`,
         sentence: expect.stringContaining('d/file '),
       });
+      await untilPlanSays('another move can restore old content');
+      const shrink = await mortar.send('POST', '/v1/volumes/films/plans', { goal: 'shrink', subvolume: 1 });
+      expect(JSON.stringify(shrink.body)).toContain('half-moved file');
 
       const marked = (await sh(guide('Find the files'))).match(/file \d+/g) ?? [];
       expect(marked).toEqual(expect.arrayContaining(twice));
@@ -58,7 +66,9 @@ for (const distribution of triedDistributions()) {
         const check = guide('Check a file').replace('2026/harbour.mkv', `d/${name}`);
         await sh(guide('Find the files') + check + guide(heading));
       }
+      expect(await sh(`find ${from} -name '${twice[0]}' -o -type f -perm 1000 -links 1`)).toBe('');
       await mortar.until('the finding to end', async () => (await findings()).length === 0);
+      await untilPlanSays('an earlier attempt failed');
       expect(await sh('ls /mnt/d | wc -l; md5sum --check --quiet /run/sums')).toMatch(/^40\s*$/);
     });
   });

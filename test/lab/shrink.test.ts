@@ -126,7 +126,7 @@ for (const distribution of distributions) {
         );
         expect(plan.steps[1]).toMatchObject({
           step: { kind: 'remove-brick-start' },
-          progress: { failedTasks: 1 },
+          progress: { failedTasks: 1, message: expect.stringContaining('half-moved files') },
         });
         expect(
           await mortar.lab.server(2).sh('find /bricks/b2/again/* -type f -perm -1000 ! -empty'),

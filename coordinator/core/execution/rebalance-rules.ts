@@ -10,6 +10,7 @@ import { brickSpec, bricksOf, type Cluster, type ClusterServer, volumeById } fro
 import { changesSeenAt } from '../cluster/server-clock.ts';
 import { freshReportsOf, type VolumeReport } from '../cluster/volume-reports.ts';
 import { listed, listNames } from '../cluster/wording.ts';
+import { noteRestart } from '../gates/half-moved.ts';
 import { whyNoDataMove } from '../gates/rebalance-gates.ts';
 import { serversOf } from '../view/view-volumes.ts';
 import { filesMoved } from './files-moved.ts';
@@ -113,7 +114,7 @@ function lookAtTask(
       ? { kind: 'failed', sentence: `${what} went on without ${listServers(without)}`, endedTask: ours }
       : unknown(`${what} has not begun on ${listServers(without)}`);
   }
-  const notes = [...noteFailures(reports), ...noteRestart(step, progress)];
+  const notes = [...noteFailures(reports), ...(step.kind === 'rebalance' ? noteRestart(progress) : [])];
   return { kind: 'shown', note: notes.join('; ') || null };
 }
 
@@ -123,14 +124,6 @@ function noteFailures(reports: readonly VolumeReport[]): string[] {
     .filter(({ volume }) => volume.rebalance.failures > 0)
     .map(({ server, volume }) => `${counted(volume.rebalance.failures, 'failure')} on ${server.name}`);
   return counts.length === 0 ? [] : [`completed with ${listed(counts)}`];
-}
-
-/** The scan of the bricks finds such files too, but can take days. */
-function noteRestart({ kind }: RebalanceTask, { failedTasks = 0 }: StepProgress): string[] {
-  if (kind !== 'rebalance' || failedTasks === 0) return [];
-  return [
-    'an earlier attempt failed, which can leave files on two subvolumes: follow /usr/share/doc/mortar-cli/guide/half-moved-files.md on the coordinator host',
-  ];
 }
 
 /** A stopped task loses its id. That distinguishes it from a task that failed before the plan, unless there was none. */

@@ -9,6 +9,7 @@ import { isTaskActive, type Volume } from '../../../shared/model/volume.ts';
 import { bricksOf, type ClusterVolume, volumeById } from '../cluster/cluster.ts';
 import { freshReportsOf, type VolumeReport } from '../cluster/volume-reports.ts';
 import { listed, listNames } from '../cluster/wording.ts';
+import { noteRestart } from '../gates/half-moved.ts';
 import { whyNoDataMove } from '../gates/rebalance-gates.ts';
 import { closedShrinkGates } from '../gates/shrink-gates.ts';
 import { offlineMembers, poolOf } from '../membership/pool.ts';
@@ -162,11 +163,15 @@ function lookAtTask(
     const without = [...holders].filter((name) => !shares.some(({ server }) => server.name === name));
     return unknown(`no data about the removal of bricks from ${listed(without)}`);
   }
-  return observeMove(step, shares);
+  return observeMove(step, shares, progress);
 }
 
 /** What the `shares` of the task on the servers of the leaving bricks show. */
-function observeMove(step: Removal, shares: readonly VolumeReport[]): StepObservation {
+function observeMove(
+  step: Removal,
+  shares: readonly VolumeReport[],
+  progress: StepProgress,
+): StepObservation {
   const halted = shares.filter(({ volume: { rebalance } }) =>
     ['failed', 'stopped'].includes(rebalance.status),
   );
@@ -186,10 +191,8 @@ function observeMove(step: Removal, shares: readonly VolumeReport[]): StepObserv
   const endedTask = halted[0]?.volume.rebalance.taskId;
   if (endedTask != null) return { kind: 'failed', sentence, endedTask };
   const skipped = shares.filter(({ volume: { rebalance } }) => rebalance.skipped > 0);
-  return {
-    kind: 'shown',
-    note: skipped.length === 0 ? null : `files were skipped on ${listServers(skipped)}`,
-  };
+  const notes = skipped.length === 0 ? [] : [`files were skipped on ${listServers(skipped)}`];
+  return { kind: 'shown', note: [...notes, ...noteRestart(progress)].join('; ') || null };
 }
 
 function describeHalt({ volume }: Removal, halted: readonly VolumeReport[]): string {

@@ -50,13 +50,13 @@ export const gateTable = {
   },
   shrink: {
     'something-stays': ['gluster'],
-    'data-move-is-safe': ['gluster'],
+    'data-move-is-safe': ['gluster', 'bricks'],
     'not-sharded': ['gluster'],
     'rest-has-room': ['gluster', 'bricks', 'filesystems'],
   },
   rebalance: {
     'several-subvolumes': ['gluster'],
-    'files-may-move': ['gluster'],
+    'files-may-move': ['gluster', 'bricks'],
     'not-sharded': ['gluster'],
     'space-known': ['gluster', 'bricks', 'filesystems'],
     'inodes-suffice': ['gluster', 'bricks', 'filesystems'],

@@ -10,6 +10,7 @@ import { declaredOptions } from '../cluster/declared-options.ts';
 import { searchSubvolumes } from '../cluster/search-subvolumes.ts';
 import { listed } from '../cluster/wording.ts';
 import { closedOf, type GateName, type Gates, gateTable } from './gate-table.ts';
+import { whyHalfMoved } from './half-moved.ts';
 import { whyNoInodesToBalance } from './inode-room.ts';
 import { spreadEvenly } from './spread-evenly.ts';
 import { whyUnsupported } from './unsupported-volume.ts';
@@ -26,7 +27,7 @@ const rebalanceGates: Gates<GateName<'rebalance'>, Question> = {
   'several-subvolumes': ({ volume: { volume, subvolumes } }) =>
     subvolumes.length > 1 ? null : `${volume.name} has only one subvolume`,
 
-  'files-may-move': ({ volume, declared }) => whyFilesStay(volume, declared),
+  'files-may-move': ({ volume, declared }) => whyFilesStay(volume, declared) ?? whyHalfMoved(volume),
 
   'not-sharded': ({ volume: { volume } }) => whySharded(volume),
 
@@ -84,7 +85,7 @@ export function closedRebalanceGates(
 
 /** Why files of `volume` must not move between its subvolumes, in one sentence; null if they may. */
 export function whyNoDataMove(volume: ClusterVolume): string | null {
-  return whyVersionUnsafe(volume) ?? whyFilesHidden(volume.volume);
+  return whyVersionUnsafe(volume) ?? whyFilesHidden(volume.volume) ?? whyHalfMoved(volume);
 }
 
 /** Why the Gluster version of a server makes moving files of `volume` unsafe, in one sentence; null if all versions are safe. */

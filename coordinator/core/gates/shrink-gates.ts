@@ -9,6 +9,7 @@ import { brickSpec, type Subvolume } from '../cluster/cluster.ts';
 import { inPercent } from '../cluster/wording.ts';
 import { whyAddDiverges } from '../membership/allow-list.ts';
 import { closedOf, type GateName, type Gates, gateTable } from './gate-table.ts';
+import { whyHalfMoved } from './half-moved.ts';
 import { type Receiver, whyNoInodesToDrain } from './inode-room.ts';
 import { whyFilesStay } from './rebalance-gates.ts';
 import type { Spread } from './spread-evenly.ts';
@@ -30,7 +31,7 @@ const shrinkGates: Gates<GateName<'shrink'>, Question> = {
   'something-stays': ({ volume, rest }) =>
     rest.length === 0 ? `${volume.volume.name} has only this subvolume` : null,
 
-  'data-move-is-safe': ({ volume, declared }) => whyFilesStay(volume, declared),
+  'data-move-is-safe': ({ volume, declared }) => whyFilesStay(volume, declared) ?? whyHalfMoved(volume),
 
   /** A removal may have to be stopped, and a later rebalance was seen to corrupt sharded files after that. */
   'not-sharded': ({ volume: { volume } }) =>

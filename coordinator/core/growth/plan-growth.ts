@@ -9,6 +9,7 @@ import type { ClusterVolume } from '../cluster/cluster.ts';
 import { openPlans } from '../cluster/plan-index.ts';
 import { inPercent } from '../cluster/wording.ts';
 import { ongoing } from '../execution/concurrent-plans.ts';
+import { whyHalfMoved } from '../gates/half-moved.ts';
 import { whyNoInodesToBalance } from '../gates/inode-room.ts';
 import { whyNeverMoved } from '../gates/rebalance-gates.ts';
 import { whatIsNotTold } from '../gates/unsupported-volume.ts';
@@ -185,6 +186,7 @@ function endingOf({ state, cluster, volume, policy }: Growth, added: Space, afte
   if (!isAsked && stays === undefined) return { kind: 'fix-layout', note: null };
   const why =
     whyHealing(cluster, volume) ??
+    whyHalfMoved(volume) ??
     whyNeverMoved(volume, state.declaration?.cluster ?? null) ??
     whyNoInodesToBalance(volume.subvolumes, [{ ...added, bricks: [] }]) ??
     (isAsked || stays?.by === 'inodes' ? null : whyLittleGain(volume.fullest, after, policy));

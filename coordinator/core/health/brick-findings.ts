@@ -11,8 +11,8 @@ import type { Slot } from '../../../shared/model/slot.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
 import { brickSpec, type ClusterBrick, type ClusterServer, type Subvolume } from '../cluster/cluster.ts';
 import { searchSubvolumes } from '../cluster/search-subvolumes.ts';
+import { halfMovedOn } from '../gates/half-moved.ts';
 import { lostQuorumFor } from '../membership/server-quorum.ts';
-import { halfMovedFindings } from './half-moved-findings.ts';
 import { makeFinding } from './make-finding.ts';
 import { setFindings } from './redundancy-findings.ts';
 
@@ -24,7 +24,7 @@ export const subvolumeFindings = searchSubvolumes((subvolume, volume): Finding[]
     ...findHiddenSpace(volume, member),
     ...findTampering(volume, subvolume, member),
   ]),
-  ...halfMovedFindings(volume, subvolume),
+  ...findHalfMoved(volume, subvolume),
   ...setFindings(volume, subvolume),
 ]);
 
@@ -130,6 +130,13 @@ function findHiddenSpace({ name }: Volume, { brick, seen, server, isUp, sharedBy
   const spec = brickSpec(brick);
   const sentence = `df on clients shows too little space for ${name}: GlusterFS divides the space of the brick ${spec} by ${sharers}, but its filesystem holds only ${counted(sharedBy, 'brick')} of the volume`;
   return [makeFinding('df-too-small', spec, sentence, { SERVER: server.name })];
+}
+
+function findHalfMoved(volume: Volume, subvolume: Subvolume): Finding[] {
+  return halfMovedOn(subvolume, volume).map(({ spec, sentence }) => {
+    const effect = `clients of ${volume.name} may read outdated copies`;
+    return makeFinding('files-half-moved', spec, `${sentence}: ${effect}`, { VOLUME: volume.name });
+  });
 }
 
 const tamperWords: Record<TamperKind, string> = {

@@ -24,7 +24,7 @@ export const aboutMoves = {
     cause:
       'The process of a rebalance or removal has crashed or was killed while it moved these files. They can now be on two subvolumes, and writes may reach only one copy.',
     remedy:
-      'Repair the files before VOLUME grows again: follow /usr/share/doc/mortar-cli/guide/half-moved-files.md on the coordinator host. Another rebalance does not delete the old copies.',
+      'Repair the files before VOLUME grows again: follow /usr/share/doc/mortar-cli/guide/half-moved-files.md on the coordinator host. Until then, Mortar moves no files of VOLUME.',
   },
   'files-hidden': {
     severity: 'warning',
