@@ -2,7 +2,7 @@
 
 import { balanceWindowOf, type Policy } from '../../../shared/model/policy.ts';
 import { isRetirement } from '../execution/concurrent-plans.ts';
-import { whyHealing } from '../gates/volume-gates.ts';
+import { whyRepairFirst } from '../gates/volume-gates.ts';
 import { planRebalance } from '../goals/plan-rebalance.ts';
 import { checkRebalance } from '../goals/rebalance-goal.ts';
 import { waitAfterLast, waitAfterRefusal, waitForWindow } from '../growth/hold-and-cooldown.ts';
@@ -39,8 +39,8 @@ export function decideRebalance(question: Question, alternatives: readonly strin
     const sentence = `${held.sentence}. To propose it now: mortar rebalance ${name}`;
     return { ...held, sentence, isRebalanceUseful: true };
   }
-  const healing = whyHealing(cluster, volume);
-  if (healing !== null) return blocked(question, 'its files cannot be moved now', [healing]);
+  const repair = whyRepairFirst(cluster, volume);
+  if (repair !== null) return blocked(question, 'its files cannot be moved now', [repair]);
   // Several volumes at once would load the same disks and networks. A retirement takes days, which a full subvolume cannot wait.
   const other = runningPlans(state).find((record) => !isRetirement(record));
   if (isAuto && crossings.emergencySince === null && other !== undefined) {

@@ -23,6 +23,7 @@ import { differInAllowListAlone } from '../membership/allow-list.ts';
 import { type PoolMember, poolOf } from '../membership/pool.ts';
 import { serversOf } from '../view/view-volumes.ts';
 import { closedOf, type GateName, type Gates, gateTable } from './gate-table.ts';
+import { whyHalfMoved } from './half-moved.ts';
 import { whyHealsPending } from './heal-backlog.ts';
 import { closedPoolGates, type PoolQuestion } from './pool-gates.ts';
 import { whyUnsupported } from './unsupported-volume.ts';
@@ -148,9 +149,12 @@ export const volumeGates: Gates<GateName<'volume'>, VolumeQuestion> = {
   'heals-done': (question) => whyHealsPending(question.volume, observed(question)),
 };
 
-/** Why files of the volume must not move between its subvolumes yet: pending heals. Null if there are none. */
-export function whyHealing(cluster: Cluster, volume: ClusterVolume): string | null {
-  return closedOf(gateTable.volume, volumeGates, questionOf({ cluster, volume }), ['heals-done'])[0] ?? null;
+/** Why files of the volume must not move between its subvolumes yet: pending heals or half-moved files. Null if there are none. */
+export function whyRepairFirst(cluster: Cluster, volume: ClusterVolume): string | null {
+  return (
+    closedOf(gateTable.volume, volumeGates, questionOf({ cluster, volume }), ['heals-done'])[0] ??
+    whyHalfMoved(volume)
+  );
 }
 
 export type VolumeGateName = GateName<'volume'>;

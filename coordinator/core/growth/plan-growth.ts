@@ -9,11 +9,10 @@ import type { ClusterVolume } from '../cluster/cluster.ts';
 import { openPlans } from '../cluster/plan-index.ts';
 import { inPercent } from '../cluster/wording.ts';
 import { ongoing } from '../execution/concurrent-plans.ts';
-import { whyHalfMoved } from '../gates/half-moved.ts';
 import { whyNoInodesToBalance } from '../gates/inode-room.ts';
 import { whyNeverMoved } from '../gates/rebalance-gates.ts';
 import { whatIsNotTold } from '../gates/unsupported-volume.ts';
-import { closedGrowthGates, whyHealing } from '../gates/volume-gates.ts';
+import { closedGrowthGates, whyRepairFirst } from '../gates/volume-gates.ts';
 import { whyAddDiverges } from '../membership/allow-list.ts';
 import { brickHost } from '../membership/brick-host.ts';
 import { addSpace, shapeOf } from '../placement/brick-set.ts';
@@ -175,7 +174,7 @@ interface Ending {
 /**
  * What follows the add-brick step of a growth of `volume`, which then has the space `after`: fix-layout, or a rebalance if the policy asks for
  * one or if a subvolume would stay below its threshold, because new bricks do not empty old ones. `balance.intervalSeconds` does not apply:
- * the new bricks certainly take files. Files do not move while heals are pending.
+ * the new bricks certainly take files. Files do not move while some need a repair.
  */
 function endingOf({ state, cluster, volume, policy }: Growth, added: Space, after: Space): Ending {
   if (policy.rebalance === 'none') return { kind: null, note: null };
@@ -185,8 +184,7 @@ function endingOf({ state, cluster, volume, policy }: Growth, added: Space, afte
   const stays = crossed.find(({ by }) => by !== 'promised');
   if (!isAsked && stays === undefined) return { kind: 'fix-layout', note: null };
   const why =
-    whyHealing(cluster, volume) ??
-    whyHalfMoved(volume) ??
+    whyRepairFirst(cluster, volume) ??
     whyNeverMoved(volume, state.declaration?.cluster ?? null) ??
     whyNoInodesToBalance(volume.subvolumes, [{ ...added, bricks: [] }]) ??
     (isAsked || stays?.by === 'inodes' ? null : whyLittleGain(volume.fullest, after, policy));

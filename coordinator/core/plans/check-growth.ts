@@ -7,7 +7,7 @@ import type { Step } from '../../../shared/model/step.ts';
 import { isOptionOn, subvolumeSize } from '../../../shared/model/volume.ts';
 import { brickSpec, bricksOf, type Cluster, type ClusterVolume, serverNamed } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
-import { whyHealing } from '../gates/volume-gates.ts';
+import { whyRepairFirst } from '../gates/volume-gates.ts';
 import { poolOf } from '../membership/pool.ts';
 import { checkAllowed, checkHostNames, checkZones, offeringServers } from './check-allowed.ts';
 import { checkDisks } from './check-disks.ts';
@@ -64,19 +64,19 @@ export function checkGrowth(plan: PlanFor<'grow'>, context: SlotContext): Violat
 
 /**
  * Checks the steps after add-brick. If the policy moves files depending on the fill of the subvolumes, both endings are valid, because the
- * fill changes while a plan waits. Files do not move while heals are pending.
+ * fill changes while a plan waits. Files do not move while some need a repair.
  */
 function checkEnding(steps: readonly Step[], { cluster, volume, policy }: VolumeInCluster): Violation[] {
   const kinds = steps.map(({ kind }) => kind);
   const isAsked = policy.rebalance === 'data';
   const mayMove = isAsked || (policy.rebalance === 'layout' && policy.balance.mode === 'auto');
-  const healing = whyHealing(cluster, volume);
+  const repair = whyRepairFirst(cluster, volume);
   if (mayMove && kinds.at(-1) === 'rebalance' && !kinds.includes('fix-layout')) {
-    const sentence = `files of ${volume.volume.name} cannot be moved now: ${healing}`;
-    return [...brokenIf(healing !== null, 'form', sentence), ...checkMove(steps, volume)];
+    const sentence = `files of ${volume.volume.name} cannot be moved now: ${repair}`;
+    return [...brokenIf(repair !== null, 'form', sentence), ...checkMove(steps, volume)];
   }
   const isReady =
-    healing === null && isMoveSafe(volume) && !isOptionOn(volume.volume, 'cluster.lookup-optimize', true);
+    repair === null && isMoveSafe(volume) && !isOptionOn(volume.volume, 'cluster.lookup-optimize', true);
   const isLayout = kinds.join() === 'fix-layout' && !(isAsked && isReady);
   if (policy.rebalance === 'none' ? kinds.length === 0 : isLayout) return [];
   const end = kinds.join(' and ') || 'add-brick';

@@ -1,4 +1,4 @@
-// A volume with pending heals gets new bricks and a new layout. Its files move when the heals are done.
+// A volume with pending heals or half-moved files gets new bricks and a new layout. Its files move after the repair.
 import { expect, test } from 'vitest';
 import { approvePlan } from '../../../../coordinator/core/decisions/approve-plan.ts';
 import { present } from '../../../../shared/lib/assert.ts';
@@ -8,6 +8,7 @@ import {
   alikeServers,
   autoPolicy,
   type ClusterSpec,
+  onServer,
   type VolumeSpec,
 } from '../../../support/cluster-builder.ts';
 import { bricks, gluster, healing } from '../../../support/section-changes.ts';
@@ -45,6 +46,29 @@ test.each<[string, Policy['rebalance']]>([
   expect(pool.cluster.volumes.vol1?.bricks).toHaveLength(6);
 });
 
+const walk = {
+  passedFrom: 0,
+  entries: 9,
+  tampered: [],
+  hasMore: false,
+  halfMoved: { count: 1, examples: ['a'] },
+};
+const halfMoved = onServer('gluster2', bricks({ walk }));
+
+test.each(['layout', 'data'] as const)(
+  'half-moved files do not prevent an expansion with rebalance=%s',
+  (rebalance) => {
+    const pool = createPool(full);
+    Object.assign(pool.cluster.volumes.vol1 ?? {}, { options: { 'cluster.lookup-optimize': 'off' } });
+    const { plan, status } = runToEnd(pool, {
+      policies: { vol1: { ...auto, rebalance } },
+      change: halfMoved,
+    });
+    expect([plan.steps.at(-1)?.kind, status]).toEqual(['fix-layout', 'done']);
+    expect(plan.reasons.join('\n')).toMatch(/only the layout is fixed: .* 1 half-moved file, such as a/);
+  },
+);
+
 test('a proposal that moves files is replaced when heals are pending', () => {
   const pool = createPool(full);
   const proposing = { policies: { vol1: { ...auto, mode: 'plan' } } } as const;
@@ -64,7 +88,7 @@ test('a proposal that moves files is replaced when heals are pending', () => {
   expect(propose(whileHealing).steps.at(-1)?.kind).toBe('fix-layout');
 });
 
-test('files move to emptier subvolumes once the heals are done', () => {
+test('files move to emptier subvolumes after their repair', () => {
   const pool = createPool(full);
   pool.cluster.volumes.vol1?.bricks.push(...[1, 2, 3].map((n) => `gluster${n}:b2/vol1-2`));
   const decide = (change?: ReturnType<typeof healing>) => {
@@ -77,6 +101,7 @@ test('files move to emptier subvolumes once the heals are done', () => {
     kind: 'blocked',
     sentence: expect.stringMatching(/its files cannot be moved now: .* pending heals/),
   });
+  expect(decide(halfMoved)?.sentence).toMatch(/its files cannot be moved now: .* half-moved file/);
   expect(decide()?.kind).toBe('changing');
 });
 
