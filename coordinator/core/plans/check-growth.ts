@@ -4,15 +4,16 @@ import { type BrickName, placeOf, slotPathOf } from '../../../shared/model/goal.
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { Plan } from '../../../shared/model/plan.ts';
 import type { Step } from '../../../shared/model/step.ts';
-import { isOptionOn, subvolumeSize } from '../../../shared/model/volume.ts';
+import { subvolumeSize } from '../../../shared/model/volume.ts';
 import { brickSpec, bricksOf, type Cluster, type ClusterVolume, serverNamed } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
+import { areFilesHidden, whyUnmovable } from '../gates/rebalance-gates.ts';
 import { whyRepairFirst } from '../gates/volume-gates.ts';
 import { poolOf } from '../membership/pool.ts';
 import { checkAllowed, checkHostNames, checkZones, offeringServers } from './check-allowed.ts';
 import { checkDisks } from './check-disks.ts';
 import { checkFilesystemPlan } from './check-filesystem-plan.ts';
-import { checkMove, checkThrottle, isMoveSafe, withoutThrottle } from './check-move.ts';
+import { checkMove, checkThrottle, withoutThrottle } from './check-move.ts';
 import { checkSlot, type SlotContext } from './check-slot.ts';
 import { checkLimits, checkSpace, sizeWith } from './check-space.ts';
 import { checkBrickCount, checkSteps, isPlacing } from './check-steps.ts';
@@ -75,8 +76,7 @@ function checkEnding(steps: readonly Step[], { cluster, volume, policy }: Volume
     const sentence = `files of ${volume.volume.name} cannot be moved now: ${repair}`;
     return [...brokenIf(repair !== null, 'form', sentence), ...checkMove(steps, volume)];
   }
-  const isReady =
-    repair === null && isMoveSafe(volume) && !isOptionOn(volume.volume, 'cluster.lookup-optimize', true);
+  const isReady = repair === null && whyUnmovable(volume, null) === null && !areFilesHidden(volume.volume);
   const isLayout = kinds.join() === 'fix-layout' && !(isAsked && isReady);
   if (policy.rebalance === 'none' ? kinds.length === 0 : isLayout) return [];
   const end = kinds.join(' and ') || 'add-brick';

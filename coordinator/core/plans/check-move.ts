@@ -108,7 +108,7 @@ export function movesFiles(step: Step): step is Extract<Step, { kind: 'rebalance
 }
 
 /** Whether all servers with a brick of `volume` are known to run a version that moves files without data loss. */
-export function isMoveSafe(volume: ClusterVolume): boolean {
+function isMoveSafe(volume: ClusterVolume): boolean {
   return bricksOf(volume).every(
     ({ server }) => server?.gluster != null && !losesDataInRebalance(server.gluster.version),
   );

@@ -67,7 +67,10 @@ describe('a growth that would leave a subvolume below its threshold', () => {
   test.each(['layout', 'data'] as const)(
     'moves no files of a sharded volume with rebalance=%s',
     (rebalance) => {
-      const { plan } = grown({ balance, rebalance }, { 'features.shard': 'on' });
+      const { plan } = grown(
+        { balance, rebalance },
+        { 'features.shard': 'on', 'cluster.lookup-optimize': 'off' },
+      );
       expect(plan.steps.at(-1)?.kind).toBe('fix-layout');
       expect(plan.reasons).toContainEqual(
         expect.stringMatching(/^only the layout is fixed: vol1 is sharded/),
