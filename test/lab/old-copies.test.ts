@@ -8,6 +8,7 @@ import type { StepOf } from '../../shared/model/step.ts';
 import type { RunCommand } from '../../shared/runtime/run-command.ts';
 import { describeLab } from './describe-lab.ts';
 import { createLab } from './lab.ts';
+import { codeUnder } from './read-guide.ts';
 import { triedDistributions } from './tried-distributions.ts';
 
 const volumes = [
@@ -97,6 +98,15 @@ for (const distribution of triedDistributions()) {
         const result = await search();
         await inLeaving(`mv ${file} .glusterfs`);
         expect(result).toMatchObject({ ok: true, stdout: `/${file}` });
+      });
+
+      test('are deleted by the commands of the guide', async () => {
+        const guide = (heading: string) => codeUnder('half-moved-files.md', heading);
+        const output = await sh(`bricks=$(echo /bricks/${name}-*)
+          { ${guide('Check a file').replace('2026/harbour.mkv', 'copied')}${guide('Delete the old copy')} } >/dev/null
+          find /bricks/${name}-leaving* -name copied
+          mount=$(mktemp -d); mount -t glusterfs localhost:/${name} $mount; cat $mount/copied; umount $mount`);
+        expect(output.trim()).toBe('text');
       });
 
       test('are skipped after the commit, unless the volume has only a link', async () => {
