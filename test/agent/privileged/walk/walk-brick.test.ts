@@ -9,17 +9,15 @@ const brick = { volumeId: 'v', path: '/bricks/b1/vol1' };
 
 /** Entries that were not made through Gluster. */
 const foreign = (path: string): Entry => ({
-  ...{
-    path,
-    type: 'file',
-    hasMoveBits: false,
-    inode: 1,
-    links: 1,
-    holeBytes: 0,
-    modifiedAt: 1,
-    place: 'names',
-    identity: null,
-  },
+  path,
+  type: 'file',
+  hasMoveBits: false,
+  inode: 1,
+  links: 1,
+  holeBytes: 0,
+  modifiedAt: 1,
+  place: 'names',
+  identity: null,
 });
 
 test('a pass comes to its end although every suspect is due again at each turn', async () => {

@@ -64,13 +64,15 @@ describe('a growth that would leave a subvolume below its threshold', () => {
     expect([plan.steps.at(-1)?.kind, status]).toEqual([last, 'done']);
   });
 
-  test.each(['layout', 'data'] as const)(
-    'moves no files of a sharded volume with rebalance=%s',
-    (rebalance) => {
-      const { plan } = grown(
-        { balance, rebalance },
-        { 'features.shard': 'on', 'cluster.lookup-optimize': 'off' },
-      );
+  test.each([
+    ['layout', {}],
+    ['data', {}],
+    ['layout', { 'cluster.lookup-optimize': 'off' }],
+    ['data', { 'cluster.lookup-optimize': 'off' }],
+  ] as const)(
+    'moves no files of a sharded volume with rebalance=%s and the options %j',
+    (rebalance, options) => {
+      const { plan } = grown({ balance, rebalance }, { 'features.shard': 'on', ...options });
       expect(plan.steps.at(-1)?.kind).toBe('fix-layout');
       expect(plan.reasons).toContainEqual(
         expect.stringMatching(/^only the layout is fixed: vol1 is sharded/),

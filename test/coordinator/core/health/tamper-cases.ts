@@ -2,9 +2,9 @@
 import type { Brick } from '../../../../shared/model/brick.ts';
 import type { BrickWalk } from '../../../../shared/model/brick-walk.ts';
 import type { RebalanceStatus } from '../../../../shared/model/volume.ts';
-import { seenValue } from '../../../support/cluster-builder.ts';
-import { gluster } from '../../../support/section-changes.ts';
-import { found, seen, withChange } from './finding-cases.ts';
+import { buildState, onServer } from '../../../support/cluster-builder.ts';
+import { bricks, taskOn } from '../../../support/section-changes.ts';
+import { clusterWith, found, withChange } from './finding-cases.ts';
 
 const spec = 'gluster2:/bricks/b1/vol1-1';
 
@@ -14,11 +14,7 @@ function withWalk(
   brick: Partial<Brick> = {},
 ) {
   const walk = { passedFrom: null, entries: 9, tampered, hasMore: false, ...over };
-  return found(
-    withChange('gluster2', ({ bricks }) => ({
-      bricks: seen(seenValue(bricks).map((known) => ({ ...known, ...brick, walk }))),
-    })),
-  );
+  return found(withChange('gluster2', bricks({ ...brick, walk })));
 }
 
 function withHalfMoved(status: RebalanceStatus) {
@@ -29,15 +25,9 @@ function withHalfMoved(status: RebalanceStatus) {
     hasMore: false,
     halfMoved: { count: 2, examples: ['a', 'b'] },
   };
-  const withTask = gluster(({ volumes }) => ({
-    volumes: volumes.map((volume) => ({ ...volume, rebalance: { ...volume.rebalance, status } })),
-  }));
-  return found(
-    withChange('gluster2', (sections) => ({
-      ...withTask(sections),
-      bricks: seen(seenValue(sections.bricks).map((known) => ({ ...known, walk }))),
-    })),
-  );
+  const withTask = taskOn('gluster2', { status });
+  const withFiles = onServer('gluster2', bricks({ walk }));
+  return found(buildState(clusterWith(), { change: (report) => withTask(withFiles(report)) }));
 }
 
 export const tamperCases: [string, () => [string, string, string][], [string, string, string][]][] = [
