@@ -91,8 +91,8 @@ async function apply(run: Run, { file, dryRun, remove, shown, wait }: ApplyOptio
     return policyTagsOf(existing.cluster);
   });
   if (dryRun !== true) {
-    // `shown` makes the API refuse the declaration if its result differs from the preview.
-    const wanted = { ...body, shown: shown ?? preview.hash };
+    // The preview above is not binding: the user has not seen it, and any running plan can outdate it. The API repeats its checks.
+    const wanted = { ...body, shown };
     const before = wait === true ? await newestFailures(run) : [];
     run.show(await run.client.send<DeclarationPreviewView>('PUT', '/v1/cluster/declared', wanted), render);
     if (wait === true) await followDeclaration(run, before);

@@ -4,7 +4,8 @@ import { execFileSync } from 'node:child_process';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
+import { buildApi } from '../../../coordinator/api/build-api.ts';
 import type { VolumeName } from '../../../shared/model/names.ts';
 import { defaultPolicy } from '../../../shared/model/policy.ts';
 import { alikeServers, buildState } from '../../support/cluster-builder.ts';
@@ -114,4 +115,26 @@ test('what another operator has declared since a dry run is not taken back in si
     stderr: expect.stringContaining('no longer those of the dry run'),
   });
   expect(served.store.load().declaration?.cluster.servers[0]?.aliases).toEqual(['g1', 'theirs']);
+});
+
+test('a file is applied although the cluster changes meanwhile, if no dry run was approved', async () => {
+  const path = join(folder, 'cluster.toml');
+  await writeFile(
+    path,
+    [1, 2].map((n) => `[[servers]]\nname = "gluster${n}"\naddress = "10.0.0.${n}"\n`).join(''),
+  );
+  const busy = await buildApi(served.apiOptions);
+  onTestFinished(() => busy.close());
+  busy.addHook('onRequest', async ({ method }) => {
+    if (method === 'PUT')
+      await mortar('share', 'create', 'photos', '--volume', 'vol1', '--size', '1GiB', '--no-wait');
+  });
+  const applied = await runMortar(['apply', '-f', path], {
+    url: await busy.listen({ host: '127.0.0.1', port: 0 }),
+  });
+  expect(applied).toMatchObject({ code: 0, stderr: '' });
+  expect(served.store.load()).toMatchObject({
+    declaration: { cluster: { servers: { length: 2 } } },
+    sharing: { shares: [{ name: 'photos' }] },
+  });
 });
