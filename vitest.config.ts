@@ -6,6 +6,7 @@ import { globSync, readFileSync, statfsSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
+import { createJsonReporter } from './test/support/json-reporter.ts';
 import { createProgressReporter } from './test/support/progress-reporter.ts';
 import { strayErrorReporter } from './test/support/repeated-files.ts';
 import { slowTests } from './test/support/slow-tests.ts';
@@ -116,7 +117,7 @@ export default defineConfig({
             'minimal',
             createProgressReporter((line) => process.stdout.write(`${line}\n`)),
             strayErrorReporter,
-            ['json', { outputFile: reportFile }],
+            createJsonReporter(reportFile),
           ],
     // Projects of one group need the same number of workers. Each sets its own, because the default depends on the cores.
     projects: [
