@@ -52,6 +52,11 @@ describeLab('declared disks', () => {
     });
     expect(await apply([blank])).toMatchObject({ code: 0, stderr: '' });
     expect(await mounted()).toMatchObject({ path: mountPoint, filesystemType: 'xfs' });
+    // The report with the mount can arrive before the outcome of the order.
+    await mortar.until(
+      'the plan to end',
+      async () => (await mortar.get('/v1/plans?open=true')).items.length === 0,
+    );
     const { items } = await mortar.get('/v1/plans');
     expect(items).toMatchObject([{ goal: 'prepare-disk', status: 'done', approvedBy: 'declaration' }]);
     expect(await server.sh(`findmnt --noheadings --output SOURCE ${mountPoint}`)).toBe('/dev/vdb1\n');
