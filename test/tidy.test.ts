@@ -8,7 +8,8 @@ import { mutate } from './simulation/plant-mutation.ts';
 import { rules } from './support/house-rules.ts';
 import { parseTree, readTexts } from './support/source-tree.ts';
 
-const tree = parseTree(await readTexts(join(import.meta.dirname, '..')));
+const texts = await readTexts(join(import.meta.dirname, '..'));
+const tree = parseTree(texts);
 
 for (const { name, find } of rules) {
   test(name, () => {
@@ -22,4 +23,13 @@ test('the bugs that the simulation plants are about code that is there', () => {
     const text = readFileSync(join(import.meta.dirname, '..', mutation.file), 'utf8');
     expect(mutate(mutation, text), mutation.name).not.toBe(text);
   }
+});
+
+test('no two test files start a lab with the same name, which fails whenever they run at the same time', () => {
+  const labName = /(?:startMortarLab|createLab)\(\{[^}]*?\bname: ['`](.*?)['`]/g;
+  const names = Object.entries(texts)
+    .filter(([path]) => path.endsWith('.test.ts'))
+    .flatMap(([, text]) => [...new Set([...text.matchAll(labName)].map(([, name]) => name))]);
+  expect(names.length).toBeGreaterThan(30);
+  expect(names.filter((name, index) => names.indexOf(name) !== index)).toEqual([]);
 });

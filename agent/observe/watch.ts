@@ -27,7 +27,7 @@ export interface WatchEdges extends Sources {
 
 /** The progress of a task is only in glusterd's memory. */
 const runningTaskPeriodMs = 2_000;
-/** The end of a heal, of direct writes, of a peer's absence, of a probe or of a disk timeout leaves no sign, and expansions wait for it. */
+/** The end of a heal, of a repair, of a peer's absence, of a probe or of a disk timeout leaves no sign, and plans wait for it. */
 const troublePeriodMs = 5_000;
 /** The least interval of looks, for each thing that they read. It keeps early looks cheap on a large server. */
 const restMsPer = { ownBrick: 100, brickOfPool: 10, pendingHeal: 0.5 };
@@ -185,11 +185,17 @@ function hasTrouble(name: SectionName, sections: Sections): boolean {
   if (name === 'bricks') return (seen(sections.bricks) ?? []).some(isInTrouble);
   const gluster = name === 'gluster' ? seen(sections.gluster) : null;
   if (gluster === null) return false;
-  return gluster.unread !== undefined || gluster.peers.some((peer) => !peer.isConnected || !peer.isMember);
+  if (gluster.unread !== undefined || gluster.interruptedMoves !== undefined) return true;
+  return gluster.peers.some((peer) => !peer.isConnected || !peer.isMember);
 }
 
 function isInTrouble({ pendingHeals, walk, isHealDaemonDown = false }: Brick): boolean {
-  return pendingHeals !== 0 || isHealDaemonDown || (walk?.tampered.length ?? 0) > 0;
+  return (
+    pendingHeals !== 0 ||
+    isHealDaemonDown ||
+    (walk?.tampered.length ?? 0) > 0 ||
+    walk?.halfMoved !== undefined
+  );
 }
 
 function isTaskRunning(sections: Sections): boolean {

@@ -11,6 +11,7 @@ import { createHostsFile } from './configuration/hosts-file.ts';
 import { startConfigurationReconciler } from './configuration/reconciler.ts';
 import { type DiskEdges, disksOf } from './disks/disk-edges.ts';
 import { createGlusterCli } from './gluster-cli.ts';
+import { startSearcher } from './half-moved/start-searcher.ts';
 import type { HostEdges } from './host-edges.ts';
 import { createKeyring } from './keyring.ts';
 import { createMountsPart } from './mounts/mounts-part.ts';
@@ -120,6 +121,8 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
 
     const walker = await startWalker({ ...host, config: config.brickWalk });
     stack.defer('the walk of the bricks', () => walker.stop());
+    const searcher = await startSearcher(host);
+    stack.defer('the search for half-moved files', () => searcher.stop());
     const comparer = createComparer(host);
     stack.defer('the comparison of replicas', () => comparer.stop());
     const brickEdges = {
@@ -131,7 +134,11 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
     };
     const syncNewBricks = createBrickSync(host);
     const looks = {
-      gluster: shareLook('gluster', () => lookAtGluster({ ...host, gluster }), clock),
+      gluster: shareLook(
+        'gluster',
+        () => lookAtGluster({ ...host, gluster }).then(searcher.withMoves),
+        clock,
+      ),
       bricks: shareLook('bricks', async () => syncNewBricks(await lookAtBricks(brickEdges)), clock),
       ports: shareLook('ports', () => edges.lookAtPorts(), clock),
       inventory: shareLook('inventory', createInventory(disks, host.oneAtATime), clock),

@@ -1,7 +1,7 @@
 // The result of a brick walk: files that were created, changed or removed directly on a brick, outside GlusterFS, or whose move was
 // interrupted. Each file was checked twice, some time apart, so files that are just being written are not included.
 import { type Static, Type } from 'typebox';
-
+import { compareText } from '../lib/compare-text.ts';
 import { Nullable, OneOf } from './schema.ts';
 
 export const tamperKinds = [
@@ -20,15 +20,23 @@ export type TamperKind = (typeof tamperKinds)[number];
 
 /** The number of example paths for each kind, enough to know where to look. */
 export const mostExamples = 3;
+/** Longer paths are truncated; paths below a brick have 4 KiB at most. */
+export const maxExampleChars = 512;
 /** The maximum number of remembered files per brick. If there are more, their number is unknown. */
 export const mostWatched = 256;
 
-const FoundFiles = Type.Object({
+export const FoundFiles = Type.Object({
   count: Type.Integer({ minimum: 1, maximum: mostWatched }),
   /** Relative to the path of the brick. */
-  examples: Type.Array(Type.String({ maxLength: 512 }), { maxItems: mostExamples }),
+  examples: Type.Array(Type.String({ maxLength: maxExampleChars }), { maxItems: mostExamples }),
 });
 export type FoundFiles = Static<typeof FoundFiles>;
+
+/** Returns the number of `paths` and the first ones in alphabetical order, or null if there are none. */
+export function foundFiles(paths: readonly string[]): FoundFiles | null {
+  const sorted = paths.map((path) => path.slice(0, maxExampleChars)).sort(compareText);
+  return paths.length === 0 ? null : { count: paths.length, examples: sorted.slice(0, mostExamples) };
+}
 
 export const BrickWalk = Type.Object({
   /** Start of the last complete pass, in ms since 1970. It covers all files that existed then. Null before the end of the first pass. */

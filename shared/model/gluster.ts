@@ -1,6 +1,7 @@
 // The view of one server's glusterd of itself, its peers and the volumes. It is read without a cluster-wide lock.
 import { type Static, Type } from 'typebox';
-import { PeerUuid } from './names.ts';
+import { FoundFiles } from './brick-walk.ts';
+import { AbsolutePath, PeerUuid, VolumeId } from './names.ts';
 import { Nullable, OneOf } from './schema.ts';
 import { Volume } from './volume.ts';
 
@@ -33,6 +34,17 @@ export const Unread = Type.Object({
 });
 export type Unread = Static<typeof Unread>;
 
+/** A brick of this server whose rebalance or removal was interrupted, until it is known to have no half-moved files. */
+const InterruptedMove = Type.Object({
+  volumeId: VolumeId,
+  path: AbsolutePath,
+  /** Null until the search for them has ended. */
+  halfMoved: Nullable(FoundFiles),
+  /** Why the last read of the brick failed; null if it did not. */
+  problem: Nullable(Type.String({ maxLength: 512 })),
+});
+export type InterruptedMove = Static<typeof InterruptedMove>;
+
 export const Gluster = Type.Object({
   uuid: PeerUuid,
   version: Type.String({ maxLength: 64 }),
@@ -42,6 +54,8 @@ export const Gluster = Type.Object({
   /** All other members as this server sees them, without the server itself. */
   peers: Type.Array(Peer, { maxItems: mostEntries }),
   volumes: Type.Array(Volume, { maxItems: mostEntries }),
+  /** Missing if there are none, and in reports of older agents. */
+  interruptedMoves: Type.Optional(Type.Array(InterruptedMove, { minItems: 1, maxItems: mostEntries })),
   /**
    * Whether the quota daemon of this server is running, which it only needs while a volume has a quota. Missing if glusterd does not report
    * it, and in reports of older agents.

@@ -1,75 +1,87 @@
-// A killed rebalance leaves a file on two subvolumes. Mortar must name it and wait, and the commands of the guide must repair it.
+// A killed move leaves a file on two subvolumes. Mortar must name it and wait, and the commands of the guide must repair it.
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { runMortar } from '../coordinator/cli/run-mortar.ts';
 import { describeLab } from './describe-lab.ts';
 import { killDuring, slowMoves } from './kill-move.ts';
 import { type MortarLab, planLimitMs, startMortarLab, startPlan, untilReported } from './mortar.ts';
 import { codeUnder } from './read-guide.ts';
 import { triedDistributions } from './tried-distributions.ts';
 
-const [from, to] = ['/bricks/b1/films', '/bricks/b2/films-1'];
-const guide = (heading: string) => codeUnder('half-moved-files.md', heading);
+/** The rebalance is first, because it moves no files to a fuller disk. */
+const cases = [
+  { volume: 'films', request: { goal: 'rebalance' }, newName: null },
+  { volume: 'songs', request: { goal: 'shrink', subvolume: 0 }, newName: 'renamed' },
+];
 
 for (const distribution of triedDistributions()) {
-  describeLab(`a killed rebalance on ${distribution}`, () => {
+  describeLab(`half-moved files on ${distribution}`, () => {
     let mortar: MortarLab;
     const sh = (script: string) => mortar.lab.server(1).sh(script);
-    /** A change of glusterd's store makes the agent report its bricks. */
-    const findings = async () => {
-      await sh('touch /var/lib/glusterd/vols/films');
-      return (await mortar.get('/v1/findings?code=files-half-moved')).items;
-    };
+    const findings = async () => (await mortar.get('/v1/findings?code=files-half-moved')).items;
+    const run = async (word: string) =>
+      expect(await runMortar([word], { url: mortar.url })).toMatchObject({ code: 0 });
 
     beforeAll(async () => {
-      mortar = await startMortarLab({
-        name: `half-${distribution}`,
-        distribution,
-        servers: 1,
-        agentLines: [
-          '[brick_walk]',
-          'entries_per_second = 1000',
-          'rest_seconds = 2',
-          'look_again_seconds = 2',
-        ],
-      });
-      await sh(`gluster volume create films gluster1:${from}; gluster volume set films ${slowMoves}; gluster volume start films
-        mount -t glusterfs localhost:/films /mnt; mkdir /mnt/d
-        for n in $(seq 40); do { echo $n; head -c 1M /dev/urandom; } > "/mnt/d/file $n"; done
-        md5sum /mnt/d/* > /run/sums; gluster volume add-brick films gluster1:${to}`);
-      await untilReported(mortar, 'films', 2);
+      mortar = await startMortarLab({ name: `half-${distribution}`, distribution, servers: 1 });
     });
     afterAll(() => mortar?.stop());
 
-    test('is reported and not repeated until its files are repaired', async () => {
-      const id = await killDuring(mortar.lab.server(1), { volume: 'films', from, to }, () =>
-        startPlan(mortar, '/v1/volumes/films/plans', { goal: 'rebalance' }),
-      );
-      const untilPlanSays = (text: string) =>
-        mortar.until(
-          text,
-          async () => JSON.stringify(await mortar.get(`/v1/plans/${id}`)).includes(text),
-          planLimitMs,
-        );
-      const twice = (await sh('ls /mnt/d | uniq -d')).trim().split('\n');
-      const finding = await mortar.until('the finding', async () => (await findings())[0]);
-      expect(finding).toMatchObject({
-        subject: `gluster1:${from}`,
-        sentence: expect.stringContaining('d/file '),
-      });
-      await untilPlanSays('another move can restore old content');
-      const shrink = await mortar.send('POST', '/v1/volumes/films/plans', { goal: 'shrink', subvolume: 1 });
-      expect(JSON.stringify(shrink.body)).toContain('half-moved file');
-
-      const marked = (await sh(guide('Find the files'))).match(/file \d+/g) ?? [];
-      expect(marked).toEqual(expect.arrayContaining(twice));
-      for (const name of marked) {
-        const heading = twice.includes(name) ? 'Delete the old copy' : 'Keep the only copy';
-        const check = guide('Check a file').replace('2026/harbour.mkv', `d/${name}`);
-        await sh(guide('Find the files') + check + guide(heading));
+    /** Follows the guide for each marked file. */
+    async function repair(volume: string): Promise<void> {
+      const guide = (heading: string) =>
+        codeUnder('half-moved-files.md', heading).replaceAll('films', volume);
+      const search = guide('Find the files');
+      for (const path of (await sh(search)).trim().split('\n')) {
+        const check = search + guide('Check a file').replace('2026/harbour.mkv', path);
+        const [gfid = ''] = (await sh(check)).match(/0x\w{32}/) ?? [];
+        const others = await sh(search + guide('Find a new name').replace(/0x\w{32}/, gfid));
+        await sh(check + guide(others.includes('/bricks/') ? 'Delete the old copy' : 'Keep the only copy'));
       }
-      expect(await sh(`find ${from} -name '${twice[0]}' -o -type f -perm 1000 -links 1`)).toBe('');
-      await mortar.until('the finding to end', async () => (await findings()).length === 0);
-      await untilPlanSays('an earlier attempt failed');
-      expect(await sh('ls /mnt/d | wc -l; md5sum --check --quiet /run/sums')).toMatch(/^40\s*$/);
-    });
+    }
+
+    test.each(cases)(
+      'a killed $request.goal continues after their repair',
+      async ({ volume, request, newName }) => {
+        const [from, to] = [`/bricks/b1/${volume}`, `/bricks/b2/${volume}-1`];
+        const mount = `mkdir -p /mnt/${volume}; mount -t glusterfs localhost:/${volume} /mnt/${volume}`;
+        const inVolume = (script: string) =>
+          sh(`${mount}; (cd /mnt/${volume}; ${script}); umount -l /mnt/${volume}`);
+        await sh(`gluster volume create ${volume} gluster1:${from}; gluster volume set ${volume} ${slowMoves}
+        gluster volume start ${volume}`);
+        await inVolume(`mkdir /run/${volume}; for n in $(seq 40); do head -c 1M /dev/urandom > "/run/${volume}/file $n"; done
+        cp -r /run/${volume} d`);
+        await sh(`gluster volume add-brick ${volume} gluster1:${to}`);
+        await untilReported(mortar, volume, 2);
+        const id = await killDuring(mortar.lab.server(1), { volume, from, to }, () =>
+          startPlan(mortar, `/v1/volumes/${volume}/plans`, request),
+        );
+        const untilPlan = (pattern: RegExp) =>
+          mortar.until(
+            `the plan to match ${pattern}`,
+            async () => {
+              const { status, steps } = await mortar.get(`/v1/plans/${id}`);
+              return pattern.test(status + JSON.stringify(steps));
+            },
+            planLimitMs,
+          );
+        await inVolume(`twice=$(ls d | uniq -d | head -1); test -n "$twice"
+        for at in d /run/${volume}; do
+          ${newName === null ? ':' : `mv "$at/$twice" $at/${newName}; echo changed > $at/${newName}`}
+        done`);
+
+        await untilPlan(/^done|^failed|another move can restore old content/);
+        await inVolume(`for file in /run/${volume}/*; do cmp "$file" "d/\${file##*/}" >&2; done`);
+        expect(await findings()).toMatchObject([
+          { subject: `gluster1:${from}`, sentence: expect.stringContaining('such as d/file ') },
+        ]);
+
+        await run('freeze');
+        await repair(volume);
+        await mortar.until('the finding to end', async () => (await findings()).length === 0);
+        await run('thaw');
+        await untilPlan(/^done.*an earlier attempt failed/);
+        expect(await inVolume(`diff -r /run/${volume} d >&2; find d -perm /3000`)).toBe('');
+      },
+    );
   });
 }

@@ -1,7 +1,6 @@
 // Shrinks volumes on real servers while a client keeps writing, and cancels a running removal. All written data must be there at the end.
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { describeLab } from './describe-lab.ts';
-import { killDuring, slowMoves } from './kill-move.ts';
 import { distributions } from './lab-record.ts';
 import { carryOut, type MortarLab, startMortarLab, untilReported, writerProgram } from './mortar.ts';
 import { codeUnder } from './read-guide.ts';
@@ -17,7 +16,7 @@ const leftCases = [
   { name: 'late-ec', words: 'disperse 3 redundancy 1', heading: 'Dispersed volumes' },
 ];
 
-/** A client with a fixed volfile misses the removal. glusterd runs the hook before the start, and again before the commit. */
+/** A client with a fixed volfile misses the removal. glusterd runs the hook before each start, stop and commit. */
 const writeBeforeCommit = (name: string) => `
   mkdir -p /mnt/stale-${name} /root/${name}
   for n in $(seq 24); do head -c 5000 /dev/urandom > "/root/${name}/file $n"; done
@@ -25,7 +24,7 @@ const writeBeforeCommit = (name: string) => `
   ls /mnt/stale-${name}
   hook=/var/lib/glusterd/hooks/1/remove-brick/pre/S10late.sh
   echo '#!/bin/sh
-    mkdir /run/started-${name} && exit
+    pgrep -f "remove-brick ${name} .* commit" || exit 0
     cp -r /root/${name} /mnt/stale-${name}/late
     for at in /root/${name} /mnt/stale-${name}/late; do
       for n in $(seq 12); do mv "$at/file $n" "$at/file renamed $n"; done
@@ -49,11 +48,10 @@ for (const distribution of distributions) {
     });
     afterAll(() => mortar?.stop());
 
-    async function makeWide(name: string, words: string, specs: string[], options?: string) {
+    async function makeWide(name: string, words: string, specs: string[]) {
       const first = mortar.lab.server(1);
       const mountPoint = `/mnt/${name}`;
       await first.sh(`gluster --mode=script volume create ${name} ${words} ${specs.join(' ')}`);
-      if (options !== undefined) await first.sh(`gluster volume set ${name} ${options}`);
       await first.sh(`gluster --mode=script volume start ${name}`);
       await first.sh(`mkdir -p ${mountPoint}; mount -t glusterfs ${first.name}:/${name} ${mountPoint}`);
       await untilReported(mortar, name, specs.length);
@@ -114,25 +112,6 @@ for (const distribution of distributions) {
           expect(await first.sh(compare)).toBe('');
         },
       );
-
-    if (isWhole)
-      test('is shrunk although the process that moves its files is killed at the end of a file', async () => {
-        const bricks = ['gluster2:/bricks/b1/again', 'gluster2:/bricks/b2/again'];
-        const volume = await makeWide('again', '', bricks, slowMoves);
-        await volume.write(20 * mebibyte, 1e9);
-        const move = { volume: 'again', from: '/bricks/b2/again', to: '/bricks/b1/again' };
-        const plan = await killDuring(mortar.lab.server(2), move, () =>
-          carryOut(mortar, '/v1/volumes/again/plans', { goal: 'shrink', subvolume: 1 }),
-        );
-        expect(plan.steps[1]).toMatchObject({
-          step: { kind: 'remove-brick-start' },
-          progress: { failedTasks: 1, message: expect.stringContaining('half-moved files') },
-        });
-        expect(
-          await mortar.lab.server(2).sh('find /bricks/b2/again/* -type f -perm -1000 ! -empty'),
-        ).not.toBe('');
-        expect(await volume.verify()).toMatchObject({ wrong: 0, examples: [] });
-      });
 
     if (isWhole)
       test('is left as it was when the removal is cancelled', async () => {

@@ -1,5 +1,6 @@
 // Changes of a server's report, by section, for `onServer` of cluster-builder.ts.
 import type { Brick } from '../../shared/model/brick.ts';
+import type { InterruptedMove } from '../../shared/model/gluster.ts';
 import type { Report } from '../../shared/model/report.ts';
 import type { Section } from '../../shared/model/section.ts';
 import type { Volume } from '../../shared/model/volume.ts';
@@ -44,6 +45,19 @@ export const taskOn = (server: string, rebalance: Partial<Volume['rebalance']>) 
     server,
     gluster(({ volumes }) => ({
       volumes: volumes.map((volume) => ({ ...volume, rebalance: { ...volume.rebalance, ...rebalance } })),
+    })),
+  );
+
+/** The report of `server` after an interrupted move of each volume; by default while it searches its bricks. */
+export const interruptedOn = (server: string, move: Partial<InterruptedMove> = {}) =>
+  onServer(
+    server,
+    gluster(({ uuid, volumes }) => ({
+      interruptedMoves: volumes.flatMap(({ id, bricks: all }) =>
+        all
+          .filter(({ peer }) => peer === uuid)
+          .map(({ path }) => ({ volumeId: id, path, halfMoved: null, problem: null, ...move })),
+      ),
     })),
   );
 

@@ -48,6 +48,16 @@ export async function readBrickAttributes(path: string, runCommand: RunCommand):
   return attributesIn(result.stdout);
 }
 
+/** Throws `not-found` unless the brick is at its path. With an unmounted disk, or a new one, every file would seem to be missing. */
+export async function expectBrick(
+  { volumeId, path }: { volumeId: string; path: string },
+  runCommand: RunCommand,
+): Promise<void> {
+  const state = await readBrickAttributes(path, runCommand);
+  if (state.kind !== 'read' || state.volumeId !== volumeId)
+    throw new MortarError('not-found', `there is no brick of its volume at ${path} (${state.kind})`);
+}
+
 /**
  * Reads many bricks with one program, because starting one costs more than reading a brick. Omits the bricks that it returns nothing for,
  * which must be read one by one. Returns nothing if one of the disks does not respond.

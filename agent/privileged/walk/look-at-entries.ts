@@ -89,5 +89,10 @@ function judgeLink(
 }
 
 function linkPath(root: string, gfid: string): string {
-  return `${root}/.glusterfs/${gfid.slice(0, 2)}/${gfid.slice(2, 4)}/${gfid}`;
+  return `${root}/${linkOf(gfid)}`;
+}
+
+/** The path of the link of `gfid`, relative to its brick. */
+export function linkOf(gfid: string): string {
+  return `.glusterfs/${gfid.slice(0, 2)}/${gfid.slice(2, 4)}/${gfid}`;
 }

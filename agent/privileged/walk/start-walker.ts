@@ -2,14 +2,14 @@
 // brick within days, without a noticeable load. After an error, such as a disk that does not respond, a brick is skipped for a while.
 import { join } from 'node:path';
 import { AssertionError } from '../../../shared/lib/assert.ts';
-import { describeError, MortarError } from '../../../shared/lib/errors.ts';
+import { describeError } from '../../../shared/lib/errors.ts';
 import type { BrickWalk } from '../../../shared/model/brick-walk.ts';
 import type { BrickWalkConfig } from '../../../shared/protocol/agent-config.ts';
 import type { Timer } from '../../../shared/runtime/clock.ts';
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';
 import type { HostEdges } from '../host-edges.ts';
 import { readStore } from '../read-store.ts';
-import { readBrickAttributes } from '../root-observers/read-brick-attributes.ts';
+import { expectBrick } from '../root-observers/read-brick-attributes.ts';
 import { lookAtEntries, mostEntries } from './look-at-entries.ts';
 import { readWindowsBelow } from './read-window.ts';
 import { type OneBrickWalk, walkBrick } from './walk-brick.ts';
@@ -128,16 +128,10 @@ export async function startWalker(edges: WalkerEdges): Promise<Walker> {
 
   const runStoppable: RunCommand = (command) => edges.runCommand({ ...command, signal: stopping.signal });
 
-  /** With an unmounted disk, or a new one at the same place, every file would seem to be missing. */
   async function mustBeThere(brick: Turner): Promise<void> {
-    const { path, volumeId, thereAt } = brick;
-    if (!isOver(thereAt, thereMs, clock.now())) return;
-    const state = await readBrickAttributes(path, runStoppable);
-    if (state.kind === 'read' && state.volumeId === volumeId) {
-      brick.thereAt = clock.now();
-      return;
-    }
-    throw new MortarError('not-found', `there is no brick of its volume at ${path} (${state.kind})`);
+    if (!isOver(brick.thereAt, thereMs, clock.now())) return;
+    await expectBrick(brick, runStoppable);
+    brick.thereAt = clock.now();
   }
 
   function quiet(what: string, brick?: Turner): (error: unknown) => number {

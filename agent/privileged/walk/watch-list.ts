@@ -1,19 +1,15 @@
 // Tracks entries that show a sign of tampering or of an interrupted move. PURE. An entry is confirmed if it shows the same sign at a second
 // look some time later. All are checked repeatedly and removed once they are fixed.
 import { type Static, Type } from 'typebox';
-import { compareText } from '../../../shared/lib/compare-text.ts';
 import {
   type BrickWalk,
   type FoundFiles,
-  mostExamples,
+  foundFiles,
   mostWatched,
   tamperKinds,
 } from '../../../shared/model/brick-walk.ts';
 import { OneOf } from '../../../shared/model/schema.ts';
 import { type Entry, type Sign, signs } from './judge-entry.ts';
-
-/** Longer paths are truncated; paths below a brick have 4 KiB at most. */
-const maxPathChars = 512;
 
 export const Watched = Type.Object({
   path: Type.String(),
@@ -71,11 +67,7 @@ export function summarize(watched: readonly Watched[]): BrickWalk['tampered'] {
 
 /** Returns the number and the first paths of the confirmed entries with a sign, or null if there are none. */
 export function confirmedFiles(watched: readonly Watched[], kind: Sign): FoundFiles | null {
-  const paths = watched
-    .filter((item) => item.isBelieved && item.kind === kind)
-    .map(({ path }) => path.slice(0, maxPathChars))
-    .sort(compareText);
-  return paths.length === 0 ? null : { count: paths.length, examples: paths.slice(0, mostExamples) };
+  return foundFiles(watched.filter((item) => item.isBelieved && item.kind === kind).map(({ path }) => path));
 }
 
 /** Whether `ms` have passed since `at`; also true if the clock was set back. */

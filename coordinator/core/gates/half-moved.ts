@@ -1,8 +1,10 @@
 // Files whose move to another subvolume was interrupted. Another move can overwrite such a file with its old copy.
 import { counted } from '../../../shared/lib/counted.ts';
+import type { FoundFiles } from '../../../shared/model/brick-walk.ts';
+import type { InterruptedMove } from '../../../shared/model/gluster.ts';
 import type { StepProgress } from '../../../shared/model/plan.ts';
 import { isTaskActive, type Volume } from '../../../shared/model/volume.ts';
-import { brickSpec, type ClusterVolume, type Subvolume } from '../cluster/cluster.ts';
+import { brickSpec, type ClusterBrick, type ClusterVolume, type Subvolume } from '../cluster/cluster.ts';
 import { searchSubvolumes } from '../cluster/search-subvolumes.ts';
 import { freshReportsOf } from '../cluster/volume-reports.ts';
 
@@ -10,8 +12,8 @@ const advice = 'follow /usr/share/doc/mortar-cli/guide/half-moved-files.md on th
 
 /** All bricks of a subvolume have the same files, so only the first that reports some is listed. */
 export function halfMovedOn(subvolume: Subvolume, volume: Volume): { spec: string; sentence: string }[] {
-  const member = subvolume.bricks.find(({ server, seen }) => server?.isFresh && seen?.walk?.halfMoved);
-  const files = member?.seen?.walk?.halfMoved;
+  const member = subvolume.bricks.find((each) => halfMovedOf(each, volume));
+  const files = member && halfMovedOf(member, volume);
   if (member === undefined || files === undefined || isMoving(volume, subvolume)) return [];
   const spec = brickSpec(member.brick);
   const sentence = `the brick ${spec} has ${counted(files.count, 'half-moved file')}, such as ${files.examples.join(', ')}`;
@@ -20,21 +22,45 @@ export function halfMovedOn(subvolume: Subvolume, volume: Volume): { spec: strin
 
 const halfMovedIn = searchSubvolumes(halfMovedOn);
 
-/** Why files of `volume` must be repaired before others move, in one sentence; null if none are known. */
+const unsearchedIn = searchSubvolumes(({ bricks }, volume) =>
+  bricks.flatMap((member) => {
+    const move = interruptedMoveOf(member, volume);
+    if (move?.halfMoved !== null) return [];
+    const search = `a move was interrupted, and the search of ${brickSpec(member.brick)} for half-moved files`;
+    return move.problem === null ? `${search} has not ended yet` : `${search} has failed: ${move.problem}`;
+  }),
+);
+
+/** Why files of `volume` must be searched for or repaired before others move, in one sentence; null if they need not. */
 export function whyHalfMoved(volume: ClusterVolume): string | null {
   const [first] = halfMovedIn(volume);
-  return first === undefined
-    ? null
-    : `${first.sentence}, and another move can restore old content: ${advice}`;
+  if (first === undefined) return unsearchedIn(volume)[0] ?? null;
+  return `${first.sentence}, and another move can restore old content: ${advice}`;
 }
 
-/** The note for a move that was started again. The scan of the bricks can take days. */
+/** The note for a move that was started again. */
 export function noteRestart({ failedTasks = 0 }: StepProgress): string[] {
-  return failedTasks === 0 ? [] : [`an earlier attempt failed, which can leave half-moved files: ${advice}`];
+  return failedTasks === 0
+    ? []
+    : [`an earlier attempt failed. If a server has an older agent, which misses half-moved files, ${advice}`];
+}
+
+/** What the search after an interrupted move has found, or else the regular scan. */
+function halfMovedOf(member: ClusterBrick, volume: Volume): FoundFiles | undefined {
+  if (member.server?.isFresh !== true) return undefined;
+  return interruptedMoveOf(member, volume)?.halfMoved ?? member.seen?.walk?.halfMoved;
+}
+
+function interruptedMoveOf({ server, brick }: ClusterBrick, { id }: Volume): InterruptedMove | undefined {
+  return server?.gluster?.interruptedMoves?.find(
+    ({ volumeId, path }) => volumeId === id && path === brick.path,
+  );
 }
 
 /** A file is moved by one of the servers that have it. */
 function isMoving(volume: Volume, { bricks }: Subvolume): boolean {
   const servers = bricks.flatMap(({ server }) => server ?? []);
-  return freshReportsOf(servers, volume).some((report) => isTaskActive(report.volume.rebalance.status));
+  return freshReportsOf(servers, volume).some(
+    ({ volume: { rebalance } }) => isTaskActive(rebalance.status) && !rebalance.isProcessGone,
+  );
 }

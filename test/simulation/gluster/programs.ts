@@ -72,6 +72,8 @@ function runUnit(world: World, machine: Machine, args: readonly string[]): Answe
 const programs: Readonly<Record<string, Program>> = {
   ...diskPrograms,
   ...lvmPrograms,
+  /** Searches a brick for half-moved files, which are not simulated. */
+  bash: () => plainText(''),
   getfattr(machine, args) {
     const path = args.at(-1) ?? '';
     if (mountOf(machine, path).disk.state === 'hanging') return never;

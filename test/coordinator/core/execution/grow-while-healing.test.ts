@@ -11,7 +11,7 @@ import {
   onServer,
   type VolumeSpec,
 } from '../../../support/cluster-builder.ts';
-import { bricks, gluster, healing } from '../../../support/section-changes.ts';
+import { bricks, gluster, healing, interruptedOn } from '../../../support/section-changes.ts';
 import {
   activate,
   createPool,
@@ -102,6 +102,15 @@ test('files move to emptier subvolumes after their repair', () => {
     sentence: expect.stringMatching(/its files cannot be moved now: .* pending heals/),
   });
   expect(decide(halfMoved)?.sentence).toMatch(/its files cannot be moved now: .* half-moved file/);
+  expect(decide(interruptedOn('gluster2'))?.sentence).toMatch(
+    /the search of gluster2:\S+ for half-moved files has not ended yet/,
+  );
+  expect(decide(interruptedOn('gluster2', { problem: 'no disk' }))?.sentence).toMatch(
+    /for half-moved files has failed: no disk/,
+  );
+  expect(decide(interruptedOn('gluster2', { halfMoved: walk.halfMoved }))?.sentence).toMatch(
+    /1 half-moved file, such as a/,
+  );
   expect(decide()?.kind).toBe('changing');
 });
 

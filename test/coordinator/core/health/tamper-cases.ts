@@ -17,7 +17,7 @@ function withWalk(
   return found(withChange('gluster2', bricks({ ...brick, walk })));
 }
 
-function withHalfMoved(status: RebalanceStatus) {
+function withHalfMoved(status: RebalanceStatus, isProcessGone = false) {
   const walk = {
     passedFrom: 0,
     entries: 9,
@@ -25,7 +25,7 @@ function withHalfMoved(status: RebalanceStatus) {
     hasMore: false,
     halfMoved: { count: 2, examples: ['a', 'b'] },
   };
-  const withTask = taskOn('gluster2', { status });
+  const withTask = taskOn('gluster2', { status, isProcessGone });
   const withFiles = onServer('gluster2', bricks({ walk }));
   return found(buildState(clusterWith(), { change: (report) => withTask(withFiles(report)) }));
 }
@@ -52,6 +52,11 @@ export const tamperCases: [string, () => [string, string, string][], [string, st
         `the brick ${spec} has 2 half-moved files, such as a, b: clients of vol1 may read outdated copies`,
       ],
     ],
+  ],
+  [
+    'such files if the process of a running task is gone',
+    () => withHalfMoved('started', true).filter(([code]) => code !== 'rebalance-stuck'),
+    withHalfMoved('completed'),
   ],
   ['nothing while such files may still be moving', () => withHalfMoved('started'), []],
   [
