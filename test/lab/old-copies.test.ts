@@ -1,5 +1,5 @@
 // Tells old copies from files that have not moved, on real bricks. The test creates each state that a killed move can leave.
-// shrink.test.ts has a real kill.
+// half-moved.test.ts has a real kill.
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { findMarked, stillMarked } from '../../agent/privileged/half-moved/marked-files.ts';

@@ -49,7 +49,12 @@ export function parseGlusterdInfo(text: string): { uuid: string; opVersion: numb
 }
 
 /** The values of `rebalance_status` for no task and for a fix-layout. */
-const tasksWithoutMoves: readonly number[] = [0, 4];
+const [noTask, layoutTask] = [0, 4];
+
+/** Whether the task in the text of `node_state.info` is a fix-layout. Throws `bad-output`. */
+export function isLayoutTask(text: string): boolean {
+  return needLine(text, 'rebalance_status', 'node_state.info', parseCount) === layoutTask;
+}
 
 /**
  * Parses this server's part of the volume's task. Throws `bad-output`. A status that is not known is `unknown`. The moved files and bytes are null
@@ -62,7 +67,7 @@ export function parseNodeState(text: string): StateRebalance {
   const [words, status] = rebalanceTexts[need('status', parseCount)] ?? [];
   const isRunning = status !== undefined && isTaskActive(status);
   const isReset = words?.startsWith('reset') === true;
-  const isErased = isReset && !tasksWithoutMoves.includes(need('rebalance_status', parseCount));
+  const isErased = isReset && ![noTask, layoutTask].includes(need('rebalance_status', parseCount));
   const isCounted = !isRunning && !isErased;
   return {
     id: id === nullUuid ? null : id,

@@ -4,8 +4,8 @@ import { MortarError } from '../../../shared/lib/errors.ts';
 import { dayMs } from '../../../shared/lib/time.ts';
 import { maxExampleChars, mostWatched } from '../../../shared/model/brick-walk.ts';
 import { onOneLine, type RunCommand } from '../../../shared/runtime/run-command.ts';
-import { linkOf, lookAtEntries } from '../walk/look-at-entries.ts';
-import { attributePattern, parseAttributes } from '../walk/parse-entries.ts';
+import { linkPath } from '../walk/look-at-entries.ts';
+import { attributePattern, parseAttributes, parseStat, statFormat } from '../walk/parse-entries.ts';
 
 /** The path is only for operators: it may be truncated, and a client can rename its directories. */
 export const MarkedFile = Type.Object({ gfid: Type.String(), path: Type.String() });
@@ -17,38 +17,43 @@ const script = `
   find . -path ./.glusterfs -prune -o -type f -perm -3000 -exec getfattr -d -m "$2" -e hex {} + |
     awk -v RS= -v 'ORS=\\n\\n' '/\\ntrusted.glusterfs.dht.linkto=/ && found++ < ${mostWatched}'`;
 
-/** A hard disk reads about 100 million inodes per day. getfattr writes a path of 4 KiB with up to four characters per byte. */
+/** Enough for several hundred million inodes on a hard disk. getfattr writes each byte of a path with up to four characters. */
 const limits = { timeoutMs: 7 * dayMs, maxOutputBytes: 8 * 1024 * 1024 };
 
-/** The error for an entry that a client has deleted during the search. */
-const deletedEntry = /^(find: '|getfattr: )\.\/.*: No such file or directory\n/gm;
+/** The error for an entry that a client has deleted. */
+const deletedEntry = /^(find: '\.\/|getfattr: |stat: ).*: No such file or directory\n/gm;
 
 /** Returns the first `mostWatched` marked files. Throws MortarError unless the whole brick at `root` was read. */
 export async function findMarked(root: string, runCommand: RunCommand): Promise<MarkedFile[]> {
-  const args = ['-c', script, 'bash', root, attributePattern];
-  const { code, stdout, stderr } = await runCommand({ file: 'bash', args, ...limits });
-  const errors = stderr.replaceAll(deletedEntry, '');
-  if (code === null || code > 1 || errors !== '' || (code === 1 && stderr === ''))
-    throw new MortarError('command-failed', onOneLine(errors, 500) || 'the search did not finish');
-  return [...parseAttributes(stdout)].map(([path, { gfid }]) => ({
+  const output = await readCompletely(['bash', '-c', script, 'bash', root, attributePattern], runCommand);
+  return [...parseAttributes(output)].map(([path, { gfid }]) => ({
     gfid,
     path: path.slice(0, maxExampleChars),
   }));
 }
 
-/** Returns those of `files` that still have a name and both bits. Throws as `lookAtEntries` does. */
+/** Returns those of `files` that still have a name and both bits. Throws MortarError if one cannot be read. */
 export async function stillMarked(
   root: string,
   files: readonly MarkedFile[],
   runCommand: RunCommand,
 ): Promise<MarkedFile[]> {
-  const entries = await lookAtEntries(
-    root,
-    files.map(({ gfid }) => linkOf(gfid)),
-    runCommand,
-  );
-  const marked = new Set(
-    entries.filter(({ hasMoveBits, links }) => hasMoveBits && links > 1).map(({ path }) => path),
-  );
-  return files.filter(({ gfid }) => marked.has(linkOf(gfid)));
+  const links = files.map(({ gfid }) => linkPath(root, gfid));
+  const stats = parseStat(await readCompletely(['stat', `--printf=${statFormat}`, ...links], runCommand));
+  return files.filter(({ gfid }) => {
+    const stat = stats.get(linkPath(root, gfid));
+    return stat?.hasMoveBits === true && stat.links > 1;
+  });
+}
+
+/** Runs `command` at the lowest priority. Unlike the scan, it must not skip an unreadable entry, because its result allows the next move. */
+async function readCompletely(command: readonly string[], runCommand: RunCommand): Promise<string> {
+  const { code, stdout, stderr } = await runCommand({
+    file: 'chrt',
+    args: ['--idle', '0', ...command],
+    ...limits,
+  });
+  const errors = stderr.replaceAll(deletedEntry, '');
+  if (errors === '' && (code === 0 || (code === 1 && stderr !== ''))) return stdout;
+  throw new MortarError('command-failed', onOneLine(errors, 500) || 'the search did not finish');
 }

@@ -3,18 +3,17 @@
 // coordinator never sees the failure without it.
 import { AssertionError } from '../../../shared/lib/assert.ts';
 import { describeError } from '../../../shared/lib/errors.ts';
-import { foundFiles } from '../../../shared/model/brick-walk.ts';
+import { foundFiles, mostWatched } from '../../../shared/model/brick-walk.ts';
 import { type Gluster, type InterruptedMove, mostEntries } from '../../../shared/model/gluster.ts';
 import type { VolumeId } from '../../../shared/model/names.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';
 import type { HostEdges } from '../host-edges.ts';
 import { expectBrick } from '../root-observers/read-brick-attributes.ts';
+import { type TaskEdges, watchInterruptions } from './interrupted-tasks.ts';
 import { findMarked, stillMarked } from './marked-files.ts';
 import { openSearchStore, type Search, type SearchStoreEdges } from './search-store.ts';
 
-/** glusterd shows a task as running for about five seconds before it starts the process. */
-const processGraceMs = 15_000;
 /** The pause after a failed read, as a multiple of its duration, which spares a damaged disk. */
 const pauseFactor = 10;
 
@@ -26,27 +25,16 @@ export interface Searcher {
 }
 
 export async function startSearcher(
-  edges: SearchStoreEdges & Pick<HostEdges, 'clock' | 'runCommand'>,
+  edges: SearchStoreEdges & TaskEdges & Pick<HostEdges, 'runCommand'>,
 ): Promise<Searcher> {
-  const { clock } = edges;
+  const { clock, log } = edges;
   const store = await openSearchStore(edges);
   let searches = store.stored;
-  let goneSince = new Map<VolumeId, number>();
+  const interruptedIn = watchInterruptions(edges);
   const reads = new Map<Search, { stopping: AbortController; ended: Promise<unknown> }>();
   const failures = new WeakMap<Search, { problem: string; retryAt: number }>();
 
-  function timeLostProcesses(volumes: readonly Volume[]): void {
-    const lost = volumes.filter(({ rebalance }) => rebalance.status === 'started' && rebalance.isProcessGone);
-    goneSince = new Map(lost.map(({ id }) => [id, goneSince.get(id) ?? clock.elapsed()]));
-  }
-
-  function interruptedTask({ id, rebalance }: Volume): string | null {
-    const isLost = clock.elapsed() - (goneSince.get(id) ?? Number.POSITIVE_INFINITY) >= processGraceMs;
-    return isLost || rebalance.status === 'failed' ? rebalance.taskId : null;
-  }
-
-  function searchesOf(volume: Volume, uuid: string): Search[] {
-    const taskId = interruptedTask(volume);
+  function searchesOf(volume: Volume, uuid: string, taskId: string | null): Search[] {
     const known = searches.filter(({ volumeId }) => volumeId === volume.id);
     if (taskId === null && known.length === 0) return [];
     const own = volume.bricks.filter(({ peer }) => peer === uuid);
@@ -63,21 +51,26 @@ export async function startSearcher(
   function startRead(search: Search): void {
     if (reads.has(search) || clock.elapsed() < (failures.get(search)?.retryAt ?? 0)) return;
     const stopping = new AbortController();
-    const run: RunCommand = (command) => edges.runCommand({ ...command, signal: stopping.signal });
-    reads.set(search, { stopping, ended: read(search, run).finally(() => reads.delete(search)) });
+    reads.set(search, { stopping, ended: read(search, stopping.signal).finally(() => reads.delete(search)) });
   }
 
-  async function read(search: Search, run: RunCommand): Promise<void> {
+  async function read(search: Search, signal: AbortSignal): Promise<void> {
+    const run: RunCommand = (command) => edges.runCommand({ ...command, signal });
     const { path, files } = search;
     const beganAt = clock.elapsed();
     try {
       await expectBrick(search, run);
-      search.files = await (files === null ? findMarked(path, run) : stillMarked(path, files, run));
+      const marked = await (files === null ? findMarked(path, run) : stillMarked(path, files, run));
+      // A full list may have left files out, which now have room.
+      search.files = files?.length === mostWatched && marked.length < mostWatched ? null : marked;
       failures.delete(search);
     } catch (error) {
       if (error instanceof AssertionError) throw error;
       const retryAt = clock.elapsed() + (clock.elapsed() - beganAt) * pauseFactor;
-      failures.set(search, { problem: describeError(error).slice(0, 512), retryAt });
+      const problem = describeError(error).slice(0, 512);
+      if (!failures.has(search) && !signal.aborted)
+        log.warn({ error: problem }, `cannot search ${path} for half-moved files`);
+      failures.set(search, { problem, retryAt });
     }
   }
 
@@ -90,9 +83,9 @@ export async function startSearcher(
   return {
     async withMoves(gluster) {
       const { uuid, volumes } = gluster;
-      timeLostProcesses(volumes);
+      const tasks = await interruptedIn(volumes);
       searches = [
-        ...volumes.flatMap((volume) => searchesOf(volume, uuid)),
+        ...volumes.flatMap((volume) => searchesOf(volume, uuid, tasks.get(volume.id) ?? null)),
         ...searches.filter(({ volumeId }) => mayBeUnread(volumeId, gluster)),
       ];
       for (const [search, { stopping }] of reads) if (!searches.includes(search)) stopping.abort();

@@ -88,11 +88,7 @@ function judgeLink(
   return target.inode === stat.inode ? 'same' : 'other';
 }
 
-function linkPath(root: string, gfid: string): string {
-  return `${root}/${linkOf(gfid)}`;
-}
-
-/** The path of the link of `gfid`, relative to its brick. */
-export function linkOf(gfid: string): string {
-  return `.glusterfs/${gfid.slice(0, 2)}/${gfid.slice(2, 4)}/${gfid}`;
+/** The path of the link of `gfid` in the brick at `root`. */
+export function linkPath(root: string, gfid: string): string {
+  return `${root}/.glusterfs/${gfid.slice(0, 2)}/${gfid.slice(2, 4)}/${gfid}`;
 }

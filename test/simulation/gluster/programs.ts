@@ -73,7 +73,10 @@ const programs: Readonly<Record<string, Program>> = {
   ...diskPrograms,
   ...lvmPrograms,
   /** Searches a brick for half-moved files, which are not simulated. */
-  bash: () => plainText(''),
+  chrt(_, args) {
+    assert(args.includes('bash'), 'the scan of the bricks is not simulated');
+    return plainText('');
+  },
   getfattr(machine, args) {
     const path = args.at(-1) ?? '';
     if (mountOf(machine, path).disk.state === 'hanging') return never;

@@ -1,5 +1,5 @@
 // When a brick is searched, and what is reported. The programs are stood in for, because trusted attributes need root; the lab runs them.
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
@@ -31,7 +31,7 @@ async function server() {
     if (file === 'getfattr')
       return { stdout: `trusted.glusterfs.volume-id=0x${sampleVolume().id.replaceAll('-', '')}` };
     if (args.includes('stat'))
-      return { stdout: `${brick.isMarked ? '87a4' : '81a4'} 7 2 0 0 1.0 ${args.at(-1)}\0` };
+      return { stdout: `${brick.isMarked ? '87a4' : '81a4'} 7 2 0 0 1.0 ${args.at(-1)}\0`, ...brick.end };
     brick.searches += 1;
     return {
       stdout: brick.isMarked ? `# file: d/file\ntrusted.gfid=0x${'1'.repeat(32)}\n` : '',
@@ -45,6 +45,7 @@ async function server() {
     clock: createManualClock(),
     filesystem: systemFilesystem,
     stateDirectory,
+    storeDirectory: stateDirectory,
     runCommand,
   };
   let searcher = await startSearcher(edges);
@@ -106,6 +107,37 @@ test('an unmounted disk is neither searched nor repaired', async () => {
   expect(await result(failed)).toMatchObject([{ ...found[0], problem: null }]);
   brick.isMounted = false;
   expect(await result(failed)).toMatchObject(found);
+});
+
+test('a task that is stopped soon after it lost its process counts too', async () => {
+  const { look } = await server();
+  await look(running);
+  expect(await look(stopped)).toBeUndefined();
+  await look(lost);
+  expect(await look(stopped)).toMatchObject(searching);
+});
+
+test('a failed fix-layout has moved no files', async () => {
+  const { look, storeDirectory } = await server();
+  mkdirSync(join(storeDirectory, 'vols/vol1'), { recursive: true });
+  writeFileSync(join(storeDirectory, 'vols/vol1/node_state.info'), 'rebalance_status=4\n');
+  expect(await look(failed)).toBeUndefined();
+});
+
+test('an unreadable file is not repaired', async () => {
+  const { result, brick } = await server();
+  await result(failed);
+  brick.end = { code: 1, stdout: '', stderr: "stat: cannot statx 'a': Input/output error\n" };
+  expect(await result(failed)).toMatchObject(found);
+});
+
+test('the repair of a full list is followed by another search', async () => {
+  const { look, result, brick } = await server();
+  const file = (_: unknown, n: number) => `# file: ${n}\ntrusted.gfid=0x${String(n).padStart(32, '0')}\n`;
+  brick.end = { stdout: Array.from({ length: 256 }, file).join('\n') };
+  await look(failed);
+  brick.end = { stdout: '' };
+  expect(await result(failed)).toMatchObject(searching);
 });
 
 const deleted = "find: './old': No such file or directory\n";
