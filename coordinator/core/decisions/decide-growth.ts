@@ -12,6 +12,7 @@ import { openProposal } from '../growth/past-growths.ts';
 import { gatesOfGrowth } from '../growth/plan-growth.ts';
 import { whyBricksAddNothing } from '../growth/weigh-quota.ts';
 import { decideBricks, decideInPlace } from './decide-bricks.ts';
+import { whetherLayoutFixed } from './decide-layout.ts';
 import { decideRebalance, withoutBricks } from './decide-rebalance.ts';
 import { type Answer, blocked, type Question, type VolumeQuestion, waiting } from './question.ts';
 import { answerAlone, askAbout } from './volume-questions.ts';
@@ -41,6 +42,7 @@ export function decideEvaluated(
     answerAlone(own) ??
     whetherAllowed(question) ??
     waiting(question, waitForNewSizes(state, cluster, volume.volume) ?? waitForFreedSpace(question)) ??
+    whetherLayoutFixed(question) ??
     whetherRebalanced(question) ??
     decideBricks(question);
   return conclude(own, answer);

@@ -15,6 +15,7 @@ import { describeFullest, isEmergency, judgeLevel, reportingPartOf, trackCrossin
 import { weighLevels } from '../growth/weigh-levels.ts';
 import { describeLowQuota, whyBricksAddNothing } from '../growth/weigh-quota.ts';
 import { policyOf } from '../plans/policy-of.ts';
+import { whyLayoutIncomplete } from './decide-layout.ts';
 import { type Answer, type VolumeQuestion, waiting } from './question.ts';
 
 /** Evaluates the thresholds of `volume` at `now` (ms since 1970). */
@@ -65,7 +66,8 @@ function whetherSupported({ volume: { volume } }: VolumeQuestion): Answer | null
   return sentence === null ? null : { kind: 'off', sentence };
 }
 
-function whetherWanted({ judged: volume, policy, level, whyNot, balancing }: VolumeQuestion): Answer | null {
+function whetherWanted(question: VolumeQuestion): Answer | null {
+  const { judged: volume, policy, level, whyNot, balancing } = question;
   const { name } = volume.volume;
   if (policy.mode === 'off')
     return { kind: 'off', sentence: `expansion of ${name} is disabled by its policy (mode=off)` };
@@ -77,7 +79,7 @@ function whetherWanted({ judged: volume, policy, level, whyNot, balancing }: Vol
     const sentence = `${name} has ${describeFullest(level.fullest)}, above the threshold of ${policy.level.freePercent}%`;
     return { kind: 'nothing-to-do', sentence };
   }
-  if (whyNot === null || balancing.whyNot === null) return null;
+  if (whyNot === null || balancing.whyNot === null || whyLayoutIncomplete(question) !== null) return null;
   const sentence = `${name} has ${level.words}, but ${whyNot}`;
   const reasons = volume.subvolumes.length > 1 ? [`no rebalance: ${balancing.whyNot}`] : [];
   return { kind: 'nothing-to-do', sentence, reasons };

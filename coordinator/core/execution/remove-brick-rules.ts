@@ -9,7 +9,7 @@ import { isTaskActive, type Volume } from '../../../shared/model/volume.ts';
 import { bricksOf, type ClusterVolume, volumeById } from '../cluster/cluster.ts';
 import { freshReportsOf, type VolumeReport } from '../cluster/volume-reports.ts';
 import { listed, listNames } from '../cluster/wording.ts';
-import { noteRestart } from '../gates/half-moved.ts';
+import { describeSearch, noteRestart } from '../gates/half-moved.ts';
 import { whyNoDataMove } from '../gates/rebalance-gates.ts';
 import { closedShrinkGates } from '../gates/shrink-gates.ts';
 import { offlineMembers, poolOf } from '../membership/pool.ts';
@@ -151,7 +151,7 @@ function lookAtTask(
     return partial(
       `${describeHalt(step, stillFailed)}, and the agent of ${step.server} has not started the move again`,
     );
-  if (ours === null) return observeAbsent(volume, step.brickCountBefore);
+  if (ours === null) return observeUnstarted(step, volume, progress);
   const foreign = isOpen
     ? null
     : observeForeignTask(`the removal of bricks from ${step.volume}`, ours ?? null, reports, progress);
@@ -164,6 +164,12 @@ function lookAtTask(
     return unknown(`no data about the removal of bricks from ${listed(without)}`);
   }
   return observeMove(step, shares, progress);
+}
+
+/** The search of a large brick takes hours, which must not end a removal that has run for days. */
+function observeUnstarted(step: Removal, volume: ClusterVolume, progress: StepProgress): StepObservation {
+  const search = awaitsRestart(progress) ? describeSearch(volume) : null;
+  return search === null ? observeAbsent(volume, step.brickCountBefore) : running(search);
 }
 
 /** What the `shares` of the task on the servers of the leaving bricks show. */

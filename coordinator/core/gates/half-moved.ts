@@ -27,22 +27,32 @@ const unsearchedIn = searchSubvolumes(({ bricks }, volume) =>
     const move = interruptedMoveOf(member, volume);
     if (move?.halfMoved !== null) return [];
     const search = `a move was interrupted, and the search of ${brickSpec(member.brick)} for half-moved files`;
-    return move.problem === null ? `${search} has not ended yet` : `${search} has failed: ${move.problem}`;
+    const isRunning = move.problem === null;
+    return {
+      isRunning,
+      sentence: isRunning
+        ? `${search} has not ended yet`
+        : `${search} has failed (${move.problem}): ${advice}`,
+    };
   }),
 );
 
 /** Why files of `volume` must be searched for or repaired before others move, in one sentence; null if they need not. */
 export function whyHalfMoved(volume: ClusterVolume): string | null {
   const [first] = halfMovedIn(volume);
-  if (first === undefined) return unsearchedIn(volume)[0] ?? null;
+  if (first === undefined) return unsearchedIn(volume)[0]?.sentence ?? null;
   return `${first.sentence}, and another move can restore old content: ${advice}`;
+}
+
+/** The search that is running, in one sentence; null if there is none, or if files are already known. */
+export function describeSearch(volume: ClusterVolume): string | null {
+  if (halfMovedIn(volume).length > 0) return null;
+  return unsearchedIn(volume).find(({ isRunning }) => isRunning)?.sentence ?? null;
 }
 
 /** The note for a move that was started again. */
 export function noteRestart({ failedTasks = 0 }: StepProgress): string[] {
-  return failedTasks === 0
-    ? []
-    : [`an earlier attempt failed. If a server has an older agent, which misses half-moved files, ${advice}`];
+  return failedTasks === 0 ? [] : [`an earlier attempt failed: to check for half-moved files, ${advice}`];
 }
 
 /** What the search after an interrupted move has found, or else the regular scan. */

@@ -35,6 +35,18 @@ export function lastRefusedRebalance(state: State, volume: Volume, now: number):
   });
 }
 
+/** The growth that failed at its rebalance, unless a later plan has tried to fix the layout or was refused. Undefined if there is none. */
+export function growthWithoutLayout(state: State, volume: Volume): PlanRecord | undefined {
+  const last = plansFor(state, volume)
+    .filter(({ plan }) => plan.steps.some(({ kind }) => kind === 'rebalance' || kind === 'fix-layout'))
+    .filter(({ endedAt, startedAt, cancelledBy }) => endedAt !== null && (startedAt ?? cancelledBy) != null)
+    .sort((a, b) => (a.endedAt ?? 0) - (b.endedAt ?? 0))
+    .at(-1);
+  if (last?.status !== 'failed' || last.plan.goal.kind !== 'grow') return undefined;
+  const failedAt = last.steps.findIndex(({ status }) => status === 'failed');
+  return last.plan.steps[failedAt]?.kind === 'rebalance' ? last : undefined;
+}
+
 /** A rebalance that moved less than this share of the expected bytes cannot move more. */
 const leastMovedShare = 0.25;
 

@@ -69,6 +69,35 @@ test.each(['layout', 'data'] as const)(
   },
 );
 
+test.each([
+  ['auto', 'auto', 'done'],
+  ['auto', 'off', 'done'],
+  ['plan', 'auto', 'proposed'],
+] as const)(
+  'a growth whose rebalance has left such files gets one fix-layout, with mode=%s and balance.mode=%s',
+  (mode, balanceMode, end) => {
+    const pool = createPool(full);
+    for (let turn = 0; turn < 400 && pool.orders.at(-1)?.step.kind !== 'rebalance'; turn += 1) {
+      activate(pool, { policies });
+      pool.now += 1000;
+    }
+    Object.assign(pool.cluster.volumes.vol1?.rebalance ?? {}, { status: 'failed' });
+    const vol1 = { ...auto, mode, balance: { ...balance, mode: balanceMode } };
+    for (let minute = 0; minute < 40; minute += 1) {
+      activate(pool, {
+        policies: { vol1 },
+        change: interruptedOn('gluster2', { halfMoved: walk.halfMoved }),
+      });
+      if (pool.orders.at(-1)?.step.kind === 'fix-layout') finishRebalances(pool);
+      pool.now += 60_000;
+    }
+    expect([...pool.memory.plans.values()]).toMatchObject([
+      { status: 'failed', message: expect.stringContaining('half-moved file') },
+      { status: end, plan: { steps: [{ kind: 'fix-layout' }] } },
+    ]);
+  },
+);
+
 test('a proposal that moves files is replaced when heals are pending', () => {
   const pool = createPool(full);
   const proposing = { policies: { vol1: { ...auto, mode: 'plan' } } } as const;
@@ -106,7 +135,7 @@ test('files move to emptier subvolumes after their repair', () => {
     /the search of gluster2:\S+ for half-moved files has not ended yet/,
   );
   expect(decide(interruptedOn('gluster2', { problem: 'no disk' }))?.sentence).toMatch(
-    /for half-moved files has failed: no disk/,
+    /for half-moved files has failed \(no disk\)/,
   );
   expect(decide(interruptedOn('gluster2', { halfMoved: walk.halfMoved }))?.sentence).toMatch(
     /1 half-moved file, such as a/,

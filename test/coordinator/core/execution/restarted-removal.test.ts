@@ -4,6 +4,7 @@ import { seen } from '../../../../shared/model/section.ts';
 import type { Volume } from '../../../../shared/model/volume.ts';
 import type { StateSpec } from '../../../support/cluster-builder.ts';
 import { ordered, removalApproved, run } from '../../../support/removal-in-flight.ts';
+import { interruptedOn } from '../../../support/section-changes.ts';
 import { answer, finishRebalances, type SimulatedPool } from '../../../support/simulated-pool.ts';
 
 const starts = (pool: SimulatedPool) => ordered(pool).filter((kind) => kind === 'remove-brick-start').length;
@@ -52,6 +53,20 @@ test.each([
 test('the restart waits for the other servers, and the plan shows the failure', () => {
   const { steps } = run(killed(), 60, 1000, onSecond({ status: 'started' }));
   expect(steps[0]).toMatchObject({ attempts: 1, message: expect.stringContaining('has failed on gluster1') });
+});
+
+test.each([
+  [{}, 'running', 2],
+  [{ problem: 'no disk' }, 'failed', 1],
+  [{ halfMoved: { count: 1, examples: ['a'] } }, 'failed', 1],
+])('after two hours with a search that reports %j, the plan is %s', (move, status, laterStarts) => {
+  const pool = killed();
+  expect([run(pool, 120, 60_000, { change: interruptedOn('gluster2', move) }).status, starts(pool)]).toEqual([
+    status,
+    1,
+  ]);
+  run(pool, 3);
+  expect(starts(pool)).toBe(laterStarts);
 });
 
 test('files that another server could not move end the plan', () => {

@@ -1,0 +1,38 @@
+// Completes a growth whose rebalance cannot continue because of half-moved files. Without a new layout, the directories that it has not
+// reached keep filling the old bricks until an operator repairs the files.
+import { whyHalfMoved } from '../gates/half-moved.ts';
+import { planRebalance } from '../goals/plan-rebalance.ts';
+import { checkRebalance } from '../goals/rebalance-goal.ts';
+import { growthWithoutLayout } from '../growth/past-rebalances.ts';
+import { proposedBefore } from '../plans/stored-plans.ts';
+import { describeViolation } from '../plans/violation.ts';
+import { type Answer, blocked, describeCrossing, type Question, type VolumeQuestion } from './question.ts';
+
+/** Why the last growth cannot complete the layout, in one sentence; null if no such files prevent that. */
+export function whyLayoutIncomplete({ state, volume }: VolumeQuestion): string | null {
+  const why = whyHalfMoved(volume);
+  const growth = why === null ? undefined : growthWithoutLayout(state, volume.volume);
+  return growth === undefined ? null : `the rebalance of ${growth.plan.id} cannot continue: ${why}`;
+}
+
+/** The decision to fix the layout of a volume that needs space; null if no growth has left it incomplete. */
+export function whetherLayoutFixed(question: Question): Answer | null {
+  const { state, volume, policy } = question;
+  const why = whyLayoutIncomplete(question);
+  if (why === null) return null;
+  const { name, id } = volume.volume;
+  const goal = { kind: 'rebalance', volume: name, volumeId: id, isLayoutOnly: true, throttle: null } as const;
+  const crossing = describeCrossing(question);
+  const plan = proposedBefore(state, planRebalance(question, goal, [crossing, why]));
+  const [violation] = checkRebalance(plan, question).map(describeViolation);
+  if (violation !== undefined) return blocked(question, 'its layout cannot be fixed', [violation]);
+  const isAuto = policy.mode === 'auto';
+  return {
+    kind: isAuto ? 'changing' : 'proposed',
+    sentence: isAuto
+      ? `${crossing}: ${plan.id} fixes its layout`
+      : `${crossing}; the plan to fix its layout is pending approval: ${plan.id}`,
+    reasons: plan.reasons,
+    plan,
+  };
+}
