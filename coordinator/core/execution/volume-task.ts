@@ -4,6 +4,7 @@ import type { StepOf } from '../../../shared/model/step.ts';
 import { type Cluster, volumeById } from '../cluster/cluster.ts';
 import { changesSeenAt } from '../cluster/server-clock.ts';
 import { freshReportsOf, type VolumeReport } from '../cluster/volume-reports.ts';
+import { listServers } from './observe-change.ts';
 import { failed, type StepObservation, unknown } from './step-rule.ts';
 
 export type TaskStep = StepOf<'fix-layout' | 'rebalance' | 'remove-brick-start'>;
@@ -45,4 +46,12 @@ export function observeForeignTask(
   return reports.every(({ server }) => changesSeenAt(server.state) > (progress.orderedAt ?? 0))
     ? failed(`${what} may be incomplete: another operator or program has started a new task`)
     : unknown(`no recent data about ${what}`);
+}
+
+/** Says where the process of a task has not started yet, or has died unnoticed by glusterd; null if it runs on all these servers. */
+export function describeLostProcess(reports: readonly VolumeReport[]): string | null {
+  const lost = reports.filter(({ volume }) => volume.rebalance.isProcessGone);
+  return lost.length === 0
+    ? null
+    : `waiting for the process of the task on ${listServers(lost)}; if that lasts, see mortar health`;
 }

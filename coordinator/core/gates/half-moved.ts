@@ -39,9 +39,15 @@ const unsearchedIn = searchSubvolumes(({ bricks }, volume) =>
 
 /** Why files of `volume` must be searched for or repaired before others move, in one sentence; null if they need not. */
 export function whyHalfMoved(volume: ClusterVolume): string | null {
+  return describeHalfMoved(volume) ?? unsearchedIn(volume)[0]?.sentence ?? null;
+}
+
+/** The files that an operator must repair, in one sentence; null if none are known. */
+export function describeHalfMoved(volume: ClusterVolume): string | null {
   const [first] = halfMovedIn(volume);
-  if (first === undefined) return unsearchedIn(volume)[0]?.sentence ?? null;
-  return `${first.sentence}, and another move can restore old content: ${advice}`;
+  return first === undefined
+    ? null
+    : `${first.sentence}, and another move can restore old content: ${advice}`;
 }
 
 /** The search that is running, in one sentence; null if there is none, or if files are already known. */

@@ -22,7 +22,7 @@ export const aboutMoves = {
   'files-half-moved': {
     severity: 'warning',
     cause:
-      'The process of a rebalance or removal has crashed or was killed while it moved these files. They can now be on two subvolumes, and writes may reach only one copy.',
+      'The process of a rebalance or removal has crashed, was killed or has lost a brick while it moved these files. They can now be on two subvolumes, and writes may reach only one copy.',
     remedy:
       'Repair the files before VOLUME grows again: follow /usr/share/doc/mortar-cli/guide/half-moved-files.md on the coordinator host. Until then, Mortar moves no files of VOLUME.',
   },

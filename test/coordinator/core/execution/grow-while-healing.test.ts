@@ -17,6 +17,7 @@ import {
   createPool,
   finishRebalances,
   runToEnd,
+  type SimulatedPool,
   stateOf,
 } from '../../../support/simulated-pool.ts';
 
@@ -69,6 +70,14 @@ test.each(['layout', 'data'] as const)(
   },
 );
 
+function failRebalance(pool: SimulatedPool): void {
+  for (let turn = 0; turn < 400 && pool.orders.at(-1)?.step.kind !== 'rebalance'; turn += 1) {
+    activate(pool, { policies });
+    pool.now += 1000;
+  }
+  Object.assign(pool.cluster.volumes.vol1?.rebalance ?? {}, { status: 'failed' });
+}
+
 test.each([
   ['auto', 'auto', 'done'],
   ['auto', 'off', 'done'],
@@ -77,11 +86,7 @@ test.each([
   'a growth whose rebalance has left such files gets one fix-layout, with mode=%s and balance.mode=%s',
   (mode, balanceMode, end) => {
     const pool = createPool(full);
-    for (let turn = 0; turn < 400 && pool.orders.at(-1)?.step.kind !== 'rebalance'; turn += 1) {
-      activate(pool, { policies });
-      pool.now += 1000;
-    }
-    Object.assign(pool.cluster.volumes.vol1?.rebalance ?? {}, { status: 'failed' });
+    failRebalance(pool);
     const vol1 = { ...auto, mode, balance: { ...balance, mode: balanceMode } };
     for (let minute = 0; minute < 40; minute += 1) {
       activate(pool, {
@@ -97,6 +102,23 @@ test.each([
     ]);
   },
 );
+
+test('a rebalance that waits for a repair ends when its volume must grow', () => {
+  const pool = createPool({ ...full, servers: alikeServers(3, { b1: { freePercent: 8 }, b2: {}, b3: {} }) });
+  pool.cluster.volumes.vol1?.bricks.push(...[1, 2, 3].map((n) => `gluster${n}:b2/vol1-2`));
+  failRebalance(pool);
+  const afterTwoMinutes = () => {
+    for (let turn = 0; turn < 24; turn += 1) {
+      activate(pool, { policies, change: interruptedOn('gluster2', { halfMoved: walk.halfMoved }) });
+      pool.now += 5_000;
+    }
+    return [...pool.memory.plans.values()].map(({ plan, status }) => `${plan.goal.kind} ${status}`);
+  };
+  expect(afterTwoMinutes()).toEqual(['rebalance running']);
+  pool.cluster.servers = alikeServers(3, { b1: { freePercent: 2 }, b2: { freePercent: 2 }, b3: {} });
+  expect(afterTwoMinutes()).toEqual(['rebalance failed', 'grow running']);
+  expect(pool.cluster.volumes.vol1?.bricks).toHaveLength(9);
+});
 
 test('a proposal that moves files is replaced when heals are pending', () => {
   const pool = createPool(full);

@@ -69,6 +69,11 @@ test.each([
   expect(starts(pool)).toBe(laterStarts);
 });
 
+test('the plan does not say that a server without a process moves files', () => {
+  const { steps } = run(killed(), 3, 1000, onSecond({ status: 'started', isProcessGone: true }));
+  expect(steps[0]?.message).toMatch(/^waiting for the process of the task on gluster2/);
+});
+
 test('files that another server could not move end the plan', () => {
   const pool = killed();
   const { message } = run(pool, 60, 1000, onSecond({ status: 'completed', failures: 7 }));
