@@ -12,20 +12,20 @@ const maxBytes = 1024 * 1024;
 
 export type TaskEdges = Pick<HostEdges, 'clock' | 'filesystem' | 'storeDirectory'>;
 
-/** Returns a function that takes the volumes of each look, and returns the ID of each interrupted task; empty for a task without one. */
+/** Returns a function that takes the volumes of each look, and returns the ID of each interrupted task. */
 export function watchInterruptions({
   clock,
   filesystem,
   storeDirectory,
 }: TaskEdges): (volumes: readonly Volume[]) => Promise<Map<VolumeId, string>> {
-  let goneSince = new Map<VolumeId, number>();
+  let withoutProcess = new Map<VolumeId, { taskId: string | null; since: number }>();
 
-  function isInterrupted({ id, rebalance: { status, isProcessGone, taskId } }: Volume): boolean {
-    if (status === 'failed') return true;
-    const since = goneSince.get(id);
-    if (since === undefined) return false;
-    // A task that is stopped loses its ID, which would hide the end of its process.
-    return isProcessGone ? clock.elapsed() - since >= processGraceMs : taskId === null;
+  function interruptedTask({ id, rebalance: { status, isProcessGone, taskId } }: Volume): string | null {
+    const lost = withoutProcess.get(id);
+    // A stopped task has no ID, and can be shown as failed. Its process has finished its files, unless it was gone before.
+    if (taskId === null) return lost?.taskId ?? null;
+    const isDead = isProcessGone && lost !== undefined && clock.elapsed() - lost.since >= processGraceMs;
+    return isDead || status === 'failed' ? taskId : null;
   }
 
   /** get-state shows a fix-layout like a rebalance. */
@@ -37,10 +37,18 @@ export function watchInterruptions({
 
   return async (volumes) => {
     const tasks = new Map<VolumeId, string>();
-    for (const volume of volumes.filter(isInterrupted))
-      if (await mayMoveFiles(volume)) tasks.set(volume.id, volume.rebalance.taskId ?? '');
-    const lost = volumes.filter(({ rebalance }) => rebalance.isProcessGone);
-    goneSince = new Map(lost.map(({ id }) => [id, goneSince.get(id) ?? clock.elapsed()]));
+    for (const volume of volumes) {
+      const taskId = interruptedTask(volume);
+      if (taskId !== null && (await mayMoveFiles(volume))) tasks.set(volume.id, taskId);
+    }
+    withoutProcess = new Map(
+      volumes
+        .filter(({ rebalance }) => rebalance.isProcessGone)
+        .map(({ id, rebalance: { taskId } }) => [
+          id,
+          { taskId, since: withoutProcess.get(id)?.since ?? clock.elapsed() },
+        ]),
+    );
     return tasks;
   };
 }

@@ -61,8 +61,9 @@ export async function startSearcher(
     try {
       await expectBrick(search, run);
       const marked = await (files === null ? findMarked(path, run) : stillMarked(path, files, run));
-      // A full list may have left files out, which now have room.
-      search.files = files?.length === mostWatched && marked.length < mostWatched ? null : marked;
+      // A full list may have left files out. It stays until all are repaired, and then the search starts again.
+      if (files?.length !== mostWatched) search.files = marked;
+      else if (marked.length === 0) search.files = null;
       failures.delete(search);
     } catch (error) {
       if (error instanceof AssertionError) throw error;

@@ -8,8 +8,6 @@ import { type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { listsWholePool } from '../cluster/unknown-volumes.ts';
 import { atTime } from '../cluster/wording.ts';
-import { describeHalfMoved } from '../gates/half-moved.ts';
-import { movesFiles } from '../plans/check-move.ts';
 import { policyOf } from '../plans/policy-of.ts';
 import { afterOrder, sentenceOf } from './after-order.ts';
 import { nextFollowUp } from './follow-up.ts';
@@ -124,26 +122,8 @@ function beforeOrder<K extends StepKind>(seen: ObservedStep<K>): Transition {
     serverNamed(cluster, step.server)?.isFresh === true
       ? rule.whyNotYet(step, cluster)
       : `${step.server} is offline`;
-  if (why !== null) return failInEmergency(seen) ?? { kind: 'wait', message: `waiting: ${why}`, until: null };
+  if (why !== null) return { kind: 'wait', message: `waiting: ${why}`, until: null };
   return waitForWindow(seen) ?? { kind: 'order' };
-}
-
-/** A move that waits for the repair of half-moved files prevents the growth of its volume. Null if that can wait. */
-function failInEmergency({
-  state,
-  cluster,
-  step,
-}: {
-  state: State;
-  cluster: Cluster;
-  step: Step;
-}): Transition | null {
-  if (!movesFiles(step) || !state.emergencySince.has(step.volume)) return null;
-  const volume = volumeById(cluster, step.volumeId);
-  const files = volume === undefined ? null : describeHalfMoved(volume);
-  return files === null
-    ? null
-    : { kind: 'fail', sentence: `given up because ${step.volume} needs space now; ${files}` };
 }
 
 /**

@@ -18,7 +18,7 @@ function withTask(task: Partial<Volume['rebalance']>): Gluster {
   return sampleGluster({ volumes: [sampleVolume({ rebalance })] });
 }
 const [running, lost] = [withTask({}), withTask({ isProcessGone: true })];
-const [failed, stopped] = [withTask({ status: 'failed' }), withTask({ status: 'stopped', taskId: null })];
+const [failed, stopped] = [withTask({ status: 'failed' }), withTask({ status: 'failed', taskId: null })];
 const searching = [{ path: '/bricks/b1/vol1', halfMoved: null, problem: null }];
 const found = [{ halfMoved: { count: 1, examples: ['d/file'] } }];
 
