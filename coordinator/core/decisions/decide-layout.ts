@@ -1,6 +1,5 @@
-// Completes a growth whose rebalance cannot continue because of half-moved files. Without a new layout, the directories that it has not
-// reached keep filling the old bricks until an operator repairs the files.
-import { whyHalfMoved } from '../gates/half-moved.ts';
+// Completes a growth whose rebalance has failed. The next rebalance can be days away, or need a repair first. Without a new layout, the
+// directories that it has not reached keep filling the old bricks until then.
 import { planRebalance } from '../goals/plan-rebalance.ts';
 import { checkRebalance } from '../goals/rebalance-goal.ts';
 import { growthWithoutLayout } from '../growth/past-rebalances.ts';
@@ -8,11 +7,14 @@ import { proposedBefore } from '../plans/stored-plans.ts';
 import { describeViolation } from '../plans/violation.ts';
 import { type Answer, blocked, describeCrossing, type Question, type VolumeQuestion } from './question.ts';
 
-/** Why the last growth cannot complete the layout, in one sentence; null if no such files prevent that. */
-export function whyLayoutIncomplete({ state, volume }: VolumeQuestion): string | null {
-  const why = whyHalfMoved(volume);
-  const growth = why === null ? undefined : growthWithoutLayout(state, volume.volume);
-  return growth === undefined ? null : `the rebalance of ${growth.plan.id} cannot continue: ${why}`;
+/** Why a new layout would give the volume space, in one sentence; null if it would not. */
+export function whyLayoutIncomplete({ state, volume, policy }: VolumeQuestion): string | null {
+  // If the newest bricks are full too, the volume needs a growth, which fixes the layout as well.
+  if ((volume.subvolumes.at(-1)?.freePercent ?? 0) <= policy.level.freePercent) return null;
+  const growth = growthWithoutLayout(state, volume.volume);
+  return growth === undefined
+    ? null
+    : `the rebalance of ${growth.plan.id} has failed, so some directories may not use the new bricks`;
 }
 
 /** The decision to fix the layout of a volume that needs space; null if no growth has left it incomplete. */

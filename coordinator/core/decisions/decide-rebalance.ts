@@ -2,6 +2,7 @@
 
 import { balanceWindowOf, type Policy } from '../../../shared/model/policy.ts';
 import { isRetirement } from '../execution/concurrent-plans.ts';
+import { whyHalfMoved } from '../gates/half-moved.ts';
 import { whyRepairFirst } from '../gates/volume-gates.ts';
 import { planRebalance } from '../goals/plan-rebalance.ts';
 import { checkRebalance } from '../goals/rebalance-goal.ts';
@@ -35,7 +36,8 @@ export function decideRebalance(question: Question, alternatives: readonly strin
     policy.balance.mode === 'off'
       ? { kind: 'off', sentence: `${crossing}; its policy plans no rebalance (balance.mode=off)` }
       : waiting(question, wait);
-  if (held !== null) {
+  // With half-moved files, the suggested command would be refused.
+  if (held !== null && whyHalfMoved(volume) === null) {
     const sentence = `${held.sentence}. To propose it now: mortar rebalance ${name}`;
     return { ...held, sentence, isRebalanceUseful: true };
   }

@@ -12,6 +12,7 @@ import { hasLoweredLimit } from '../plans/free-disk-limit.ts';
 import { isOfSession } from '../plans/session-steps.ts';
 import { nextTransition, whilePaused } from './advance-step.ts';
 import { whyAfterOthers } from './concurrent-plans.ts';
+import { failInEmergency } from './fail-in-emergency.ts';
 import { countedMoves } from './files-moved.ts';
 import { mayRunUntil, progressNow } from './latest-possible-end.ts';
 import { whyCheckLimitReached, withChecksRedone } from './outdated-checks.ts';
@@ -62,7 +63,7 @@ function advanceInSequence(state: State, cluster: Cluster, record: PlanRecord, n
       nextTransition({ state, cluster, step, progress, now, isRemoval, isLimitLowered });
     const { transition, stalled } =
       hold === null
-        ? withTimeout(next, { state, progress, now })
+        ? withTimeout(failInEmergency(state, cluster, step, progress) ?? next, { state, progress, now })
         : { transition: whilePaused(next, hold), stalled: null };
     if (stalled !== (progress.stalled ?? null)) current = withStep(current, index, { stalled });
     switch (transition.kind) {

@@ -44,7 +44,10 @@ export function growthWithoutLayout(state: State, volume: Volume): PlanRecord | 
     .at(-1);
   if (last?.status !== 'failed' || last.plan.goal.kind !== 'grow') return undefined;
   const failedAt = last.steps.findIndex(({ status }) => status === 'failed');
-  return last.plan.steps[failedAt]?.kind === 'rebalance' ? last : undefined;
+  const { attempts, failedTasks = 0 } = last.steps[failedAt] ?? {};
+  // Otherwise an operator may have stopped the task.
+  const isUnintended = attempts === 0 || failedTasks > 0;
+  return isUnintended && last.plan.steps[failedAt]?.kind === 'rebalance' ? last : undefined;
 }
 
 /** A rebalance that moved less than this share of the expected bytes cannot move more. */

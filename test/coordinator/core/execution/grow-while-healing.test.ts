@@ -100,6 +100,26 @@ test.each([
       { status: 'failed', message: expect.stringContaining('half-moved file') },
       { status: end, plan: { steps: [{ kind: 'fix-layout' }] } },
     ]);
+    const { decisions } = activate(pool, { policies: { vol1 }, change: halfMoved });
+    expect(decisions[0]?.sentence).not.toContain('mortar rebalance');
+  },
+);
+
+test.each([
+  ['have room', 95, ['fix-layout']],
+  ['are full too', 2, expect.arrayContaining(['add-brick'])],
+])(
+  'after a growth whose rebalance keeps failing, the next plan fits if the new bricks %s',
+  (_, freePercent, kinds) => {
+    const pool = createPool(full);
+    failRebalance(pool);
+    pool.cluster.servers = alikeServers(3, { b1: { freePercent: 2 }, b2: { freePercent }, b3: {} });
+    for (let minute = 0; minute < 600 && pool.memory.plans.size < 2; minute += 1) {
+      Object.assign(pool.cluster.volumes.vol1?.rebalance ?? {}, { status: 'failed' });
+      pool.now += 60_000;
+      activate(pool, { policies });
+    }
+    expect([...pool.memory.plans.values()][1]?.plan.steps.map(({ kind }) => kind)).toEqual(kinds);
   },
 );
 
@@ -107,15 +127,21 @@ test('a rebalance that waits for a repair ends when its volume must grow', () =>
   const pool = createPool({ ...full, servers: alikeServers(3, { b1: { freePercent: 8 }, b2: {}, b3: {} }) });
   pool.cluster.volumes.vol1?.bricks.push(...[1, 2, 3].map((n) => `gluster${n}:b2/vol1-2`));
   failRebalance(pool);
-  const afterTwoMinutes = () => {
+  const afterTwoMinutes = (vol1 = auto, isFrozen = false) => {
     for (let turn = 0; turn < 24; turn += 1) {
-      activate(pool, { policies, change: interruptedOn('gluster2', { halfMoved: walk.halfMoved }) });
+      activate(pool, {
+        policies: { vol1 },
+        rest: { intent: { ...stateOf(pool).intent, isFrozen } },
+        change: interruptedOn('gluster2', { halfMoved: walk.halfMoved }),
+      });
       pool.now += 5_000;
     }
     return [...pool.memory.plans.values()].map(({ plan, status }) => `${plan.goal.kind} ${status}`);
   };
   expect(afterTwoMinutes()).toEqual(['rebalance running']);
   pool.cluster.servers = alikeServers(3, { b1: { freePercent: 2 }, b2: { freePercent: 2 }, b3: {} });
+  expect(afterTwoMinutes({ ...auto, mode: 'off' })).toEqual(['rebalance running']);
+  expect(afterTwoMinutes(auto, true)).toEqual(['rebalance running']);
   expect(afterTwoMinutes()).toEqual(['rebalance failed', 'grow running']);
   expect(pool.cluster.volumes.vol1?.bricks).toHaveLength(9);
 });

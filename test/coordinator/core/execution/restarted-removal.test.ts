@@ -74,6 +74,15 @@ test('the plan does not say that a server without a process moves files', () => 
   expect(steps[0]?.message).toMatch(/^waiting for the process of the task on gluster2/);
 });
 
+test('a removal does not wait for the search while its volume is almost full', () => {
+  const pool = killed();
+  for (const disks of Object.values(pool.cluster.servers))
+    for (const disk of Object.values(disks)) disk.freePercent = 2;
+  expect(run(pool, 30, 10_000, { policies: {}, change: interruptedOn('gluster2') }).message).toMatch(
+    /^given up because vol1 needs space now/,
+  );
+});
+
 test('files that another server could not move end the plan', () => {
   const pool = killed();
   const { message } = run(pool, 60, 1000, onSecond({ status: 'completed', failures: 7 }));
