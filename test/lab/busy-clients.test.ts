@@ -95,6 +95,18 @@ for (const distribution of triedDistributions()) {
       );
     }
 
+    /** Tells an expansion that moved no files from a rebalance that moved too few. */
+    async function describePlans(name: string): Promise<string> {
+      const lines: string[] = [];
+      for (const { id } of (await mortar.get(`/v1/plans?volume=${name}`)).items) {
+        const { status, steps, reasons } = await mortar.get(`/v1/plans/${id}`);
+        const { step, progress } = steps.at(-1);
+        const why = reasons.filter((reason: string) => reason.startsWith('only the layout'));
+        lines.push([id, status, step.kind, progress.movedBytes, progress.message, ...why].join(' '));
+      }
+      return lines.join('; ');
+    }
+
     async function areHealsKnown(name: string): Promise<boolean> {
       const { items } = await mortar.get(`/v1/bricks?volume=${name}`);
       return items.every(({ lingeringHeals }: { lingeringHeals: number | null }) => lingeringHeals !== null);
@@ -132,7 +144,7 @@ for (const distribution of triedDistributions()) {
             planLimitMs,
           ),
         );
-        expect(errors).toEqual([]);
+        expect(errors, await describePlans(name)).toEqual([]);
         await clients.verify();
       });
 
