@@ -26,12 +26,14 @@ for (const distribution of triedDistributions()) {
     });
     afterAll(() => mortar?.stop());
 
-    /** Follows the guide for each marked file. */
-    async function repair(volume: string): Promise<void> {
+    /** Follows the guide for each marked file, which must include those that a mount has listed `twice`. */
+    async function repair(volume: string, twice: readonly string[]): Promise<void> {
       const guide = (heading: string) =>
         codeUnder('half-moved-files.md', heading).replaceAll('films', volume);
       const search = guide('Find the files');
-      for (const path of (await sh(search)).trim().split('\n')) {
+      const marked = (await sh(search)).trim().split('\n');
+      expect(marked).toEqual(expect.arrayContaining(twice.map((name) => `d/${name}`)));
+      for (const path of marked) {
         const check = search + guide('Check a file').replace('2026/harbour.mkv', path);
         const [gfid = ''] = (await sh(check)).match(/0x\w{32}/) ?? [];
         const others = await sh(search + guide('Find a new name').replace(/0x\w{32}/, gfid));
@@ -64,23 +66,30 @@ for (const distribution of triedDistributions()) {
             },
             planLimitMs,
           );
-        await inVolume(`twice=$(ls d | uniq -d | head -1); test -n "$twice"
-        for at in d /run/${volume}; do
-          ${newName === null ? ':' : `mv "$at/$twice" $at/${newName}; echo changed > $at/${newName}`}
-        done`);
+        const twice = (await inVolume('ls d | uniq -d | grep .')).trim().split('\n');
+        if (newName !== null)
+          await inVolume(
+            `for at in d /run/${volume}; do mv "$at/${twice[0]}" $at/${newName}; echo changed > $at/${newName}; done`,
+          );
 
-        await untilPlan(/^done|^failed|another move can restore old content/);
+        await untilPlan(/^running.*another move can restore old content/);
         await inVolume(`for file in /run/${volume}/*; do cmp "$file" "d/\${file##*/}" >&2; done`);
         expect(await findings()).toMatchObject([
           { subject: `gluster1:${from}`, sentence: expect.stringContaining('such as d/file ') },
         ]);
+        const shrink = await mortar.send('POST', `/v1/volumes/${volume}/plans`, {
+          goal: 'shrink',
+          subvolume: 1,
+        });
+        expect(JSON.stringify(shrink.body)).toContain('half-moved file');
 
         await run('freeze');
-        await repair(volume);
+        await repair(volume, twice);
+        expect(await sh(`find ${from} -name '${twice[0]}' -o -type f -perm 1000 -links 1`)).toBe('');
         await mortar.until('the finding to end', async () => (await findings()).length === 0);
         await run('thaw');
         await untilPlan(/^done.*an earlier attempt failed/);
-        expect(await inVolume(`diff -r /run/${volume} d >&2; find d -perm /3000`)).toBe('');
+        expect(await inVolume(`diff -r /run/${volume} d >&2; find d -perm /3000; ls d | wc -l`)).toBe('40\n');
       },
     );
   });
