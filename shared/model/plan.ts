@@ -83,6 +83,17 @@ export function isUnderWay(status: PlanStatus): boolean {
   return status === 'running' || status === 'paused' || status === 'stopping';
 }
 
+/** What a heal had left to do at some time. */
+const HealProgress = Type.Object({
+  at: Milliseconds,
+  pending: Type.Number(),
+  /** The difference between the fullest other brick of the set and the new one. */
+  missingFiles: Type.Number(),
+  /** The same for their filesystems, which can also hold other data, so it can be negative. */
+  missingBytes: Type.Number(),
+});
+export type HealProgress = Static<typeof HealProgress>;
+
 /**
  * The progress of one step. The status is `ordered` instead of `running`, because the coordinator knows only what it sent and what it
  * observed.
@@ -113,6 +124,8 @@ export const StepProgress = Type.Object({
   followUps: Type.Optional(Type.Integer({ minimum: 0 })),
   /** For a heal: the time of the last repeated order that restarted it. */
   restartedAt: Type.Optional(Milliseconds),
+  /** For a heal: when it last made progress, and what was left. */
+  lastProgress: Type.Optional(HealProgress),
   /** How many of its tasks have failed and were started again. */
   failedTasks: Type.Optional(Type.Integer({ minimum: 0 })),
   /** Whether the task of the newest order was seen in progress, so that it can only disappear if another program stops it. */

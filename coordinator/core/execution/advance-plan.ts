@@ -14,6 +14,7 @@ import { nextTransition, whilePaused } from './advance-step.ts';
 import { whyAfterOthers } from './concurrent-plans.ts';
 import { failInEmergency } from './fail-in-emergency.ts';
 import { countedMoves } from './files-moved.ts';
+import { noteHealProgress } from './heal-progress.ts';
 import { mayRunUntil, progressNow } from './latest-possible-end.ts';
 import { whyCheckLimitReached, withChecksRedone } from './outdated-checks.ts';
 import { orderNextDirectories, withDirectoryOutcomes } from './parallel-directories.ts';
@@ -112,6 +113,7 @@ function advanceInSequence(state: State, cluster: Cluster, record: PlanRecord, n
         const watched = withStep(current, index, {
           message,
           ...(hasBegun && !progress.hasBegun && begunTask(step, cluster)),
+          ...noteHealProgress(step, cluster, progress),
         });
         return { record: watched, orders: [], wakeAt: null };
       }

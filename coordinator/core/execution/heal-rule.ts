@@ -124,7 +124,7 @@ interface HealedSet extends BrickInSet {
   readonly bricks: readonly ClusterBrick[];
 }
 
-function findSet(step: Heal, cluster: Cluster): HealedSet | undefined {
+export function findSet(step: Heal, cluster: Cluster): HealedSet | undefined {
   const volume = volumeById(cluster, step.volumeId);
   const found = volume && findBrick(volume, step.brick);
   return volume && found && { ...found, volume: volume.volume, bricks: [found.member, ...found.others] };
@@ -160,7 +160,7 @@ function isSource({ member, others }: HealedSet): boolean {
   return member.seen?.pendingHeals !== 0 || others.some((other) => holdsUnderHalf(other, member));
 }
 
-function isSeenUp(member: ClusterBrick): boolean {
+export function isSeenUp(member: ClusterBrick): boolean {
   return member.server?.isFresh === true && member.isUp === true && member.seen?.pendingHeals != null;
 }
 

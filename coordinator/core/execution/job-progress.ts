@@ -3,6 +3,7 @@
 import { isUnderWay, type Plan, type PlanRecord, stepsOf } from '../../../shared/model/plan.ts';
 import type { Step } from '../../../shared/model/step.ts';
 import type { Cluster } from '../cluster/cluster.ts';
+import { stuckSince } from './heal-progress.ts';
 import type { WorkDone } from './step-rule.ts';
 import { ruleOf } from './step-rules.ts';
 
@@ -30,7 +31,8 @@ export function progressOf(record: PlanRecord, cluster: Cluster): JobProgress | 
     const { bytes } = done;
     const isEstimated = done.share === null;
     const share = done.share ?? expectedShare(record.plan, bytes);
-    const isTelling = share !== null && share > 0 && share < 1;
+    const isTelling =
+      share !== null && share > 0 && share < 1 && stuckSince(step, cluster, progress) === null;
     return {
       kind: step.kind,
       stepIndex,

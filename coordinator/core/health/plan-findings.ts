@@ -1,4 +1,4 @@
-// Findings about plans: the last plan of a volume failed recently, a freeze blocks all plans, or too many proposals wait for a decision.
+// Findings about plans: the last plan of a volume failed recently, a plan is stuck, a freeze blocks all plans, or too many proposals wait.
 import { memoize } from '../../../shared/lib/memoize.ts';
 import { dayMs, minuteMs } from '../../../shared/lib/time.ts';
 import type { Finding } from '../../../shared/model/finding.ts';
@@ -9,11 +9,14 @@ import { brickSpec, type Cluster } from '../cluster/cluster.ts';
 import type { GrowthConclusion } from '../cluster/conclusion.ts';
 import { openPlansFor, plansFor } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';
+import { atTime } from '../cluster/wording.ts';
 import { isHeldUp } from '../execution/concurrent-plans.ts';
+import { stuckSince } from '../execution/heal-progress.ts';
 import { mayRunUntil } from '../execution/latest-possible-end.ts';
 import { whyPaused } from '../execution/pause-plan.ts';
+import { ruleOf } from '../execution/step-rules.ts';
 import { describeFreeze } from '../gates/pool-gates.ts';
-import { askedProposals, mostAskedProposals } from '../plans/stored-plans.ts';
+import { askedProposals, mostAskedProposals, runningPlans } from '../plans/stored-plans.ts';
 import { makeFinding } from './make-finding.ts';
 
 export function planFindings(
@@ -24,6 +27,7 @@ export function planFindings(
   const findings = cluster.volumes.flatMap(({ volume }) =>
     findFailed(state, volume, cluster.now, conclusions),
   );
+  findings.push(...runningPlans(state).flatMap((record) => findStuck(state, cluster, record) ?? []));
   if (state.intent.isFrozen)
     findings.push(makeFinding('changes-frozen', 'cluster', describeFreeze(state.intent)));
   const open = askedProposals(state);
@@ -32,6 +36,23 @@ export function planFindings(
     findings.push(makeFinding('limit-hit', 'proposals', sentence, { as: 'proposals' }));
   }
   return findings;
+}
+
+/** The waits that have no time limit. In any other, the plan fails. */
+function findStuck(state: State, cluster: Cluster, record: PlanRecord): Finding | null {
+  const { plan, status, steps } = record;
+  const index = steps.findIndex((each) => each.status !== 'done');
+  const [step, progress] = [plan.steps[index], steps[index]];
+  if (status !== 'running' || whyPaused(state, record) !== null) return null;
+  if (step === undefined || progress === undefined || !('volume' in step)) return null;
+  const find = (why: string, as?: string) =>
+    makeFinding('plan-stuck', step.volume, `${plan.id} is stuck: ${why}`, { as, PLAN: plan.id });
+  const awaited = progress.status === 'waiting' && ruleOf(step).awaitsOperator?.(step, cluster, progress);
+  if (awaited) return find(awaited);
+  const since = stuckSince(step, cluster, progress);
+  return since === null
+    ? null
+    : find(`the heal of ${step.volume} has made no progress since ${atTime(since)}`, 'heal');
 }
 
 /** It ends when a later plan succeeds, when an expansion without effect is no longer needed, or after a day. */
@@ -85,10 +106,11 @@ export function isBeingChanged(state: State, volume: Volume): boolean {
 }
 
 /** The same, unless the plan is paused or waits longer than is normal. It may be waiting for the remedy of such a finding. */
-export function hasAdvancingPlan(state: State, volume: Volume, now: number): boolean {
+export function hasAdvancingPlan(state: State, cluster: Cluster, volume: Volume): boolean {
+  const { now } = cluster;
   return openPlansFor(state, volume).some((record) => {
     const { status, steps } = record;
-    if (!isUnderWay(status)) return false;
+    if (!isUnderWay(status) || findStuck(state, cluster, record) !== null) return false;
     if (status === 'stopping' || mayRunUntil(state, steps, now) !== null) return true;
     return whyPaused(state, record) === null && !steps.some((progress) => isHeldUp(progress, now));
   });

@@ -25,7 +25,7 @@ export function redundancyFindings(state: State, cluster: Cluster): Finding[] {
   return cluster.volumes
     .filter(({ volume }) => volume.status === 'started')
     .flatMap((volume) => [
-      ...findHeals(state, volume, cluster.now),
+      ...findHeals(state, cluster, volume),
       ...findDaemonsDown(volume),
       ...findUnfilled(state, volume, cluster.now),
       ...findPairs(volume),
@@ -63,11 +63,11 @@ function findTogether(volume: Volume, { index, bricks }: Subvolume): Finding[] {
 }
 
 /** Only if all members are up: heals for an offline one must wait. A plan monitors its own heal, but cannot turn self-heal on. */
-function findHeals(state: State, whole: ClusterVolume, now: number): Finding[] {
+function findHeals(state: State, cluster: Cluster, whole: ClusterVolume): Finding[] {
   const { volume } = whole;
   if (volume.kind === 'distribute') return [];
   const waiting = backlogIn(whole);
-  if (waiting.length === 0 || (hasAdvancingPlan(state, volume, now) && !isHealingOff(volume))) return [];
+  if (waiting.length === 0 || (hasAdvancingPlan(state, cluster, volume) && !isHealingOff(volume))) return [];
   const ofKind = volume.kind === 'disperse' ? 'dispersed' : undefined;
   const as = isHealingOff(volume) ? 'disabled' : ofKind;
   return [

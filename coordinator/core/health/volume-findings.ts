@@ -86,7 +86,7 @@ function findDivergence(state: State, cluster: Cluster, seen: ClusterVolume): re
   const { volume, isConsistent } = seen;
   if (isConsistent !== false || differInAllowListAlone(cluster, seen)) return [];
   // While a plan changes the volume, some servers report the change earlier than others; the plan monitors that.
-  if (hasAdvancingPlan(state, volume, cluster.now)) return [];
+  if (hasAdvancingPlan(state, cluster, volume)) return [];
   return describeDivergence(volume, membersAmong(cluster.servers), serversWithout(cluster, seen));
 }
 

@@ -2,6 +2,7 @@
 import { minuteMs } from '../../lib/time.ts';
 import type { Advice, FindingKind } from './finding-kind.ts';
 import { aboutMoves } from './moves.ts';
+import { aboutPlans } from './plans.ts';
 
 const unbalanced: Advice = {
   cause: 'Most files are still on the old bricks: subvolumes that were added later only receive new files.',
@@ -265,22 +266,5 @@ export const aboutVolumes = {
     ...atLimit,
     cases: { unbalanced: { ...atLimit, remedy: `${atLimit.remedy} ${rebalanceMeanwhile}` } },
   },
-  'plan-failed': {
-    severity: 'critical',
-    cause: 'glusterd refused a step, a server went offline, or a step timed out.',
-    remedy:
-      'Check which step failed, and why. Fix the cause, then request the change again. If the policy still requires an expansion or a rebalance, Mortar plans it again after the cooldown. This finding ends when a plan for VOLUME succeeds, or after a day. If an automatic expansion added no bricks, it also ends when VOLUME has enough space again. Run: mortar plans PLAN',
-    cases: {
-      'after-removal': {
-        cause: 'The bricks were removed, but files were left on them, or they could not be searched.',
-        remedy:
-          'Do not shrink the volume again, and do not wipe the removed bricks. Follow /usr/share/doc/mortar-cli/guide/left-files.md on the coordinator host. This finding ends when a plan for VOLUME succeeds, or after a day. Run: mortar plan show PLAN',
-      },
-    },
-  },
-  'changes-frozen': {
-    severity: 'info',
-    cause: 'An operator has frozen the cluster.',
-    remedy: 'Thaw the cluster to allow changes again. Run: mortar thaw',
-  },
+  ...aboutPlans,
 } as const satisfies Record<string, FindingKind>;

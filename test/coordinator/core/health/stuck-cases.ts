@@ -1,0 +1,38 @@
+// Plans that wait without a time limit.
+import { minuteMs } from '../../../../shared/lib/time.ts';
+import { half, run, started } from '../../../support/running-replacement.ts';
+import { stateOf } from '../../../support/simulated-pool.ts';
+import { found } from './finding-cases.ts';
+
+const isStuck = ([code]: string[]) => code === 'plan-stuck';
+const stuck = 'replace-vol1-20261121t100000z is stuck';
+
+export const stuckCases: [string, () => [string, string, string][], [string, string, string][]][] = [
+  [
+    'a heal without progress',
+    () => {
+      const pool = started();
+      run(pool, 5, half);
+      pool.now += 30 * minuteMs;
+      return found(stateOf(pool, half), pool.now).filter(isStuck);
+    },
+    [['plan-stuck', 'vol1', `${stuck}: the heal of vol1 has made no progress since 2026-11-21 10:00:03Z`]],
+  ],
+  [
+    'a step that waits for an operator',
+    () => {
+      const pool = started();
+      run(pool, 2);
+      Object.assign(pool.cluster.volumes.vol1 ?? {}, { options: { 'cluster.self-heal-daemon': 'off' } });
+      run(pool, 3, half);
+      return found(stateOf(pool, half), pool.now).filter(isStuck);
+    },
+    [
+      [
+        'plan-stuck',
+        'vol1',
+        `${stuck}: self-heal is turned off for vol1, so the new brick would stay empty. To turn it on: gluster volume heal vol1 enable`,
+      ],
+    ],
+  ],
+];
