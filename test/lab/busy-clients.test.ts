@@ -37,6 +37,9 @@ for (const distribution of triedDistributions()) {
     /** Creates a volume on the first disks for the current test, with a client on each of two servers. */
     async function startClients(name: string, shape: Shape, policy: Policy) {
       const { mountPoint } = await makeVolume(mortar.lab.servers, { name, shape, slot: '/bricks/b1' });
+      // These disks fill in less than the ten minutes between two rounds of the self-heal daemon.
+      if (shape !== 'distribute')
+        await mortar.lab.server(1).sh(`gluster volume set ${name} cluster.heal-timeout 5`);
       const clients = mortar.lab.servers.slice(0, 2);
       onTestFinished(async () => {
         for (const client of clients) await client.sh(`umount -l ${mountPoint}`);
@@ -86,12 +89,16 @@ for (const distribution of triedDistributions()) {
     }
 
     async function isExpanded(name: string, expected: number): Promise<boolean> {
-      const { subvolumes } = await mortar.get(`/v1/volumes/${name}`);
+      const { subvolumes, decision } = await mortar.get(`/v1/volumes/${name}`);
       const { items } = await mortar.get(`/v1/plans?volume=${name}`);
       const failed = items.find(({ status }: { status: string }) => status === 'failed');
       if (failed !== undefined) throw new Error(JSON.stringify(failed));
+      // An expansion with pending heals moves no files. A rebalance follows when they are healed.
+      const isDeferred = decision.kind === 'blocked' || decision.kind === 'waiting';
       return (
-        subvolumes.length >= expected && items.every(({ status }: { status: string }) => status === 'done')
+        !isDeferred &&
+        subvolumes.length >= expected &&
+        items.every(({ status }: { status: string }) => status === 'done')
       );
     }
 

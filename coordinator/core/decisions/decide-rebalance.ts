@@ -9,7 +9,7 @@ import { checkRebalance } from '../goals/rebalance-goal.ts';
 import { waitAfterLast, waitAfterRefusal, waitForWindow } from '../growth/hold-and-cooldown.ts';
 import { judgeBalance } from '../growth/judge-balance.ts';
 import { crossedLevels } from '../growth/level.ts';
-import { openRebalance } from '../growth/past-rebalances.ts';
+import { hasGrownSinceRebalance, openRebalance } from '../growth/past-rebalances.ts';
 import { runningPlans } from '../plans/stored-plans.ts';
 import { describeViolation } from '../plans/violation.ts';
 import { type Answer, blocked, describeCrossing, type Question, waiting } from './question.ts';
@@ -29,7 +29,7 @@ export function decideRebalance(question: Question, alternatives: readonly strin
   const isAuto = policy.mode === 'auto' && policy.balance.mode === 'auto';
   const open = openRebalance(state, volume.volume)?.plan;
   const wait =
-    waitAfterLast('rebalance', question) ??
+    (hasGrownSinceRebalance(state, volume) ? null : waitAfterLast('rebalance', question)) ??
     (open === undefined ? waitAfterRefusal(question) : null) ??
     (isAuto ? waitForWindow({ window: balanceWindowOf(policy) }, now) : null);
   const held: Answer | null =

@@ -50,6 +50,12 @@ export function growthWithoutLayout(state: State, volume: Volume): PlanRecord | 
   return isUnintended && last.plan.steps[failedAt]?.kind === 'rebalance' ? last : undefined;
 }
 
+/** Whether subvolumes were added since the last rebalance, which has succeeded. They certainly take files. */
+export function hasGrownSinceRebalance(state: State, { volume, subvolumes }: ClusterVolume): boolean {
+  const last = endedRebalances(state, volume).at(-1);
+  return last?.status === 'done' && last.plan.after.subvolumes < subvolumes.length;
+}
+
 /** A rebalance that moved less than this share of the expected bytes cannot move more. */
 const leastMovedShare = 0.25;
 

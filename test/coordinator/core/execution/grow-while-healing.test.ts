@@ -9,6 +9,7 @@ import {
   autoPolicy,
   type ClusterSpec,
   onServer,
+  type StateSpec,
   type VolumeSpec,
 } from '../../../support/cluster-builder.ts';
 import { bricks, gluster, healing, interruptedOn } from '../../../support/section-changes.ts';
@@ -237,4 +238,21 @@ test('files that are just being written do not look like a split-brain of a disp
   };
   expect(decide(0)).toBe('growing');
   expect(decide(12)).toBe('blocked');
+});
+
+test('files that an expansion could not move do not wait for the interval of rebalances', () => {
+  const pool = createPool(full);
+  expect(runToEnd(pool, { policies }).plan.steps.at(-1)?.kind).toBe('rebalance');
+  const low = { freePercent: 8 };
+  pool.cluster.servers = alikeServers(3, { b1: low, b2: low, b3: {} });
+  const lastStepsAfterAnHour = (spec: StateSpec = {}) => {
+    for (let minute = 0; minute < 60; minute += 1) {
+      pool.now += 60_000;
+      activate(pool, { policies, ...spec });
+      finishRebalances(pool);
+    }
+    return [...pool.memory.plans.values()].slice(1).map(({ plan }) => plan.steps.at(-1)?.kind);
+  };
+  expect(lastStepsAfterAnHour({ change: healing('vol1', 'gluster3') })).toEqual(['fix-layout']);
+  expect(lastStepsAfterAnHour()).toEqual(['fix-layout', 'rebalance']);
 });
