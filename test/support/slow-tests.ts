@@ -3,21 +3,23 @@
 
 const ofAgent = [
   '{main,doctor/doctor,mesh/tcp-probe}.test.ts',
-  'privileged/{gluster-cli,disks/judge-disk,gluster/damaged-output,nfs/nfs-part}.test.ts',
+  'privileged/{gluster-cli,disks/judge-disk,gluster/damaged-output,gluster/one-damaged-entry,nfs/nfs-part}.test.ts',
   'privileged/{orders/journal,orders/obey-order,walk/start-walker}.test.ts',
-  'privileged/root-observers/look-at-{bricks,gluster,inventory}.test.ts',
+  'privileged/root-observers/look-at-{bricks,gluster,inventory,ports}.test.ts',
   'privileged/{mounts,verbs}/**',
 ];
 
 const ofCoordinator = [
   '{bus-away,coordinator,full-disk,remedies}.test.ts',
-  'api/{access,events,fairness,fuzz,lists,maintenance,openapi,routes,stopping}.test.ts',
+  'api/{access,cluster-file,events,fairness,fuzz,lists,maintenance,openapi,routes,stopping}.test.ts',
   'cli/{backup,cluster-toml,commands,export,move,two-people,typed-values,unknown-tags,watch}.test.ts',
-  'cli/{what-if,what-if/size-limits}.test.ts',
+  'cli/{many-volumes,what-if,what-if/size-limits}.test.ts',
   'core/activation-{cost,memory}.test.ts',
   'core/{laws,kept-conclusions,decisions/traps,declared/why-shares-wait,growth/a-year,what-if/simulate}.test.ts',
   'core/execution/{any-sequence,concurrent-plans,grow-while-retiring,heal-reminders,rebalance-rules}.test.ts',
-  'core/goals/{create-volume,random-goals,replacing,shrinking}.test.ts',
+  'core/execution/{changed-by-hand,crashed-heal-daemons,restarted-removal}.test.ts',
+  'core/{forecast/forecast-full,what-if/quiet-hour}.test.ts',
+  'core/goals/{create-volume,plan-first-disks,random-goals,replacing,shrinking}.test.ts',
   'core/{health/collect-findings,placement/random-clusters,placement/random-shapes,placement/unknown-sections}.test.ts',
   'disks/{external-program,provider-faults,openstack/cloud-client}.test.ts',
   'link/{bus-authority,join-server,nats-server}.test.ts',
