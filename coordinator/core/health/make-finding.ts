@@ -46,12 +46,13 @@ function volumeIn(code: FindingCode, subject: string): string | undefined {
   return code in aboutVolumes && /^[\w-]+$/.test(subject) ? subject : undefined;
 }
 
-/** The most severe first, causes before consequences, then by code, subject and sentence. */
+/** The most severe first, causes before consequences, present faults before the plans that they may have ended, then by code, subject and sentence. */
 export function sortFindings<T extends Finding>(findings: readonly T[]): T[] {
   return [...findings].sort(
     (a, b) =>
       severities.indexOf(b.severity) - severities.indexOf(a.severity) ||
       Number(a.causedBy !== undefined) - Number(b.causedBy !== undefined) ||
+      Number(a.code === 'plan-failed') - Number(b.code === 'plan-failed') ||
       compareText(a.code, b.code) ||
       compareText(a.subject, b.subject) ||
       compareText(a.sentence, b.sentence),

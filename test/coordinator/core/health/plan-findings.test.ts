@@ -1,5 +1,6 @@
-// When a failed plan stops being a finding.
+// Where the finding of a failed plan is listed, and when it ends.
 import { expect, test } from 'vitest';
+import { makeFinding, sortFindings } from '../../../../coordinator/core/health/make-finding.ts';
 import { fillingCluster, policies, recordOf } from '../../../support/plan-in-flight.ts';
 import { activate, createPool } from '../../../support/simulated-pool.ts';
 
@@ -15,4 +16,9 @@ test.each([
 
   for (const disks of Object.values(pool.cluster.servers)) disks.b1 = { freePercent: 60 };
   expect(isFound()).toBe(stays);
+});
+
+test('a dead server is listed before a failed plan', () => {
+  const findings = [makeFinding('plan-failed', 'vol1', ''), makeFinding('server-dead', 'gluster2', '')];
+  expect(sortFindings(findings)).toEqual(findings.toReversed());
 });
