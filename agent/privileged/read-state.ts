@@ -117,8 +117,16 @@ async function readVolumes(edges: StateEdges): Promise<Entries<StateVolume>> {
   return { read: volumes, unread };
 }
 
+/** Returns the text of the file in which glusterd stores the last task of a volume. */
+export function readNodeState(
+  volume: string,
+  { filesystem, storeDirectory }: Pick<StateEdges, 'filesystem' | 'storeDirectory'>,
+): Promise<string> {
+  return readTextFile(filesystem, join(storeDirectory, 'vols', volume, 'node_state.info'), { maxBytes });
+}
+
 /** If the task cannot be read, it is unknown whether it is running. */
-async function readTask({ name }: VolumeInfo, { filesystem, storeDirectory }: StateEdges) {
+async function readTask({ name }: VolumeInfo, edges: StateEdges) {
   const unknown: StateRebalance = {
     id: null,
     status: 'unknown',
@@ -129,8 +137,7 @@ async function readTask({ name }: VolumeInfo, { filesystem, storeDirectory }: St
     isReset: false,
   };
   try {
-    const path = join(storeDirectory, 'vols', name, 'node_state.info');
-    return parseNodeState(await readTextFile(filesystem, path, { maxBytes }));
+    return parseNodeState(await readNodeState(name, edges));
   } catch (error) {
     if (error instanceof MortarError) return unknown;
     throw error;

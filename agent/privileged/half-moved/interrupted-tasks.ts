@@ -1,23 +1,20 @@
 // Detects rebalances and removals whose process has ended early on this server.
-import { join } from 'node:path';
 import type { VolumeId } from '../../../shared/model/names.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
-import { readTextFile } from '../../../shared/runtime/files.ts';
 import { isLayoutTask } from '../gluster/parse-store.ts';
 import type { HostEdges } from '../host-edges.ts';
+import { readNodeState } from '../read-state.ts';
 
 /** glusterd shows a task as running for about five seconds before it starts the process. */
 const processGraceMs = 15_000;
-const maxBytes = 1024 * 1024;
 
 export type TaskEdges = Pick<HostEdges, 'clock' | 'filesystem' | 'storeDirectory'>;
 
 /** Returns a function that takes the volumes of each look, and returns the ID of each interrupted task. */
-export function watchInterruptions({
-  clock,
-  filesystem,
-  storeDirectory,
-}: TaskEdges): (volumes: readonly Volume[]) => Promise<Map<VolumeId, string>> {
+export function watchInterruptions(
+  edges: TaskEdges,
+): (volumes: readonly Volume[]) => Promise<Map<VolumeId, string>> {
+  const { clock } = edges;
   let withoutProcess = new Map<VolumeId, { taskId: string | null; since: number }>();
 
   function interruptedTask({ id, rebalance: { status, isProcessGone, taskId } }: Volume): string | null {
@@ -30,7 +27,7 @@ export function watchInterruptions({
 
   /** get-state shows a fix-layout like a rebalance. */
   function mayMoveFiles({ name }: Volume): Promise<boolean> {
-    return readTextFile(filesystem, join(storeDirectory, 'vols', name, 'node_state.info'), { maxBytes })
+    return readNodeState(name, edges)
       .then((text) => !isLayoutTask(text))
       .catch(() => true);
   }

@@ -1,10 +1,11 @@
 // Stores the searches for half-moved files. glusterd forgets a failed task when it is stopped, so a restart could not repeat them.
 import { join } from 'node:path';
 import { type Static, Type } from 'typebox';
-import { describeError } from '../../../shared/lib/errors.ts';
+import { describeError, MortarError } from '../../../shared/lib/errors.ts';
 import { Compile } from '../../../shared/model/compile.ts';
 import { AbsolutePath, VolumeId } from '../../../shared/model/names.ts';
 import { Nullable } from '../../../shared/model/schema.ts';
+import { describeMismatch } from '../../../shared/protocol/valid-json.ts';
 import { readTextOrNull, writeFileDurably } from '../../../shared/runtime/files.ts';
 import type { HostEdges } from '../host-edges.ts';
 import { MarkedFile } from './marked-files.ts';
@@ -40,10 +41,8 @@ export async function openSearchStore({
   const path = join(stateDirectory, 'half-moved.json');
   const warn = (verb: string) => (error: unknown) =>
     log.warn({ error: describeError(error) }, `cannot ${verb} ${path}`);
-  const content: unknown = await readTextOrNull(filesystem, path, maxBytes)
-    .then((text) => JSON.parse(text ?? '[]'))
-    .catch(warn('read'));
-  const stored = validator.Check(content) ? content : [];
+  const stored =
+    (await readTextOrNull(filesystem, path, maxBytes).then(parseSearches).catch(warn('read'))) ?? [];
   let written = JSON.stringify(stored);
   return {
     stored,
@@ -55,4 +54,10 @@ export async function openSearchStore({
       }, warn('write'));
     },
   };
+}
+
+function parseSearches(text: string | null): Search[] {
+  const content: unknown = JSON.parse(text ?? '[]');
+  if (validator.Check(content)) return content;
+  throw new MortarError('bad-input', describeMismatch('searches', validator, content));
 }

@@ -67,7 +67,10 @@ function halfMovedOf(member: ClusterBrick, volume: Volume): FoundFiles | undefin
   return interruptedMoveOf(member, volume)?.halfMoved ?? member.seen?.walk?.halfMoved;
 }
 
-function interruptedMoveOf({ server, brick }: ClusterBrick, { id }: Volume): InterruptedMove | undefined {
+export function interruptedMoveOf(
+  { server, brick }: ClusterBrick,
+  { id }: Volume,
+): InterruptedMove | undefined {
   return server?.gluster?.interruptedMoves?.find(
     ({ volumeId, path }) => volumeId === id && path === brick.path,
   );

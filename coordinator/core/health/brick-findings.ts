@@ -11,7 +11,7 @@ import type { Slot } from '../../../shared/model/slot.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
 import { brickSpec, type ClusterBrick, type ClusterServer, type Subvolume } from '../cluster/cluster.ts';
 import { searchSubvolumes } from '../cluster/search-subvolumes.ts';
-import { halfMovedOn } from '../gates/half-moved.ts';
+import { halfMovedOn, interruptedMoveOf } from '../gates/half-moved.ts';
 import { lostQuorumFor } from '../membership/server-quorum.ts';
 import { makeFinding } from './make-finding.ts';
 import { setFindings } from './redundancy-findings.ts';
@@ -23,6 +23,7 @@ export const subvolumeFindings = searchSubvolumes((subvolume, volume): Finding[]
     ...findOnRoot(member),
     ...findHiddenSpace(volume, member),
     ...findTampering(volume, subvolume, member),
+    ...findUnsearched(volume, member),
   ]),
   ...findHalfMoved(volume, subvolume),
   ...setFindings(volume, subvolume),
@@ -137,6 +138,21 @@ function findHalfMoved(volume: Volume, subvolume: Subvolume): Finding[] {
     const effect = `clients of ${volume.name} may read outdated copies`;
     return makeFinding('files-half-moved', spec, `${sentence}: ${effect}`, { VOLUME: volume.name });
   });
+}
+
+function findUnsearched(volume: Volume, member: ClusterBrick): Finding[] {
+  const { server, brick } = member;
+  const move = interruptedMoveOf(member, volume);
+  if (server?.isFresh !== true || move?.problem == null) return [];
+  const spec = brickSpec(brick);
+  const sentence = `the brick ${spec} of ${volume.name} cannot be searched for half-moved files: ${move.problem}`;
+  return [
+    makeFinding('brick-not-searched', spec, sentence, {
+      VOLUME: volume.name,
+      SERVER: server.name,
+      BRICK: spec,
+    }),
+  ];
 }
 
 const tamperWords: Record<TamperKind, string> = {

@@ -68,6 +68,9 @@ export const suspectsOf: Partial<Record<FindingCode, FindSuspects>> = {
   },
   'heals-waiting': (subject) => [named('heal-daemon-down', subject)],
   'brick-not-healed': (subject, cluster) => [troublesOfDisk(subject, cluster)],
+  'brick-not-searched': (subject, cluster) => [
+    [...troublesOfDisk(subject, cluster), ...named('brick-unmounted', subject)],
+  ],
   'brick-unknown': (subject, cluster) => [troublesOfDisk(subject, cluster)],
   'brick-unmounted': (subject, cluster) => [
     [...named('disk-replaced', subject), ...troublesOfDisk(subject, cluster)],

@@ -17,7 +17,7 @@ export const aboutMoves = {
     cause:
       'A server or a brick went offline during the rebalance, a disk was full, or clients wrote to files while they were moved. Such files stay intact where they are.',
     remedy:
-      'Check /var/log/glusterfs/VOLUME-rebalance.log on these servers, fix the cause, and start a new rebalance: mortar rebalance VOLUME. If no rebalance is needed any more, end this finding with mortar rebalance VOLUME --layout-only.',
+      'Check /var/log/glusterfs/VOLUME-rebalance.log on these servers, and fix the cause. Repair any half-moved files that Mortar reports. Then start a new rebalance: mortar rebalance VOLUME. If no rebalance is needed any more, end this finding with mortar rebalance VOLUME --layout-only.',
   },
   'files-half-moved': {
     severity: 'warning',
@@ -25,6 +25,15 @@ export const aboutMoves = {
       'The process of a rebalance or removal has crashed, was killed or has lost a brick while it moved these files. They can now be on two subvolumes, and writes may reach only one copy.',
     remedy:
       'Repair the files before VOLUME grows again: follow /usr/share/doc/mortar-cli/guide/half-moved-files.md on the coordinator host. Until then, Mortar moves no files of VOLUME.',
+  },
+  'brick-not-searched': {
+    severity: 'warning',
+    // The agent repeats the search.
+    graceMs: minuteMs,
+    cause:
+      'A rebalance or removal was interrupted, and the agent cannot read the whole brick. Its disk may be missing or damaged. Mortar moves no files of the volume until the search succeeds.',
+    remedy:
+      'Mount or repair the filesystem, and the agent searches it again. If the disk is lost: mortar replace-brick VOLUME BRICK. Look for disk errors. On SERVER: journalctl --dmesg --priority=warning --lines=50',
   },
   'files-hidden': {
     severity: 'warning',

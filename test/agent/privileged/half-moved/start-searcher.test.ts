@@ -168,11 +168,14 @@ test('files are remembered while their volume is unreadable, and forgotten when 
   expect(await look(sampleGluster({ volumes: [] }))).toBeUndefined();
 });
 
-test('a state that cannot be read or written is logged, and does not prevent the search', async () => {
-  const { result, restart, stateDirectory, records } = await server();
-  writeFileSync(join(stateDirectory, 'half-moved.json'), '[{');
-  await restart();
-  rmSync(stateDirectory, { recursive: true });
-  expect(await result(failed)).toMatchObject(found);
-  expect(JSON.stringify(records)).toMatch(/cannot read .*cannot write /);
-});
+test.each(['[{', '[{}]'])(
+  'a state of %s and a failed write are logged, and the search runs',
+  async (text) => {
+    const { result, restart, stateDirectory, records } = await server();
+    writeFileSync(join(stateDirectory, 'half-moved.json'), text);
+    await restart();
+    rmSync(stateDirectory, { recursive: true });
+    expect(await result(failed)).toMatchObject(found);
+    expect(JSON.stringify(records)).toMatch(/cannot read .*cannot write /);
+  },
+);

@@ -3,7 +3,7 @@ import type { Brick } from '../../../../shared/model/brick.ts';
 import type { BrickWalk } from '../../../../shared/model/brick-walk.ts';
 import type { RebalanceStatus } from '../../../../shared/model/volume.ts';
 import { buildState, onServer } from '../../../support/cluster-builder.ts';
-import { bricks, taskOn } from '../../../support/section-changes.ts';
+import { bricks, interruptedOn, taskOn } from '../../../support/section-changes.ts';
 import { clusterWith, found, withChange } from './finding-cases.ts';
 
 const spec = 'gluster2:/bricks/b1/vol1-1';
@@ -39,6 +39,25 @@ export const tamperCases: [string, () => [string, string, string][], [string, st
         'brick-tampered',
         spec,
         `the brick ${spec} of vol1 was modified outside GlusterFS: 1 file not created by GlusterFS (d/direct.txt)`,
+      ],
+    ],
+  ],
+  [
+    'nothing while a brick is searched',
+    () => found(buildState(clusterWith(), { change: interruptedOn('gluster2') })),
+    [],
+  ],
+  [
+    'a search that fails',
+    () =>
+      found(
+        buildState(clusterWith(), { change: interruptedOn('gluster2', { problem: 'Input/output error' }) }),
+      ),
+    [
+      [
+        'brick-not-searched',
+        spec,
+        `the brick ${spec} of vol1 cannot be searched for half-moved files: Input/output error`,
       ],
     ],
   ],
