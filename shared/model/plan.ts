@@ -83,7 +83,7 @@ export function isUnderWay(status: PlanStatus): boolean {
   return status === 'running' || status === 'paused' || status === 'stopping';
 }
 
-/** What a heal had left to do at some time. */
+/** The time of the last progress of a heal, and the figures with which the next one is detected. */
 const HealProgress = Type.Object({
   at: Milliseconds,
   pending: Type.Number(),
@@ -124,8 +124,8 @@ export const StepProgress = Type.Object({
   followUps: Type.Optional(Type.Integer({ minimum: 0 })),
   /** For a heal: the time of the last repeated order that restarted it. */
   restartedAt: Type.Optional(Milliseconds),
-  /** For a heal: when it last made progress, and what was left. */
-  lastProgress: Type.Optional(HealProgress),
+  /** For a heal: when it last made progress, and what is left. Null while that is unknown. */
+  lastProgress: Type.Optional(Nullable(HealProgress)),
   /** How many of its tasks have failed and were started again. */
   failedTasks: Type.Optional(Type.Integer({ minimum: 0 })),
   /** Whether the task of the newest order was seen in progress, so that it can only disappear if another program stops it. */

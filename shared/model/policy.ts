@@ -145,7 +145,7 @@ export const Policy = Strict({
     ),
     intervalSeconds: seconds(
       31_536_000,
-      'Minimum time from the end of one rebalance, even a failed one, to the start of the next. The first rebalance after an expansion usually does not wait. In an emergency, a rebalance may start early to relieve the fullest subvolume. Reason for the default (7d): the effect shows in a week of use, and files that cannot move are not tried again every day',
+      'Minimum time from the end of one rebalance, even a failed one, to the start of the next. The rebalance at the end of an expansion does not wait. If the last one succeeded, neither does the first one after subvolumes were added. In an emergency, a rebalance may start early to relieve the fullest subvolume. Reason for the default (7d): the effect shows in a week of use, and files that cannot move are not tried again every day',
     ),
     window: Nullable(
       windowOf(

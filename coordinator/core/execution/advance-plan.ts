@@ -67,6 +67,7 @@ function advanceInSequence(state: State, cluster: Cluster, record: PlanRecord, n
         ? withTimeout(failInEmergency(state, cluster, step, progress) ?? next, { state, progress, now })
         : { transition: whilePaused(next, hold), stalled: null };
     if (stalled !== (progress.stalled ?? null)) current = withStep(current, index, { stalled });
+    current = withStep(current, index, noteHealProgress(step, cluster, progress, state.steadySince));
     switch (transition.kind) {
       case 'done':
         current = withStep(current, index, {
@@ -113,7 +114,6 @@ function advanceInSequence(state: State, cluster: Cluster, record: PlanRecord, n
         const watched = withStep(current, index, {
           message,
           ...(hasBegun && !progress.hasBegun && begunTask(step, cluster)),
-          ...noteHealProgress(step, cluster, progress),
         });
         return { record: watched, orders: [], wakeAt: null };
       }

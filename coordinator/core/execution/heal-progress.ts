@@ -1,48 +1,56 @@
 // Notices that a heal makes no progress. GlusterFS retries some files forever, such as those in split-brain, and reports no error.
 import { minuteMs } from '../../../shared/lib/time.ts';
-import { estimateFiles } from '../../../shared/model/brick.ts';
+import { estimateFiles, mostPendingHeals } from '../../../shared/model/brick.ts';
 import type { HealProgress, StepProgress } from '../../../shared/model/plan.ts';
 import type { Step, StepOf } from '../../../shared/model/step.ts';
 import type { Cluster, ClusterBrick } from '../cluster/cluster.ts';
+import { isHealingOff } from '../membership/heal-daemons.ts';
 import { findSet, isSeenUp } from './heal-rule.ts';
+import { onThisClock } from './latest-possible-end.ts';
 
 /** Three times the longest pause of the self-heal daemon. */
 const stuckAfterMs = 30 * minuteMs;
 /** Each note is a synced write of the whole plan. */
 const noteEveryMs = minuteMs;
 /** The servers measure their disks at different moments, so smaller differences can come from clients. */
-const leastBytes = 64 * 1024 ** 2;
+const leastProgressBytes = 64 * 1024 ** 2;
+const leastSetbackBytes = 1024 ** 3;
 
-/** The change to a running step that stores the progress of its heal; null if there is nothing to store. */
+/** The change to a step that stores the progress of its heal. The count starts again after a time without figures, or a change of the clock. */
 export function noteHealProgress(
   step: Step,
   cluster: Cluster,
-  { lastProgress }: StepProgress,
-): Pick<StepProgress, 'lastProgress'> | null {
-  if (step.kind !== 'heal' || Math.abs(cluster.now - (lastProgress?.at ?? 0)) < noteEveryMs) return null;
+  { lastProgress: last, orderedAt }: StepProgress,
+  steadySince: number,
+): Pick<StepProgress, 'lastProgress'> {
+  if (step.kind !== 'heal' || orderedAt === null) return {};
   const current = measure(step, cluster);
-  if (current === null) return null;
-  if (lastProgress === undefined || lastProgress.at > current.at) return { lastProgress: current };
-  return isBetter(current, lastProgress) ? { lastProgress: withLowest(current, lastProgress) } : null;
+  if (current === null || last == null || onThisClock(last.at, { steadySince }, current.at) !== last.at)
+    return { lastProgress: current };
+  if (current.at - last.at < noteEveryMs) return {};
+  const next = nextBaseline(current, last);
+  if (isBetter(current, last)) return { lastProgress: next };
+  const isSetback = next.pending > last.pending || next.missingBytes > last.missingBytes;
+  return isSetback ? { lastProgress: { ...next, at: last.at } } : {};
 }
 
 /** The time of the last progress of a heal that is stuck, ms since 1970; null for any other step. */
 export function stuckSince(step: Step, cluster: Cluster, { lastProgress }: StepProgress): number | null {
-  if (step.kind !== 'heal' || lastProgress === undefined || cluster.now - lastProgress.at < stuckAfterMs)
+  if (step.kind !== 'heal' || lastProgress == null || cluster.now - lastProgress.at < stuckAfterMs)
     return null;
   const current = measure(step, cluster);
   return current === null || isBetter(current, lastProgress) ? null : lastProgress.at;
 }
 
-/** Null if a figure is unknown. */
+/** Null if a figure is unknown, or if the heal cannot run. */
 function measure(step: StepOf<'heal'>, cluster: Cluster): HealProgress | null {
   const set = findSet(step, cluster);
-  if (set === undefined || !set.bricks.every(isMeasured)) return null;
+  if (set === undefined || isHealingOff(set.volume) || !set.bricks.every(isMeasured)) return null;
   const missing = (amountOf: (brick: ClusterBrick) => number) =>
     Math.max(...set.others.map(amountOf)) - amountOf(set.member);
   return {
     at: cluster.now,
-    pending: Math.max(...set.bricks.map(({ seen }) => seen?.pendingHeals ?? 0)),
+    pending: Math.max(...set.bricks.map(pendingOf)),
     missingFiles: Math.max(
       0,
       missing(({ seen }) => estimateFiles(seen?.held ?? [])),
@@ -52,7 +60,17 @@ function measure(step: StepOf<'heal'>, cluster: Cluster): HealProgress | null {
 }
 
 function isMeasured(brick: ClusterBrick): boolean {
-  return isSeenUp(brick) && brick.filesystem !== null && brick.seen?.held != null;
+  return (
+    isSeenUp(brick) &&
+    brick.filesystem !== null &&
+    brick.seen?.held != null &&
+    pendingOf(brick) < mostPendingHeals
+  );
+}
+
+/** If possible, without the files that clients are just writing. */
+function pendingOf({ seen }: ClusterBrick): number {
+  return seen?.lingeringHeals ?? seen?.pendingHeals ?? 0;
 }
 
 /** While one large file is healed, only the bytes change. On an arbiter, they hardly do. */
@@ -60,15 +78,16 @@ function isBetter(current: HealProgress, last: HealProgress): boolean {
   return (
     current.pending < last.pending ||
     current.missingFiles < last.missingFiles ||
-    current.missingBytes < last.missingBytes - leastBytes
+    current.missingBytes < last.missingBytes - leastProgressBytes
   );
 }
 
-/** Clients make the differences rise and fall, so only the lowest count. The heal itself adds pending heals for each directory. */
-function withLowest(current: HealProgress, last: HealProgress): HealProgress {
+/** The figures that the next progress must be below. Clients cause small rises of the differences, and their end is no progress. */
+function nextBaseline(current: HealProgress, last: HealProgress): HealProgress {
+  const isSetback = current.missingBytes > last.missingBytes + leastSetbackBytes;
   return {
     ...current,
     missingFiles: Math.min(current.missingFiles, last.missingFiles),
-    missingBytes: Math.min(current.missingBytes, last.missingBytes),
+    missingBytes: isSetback ? current.missingBytes : Math.min(current.missingBytes, last.missingBytes),
   };
 }

@@ -11,6 +11,7 @@ import { creatorOf } from '../plans/session-steps.ts';
 import { poolServers, type StepRule, unknown, whyVolumeClosed } from './step-rule.ts';
 
 type SessionStep = 'create-session' | 'start-session';
+type StepOfVolume = { readonly volume: string; readonly volumeId: VolumeId };
 
 /** A session changes no brick, and files may move or heal meanwhile. */
 export const gatesWithoutSession = [
@@ -48,23 +49,38 @@ function ruleOf<K extends SessionStep>(before: readonly ReplicaState[]): StepRul
  * is running. GlusterFS refuses both otherwise. With `isLastCopy`, the changes of the bricks must be copied first.
  */
 export function whySessionRuns(
-  { volume: name, volumeId }: { readonly volume: string; readonly volumeId: VolumeId },
+  { volume: name, volumeId }: StepOfVolume,
   cluster: Cluster,
   isLastCopy: boolean,
 ): string | null {
-  const volume = volumeById(cluster, volumeId);
-  const running = volume && replicasOf(volume).find(({ isStopped }) => !isStopped);
+  const running = runningSession(volumeId, cluster);
   if (running === undefined) return null;
-  const { target, state, servers, isFirstCopy, behindSince } = running;
+  const { target, state, servers } = running;
   const command = `gluster volume geo-replication ${name} ${target}`;
   // GlusterFS takes the session for running on servers that lack its files.
   if (state === 'missing') {
     const creator = creatorOf(cluster, running) ?? 'a server that can log in to the other cluster';
     return `the geo-replication to ${target} lacks ${listed(servers)}. Run on ${creator}: ${command} create push-pem force && ${command} start force`;
   }
-  if (isLastCopy && isFirstCopy) return `the first copy of ${name} to ${target} is not finished`;
+  const behind = isLastCopy ? whyNotCopied({ volume: name, volumeId }, cluster) : null;
+  return (
+    behind ??
+    `the geo-replication must be stopped for this step, and started again after the plan. Run: ${command} stop`
+  );
+}
+
+/** What a running geo-replication has yet to copy, in one sentence; null if nothing. It does so without an operator. */
+export function whyNotCopied({ volume: name, volumeId }: StepOfVolume, cluster: Cluster): string | null {
+  const running = runningSession(volumeId, cluster);
+  if (running === undefined || running.state === 'missing') return null;
+  const { target, isFirstCopy, behindSince } = running;
+  if (isFirstCopy) return `the first copy of ${name} to ${target} is not finished`;
   // While files are written, the last changes are never copied.
-  if (isLastCopy && behindSince !== null && cluster.now - behindSince >= shortDelayMs)
-    return `changes of ${name} since ${atTime(behindSince)} are not copied to ${target} yet`;
-  return `the geo-replication must be stopped for this step, and started again after the plan. Run: ${command} stop`;
+  if (behindSince === null || cluster.now - behindSince < shortDelayMs) return null;
+  return `changes of ${name} since ${atTime(behindSince)} are not copied to ${target} yet`;
+}
+
+function runningSession(volumeId: VolumeId, cluster: Cluster) {
+  const volume = volumeById(cluster, volumeId);
+  return volume && replicasOf(volume).find(({ isStopped }) => !isStopped);
 }

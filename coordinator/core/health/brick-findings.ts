@@ -23,7 +23,7 @@ export const subvolumeFindings = searchSubvolumes((subvolume, volume): Finding[]
     ...findOnRoot(member),
     ...findHiddenSpace(volume, member),
     ...findTampering(volume, subvolume, member),
-    ...findUnsearched(volume, member),
+    ...findFailedSearch(volume, member),
   ]),
   ...findHalfMoved(volume, subvolume),
   ...setFindings(volume, subvolume),
@@ -140,7 +140,7 @@ function findHalfMoved(volume: Volume, subvolume: Subvolume): Finding[] {
   });
 }
 
-function findUnsearched(volume: Volume, member: ClusterBrick): Finding[] {
+function findFailedSearch(volume: Volume, member: ClusterBrick): Finding[] {
   const { server, brick } = member;
   const move = interruptedMoveOf(member, volume);
   if (server?.isFresh !== true || move?.problem == null) return [];

@@ -46,7 +46,7 @@ function volumeIn(code: FindingCode, subject: string): string | undefined {
   return code in aboutVolumes && /^[\w-]+$/.test(subject) ? subject : undefined;
 }
 
-/** The most severe first, causes before consequences, present faults before the plans that they may have ended, then by code, subject and sentence. */
+/** The most severe first, causes before consequences, then by code, subject and sentence. Of the codes, `plan-failed` is last: it is in the past. */
 export function sortFindings<T extends Finding>(findings: readonly T[]): T[] {
   return [...findings].sort(
     (a, b) =>

@@ -14,6 +14,7 @@ import { isHeldUp } from '../execution/concurrent-plans.ts';
 import { stuckSince } from '../execution/heal-progress.ts';
 import { mayRunUntil } from '../execution/latest-possible-end.ts';
 import { whyPaused } from '../execution/pause-plan.ts';
+import { whyNotCopied } from '../execution/session-rules.ts';
 import { ruleOf } from '../execution/step-rules.ts';
 import { describeFreeze } from '../gates/pool-gates.ts';
 import { askedProposals, mostAskedProposals, runningPlans } from '../plans/stored-plans.ts';
@@ -38,16 +39,19 @@ export function planFindings(
   return findings;
 }
 
-/** The waits that have no time limit. In any other, the plan fails. */
+/** A heal, and a step that needs an operator, have no time limit. */
 function findStuck(state: State, cluster: Cluster, record: PlanRecord): Finding | null {
   const { plan, status, steps } = record;
   const index = steps.findIndex((each) => each.status !== 'done');
   const [step, progress] = [plan.steps[index], steps[index]];
   if (status !== 'running' || whyPaused(state, record) !== null) return null;
   if (step === undefined || progress === undefined || !('volume' in step)) return null;
+  if (step.kind === 'remove-brick-commit' && whyNotCopied(step, cluster) !== null) return null;
   const find = (why: string, as?: string) =>
     makeFinding('plan-stuck', step.volume, `${plan.id} is stuck: ${why}`, { as, PLAN: plan.id });
-  const awaited = progress.status === 'waiting' && ruleOf(step).awaitsOperator?.(step, cluster, progress);
+  const awaited =
+    (progress.status === 'waiting' || step.kind === 'heal') &&
+    ruleOf(step).awaitsOperator?.(step, cluster, progress);
   if (awaited) return find(awaited);
   const since = stuckSince(step, cluster, progress);
   return since === null

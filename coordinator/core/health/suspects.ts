@@ -67,6 +67,7 @@ export const suspectsOf: Partial<Record<FindingCode, FindSuspects>> = {
     return firstBeside(first) === first ? [named('heal-daemon-down', first)] : [];
   },
   'heals-waiting': (subject) => [named('heal-daemon-down', subject)],
+  'plan-stuck': (subject) => [[...named('heal-daemon-down', subject), ...named('heals-waiting', subject)]],
   'brick-not-healed': (subject, cluster) => [troublesOfDisk(subject, cluster)],
   'brick-not-searched': (subject, cluster) => [
     [...troublesOfDisk(subject, cluster), ...named('brick-unmounted', subject)],

@@ -18,8 +18,8 @@ export const aboutPlans = {
   },
   'plan-stuck': {
     severity: 'warning',
-    // An operator who follows the plan reacts within this time.
-    graceMs: 5 * minuteMs,
+    // As for `heals-waiting`, which is often its cause.
+    graceMs: 15 * minuteMs,
     cause:
       'The next step needs a change that Mortar does not make itself. The plan waits without a time limit, and can delay an expansion of the volume.',
     remedy:
@@ -29,7 +29,7 @@ export const aboutPlans = {
         cause:
           'Some files are in split-brain or cannot be read or written, or the self-heal daemon does not work. The new brick is incomplete, and the plan can delay an expansion of the volume.',
         remedy:
-          'Keep the old brick. Check /var/log/glusterfs/glustershd.log on the servers of the subvolume, and follow the other findings about VOLUME. The plan continues when the files are healed. If you end it with mortar plan cancel PLAN, the new brick stays and GlusterFS keeps trying. List the files. Run: gluster volume heal VOLUME info',
+          'Keep the old brick if it still exists. Check /var/log/glusterfs/glustershd.log on the servers of the subvolume, and follow the other findings about VOLUME. The plan continues when the files are healed. If you end it with mortar plan cancel PLAN, the new brick stays and GlusterFS keeps trying. List the files. Run: gluster volume heal VOLUME info',
       },
     },
   },

@@ -240,19 +240,30 @@ test('files that are just being written do not look like a split-brain of a disp
   expect(decide(12)).toBe('blocked');
 });
 
-test('files that an expansion could not move do not wait for the interval of rebalances', () => {
-  const pool = createPool(full);
-  expect(runToEnd(pool, { policies }).plan.steps.at(-1)?.kind).toBe('rebalance');
-  const low = { freePercent: 8 };
-  pool.cluster.servers = alikeServers(3, { b1: low, b2: low, b3: {} });
-  const lastStepsAfterAnHour = (spec: StateSpec = {}) => {
-    for (let minute = 0; minute < 60; minute += 1) {
-      pool.now += 60_000;
-      activate(pool, { policies, ...spec });
-      finishRebalances(pool);
-    }
-    return [...pool.memory.plans.values()].slice(1).map(({ plan }) => plan.steps.at(-1)?.kind);
-  };
-  expect(lastStepsAfterAnHour({ change: healing('vol1', 'gluster3') })).toEqual(['fix-layout']);
-  expect(lastStepsAfterAnHour()).toEqual(['fix-layout', 'rebalance']);
-});
+test.each([
+  ['done', ['fix-layout', 'rebalance']],
+  ['failed', ['fix-layout']],
+] as const)(
+  'after a rebalance that is %s, an expansion during a heal leads to %s within the interval',
+  (status, kinds) => {
+    const pool = createPool(full);
+    const first = runToEnd(pool, { policies });
+    expect(first.plan.steps.at(-1)?.kind).toBe('rebalance');
+    pool.memory = { ...pool.memory, plans: new Map([[first.plan.id, { ...first, status }]]) };
+    const low = { freePercent: 8 };
+    pool.cluster.servers = alikeServers(3, { b1: low, b2: low, b3: {} });
+    const lastStepsAfterAnHour = (spec: StateSpec = {}) => {
+      for (let minute = 0; minute < 60; minute += 1) {
+        pool.now += 60_000;
+        activate(pool, { policies, ...spec });
+        finishRebalances(pool);
+      }
+      return [...pool.memory.plans.values()].slice(1).map(({ plan }) => plan.steps.at(-1)?.kind);
+    };
+    expect(lastStepsAfterAnHour({ change: healing('vol1', 'gluster3') })).toEqual(['fix-layout']);
+    expect(lastStepsAfterAnHour()).toEqual(kinds);
+    expect(JSON.stringify(activate(pool, { policies }).decisions)).toContain(
+      'the cooldown after its last rebalance',
+    );
+  },
+);

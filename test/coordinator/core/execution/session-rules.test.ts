@@ -14,7 +14,13 @@ import { target, withWorkers } from '../../../support/geo-replicated.ts';
 import { policies, recordOf } from '../../../support/plan-in-flight.ts';
 import { ordered, removalApproved, run, wide } from '../../../support/removal-in-flight.ts';
 import { quiet } from '../../../support/replacement-cases.ts';
-import { createPool, finishRebalances, runToEnd, stateOf } from '../../../support/simulated-pool.ts';
+import {
+  activate,
+  createPool,
+  finishRebalances,
+  runToEnd,
+  stateOf,
+} from '../../../support/simulated-pool.ts';
 
 type Workers = Readonly<Record<string, Partial<BrickReplica> | null>>;
 
@@ -153,4 +159,17 @@ test('an expansion is complete even if the other cluster refuses its new servers
   const { status, message, steps } = runToEnd(pool, { policies, change });
   expect({ status, message }).toEqual({ status: 'done', message: "Gluster's words for failed" });
   expect(steps.map((step) => step.status).slice(-3)).toEqual(['done', 'failed', 'waiting']);
+});
+
+test('a removal is stuck only when its session needs an operator', () => {
+  const pool = removalApproved();
+  run(pool, 2);
+  finishRebalances(pool);
+  const stuckWith = (worker: Partial<BrickReplica>) => {
+    const spec = { ...quiet, change: withWorkers(() => worker) };
+    run(pool, 6, 1000, spec);
+    return activate(pool, spec).findings.find(({ code }) => code === 'plan-stuck')?.sentence;
+  };
+  expect(stuckWith({ syncedAt: null })).toBeUndefined();
+  expect(stuckWith({})).toMatch(/is stuck: the geo-replication must be stopped/);
 });
