@@ -18,6 +18,8 @@ export function addServersCommand(program: MortarCommand): void {
     });
 }
 
+const unknown = [undefined, undefined] as const;
+
 export const serverList: List<ServerSummary> = {
   fields: [
     { title: 'SERVER', names: 'server', canShrink: true, value: ({ name }) => name },
@@ -46,9 +48,12 @@ export const serverList: List<ServerSummary> = {
       canDrop: true,
       value: ({ role, glusterVersion }) => (role === 'client' ? null : (glusterVersion ?? '?')),
     },
-    ofServer('PEERS', ({ peers }) => [peers?.connected, peers?.total]),
+    ofServer('PEERS', ({ isFresh, peers }) => (isFresh ? [peers?.connected, peers?.total] : unknown)),
     ofServer('BRICKS UP', ({ bricks }) => [bricks?.up, bricks?.total]),
-    { ...ofServer('SLOTS OK', ({ slots }) => [slots?.usable, slots?.total]), canDrop: true },
+    {
+      ...ofServer('SLOTS OK', ({ isFresh, slots }) => (isFresh ? [slots?.usable, slots?.total] : unknown)),
+      canDrop: true,
+    },
     { title: 'ERRORS', isText: true, value: ({ failedSections }) => failedSections.join(', ') || null },
   ],
   // Offline servers come first.

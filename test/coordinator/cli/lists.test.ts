@@ -76,6 +76,11 @@ test.each<[string, string[], string]>([
   ['a volume without events', ['journal', '--filter', 'volume=films'], 'No matching events.\n'],
   ['an unknown name for programs', ['bricks', '--filter', 'volume=x', '--json'], '{\n  "items": []\n}\n'],
   ['options before the command', ['-o', 'name', '--filter', 'state=offline', 'servers'], 'gluster7\n'],
+  [
+    'no old figures of an offline server',
+    ['servers', '--filter', 'state=offline', '--no-headers', '--columns', 'peers,slots-ok'],
+    'unknown  unknown\n',
+  ],
   ['the singular', ['server', '--filter', 'state=offline', '-o', 'name'], 'gluster7\n'],
   ['a group without a subcommand', ['tokens', '-o', 'name'], ''],
 ])('%s', async (_, args, stdout) => {
