@@ -94,7 +94,7 @@ for (const distribution of triedDistributions()) {
       const failed = items.find(({ status }: { status: string }) => status === 'failed');
       if (failed !== undefined) throw new Error(JSON.stringify(failed));
       // An expansion with pending heals moves no files. A rebalance follows when they are healed.
-      const isDeferred = decision.kind === 'blocked' || decision.kind === 'waiting';
+      const isDeferred = decision.sentence.includes('pending heals');
       return (
         !isDeferred &&
         subvolumes.length >= expected &&
