@@ -4,6 +4,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { describeLab } from './describe-lab.ts';
 import { eagerPolicy } from './eager-policy.ts';
 import { type MortarLab, startMortarLab, writerProgram } from './mortar.ts';
+import { codeUnder } from './read-guide.ts';
 import { makeVolume, spaceOf } from './volume.ts';
 
 const mebibyte = 1024 ** 2;
@@ -41,6 +42,7 @@ describeLab('growth onto blank disks', () => {
 
   test('the volume grows onto the disks while it is written to, and nothing is lost', async () => {
     const writer = mortar.lab.server(1);
+    await writer.sh(codeUnder('power-failure.md', 'Prevent it'));
     const { mountPoint } = await makeVolume(mortar.lab.servers, {
       name: 'vol1',
       shape: 'replica 2',
@@ -67,6 +69,7 @@ describeLab('growth onto blank disks', () => {
       'format-disk',
       'format-disk',
     ]);
+    expect(await writer.sh('findmnt --output OPTIONS /bricks/b2')).toContain('wsync');
     expect(await write(30 * mebibyte, 1e9)).toMatchObject({ error: null });
     expect(await writer.sh('find /bricks/b2/vol1-2/d* -type f -size +0')).not.toBe('');
     expect((await spaceOf(writer, mountPoint)).sizeBytes).toBeGreaterThan(1.5 * before.sizeBytes);

@@ -21,14 +21,9 @@ for (const distribution of triedDistributions()) {
       await lab.start();
       await lab.server(1).formatDisk(1, '/old');
       await lab.server(2).formatDisk(1, '/plain');
-      await lab.server(2).formatDisk(2, '/wsync');
-      await lab
-        .server(2)
-        .writeFile(
-          '/etc/systemd/system/wsync.mount.d/override.conf',
-          codeUnder('power-failure.md', 'Prevent it'),
-        );
-      await lab.server(2).sh('systemctl daemon-reload; systemctl restart wsync.mount');
+      await lab.server(2).formatDisk(2, '/bricks/wsync');
+      await lab.server(2).sh(codeUnder('power-failure.md', 'Prevent it'));
+      await lab.server(2).sh('systemctl restart bricks-wsync.mount');
       await lab.startGluster();
       await lab.formPool();
     });
@@ -39,11 +34,11 @@ for (const distribution of triedDistributions()) {
       await makeVolume([first], { name: 'films', shape: 'distribute', slot: '/old' });
       await first.sh(`for n in $(seq ${files}); do echo $n >/mnt/films/$n; done; umount /mnt/films
         gluster volume set films cluster.lookup-optimize off
-        gluster volume add-brick films gluster2:/plain/films gluster2:/wsync/films`);
+        gluster volume add-brick films gluster2:/plain/films gluster2:/bricks/wsync/films`);
       await second.sh(syncDisks);
       await first.sh(`gluster volume rebalance films start force
         until [ "$(gluster volume rebalance films status | grep -c completed)" = 2 ]; do sleep 0.3; done`);
-      expect(await second.sh('ls /wsync/films')).not.toBe('');
+      expect(await second.sh('ls /bricks/wsync/films')).not.toBe('');
       const atRisk = numbersIn(await second.sh('ls /plain/films'));
 
       await second.powerCut();
