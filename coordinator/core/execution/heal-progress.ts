@@ -12,9 +12,17 @@ import { onThisClock } from './latest-possible-end.ts';
 const stuckAfterMs = 30 * minuteMs;
 /** Each note is a synced write of the whole plan. */
 const noteEveryMs = minuteMs;
-/** The servers measure their disks at different moments, so smaller differences can come from clients. */
-const leastProgressBytes = 64 * 1024 ** 2;
-const leastSetbackBytes = 1024 ** 3;
+
+/**
+ * By how much each figure must fall to count as progress, and rise to become the new baseline. Clients cause smaller changes, and the
+ * estimate of the files can rise by any amount. While one large file is healed, only the bytes change. On an arbiter, they hardly do.
+ */
+const leastChange = {
+  pending: { fall: 1, rise: 16 },
+  missingFiles: { fall: 16, rise: Infinity },
+  missingBytes: { fall: 64 * 1024 ** 2, rise: 1024 ** 3 },
+};
+const figures = Object.keys(leastChange) as (keyof typeof leastChange)[];
 
 /** The change to a step that stores the progress of its heal. The count starts again after a time without figures, or a change of the clock. */
 export function noteHealProgress(
@@ -28,10 +36,14 @@ export function noteHealProgress(
   if (current === null || last == null || onThisClock(last.at, { steadySince }, current.at) !== last.at)
     return { lastProgress: current };
   if (current.at - last.at < noteEveryMs) return {};
-  const next = nextBaseline(current, last);
-  if (isBetter(current, last)) return { lastProgress: next };
-  const isSetback = next.pending > last.pending || next.missingBytes > last.missingBytes;
-  return isSetback ? { lastProgress: { ...next, at: last.at } } : {};
+  const changed = figures.filter((figure) => {
+    const change = current[figure] - last[figure];
+    return -change >= leastChange[figure].fall || change >= leastChange[figure].rise;
+  });
+  if (changed.length === 0) return {};
+  const next = { ...last, at: isBetter(current, last) ? current.at : last.at };
+  for (const figure of changed) next[figure] = current[figure];
+  return { lastProgress: next };
 }
 
 /** The time of the last progress of a heal that is stuck, ms since 1970; null for any other step. */
@@ -73,21 +85,6 @@ function pendingOf({ seen }: ClusterBrick): number {
   return seen?.lingeringHeals ?? seen?.pendingHeals ?? 0;
 }
 
-/** While one large file is healed, only the bytes change. On an arbiter, they hardly do. */
 function isBetter(current: HealProgress, last: HealProgress): boolean {
-  return (
-    current.pending < last.pending ||
-    current.missingFiles < last.missingFiles ||
-    current.missingBytes < last.missingBytes - leastProgressBytes
-  );
-}
-
-/** The figures that the next progress must be below. Clients cause small rises of the differences, and their end is no progress. */
-function nextBaseline(current: HealProgress, last: HealProgress): HealProgress {
-  const isSetback = current.missingBytes > last.missingBytes + leastSetbackBytes;
-  return {
-    ...current,
-    missingFiles: Math.min(current.missingFiles, last.missingFiles),
-    missingBytes: isSetback ? current.missingBytes : Math.min(current.missingBytes, last.missingBytes),
-  };
+  return figures.some((figure) => last[figure] - current[figure] >= leastChange[figure].fall);
 }

@@ -70,7 +70,11 @@ export const suspectsOf: Partial<Record<FindingCode, FindSuspects>> = {
   'plan-stuck': (subject) => [[...named('heal-daemon-down', subject), ...named('heals-waiting', subject)]],
   'brick-not-healed': (subject, cluster) => [troublesOfDisk(subject, cluster)],
   'brick-not-searched': (subject, cluster) => [
-    [...troublesOfDisk(subject, cluster), ...named('brick-unmounted', subject)],
+    [
+      ...troublesOfDisk(subject, cluster),
+      ...named('brick-unmounted', subject),
+      ...onTheWayTo(subject, ['slot-refused']),
+    ],
   ],
   'brick-unknown': (subject, cluster) => [troublesOfDisk(subject, cluster)],
   'brick-unmounted': (subject, cluster) => [

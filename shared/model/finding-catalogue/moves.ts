@@ -33,7 +33,7 @@ export const aboutMoves = {
     cause:
       'A rebalance or removal was interrupted, and the agent cannot read the whole brick. Its disk may be missing or damaged. Mortar moves no files of the volume until the search succeeds.',
     remedy:
-      'Look for disk errors with journalctl --dmesg on SERVER. Mount or repair the filesystem, and the agent searches it again. If the disk is lost: mortar replace-brick VOLUME BRICK',
+      'Look for disk errors with journalctl --dmesg on SERVER. Mount or repair the filesystem, and the agent searches it again. If the disk is lost and other bricks have its files, use mortar replace-brick VOLUME BRICK instead.',
   },
   'files-hidden': {
     severity: 'warning',

@@ -23,7 +23,7 @@ export const aboutPlans = {
     cause:
       'The next step needs a change that Mortar does not make itself. The plan waits without a time limit, and can delay an expansion of the volume.',
     remedy:
-      'Remove the obstacle, and the plan continues. To give up: mortar plan cancel PLAN. For the details, run: mortar plan show PLAN',
+      'Remove the obstacle, and the plan continues. To give up: mortar plan cancel PLAN. Check the waiting step. Run: mortar plan show PLAN',
     cases: {
       heal: {
         cause:

@@ -74,6 +74,7 @@ test.each<[string, (turn: number) => Heal]>([
     (turn) => ({ files: 600 + 10 * turn, missingFiles: -turn }),
   ],
   ['its figures rise and fall', (turn) => ({ inFlight: turn % 2, freePercent: 90 - (turn % 2) / 2 })],
+  ['clients add and delete files that cannot be healed', (turn) => ({ pending: 20 + (turn % 2) })],
   ['ever more heals are pending', (turn) => ({ pending: 20 + turn })],
   ['less than 64 MiB arrive', (turn) => ({ freePercent: 90 - turn / 1000 })],
 ])('a heal is stuck if %s', (_, healAt) => {
