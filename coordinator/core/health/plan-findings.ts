@@ -56,7 +56,10 @@ function findStuck(state: State, cluster: Cluster, record: PlanRecord): Finding 
   const since = stuckSince(step, cluster, progress);
   return since === null
     ? null
-    : find(`the heal of ${step.volume} has made no progress since ${atTime(since)}`, 'heal');
+    : find(
+        `the heal of ${step.volume} has made no progress since ${atTime(since)}. For the errors, see /var/log/glusterfs/glustershd.log on its servers`,
+        'heal',
+      );
 }
 
 /** It ends when a later plan succeeds, when an expansion without effect is no longer needed, or after a day. */

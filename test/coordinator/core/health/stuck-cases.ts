@@ -16,7 +16,13 @@ export const stuckCases: [string, () => [string, string, string][], [string, str
       pool.now += 30 * minuteMs;
       return found(stateOf(pool, half), pool.now).filter(isStuck);
     },
-    [['plan-stuck', 'vol1', `${stuck}: the heal of vol1 has made no progress since 2026-11-21 10:00:03Z`]],
+    [
+      [
+        'plan-stuck',
+        'vol1',
+        `${stuck}: the heal of vol1 has made no progress since 2026-11-21 10:00:03Z. For the errors, see /var/log/glusterfs/glustershd.log on its servers`,
+      ],
+    ],
   ],
   [
     'a step that waits for an operator',
