@@ -37,8 +37,8 @@ for (const distribution of triedDistributions()) {
     /** Creates a volume on the first disks for the current test, with a client on each of two servers. */
     async function startClients(name: string, shape: Shape, policy: Policy) {
       const { mountPoint } = await makeVolume(mortar.lab.servers, { name, shape, slot: '/bricks/b1' });
-      // These disks fill in less than the ten minutes between two rounds of the self-heal daemon.
-      if (shape !== 'distribute')
+      // These disks fill in less than the ten minutes between two rounds of the self-heal daemon. Dispersed volumes refuse so short a time.
+      if (shape === 'replica 3')
         await mortar.lab.server(1).sh(`gluster volume set ${name} cluster.heal-timeout 5`);
       const clients = mortar.lab.servers.slice(0, 2);
       onTestFinished(async () => {
