@@ -39,6 +39,7 @@ export interface StateEdges extends Pick<HostEdges, 'filesystem' | 'storeDirecto
 }
 
 const maxBytes = 2 * maxOutputCharacters;
+const maxNodeStateBytes = 1024 * 1024;
 
 /** Throws MortarError: `command-failed` if glusterd does not respond, `command-timed-out`, `bad-output`. */
 export async function readState(edges: StateEdges): Promise<GlusterdState> {
@@ -122,7 +123,8 @@ export function readNodeState(
   volume: string,
   { filesystem, storeDirectory }: Pick<StateEdges, 'filesystem' | 'storeDirectory'>,
 ): Promise<string> {
-  return readTextFile(filesystem, join(storeDirectory, 'vols', volume, 'node_state.info'), { maxBytes });
+  const path = join(storeDirectory, 'vols', volume, 'node_state.info');
+  return readTextFile(filesystem, path, { maxBytes: maxNodeStateBytes });
 }
 
 /** If the task cannot be read, it is unknown whether it is running. */
