@@ -5,7 +5,7 @@ import { describeError, MortarError } from '../../../shared/lib/errors.ts';
 import { Compile } from '../../../shared/model/compile.ts';
 import { AbsolutePath, VolumeId } from '../../../shared/model/names.ts';
 import { Nullable } from '../../../shared/model/schema.ts';
-import { describeMismatch } from '../../../shared/protocol/valid-json.ts';
+import { parseOrExplain } from '../../../shared/protocol/valid-json.ts';
 import { readTextOrNull, writeFileDurably } from '../../../shared/runtime/files.ts';
 import type { HostEdges } from '../host-edges.ts';
 import { MarkedFile } from './marked-files.ts';
@@ -57,7 +57,7 @@ export async function openSearchStore({
 }
 
 function parseSearches(text: string | null): Search[] {
-  const content: unknown = JSON.parse(text ?? '[]');
-  if (validator.Check(content)) return content;
-  throw new MortarError('bad-input', describeMismatch('searches', validator, content));
+  const parsed = parseOrExplain('searches', validator, text ?? '[]');
+  if (parsed.ok) return parsed.value;
+  throw new MortarError('bad-input', parsed.sentence);
 }

@@ -36,12 +36,11 @@ export function noteHealProgress(
   if (current === null || last == null || onThisClock(last.at, { steadySince }, current.at) !== last.at)
     return { lastProgress: current };
   if (current.at - last.at < noteEveryMs) return {};
-  const changed = figures.filter((figure) => {
-    const change = current[figure] - last[figure];
-    return -change >= leastChange[figure].fall || change >= leastChange[figure].rise;
-  });
+  const fallen = fallenFigures(current, last);
+  const risen = figures.filter((figure) => current[figure] - last[figure] >= leastChange[figure].rise);
+  const changed = [...fallen, ...risen];
   if (changed.length === 0) return {};
-  const next = { ...last, at: isBetter(current, last) ? current.at : last.at };
+  const next = { ...last, at: fallen.length > 0 ? current.at : last.at };
   for (const figure of changed) next[figure] = current[figure];
   return { lastProgress: next };
 }
@@ -51,7 +50,7 @@ export function stuckSince(step: Step, cluster: Cluster, { lastProgress }: StepP
   if (step.kind !== 'heal' || lastProgress == null || cluster.now - lastProgress.at < stuckAfterMs)
     return null;
   const current = measure(step, cluster);
-  return current === null || isBetter(current, lastProgress) ? null : lastProgress.at;
+  return current === null || fallenFigures(current, lastProgress).length > 0 ? null : lastProgress.at;
 }
 
 /** Null if a figure is unknown, or if the heal cannot run. */
@@ -85,6 +84,6 @@ function pendingOf({ seen }: ClusterBrick): number {
   return seen?.lingeringHeals ?? seen?.pendingHeals ?? 0;
 }
 
-function isBetter(current: HealProgress, last: HealProgress): boolean {
-  return figures.some((figure) => last[figure] - current[figure] >= leastChange[figure].fall);
+function fallenFigures(current: HealProgress, last: HealProgress): typeof figures {
+  return figures.filter((figure) => last[figure] - current[figure] >= leastChange[figure].fall);
 }
