@@ -73,7 +73,15 @@ const longestLabs = [
   ...['replace-brick', 'growth', 's3', 'rebalance', 'nfs', 'packages'],
   ...['disk-provider', 'geo-replication', 'retire', 'gluster-contract', 'client-mounts', 'busy-clients'],
   ...['chaos', 'configuration', 'mesh', 'histories', 'zones', 'shrink', 'half-moved', 'blank-disk-growth'],
-  ...['firewall', 'tampering', 'hand-made-volumes', 'bare-servers', 'adoption', 'web-servers'],
+  ...[
+    'hanging-volumes',
+    'firewall',
+    'tampering',
+    'hand-made-volumes',
+    'bare-servers',
+    'adoption',
+    'web-servers',
+  ],
 ].map(labTest);
 const longestFiles = [seedsTest, 'test/simulation/proof/killed-programs.test.ts', ...longestLabs];
 

@@ -189,10 +189,16 @@ function hasTrouble(name: SectionName, sections: Sections): boolean {
   return gluster.peers.some((peer) => !peer.isConnected || !peer.isMember);
 }
 
-function isInTrouble({ pendingHeals, walk, isHealDaemonDown = false }: Brick): boolean {
+function isInTrouble({
+  pendingHeals,
+  walk,
+  isHealDaemonDown = false,
+  isDiskHanging = false,
+}: Brick): boolean {
   return (
     pendingHeals !== 0 ||
     isHealDaemonDown ||
+    isDiskHanging ||
     (walk?.tampered.length ?? 0) > 0 ||
     walk?.halfMoved !== undefined
   );

@@ -26,7 +26,9 @@ import { createTickets } from './orders/tickets.ts';
 import { readMounts } from './read-mounts.ts';
 import { createComparer } from './replication/comparer.ts';
 import { type CountInodes, createHeldCounter } from './root-observers/count-held.ts';
+import { watchHangingDisks } from './root-observers/hanging-disks.ts';
 import { createHealMarks } from './root-observers/heal-marks.ts';
+import { watchIdleTasks } from './root-observers/idle-tasks.ts';
 import { lookAtBricks } from './root-observers/look-at-bricks.ts';
 import { lookAtDisks } from './root-observers/look-at-disks.ts';
 import { lookAtFirewall } from './root-observers/look-at-firewall.ts';
@@ -133,13 +135,22 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
       countHeld: createHeldCounter(edges, edges.countInodes),
     };
     const syncNewBricks = createBrickSync(host);
+    const markHanging = watchHangingDisks(host);
+    const markIdle = watchIdleTasks(host);
     const looks = {
       gluster: shareLook(
         'gluster',
-        () => lookAtGluster({ ...host, gluster }).then(searcher.withMoves),
+        () =>
+          lookAtGluster({ ...host, gluster })
+            .then(markIdle)
+            .then(searcher.withMoves),
         clock,
       ),
-      bricks: shareLook('bricks', async () => syncNewBricks(await lookAtBricks(brickEdges)), clock),
+      bricks: shareLook(
+        'bricks',
+        () => lookAtBricks(brickEdges).then(markHanging).then(syncNewBricks),
+        clock,
+      ),
       ports: shareLook('ports', () => edges.lookAtPorts(), clock),
       inventory: shareLook('inventory', createInventory(disks, host.oneAtATime), clock),
       disks: shareLook('disks', () => lookAtDisks(disks, host.oneAtATime), clock),

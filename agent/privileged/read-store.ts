@@ -112,6 +112,12 @@ export async function readSessions(volume: VolumeName, edges: InfoEdges): Promis
   return parseSessions(await readInfoFile(volume, edges));
 }
 
+/** Returns the time between two health checks of a volume's bricks; null if they are turned off. */
+export async function readHealthCheckMs(volume: VolumeName, edges: InfoEdges): Promise<number | null> {
+  const seconds = Number(valueIn('storage.health-check-interval', await readInfoFile(volume, edges)) ?? 30);
+  return seconds > 0 ? seconds * 1_000 : null;
+}
+
 /** Returns the options that were set with `gluster volume set all`. */
 export async function readPoolOptions(edges: InfoEdges): Promise<ReadonlyMap<string, string>> {
   const path = join(edges.storeDirectory, 'options');

@@ -60,17 +60,17 @@ export async function isHealDaemonUp(volume: string, edges: ProcessEdges): Promi
   return files === null ? null : false;
 }
 
-/** The same for the process of a rebalance or removal of `volume`, on the server with that UUID. */
-export async function isRebalanceUp(
+/** The last process of a rebalance or removal of `volume` on the server with that UUID; null if there was none. Throws as above. */
+export async function findRebalanceProcess(
   volume: string,
   uuid: string,
   edges: ProcessEdges & Pick<HostEdges, 'storeDirectory'>,
-): Promise<boolean | null> {
+): Promise<{ pid: number; isUp: boolean } | null> {
   const found = await readProcess(
     join(edges.storeDirectory, 'vols', volume, 'rebalance', `${uuid}.pid`),
     edges,
   );
-  return found && wordAfter(found.words, '--volfile-id') === `rebalance/${volume}`;
+  return found && { pid: found.pid, isUp: wordAfter(found.words, '--volfile-id') === `rebalance/${volume}` };
 }
 
 /**

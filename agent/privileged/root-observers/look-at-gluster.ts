@@ -22,7 +22,7 @@ import {
   type StoredVolume,
   type StoreEdges,
 } from '../read-store.ts';
-import { isQuotaDaemonUp, isRebalanceUp, type ProcessEdges } from './gluster-processes.ts';
+import { findRebalanceProcess, isQuotaDaemonUp, type ProcessEdges } from './gluster-processes.ts';
 
 export interface GlusterEdges extends StoreEdges, ProcessEdges {
   gluster: Pick<GlusterCli, 'readState' | 'knownVersion'>;
@@ -67,8 +67,8 @@ export async function lookAtGluster(edges: GlusterEdges): Promise<Gluster> {
 async function withProcess(volume: Volume, uuid: string, edges: GlusterEdges): Promise<Volume> {
   const { name, rebalance } = volume;
   if (!isTaskActive(rebalance.status)) return volume;
-  const isUp = await isRebalanceUp(name, uuid, edges).catch(() => null);
-  return isUp === false ? { ...volume, rebalance: { ...rebalance, isProcessGone: true } } : volume;
+  const found = await findRebalanceProcess(name, uuid, edges).catch(() => null);
+  return found?.isUp === false ? { ...volume, rebalance: { ...rebalance, isProcessGone: true } } : volume;
 }
 
 /** Whether glusterd has a volume or brick that is not in its store yet. */

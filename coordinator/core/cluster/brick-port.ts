@@ -13,9 +13,11 @@ export function portOf({ server, seen: brick }: ClusterBrick): ListeningPort | u
 
 const byNumber = memoize((ports: readonly ListeningPort[]) => Map.groupBy(ports, ({ port }) => port));
 
-/** Whether the process of the brick runs but accepts no connections. */
+/** Whether the process of the brick runs, but accepts no connections or finishes no writes. */
 export function isHanging(member: ClusterBrick): boolean {
-  return member.isUp === null && portOf(member)?.isStalled === true;
+  const { isUp, server, seen: brick } = member;
+  if (isUp !== null || server?.isFresh !== true) return false;
+  return brick?.isDiskHanging === true || portOf(member)?.isStalled === true;
 }
 
 export function isDownOrHanging(member: ClusterBrick): boolean {

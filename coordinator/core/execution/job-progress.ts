@@ -1,11 +1,18 @@
 // The progress of a plan's long work: how much was moved or healed, the average speed and the time left. It is computed from the newest
 // reports and what was stored with the first order, so a restarted coordinator returns the same.
-import { isUnderWay, type Plan, type PlanRecord, stepsOf } from '../../../shared/model/plan.ts';
+import {
+  isUnderWay,
+  type Plan,
+  type PlanRecord,
+  type StepProgress,
+  stepsOf,
+} from '../../../shared/model/plan.ts';
 import type { Step } from '../../../shared/model/step.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { stuckSince } from './heal-progress.ts';
 import type { WorkDone } from './step-rule.ts';
 import { ruleOf } from './step-rules.ts';
+import { hasStandstill } from './volume-task.ts';
 
 export interface JobProgress extends WorkDone {
   readonly kind: Step['kind'];
@@ -31,8 +38,7 @@ export function progressOf(record: PlanRecord, cluster: Cluster): JobProgress | 
     const { bytes } = done;
     const isEstimated = done.share === null;
     const share = done.share ?? expectedShare(record.plan, bytes);
-    const isTelling =
-      share !== null && share > 0 && share < 1 && stuckSince(step, cluster, progress) === null;
+    const isTelling = share !== null && share > 0 && share < 1 && isAdvancing(step, cluster, progress);
     return {
       kind: step.kind,
       stepIndex,
@@ -45,6 +51,12 @@ export function progressOf(record: PlanRecord, cluster: Cluster): JobProgress | 
     };
   }
   return null;
+}
+
+function isAdvancing(step: Step, cluster: Cluster, progress: StepProgress): boolean {
+  return 'taskIdBefore' in step
+    ? !hasStandstill(step.volumeId, cluster)
+    : stuckSince(step, cluster, progress) === null;
 }
 
 /**

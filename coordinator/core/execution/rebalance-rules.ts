@@ -24,7 +24,7 @@ import {
   unknown,
   whyVolumeClosed,
 } from './step-rule.ts';
-import { describeLostProcess, observeForeignTask, startedTask } from './volume-task.ts';
+import { describeStandstill, observeForeignTask, startedTask } from './volume-task.ts';
 
 type RebalanceTask = StepOf<'fix-layout' | 'rebalance'>;
 
@@ -103,7 +103,7 @@ function lookAtTask(
   const busy = reports.filter(
     ({ volume: { rebalance } }) => rebalance.taskId === ours && isTaskActive(rebalance.status),
   );
-  if (busy.length > 0) return running(describeLostProcess(busy) ?? `${what} runs on ${listServers(busy)}`);
+  if (busy.length > 0) return running(describeStandstill(busy) ?? `${what} runs on ${listServers(busy)}`);
   const without = reports.filter((report) => !showsTask(report, ours, completedStates));
   if (reports.length === 0) return { kind: 'absent' };
   if (without.length > 0) {

@@ -26,7 +26,7 @@ import {
   unknown,
   whyVolumeClosed,
 } from './step-rule.ts';
-import { describeLostProcess, observeForeignTask, startedTask } from './volume-task.ts';
+import { describeStandstill, observeForeignTask, startedTask } from './volume-task.ts';
 
 type Removal = StepOf<'remove-brick-start' | 'remove-brick-commit' | 'remove-brick-stop'>;
 
@@ -188,7 +188,7 @@ function observeMove(
     (share) => !halted.includes(share) && share.volume.rebalance.status !== 'completed',
   );
   const moving =
-    describeLostProcess(busy) ?? `files of ${step.volume} are being moved on ${listServers(busy)}`;
+    describeStandstill(busy) ?? `files of ${step.volume} are being moved on ${listServers(busy)}`;
   if (busy.length > 0)
     return running(halted.length === 0 ? moving : `${moving}; the move has failed on ${listServers(halted)}`);
   const withFailures = shares.filter(({ volume: { rebalance } }) => rebalance.failures > 0);

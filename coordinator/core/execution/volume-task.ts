@@ -1,6 +1,8 @@
 // The rebalance or removal that a step has started, told apart from others by its ID.
+import type { VolumeId } from '../../../shared/model/names.ts';
 import type { StepProgress } from '../../../shared/model/plan.ts';
 import type { StepOf } from '../../../shared/model/step.ts';
+import type { Volume } from '../../../shared/model/volume.ts';
 import { type Cluster, volumeById } from '../cluster/cluster.ts';
 import { changesSeenAt } from '../cluster/server-clock.ts';
 import { freshReportsOf, type VolumeReport } from '../cluster/volume-reports.ts';
@@ -48,10 +50,23 @@ export function observeForeignTask(
     : unknown(`no recent data about ${what}`);
 }
 
-/** Says where the process of a task has not started yet, or has died unnoticed by glusterd; null if it runs on all these servers. */
-export function describeLostProcess(reports: readonly VolumeReport[]): string | null {
-  const lost = reports.filter(({ volume }) => volume.rebalance.isProcessGone);
-  return lost.length === 0
+/** Says where the process of a task has not started yet, has died unnoticed by glusterd, or waits; null if it works on all these servers. */
+export function describeStandstill(reports: readonly VolumeReport[]): string | null {
+  const still = reports.filter(({ volume }) => standsStill(volume));
+  return still.length === 0
     ? null
-    : `waiting for the process of the task on ${listServers(lost)}; if that lasts, see mortar health`;
+    : `waiting for the process of the task on ${listServers(still)}; if that lasts, see mortar health`;
+}
+
+/** Whether that is so on any online server. */
+export function hasStandstill(volumeId: VolumeId, cluster: Cluster): boolean {
+  const known = volumeById(cluster, volumeId);
+  return (
+    known !== undefined &&
+    freshReportsOf(cluster.servers, known.volume).some(({ volume }) => standsStill(volume))
+  );
+}
+
+function standsStill({ rebalance }: Volume): boolean {
+  return rebalance.isProcessGone === true || rebalance.isProcessIdle === true;
 }

@@ -36,7 +36,8 @@ function findDown(volume: Volume, { brick, server, seen, isUp, isMissing }: Clus
   if (isUp === null) {
     // Offline servers, and servers that cannot read their bricks or the volume, have their own findings.
     if (!server.isFresh || seen === null) return [];
-    const sentence = `the state of the brick ${spec} of ${volume.name} is unknown: its process does not respond`;
+    const why = seen.isDiskHanging ? 'waits for its disk' : 'does not respond';
+    const sentence = `the state of the brick ${spec} of ${volume.name} is unknown: its process ${why}`;
     return [makeFinding('brick-unknown', spec, sentence, { VOLUME: volume.name })];
   }
   const sentence = `the brick ${spec} of ${volume.name} is down`;

@@ -1,6 +1,6 @@
 // Findings about disks: the slots of online servers, and the filesystems of their bricks and of glusterd's own files.
 
-import { sortedByText } from '../../../shared/lib/compare-text.ts';
+import { compareText, sortedByText } from '../../../shared/lib/compare-text.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
 import { isWithin } from '../../../shared/lib/mount-table.ts';
 import { isSilent } from '../../../shared/model/filesystem.ts';
@@ -21,7 +21,7 @@ import { type ReportedServer, searchReported } from '../cluster/collect-reported
 import { offeredDisks } from '../cluster/disk-supply.ts';
 import { searchSubvolumes } from '../cluster/search-subvolumes.ts';
 import type { State } from '../cluster/state.ts';
-import { listBricks } from '../cluster/wording.ts';
+import { listBricks, listed } from '../cluster/wording.ts';
 import { describeFullStores, isStoreFull } from '../gates/glusterd-store.ts';
 import { makeFinding } from './make-finding.ts';
 
@@ -54,12 +54,30 @@ const readOnlyIn = searchSubvolumes(({ bricks }) =>
   bricks.filter(({ server, filesystem }) => server?.isFresh === true && filesystem?.isReadOnly === true),
 );
 
-export function silentDiskFindings({ server, sections }: Report): Finding[] {
+export function silentDiskFindings(report: Report): Finding[] {
+  const silent = findSilent(report);
+  const isNew = ({ subject }: Finding) => !silent.some((other) => other.subject === subject);
+  return [...silent, ...findHangingWrites(report).filter(isNew)];
+}
+
+function findSilent({ server, sections }: Report): Finding[] {
   const silent = (seen(sections.filesystems) ?? []).filter(isSilent);
   return silent.map(({ mountPoint, device, error }) => {
     const subject = `${server}:${mountPoint}`;
     const sentence = `the filesystem ${subject} on ${device} does not respond: ${error}`;
     return makeFinding('disk-not-answering', subject, sentence);
+  });
+}
+
+function findHangingWrites({ server, sections }: Report): Finding[] {
+  const hanging = (seen(sections.bricks) ?? []).filter(({ isDiskHanging }) => isDiskHanging);
+  return [...Map.groupBy(hanging, ({ mountPoint, path }) => mountPoint ?? path)].map(([mount, bricks]) => {
+    const subject = `${server}:${mount}`;
+    const volumes = listed([...new Set(bricks.map(({ volume }) => volume))].sort(compareText));
+    const pids = [...new Set(bricks.map(({ pid }) => `${pid}`))].sort(compareText);
+    const sentence = `writes to the filesystem ${subject} hang, which blocks the clients of ${volumes}`;
+    const details = { as: 'writes', SERVER: server, MOUNT: mount, NUMBER: pids.join(' ') };
+    return makeFinding('disk-not-answering', subject, sentence, details);
   });
 }
 

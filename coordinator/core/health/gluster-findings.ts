@@ -72,17 +72,24 @@ function hasFailed({ rebalance: { status, failures } }: Volume): boolean {
   return status.endsWith('failed') || (hasEnded && failures > 0);
 }
 
-const findStuckTasks = memoize((members: readonly Member[]): readonly Finding[] => {
-  const stuck = members.flatMap(({ name, gluster }) =>
-    gluster.volumes
-      .filter(({ rebalance }) => rebalance.isProcessGone)
-      .map((volume) => ({ name, volume: volume.name })),
-  );
-  return [...Map.groupBy(stuck, ({ volume }) => volume)].map(([volume, servers]) => {
-    const sentence = `a rebalance or removal of ${volume} is shown as running on ${listNames(servers)}, but its process has ended`;
-    return makeFinding('rebalance-stuck', volume, sentence, { SERVER: servers[0]?.name });
-  });
-});
+const stuckTasks = [
+  { code: 'rebalance-stuck', flag: 'isProcessGone', words: 'its process has ended' },
+  { code: 'rebalance-idle', flag: 'isProcessIdle', words: 'it makes no progress there' },
+] as const;
+
+const findStuckTasks = memoize((members: readonly Member[]): readonly Finding[] =>
+  stuckTasks.flatMap(({ code, flag, words }) => {
+    const stuck = members.flatMap(({ name, gluster }) =>
+      gluster.volumes
+        .filter(({ rebalance }) => rebalance[flag])
+        .map((volume) => ({ name, volume: volume.name })),
+    );
+    return [...Map.groupBy(stuck, ({ volume }) => volume)].map(([volume, servers]) => {
+      const sentence = `a rebalance or removal of ${volume} is shown as running on ${listNames(servers)}, but ${words}`;
+      return makeFinding(code, volume, sentence, { SERVER: servers[0]?.name });
+    });
+  }),
+);
 
 function findHiddenFiles({ volumes }: Cluster, members: readonly Member[]): Finding[] {
   const moved = withMovedFiles(members);

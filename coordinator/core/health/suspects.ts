@@ -5,7 +5,7 @@ import type { FindingCode, FindingName } from '../../../shared/model/finding.ts'
 import type { ServerName } from '../../../shared/model/names.ts';
 import { isWithoutRoot, seen } from '../../../shared/model/section.ts';
 import { brickBySpec } from '../cluster/brick-by-spec.ts';
-import { isDownOrHanging } from '../cluster/brick-port.ts';
+import { isDownOrHanging, isHanging } from '../cluster/brick-port.ts';
 import {
   brickSpec,
   bricksOf,
@@ -68,6 +68,8 @@ export const suspectsOf: Partial<Record<FindingCode, FindSuspects>> = {
   },
   'heals-waiting': (subject) => [named('heal-daemon-down', subject)],
   'plan-stuck': (subject) => [[...named('heal-daemon-down', subject), ...named('heals-waiting', subject)]],
+  'rebalance-idle': (subject, cluster) =>
+    volumesNamed(cluster, subject).flatMap(bricksOf).filter(isHanging).map(troublesOfBrick),
   'brick-not-healed': (subject, cluster) => [troublesOfDisk(subject, cluster)],
   'brick-not-searched': (subject, cluster) => [
     [

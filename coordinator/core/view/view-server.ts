@@ -79,11 +79,12 @@ const bricksAfter = memoizeLast(
     const bricks = renew(bricksByPlace(reported), news, placeOfBrick, (brick, { isUp }) =>
       isUp === brick.isUp ? brick : { ...brick, isUp },
     );
-    if (stalled.length === 0) return bricks;
+    const hangs = ({ isUp, isDiskHanging, port }: Brick) =>
+      isUp && (isDiskHanging || stalled.includes(port ?? 0));
     // A process that hangs is neither up nor down.
-    return bricks.map((brick) =>
-      brick.isUp && stalled.includes(brick.port ?? 0) ? { ...brick, isUp: null } : brick,
-    );
+    return bricks.some(hangs)
+      ? bricks.map((brick) => (hangs(brick) ? { ...brick, isUp: null } : brick))
+      : bricks;
   },
 );
 

@@ -153,6 +153,14 @@ export const aboutBricks = {
     graceMs: 35_000,
     cause: 'The disk, its cable or its controller is failing, or its network storage is unreachable.',
     remedy: 'Check the kernel log (dmesg) and the disk (smartctl -a), and prepare to replace the disk.',
+    cases: {
+      writes: {
+        cause:
+          'A backup or snapshot has left the filesystem frozen, or its disk or network storage does not respond. The bricks stay connected, so clients wait without a time limit.',
+        remedy:
+          'Check the kernel log on SERVER: dmesg. If the disk has failed and the other copies are up and healed, stop its bricks there: kill -9 NUMBER. Clients then continue within a minute. With brick multiplexing, that stops other bricks too. If the disk is healthy and no snapshot is being taken, thaw the filesystem. On SERVER: fsfreeze --unfreeze MOUNT',
+      },
+    },
   },
   'store-full': {
     severity: 'critical',

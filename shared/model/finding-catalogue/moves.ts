@@ -12,6 +12,15 @@ export const aboutMoves = {
     remedy:
       'Check /var/log/glusterfs/VOLUME-rebalance.log on SERVER. If files were being moved, repair the half-moved ones first: follow /usr/share/doc/mortar-cli/guide/half-moved-files.md on the coordinator host. Then restart glusterd on SERVER, which continues the task. The bricks on SERVER stop for a moment, which interrupts volumes without replicas. For the others, make sure that all servers are online and no heals are pending. On SERVER: systemctl restart glusterd',
   },
+  'rebalance-idle': {
+    severity: 'warning',
+    // Syncing or deleting a very large file can take minutes.
+    graceMs: 15 * minuteMs,
+    cause:
+      'The process of a rebalance or removal waits for a brick or for the lock of a client, or it was suspended. Until it ends, the volume cannot be expanded.',
+    remedy:
+      'Do not kill the process: that can damage the files that it is moving. Follow the other findings about VOLUME, and check /var/log/glusterfs/VOLUME-rebalance.log on SERVER. To find what it waits for, follow /usr/share/doc/mortar-cli/guide/hanging-volumes.md on the coordinator host.',
+  },
   'rebalance-failed': {
     severity: 'warning',
     cause:

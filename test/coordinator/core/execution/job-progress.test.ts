@@ -15,6 +15,7 @@ import {
 } from '../../../support/cluster-builder.ts';
 import { removalApproved, run } from '../../../support/removal-in-flight.ts';
 import { brick, bricksOn, planFor, third, withDeadDisk } from '../../../support/replacement-cases.ts';
+import { taskOn } from '../../../support/section-changes.ts';
 import { stateOf } from '../../../support/simulated-pool.ts';
 
 const record = proposePlan(planFor(withDeadDisk, third));
@@ -68,6 +69,18 @@ test('a removal is as far as what is left on its bricks says', () => {
   });
   expect(job?.bytesPerSecond).toBe(Math.round((10 * GiB) / 100));
 });
+
+test.each([{ isProcessIdle: true }, { isProcessGone: true }])(
+  'a removal with %j has no time left',
+  (task) => {
+    const step = { kind: 'remove-brick-start', bricks: [leaving], brickCountBefore: 2, taskIdBefore: null };
+    expect(progress(step, moving)).toMatchObject({ share: 0.25, timeLeftMs: 300_000 });
+    expect(progress(step, moving, { change: taskOn('gluster2', task) })).toMatchObject({
+      share: 0.25,
+      timeLeftMs: null,
+    });
+  },
+);
 
 test('a removal advances while the counters of glusterd stand still', () => {
   const pool = removalApproved();

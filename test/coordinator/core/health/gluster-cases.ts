@@ -130,6 +130,17 @@ export const glusterCases: typeof findingCases = [
     ],
   ],
   [
+    'a rebalance that waits',
+    () => foundAfter({ status: 'started', isProcessIdle: true }),
+    [
+      [
+        'rebalance-idle',
+        'vol1',
+        'a rebalance or removal of vol1 is shown as running on gluster1, gluster2 and gluster3, but it makes no progress there',
+      ],
+    ],
+  ],
+  [
     'a rebalance that failed',
     () => foundAfter({ status: 'failed', failures: 3 }),
     [

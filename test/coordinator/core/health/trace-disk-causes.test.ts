@@ -6,6 +6,7 @@ import type { Report } from '../../../../shared/model/report.ts';
 import { buildState, morning, onServer, seenValue } from '../../../support/cluster-builder.ts';
 import { meshViews, unreachable } from '../../../support/mesh-views.ts';
 import { sampleMount } from '../../../support/sample-mount.ts';
+import { taskOn } from '../../../support/section-changes.ts';
 import { all, big, bricks, entries, films, later, servers, traced } from './cause-states.ts';
 import { seen } from './finding-cases.ts';
 
@@ -73,6 +74,36 @@ test.each<[string, () => State, string[]]>([
       buildState(
         { servers, volumes: films },
         { change: all(bricks('gluster2', { isUp: null }), onServer('gluster2', withSilentDisk)) },
+      ),
+    [
+      'disk-not-answering gluster2:/bricks/b1',
+      'brick-unknown gluster2:/bricks/b1/films <- disk-not-answering gluster2:/bricks/b1',
+    ],
+  ],
+  [
+    'a rebalance that waits for the writes of another server',
+    () =>
+      buildState(
+        { servers, volumes: films },
+        {
+          change: all(
+            bricks('gluster2', { isDiskHanging: true }),
+            taskOn('gluster1', { status: 'started', isProcessIdle: true }),
+          ),
+        },
+      ),
+    [
+      'disk-not-answering gluster2:/bricks/b1',
+      'brick-unknown gluster2:/bricks/b1/films <- disk-not-answering gluster2:/bricks/b1',
+      'rebalance-idle films <- disk-not-answering gluster2:/bricks/b1',
+    ],
+  ],
+  [
+    'a disk on which both writes and statfs hang',
+    () =>
+      buildState(
+        { servers, volumes: films },
+        { change: all(bricks('gluster2', { isDiskHanging: true }), onServer('gluster2', withSilentDisk)) },
       ),
     [
       'disk-not-answering gluster2:/bricks/b1',

@@ -1,0 +1,74 @@
+// Only a health check that is both overdue and blocked marks a brick. The lab freezes a real filesystem.
+import { appendFileSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { watchHangingDisks } from '../../../../agent/privileged/root-observers/hanging-disks.ts';
+import type { Brick } from '../../../../shared/model/brick.ts';
+import { type FileStats, systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
+import { createOneAtATime } from '../../../../shared/runtime/one-at-a-time.ts';
+import { createManualClock } from '../../../support/manual-clock.ts';
+import { makeGlusterdStore } from '../glusterd-store.ts';
+
+function watch({ thread = '(glfs_posixhc) D', interval = '' } = {}) {
+  const directory = makeGlusterdStore();
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  if (interval !== '')
+    appendFileSync(join(directory, 'vols/rep/info'), `storage.health-check-interval=${interval}\n`);
+  mkdirSync(join(directory, '431/task/572'), { recursive: true });
+  writeFileSync(join(directory, '431/task/572/stat'), `572 ${thread} 1 431 431 0 -1\n`);
+  const clock = createManualClock();
+  const lstat = vi.fn(async () => ({ ctimeMs: 1 }) as FileStats);
+  const mark = watchHangingDisks({
+    clock,
+    filesystem: { ...systemFilesystem, lstat },
+    oneAtATime: createOneAtATime(clock),
+    procDirectory: directory,
+    storeDirectory: directory,
+  });
+  async function hangsAfter(seconds: number, change: Partial<Brick> = {}): Promise<boolean> {
+    await clock.advance(seconds * 1_000);
+    const [brick] = await mark([
+      { volume: 'rep', path: '/b/b/rep', pid: 431, hasVolumeId: true, ...change } as Brick,
+    ]);
+    return brick?.isDiskHanging === true;
+  }
+  return { hangsAfter, lstat };
+}
+
+test.each([
+  ['', 50],
+  ['600', 620],
+])('with the interval %j, a disk hangs after %i s and until the next check', async (interval, seconds) => {
+  const { hangsAfter, lstat } = watch({ interval });
+  expect([await hangsAfter(0), await hangsAfter(seconds - 1), await hangsAfter(1)]).toEqual([
+    false,
+    false,
+    true,
+  ]);
+  lstat.mockResolvedValue({ ctimeMs: 2 } as FileStats);
+  expect(await hangsAfter(1)).toBe(false);
+});
+
+test.each([{ thread: '(glfs_posixhc) S' }, { thread: '(glfs_iotwr005) D' }, { interval: '0' }])(
+  'an old check is no hang with %j',
+  async (options) => {
+    const { hangsAfter } = watch(options);
+    expect([await hangsAfter(0), await hangsAfter(3_600)]).toEqual([false, false]);
+  },
+);
+
+test.each([430, null])('the time of the process %s before does not count', async (pid) => {
+  const { hangsAfter } = watch();
+  expect([await hangsAfter(0, { pid }), await hangsAfter(60), await hangsAfter(50)]).toEqual([
+    false,
+    false,
+    true,
+  ]);
+});
+
+test('a disk that also fails reads is marked without another access', async () => {
+  const { hangsAfter, lstat } = watch();
+  await hangsAfter(0);
+  expect(await hangsAfter(50, { hasVolumeId: null })).toBe(true);
+  expect(lstat).toHaveBeenCalledOnce();
+});
