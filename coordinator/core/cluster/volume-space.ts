@@ -36,12 +36,12 @@ function smallest(values: readonly (number | null)[]): number | null {
  * The share of free inodes on the subvolume's worst brick. Arbiters count too, as they have one inode per file. Null if no filesystem has a
  * fixed number of inodes.
  */
-export function freeInodesPercentOf({ bricks }: Subvolume): number | null {
+export const freeInodesPercentOf = memoize(({ bricks }: Subvolume): number | null => {
   const shares = bricks.flatMap(({ filesystem }) =>
     filesystem === null || filesystem.inodes === 0 ? [] : [(100 * filesystem.inodesFree) / filesystem.inodes],
   );
   return shares.length === 0 ? null : Math.min(...shares);
-}
+});
 
 /** The subvolume with the smallest free percentage, the first of several; null if any is unknown. */
 export function fullestOf(subvolumes: readonly Subvolume[]): Subvolume | null {

@@ -26,40 +26,49 @@ export type FindSuspects = (
 /** The number of peers on which causes are searched for one finding. In a split network, each server can miss hundreds. */
 const mostPeers = 8;
 
-export const suspectsOfDisconnect: FindSuspects = (subject, cluster, isFound) => {
-  const peer = findDoubtedPeers(cluster).get(subject);
+const ofMesh: readonly FindingCode[] = ['server-dead', 'network-split'];
+const ofGlusterd: readonly FindingCode[] = ['peer-identity-changed', 'peer-outside', 'glusterd-down'];
+const ofPeer: readonly FindingCode[] = [...ofMesh, 'server-silent', ...ofGlusterd];
+const ofNetwork: readonly FindingCode[] = ['path-blocked', 'name-disagrees'];
+
+/** One isolated server misses hundreds of peers, so codes without any finding are not searched. */
+export const suspectsOfDisconnect: FindSuspects = (subject, cluster, isFound, hasCode) => {
+  const peers = findDoubtedPeers(cluster);
+  const peer = peers.get(subject);
   if (peer === undefined) return [];
-  const own = troublesOfPeer(subject, cluster);
-  if (own.some(isFound)) return [own];
-  const links = peer.observers.slice(0, mostPeers).map((observer) => {
-    // A server with a problem of its own sees all others as disconnected.
-    const ofObserver = troublesOfPeer(observer, cluster);
-    return ofObserver.some(isFound) ? ofObserver : troublesOfLink(observer, peer, cluster, isFound);
-  });
+  const mayBePeer = ofPeer.some(hasCode);
+  const mayBeNetwork = peer.kind === 'disconnected' && ofNetwork.some(hasCode);
+  const causeOn = (name: string) => (mayBePeer ? troublesOfPeer(name, cluster).find(isFound) : undefined);
+  const causeOfLink = (observer: ServerName) => {
+    const opposite = peers.get(observer);
+    return [
+      ...(mayBeNetwork ? troublesOfNetwork(observer, peer, cluster, isFound) : []),
+      ...(peer.kind === 'rejected' ? reasonsToReject(cluster) : []),
+      ...(opposite && isMissedMore(opposite, peer) ? named('peer-disconnected', observer) : []),
+    ].find(isFound);
+  };
+  const own = causeOn(subject);
+  if (own !== undefined) return [[own]];
+  // A server with a problem of its own sees all others as disconnected.
+  const causes = peer.observers
+    .slice(0, mostPeers)
+    .map((observer) => causeOn(observer) ?? causeOfLink(observer));
   // If one of these connections has no known cause, the finding stays a problem of its own.
-  return links.every((suspects) => suspects.some(isFound)) ? links : [];
+  return causes.every((cause) => cause !== undefined) ? causes.map((cause) => [cause]) : [];
 };
 
-/** Why `observer` may miss `peer` although neither has a problem of its own. */
-function troublesOfLink(
+function troublesOfNetwork(
   observer: ServerName,
-  peer: DoubtedPeer,
+  { name, hostNames }: DoubtedPeer,
   cluster: Cluster,
   isFound: IsFound,
 ): FindingName[] {
-  const { name, hostNames, kind } = peer;
-  const opposite = findDoubtedPeers(cluster).get(observer);
-  const ofNetwork = [
+  return [
     ...named('path-blocked', name),
     ...named('path-blocked', observer),
     ...[name, ...hostNames]
       .map((subject): FindingName => ({ code: 'name-disagrees', subject }))
       .filter((suspect) => isFound(suspect) && !isResolvedOn(observer, suspect.subject, cluster)),
-  ];
-  return [
-    ...(kind === 'disconnected' ? ofNetwork : []),
-    ...(kind === 'rejected' ? reasonsToReject(cluster) : []),
-    ...(opposite && isMissedMore(opposite, peer) ? named('peer-disconnected', observer) : []),
   ];
 }
 
@@ -121,15 +130,11 @@ export function named(code: FindingCode, subject: string): FindingName[] {
 /** The machine is dead, or no other server can reach it. */
 export function troublesOfMachine(name: string, cluster: Cluster): FindingName[] {
   const gone = concludeMesh(cluster).filter(
-    ({ code, servers }) =>
-      (code === 'server-dead' || code === 'network-split') && servers.includes(name as ServerName),
+    ({ code, servers }) => ofMesh.includes(code) && servers.includes(name as ServerName),
   );
   return [...gone, ...named('server-silent', name)];
 }
 
 export function troublesOfGlusterd(name: string): FindingName[] {
-  return (['peer-identity-changed', 'peer-outside', 'glusterd-down'] as const).map((code) => ({
-    code,
-    subject: name,
-  }));
+  return ofGlusterd.map((code) => ({ code, subject: name }));
 }

@@ -3,7 +3,7 @@
 import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';
 import type { Brick } from '../../../shared/model/brick.ts';
-import type { ServerName } from '../../../shared/model/names.ts';
+import type { ServerName, VolumeId } from '../../../shared/model/names.ts';
 import { mostConnected } from '../../../shared/model/network.ts';
 import { seen } from '../../../shared/model/section.ts';
 import type { Volume, VolumeBrick } from '../../../shared/model/volume.ts';
@@ -36,22 +36,23 @@ export function missedBricks({ servers }: Cluster, volume: ClusterVolume): Misse
 /** Since when each client has missed a brick of a volume without a break. */
 export function followCutOff(before: MissingSince, cluster: Cluster): MissingSince {
   const { now, volumes } = cluster;
-  const keys = volumes.flatMap((volume) =>
-    [...missedBricks(cluster, volume).keys()].map((client) => keyOf(volume, client)),
-  );
+  const keys = volumes.flatMap((volume) => keysOf(missedBricks(cluster, volume), volume.volume.id));
   return followKeys(before, keys, now);
 }
 
 /** The part of `missedBricks` that has lasted for `cutOffLimitMs`. */
 export function lastingMissed(since: MissingSince, cluster: Cluster, volume: ClusterVolume): MissedBricks {
-  const hasLasted = (client: string) =>
-    cluster.now - (since[keyOf(volume, client)] ?? cluster.now) >= cutOffLimitMs;
-  return new Map([...missedBricks(cluster, volume)].filter(([client]) => hasLasted(client)));
+  const missed = missedBricks(cluster, volume);
+  const hasLasted = keysOf(missed, volume.volume.id).map(
+    (key) => cluster.now - (since[key] ?? cluster.now) >= cutOffLimitMs,
+  );
+  return new Map([...missed].filter((_, at) => hasLasted[at]));
 }
 
-function keyOf({ volume }: ClusterVolume, client: string): string {
-  return `${volume.id} ${client}`;
-}
+/** One for each client. Cached, because a new text must be hashed for each lookup. */
+const keysOf = memoizeLast((missed: MissedBricks, id: VolumeId): readonly string[] =>
+  [...missed.keys()].map((client) => `${id} ${client}`),
+);
 
 interface Host extends Pick<ReportedServer, 'name' | 'role'> {
   readonly addresses: readonly string[];
