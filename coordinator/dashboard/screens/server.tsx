@@ -58,7 +58,8 @@ export function ServerScreen({ name }: { name: string }) {
 }
 
 function Holdings({ server }: { server: ServerView }) {
-  const { name, space, slots, bricks, peers, glusterVersion, opVersion, slotList } = server;
+  const { name, space, slots, bricks, glusterVersion, opVersion, slotList } = server;
+  const peers = server.isFresh ? server.peers : null;
   return (
     <>
       <Section title="Overview">
