@@ -13,6 +13,7 @@ const timeoutMs = 60_000;
  * Arguments: the name of the volume, its ID in hexadecimal digits, and the paths of its bricks, one of which is on this server. Listing them
  * there is much faster than through the mount. The upper directories come first, because every path leads through them, and those that were
  * created or filled meanwhile last; their ctime would not tell, because a mark changes it. `mount` also succeeds if the bricks refuse the client.
+ * With `root-squash=no` they treat it as a program of GlusterFS, which may also write to a full or read-only volume.
  */
 const script = `
 export LC_ALL=C
@@ -36,7 +37,8 @@ mark() {
   [ -n "$first" ] || first=$problem
 }
 [ -n "$(list 1 | head -c 1)" ] || exit 0
-mkdir -p "$top" && mount -t glusterfs "localhost:/$volume" "$top" && mountpoint -q "$top" && cd "$top" || fail "it cannot be mounted"
+mkdir -p "$top" && mount -t glusterfs -o root-squash=no "localhost:/$volume" "$top" && mountpoint -q "$top" && cd "$top" ||
+  fail "it cannot be mounted"
 mark 3
 mark 4096 -path './*/*/*/*'
 mark 4096 -newermt "@$((began - 1))"
