@@ -25,9 +25,9 @@ import { broken, brokenIf, type Violation } from './violation.ts';
 /**
  * Every violation of a law by `plan` in `cluster` under `policy`; empty if it may run. Approval checks what depends on other plans or on
  * the need for a growth (law 2, limits.maxGrowthsPerDay, mode, target): goals/grow-goal.ts. The order of the bricks in a set is free,
- * except that the arbiter is last.
+ * except that the arbiter is last. For a cancelled plan, it does not matter whether files can be moved at the moment.
  */
-export function checkGrowth(plan: PlanFor<'grow'>, context: SlotContext): Violation[] {
+export function checkGrowth(plan: PlanFor<'grow'>, context: SlotContext, isCancelled = false): Violation[] {
   if (plan.steps.every((step) => step.kind === 'grow-filesystem')) return checkFilesystemPlan(plan, context);
   const [addBrick, ...others] = plan.steps.filter((step) => step.kind === 'add-brick');
   if (addBrick === undefined || others.length > 0) {
@@ -43,7 +43,7 @@ export function checkGrowth(plan: PlanFor<'grow'>, context: SlotContext): Violat
   const violations = [
     ...checkSteps(plan, cluster),
     ...brokenIf(!isPrepared, 'form', 'only filesystems and directories are made before add-brick'),
-    ...checkEnding(steps.slice(position + 1), context),
+    ...checkEnding(steps.slice(position + 1), context, isCancelled),
     ...checkBrickCount(volume, addBrick.brickCountBefore),
     ...checkThrottle(plan, () => policy.longWork.throttle),
     ...checkNewSubvolumes(plan, bricks, context, smallestDataBrick(context.volume)),
@@ -67,17 +67,22 @@ export function checkGrowth(plan: PlanFor<'grow'>, context: SlotContext): Violat
  * Checks the steps after add-brick. If the policy moves files depending on the fill of the subvolumes, both endings are valid, because the
  * fill changes while a plan waits. Files do not move while some need a repair.
  */
-function checkEnding(steps: readonly Step[], { cluster, volume, policy }: VolumeInCluster): Violation[] {
+function checkEnding(
+  steps: readonly Step[],
+  { cluster, volume, policy }: VolumeInCluster,
+  isCancelled: boolean,
+): Violation[] {
   const kinds = steps.map(({ kind }) => kind);
   const isAsked = policy.rebalance === 'data';
   const mayMove = isAsked || (policy.rebalance === 'layout' && policy.balance.mode === 'auto');
   const repair = whyRepairFirst(cluster, volume);
   if (mayMove && kinds.at(-1) === 'rebalance' && !kinds.includes('fix-layout')) {
+    if (isCancelled) return [];
     const sentence = `files of ${volume.volume.name} cannot be moved now: ${repair}`;
     return [...brokenIf(repair !== null, 'form', sentence), ...checkMove(steps, volume)];
   }
   const isReady = repair === null && whyUnmovable(volume, null) === null && !areFilesHidden(volume.volume);
-  const isLayout = kinds.join() === 'fix-layout' && !(isAsked && isReady);
+  const isLayout = kinds.join() === 'fix-layout' && (isCancelled || !(isAsked && isReady));
   if (policy.rebalance === 'none' ? kinds.length === 0 : isLayout) return [];
   const end = kinds.join(' and ') || 'add-brick';
   const sentence = `the policy of ${volume.volume.name} now says rebalance "${policy.rebalance}", and the plan ends with ${end}`;

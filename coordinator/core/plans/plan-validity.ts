@@ -25,9 +25,10 @@ export function whyNoLongerHolds(
 ): string | null {
   const { cluster, volume } = input;
   const bricks = bricksToAdd(plan);
+  const isCancelled = status === 'cancelled';
   // The directories that a cancelled plan has made remain. They are no change that ends the operator's refusal.
-  const leftovers = new Set(status === 'cancelled' ? bricks.map(brickSpec) : []);
-  const [violation] = checkGrowth(plan, { cluster, volume, policy, leftovers });
+  const leftovers = new Set(isCancelled ? bricks.map(brickSpec) : []);
+  const [violation] = checkGrowth(plan, { cluster, volume, policy, leftovers }, isCancelled);
   if (violation !== undefined) return violation.sentence;
   if (bricks.length === 0)
     return `the filesystems of ${volume.volume.name} would no longer be expanded in place`;

@@ -7,6 +7,7 @@ import type { VolumeName } from '../../../../shared/model/names.ts';
 import { defaultPolicy, type Policy } from '../../../../shared/model/policy.ts';
 import { alikeServers, buildState, type ClusterSpec, morning } from '../../../support/cluster-builder.ts';
 import { cluster, crossing, decide, uneven } from '../../../support/decided-growth.ts';
+import { healing } from '../../../support/section-changes.ts';
 
 describe('a growth that was cancelled', () => {
   const weekMs = 7 * 86_400_000;
@@ -47,6 +48,29 @@ describe('a growth that was cancelled', () => {
       kind: 'waiting',
       sentence: expect.stringMatching(/was cancelled by ada/),
     });
+  });
+
+  const whileHealing = { change: healing('vol1', 'gluster3') };
+  test.each([
+    ['begin', {}, whileHealing],
+    ['end', whileHealing, {}],
+  ])('stays refused when heals %s', (_, before, after) => {
+    const servers = alikeServers(3, { b1: { freePercent: 12 }, b2: {} });
+    const bricks = Object.keys(servers).map((name) => `${name}:b1/vol1-1`);
+    const triple: ClusterSpec = {
+      servers,
+      volumes: {
+        vol1: { kind: 'replicate', members: 3, bricks, options: { 'cluster.lookup-optimize': 'off' } },
+      },
+    };
+    const plan = decide(triple, { rebalance: 'data' }, before).plan!;
+    const proposed = buildState(triple, { rest: { plans: new Map([[plan.id, proposePlan(plan)]]) } });
+    const change = cancelPlan(proposed, plan.id, 'ada', morning - 1000);
+    if (!change.ok) throw new Error(change.sentence);
+    const rest = { plans: new Map([[plan.id, change.record]]) };
+    expect(decide(triple, { rebalance: 'data' }, { ...after, rest }).decision.sentence).toMatch(
+      /was cancelled by ada/,
+    );
   });
 
   test('by Mortar itself is no refusal', () => {
