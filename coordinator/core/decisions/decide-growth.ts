@@ -6,16 +6,15 @@ import { policyObstacles } from '../../../shared/model/policy.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import type { GrowthConclusion } from '../cluster/conclusion.ts';
 import type { State } from '../cluster/state.ts';
-import { whyTooEarly } from '../growth/defer-growth.ts';
 import { waitForFreedSpace, waitForNewSizes } from '../growth/hold-and-cooldown.ts';
 import { openProposal } from '../growth/past-growths.ts';
 import { gatesOfGrowth } from '../growth/plan-growth.ts';
-import { whyBricksAddNothing } from '../growth/weigh-quota.ts';
+import { whyNoSpaceWanted } from '../growth/weigh-levels.ts';
 import { decideBricks, decideInPlace } from './decide-bricks.ts';
 import { whetherLayoutFixed } from './decide-layout.ts';
 import { decideRebalance, withoutBricks } from './decide-rebalance.ts';
 import { type Answer, blocked, type Question, type VolumeQuestion, waiting } from './question.ts';
-import { answerAlone, askAbout } from './volume-questions.ts';
+import { answerAlone, askAbout, whetherLeftAlone } from './volume-questions.ts';
 
 /**
  * Decides about `volume` of `cluster`, which is the view of `state`. If the volume stays unchanged, the considered slots are listed only if
@@ -43,6 +42,7 @@ export function decideEvaluated(
     whetherAllowed(question) ??
     waiting(question, waitForNewSizes(state, cluster, volume.volume) ?? waitForFreedSpace(question)) ??
     whetherLayoutFixed(question) ??
+    whetherOnlyInPlace(question) ??
     whetherRebalanced(question) ??
     decideBricks(question);
   return conclude(own, answer);
@@ -89,14 +89,20 @@ function whetherAllowed(question: Question): Answer | null {
   return problems.length === 0 ? null : blocked(question, 'its policy is invalid', problems);
 }
 
+/** A full subvolume whose files stay where they are can only be relieved by larger filesystems. */
+function whetherOnlyInPlace(question: Question): Answer | null {
+  const { space } = question.volume;
+  const leftAlone = whetherLeftAlone(question);
+  return leftAlone === null || space === null ? leftAlone : (decideInPlace(question, space) ?? leftAlone);
+}
+
 /** The cheapest first: growing a filesystem in place, then a rebalance if that is enough. */
 function whetherRebalanced(question: Question): Answer | null {
-  const { volume, policy, level, whyNot, balancing } = question;
+  const { volume, level, whyNot, balancing } = question;
   const { space } = volume;
   if (space === null || level.kind !== 'below' || balancing.whyNot !== null) return null;
   // The volume may need bricks soon, unless its quota or its history says otherwise.
-  const isGrowthWanted =
-    whyNot === null || (whyBricksAddNothing(volume, policy) ?? whyTooEarly(question, level)) === null;
+  const isGrowthWanted = whyNot === null || whyNoSpaceWanted(question, level) === null;
   if (balancing.whyNotEnough !== null && isGrowthWanted) return null;
   const alternatives = withoutBricks(whyNot ?? 'a rebalance is sufficient');
   return decideInPlace(question, space) ?? decideRebalance(question, alternatives);

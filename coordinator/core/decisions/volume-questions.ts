@@ -9,10 +9,11 @@ import { openPlansFor } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';
 import { isRetirement } from '../execution/concurrent-plans.ts';
 import { whyUnsupported } from '../gates/unsupported-volume.ts';
+import { canGrowInPlace } from '../growth/grow-in-place.ts';
 import { waitForHold } from '../growth/hold-and-cooldown.ts';
 import { judgeBalance } from '../growth/judge-balance.ts';
 import { describeFullest, isEmergency, judgeLevel, reportingPartOf, trackCrossing } from '../growth/level.ts';
-import { weighLevels } from '../growth/weigh-levels.ts';
+import { weighLevels, whyNoSpaceWanted } from '../growth/weigh-levels.ts';
 import { describeLowQuota, whyBricksAddNothing } from '../growth/weigh-quota.ts';
 import { policyOf } from '../plans/policy-of.ts';
 import { whyLayoutIncomplete } from './decide-layout.ts';
@@ -67,7 +68,7 @@ function whetherSupported({ volume: { volume } }: VolumeQuestion): Answer | null
 }
 
 function whetherWanted(question: VolumeQuestion): Answer | null {
-  const { judged: volume, policy, level, whyNot, balancing } = question;
+  const { state, judged: volume, policy, level } = question;
   const { name } = volume.volume;
   if (policy.mode === 'off')
     return { kind: 'off', sentence: `expansion of ${name} is disabled by its policy (mode=off)` };
@@ -79,8 +80,22 @@ function whetherWanted(question: VolumeQuestion): Answer | null {
     const sentence = `${name} has ${describeFullest(level.fullest)}, above the threshold of ${policy.level.freePercent}%`;
     return { kind: 'nothing-to-do', sentence };
   }
-  if (whyNot === null || balancing.whyNot === null || whyLayoutIncomplete(question) !== null) return null;
-  const sentence = `${name} has ${level.words}, but ${whyNot}`;
+  const leftAlone = whetherLeftAlone(question);
+  if (leftAlone === null || whyLayoutIncomplete(question) !== null) return null;
+  const mayGrow =
+    canGrowInPlace(state, question.volume, level.fullest) && whyNoSpaceWanted(question, level) === null;
+  return mayGrow ? null : leftAlone;
+}
+
+/** The answer for a crossed threshold if neither new bricks nor a rebalance would help; null otherwise. */
+export function whetherLeftAlone({
+  judged: volume,
+  level,
+  whyNot,
+  balancing,
+}: VolumeQuestion): Answer | null {
+  if (level.kind !== 'below' || whyNot === null || balancing.whyNot === null) return null;
+  const sentence = `${volume.volume.name} has ${level.words}, but ${whyNot}`;
   const reasons = volume.subvolumes.length > 1 ? [`no rebalance: ${balancing.whyNot}`] : [];
   return { kind: 'nothing-to-do', sentence, reasons };
 }

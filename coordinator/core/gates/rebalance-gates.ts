@@ -65,7 +65,7 @@ function whyOptionStays({ volume }: ClusterVolume, declared: DeclaredCluster | n
 }
 
 /** Moving files of sharded volumes was seen to corrupt them if a removal of bricks had been stopped before, which cannot be detected. */
-function whySharded(volume: Volume): string | null {
+export function whySharded(volume: Volume): string | null {
   return isOptionOn(volume, 'features.shard', false)
     ? `${volume.name} is sharded, and moving its files can corrupt them if a removal of bricks was ever stopped`
     : null;

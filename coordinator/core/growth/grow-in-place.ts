@@ -7,7 +7,7 @@ import { growableTypes, type Step, type StepOf } from '../../../shared/model/ste
 import { dataBricksPerSubvolume } from '../../../shared/model/volume.ts';
 import { xfsOverheadBytes } from '../cluster/blank-disk.ts';
 import { brickSpace } from '../cluster/brick-space.ts';
-import { bricksOf, type ClusterBrick, type ClusterVolume } from '../cluster/cluster.ts';
+import { bricksOf, type ClusterBrick, type ClusterVolume, type Subvolume } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { fullestOf, spaceOf, viewSubvolume } from '../cluster/volume-space.ts';
 import type { PlanFor, RecordFor } from '../plans/goal-rule.ts';
@@ -25,7 +25,7 @@ const leastGainShare = 0.01;
 /** The plan that grows the filesystems of `volume` whose devices have grown; null if there are none or a limit forbids it. */
 export function growInPlace(growth: Growth): PlanFor<'grow'> | null {
   const { state, cluster, volume, policy, before, trigger } = growth;
-  const wanted = stepsFor(volume).filter((step) => !wasTried(state, volume, step));
+  const wanted = stepsFor(state, volume, bricksOf(volume));
   if (wanted.length === 0 || judgeGrowthsPerDay(growth) !== null) return null;
   const after = withGrownFilesystems(volume, wanted).space ?? before;
   // One larger disk does not enlarge a set of copies. The others may follow within a minute.
@@ -54,9 +54,22 @@ function overheadBytes(type: GrowFilesystem['type'], deviceBytes: number): numbe
   return deviceBytes * 0.02 + Math.min(1024 ** 3, deviceBytes / 16);
 }
 
-/** One step for each filesystem: a manually created volume may have two bricks on one. */
-function stepsFor(volume: ClusterVolume): GrowFilesystem[] {
-  const steps = bricksOf(volume).flatMap((member) => stepFor(volume, member) ?? []);
+/** Whether growing its filesystems would enlarge this subvolume of `volume`. */
+export function canGrowInPlace(
+  state: State,
+  volume: ClusterVolume,
+  { index, bricks, sizeBytes }: Subvolume,
+): boolean {
+  const steps = stepsFor(state, volume, bricks);
+  if (steps.length === 0) return false;
+  return (withGrownFilesystems(volume, steps).subvolumes[index]?.sizeBytes ?? 0) > (sizeBytes ?? Infinity);
+}
+
+/** One untried step for each filesystem: a manually created volume may have two bricks on one. */
+function stepsFor(state: State, volume: ClusterVolume, bricks: readonly ClusterBrick[]): GrowFilesystem[] {
+  const steps = bricks
+    .flatMap((member) => stepFor(volume, member) ?? [])
+    .filter((step) => !wasTried(state, volume, step));
   return [...new Map(steps.map((step) => [`${step.server} ${step.mountPoint}`, step])).values()];
 }
 

@@ -34,11 +34,12 @@ export function weighLevels(facts: VolumeFacts, now: number): Weighed {
 
 /** New bricks do not empty old ones. Without this check, the volume would grow again after each cooldown. */
 function whyNotWanted(facts: VolumeFacts, level: Crossed): string | null {
-  return (
-    whyEnoughAsWhole(facts, level) ??
-    whyBricksAddNothing(facts.volume, facts.policy) ??
-    whyTooEarly(facts, level)
-  );
+  return whyEnoughAsWhole(facts, level) ?? whyNoSpaceWanted(facts, level);
+}
+
+/** Why the quota or the history of the volume rules out any growth now, as a clause after "but"; null if neither does. */
+export function whyNoSpaceWanted(facts: VolumeFacts, level: Crossed): string | null {
+  return whyBricksAddNothing(facts.volume, facts.policy) ?? whyTooEarly(facts, level);
 }
 
 /** Why the volume has enough space although `level` is crossed, as a clause after "but"; null if it has not. */

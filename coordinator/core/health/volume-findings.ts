@@ -20,7 +20,7 @@ import { freeInodesPercentOf, knownPartOf } from '../cluster/volume-space.ts';
 import { inPercent, listed } from '../cluster/wording.ts';
 import { whyNotStarted } from '../decisions/approve-plan.ts';
 import { isHeldUp } from '../execution/concurrent-plans.ts';
-import { whyUnmovable } from '../gates/rebalance-gates.ts';
+import { whySharded, whyUnmovable } from '../gates/rebalance-gates.ts';
 import { areInodesEven } from '../gates/spread-evenly.ts';
 import { whyUnsupported } from '../gates/unsupported-volume.ts';
 import { whyRemovalOpen } from '../gates/volume-gates.ts';
@@ -156,6 +156,7 @@ function findFull(
   const obstacle = conclusion && whyHeldBack(state, cluster, conclusion);
   // The version of an offline server is unknown, which is no lasting obstacle.
   const whyStaying = () => (isSeen ? whyUnmovable(whole, state.declaration?.cluster ?? null) : null);
+  const stayingAs = whySharded(whole.volume) === null ? 'unmovable' : 'sharded';
   /** A rebalance adds no space for shares. */
   const detailsFor = (by: Trigger) => {
     // An obstacle also prevents the approval of a proposal.
@@ -169,14 +170,14 @@ function findFull(
       const obstacle = conclusion && obstacleOf(conclusion);
       return obstacle ? { as: obstacle } : {};
     }
-    if (whyStaying() !== null) return { as: 'unmovable' };
+    if (whyStaying() !== null) return { as: stayingAs };
     const isRefused = lastRefusedRebalance(state, whole.volume, cluster.now) !== undefined;
     return { as: isRefused ? 'cancelled' : 'unbalanced' };
   };
   const found = (code: 'volume-full' | 'volume-low-on-space', words: string, by: Trigger): Finding[] => {
     const details = detailsFor(by);
     const heldBack = obstacle === undefined ? '' : `, and cannot be changed now: ${obstacle}`;
-    const staying = details.as === 'unmovable' ? `, and its files cannot be moved: ${whyStaying()}` : '';
+    const staying = details.as === stayingAs ? `, and its files cannot be moved: ${whyStaying()}` : '';
     return [makeFinding(code, name, `${name} has ${words}${heldBack}${staying}`, details)];
   };
   if (fullest !== null && (fullest.freePercent ?? 0) < fullPercent)

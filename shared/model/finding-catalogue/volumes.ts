@@ -15,10 +15,18 @@ const cancelled: Advice = {
     'Create a new plan to rebalance the volume, then approve it. To see when Mortar plans it without a request: mortar volumes VOLUME. Run: mortar rebalance VOLUME',
 };
 
+const withoutMoving =
+  'delete files, or enlarge the disks of the full subvolume and expand their filesystems: mortar grow VOLUME. If bricks were added without a fix-layout, let new files use them: mortar rebalance VOLUME --layout-only.';
+
 const unmovable: Advice = {
   cause: 'Some subvolumes are fuller than others, and a rebalance could damage or hide files of this volume.',
-  remedy:
-    'Remove the obstacle named in the finding, if possible. Otherwise delete files, or enlarge the disks of the full subvolume and expand their filesystems: mortar grow VOLUME. To let new files use all subvolumes, create a plan to fix the layout, then approve it. Run: mortar rebalance VOLUME --layout-only',
+  remedy: `Remove the obstacle named in the finding, if possible. Otherwise ${withoutMoving}`,
+};
+
+const sharded: Advice = {
+  cause:
+    'Some subvolumes are fuller than others, and a rebalance could damage sharded files. Below cluster.min-free-disk (10% by default), GlusterFS can also fail writes with "Stale file handle", and their data is lost.',
+  remedy: `Writes can fail once a subvolume has less than 10% free, so ${withoutMoving}`,
 };
 
 const unsupported: Advice = {
@@ -218,14 +226,32 @@ export const aboutVolumes = {
     severity: 'critical',
     cause: 'The volume filled faster than it could be expanded, or its policy prevents an expansion.',
     remedy: 'Delete files, or create a plan to expand the volume and approve it. Run: mortar grow VOLUME',
-    cases: { unbalanced, cancelled, unmovable, unsupported, ...planned, ...stuck, 'held-back': heldBack },
+    cases: {
+      unbalanced,
+      cancelled,
+      unmovable,
+      sharded,
+      unsupported,
+      ...planned,
+      ...stuck,
+      'held-back': heldBack,
+    },
   },
   'volume-low-on-space': {
     severity: 'warning',
     cause: 'Clients have filled the volume, or one of its subvolumes, faster than it was expanded.',
     remedy:
       'Create a plan to expand the volume, then approve it. If no expansion is possible, the reasons are shown. Run: mortar grow VOLUME',
-    cases: { unbalanced, cancelled, unmovable, unsupported, ...planned, ...stuck, 'held-back': heldBack },
+    cases: {
+      unbalanced,
+      cancelled,
+      unmovable,
+      sharded,
+      unsupported,
+      ...planned,
+      ...stuck,
+      'held-back': heldBack,
+    },
   },
   'quota-full': {
     severity: 'critical',

@@ -82,7 +82,7 @@ describe.each<[string, State, string]>([
     expect(findingOf(state)).toMatchObject({
       sentence: expect.stringContaining(`its files cannot be moved: ${reason}`),
       remedy: expect.stringMatching(
-        /enlarge the disks.*mortar grow vol1.*Run: mortar rebalance vol1 --layout-only$/,
+        /enlarge the disks.*mortar grow vol1.*without a fix-layout.*: mortar rebalance vol1 --layout-only\.$/,
       ),
     });
   });
@@ -101,4 +101,10 @@ test('the full subvolume of a sharded volume is expanded in place after its disk
 test('a volume that Mortar never changes is not offered a plan', () => {
   const state = stateOf(fullWith({ unsupported: [{ what: 'a thin arbiter', host: 'gluster3' }] }));
   expect(findingOf(state)?.remedy).toMatch(/Run: mortar findings volume-unsupported vol1$/);
+});
+
+test('the finding of a sharded volume warns of failing writes', () => {
+  expect(findingOf(stateOf(sharded))?.remedy).toMatch(
+    /^Writes can fail once a subvolume has less than 10% free/,
+  );
 });
