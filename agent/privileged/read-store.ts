@@ -112,10 +112,12 @@ export async function readSessions(volume: VolumeName, edges: InfoEdges): Promis
   return parseSessions(await readInfoFile(volume, edges));
 }
 
-/** Returns the time between two health checks of a volume's bricks; null if they are turned off. */
-export async function readHealthCheckMs(volume: VolumeName, edges: InfoEdges): Promise<number | null> {
-  const seconds = Number(valueIn('storage.health-check-interval', await readInfoFile(volume, edges)) ?? 30);
-  return seconds > 0 ? seconds * 1_000 : null;
+/** Returns the longest normal time between two health checks of a volume's bricks; infinite if they are turned off. */
+export async function readHealthCheckLimitMs(volume: VolumeName, edges: InfoEdges): Promise<number> {
+  const info = await readInfoFile(volume, edges);
+  const interval = Number(valueIn('storage.health-check-interval', info) ?? 30);
+  const timeout = Number(valueIn('storage.health-check-timeout', info) ?? 20);
+  return interval === 0 ? Infinity : (interval + timeout) * 1_000;
 }
 
 /** Returns the options that were set with `gluster volume set all`. */

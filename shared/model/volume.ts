@@ -73,7 +73,7 @@ export const Volume = Type.Object({
     isReset: Type.Optional(Type.Boolean()),
     /** Whether the task is shown as running although its process has ended. Missing if not, or if unknown. */
     isProcessGone: Type.Optional(Type.Boolean()),
-    /** Whether its process has done next to nothing for a minute. Missing as above. */
+    /** Whether its process has read less than 16 KiB in a minute. Missing as above. */
     isProcessIdle: Type.Optional(Type.Boolean()),
   }),
   /** glusterd's configuration version and checksum. They must be equal on all servers; otherwise the pool has diverged. */

@@ -1,18 +1,19 @@
-// Detects bricks whose disk finishes no writes: its filesystem is frozen, or its device does not respond. Such a brick still answers pings,
+// Detects bricks whose writes hang: the filesystem is frozen, or its device does not respond. Such a brick still answers pings,
 // so clients wait for it forever, and statfs is answered from memory.
 //
 // Mortar writes nothing to find out. Each brick rewrites a file as its own health check, which hangs too: its time limit does not cover
 // opening the file.
 import { join } from 'node:path';
+import { keepLast } from '../../../shared/lib/memoize.ts';
 import type { Brick } from '../../../shared/model/brick.ts';
 import type { HostEdges } from '../host-edges.ts';
-import { readHealthCheckMs } from '../read-store.ts';
+import { readHealthCheckLimitMs } from '../read-store.ts';
 import { isThreadBlocked } from './process-activity.ts';
 
 const checkFile = '.glusterfs/health_check';
 const checkThread = 'glfs_posixhc';
-/** The default of storage.health-check-timeout, after which GlusterFS means to stop the brick. */
-const overdueMs = 20_000;
+/** The options of the volume are read only after this time without a check. */
+const leastLimitMs = 20_000;
 /** The file is in the kernel's cache. */
 const statLimitMs = 1_000;
 
@@ -27,36 +28,38 @@ interface Check {
   readonly writtenAt: number | null;
   /** Since when the other values are the same, by `clock.elapsed`. */
   readonly since: number;
+  readonly isHanging: boolean;
 }
 
 /** Returns a function that takes the bricks of each look, and sets `isDiskHanging`. */
 export function watchHangingDisks(edges: HangEdges): (bricks: Brick[]) => Promise<Brick[]> {
   const { clock } = edges;
-  let last = new Map<string, Check>();
+  let last = new Map<string, Check | undefined>();
 
   return async (bricks) => {
-    const checks = new Map<string, Check>();
     // With brick multiplexing, hundreds of bricks share a process with thousands of threads.
-    const blocked = new Map<number, boolean>();
+    const isBlocked = keepLast((pid: number) => isThreadBlocked(edges.procDirectory, pid, checkThread));
+    const byProcess = Map.groupBy(bricks, ({ pid }) => pid);
 
-    async function mark(brick: Brick): Promise<Brick> {
-      const { path, pid } = brick;
-      if (pid === null) return brick;
+    async function follow(brick: Brick, before: Check | undefined): Promise<Check | undefined> {
+      const { pid, isUp } = brick;
+      if (pid === null) return isUp === null ? before : undefined;
       const writtenAt = await lastCheckOf(brick, edges);
-      const before = last.get(path);
-      const isSame = before?.pid === pid && (writtenAt === null || writtenAt === before.writtenAt);
-      const check = isSame ? before : { pid, writtenAt, since: clock.elapsed() };
-      checks.set(path, check);
-      if (!(await isOverdue(brick, clock.elapsed() - check.since, edges))) return brick;
-      // An overdue check proves nothing: each change of an option restarts its timer.
-      if (!blocked.has(pid)) blocked.set(pid, isThreadBlocked(edges.procDirectory, pid, checkThread));
-      return blocked.get(pid) ? { ...brick, isDiskHanging: true } : brick;
+      if (before?.pid !== pid || (writtenAt !== null && writtenAt !== before.writtenAt))
+        return { pid, writtenAt, since: clock.elapsed(), isHanging: false };
+      // Only the file shows to which brick of a shared process a blocked thread belongs.
+      if (writtenAt === null && byProcess.get(pid)?.length !== 1) return before;
+      // An overdue check alone proves nothing: each change of an option restarts its timer.
+      const isHanging = (await isOverdue(brick, clock.elapsed() - before.since, edges)) && isBlocked(pid);
+      return { ...before, isHanging };
     }
 
-    const marked: Brick[] = [];
-    for (const brick of bricks) marked.push(await mark(brick));
+    const checks: typeof last = new Map();
+    for (const brick of bricks) checks.set(brick.path, await follow(brick, last.get(brick.path)));
     last = checks;
-    return marked;
+    return bricks.map((brick) =>
+      checks.get(brick.path)?.isHanging ? { ...brick, isDiskHanging: true } : brick,
+    );
   };
 }
 
@@ -70,7 +73,6 @@ async function lastCheckOf({ path, hasVolumeId }: Brick, edges: HangEdges): Prom
 }
 
 async function isOverdue({ volume }: Brick, unchangedMs: number, edges: HangEdges): Promise<boolean> {
-  if (unchangedMs < overdueMs) return false;
-  const intervalMs = await readHealthCheckMs(volume, edges).catch(() => null);
-  return intervalMs !== null && unchangedMs >= intervalMs + overdueMs;
+  if (unchangedMs < leastLimitMs) return false;
+  return unchangedMs >= (await readHealthCheckLimitMs(volume, edges).catch(() => Infinity));
 }

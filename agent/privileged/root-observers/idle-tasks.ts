@@ -8,7 +8,7 @@ import type { HostEdges } from '../host-edges.ts';
 import { findRebalanceProcess, type ProcessEdges } from './gluster-processes.ts';
 import { bytesReadBy } from './process-activity.ts';
 
-/** A working process reads megabytes per minute. A waiting one reads 60 bytes of pings per brick, and 400 for each `status` command. */
+/** A working process reads megabytes per minute. A waiting one reads 60 bytes for each brick that it waits for, and 400 per `status` command. */
 const leastBytesPerMinute = 16 * 1024;
 
 export type IdleEdges = ProcessEdges & Pick<HostEdges, 'clock' | 'storeDirectory'>;

@@ -13,7 +13,7 @@ export function portOf({ server, seen: brick }: ClusterBrick): ListeningPort | u
 
 const byNumber = memoize((ports: readonly ListeningPort[]) => Map.groupBy(ports, ({ port }) => port));
 
-/** Whether the process of the brick runs, but accepts no connections or finishes no writes. */
+/** Whether the process of the brick runs, but accepts no connections or its writes hang. */
 export function isHanging(member: ClusterBrick): boolean {
   const { isUp, server, seen: brick } = member;
   if (isUp !== null || server?.isFresh !== true) return false;

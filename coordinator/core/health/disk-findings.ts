@@ -54,10 +54,11 @@ const readOnlyIn = searchSubvolumes(({ bricks }) =>
   bricks.filter(({ server, filesystem }) => server?.isFresh === true && filesystem?.isReadOnly === true),
 );
 
+/** If a disk has both problems, the remedy for hanging writes is the more useful one. */
 export function silentDiskFindings(report: Report): Finding[] {
-  const silent = findSilent(report);
-  const isNew = ({ subject }: Finding) => !silent.some((other) => other.subject === subject);
-  return [...silent, ...findHangingWrites(report).filter(isNew)];
+  const hanging = findHangingWrites(report);
+  const isOther = ({ subject }: Finding) => !hanging.some((each) => each.subject === subject);
+  return [...hanging, ...findSilent(report).filter(isOther)];
 }
 
 function findSilent({ server, sections }: Report): Finding[] {
@@ -74,7 +75,7 @@ function findHangingWrites({ server, sections }: Report): Finding[] {
   return [...Map.groupBy(hanging, ({ mountPoint, path }) => mountPoint ?? path)].map(([mount, bricks]) => {
     const subject = `${server}:${mount}`;
     const volumes = listed([...new Set(bricks.map(({ volume }) => volume))].sort(compareText));
-    const pids = [...new Set(bricks.map(({ pid }) => `${pid}`))].sort(compareText);
+    const pids = [...new Set(bricks.map(({ pid }) => `${pid ?? 'unknown'}`))].sort(compareText);
     const sentence = `writes to the filesystem ${subject} hang, which blocks the clients of ${volumes}`;
     const details = { as: 'writes', SERVER: server, MOUNT: mount, NUMBER: pids.join(' ') };
     return makeFinding('disk-not-answering', subject, sentence, details);

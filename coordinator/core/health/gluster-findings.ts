@@ -72,13 +72,13 @@ function hasFailed({ rebalance: { status, failures } }: Volume): boolean {
   return status.endsWith('failed') || (hasEnded && failures > 0);
 }
 
-const stuckTasks = [
+const taskProblems = [
   { code: 'rebalance-stuck', flag: 'isProcessGone', words: 'its process has ended' },
   { code: 'rebalance-idle', flag: 'isProcessIdle', words: 'it makes no progress there' },
 ] as const;
 
 const findStuckTasks = memoize((members: readonly Member[]): readonly Finding[] =>
-  stuckTasks.flatMap(({ code, flag, words }) => {
+  taskProblems.flatMap(({ code, flag, words }) => {
     const stuck = members.flatMap(({ name, gluster }) =>
       gluster.volumes
         .filter(({ rebalance }) => rebalance[flag])

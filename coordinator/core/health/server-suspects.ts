@@ -28,6 +28,7 @@ const mostPeers = 8;
 
 const ofMesh: readonly FindingCode[] = ['server-dead', 'network-split'];
 const ofGlusterd: readonly FindingCode[] = ['peer-identity-changed', 'peer-outside', 'glusterd-down'];
+/** Must list every code of `troublesOfPeer`, and the next one those of `troublesOfNetwork`. */
 const ofPeer: readonly FindingCode[] = [...ofMesh, 'server-silent', ...ofGlusterd];
 const ofNetwork: readonly FindingCode[] = ['path-blocked', 'name-disagrees'];
 

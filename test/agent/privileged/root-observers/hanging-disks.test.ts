@@ -32,7 +32,7 @@ function watch({ thread = '(glfs_posixhc) D', interval = '' } = {}) {
     ]);
     return brick?.isDiskHanging === true;
   }
-  return { hangsAfter, lstat };
+  return { hangsAfter, lstat, mark, clock };
 }
 
 test.each([
@@ -71,4 +71,23 @@ test('a disk that also fails reads is marked without another access', async () =
   await hangsAfter(0);
   expect(await hangsAfter(50, { hasVolumeId: null })).toBe(true);
   expect(lstat).toHaveBeenCalledOnce();
+});
+
+test('a look that cannot find the process does not end the hang', async () => {
+  const { hangsAfter } = watch();
+  await hangsAfter(0);
+  expect([await hangsAfter(50), await hangsAfter(5, { pid: null, isUp: null }), await hangsAfter(5)]).toEqual(
+    [true, true, true],
+  );
+  expect(await hangsAfter(5, { pid: null, isUp: false })).toBe(false);
+});
+
+test('in a shared process, a brick with an unknown check is not blamed', async () => {
+  const { mark, clock } = watch();
+  const bricks = [true, null].map(
+    (hasVolumeId, at) => ({ volume: 'rep', path: `/b${at}`, pid: 431, hasVolumeId }) as Brick,
+  );
+  await mark(bricks);
+  await clock.advance(50_000);
+  expect((await mark(bricks)).map(({ isDiskHanging }) => isDiskHanging)).toEqual([true, undefined]);
 });
