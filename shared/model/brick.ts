@@ -68,8 +68,10 @@ export const Brick = Type.Object({
   isRootEmpty: Type.Optional(Type.Boolean()),
   /** Whether the self-heal daemon of the volume on this server has ended while the brick is up. Missing if not, if unknown, and in reports of older agents. */
   isHealDaemonDown: Type.Optional(Type.Boolean()),
-  /** Whether the process runs, but its disk finishes no writes. Missing as above. */
+  /** Whether the process runs, but writes to its disk hang. Missing as above. */
   isDiskHanging: Type.Optional(Type.Boolean()),
+  /** Whether the bit rot detection of GlusterFS has marked files on the brick as corrupt. Missing as above. */
+  hasCorruptFiles: Type.Optional(Type.Boolean()),
   /** The number by which the brick divides its space in `df` (shared-brick-count). Missing if it is 1. */
   sharers: Type.Optional(Type.Integer({ minimum: 2 })),
   /** Files that were written to the brick outside GlusterFS. Null before the first walk. Missing in reports of older agents. */

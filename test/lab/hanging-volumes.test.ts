@@ -46,6 +46,8 @@ for (const distribution of triedDistributions()) {
         expect(await server.sh(codeUnder('hanging-volumes.md', 'A rebalance that waits'))).toMatch(
           /^ *\d+ S/m,
         );
+        const pid = await server.sh('cat /run/gluster/vols/films/*b2*.pid');
+        expect(lines.join(' ')).toContain(`(PID ${pid.trim()})`);
         await followRemedy(mortar, disk, lines);
         const isDone = async () => (await mortar.get(`/v1/plans/${id}`)).status === 'done';
         await mortar.until('the plan to be done', isDone, planLimitMs);

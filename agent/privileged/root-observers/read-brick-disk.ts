@@ -7,6 +7,7 @@ import type { AbsolutePath } from '../../../shared/model/names.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
 import type { HostEdges } from '../host-edges.ts';
 import { type HealIndex, readHealIndex } from './read-heal-index.ts';
+import { hasCorruptFiles } from './read-quarantine.ts';
 
 /** A volume without files still has some directories of GlusterFS. */
 const leastFiles = 8;
@@ -23,6 +24,7 @@ interface BrickDisk {
   readonly held: number[] | null;
   readonly isBlank: boolean;
   readonly isRootEmpty: boolean | null;
+  readonly hasCorruptFiles: boolean | null;
 }
 
 export async function readBrickDisk(
@@ -40,6 +42,7 @@ export async function readBrickDisk(
     held,
     isBlank: await isBlank(path, filesystem),
     isRootEmpty: hasFiles ? await isRootEmpty(path, filesystem).catch(() => null) : null,
+    hasCorruptFiles: await hasCorruptFiles(path, filesystem).catch(() => null),
   };
 }
 

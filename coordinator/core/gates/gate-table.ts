@@ -46,6 +46,7 @@ export const gateTable = {
     'most-are-heard': ['gluster'],
     'set-healed': ['gluster', 'bricks'],
     'names-survive': ['gluster', 'bricks'],
+    'sources-intact': ['gluster', 'bricks'],
     'heal-works': ['gluster', 'bricks'],
   },
   shrink: {

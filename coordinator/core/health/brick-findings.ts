@@ -1,5 +1,5 @@
 // Findings about single bricks: those that are down, those whose disk is missing, replaced or the root filesystem, and those with files that
-// were changed directly, bypassing Gluster.
+// are corrupt or were changed directly, bypassing Gluster.
 
 import { counted } from '../../../shared/lib/counted.ts';
 import { isWithin } from '../../../shared/lib/mount-table.ts';
@@ -23,6 +23,7 @@ export const subvolumeFindings = searchSubvolumes((subvolume, volume): Finding[]
     ...findOnRoot(member),
     ...findHiddenSpace(volume, member),
     ...findTampering(volume, subvolume, member),
+    ...findCorruption(volume, member),
     ...findFailedSearch(volume, member),
   ]),
   ...findHalfMoved(volume, subvolume),
@@ -154,6 +155,13 @@ function findFailedSearch(volume: Volume, member: ClusterBrick): Finding[] {
       BRICK: spec,
     }),
   ];
+}
+
+function findCorruption({ name }: Volume, { brick, server, seen }: ClusterBrick): Finding[] {
+  if (server?.isFresh !== true || seen?.hasCorruptFiles !== true) return [];
+  const spec = brickSpec(brick);
+  const sentence = `GlusterFS has found corrupt files on the brick ${spec} of ${name}`;
+  return [makeFinding('files-corrupt', spec, sentence, { VOLUME: name, SERVER: server.name })];
 }
 
 const tamperWords: Record<TamperKind, string> = {

@@ -121,6 +121,13 @@ export const aboutBricks = {
     remedy:
       'Always write through a mount. To repair the files, follow /usr/share/doc/mortar-cli/guide/tampered-files.md on the coordinator host: compare the copies on all bricks of the subvolume, keep the correct one, delete the wrong one and its hard link in .glusterfs on the same brick, stat the file through a mount, and run: gluster volume heal VOLUME.',
   },
+  'files-corrupt': {
+    severity: 'critical',
+    cause:
+      'The bit rot detection of GlusterFS has found files that no longer match their checksums: the disk is failing, or a program wrote directly to the brick. GlusterFS does not heal them. Clients use other copies, or get input/output errors.',
+    remedy:
+      'Check the disk on SERVER (dmesg, smartctl -a). Do not disable the detection: clients would read the corrupt copies. To repair the files, follow /usr/share/doc/mortar-cli/guide/corrupt-files.md on the coordinator host. First list them. Run: gluster volume bitrot VOLUME scrub status',
+  },
   'brick-on-root': {
     severity: 'warning',
     cause: 'The volume was created with force, which also accepts a directory on the root filesystem.',
@@ -156,9 +163,9 @@ export const aboutBricks = {
     cases: {
       writes: {
         cause:
-          'A backup or snapshot has left the filesystem frozen, or its disk or network storage does not respond. The bricks stay connected, so clients wait without a time limit.',
+          'A backup or snapshot has left the filesystem frozen, or its disk or network storage is overloaded or does not respond. The bricks stay connected, so clients wait without a time limit.',
         remedy:
-          'Check the kernel log on SERVER: dmesg. If the disk has failed and the other copies are up and healed, stop its bricks there: kill -9 NUMBER. Clients then continue within a minute. With brick multiplexing, that stops other bricks too. If the disk is healthy and no snapshot is being taken, thaw the filesystem. On SERVER: fsfreeze --unfreeze MOUNT',
+          'Check the kernel log on SERVER: dmesg. If the disk has failed, follow /usr/share/doc/mortar-cli/guide/hanging-volumes.md on the coordinator host to stop the processes of its bricks (PID NUMBER). If the disk is healthy and no snapshot is being taken, thaw the filesystem. On SERVER: fsfreeze --unfreeze MOUNT',
       },
     },
   },

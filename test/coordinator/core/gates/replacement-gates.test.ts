@@ -133,6 +133,18 @@ const healOff = { vol1: { ...healthy.volumes.vol1, options: { 'cluster.self-heal
 
 test.each<[string, ClusterSpec, StateSpec, RegExp]>([
   ['a self-heal daemon is down', healthy, daemonDown, /is down on gluster1, .* start vol1 force$/],
+  [
+    'another one has corrupt files',
+    healthy,
+    bricksOn('gluster1', { hasCorruptFiles: true }),
+    /^files on gluster1:\S+ are corrupt/,
+  ],
+  [
+    'the disk of another one hangs',
+    healthy,
+    bricksOn('gluster1', { isDiskHanging: true }),
+    /without gluster1:/,
+  ],
   ['self-heal is off', { ...healthy, volumes: healOff }, {}, /heal vol1 enable$/],
   [
     'another one is down',
@@ -147,4 +159,19 @@ test.each<[string, ClusterSpec, StateSpec, RegExp]>([
 
 test('a dead brick is replaced although a self-heal daemon is down', () => {
   expect(preview(withDeadDisk, third, daemonDown).decision.kind).toBe('proposed');
+});
+
+test.each([
+  ['proposed', 'is up', ['gluster3'], healthy, true],
+  ['proposed', 'is down', ['gluster1'], healthy, false],
+  ['blocked', 'is down', ['gluster1', 'gluster2'], healthy, false],
+  ['proposed', 'has no disk', ['gluster1', 'gluster2'], withDeadDisk, false],
+])('the replacement is %s if the brick %s, with corrupt files on %j', (kind, _, corrupt, cluster, isUp) => {
+  const specs = [
+    bricksOn('gluster3', { isUp }),
+    ...corrupt.map((name) => bricksOn(name, { hasCorruptFiles: true })),
+  ];
+  const change = (report: Report) =>
+    specs.reduce((changed, spec) => spec.change?.(changed) ?? changed, report);
+  expect(preview(cluster, third, { ...specs[0], change }).decision.kind).toBe(kind);
 });

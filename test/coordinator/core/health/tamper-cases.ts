@@ -43,6 +43,11 @@ export const tamperCases: [string, () => [string, string, string][], [string, st
     ],
   ],
   [
+    'a corrupt file',
+    () => found(withChange('gluster2', bricks({ hasCorruptFiles: true }))),
+    [['files-corrupt', spec, `GlusterFS has found corrupt files on the brick ${spec} of vol1`]],
+  ],
+  [
     'nothing while a brick is searched',
     () => found(buildState(clusterWith(), { change: interruptedOn('gluster2') })),
     [],
