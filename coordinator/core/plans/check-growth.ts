@@ -25,9 +25,9 @@ import { broken, brokenIf, type Violation } from './violation.ts';
 /**
  * Every violation of a law by `plan` in `cluster` under `policy`; empty if it may run. Approval checks what depends on other plans or on
  * the need for a growth (law 2, limits.maxGrowthsPerDay, mode, target): goals/grow-goal.ts. The order of the bricks in a set is free,
- * except that the arbiter is last. For a cancelled plan, it does not matter whether files can be moved at the moment.
+ * except that the arbiter is last.
  */
-export function checkGrowth(plan: PlanFor<'grow'>, context: SlotContext, isCancelled = false): Violation[] {
+export function checkGrowth(plan: PlanFor<'grow'>, context: SlotContext): Violation[] {
   if (plan.steps.every((step) => step.kind === 'grow-filesystem')) return checkFilesystemPlan(plan, context);
   const [addBrick, ...others] = plan.steps.filter((step) => step.kind === 'add-brick');
   if (addBrick === undefined || others.length > 0) {
@@ -43,7 +43,7 @@ export function checkGrowth(plan: PlanFor<'grow'>, context: SlotContext, isCance
   const violations = [
     ...checkSteps(plan, cluster),
     ...brokenIf(!isPrepared, 'form', 'only filesystems and directories are made before add-brick'),
-    ...checkEnding(steps.slice(position + 1), context, isCancelled),
+    ...checkEnding(steps.slice(position + 1), context),
     ...checkBrickCount(volume, addBrick.brickCountBefore),
     ...checkThrottle(plan, () => policy.longWork.throttle),
     ...checkNewSubvolumes(plan, bricks, context, smallestDataBrick(context.volume)),
@@ -69,8 +69,7 @@ export function checkGrowth(plan: PlanFor<'grow'>, context: SlotContext, isCance
  */
 function checkEnding(
   steps: readonly Step[],
-  { cluster, volume, policy }: VolumeInCluster,
-  isCancelled: boolean,
+  { cluster, volume, policy, isCancelled }: SlotContext,
 ): Violation[] {
   const kinds = steps.map(({ kind }) => kind);
   const isAsked = policy.rebalance === 'data';

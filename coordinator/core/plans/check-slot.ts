@@ -31,8 +31,8 @@ export interface PlannedBrick {
 }
 
 export interface SlotContext extends VolumeInCluster {
-  /** The bricks, as `host:path`, whose directories may exist already. */
-  readonly leftovers?: ReadonlySet<string>;
+  /** For a cancelled plan, the directories that it has made are no violation, and neither is a temporary obstacle to moving files. */
+  readonly isCancelled?: boolean;
 }
 
 /** A subvolume is as large as its smallest data brick, so a brick of less than half the size of the others wastes most of them. */
@@ -43,7 +43,7 @@ const leastArbiterShare = 1 / 100;
 const mostListed = 1000;
 
 /** Violations by the place of a new brick of `volume`. */
-export function checkSlot(asked: PlannedBrick, { cluster, volume, leftovers }: SlotContext): Violation[] {
+export function checkSlot(asked: PlannedBrick, { cluster, volume, isCancelled }: SlotContext): Violation[] {
   const { brick } = asked;
   const spec = brickSpec(brick);
   const slot = slotAt(cluster, brick.host, slotPathOf(brick.path));
@@ -66,22 +66,17 @@ export function checkSlot(asked: PlannedBrick, { cluster, volume, leftovers }: S
   }
   return [
     ...violations,
-    ...checkEntries(slot, brick, leftovers),
+    ...(isCancelled ? [] : checkEntries(slot, brick)),
     ...checkMember(asked, spec),
     ...checkSize(asked, volume, slot, spec),
   ];
 }
 
-function checkEntries(
-  { slot: { entries } }: ClusterSlot,
-  brick: BrickName,
-  leftovers: SlotContext['leftovers'],
-): Violation[] {
+function checkEntries({ slot: { entries } }: ClusterSlot, brick: BrickName): Violation[] {
   const spec = brickSpec(brick);
   if (entries === null || entries.length >= mostListed) {
     return [broken(6, `it is not known whether ${spec} is there already`)];
   }
-  if (leftovers?.has(spec)) return [];
   const name = brick.path.slice(slotPathOf(brick.path).length + 1);
   return brokenIf(entries.includes(name), 6, `${spec} exists now`);
 }

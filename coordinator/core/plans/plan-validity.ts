@@ -6,7 +6,8 @@ import { counted } from '../../../shared/lib/counted.ts';
 import { type BrickName, placeOf, slotPathOf } from '../../../shared/model/goal.ts';
 import type { Plan } from '../../../shared/model/plan.ts';
 import type { Policy } from '../../../shared/model/policy.ts';
-import { brickSpec } from '../cluster/cluster.ts';
+import { serverNamed } from '../cluster/cluster.ts';
+import { slotAt } from '../cluster/cluster-index.ts';
 import { shapeOf } from '../placement/brick-set.ts';
 import type { PlacementInput } from '../placement/placement-request.ts';
 import { judgeSlots } from '../placement/slot-eligibility.ts';
@@ -26,15 +27,29 @@ export function whyNoLongerHolds(
   const { cluster, volume } = input;
   const bricks = bricksToAdd(plan);
   const isCancelled = status === 'cancelled';
-  // The directories that a cancelled plan has made remain. They are no change that ends the operator's refusal.
-  const leftovers = new Set(isCancelled ? bricks.map(brickSpec) : []);
-  const [violation] = checkGrowth(plan, { cluster, volume, policy, leftovers }, isCancelled);
+  if (isCancelled && lacksData(plan, input)) return null;
+  const [violation] = checkGrowth(plan, { cluster, volume, policy, isCancelled });
   if (violation !== undefined) return violation.sentence;
   if (bricks.length === 0)
     return `the filesystems of ${volume.volume.name} would no longer be expanded in place`;
   const planned = bricks.length / shapeOf(volume.volume).members;
   if (planned === count) return whySlotUnusable(bricks, input);
   return `${volume.volume.name} would now be expanded by ${counted(count, 'subvolume')}, and the plan adds ${planned}`;
+}
+
+/** Whether the content of a planned slot or the size of a planned device is unknown. That must not end an operator's refusal. */
+function lacksData(plan: Plan, { cluster }: PlacementInput): boolean {
+  const slots = bricksToAdd(plan).flatMap(({ host, path }) => slotAt(cluster, host, slotPathOf(path)) ?? []);
+  const filesystems = plan.steps
+    .filter((step) => step.kind === 'grow-filesystem')
+    .flatMap(
+      ({ server, mountPoint }) =>
+        serverNamed(cluster, server)?.filesystems.find((each) => each.mountPoint === mountPoint) ?? [],
+    );
+  return (
+    slots.some(({ slot }) => slot.problem === null && slot.entries === null) ||
+    filesystems.some(({ deviceBytes }) => deviceBytes == null)
+  );
 }
 
 function whySlotUnusable(bricks: readonly BrickName[], input: PlacementInput): string | null {

@@ -50,6 +50,12 @@ describe('a growth that was cancelled', () => {
     });
   });
 
+  test('stays refused while the content of its slots is unknown', () => {
+    expect(cancelled(1000, { b2: { entries: null }, b3: {} }).decision.sentence).toMatch(
+      /was cancelled by ada/,
+    );
+  });
+
   const whileHealing = { change: healing('vol1', 'gluster3') };
   test.each([
     ['begin', {}, whileHealing],
@@ -106,6 +112,10 @@ describe('a growth in place that was cancelled', () => {
     ['a rebalance', unevenWith(grownDevices(12))],
   ])('is not proposed again where it comes before %s', (_, spec) => {
     expect(afterCancel(spec, spec)).toMatchObject(refused);
+  });
+
+  test('is not replaced by new bricks while the sizes of its devices are unknown', () => {
+    expect(afterCancel(single, cluster(12))).toMatchObject(refused);
   });
 
   test('halfway is not continued by another plan', () => {
