@@ -14,7 +14,7 @@ import { decideBricks, decideInPlace } from './decide-bricks.ts';
 import { whetherLayoutFixed } from './decide-layout.ts';
 import { decideRebalance, withoutBricks } from './decide-rebalance.ts';
 import { type Answer, blocked, type Question, type VolumeQuestion, waiting } from './question.ts';
-import { answerAlone, askAbout, whetherLeftAlone } from './volume-questions.ts';
+import { answerAlone, askAbout, whetherNoRelief } from './volume-questions.ts';
 
 /**
  * Decides about `volume` of `cluster`, which is the view of `state`. If the volume stays unchanged, the considered slots are listed only if
@@ -92,8 +92,8 @@ function whetherAllowed(question: Question): Answer | null {
 /** A full subvolume whose files stay where they are can only be relieved by larger filesystems. */
 function whetherOnlyInPlace(question: Question): Answer | null {
   const { space } = question.volume;
-  const leftAlone = whetherLeftAlone(question);
-  return leftAlone === null || space === null ? leftAlone : (decideInPlace(question, space) ?? leftAlone);
+  const noRelief = whetherNoRelief(question);
+  return noRelief === null || space === null ? noRelief : (decideInPlace(question, space) ?? noRelief);
 }
 
 /** The cheapest first: growing a filesystem in place, then a rebalance if that is enough. */

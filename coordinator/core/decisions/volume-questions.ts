@@ -13,7 +13,7 @@ import { canGrowInPlace } from '../growth/grow-in-place.ts';
 import { waitForHold } from '../growth/hold-and-cooldown.ts';
 import { judgeBalance } from '../growth/judge-balance.ts';
 import { describeFullest, isEmergency, judgeLevel, reportingPartOf, trackCrossing } from '../growth/level.ts';
-import { weighLevels, whyNoSpaceWanted } from '../growth/weigh-levels.ts';
+import { isOnlyPartLow, weighLevels } from '../growth/weigh-levels.ts';
 import { describeLowQuota, whyBricksAddNothing } from '../growth/weigh-quota.ts';
 import { policyOf } from '../plans/policy-of.ts';
 import { whyLayoutIncomplete } from './decide-layout.ts';
@@ -80,20 +80,15 @@ function whetherWanted(question: VolumeQuestion): Answer | null {
     const sentence = `${name} has ${describeFullest(level.fullest)}, above the threshold of ${policy.level.freePercent}%`;
     return { kind: 'nothing-to-do', sentence };
   }
-  const leftAlone = whetherLeftAlone(question);
-  if (leftAlone === null || whyLayoutIncomplete(question) !== null) return null;
-  const mayGrow =
-    canGrowInPlace(state, question.volume, level.fullest) && whyNoSpaceWanted(question, level) === null;
-  return mayGrow ? null : leftAlone;
+  const noRelief = whetherNoRelief(question);
+  if (noRelief === null || whyLayoutIncomplete(question) !== null) return null;
+  return isOnlyPartLow(question, level) && canGrowInPlace(state, question.volume, level.fullest)
+    ? null
+    : noRelief;
 }
 
 /** The answer for a crossed threshold if neither new bricks nor a rebalance would help; null otherwise. */
-export function whetherLeftAlone({
-  judged: volume,
-  level,
-  whyNot,
-  balancing,
-}: VolumeQuestion): Answer | null {
+export function whetherNoRelief({ judged: volume, level, whyNot, balancing }: VolumeQuestion): Answer | null {
   if (level.kind !== 'below' || whyNot === null || balancing.whyNot === null) return null;
   const sentence = `${volume.volume.name} has ${level.words}, but ${whyNot}`;
   const reasons = volume.subvolumes.length > 1 ? [`no rebalance: ${balancing.whyNot}`] : [];

@@ -46,7 +46,7 @@ function preview(context: VolumeContext): Preview {
   if (growth.kind === 'planned') {
     const { plan } = growth;
     const isLow = crossedLevels(volume, policy).some(({ by }) => by === 'percent' || by === 'bytes');
-    const isRelieved = plan.steps.some(({ kind }) => kind === 'rebalance');
+    const isRelieved = plan.steps.some(({ kind }) => kind === 'rebalance' || kind === 'grow-filesystem');
     const whyStaying = whyNeverMoved(volume, state.declaration?.cluster ?? null);
     const advice =
       whyStaying === null

@@ -42,6 +42,11 @@ export function whyNoSpaceWanted(facts: VolumeFacts, level: Crossed): string | n
   return whyBricksAddNothing(facts.volume, facts.policy) ?? whyTooEarly(facts, level);
 }
 
+/** Whether the subvolume of `level` needs space while the volume as a whole has enough, and its quota lets clients use more. */
+export function isOnlyPartLow(facts: VolumeFacts, level: Crossed): boolean {
+  return whyEnoughAsWhole(facts, level) !== null && whyBricksAddNothing(facts.volume, facts.policy) === null;
+}
+
 /** Why the volume has enough space although `level` is crossed, as a clause after "but"; null if it has not. */
 function whyEnoughAsWhole(facts: VolumeFacts, level: Crossed): string | null {
   const { volume, policy } = facts;

@@ -1,9 +1,19 @@
 // A full subvolume that neither new bricks nor a rebalance can relieve is expanded in place once its disks are larger.
 import { expect, test } from 'vitest';
+import { subvolumeKeyAt } from '../../../../coordinator/core/cluster/subvolume-key.ts';
 import { approvePlan } from '../../../../coordinator/core/decisions/approve-plan.ts';
+import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
+import { hourMs } from '../../../../shared/lib/time.ts';
 import { defaultPolicy } from '../../../../shared/model/policy.ts';
-import { alikeServers, type ClusterSpec } from '../../../support/cluster-builder.ts';
+import {
+  alikeServers,
+  buildState,
+  type ClusterSpec,
+  GiB,
+  morning,
+} from '../../../support/cluster-builder.ts';
 import { decide, uneven } from '../../../support/decided-growth.ts';
+import { historyOf } from '../../../support/history-of.ts';
 import { activate, createPool, stateOf } from '../../../support/simulated-pool.ts';
 
 const small = { b1: { freePercent: 3 }, b2: { freePercent: 90 }, b3: {} };
@@ -23,7 +33,24 @@ test('a sharded volume gets a proposal that lasts and can be approved', () => {
   expect(approvePlan(stateOf(pool), { id, hash, who: 'ada' }, pool.now)).toMatchObject({ ok: true });
 });
 
-test('so does a volume with balance.mode=off', () => {
+test('the long history of the emptier subvolume does not delay it', () => {
+  const cluster = sharded(alikeServers(2, larger));
+  const { volume } = viewCluster(buildState(cluster), morning).volumes[0]!;
+  const hoursAgo = Array.from({ length: 28 * 24 }, (_, ago) => ago).reverse();
+  const rising = (usedGiB: number) =>
+    historyOf(
+      hoursAgo.map((ago) => ({
+        at: morning - ago * hourMs,
+        usedBytes: (usedGiB - ago / 100) * GiB,
+        sizeBytes: 100 * GiB,
+      })),
+    );
+  const histories = new Map([97, 10].map((used, at) => [subvolumeKeyAt(volume, at), rising(used)]));
+  const { plan } = decide(cluster, { forecast: defaultPolicy.forecast }, { rest: { histories } });
+  expect(plan?.steps[0]?.kind).toBe('grow-filesystem');
+});
+
+test('a volume with balance.mode=off is expanded in place too', () => {
   const cluster = { ...uneven(3, 90), servers: alikeServers(2, larger) };
   const { plan } = decide(cluster, { balance: { ...defaultPolicy.balance, mode: 'off' } });
   expect(plan?.steps[0]?.kind).toBe('grow-filesystem');
