@@ -110,8 +110,9 @@ const replacementGates: Gates<GateName<'replacement'>, Question> = {
 
   /** The heal of a dispersed set deletes a file whose name is on too few bricks. If the old disk is lost, waiting saves nothing. */
   'names-survive': ({ volume: { volume }, found: { member, others } }) => {
+    const hasDisk = mayStart(member) && member.seen?.hasVolumeId === true && member.seen.isBlank !== true;
     const tampered = others.filter(({ seen }) => seen?.walk?.tampered.some(({ kind }) => kind === 'removed'));
-    if (volume.kind !== 'disperse' || !hasDisk(member) || hasAllFiles(volume, others, tampered)) return null;
+    if (volume.kind !== 'disperse' || !hasDisk || hasAllFiles(volume, others, tampered)) return null;
     return `files were removed from ${listBricks(tampered)} outside GlusterFS, and the heal would delete them from the other bricks too. First repair them while all bricks are up (to see how: mortar health). If the old brick cannot start, unmount its disk to replace it anyway`;
   },
 
@@ -119,18 +120,20 @@ const replacementGates: Gates<GateName<'replacement'>, Question> = {
   'sources-intact': ({ volume: { volume }, found: { member, others }, isDead }) => {
     const corrupt = others.filter(({ seen }) => seen?.hasCorruptFiles);
     if (corrupt.length === 0 || member.brick.isArbiter) return null;
-    if (isDead && (!hasDisk(member) || hasAllFiles(volume, others, corrupt))) return null;
-    return `files on ${listBricks(corrupt)} are corrupt, and their repair may need ${brickSpec(member.brick)}. First repair them (to see how: mortar health). If the old brick cannot start, unmount its disk to replace it anyway`;
+    const sentence = `files on ${listBricks(corrupt)} are corrupt, and their repair may need ${brickSpec(member.brick)}. First repair them (to see how: mortar health)`;
+    if (!isDead) return sentence;
+    // A read-only disk still has its files.
+    const isMounted =
+      member.server?.isFresh === true && member.filesystem !== null && member.seen?.isBlank !== true;
+    if (!isMounted || hasAllFiles(volume, others, [...corrupt, ...unfilledBricks([member, ...others])]))
+      return null;
+    return `${sentence}. To give up the files of the old brick, unmount its disk`;
   },
 
   /** Replacing a dead brick loses no copy, so its heal can wait. */
   'heal-works': ({ volume: { volume }, found, isDead }) =>
     isDead ? null : whyNotHealed(volume, found.others),
 };
-
-function hasDisk(member: ClusterBrick): boolean {
-  return mayStart(member) && member.seen?.hasVolumeId === true && member.seen.isBlank !== true;
-}
 
 /** Beside an unfilled brick, only a dead or unfilled one may be replaced, and only if a complete copy remains. */
 function whyOthersUnfilled(

@@ -26,6 +26,7 @@ import { runningPlans } from '../plans/stored-plans.ts';
 import {
   type SharedSet,
   setsOn,
+  whyCorrupt,
   whyCutOff,
   whyImpaired,
   whyQuorumLost,
@@ -60,6 +61,7 @@ export function findObstacles(state: State, cluster: Cluster, server: ClusterSer
     ...(unknown === null ? [] : [unknown]),
     ...sets.flatMap(whyUnavailable),
     ...sets.flatMap(whyImpaired),
+    ...sets.flatMap(whyCorrupt),
     ...sets.flatMap((set) => whyCutOff(cluster, server, set)),
     ...whyQuorumLost(cluster, server),
     ...pendingHeals(cluster, server),

@@ -78,6 +78,17 @@ export function whyImpaired(shared: SharedSet): string[] {
   return [`writes to subvolume ${set.index + 1} of ${volume.volume.name} could fail: ${listed([...faults])}`];
 }
 
+/** A corrupt copy does not count for the quorum of its file. */
+export function whyCorrupt(shared: SharedSet): string[] {
+  const { volume, up } = shared;
+  const corrupt = up.filter(({ seen }) => seen?.hasCorruptFiles);
+  const intact = up.filter((member) => !corrupt.includes(member));
+  if (!isAvailableWith(shared, up) || isAvailableWith(shared, intact)) return [];
+  return [
+    `some files of ${volume.volume.name} could become unreadable: their copies on ${listBricks(corrupt)} are corrupt`,
+  ];
+}
+
 /** Names the hosts that depend on the bricks of `server`, because they cannot reach enough of the others. */
 export function whyCutOff(cluster: Cluster, server: ClusterServer, shared: SharedSet): string[] {
   const { volume, set, up } = shared;

@@ -75,16 +75,16 @@ function hasCaughtUp(member: ClusterBrick, set: readonly ClusterBrick[]): boolea
   return counted.length > 0 && !counted.some((other) => holdsUnderHalf(member, other));
 }
 
-/** Whether `bricks` of one set have all its files without the `unfilled` ones. */
+/** Whether `bricks` of one set have all its files without the `excluded` ones. */
 export function hasAllFiles(
   volume: Volume,
   bricks: readonly ClusterBrick[],
-  unfilled: readonly ClusterBrick[],
+  excluded: readonly ClusterBrick[],
 ): boolean {
   return (
     toleratedLosses(
       volume,
-      bricks.filter((member) => !unfilled.includes(member)),
+      bricks.filter((member) => !excluded.includes(member)),
     ) >= 0
   );
 }

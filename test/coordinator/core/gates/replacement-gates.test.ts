@@ -20,7 +20,9 @@ import {
   third,
   withDeadDisk,
 } from '../../../support/replacement-cases.ts';
+import { withUnfilled } from '../../../support/section-changes.ts';
 import { activate, createPool, stateOf } from '../../../support/simulated-pool.ts';
+import { all } from '../health/cause-states.ts';
 
 const disks: Record<string, DiskSpec> = { b1: { freePercent: 60 }, b2: {} };
 
@@ -174,4 +176,22 @@ test.each([
   const change = (report: Report) =>
     specs.reduce((changed, spec) => spec.change?.(changed) ?? changed, report);
   expect(preview(cluster, third, { ...specs[0], change }).decision.kind).toBe(kind);
+});
+
+test.each([
+  ['the third copy is not healed', withUnfilled('gluster2'), {}],
+  [
+    'its volume ID is unknown',
+    bricksOn('gluster2', { hasCorruptFiles: true }).change!,
+    { hasVolumeId: null },
+  ],
+])('a stopped brick beside a corrupt one is kept if %s', (_, second, own) => {
+  const [first, last] = [
+    bricksOn('gluster1', { hasCorruptFiles: true }),
+    bricksOn('gluster3', { isUp: false, ...own }),
+  ];
+  const change = all(first.change!, second, last.change!);
+  expect(preview(healthy, third, { ...first, change }).decision.reasons).toContainEqual(
+    expect.stringMatching(/are corrupt.*unmount its disk$/),
+  );
 });

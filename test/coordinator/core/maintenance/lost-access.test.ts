@@ -161,3 +161,20 @@ describe('server quorum', () => {
     expect(obstaclesIn({ servers, volumes: { films }, ...cluster }, { change })).toEqual(obstacles);
   });
 });
+
+test.each([
+  ['gluster2', { hasCorruptFiles: true }, []],
+  [
+    'gluster3',
+    { hasCorruptFiles: true },
+    [/could become unreadable: their copies on gluster3:\S+ are corrupt$/],
+  ],
+  ['gluster2', { isDiskHanging: true }, []],
+  ['gluster3', { isDiskHanging: true }, [/would go offline/]],
+])('a brick on %s with %j', (server, fault, expected) => {
+  const obstacles = obstaclesIn(
+    { servers, volumes: { films: replicaOn(1, 2, 3) } },
+    { change: bricks(server, fault) },
+  );
+  expect(obstacles).toEqual(expected.map((pattern) => expect.stringMatching(pattern)));
+});
