@@ -3,16 +3,17 @@ import { memoize } from '../../../shared/lib/memoize.ts';
 import { dayMs, minuteMs } from '../../../shared/lib/time.ts';
 import type { Finding } from '../../../shared/model/finding.ts';
 import { includesBrick } from '../../../shared/model/goal.ts';
-import { isUnderWay, type PlanRecord } from '../../../shared/model/plan.ts';
+import { isUnderWay, type PlanRecord, type StepProgress } from '../../../shared/model/plan.ts';
+import type { Step, StepOf } from '../../../shared/model/step.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
-import { brickSpec, type Cluster } from '../cluster/cluster.ts';
+import { brickSpec, type Cluster, serverNamed } from '../cluster/cluster.ts';
 import type { GrowthConclusion } from '../cluster/conclusion.ts';
 import { openPlansFor, plansFor } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';
 import { atTime } from '../cluster/wording.ts';
 import { isHeldUp } from '../execution/concurrent-plans.ts';
 import { stuckSince } from '../execution/heal-progress.ts';
-import { mayRunUntil } from '../execution/latest-possible-end.ts';
+import { mayRunUntil, progressNow } from '../execution/latest-possible-end.ts';
 import { whyPaused } from '../execution/pause-plan.ts';
 import { whyNotCopied } from '../execution/session-rules.ts';
 import { ruleOf } from '../execution/step-rules.ts';
@@ -39,27 +40,63 @@ export function planFindings(
   return findings;
 }
 
-/** A heal, and a step that needs an operator, have no time limit. */
+/** A server creates a directory in milliseconds, but the plan waits a quarter of an hour for the result. */
+const directoryLimitMs = minuteMs;
+
 function findStuck(state: State, cluster: Cluster, record: PlanRecord): Finding | null {
   const { plan, status, steps } = record;
   const index = steps.findIndex((each) => each.status !== 'done');
   const [step, progress] = [plan.steps[index], steps[index]];
   if (status !== 'running' || whyPaused(state, record) !== null) return null;
-  if (step === undefined || progress === undefined || !('volume' in step)) return null;
+  // The directory of a brick belongs to the volume of a later step.
+  const volume = plan.steps.slice(index).find((each) => 'volume' in each)?.volume;
+  if (step === undefined || progress === undefined || volume === undefined) return null;
+  const stuck =
+    step.kind === 'make-brick-directory'
+      ? whyNoDirectory(state, cluster, step, progress)
+      : whyEndless(cluster, step, progress);
+  return (
+    stuck &&
+    makeFinding('plan-stuck', volume, `${plan.id} is stuck: ${stuck.why}`, {
+      as: stuck.as,
+      PLAN: plan.id,
+      SERVER: step.server,
+    })
+  );
+}
+
+/** `as` is the case of `plan-stuck`. */
+type Stuck = { readonly why: string; readonly as?: string } | null;
+
+/** A heal, and a step that needs an operator, have no time limit. */
+function whyEndless(cluster: Cluster, step: Step, progress: StepProgress): Stuck {
+  if (!('volume' in step)) return null;
   if (step.kind === 'remove-brick-commit' && whyNotCopied(step, cluster) !== null) return null;
-  const find = (why: string, as?: string) =>
-    makeFinding('plan-stuck', step.volume, `${plan.id} is stuck: ${why}`, { as, PLAN: plan.id });
   const awaited =
     (progress.status === 'waiting' || step.kind === 'heal') &&
     ruleOf(step).awaitsOperator?.(step, cluster, progress);
-  if (awaited) return find(awaited);
+  if (awaited) return { why: awaited };
   const since = stuckSince(step, cluster, progress);
-  return since === null
-    ? null
-    : find(
-        `the heal of ${step.volume} has made no progress since ${atTime(since)}. For the errors, see /var/log/glusterfs/glustershd.log on its servers`,
-        'heal',
-      );
+  if (since === null) return null;
+  const why = `the heal of ${step.volume} has made no progress since ${atTime(since)}. For the errors, see /var/log/glusterfs/glustershd.log on its servers`;
+  return { why, as: 'heal' };
+}
+
+/** Nothing else notices hanging writes on a slot without bricks. */
+function whyNoDirectory(
+  state: State,
+  cluster: Cluster,
+  { server, path }: StepOf<'make-brick-directory'>,
+  progress: StepProgress,
+): Stuck {
+  const { now } = cluster;
+  const { firstOrderedAt = now } = progressNow(progress, state, now);
+  const isLate = now - firstOrderedAt >= directoryLimitMs && mayRunUntil(state, [progress], now) !== null;
+  if (!isLate || serverNamed(cluster, server)?.isFresh !== true) return null;
+  return {
+    why: `${server} has not created ${path}, which was ordered at ${atTime(firstOrderedAt)}`,
+    as: 'directory',
+  };
 }
 
 /** It ends when a later plan succeeds, when an expansion without effect is no longer needed, or after a day. */

@@ -25,6 +25,12 @@ export const aboutPlans = {
     remedy:
       'Remove the obstacle, and the plan continues. To give up: mortar plan cancel PLAN. Check the waiting step. Run: mortar plan show PLAN',
     cases: {
+      directory: {
+        cause:
+          'The filesystem of the slot is frozen, its disk does not respond, or the order has not reached the server. Plans of other volumes wait too.',
+        remedy:
+          'On SERVER, check dmesg and journalctl -u mortar-privileged. If a snapshot has left the filesystem frozen, thaw it with fsfreeze --unfreeze and its mount point. The plan then continues.',
+      },
       heal: {
         cause:
           'Some files are in split-brain or cannot be read or written, or the self-heal daemon does not work. The new brick is incomplete, and the plan can delay an expansion of the volume.',

@@ -1,5 +1,6 @@
-// Plans that wait without a time limit.
+// Plans that cannot continue.
 import { minuteMs } from '../../../../shared/lib/time.ts';
+import { directory, poolAt } from '../../../support/plan-in-flight.ts';
 import { half, run, started } from '../../../support/running-replacement.ts';
 import { stateOf } from '../../../support/simulated-pool.ts';
 import { found } from './finding-cases.ts';
@@ -7,7 +8,25 @@ import { found } from './finding-cases.ts';
 const isStuck = ([code]: string[]) => code === 'plan-stuck';
 const stuck = 'replace-vol1-20261121t100000z is stuck';
 
+function withoutDirectoryAfter(ms: number) {
+  const { pool } = poolAt(directory);
+  pool.now += ms;
+  return found(stateOf(pool), pool.now).filter(isStuck);
+}
+
 export const stuckCases: [string, () => [string, string, string][], [string, string, string][]][] = [
+  ['nothing of a directory that was just ordered', () => withoutDirectoryAfter(minuteMs - 1), []],
+  [
+    'a directory that is not created',
+    () => withoutDirectoryAfter(minuteMs),
+    [
+      [
+        'plan-stuck',
+        'vol1',
+        'grow-vol1-20261121t100000z is stuck: gluster2 has not created /bricks/b2/vol1-2, which was ordered at 2026-11-21 10:00:00Z',
+      ],
+    ],
+  ],
   [
     'a heal without progress',
     () => {
