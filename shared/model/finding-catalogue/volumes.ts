@@ -77,6 +77,17 @@ const stuck = {
   },
 } as const satisfies Record<string, Advice>;
 
+const casesOfLowSpace = {
+  unbalanced,
+  cancelled,
+  unmovable,
+  sharded,
+  unsupported,
+  ...planned,
+  ...stuck,
+  'held-back': heldBack,
+};
+
 const withoutSlots: Advice = {
   cause: 'The volume should be expanded, but there are not enough free slots on different servers.',
   remedy:
@@ -226,32 +237,14 @@ export const aboutVolumes = {
     severity: 'critical',
     cause: 'The volume filled faster than it could be expanded, or its policy prevents an expansion.',
     remedy: 'Delete files, or create a plan to expand the volume and approve it. Run: mortar grow VOLUME',
-    cases: {
-      unbalanced,
-      cancelled,
-      unmovable,
-      sharded,
-      unsupported,
-      ...planned,
-      ...stuck,
-      'held-back': heldBack,
-    },
+    cases: casesOfLowSpace,
   },
   'volume-low-on-space': {
     severity: 'warning',
     cause: 'Clients have filled the volume, or one of its subvolumes, faster than it was expanded.',
     remedy:
       'Create a plan to expand the volume, then approve it. If no expansion is possible, the reasons are shown. Run: mortar grow VOLUME',
-    cases: {
-      unbalanced,
-      cancelled,
-      unmovable,
-      sharded,
-      unsupported,
-      ...planned,
-      ...stuck,
-      'held-back': heldBack,
-    },
+    cases: casesOfLowSpace,
   },
   'quota-full': {
     severity: 'critical',
