@@ -68,7 +68,7 @@ export const Brick = Type.Object({
   isRootEmpty: Type.Optional(Type.Boolean()),
   /** Whether the self-heal daemon of the volume on this server has ended while the brick is up. Missing if not, if unknown, and in reports of older agents. */
   isHealDaemonDown: Type.Optional(Type.Boolean()),
-  /** Whether the process runs, but writes to its disk hang. Missing as above. */
+  /** Whether writes to its disk hang. That can last after the process was killed. Missing as above. */
   isDiskHanging: Type.Optional(Type.Boolean()),
   /** Whether the bit rot detection of GlusterFS has marked files on the brick as corrupt. Missing as above. */
   hasCorruptFiles: Type.Optional(Type.Boolean()),

@@ -43,7 +43,9 @@ export function watchHangingDisks(edges: HangEdges): (bricks: Brick[]) => Promis
 
     async function follow(brick: Brick, before: Check | undefined): Promise<Check | undefined> {
       const { pid, isUp } = brick;
-      if (pid === null) return isUp === null ? before : undefined;
+      // The blocked thread of a killed brick remains until the disk responds.
+      if (pid === null)
+        return isUp === null || (before?.isHanging && isBlocked(before.pid)) ? before : undefined;
       const writtenAt = await lastCheckOf(brick, edges);
       if (before?.pid !== pid || (writtenAt !== null && writtenAt !== before.writtenAt))
         return { pid, writtenAt, since: clock.elapsed(), isHanging: false };

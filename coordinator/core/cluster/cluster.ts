@@ -43,6 +43,8 @@ export interface ClusterSlot {
   readonly isFresh: boolean;
   /** The bricks of any volume on the same filesystem. */
   readonly bricks: readonly { volume: VolumeName; path: string }[];
+  /** Set if the writes of a brick on its filesystem hang. */
+  readonly isHanging?: true;
 }
 
 /** Its space is what it reports to clients (brick-space.ts), which is less than its filesystem has. */

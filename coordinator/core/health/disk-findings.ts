@@ -74,11 +74,20 @@ function findHangingWrites({ server, sections }: Report): Finding[] {
   const hanging = (seen(sections.bricks) ?? []).filter(({ isDiskHanging }) => isDiskHanging);
   return [...Map.groupBy(hanging, ({ mountPoint, path }) => mountPoint ?? path)].map(([mount, bricks]) => {
     const subject = `${server}:${mount}`;
-    const volumes = listed([...new Set(bricks.map(({ volume }) => volume))].sort(compareText));
-    const pids = [...new Set(bricks.map(({ pid }) => `${pid ?? 'unknown'}`))].sort(compareText);
-    const sentence = `writes to the filesystem ${subject} hang, which blocks the clients of ${volumes}`;
-    const details = { as: 'writes', SERVER: server, MOUNT: mount, NUMBER: pids.join(' ') };
-    return makeFinding('disk-not-answering', subject, sentence, details);
+    const running = bricks.filter(({ isUp }) => isUp !== false);
+    const sentence = `writes to the filesystem ${subject} hang`;
+    const place = { SERVER: server, MOUNT: mount };
+    if (running.length === 0)
+      return makeFinding('disk-not-answering', subject, sentence, { ...place, as: 'stopped' });
+    const volumes = listed([...new Set(running.map(({ volume }) => volume))].sort(compareText));
+    const pids = [...new Set(running.map(({ pid }) => `${pid ?? 'unknown'}`))].sort(compareText);
+    const details = { ...place, as: 'writes', NUMBER: pids.join(' ') };
+    return makeFinding(
+      'disk-not-answering',
+      subject,
+      `${sentence}, which blocks the clients of ${volumes}`,
+      details,
+    );
   });
 }
 

@@ -156,7 +156,7 @@ function judgeSlot(place: TreeSlot, rules: Rules): SlotVerdict {
   return reason === null ? judgeSize(place, rules) : refused(place, reason);
 }
 
-function whyUnusable({ slot, server, filesystem, isFresh, bricks }: ClusterSlot): string | null {
+function whyUnusable({ slot, server, filesystem, isFresh, isHanging, bricks }: ClusterSlot): string | null {
   if (!isFresh) return `${server} is offline`;
   if (slot.problem !== null) return slot.problem.sentence;
   if (isBlankDisk(slot) && bricks.length > 0)
@@ -164,6 +164,7 @@ function whyUnusable({ slot, server, filesystem, isFresh, bricks }: ClusterSlot)
   if (filesystem === null) return `the filesystem at ${slot.mountPoint} is unknown`;
   if (filesystem.isRoot) return 'it is on the root filesystem';
   if (filesystem.isReadOnly) return 'its filesystem is read-only';
+  if (isHanging) return 'writes to its filesystem hang';
   if (filesystem.sizeBytes === 0) return 'the size of its filesystem is unknown';
   if (slot.entries === null) return 'its existing entries could not be read';
   if (slot.entries.length >= mostEntries) {

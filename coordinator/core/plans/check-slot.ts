@@ -54,6 +54,7 @@ export function checkSlot(asked: PlannedBrick, { cluster, volume, isCancelled }:
   if (slot.filesystem.isRoot || slot.filesystem.isReadOnly) {
     violations.push(broken(6, `the filesystem of ${spec} is the root filesystem or read-only`));
   }
+  if (slot.isHanging) violations.push(broken(6, `writes to the filesystem of ${spec} hang`));
   if (slot.bricks.some((other) => other.path === brick.path)) {
     violations.push(broken(3, `${spec} is a brick already`));
   }

@@ -78,6 +78,7 @@ const slotsOn = memoizeLast(
   ): readonly ClusterSlot[] => {
     const known = bricksOn(inventory, inVolumes.flat());
     const byDevice = Map.groupBy(known, (brick) => brick.deviceNumber);
+    const hanging = inventory.listed.filter(({ isDiskHanging }) => isDiskHanging);
     return slotsByPath(slots).map((slot) => {
       const filesystem = inventory.filesystems.get(slot.mountPoint) ?? filesystemToBe(slot);
       return {
@@ -90,6 +91,7 @@ const slotsOn = memoizeLast(
           ? known.filter((brick) => isOnSlot(brick, slot, filesystem))
           : (byDevice.get(filesystem.deviceNumber) ?? [])
         ).map(({ volume, path }) => ({ volume, path })),
+        ...(hanging.some(({ mountPoint }) => mountPoint === slot.mountPoint) && { isHanging: true }),
       };
     });
   },

@@ -167,6 +167,11 @@ export const aboutBricks = {
         remedy:
           'Check the kernel log on SERVER: dmesg. If the disk has failed, follow /usr/share/doc/mortar-cli/guide/hanging-volumes.md on the coordinator host to stop the processes of its bricks (PID NUMBER). If the disk is healthy and no snapshot is being taken, thaw the filesystem. On SERVER: fsfreeze --unfreeze MOUNT',
       },
+      stopped: {
+        cause: 'The bricks on the disk were stopped, and it still does not respond.',
+        remedy:
+          'Do not start these bricks or restart glusterd on SERVER until the disk responds. To replace them, follow /usr/share/doc/mortar-cli/guide/hanging-volumes.md on the coordinator host.',
+      },
     },
   },
   'store-full': {

@@ -32,7 +32,7 @@ function watch({ thread = '(glfs_posixhc) D', interval = '' } = {}) {
     ]);
     return brick?.isDiskHanging === true;
   }
-  return { hangsAfter, lstat, mark, clock };
+  return { hangsAfter, lstat, mark, clock, directory };
 }
 
 test.each([
@@ -79,7 +79,18 @@ test('a look that cannot find the process does not end the hang', async () => {
   expect([await hangsAfter(50), await hangsAfter(5, { pid: null, isUp: null }), await hangsAfter(5)]).toEqual(
     [true, true, true],
   );
-  expect(await hangsAfter(5, { pid: null, isUp: false })).toBe(false);
+});
+
+test('the disk of a killed brick hangs until its thread has ended', async () => {
+  const { hangsAfter, directory } = watch();
+  const killed = { pid: null, isUp: false };
+  expect([await hangsAfter(0), await hangsAfter(50), await hangsAfter(5, killed)]).toEqual([
+    false,
+    true,
+    true,
+  ]);
+  rmSync(join(directory, '431'), { recursive: true });
+  expect(await hangsAfter(5, killed)).toBe(false);
 });
 
 test('in a shared process, a brick with an unknown check is not blamed', async () => {

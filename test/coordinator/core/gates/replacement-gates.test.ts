@@ -195,3 +195,8 @@ test.each([
     expect.stringMatching(/are corrupt.*unmount its disk$/),
   );
 });
+
+test('a killed brick is replaced, but not on its hanging disk', () => {
+  const { plan } = preview(healthy, third, bricksOn('gluster3', { isUp: false, isDiskHanging: true }));
+  expect(JSON.stringify(plan?.candidates)).toContain('writes to its filesystem hang');
+});

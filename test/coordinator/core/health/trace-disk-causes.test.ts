@@ -99,6 +99,18 @@ test.each<[string, () => State, string[]]>([
     ],
   ],
   [
+    'a killed brick whose disk still hangs',
+    () =>
+      buildState(
+        { servers, volumes: films },
+        { change: bricks('gluster2', { isDiskHanging: true, isUp: false }) },
+      ),
+    [
+      'disk-not-answering gluster2:/bricks/b1',
+      'brick-down gluster2:/bricks/b1/films <- disk-not-answering gluster2:/bricks/b1',
+    ],
+  ],
+  [
     'a disk on which both writes and statfs hang',
     () =>
       buildState(
