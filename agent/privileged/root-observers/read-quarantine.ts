@@ -2,17 +2,17 @@
 import { join } from 'node:path';
 import { readFirstNames, unlessMissing } from '../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
+import { linkPath } from '../walk/look-at-entries.ts';
 
 const mostEntries = 1_000;
 
 /** Can hang on a failed disk, so the caller must limit the time. */
 export async function hasCorruptFiles(path: string, filesystem: Filesystem): Promise<boolean> {
-  const store = join(path, '.glusterfs');
-  const entries = await unlessMissing(readFirstNames(filesystem, join(store, 'quarantine'), mostEntries));
+  const directory = join(path, '.glusterfs/quarantine');
+  const entries = await unlessMissing(readFirstNames(filesystem, directory, mostEntries));
   // The entry of a file stays after a rename has replaced the file.
   for (const gfid of entries ?? []) {
-    const link = join(store, gfid.slice(0, 2), gfid.slice(2, 4), gfid);
-    if ((await unlessMissing(filesystem.lstat(link))) !== null) return true;
+    if ((await unlessMissing(filesystem.lstat(linkPath(path, gfid)))) !== null) return true;
   }
   return false;
 }

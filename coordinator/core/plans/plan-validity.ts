@@ -6,7 +6,7 @@ import { counted } from '../../../shared/lib/counted.ts';
 import { type BrickName, placeOf, slotPathOf } from '../../../shared/model/goal.ts';
 import type { Plan } from '../../../shared/model/plan.ts';
 import type { Policy } from '../../../shared/model/policy.ts';
-import { serverNamed } from '../cluster/cluster.ts';
+import { filesystemAt } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
 import { shapeOf } from '../placement/brick-set.ts';
 import type { PlacementInput } from '../placement/placement-request.ts';
@@ -42,10 +42,7 @@ function lacksData(plan: Plan, { cluster }: PlacementInput): boolean {
   const slots = bricksToAdd(plan).flatMap(({ host, path }) => slotAt(cluster, host, slotPathOf(path)) ?? []);
   const filesystems = plan.steps
     .filter((step) => step.kind === 'grow-filesystem')
-    .flatMap(
-      ({ server, mountPoint }) =>
-        serverNamed(cluster, server)?.filesystems.find((each) => each.mountPoint === mountPoint) ?? [],
-    );
+    .flatMap(({ server, mountPoint }) => filesystemAt(cluster, server, mountPoint) ?? []);
   return (
     slots.some(({ slot }) => slot.problem === null && slot.entries === null) ||
     filesystems.some(({ deviceBytes }) => deviceBytes == null)
