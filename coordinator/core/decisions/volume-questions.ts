@@ -82,7 +82,7 @@ function whetherWanted(question: VolumeQuestion): Answer | null {
   }
   const noRelief = whetherNoRelief(question);
   if (noRelief === null || whyLayoutIncomplete(question) !== null) return null;
-  return isOnlyPartLow(question, level) && canGrowInPlace(state, question.volume, level.fullest)
+  return canGrowInPlace(state, question.volume, level.fullest) && isOnlyPartLow(question, level)
     ? null
     : noRelief;
 }
