@@ -28,7 +28,6 @@ import { createComparer } from './replication/comparer.ts';
 import { type CountInodes, createHeldCounter } from './root-observers/count-held.ts';
 import { watchHangingDisks } from './root-observers/hanging-disks.ts';
 import { createHealMarks } from './root-observers/heal-marks.ts';
-import { watchIdleTasks } from './root-observers/idle-tasks.ts';
 import { lookAtBricks } from './root-observers/look-at-bricks.ts';
 import { lookAtDisks } from './root-observers/look-at-disks.ts';
 import { lookAtFirewall } from './root-observers/look-at-firewall.ts';
@@ -36,6 +35,7 @@ import { lookAtGluster } from './root-observers/look-at-gluster.ts';
 import { createInventory } from './root-observers/look-at-inventory.ts';
 import { shareLook } from './root-observers/share-look.ts';
 import { createBrickSync } from './root-observers/sync-new-bricks.ts';
+import { watchTaskProcesses } from './root-observers/task-processes.ts';
 import { createS3Part } from './s3/s3-part.ts';
 import type { Entrance } from './socket/unix-socket.ts';
 import { createSystemctl } from './systemctl.ts';
@@ -136,13 +136,13 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
     };
     const syncNewBricks = createBrickSync(host);
     const markHanging = watchHangingDisks(host);
-    const markIdle = watchIdleTasks(host);
+    const markProcesses = watchTaskProcesses(host);
     const looks = {
       gluster: shareLook(
         'gluster',
         () =>
           lookAtGluster({ ...host, gluster })
-            .then(markIdle)
+            .then(markProcesses)
             .then(searcher.withMoves),
         clock,
       ),

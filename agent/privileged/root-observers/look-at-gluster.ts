@@ -6,7 +6,7 @@ import { MortarError } from '../../../shared/lib/errors.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
 import { Compile } from '../../../shared/model/compile.ts';
 import { Gluster, mostEntries, Peer } from '../../../shared/model/gluster.ts';
-import { isTaskActive, Volume, type VolumeKind } from '../../../shared/model/volume.ts';
+import { Volume, type VolumeKind } from '../../../shared/model/volume.ts';
 import { wait } from '../../../shared/runtime/clock.ts';
 import type { StateBrick, StatePeer, StateVolume } from '../gluster/parse-get-state.ts';
 import { type EntryNames, keepAtMost, readEach } from '../gluster/read-each.ts';
@@ -22,7 +22,7 @@ import {
   type StoredVolume,
   type StoreEdges,
 } from '../read-store.ts';
-import { findRebalanceProcess, isQuotaDaemonUp, type ProcessEdges } from './gluster-processes.ts';
+import { isQuotaDaemonUp, type ProcessEdges } from './gluster-processes.ts';
 
 export interface GlusterEdges extends StoreEdges, ProcessEdges {
   gluster: Pick<GlusterCli, 'readState' | 'knownVersion'>;
@@ -52,23 +52,10 @@ export async function lookAtGluster(edges: GlusterEdges): Promise<Gluster> {
       // Only get-state lists the services. A pid file that cannot be read must not hide the volumes.
       const isQuotaServed = state.isQuotaServed ?? (await isQuotaDaemonUp(edges).catch(() => null));
       const quorum = quorumIn(await readPoolOptions(edges));
-      const seen = fitting(validGluster, {
-        ...glusterIn(version, { ...state, isQuotaServed }, store),
-        ...quorum,
-      });
-      const volumes = await Promise.all(seen.volumes.map((volume) => withProcess(volume, seen.uuid, edges)));
-      return { ...seen, volumes };
+      return fitting(validGluster, { ...glusterIn(version, { ...state, isQuotaServed }, store), ...quorum });
     }
     await wait(clock, changingDelayMs);
   }
-}
-
-/** glusterd often misses that the process of a task has died, and then shows the task as running forever. */
-async function withProcess(volume: Volume, uuid: string, edges: GlusterEdges): Promise<Volume> {
-  const { name, rebalance } = volume;
-  if (!isTaskActive(rebalance.status)) return volume;
-  const found = await findRebalanceProcess(name, uuid, edges).catch(() => null);
-  return found?.isUp === false ? { ...volume, rebalance: { ...rebalance, isProcessGone: true } } : volume;
 }
 
 /** Whether glusterd has a volume or brick that is not in its store yet. */

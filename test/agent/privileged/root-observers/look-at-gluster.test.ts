@@ -262,20 +262,3 @@ describe('a machine without glusterd', () => {
 async function fail(): Promise<never> {
   throw new Error('gluster was asked');
 }
-
-test.each([
-  ['started', 'glusterfs --volfile-id rebalance/rep', undefined],
-  ['started', 'sshd', true],
-  ['started', '', true],
-  ['completed', '', undefined],
-])(
-  'the process of a task that has %s, with the command line %j, is gone: %s',
-  async (status, line, isGone) => {
-    for (const directory of ['vols/rep/rebalance', '77']) mkdirSync(join(storeDirectory, directory));
-    writeFileSync(join(storeDirectory, `vols/rep/rebalance/${peers[0]}.pid`), '77\n');
-    writeFileSync(join(storeDirectory, '77/cmdline'), line.replaceAll(' ', '\0'));
-    const change = (text: string) => text.replaceAll(/(?<=rebalance\.status: ).*/g, status);
-    const { volumes } = await lookAtGluster(edgesOf('get-state-started.txt', change));
-    expect(volumes.map(({ rebalance }) => rebalance.isProcessGone)).toEqual([isGone]);
-  },
-);

@@ -1,0 +1,60 @@
+// Detects rebalances and removals whose process has died, or waits for a lock or a brick. glusterd shows both as running forever.
+//
+// It has their counters only after a `status` command, which locks the volume on all servers, and the counters stand still during a large
+// file. So the measure of progress is what the process reads.
+import { minuteMs } from '../../../shared/lib/time.ts';
+import type { Gluster } from '../../../shared/model/gluster.ts';
+import type { VolumeId } from '../../../shared/model/names.ts';
+import { isTaskActive, type Volume } from '../../../shared/model/volume.ts';
+import type { HostEdges } from '../host-edges.ts';
+import { findRebalanceProcess, type ProcessEdges } from './gluster-processes.ts';
+import { bytesReadBy } from './process-activity.ts';
+
+/** A working process reads megabytes per minute. A waiting one reads 60 bytes for each brick that it waits for, and 400 per `status` command. */
+const leastBytesPerMinute = 16 * 1024;
+
+export type TaskEdges = ProcessEdges & Pick<HostEdges, 'clock' | 'storeDirectory'>;
+
+interface Sample {
+  readonly pid: number;
+  readonly bytes: number;
+  /** By `clock.elapsed`. */
+  readonly at: number;
+  readonly isIdle: boolean;
+}
+
+/** Returns a function that takes the result of each look, and sets `isProcessGone` and `isProcessIdle`. */
+export function watchTaskProcesses(edges: TaskEdges): (gluster: Gluster) => Promise<Gluster> {
+  let last = new Map<VolumeId, Sample>();
+
+  return async (gluster) => {
+    const samples = new Map<VolumeId, Sample>();
+
+    async function mark(volume: Volume): Promise<Volume> {
+      const { id, name, rebalance } = volume;
+      if (!isTaskActive(rebalance.status)) return volume;
+      const found = await findRebalanceProcess(name, gluster.uuid, edges).catch(() => null);
+      if (found?.isUp === false) return { ...volume, rebalance: { ...rebalance, isProcessGone: true } };
+      const sample = found?.isUp ? takeSample(found.pid, edges) : null;
+      if (sample === null) return volume;
+      const baseline = baselineAfter(sample, last.get(id));
+      samples.set(id, baseline);
+      return baseline.isIdle ? { ...volume, rebalance: { ...rebalance, isProcessIdle: true } } : volume;
+    }
+
+    const volumes = await Promise.all(gluster.volumes.map(mark));
+    last = samples;
+    return { ...gluster, volumes };
+  };
+}
+
+function takeSample(pid: number, { procDirectory, clock }: TaskEdges): Sample | null {
+  const bytes = bytesReadBy(procDirectory, pid);
+  return bytes === null ? null : { pid, bytes, at: clock.elapsed(), isIdle: false };
+}
+
+/** The sample to compare the next one with. It is renewed each minute, so that pings do not add up to progress. */
+function baselineAfter(sample: Sample, before: Sample | undefined): Sample {
+  if (before?.pid !== sample.pid || sample.bytes - before.bytes >= leastBytesPerMinute) return sample;
+  return sample.at - before.at < minuteMs ? before : { ...sample, isIdle: true };
+}
