@@ -26,7 +26,6 @@ import { runningPlans } from '../plans/stored-plans.ts';
 import {
   type SharedSet,
   setsOn,
-  whyCorrupt,
   whyCutOff,
   whyImpaired,
   whyQuorumLost,
@@ -61,7 +60,6 @@ export function findObstacles(state: State, cluster: Cluster, server: ClusterSer
     ...(unknown === null ? [] : [unknown]),
     ...sets.flatMap(whyUnavailable),
     ...sets.flatMap(whyImpaired),
-    ...sets.flatMap(whyCorrupt),
     ...sets.flatMap((set) => whyCutOff(cluster, server, set)),
     ...whyQuorumLost(cluster, server),
     ...pendingHeals(cluster, server),

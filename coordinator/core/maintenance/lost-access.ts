@@ -70,22 +70,16 @@ export function whyImpaired(shared: SharedSet): string[] {
   const faultOf = (member: ClusterBrick): string | null => {
     // Clients that connect ask glusterd for the port of the brick.
     if (member.server?.gluster === null) return `glusterd on ${member.server.name} does not respond`;
+    // A corrupt copy does not count for the quorum of its file.
+    if (member.seen?.hasCorruptFiles) return `files on ${brickSpec(member.brick)} are corrupt`;
     return isWritable && isFull(member) ? `${brickSpec(member.brick)} is full` : null;
   };
   const usable = up.filter((member) => faultOf(member) === null);
   if (!isAvailableWith(shared, up) || isAvailableWith(shared, usable)) return [];
   const faults = new Set(up.flatMap((member) => faultOf(member) ?? []));
-  return [`writes to subvolume ${set.index + 1} of ${volume.volume.name} could fail: ${listed([...faults])}`];
-}
-
-/** A corrupt copy does not count for the quorum of its file. */
-export function whyCorrupt(shared: SharedSet): string[] {
-  const { volume, up } = shared;
-  const corrupt = up.filter(({ seen }) => seen?.hasCorruptFiles);
-  const intact = up.filter((member) => !corrupt.includes(member));
-  if (!isAvailableWith(shared, up) || isAvailableWith(shared, intact)) return [];
+  const what = up.some(({ seen }) => seen?.hasCorruptFiles) ? 'access' : 'writes';
   return [
-    `some files of ${volume.volume.name} could become unreadable: their copies on ${listBricks(corrupt)} are corrupt`,
+    `${what} to subvolume ${set.index + 1} of ${volume.volume.name} could fail: ${listed([...faults])}`,
   ];
 }
 

@@ -167,7 +167,7 @@ test.each([
   [
     'gluster3',
     { hasCorruptFiles: true },
-    [/could become unreadable: their copies on gluster3:\S+ are corrupt$/],
+    [/^access to subvolume 1 of films could fail: files on gluster3:\S+ are corrupt$/],
   ],
   ['gluster2', { isDiskHanging: true }, []],
   ['gluster3', { isDiskHanging: true }, [/would go offline/]],
@@ -177,4 +177,16 @@ test.each([
     { change: bricks(server, fault) },
   );
   expect(obstacles).toEqual(expected.map((pattern) => expect.stringMatching(pattern)));
+});
+
+test('different faults of a subvolume add up', () => {
+  const six = alikeServers(6, { b1: {} });
+  const films: VolumeSpec = { ...replicaOn(1, 2, 3, 4, 5, 6), kind: 'disperse', redundancy: 2 };
+  const withFull = { servers: { ...six, gluster4: { b1: { freePercent: 0 } } }, volumes: { films } };
+  const change = bricks('gluster3', { hasCorruptFiles: true });
+  expect(obstaclesIn(withFull, {})).toEqual([]);
+  expect(obstaclesIn({ ...withFull, servers: six }, { change })).toEqual([]);
+  expect(obstaclesIn(withFull, { change })).toEqual([
+    expect.stringMatching(/could fail: files on gluster3:\S+ are corrupt and gluster4:\S+ is full$/),
+  ]);
 });
