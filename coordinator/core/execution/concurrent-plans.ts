@@ -46,7 +46,8 @@ export function ongoing(
 export function isChangingPool(state: State, cluster: Cluster, record: PlanRecord): boolean {
   const { plan, status, steps } = record;
   const isOfPool = volumeOf(plan.goal) === null && !isRetirement(record);
-  if (status === 'stopping' || isOfPool || isOrderOut(state, record, cluster.now)) return true;
+  if (isOfPool || isOrderOut(state, record, cluster.now)) return true;
+  if (status === 'stopping') return isRetirement(record) || !isStopHeldUp(record, cluster.now);
   if (status === 'paused') return false;
   const at = steps.findIndex((progress) => progress.status !== 'done');
   const step = stepsOf(record)[at];
@@ -56,6 +57,14 @@ export function isChangingPool(state: State, cluster: Cluster, record: PlanRecor
   if (isHeldUp(progress, cluster.now)) return false;
   const awaited = ruleOf(step).awaitsOperator?.(step, cluster, progress) ?? null;
   return awaited === null && !waitsForWindow(step) && whyAfterOthers(state, record, at) === null;
+}
+
+/** A stop can wait half an hour for an offline server, and minutes for a lock. */
+function isStopHeldUp({ plan, steps }: PlanRecord, now: number): boolean {
+  const current = steps
+    .slice(plan.steps.length)
+    .find(({ status }) => status !== 'done' && status !== 'failed');
+  return current?.status === 'waiting' && isHeldUp(current, now);
 }
 
 /** Whether the step has waited, or was refused, for longer than is normal. */
@@ -108,8 +117,8 @@ function hasWorkOn(record: PlanRecord, volumeId: string): boolean {
 export function plansInTurn(state: State, cluster: Cluster): PlanRecord[] {
   const rankOf = (record: PlanRecord): number => {
     if (isOrderOut(state, record, cluster.now)) return 0;
-    if (record.status === 'stopping') return 1;
-    return isChangingPool(state, cluster, record) ? 2 : 3;
+    if (!isChangingPool(state, cluster, record)) return 3;
+    return record.status === 'stopping' ? 1 : 2;
   };
   return runningPlans(state)
     .map((record) => ({ record, rank: rankOf(record) }))

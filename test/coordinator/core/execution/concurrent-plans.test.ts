@@ -1,5 +1,6 @@
 // While GlusterFS moves the files of one volume, other volumes get space and new bricks. Two changes never run at the same time.
 import { expect, test } from 'vitest';
+import { cancelPlan } from '../../../../coordinator/core/execution/cancel-plan.ts';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
 import type { PlanRequest } from '../../../../coordinator/core/plans/plan-request.ts';
 import type { ServerName, VolumeName } from '../../../../shared/model/names.ts';
@@ -156,4 +157,35 @@ test('a step that is refused again and again lets another volume grow, and conti
   pool.interfere = () => undefined;
   pass(pool, 60);
   expect(pool.cluster.volumes.vol1?.rebalance?.status).toBe('started');
+});
+
+function cancelFirst(pool: SimulatedPool): void {
+  const change = cancelPlan(stateOf(pool), planOf(pool, 'vol1')!.plan.id, 'ada', pool.now);
+  if (!change.ok) throw new Error(change.sentence);
+  pool.memory = { ...pool.memory, plans: new Map([[change.record.plan.id, change.record]]) };
+}
+
+test('a plan that cannot be stopped yet lets another volume grow, and ends afterwards', () => {
+  const pool = whileMoving();
+  pool.interfere = ({ step }) => (step.kind === 'rebalance-stop' ? 'busy' : undefined);
+  cancelFirst(pool);
+  fill(pool, 'b3');
+  pass(pool, 20);
+  expect(planOf(pool, 'vol2')).toBeUndefined();
+  pass(pool, 60);
+  expect(planOf(pool, 'vol1')?.status).toBe('stopping');
+  expect(pool.cluster.volumes.vol2?.bricks).toHaveLength(4);
+
+  pool.interfere = () => undefined;
+  pass(pool, 60);
+  expect(planOf(pool, 'vol1')?.status).toBe('cancelled');
+});
+
+test('a stop whose order may still run holds back other volumes', () => {
+  const pool = whileMoving();
+  pool.interfere = ({ step }) => (step.kind === 'rebalance-stop' ? 'lost' : undefined);
+  cancelFirst(pool);
+  fill(pool, 'b3');
+  pass(pool, 140);
+  expect(planOf(pool, 'vol2')).toBeUndefined();
 });
