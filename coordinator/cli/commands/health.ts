@@ -8,6 +8,7 @@ import { unbroken } from '../fold.ts';
 import type { MortarCommand } from '../mortar-command.ts';
 import { printable } from '../table.ts';
 import type { Terminal } from '../terminal.ts';
+import { moment } from '../wording.ts';
 import { renderMaintenance } from './maintenance.ts';
 
 export function addHealthCommand(program: MortarCommand): void {
@@ -42,8 +43,8 @@ function renderFindings({ summary, findings, counts }: HealthView): string {
   const causes = causesAmong(findings);
   const shown = fewOfEachCode(causes);
   const lines = shown.map(
-    ({ severity, code, subject, sentence, remedy, consequences }) =>
-      `\n${severity} ${code} ${printable(subject)}\n${wordsOf(sentence)}${renderRemedy(remedy)}${renderConsequences(consequences)}`,
+    ({ severity, code, subject, sentence, since, remedy, consequences }) =>
+      `\n${severity} ${code} ${printable(subject)}\n${wordsOf(sentence)}  Found at ${moment(since)}\n${renderRemedy(remedy)}${renderConsequences(consequences)}`,
   );
   if (counts.muted > 0) lines.push(`\n${counted(counts.muted, 'finding')} muted: mortar findings\n`);
   const rest = causes.length - shown.length + (counts.unlisted ?? 0);

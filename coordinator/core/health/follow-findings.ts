@@ -1,5 +1,6 @@
 // Tracks since when each finding exists. A finding that disappears and soon returns counts as the same one, so it is remembered for a
 // while. The functions have no state: the known findings are passed in and returned.
+import { formatDuration } from '../../../shared/lib/duration.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';
 import { type Finding, type FindingCode, findingCatalogue } from '../../../shared/model/finding.ts';
 import type { FindingKind } from '../../../shared/model/finding-catalogue/finding-kind.ts';
@@ -75,4 +76,12 @@ export function hasLasted(code: FindingCode, ageMs: number): boolean {
 export function damp<T extends Finding>(finding: T, ageMs: number): T {
   const { graceMs = 0 }: FindingKind = findingCatalogue[finding.code];
   return ageMs >= graceMs ? finding : { ...finding, severity: 'info' };
+}
+
+/** Advises against the remedy of a finding that may end within seconds: some remedies restart glusterd. `finding` is damped already. */
+export function withAdviceToWait<T extends Finding>(finding: T, ageMs: number): T {
+  const { graceMs = 0 }: FindingKind = findingCatalogue[finding.code];
+  if (finding.severity !== 'info' || Math.abs(ageMs) >= graceMs || graceMs > longestBriefMs) return finding;
+  const advice = `Wait before you act: normal operations can cause this for ${formatDuration(graceMs)}.`;
+  return { ...finding, remedy: `${advice} ${finding.remedy}` };
 }

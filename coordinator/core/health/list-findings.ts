@@ -2,7 +2,7 @@
 import type { Finding, ListedFinding } from '../../../shared/model/finding.ts';
 import type { Mute } from '../../../shared/model/mute.ts';
 import { severities } from '../../../shared/model/severity.ts';
-import { damp, findingId, type KnownFindings } from './follow-findings.ts';
+import { damp, findingId, type KnownFindings, withAdviceToWait } from './follow-findings.ts';
 import { sortFindings } from './make-finding.ts';
 
 export function listFindings(
@@ -23,7 +23,7 @@ export function listFindings(
       mutedUntil: mutedUntil(finding, byCode.get(finding.code)) ?? finding.expected?.until ?? null,
     };
   });
-  return sortFindings(withConsequences(listed));
+  return sortFindings(withConsequences(listed).map((each) => withAdviceToWait(each, now - each.since)));
 }
 
 /**

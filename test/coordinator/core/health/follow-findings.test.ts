@@ -6,6 +6,7 @@ import {
   type KnownFindings,
   returnMs,
 } from '../../../../coordinator/core/health/follow-findings.ts';
+import { listFindings } from '../../../../coordinator/core/health/list-findings.ts';
 import { makeFinding } from '../../../../coordinator/core/health/make-finding.ts';
 
 const down = makeFinding('brick-down', 'gluster1:/b', 'it is down');
@@ -118,4 +119,15 @@ test('short outages of a brick add up', () => {
     [300_000, true],
   ]).values();
   expect(known?.since).toBe(292_000);
+});
+
+test.each([
+  ['a new brief finding', [away], 19_999, 'Wait before you act: normal operations can cause this for 20s. '],
+  ['one that has lasted', [away], 20_000, ''],
+  ['one with a severe consequence', [away, { ...down, causedBy: [away] }], 0, ''],
+  ['one with a long grace period', [makeFinding('heals-waiting', 'films', 'they wait')], 0, ''],
+])('the remedy of %s', (_, findings, ageMs, advice) => {
+  const { code, remedy } = findings[0]!;
+  const listed = listFindings(findings, followFindings(new Map(), findings, 0), [], ageMs);
+  expect(listed.find((each) => each.code === code)?.remedy).toBe(advice + remedy);
 });
