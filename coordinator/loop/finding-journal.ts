@@ -1,14 +1,13 @@
 // Records in the journal when findings begin and end, so that an operator can see later what has happened. As for notifications,
 // consequences are left out.
 
-import { minuteMs } from '../../shared/lib/time.ts';
+import { atTime, minuteMs } from '../../shared/lib/time.ts';
 import type { FindingCode } from '../../shared/model/finding.ts';
 import type { ServerName } from '../../shared/model/names.ts';
 import type { News } from '../../shared/model/notification.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';
 import { brickBySpec } from '../core/cluster/brick-by-spec.ts';
 import { volumeByName } from '../core/cluster/cluster.ts';
-import { atTime } from '../core/cluster/wording.ts';
 import { hasLasted } from '../core/health/follow-findings.ts';
 import { serverIn } from '../core/health/trouble-by-server.ts';
 import { concludedIn, newNotifications, type ToldMatters } from '../core/notifications/new-notifications.ts';

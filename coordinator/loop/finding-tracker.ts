@@ -2,10 +2,10 @@
 // acknowledged. The rest is a cache that is written every few seconds.
 import { compareText } from '../../shared/lib/compare-text.ts';
 import { MortarError } from '../../shared/lib/errors.ts';
+import { atTime } from '../../shared/lib/time.ts';
 import type { Finding, FindingCode, ListedFinding } from '../../shared/model/finding.ts';
 import type { Mute } from '../../shared/model/mute.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';
-import { atTime } from '../core/cluster/wording.ts';
 import { findingId, followFindings, type KnownFindings } from '../core/health/follow-findings.ts';
 import { listFindings } from '../core/health/list-findings.ts';
 import type { Store } from '../store/open-store.ts';

@@ -1,12 +1,12 @@
 // The current maintenance as the API returns it, PURE: what it waits for, its effects, and the findings that it explains.
 import { type Static, Type } from 'typebox';
+import { atTime } from '../../../shared/lib/time.ts';
 import { Consequence } from '../../../shared/model/finding.ts';
 import { Maintenance, maintenancePhases } from '../../../shared/model/maintenance.ts';
 import { ServerName } from '../../../shared/model/names.ts';
 import { OneOf } from '../../../shared/model/schema.ts';
 import { type Cluster, serverNamed } from '../../core/cluster/cluster.ts';
 import type { State } from '../../core/cluster/state.ts';
-import { atTime } from '../../core/cluster/wording.ts';
 import { type Progress, progressOf } from '../../core/maintenance/follow-maintenance.ts';
 import { foreseeOutage } from '../../core/maintenance/foresee-outage.ts';
 import type { Snapshot } from '../../loop/coordination.ts';

@@ -23,12 +23,3 @@ export function listNames(items: readonly { readonly name: string }[]): string {
 export function listBricks(members: readonly ClusterBrick[]): string {
   return listed(members.map(({ brick }) => brickSpec(brick)));
 }
-
-/** Date throws for times that an agent with a broken clock may report. */
-const lastTime = Date.UTC(9999, 11, 31, 23, 59, 59);
-
-/** A time in UTC, to the second: `2026-11-21 10:45:00Z`. `time` is ms since 1970. */
-export function atTime(time: number): string {
-  const text = new Date(Math.min(Math.max(0, time), lastTime)).toISOString();
-  return `${text.slice(0, 10)} ${text.slice(11, 19)}Z`;
-}

@@ -1,7 +1,6 @@
 // Decides whether the disk provider creates or enlarges disks for a volume that needs space and has no free slot. The mode of the volume's
 // policy applies as for bricks: `auto` runs the plan, `plan` proposes it.
-import { hourMs } from '../../../shared/lib/time.ts';
-import { atTime } from '../cluster/wording.ts';
+import { atTime, hourMs } from '../../../shared/lib/time.ts';
 import { lastDiskFailure, plansOfKind, refusalsAmong } from '../growth/past-growths.ts';
 import { planDisks } from '../growth/plan-disks.ts';
 import type { Growth } from '../growth/size-growth.ts';

@@ -1,12 +1,12 @@
 // Why the shares of a volume are not changed now, although they are not as requested: with the reason of the last failure, and the time of the
 // next attempt.
 import { formatExactBytes } from '../../../shared/lib/bytes.ts';
+import { atTime } from '../../../shared/lib/time.ts';
 import type { VolumeName } from '../../../shared/model/names.ts';
 import type { ShareName } from '../../../shared/model/share.ts';
 import type { Step } from '../../../shared/model/step.ts';
 import { type Cluster, volumeByName } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
-import { atTime } from '../cluster/wording.ts';
 import { dueShareSteps, shareSteps } from '../goals/set-shares-goal.ts';
 import { type Attempts, mostAttempts, shareAttempts, sharePlans } from '../goals/share-attempts.ts';
 import { aggregateOption } from '../goals/share-options.ts';

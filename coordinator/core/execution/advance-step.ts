@@ -1,5 +1,7 @@
 // Decides what to do about a plan's current step, from the reports, the outcome of its order and the obstacles. A sent order alone proves
 // nothing.
+
+import { atTime } from '../../../shared/lib/time.ts';
 import type { StepProgress } from '../../../shared/model/plan.ts';
 import { balanceWindowOf } from '../../../shared/model/policy.ts';
 import type { Step, StepKind, StepOf } from '../../../shared/model/step.ts';
@@ -7,7 +9,6 @@ import { nextOpening } from '../../../shared/model/window.ts';
 import { type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { listsWholePool } from '../cluster/unknown-volumes.ts';
-import { atTime } from '../cluster/wording.ts';
 import { policyOf } from '../plans/policy-of.ts';
 import { afterOrder, sentenceOf } from './after-order.ts';
 import { nextFollowUp } from './follow-up.ts';

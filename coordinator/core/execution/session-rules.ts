@@ -1,11 +1,13 @@
 // The rules of the steps that set up a geo-replication session, which are done when the workers of all bricks show it, and the wait of other
 // steps until an operator has stopped it.
+
+import { atTime } from '../../../shared/lib/time.ts';
 import type { VolumeId } from '../../../shared/model/names.ts';
 import { targetSpec } from '../../../shared/model/replication.ts';
 import type { StepOf } from '../../../shared/model/step.ts';
 import { type Cluster, volumeById } from '../cluster/cluster.ts';
 import { type ReplicaState, replicasOf, shortDelayMs } from '../cluster/volume-replicas.ts';
-import { atTime, listed } from '../cluster/wording.ts';
+import { listed } from '../cluster/wording.ts';
 import type { VolumeGateName } from '../gates/volume-gates.ts';
 import { creatorOf } from '../plans/session-steps.ts';
 import { poolServers, type StepRule, unknown, whyVolumeClosed } from './step-rule.ts';

@@ -1,7 +1,7 @@
 // Waits before a growth or a rebalance: the hold time, the cooldown after the last one, the report of expanded filesystems, and the
 // maintenance window. An emergency shortens the hold and may skip the cooldown once.
 import { formatDuration } from '../../../shared/lib/duration.ts';
-import { hourMs, minuteMs } from '../../../shared/lib/time.ts';
+import { atTime, hourMs, minuteMs } from '../../../shared/lib/time.ts';
 import type { PlanRecord } from '../../../shared/model/plan.ts';
 import type { Policy } from '../../../shared/model/policy.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
@@ -9,7 +9,6 @@ import { nextOpening } from '../../../shared/model/window.ts';
 import { type Cluster, filesystemAt } from '../cluster/cluster.ts';
 import type { Crossings } from '../cluster/conclusion.ts';
 import type { State } from '../cluster/state.ts';
-import { atTime } from '../cluster/wording.ts';
 import type { VolumeFacts } from '../plans/policy-of.ts';
 import { endedGrowths, isFromClockAhead, plansOfKind, refusalMs } from './past-growths.ts';
 import { endedRebalances, hasHelped, lastRefusedRebalance } from './past-rebalances.ts';

@@ -2,11 +2,10 @@
 // its forecast, within the limits and the available slots.
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { counted } from '../../../shared/lib/counted.ts';
-import { dayMs } from '../../../shared/lib/time.ts';
+import { atTime, dayMs } from '../../../shared/lib/time.ts';
 import type { Space } from '../../../shared/model/plan.ts';
 import { aimPercentOf, type Policy } from '../../../shared/model/policy.ts';
 import type { ClusterSlot } from '../cluster/cluster.ts';
-import { atTime } from '../cluster/wording.ts';
 import { addSpace, shapeOf } from '../placement/brick-set.ts';
 import { type Placement, placeSubvolumes } from '../placement/place-bricks.ts';
 import type { PlacementInput } from '../placement/placement-request.ts';

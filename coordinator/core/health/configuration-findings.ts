@@ -4,6 +4,7 @@
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import { normalizeAddress } from '../../../shared/lib/ip-address.ts';
 import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
+import { atTime } from '../../../shared/lib/time.ts';
 import type {
   ConfigurationState,
   FirewallState,
@@ -27,7 +28,7 @@ import type { Share } from '../../../shared/model/share.ts';
 import { type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
 import { collectReported, type ReportedServer } from '../cluster/collect-reported.ts';
 import type { State } from '../cluster/state.ts';
-import { atTime, listed } from '../cluster/wording.ts';
+import { listed } from '../cluster/wording.ts';
 import { contentFor } from '../configuration/compile-bundles.ts';
 import { mountableVolumes } from '../configuration/compile-mounts.ts';
 import { unservedVolumes } from '../configuration/compile-s3.ts';

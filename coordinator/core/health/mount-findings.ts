@@ -1,4 +1,6 @@
 // Findings about mounted volumes and declared mounts: not responding, cut off from bricks, missing, waiting, or mounted again.
+
+import { atTime } from '../../../shared/lib/time.ts';
 import type { MountsState } from '../../../shared/model/configuration-state.ts';
 import type { Finding } from '../../../shared/model/finding.ts';
 import type { GlusterMount } from '../../../shared/model/gluster-mount.ts';
@@ -6,7 +8,7 @@ import type { Report } from '../../../shared/model/report.ts';
 import { seen } from '../../../shared/model/section.ts';
 import { brickSpec, type Cluster } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
-import { atTime, listed } from '../cluster/wording.ts';
+import { listed } from '../cluster/wording.ts';
 import { lastingMissed } from '../membership/cut-off-clients.ts';
 import { makeFinding } from './make-finding.ts';
 

@@ -1,11 +1,11 @@
 // Findings about the coordinator itself: its bus, its disk, its notifications, and database rows that it cannot read.
 import { formatBytes } from '../../../shared/lib/bytes.ts';
+import { isDueForRenewal } from '../../../shared/lib/due-for-renewal.ts';
 import { formatDuration } from '../../../shared/lib/duration.ts';
-import { dayMs } from '../../../shared/lib/time.ts';
+import { atTime, dayMs } from '../../../shared/lib/time.ts';
 import type { Finding, FindingCode } from '../../../shared/model/finding.ts';
 import type { LeftOut, OwnCondition } from '../cluster/own-condition.ts';
 import type { State } from '../cluster/state.ts';
-import { atTime } from '../cluster/wording.ts';
 import { unreadOutUntil } from '../execution/orders-to-send.ts';
 import { makeFinding } from './make-finding.ts';
 
@@ -80,9 +80,8 @@ function whatIsWrongWith(certificate: OwnCondition['certificate'], now: number):
   if (certificate === null) return null;
   if (certificate === 'unusable')
     return 'is invalid or cannot be read: the coordinator uses its own, which other hosts do not trust';
-  const { from, until } = certificate;
-  // Certificates that are valid for only a few days are renewed later.
-  if (until - now >= Math.min(soonMs, (until - from) / 4)) return null;
+  if (!isDueForRenewal(certificate, now, soonMs)) return null;
+  const { until } = certificate;
   return `${now < until ? 'expires' : 'expired'} at ${atTime(until)}`;
 }
 

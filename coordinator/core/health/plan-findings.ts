@@ -1,6 +1,6 @@
 // Findings about plans: the last plan of a volume failed recently, a plan is stuck, a freeze blocks all plans, or too many proposals wait.
 import { memoize } from '../../../shared/lib/memoize.ts';
-import { dayMs, minuteMs } from '../../../shared/lib/time.ts';
+import { atTime, dayMs, minuteMs } from '../../../shared/lib/time.ts';
 import type { Finding } from '../../../shared/model/finding.ts';
 import { includesBrick } from '../../../shared/model/goal.ts';
 import { isUnderWay, type PlanRecord, type StepProgress } from '../../../shared/model/plan.ts';
@@ -10,7 +10,6 @@ import { brickSpec, type Cluster, serverNamed } from '../cluster/cluster.ts';
 import type { GrowthConclusion } from '../cluster/conclusion.ts';
 import { openPlansFor, plansFor } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';
-import { atTime } from '../cluster/wording.ts';
 import { isHeldUp } from '../execution/concurrent-plans.ts';
 import { stuckSince } from '../execution/heal-progress.ts';
 import { mayRunUntil, progressNow } from '../execution/latest-possible-end.ts';

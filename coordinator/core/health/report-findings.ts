@@ -3,6 +3,7 @@
 
 import { counted } from '../../../shared/lib/counted.ts';
 import { memoizeLast } from '../../../shared/lib/memoize.ts';
+import { atTime } from '../../../shared/lib/time.ts';
 import type { Dropped } from '../../../shared/model/dropped.ts';
 import type { Finding } from '../../../shared/model/finding.ts';
 import { type Report, type SectionName, sectionValues } from '../../../shared/model/report.ts';
@@ -11,7 +12,7 @@ import { isOptionOn } from '../../../shared/model/volume.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { type ReportedServer, searchReported } from '../cluster/collect-reported.ts';
 import type { Role } from '../cluster/role.ts';
-import { atTime, listed } from '../cluster/wording.ts';
+import { listed } from '../cluster/wording.ts';
 import { silentDiskFindings } from './disk-findings.ts';
 import { makeFinding } from './make-finding.ts';
 import { mountFindings } from './mount-findings.ts';

@@ -1,6 +1,7 @@
 // Findings about servers that are offline, run another version, have a wrong clock, or are copies of another machine.
 
 import { formatDuration } from '../../../shared/lib/duration.ts';
+import { atTime } from '../../../shared/lib/time.ts';
 import { version } from '../../../shared/lib/version.ts';
 import type { Finding } from '../../../shared/model/finding.ts';
 import { mostRosterServers } from '../../../shared/model/roster.ts';
@@ -9,7 +10,7 @@ import { collectChanged } from '../cluster/collect-changed.ts';
 import { collectReported, type ReportedServer } from '../cluster/collect-reported.ts';
 import { lateBy } from '../cluster/server-clock.ts';
 import { freshBeatMs, freshReportMs, returnWindowMs, type State } from '../cluster/state.ts';
-import { atTime, listNames } from '../cluster/wording.ts';
+import { listNames } from '../cluster/wording.ts';
 import { makeFinding } from './make-finding.ts';
 import { droppedFinding } from './report-findings.ts';
 

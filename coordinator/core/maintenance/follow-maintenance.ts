@@ -2,14 +2,13 @@
 // maintenance the next server follows.
 
 import { isSameJson } from '../../../shared/lib/same-json.ts';
-import { minuteMs } from '../../../shared/lib/time.ts';
+import { atTime, minuteMs } from '../../../shared/lib/time.ts';
 import type { ClusterIntent } from '../../../shared/model/cluster-intent.ts';
 import type { Maintenance, MaintenancePhase } from '../../../shared/model/maintenance.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import { brickKey } from '../cluster/brick-up.ts';
 import { brickSpec, type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
 import { freshBeatMs, type State } from '../cluster/state.ts';
-import { atTime } from '../cluster/wording.ts';
 import { findDisconnected } from '../membership/disconnected.ts';
 import { isServing } from '../membership/mesh/find-gone.ts';
 import { relevantEvidence } from '../membership/mesh/relevant-evidence.ts';

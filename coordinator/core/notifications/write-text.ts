@@ -1,6 +1,7 @@
 // Writes notifications as text for mails and chats.
+
+import { atTime } from '../../../shared/lib/time.ts';
 import type { News, Notification } from '../../../shared/model/notification.ts';
-import { atTime } from '../cluster/wording.ts';
 
 /** Mail programs cut off longer ones. */
 const maxSubjectLength = 120;

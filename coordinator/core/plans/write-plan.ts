@@ -3,6 +3,7 @@
 // only lacks the new layout of its old directories.
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { compareText } from '../../../shared/lib/compare-text.ts';
+import { atTime } from '../../../shared/lib/time.ts';
 import { type Goal, type GoalKind, type NewBrick, volumeOf } from '../../../shared/model/goal.ts';
 import type { PlanId, ServerName } from '../../../shared/model/names.ts';
 import type { Plan, Space } from '../../../shared/model/plan.ts';
@@ -11,7 +12,6 @@ import type { Step, StepOf } from '../../../shared/model/step.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
 import { type Cluster, type ClusterVolume, volumeByName } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
-import { atTime } from '../cluster/wording.ts';
 import { brickHost } from '../membership/brick-host.ts';
 import { type ChosenBrick, noSpace } from '../placement/brick-set.ts';
 import { copysetsOf, scatterWidthOf } from '../placement/copysets.ts';

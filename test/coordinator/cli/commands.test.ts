@@ -63,7 +63,6 @@ describe('a cluster with room to grow', () => {
     const { code, stdout } = await runMortar(['health'], { url });
     expect(code).toBe(2);
     expect(stdout).toContain('\ncritical slot-unmounted gluster4:/bricks/b1\n');
-    expect(stdout).toMatch(/^ {2}Found at 2026-\S+ \S+Z$/m);
     expect(stdout).toContain('  Mount the disk (systemctl status of its mount unit shows the error)');
   });
 

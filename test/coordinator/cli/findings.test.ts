@@ -42,6 +42,10 @@ test('a finding is muted for a while, and the mute is taken back', async () => {
   expect(await mortar('health')).toMatch(/^CRITICAL /);
 });
 
+test('health says since when a finding exists', async () => {
+  expect(await mortar('health')).toMatch(/^critical slot-unmounted .*\n {2}Found at 2026-\S+ \S+Z$/m);
+});
+
 test('a misspelt slot is not muted', async () => {
   const args = ['mute', 'slot-unmounted', 'gluster1:/brcks/b1', '--for', '1h'];
   expect(await runMortar(args, { url })).toMatchObject({

@@ -1,10 +1,11 @@
 // Finds out whether an offline server is dead or only disconnected from the bus. If it still answers newer probes, it is alive. If no
 // server can reach it, it is dead or on the other side of a split network.
 import { sortedByText } from '../../../../shared/lib/compare-text.ts';
+import { atTime } from '../../../../shared/lib/time.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
 import type { ClusterServer } from '../../cluster/cluster.ts';
 import { keepSet } from '../../cluster/collect-changed.ts';
-import { atTime, listed } from '../../cluster/wording.ts';
+import { listed } from '../../cluster/wording.ts';
 import type { MeshConclusion } from './conclude-mesh.ts';
 import { type Evidence, silentAmong, type Witness } from './evidence.ts';
 import { relevantEvidence } from './relevant-evidence.ts';

@@ -1,6 +1,7 @@
 // The small change of sentences.
 import { expect, test } from 'vitest';
-import { atTime, inPercent, listed } from '../../../../coordinator/core/cluster/wording.ts';
+import { inPercent, listed } from '../../../../coordinator/core/cluster/wording.ts';
+import { atTime } from '../../../../shared/lib/time.ts';
 import { morning } from '../../../support/cluster-builder.ts';
 
 test.each<[string, string, string]>([
