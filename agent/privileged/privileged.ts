@@ -36,6 +36,7 @@ import { createInventory } from './root-observers/look-at-inventory.ts';
 import { shareLook } from './root-observers/share-look.ts';
 import { createBrickSync } from './root-observers/sync-new-bricks.ts';
 import { watchTaskProcesses } from './root-observers/task-processes.ts';
+import { watchTls } from './root-observers/tls-problems.ts';
 import { createS3Part } from './s3/s3-part.ts';
 import type { Entrance } from './socket/unix-socket.ts';
 import { createSystemctl } from './systemctl.ts';
@@ -137,12 +138,14 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
     const syncNewBricks = createBrickSync(host);
     const markHanging = watchHangingDisks(host);
     const markProcesses = watchTaskProcesses(host);
+    const checkTls = watchTls(host);
     const looks = {
       gluster: shareLook(
         'gluster',
         () =>
           lookAtGluster({ ...host, gluster })
             .then(markProcesses)
+            .then(checkTls)
             .then(searcher.withMoves),
         clock,
       ),

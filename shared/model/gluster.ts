@@ -1,7 +1,7 @@
 // The view of one server's glusterd of itself, its peers and the volumes. It is read without a cluster-wide lock.
 import { type Static, Type } from 'typebox';
 import { FoundFiles } from './brick-walk.ts';
-import { AbsolutePath, PeerUuid, VolumeId } from './names.ts';
+import { AbsolutePath, PeerUuid, VolumeId, VolumeName } from './names.ts';
 import { Nullable, OneOf } from './schema.ts';
 import { Volume } from './volume.ts';
 
@@ -45,6 +45,18 @@ const InterruptedMove = Type.Object({
 });
 export type InterruptedMove = Static<typeof InterruptedMove>;
 
+/** What is wrong with one set of the TLS files of GlusterFS on this server. */
+const TlsProblem = Type.Object({
+  /** Whether new connections still work. */
+  isUsable: Type.Boolean(),
+  sentence: Type.String({ maxLength: 1024 }),
+  /** The volumes that use these files, with or without a brick on this server. */
+  volumes: Type.Array(VolumeName, { maxItems: mostEntries }),
+  /** Whether connections to glusterd use them. */
+  isOfGlusterd: Type.Boolean(),
+});
+export type TlsProblem = Static<typeof TlsProblem>;
+
 export const Gluster = Type.Object({
   uuid: PeerUuid,
   version: Type.String({ maxLength: 64 }),
@@ -56,6 +68,8 @@ export const Gluster = Type.Object({
   volumes: Type.Array(Volume, { maxItems: mostEntries }),
   /** Missing if there are none, and in reports of older agents. */
   interruptedMoves: Type.Optional(Type.Array(InterruptedMove, { minItems: 1, maxItems: mostEntries })),
+  /** Missing as above. */
+  tlsProblems: Type.Optional(Type.Array(TlsProblem, { minItems: 1, maxItems: mostEntries + 1 })),
   /**
    * Whether the quota daemon of this server is running, which it only needs while a volume has a quota. Missing if glusterd does not report
    * it, and in reports of older agents.

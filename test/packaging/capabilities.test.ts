@@ -11,6 +11,7 @@ const needs: Readonly<Record<string, readonly string[]>> = {
   // Directories of every owner, and /proc/PID/fd of processes that hold a port.
   'mortar-privileged': ['DAC_OVERRIDE', 'DAC_READ_SEARCH', 'FOWNER', 'SYS_PTRACE'],
   gluster: [],
+  glusterfs: [],
   // trusted.* is for root only.
   getfattr: ['DAC_READ_SEARCH', 'SYS_ADMIN'],
   chrt: [],

@@ -1,6 +1,8 @@
 // Changes of a server's report, by section, for `onServer` of cluster-builder.ts.
+
 import type { Brick } from '../../shared/model/brick.ts';
-import type { InterruptedMove } from '../../shared/model/gluster.ts';
+import type { InterruptedMove, TlsProblem } from '../../shared/model/gluster.ts';
+import type { VolumeName } from '../../shared/model/names.ts';
 import type { Report } from '../../shared/model/report.ts';
 import type { Section } from '../../shared/model/section.ts';
 import type { Volume } from '../../shared/model/volume.ts';
@@ -120,3 +122,11 @@ export const withUnfilled =
         : { isRootDirty: false, held: [60] };
     return { ...report, sections: { ...report.sections, ...bricks(change)(report.sections) } };
   };
+
+export const tlsProblem = (other: Partial<TlsProblem> = {}): TlsProblem => ({
+  isUsable: false,
+  sentence: 'a.pem is missing',
+  volumes: ['vol1' as VolumeName],
+  isOfGlusterd: false,
+  ...other,
+});

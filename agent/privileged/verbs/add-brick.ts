@@ -7,7 +7,7 @@ import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
 import { nameOf, specOf, whyNoSets } from './brick-sets.ts';
 import { lacksMarks, markDirectories } from './mark-directories.ts';
 import { type Applied, refused, type StepEdges, type Verb } from './verb.ts';
-import { type FoundVolume, volumeToRearrange } from './volume-of-step.ts';
+import { type FoundVolume, volumeToReconnect } from './volume-of-step.ts';
 
 type AddBrick = StepOf<'add-brick'>;
 
@@ -38,7 +38,7 @@ export const addBrick: Verb<'add-brick'> = {
 };
 
 async function volumeToExpand(step: AddBrick, edges: StepEdges): Promise<FoundVolume> {
-  const found = await volumeToRearrange(step, edges);
+  const found = await volumeToReconnect(step, edges);
   const sentence = found.ok ? whyNotAdd(step, found.volume) : null;
   return sentence === null ? found : { ok: false, sentence };
 }

@@ -8,7 +8,7 @@ import type { TaskReport } from '../gluster/parse-task-status.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
 import { positionOf, specOf } from './brick-sets.ts';
 import { type Applied, applyChange, refused, type StepEdges, type Verb } from './verb.ts';
-import { changeVolume, volumeOfStep, volumeToRearrange } from './volume-of-step.ts';
+import { changeVolume, volumeOfStep, volumeToReconnect } from './volume-of-step.ts';
 
 type Removal = StepOf<'remove-brick-start' | 'remove-brick-commit' | 'remove-brick-stop'>;
 
@@ -67,7 +67,7 @@ async function change(
   done: string,
   edges: StepEdges,
 ): Promise<Applied> {
-  const found = await volumeToRearrange(step, edges);
+  const found = await volumeToReconnect(step, edges);
   if (!found.ok) return refused(found.sentence);
   const sentence = whyNotTouch(step, found.volume);
   if (sentence !== null) return refused(sentence);

@@ -7,7 +7,7 @@ import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
 import { positionOf, specOf } from './brick-sets.ts';
 import { makeBrickDirectory } from './make-brick-directory.ts';
 import { type Applied, applyChange, refused, type Verb } from './verb.ts';
-import { volumeToRearrange } from './volume-of-step.ts';
+import { volumeToReconnect } from './volume-of-step.ts';
 
 type ReplaceBrick = StepOf<'replace-brick'>;
 
@@ -19,7 +19,7 @@ export const replaceBrick: Verb<'replace-brick'> = {
   },
 
   async apply(step, edges): Promise<Applied> {
-    const found = await volumeToRearrange(step, edges);
+    const found = await volumeToReconnect(step, edges);
     if (!found.ok) return refused(found.sentence);
     const sentence = whyNotReplace(step, found.volume);
     if (sentence) return refused(sentence);

@@ -2,6 +2,7 @@
 import type { VolumeId, VolumeName } from '../../../shared/model/names.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
 import { readUnsupported } from '../read-store.ts';
+import { needsTrialMount, whyNotMountable } from './trial-mount.ts';
 import { type Applied, applyChange, refused, type StepEdges } from './verb.ts';
 
 export interface OfVolume {
@@ -30,6 +31,15 @@ export async function volumeToRearrange(step: OfVolume, edges: StepEdges): Promi
   if (part === undefined) return found;
   const sentence = `${step.volume} has ${part.what}, and Mortar changes no bricks of such a volume`;
   return { ok: false, sentence };
+}
+
+/** The same for a step after which all clients connect again. */
+export async function volumeToReconnect(step: OfVolume, edges: StepEdges): Promise<FoundVolume> {
+  const found = await volumeToRearrange(step, edges);
+  if (!found.ok || !needsTrialMount(found.volume)) return found;
+  const sentence = await whyNotMountable(found.volume, edges.runCommand);
+  // The volume may have been changed meanwhile.
+  return sentence === null ? volumeToRearrange(step, edges) : { ok: false, sentence };
 }
 
 /** Runs `gluster WORDS` unless the volume of `step` is gone or was replaced. `message` describes its success. */

@@ -30,6 +30,7 @@ export const gateTable = {
     'volume-consistent': ['gluster'],
     'bricks-up': ['gluster', 'bricks'],
     'brick-ports-listening': ['gluster', 'bricks', 'ports'],
+    'tls-usable': ['gluster'],
     'targets-in-pool': ['gluster'],
     'targets-mounted': ['slots', 'filesystems'],
     'brick-filesystems-mounted': ['gluster', 'bricks', 'filesystems'],

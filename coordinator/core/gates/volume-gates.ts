@@ -14,6 +14,7 @@ import {
   type Cluster,
   type ClusterBrick,
   type ClusterVolume,
+  serverNamed,
 } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
 import { describeUnread, findUnread } from '../cluster/unread.ts';
@@ -21,6 +22,7 @@ import { freshReportsOf } from '../cluster/volume-reports.ts';
 import { listBricks, listed } from '../cluster/wording.ts';
 import { differInAllowListAlone } from '../membership/allow-list.ts';
 import { type PoolMember, poolOf } from '../membership/pool.ts';
+import { whyTlsFails } from '../membership/tls.ts';
 import { serversOf } from '../view/view-volumes.ts';
 import { closedOf, type GateName, type Gates, gateTable } from './gate-table.ts';
 import { whyHalfMoved } from './half-moved.ts';
@@ -91,6 +93,12 @@ export const volumeGates: Gates<GateName<'volume'>, VolumeQuestion> = {
     });
     if (unheard.length === 0) return null;
     return `${listBricks(unheard)} ${unheard.length === 1 ? 'is up but listens' : 'are up but listen'} on no known port`;
+  },
+
+  'tls-usable': ({ cluster, volume: { volume }, bricks, adding = [] }) => {
+    const targets = adding.map((brick) => serverNamed(cluster, placeOf(brick).host));
+    const servers = [...bricks.map(({ server }) => server), ...targets];
+    return servers.flatMap((server) => whyTlsFails(server, volume.name) ?? [])[0] ?? null;
   },
 
   'targets-in-pool': ({ members, adding = [] }) => {

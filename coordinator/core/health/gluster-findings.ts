@@ -1,9 +1,9 @@
-// Findings about GlusterFS itself: incompatible versions, and rebalances that have failed, are stuck or were started in an unsafe way.
+// Findings about GlusterFS itself: incompatible versions, TLS files, and rebalances that have failed, are stuck or were started in an unsafe way.
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import { counted } from '../../../shared/lib/counted.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
 import type { Finding } from '../../../shared/model/finding.ts';
-import { losesDataInRebalance } from '../../../shared/model/gluster.ts';
+import { type Gluster, losesDataInRebalance, type TlsProblem } from '../../../shared/model/gluster.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { type Member, membersAmong } from '../cluster/members.ts';
@@ -17,6 +17,7 @@ export function glusterFindings(state: State, cluster: Cluster): Finding[] {
   const members = membersAmong(cluster.servers);
   return [
     ...findVersions(members),
+    ...findTlsProblems(members),
     ...findFailedRebalances(state, cluster, members),
     ...findStuckTasks(members),
     ...findHiddenFiles(cluster, members),
@@ -44,6 +45,28 @@ const findVersions = memoize((members: readonly Member[]): readonly Finding[] =>
   }
   return findings;
 });
+
+const findTlsProblems = memoize((members: readonly Member[]): readonly Finding[] =>
+  members.flatMap(({ name, gluster }) => {
+    if (gluster.tlsProblems === undefined) return [];
+    const inUse = gluster.tlsProblems.filter((problem) => usersOf(problem, gluster).length > 0);
+    return [...Map.groupBy(inUse, ({ isUsable }) => isUsable)].map(([isUsable, alike]) => {
+      const users = listed(alike.flatMap((problem) => usersOf(problem, gluster)));
+      const reasons = listed([...new Set(alike.map(({ sentence }) => sentence))]);
+      const sentence = `new TLS connections to ${users} on ${name} ${isUsable ? 'will fail' : 'fail'}: ${reasons}`;
+      return makeFinding(isUsable ? 'tls-expires' : 'tls-unusable', name, sentence, { SERVER: name });
+    });
+  }),
+);
+
+/** What needs the files on this server. A volume without a brick there does not. */
+function usersOf(problem: TlsProblem, { uuid, volumes }: Gluster): string[] {
+  const names = new Set(problem.volumes);
+  const served = volumes.filter(
+    ({ name, bricks }) => names.has(name) && bricks.some(({ peer }) => peer === uuid),
+  );
+  return [...(problem.isOfGlusterd ? ['glusterd'] : []), ...served.map(({ name }) => name)];
+}
 
 /** A rebalance that a plan has started is reported by that plan. */
 function findFailedRebalances(state: State, cluster: Cluster, members: readonly Member[]): Finding[] {

@@ -28,6 +28,7 @@ import {
   setsOn,
   whyCutOff,
   whyImpaired,
+  whyNoReturn,
   whyQuorumLost,
   whyUnavailable,
 } from './lost-access.ts';
@@ -61,6 +62,7 @@ export function findObstacles(state: State, cluster: Cluster, server: ClusterSer
     ...sets.flatMap(whyUnavailable),
     ...sets.flatMap(whyImpaired),
     ...sets.flatMap((set) => whyCutOff(cluster, server, set)),
+    ...new Set(sets.flatMap(whyNoReturn)),
     ...whyQuorumLost(cluster, server),
     ...pendingHeals(cluster, server),
     ...sets.flatMap(

@@ -21,6 +21,7 @@ import { missedBricks } from '../membership/cut-off-clients.ts';
 import { blockedToBrick } from '../membership/mesh/unreachable-pairs.ts';
 import { doubtsOf, offlineMembers, type PoolMember, poolWith } from '../membership/pool.ts';
 import { type LostQuorum, lostQuorum, needsServerQuorum } from '../membership/server-quorum.ts';
+import { whyTlsFails } from '../membership/tls.ts';
 import { uuidOf } from '../membership/unclaimed-peers.ts';
 
 /** A subvolume with bricks on the server; `up` are its bricks that are up elsewhere. */
@@ -81,6 +82,11 @@ export function whyImpaired(shared: SharedSet): string[] {
   return [
     `${what} to subvolume ${set.index + 1} of ${volume.volume.name} could fail: ${listed([...faults])}`,
   ];
+}
+
+/** After a restart, clients must connect to the server again, and the server to the other bricks. */
+export function whyNoReturn({ volume: { volume }, set }: SharedSet): string[] {
+  return set.bricks.flatMap(({ server }) => whyTlsFails(server, volume.name) ?? []);
 }
 
 /** Names the hosts that depend on the bricks of `server`, because they cannot reach enough of the others. */

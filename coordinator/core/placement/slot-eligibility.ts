@@ -6,6 +6,7 @@ import { unusedOverhead } from '../cluster/brick-space.ts';
 import { brickSpec, type ClusterBrick, type ClusterSlot } from '../cluster/cluster.ts';
 import { inPercent } from '../cluster/wording.ts';
 import { findDisconnected } from '../membership/disconnected.ts';
+import { whyTlsFails } from '../membership/tls.ts';
 import {
   freeFor,
   type PlacementGround,
@@ -64,7 +65,7 @@ export function judgeSlots(input: PlacementInput, servers: ReadonlySet<string>):
 interface Rules {
   readonly request: PlacementRequest;
   readonly ground: PlacementGround;
-  /** Every server of the pool, with the reason if it is not connected. */
+  /** Every server of the pool, with the reason if its peers or the clients cannot connect to it. */
   readonly membership: ReadonlyMap<string, string | null>;
   readonly bricks: ReadonlyMap<string, readonly ClusterBrick[]>;
   readonly tree: ZoneTree;
@@ -94,7 +95,10 @@ export function createJudge(
     request,
     ground,
     membership: new Map(
-      request.pool.map((member) => [member.server?.name ?? '', disconnected.get(member.uuid) ?? null]),
+      request.pool.map((member) => [
+        member.server?.name ?? '',
+        disconnected.get(member.uuid) ?? whyTlsFails(member.server, request.volume),
+      ]),
     ),
     bricks: Map.groupBy(request.bricks, ({ server }) => server?.name ?? ''),
     tree,

@@ -10,6 +10,8 @@ const writePeer = "printf 'uuid=%s\\nstate=3\\nhostname1=%s\\n' OTHER PEER >/var
 /** The files that make a glusterd a member of its pool. */
 const identity = '/var/lib/glusterd/glusterd.info /var/lib/glusterd/peers /var/lib/glusterd/vols';
 
+const tlsGuide = 'follow /usr/share/doc/mortar-cli/guide/gluster-tls.md on the coordinator host';
+
 export const aboutNetwork = {
   'network-split': {
     severity: 'critical',
@@ -39,6 +41,16 @@ export const aboutNetwork = {
     cause: 'A firewall allows only some brick ports. A brick can get another port at each start.',
     remedy:
       'Open the whole range of brick ports (base-port to max-port in /etc/glusterfs/glusterd.vol) between all servers and clients.',
+  },
+  'tls-expires': {
+    severity: 'warning',
+    cause: 'GlusterFS does not renew its TLS certificates.',
+    remedy: `Check the certificates of the clients too. To renew the one on SERVER, ${tlsGuide}.`,
+  },
+  'tls-unusable': {
+    severity: 'critical',
+    cause: 'A TLS certificate of GlusterFS was not renewed, or its files were not all installed.',
+    remedy: `Do not change these volumes or restart a server: mounted clients keep working only until they connect again. To repair the files on SERVER, ${tlsGuide}.`,
   },
   'glusterd-down': {
     severity: 'critical',

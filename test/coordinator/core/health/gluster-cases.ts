@@ -2,6 +2,7 @@
 import type { Gluster } from '../../../../shared/model/gluster.ts';
 import type { Volume } from '../../../../shared/model/volume.ts';
 import { buildState, morning, onServer, seenValue } from '../../../support/cluster-builder.ts';
+import { tlsProblem } from '../../../support/section-changes.ts';
 import { clusterWith, type findingCases, found, seen, withChange } from './finding-cases.ts';
 
 /** What is found where the glusterd of gluster2 says something else. */
@@ -110,6 +111,28 @@ export const glusterCases: typeof findingCases = [
         'gluster-versions-differ',
         'servers',
         'the servers run different versions of GlusterFS: 10.3 (op-version 100000) on gluster1 and gluster3; 9.6 (op-version 90000) on gluster2',
+      ],
+    ],
+  ],
+  [
+    'a certificate that expires',
+    () => foundWith({ tlsProblems: [tlsProblem({ isUsable: true, sentence: 'it expires' })] }),
+    [['tls-expires', 'gluster2', 'new TLS connections to vol1 on gluster2 will fail: it expires']],
+  ],
+  [
+    'two sets of unusable TLS files',
+    () =>
+      foundWith({
+        tlsProblems: [
+          tlsProblem(),
+          tlsProblem({ volumes: [], isOfGlusterd: true, sentence: 'b.key is missing' }),
+        ],
+      }),
+    [
+      [
+        'tls-unusable',
+        'gluster2',
+        'new TLS connections to vol1 and glusterd on gluster2 fail: a.pem is missing and b.key is missing',
       ],
     ],
   ],

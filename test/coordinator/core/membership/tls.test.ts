@@ -1,0 +1,54 @@
+// Nothing may make clients connect again while a server of their volume accepts no TLS connections.
+import { expect, test } from 'vitest';
+import { closedGates } from '../../../../coordinator/core/gates/volume-gates.ts';
+import { glusterFindings } from '../../../../coordinator/core/health/gluster-findings.ts';
+import { foreseeOutage } from '../../../../coordinator/core/maintenance/foresee-outage.ts';
+import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
+import type { TlsProblem } from '../../../../shared/model/gluster.ts';
+import type { NewBrick } from '../../../../shared/model/goal.ts';
+import {
+  alikeServers,
+  buildState,
+  type ClusterSpec,
+  morning,
+  onServer,
+} from '../../../support/cluster-builder.ts';
+import { decide } from '../../../support/decided-growth.ts';
+import { gluster, tlsProblem } from '../../../support/section-changes.ts';
+
+const spec: ClusterSpec = {
+  servers: alikeServers(4, { b1: { freePercent: 12 }, b2: {} }),
+  volumes: { vol1: { kind: 'replicate', members: 3, bricks: [1, 2, 3].map((n) => `gluster${n}:b1/vol1-1`) } },
+};
+const fails = (server: string) => `new TLS connections to ${server} fail: a.pem is missing`;
+
+function withProblem(server: string, problem: Partial<TlsProblem> = {}) {
+  const change = onServer(
+    server,
+    gluster(() => ({ tlsProblems: [tlsProblem(problem)] })),
+  );
+  const state = buildState(spec, { change });
+  return { state, cluster: viewCluster(state, morning), decision: decide(spec, {}, { change }).decision };
+}
+
+test.each<[Partial<TlsProblem>, string, string[]]>([
+  [{}, 'blocked', [fails('gluster2')]],
+  [{ volumes: [], isOfGlusterd: true }, 'blocked', [fails('gluster2')]],
+  [{ volumes: [] }, 'proposed', []],
+  [{ isUsable: true }, 'proposed', []],
+])('with %j on a server of the volume, its expansion is %s', (problem, kind, obstacles) => {
+  const { state, cluster, decision } = withProblem('gluster2', problem);
+  expect(decision.kind).toBe(kind);
+  for (const server of cluster.servers.slice(0, 3))
+    expect(foreseeOutage(state, cluster, server).obstacles).toEqual(obstacles);
+});
+
+test('a server without bricks gets none, and no finding', () => {
+  const { state, cluster, decision } = withProblem('gluster4');
+  expect(glusterFindings(state, cluster)).toEqual([]);
+  expect(decision.kind).toBe('proposed');
+  const own = decision.candidates.filter(({ server }) => server === 'gluster4');
+  expect(own.map(({ reason }) => reason)).toEqual([fails('gluster4'), fails('gluster4')]);
+  const adding = [{ host: 'gluster4', path: '/bricks/b2/vol1-2' }] as NewBrick[];
+  expect(closedGates({ cluster, volume: cluster.volumes[0]!, adding })).toEqual([fails('gluster4')]);
+});

@@ -1,0 +1,66 @@
+// After an add-brick, all clients connect again. With an expired certificate, an expansion would take a working volume offline.
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { describeLab } from './describe-lab.ts';
+import { eagerPolicy } from './eager-policy.ts';
+import { type MortarLab, planLimitMs, startMortarLab, startPlan, untilReported } from './mortar.ts';
+import { triedDistributions } from './tried-distributions.ts';
+
+for (const distribution of triedDistributions()) {
+  describeLab(`a volume with restricted access on ${distribution}`, () => {
+    const directory = distribution === 'bookworm' ? '/usr/lib/ssl' : '/etc/ssl';
+    const renew = (days: number) => `cd ${directory}
+      openssl x509 -new -key glusterfs.key -subj /CN=gluster1 -days ${days} | tee glusterfs.ca >glusterfs.pem`;
+    let mortar: MortarLab;
+
+    beforeAll(async () => {
+      mortar = await startMortarLab({ name: `tls-${distribution}`, distribution, servers: 1 });
+    });
+    afterAll(() => mortar?.stop());
+
+    test('is expanded only after its certificate is renewed', async () => {
+      const server = mortar.lab.server(1);
+      const findings = async () => (await mortar.get('/v1/findings?code=tls-unusable')).items;
+      await server.sh(`openssl genrsa -out ${directory}/glusterfs.key 2048; ${renew(365)}
+        gluster volume create films gluster1:/bricks/b1/films-1
+        gluster volume set films client.ssl on server.ssl on; gluster volume start films
+        mkdir /mnt/films; mount -t glusterfs localhost:/films /mnt/films; mkdir /mnt/films/d
+        ${renew(0)}`);
+      await untilReported(mortar, 'films', 1);
+      const { sentence } = await mortar.until('the finding', async () => (await findings())[0] ?? null);
+      expect(sentence).toContain(`to films on gluster1 fail: ${directory}/glusterfs.pem expired at`);
+
+      await server.sh(
+        'fallocate -l $(($(df -B1 --output=avail /bricks/b1 | tail -n 1) * 6 / 10)) /bricks/b1/filler',
+      );
+      await mortar.send('PUT', '/v1/volumes/films/policy', eagerPolicy(2));
+      await mortar.until('the expansion to be held back', async () =>
+        (await mortar.get('/v1/volumes/films')).decision.sentence.includes(
+          'cannot be changed now: new TLS connections',
+        ),
+      );
+      await server.sh(`seq 1000 >/mnt/films/d/before; ${renew(365)}`);
+
+      const isDone = async () => (await mortar.get('/v1/plans?status=done')).items[0] ?? null;
+      const { id } = await mortar.until('the expansion', isDone, planLimitMs);
+      expect(JSON.stringify(await mortar.get(`/v1/plans/${id}`))).not.toContain('not protected');
+      await server.sh('cd /mnt/films/d; cp before after; seq 1000 | cmp - after; rm /bricks/b1/filler');
+      expect(await findings()).toEqual([]);
+    });
+
+    test('keeps its bricks while they refuse new clients', async () => {
+      const server = mortar.lab.server(1);
+      await server.sh(`gluster volume create music gluster1:/bricks/b2/music-1
+        gluster volume set music auth.reject '*'; gluster volume start music`);
+      await untilReported(mortar, 'music', 1);
+      const id = await startPlan(mortar, '/v1/volumes/music/plans', { goal: 'grow' });
+      const plan = () => mortar.get(`/v1/plans/${id}`);
+      await mortar.until('the refusal', async () =>
+        JSON.stringify(await plan()).includes('cannot mount music'),
+      );
+      expect(await server.sh('gluster volume info music')).toContain('Number of Bricks: 1\n');
+
+      await server.sh('gluster volume set music auth.reject 192.0.2.1');
+      await mortar.until('the expansion', async () => (await plan()).status === 'done', planLimitMs);
+    });
+  });
+}
