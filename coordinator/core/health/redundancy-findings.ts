@@ -7,7 +7,7 @@ import { brickSpec, type Cluster, type ClusterVolume, type Subvolume } from '../
 import { searchSubvolumes } from '../cluster/search-subvolumes.ts';
 import type { State } from '../cluster/state.ts';
 import { listBricks } from '../cluster/wording.ts';
-import { healBacklog } from '../gates/heal-backlog.ts';
+import { describeUnknownBacklog, healBacklog } from '../gates/heal-backlog.ts';
 import { whyUnsupported } from '../gates/unsupported-volume.ts';
 import {
   bricksWithoutDaemon,
@@ -34,7 +34,11 @@ export function redundancyFindings(state: State, cluster: Cluster): Finding[] {
 
 export function setFindings(volume: Volume, subvolume: Subvolume): Finding[] {
   if (volume.status !== 'started') return [];
-  return [...findDown(volume, subvolume), ...findTogether(volume, subvolume)];
+  return [
+    ...findDown(volume, subvolume),
+    ...findTogether(volume, subvolume),
+    ...findUnknownHeals(volume, subvolume),
+  ];
 }
 
 function findDown(volume: Volume, { index, bricks }: Subvolume): Finding[] {
@@ -80,6 +84,18 @@ function findHeals(state: State, cluster: Cluster, whole: ClusterVolume): Findin
 const backlogIn = searchSubvolumes(({ bricks }, { kind }) =>
   bricks.every(({ isUp }) => isUp === true) ? healBacklog(kind, bricks) : [],
 );
+
+/** A brick whose attributes cannot be read either has another problem than its index. */
+function findUnknownHeals({ name, kind }: Volume, { bricks }: Subvolume): Finding[] {
+  if (kind === 'distribute') return [];
+  return bricks.flatMap((member) => {
+    const { brick, server, seen, isUp } = member;
+    if (seen?.pendingHeals !== null || !seen.hasVolumeId || !isUp || !server?.isFresh) return [];
+    const as = kind === 'disperse' ? 'dispersed' : undefined;
+    const details = { as, VOLUME: name, SERVER: server.name, SOURCE: brick.path };
+    return makeFinding('heals-unknown', brickSpec(brick), describeUnknownBacklog([member]), details);
+  });
+}
 
 function findDaemonsDown(whole: ClusterVolume): Finding[] {
   const { volume } = whole;

@@ -4,6 +4,7 @@
 import type { FindingCode, FindingName } from '../../../shared/model/finding.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import { isWithoutRoot, seen } from '../../../shared/model/section.ts';
+import { isOptionOn } from '../../../shared/model/volume.ts';
 import { brickBySpec } from '../cluster/brick-by-spec.ts';
 import { isDownOrHanging, isHanging } from '../cluster/brick-port.ts';
 import {
@@ -11,6 +12,7 @@ import {
   bricksOf,
   type Cluster,
   type ClusterBrick,
+  type ClusterVolume,
   serverNamed,
   volumeByName,
   volumesNamed,
@@ -78,6 +80,7 @@ export const suspectsOf: Partial<Record<FindingCode, FindSuspects>> = {
       ...onTheWayTo(subject, ['slot-refused']),
     ],
   ],
+  'heals-unknown': (subject, cluster) => [troublesOfDisk(subject, cluster)],
   'brick-unknown': (subject, cluster) => [troublesOfDisk(subject, cluster)],
   'brick-unmounted': (subject, cluster) => [
     [...named('disk-replaced', subject), ...troublesOfDisk(subject, cluster)],
@@ -204,7 +207,16 @@ function bricksBehindMount(subject: string, cluster: Cluster): Suspects {
         named('subvolume-down', `${volume.volume.name}/${index + 1}`),
       ),
       ...bricksOf(volume).flatMap(troublesOfBrick),
+      ...quotaDaemonsOf(volume),
     ],
     concludeMesh(cluster).filter(isBlocked),
   ];
+}
+
+/** With a quota, `df` on a mount waits for them. */
+function quotaDaemonsOf(whole: ClusterVolume): FindingName[] {
+  if (!isOptionOn(whole.volume, 'features.quota', false)) return [];
+  return bricksOf(whole).flatMap(({ server }) =>
+    server === null ? [] : named('quota-daemon-down', server.name),
+  );
 }

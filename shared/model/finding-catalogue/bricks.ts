@@ -6,6 +6,13 @@ import type { FindingKind } from './finding-kind.ts';
 const mountAndStart =
   'systemctl start "$(systemd-escape --path --suffix=mount MOUNT)" && gluster volume start VOLUME force';
 
+const healEachFile =
+  'A full heal (gluster volume heal VOLUME full) runs in the background, but can miss all files. This command heals each file through a mount, and ends when that is done. On SERVER: (m=$(mktemp -d) && mount -t glusterfs localhost:/VOLUME $m && trap "umount $m && rmdir $m" 0 && find $m -exec getfattr --absolute-names -h -n trusted.ec.heal {} + >/dev/null)';
+const indexLost =
+  'The heal index of the brick was deleted, or its disk is failing or overloaded. Without the index, GlusterFS does not heal the files that other bricks have missed.';
+const restoreIndex =
+  'Check dmesg on SERVER. If SOURCE/.glusterfs/indices/xattrop is missing there, create it with mkdir -p. Then heal all files, even if this finding has ended.';
+
 export const aboutBricks = {
   'slot-unmounted': {
     severity: 'critical',
@@ -71,8 +78,7 @@ export const aboutBricks = {
     cases: {
       dispersed: {
         cause: 'The brick was replaced or wiped, and its files are not in the heal index.',
-        remedy:
-          'A full heal (gluster volume heal VOLUME full) runs in the background, but can miss all files. This command heals each file through a mount, and ends when that is done. On SERVER: (m=$(mktemp -d) && mount -t glusterfs localhost:/VOLUME $m && trap "umount $m && rmdir $m" 0 && find $m -exec getfattr --absolute-names -h -n trusted.ec.heal {} + >/dev/null)',
+        remedy: healEachFile,
       },
       'on-root': {
         cause: 'The brick has no known disk of its own, so a heal could fill the root filesystem.',
@@ -83,6 +89,14 @@ export const aboutBricks = {
         remedy: 'Keep the old disks. Copy the files from them, or from a backup, into a mount of VOLUME.',
       },
     },
+  },
+  'heals-unknown': {
+    severity: 'warning',
+    // A busy disk can miss the time limit of a few reads.
+    graceMs: 5 * minuteMs,
+    cause: indexLost,
+    remedy: `${restoreIndex} Run: gluster volume heal VOLUME full`,
+    cases: { dispersed: { cause: indexLost, remedy: `${restoreIndex} ${healEachFile}` } },
   },
   'brick-unknown': {
     severity: 'warning',

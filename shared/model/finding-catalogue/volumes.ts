@@ -264,7 +264,7 @@ export const aboutVolumes = {
     // glusterd restarts it when the quota of a volume is changed.
     graceMs: minuteMs,
     cause:
-      'The quota daemon (quotad) has crashed or was killed. Without it, clients can write more than their quota or share allows, and df can show wrong sizes.',
+      'The quota daemon (quotad) has crashed or was killed. Without it, clients can write more than their quota or share allows, and df can hang or show wrong sizes.',
     remedy:
       'Start it again. This does not interrupt the volume. If it stops again, check /var/log/glusterfs/quotad.log on SERVER. Run: gluster volume start VOLUME force',
   },

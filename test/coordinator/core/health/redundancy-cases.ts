@@ -137,4 +137,20 @@ export const redundancyCases: typeof findingCases = [
       ),
     [['heals-waiting', 'vol1', 'vol1 has pending heals on gluster2:/bricks/b1/vol1-1']],
   ],
+  [
+    'a deleted heal index',
+    () =>
+      found(
+        withChange('gluster2', ({ bricks }) => ({
+          bricks: seen(seenValue(bricks).map((brick) => ({ ...brick, pendingHeals: null }))),
+        })),
+      ),
+    [
+      [
+        'heals-unknown',
+        'gluster2:/bricks/b1/vol1-1',
+        'the number of pending heals on gluster2:/bricks/b1/vol1-1 is unknown',
+      ],
+    ],
+  ],
 ];

@@ -6,7 +6,7 @@ import type { Report } from '../../../../shared/model/report.ts';
 import { buildState, morning, onServer, seenValue } from '../../../support/cluster-builder.ts';
 import { meshViews, unreachable } from '../../../support/mesh-views.ts';
 import { sampleMount } from '../../../support/sample-mount.ts';
-import { taskOn } from '../../../support/section-changes.ts';
+import { gluster, taskOn } from '../../../support/section-changes.ts';
 import { all, big, bricks, entries, films, later, servers, traced } from './cause-states.ts';
 import { seen } from './finding-cases.ts';
 
@@ -250,6 +250,15 @@ test.each<[string, () => State, string[]]>([
         },
       ),
     ['network-split gluster3', 'mount-not-answering gluster2:/mnt/big <- network-split gluster3'],
+  ],
+  [
+    'a mount that waits for the quota daemon',
+    () => {
+      const volumes = { big: { ...big.big!, options: { 'features.quota': 'on' } } };
+      const killed = gluster(() => ({ isQuotaServed: false }));
+      return buildState({ servers, volumes }, { change: all(onServer('gluster3', killed), hangingMount) });
+    },
+    ['mount-not-answering gluster2:/mnt/big <- quota-daemon-down gluster3', 'quota-daemon-down gluster3'],
   ],
   [
     'a mount that waits for a hanging brick',
