@@ -6,6 +6,7 @@ const ofAgent = [
   'privileged/{gluster-cli,disks/judge-disk,gluster/damaged-output,gluster/one-damaged-entry,nfs/nfs-part}.test.ts',
   'privileged/{orders/journal,orders/obey-order,walk/start-walker}.test.ts',
   'privileged/root-observers/look-at-{bricks,gluster,inventory,ports}.test.ts',
+  'privileged/root-observers/tls-problems.test.ts',
   'privileged/{mounts,verbs}/**',
 ];
 

@@ -9,6 +9,8 @@ import type { TlsProblem } from '../../../shared/model/gluster.ts';
 const noticeMs = 30 * dayMs;
 /** Authorities that sign each other form a circle. */
 const longestChain = 6;
+/** serverAuth and clientAuth. */
+const purposes = ['1.3.6.1.5.5.7.3.1', '1.3.6.1.5.5.7.3.2'];
 
 export interface TlsFiles<T> {
   readonly certificate: T;
@@ -28,7 +30,10 @@ export function judgeCertificate(
   if (own === undefined) return unusable(`${paths.certificate} contains no certificate in PEM format`);
   if (!isKeyOf(own, texts.key))
     return unusable(`${paths.key} is not the unencrypted key of ${paths.certificate}`);
+  if (purposes.some((purpose) => own.keyUsage?.includes(purpose) === false))
+    return unusable(`${paths.certificate} needs the extended key usages serverAuth and clientAuth`);
   const trusted = authoritiesIn(texts.authorities);
+  if (trusted.length === 0) return unusable(`${paths.authorities} is empty or damaged`);
   const chain = bestChain(own, { intermediates, trusted, now });
   if (chain === undefined)
     return unusable(`${paths.authorities} lacks the authority of ${paths.certificate}`);
@@ -43,14 +48,16 @@ export function judgeCertificate(
   if (invalid !== undefined) return invalid;
   if (chain.length === 1 && isShadowed(own, trusted, now))
     return unusable(
-      `${paths.authorities} lists another certificate with the name and key of ${paths.certificate} before it`,
+      `${paths.authorities} has another certificate of the same name that hides ${paths.certificate}`,
     );
   return verdicts[0] ?? null;
 }
 
-/** OpenSSL compares a self-signed certificate only with the first valid one that could have signed it. */
+/** OpenSSL compares a self-signed certificate only with the first valid one of its name, unless their key IDs differ. */
 function isShadowed(own: X509Certificate, trusted: readonly X509Certificate[], now: number): boolean {
-  const first = trusted.find((each) => isSignedBy(own, each) && endOf([each], now) > now);
+  const first = trusted.find(
+    (each) => (isSignedBy(own, each) || own.checkIssued(each)) && endOf([each], now) > now,
+  );
   return first?.raw.equals(own.raw) === false;
 }
 
@@ -96,7 +103,10 @@ function endOf(certificates: readonly X509Certificate[], now: number): number {
 }
 
 function isSignedBy(certificate: X509Certificate, issuer: X509Certificate): boolean {
-  return certificate.issuer === issuer.subject && certificate.verify(issuer.publicKey);
+  return (
+    (certificate.issuer === issuer.subject || certificate.checkIssued(issuer)) &&
+    certificate.verify(issuer.publicKey)
+  );
 }
 
 function validityOf({ validFromDate, validToDate }: X509Certificate): { from: number; until: number } {
@@ -113,7 +123,8 @@ function isKeyOf(certificate: X509Certificate, key: string): boolean {
 
 /** Empty if one of them is damaged, because OpenSSL then refuses the whole file. */
 function certificatesIn(text: string): X509Certificate[] {
-  const blocks = text.match(/-----BEGIN [A-Z\d ]*CERTIFICATE-----[^-]*(-----END [A-Z\d ]+-----)?/g) ?? [];
+  const blocks =
+    text.match(/^\uFEFF?-----BEGIN [A-Z\d ]*CERTIFICATE-----[^-]*(-----END [A-Z\d ]+-----)?/gm) ?? [];
   try {
     return blocks.map((block) => new X509Certificate(block));
   } catch {

@@ -5,6 +5,7 @@ import { describeError, MortarError } from '../../../shared/lib/errors.ts';
 import type { Gluster, TlsProblem } from '../../../shared/model/gluster.ts';
 import { isOptionOn, type Volume } from '../../../shared/model/volume.ts';
 import { isThere, readTextFile, readTextOrNull } from '../../../shared/runtime/files.ts';
+import { createOneAtATime } from '../../../shared/runtime/one-at-a-time.ts';
 import type { HostEdges } from '../host-edges.ts';
 import { judgeCertificate, type TlsFiles, unusable, type Verdict } from './judge-certificate.ts';
 
@@ -12,33 +13,32 @@ import { judgeCertificate, type TlsFiles, unusable, type Verdict } from './judge
 const maxBytes = 8 * 1024 ** 2;
 const limitMs = 5_000;
 
-export type TlsEdges = Pick<
-  HostEdges,
-  'clock' | 'filesystem' | 'log' | 'oneAtATime' | 'runCommand' | 'storeDirectory'
->;
+export type TlsEdges = Pick<HostEdges, 'clock' | 'filesystem' | 'log' | 'runCommand' | 'storeDirectory'>;
 
 /** A volume with TLS; without a name, the connections to glusterd. */
 type Use = Pick<Volume, 'options'> & Partial<Pick<Volume, 'name'>>;
 
 /** Returns a function that takes the result of each look, and sets `tlsProblems`. */
 export function watchTls(edges: TlsEdges): (gluster: Gluster) => Promise<Gluster> {
+  // Hanging bricks can use up the one of the host.
+  const oneAtATime = createOneAtATime(edges.clock);
+  let tlsProblems: TlsProblem[] = [];
   let build: { readonly version: string; readonly directory: string } | undefined;
 
-  /** Null if unknown. That is no problem of the files, and must not stop the expansions of a build that Mortar does not know. */
-  async function directoryOf(version: string): Promise<string | null> {
-    try {
-      if (build?.version !== version) build = { version, directory: await findDefaultDirectory(edges) };
-      return build.directory;
-    } catch (error) {
-      edges.log.warn({ error: describeError(error) }, 'the TLS files of GlusterFS are not checked');
-      return null;
-    }
+  async function check({ version }: Gluster, uses: readonly Use[]): Promise<TlsProblem[]> {
+    if (uses.length === 0) return [];
+    if (build?.version !== version) build = { version, directory: await findDefaultDirectory(edges) };
+    const { directory } = build;
+    return oneAtATime.run('the TLS files', limitMs, () => findProblems(uses, directory, edges));
   }
 
   return async (gluster) => {
-    const uses = await findUses(gluster, edges);
-    const directory = uses.length === 0 ? null : await directoryOf(gluster.version);
-    const tlsProblems = directory === null ? [] : await findProblems(uses, directory, edges);
+    try {
+      tlsProblems = await check(gluster, await findUses(gluster, edges));
+    } catch (error) {
+      // A slow disk or an unknown build of GlusterFS says nothing about the files, so the last result stays.
+      edges.log.warn({ error: describeError(error) }, 'the TLS files of GlusterFS cannot be checked');
+    }
     return tlsProblems.length === 0 ? gluster : { ...gluster, tlsProblems };
   };
 }
@@ -54,12 +54,10 @@ async function findUses({ volumes }: Gluster, { filesystem, storeDirectory }: Tl
 
 async function findProblems(uses: readonly Use[], directory: string, edges: TlsEdges): Promise<TlsProblem[]> {
   const problems: TlsProblem[] = [];
-  for (const [files, alike] of Map.groupBy(uses, (use) =>
-    Object.values(pathsOf(use, directory)).join(', '),
-  )) {
-    const verdict = await edges.oneAtATime
-      .run(files, limitMs, () => judgeFiles(pathsOf(alike[0] as Use, directory), edges))
-      .catch((error) => unusable(describeError(error)));
+  const byFiles = Map.groupBy(uses, (use) => JSON.stringify(pathsOf(use, directory)));
+  for (const alike of byFiles.values()) {
+    const paths = pathsOf(alike[0] as Use, directory);
+    const verdict = await judgeFiles(paths, edges).catch((error) => unusable(describeError(error)));
     if (verdict === null) continue;
     const volumes = alike.flatMap(({ name }) => name ?? []);
     const isOfGlusterd = volumes.length < alike.length;

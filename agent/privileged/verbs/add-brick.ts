@@ -6,8 +6,8 @@ import { subvolumeSize } from '../../../shared/model/volume.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
 import { nameOf, specOf, whyNoSets } from './brick-sets.ts';
 import { lacksMarks, markDirectories } from './mark-directories.ts';
-import { type Applied, refused, type StepEdges, type Verb } from './verb.ts';
-import { type FoundVolume, volumeToReconnect } from './volume-of-step.ts';
+import { type Applied, refused, type Verb } from './verb.ts';
+import { type FoundVolume, volumeToRearrange, volumeToReconnect } from './volume-of-step.ts';
 
 type AddBrick = StepOf<'add-brick'>;
 
@@ -20,14 +20,14 @@ export const addBrick: Verb<'add-brick'> = {
   },
 
   async apply(step, edges): Promise<Applied> {
-    let found = await volumeToExpand(step, edges);
+    let found = ifExpandable(step, await volumeToReconnect(step, edges));
     let risk = '';
     if (found.ok && lacksMarks(found.volume)) {
       const problem = await markDirectories(found.volume, edges.runCommand);
       if (problem !== null)
         risk = `; some directories were not protected against a reset to mode 000: ${problem}`;
       // The volume may have been changed meanwhile.
-      found = await volumeToExpand(step, edges);
+      found = ifExpandable(step, await volumeToRearrange(step, edges));
     }
     if (!found.ok) return refused(found.sentence);
     const bricks = step.bricks.map(specOf);
@@ -37,8 +37,7 @@ export const addBrick: Verb<'add-brick'> = {
   },
 };
 
-async function volumeToExpand(step: AddBrick, edges: StepEdges): Promise<FoundVolume> {
-  const found = await volumeToReconnect(step, edges);
+function ifExpandable(step: AddBrick, found: FoundVolume): FoundVolume {
   const sentence = found.ok ? whyNotAdd(step, found.volume) : null;
   return sentence === null ? found : { ok: false, sentence };
 }

@@ -21,8 +21,14 @@ export function needsTrialMount(volume: VolumeInfo): boolean {
 
 /** Why the bricks of the volume must stay as they are, in one sentence; null if this server can mount it. */
 export async function whyNotMountable({ name }: VolumeInfo, runCommand: RunCommand): Promise<string | null> {
-  const { ok } = await runInUnit({ script, args: [name], timeoutMs, maxOutputBytes: 64 * 1024 }, runCommand);
-  return ok
-    ? null
-    : `this server cannot mount ${name}, so a change of its bricks could take it offline: check its TLS files, auth.ssl-allow and auth.reject, and see ${logFile}`;
+  const { ok, said, durationMs } = await runInUnit(
+    { script, args: [name], timeoutMs, maxOutputBytes: 64 * 1024 },
+    runCommand,
+  );
+  if (ok) return null;
+  const why =
+    durationMs >= timeoutMs
+      ? `no response within ${timeoutMs / 1_000} s`
+      : said || 'the mount has ended at once';
+  return `this server cannot mount ${name}, so a change of its bricks could take it offline. Check its TLS files, auth.ssl-allow, auth.reject and ${logFile}. The error: ${why}`;
 }

@@ -13,11 +13,13 @@ type Setting = 'set-option' | 'set-throttle' | 'start-volume';
 export const setOptionRule = ruleOf<'set-option'>(
   ({ option, value }) => `${option} = ${value}`,
   ({ options }, { option, value }) => isSameValue(option, options[option] ?? '', value),
+  (cluster, volume, { option }) => gatesWithoutOptions(cluster, volume, [option]),
 );
 
 export const startVolumeRule = ruleOf<'start-volume'>(
   () => 'the start',
   ({ status }) => status === 'started',
+  (cluster, volume) => gatesWithoutOptions(cluster, volume),
 );
 
 export const setThrottleRule = ruleOf<'set-throttle'>(
@@ -30,7 +32,7 @@ export const setThrottleRule = ruleOf<'set-throttle'>(
 function ruleOf<K extends Setting>(
   what: (step: StepOf<K>) => string,
   isIn: (volume: Volume, step: StepOf<K>) => boolean,
-  except: (cluster: Cluster, volume: ClusterVolume) => readonly VolumeGateName[] = gatesWithoutOptions,
+  except: (cluster: Cluster, volume: ClusterVolume, step: StepOf<K>) => readonly VolumeGateName[],
 ): StepRule<K> {
   return {
     ...changeByCommand,
@@ -38,10 +40,11 @@ function ruleOf<K extends Setting>(
     observe: (step, cluster) =>
       observeChange(step, cluster, { what: what(step), isIn: (volume) => isIn(volume, step) }),
     witnesses: poolServers,
-    whyNotYet(step: VolumeStep, cluster) {
-      const volume = volumeOfStep(step, cluster);
-      if (volume === undefined) return `no server knows ${step.volume}`;
-      return closedGates({ cluster, volume }, except(cluster, volume))[0] ?? null;
+    whyNotYet(step, cluster) {
+      const named: VolumeStep = step;
+      const volume = volumeOfStep(named, cluster);
+      if (volume === undefined) return `no server knows ${named.volume}`;
+      return closedGates({ cluster, volume }, except(cluster, volume, step))[0] ?? null;
     },
   };
 }

@@ -179,11 +179,18 @@ const notAskedOfOptions = [
   'heals-done',
 ] as const satisfies readonly VolumeGateName[];
 
-/** The gates that are skipped for setting an option. If the servers differ only in the allow list, setting it is the remedy. */
-export function gatesWithoutOptions(cluster: Cluster, volume: ClusterVolume): readonly VolumeGateName[] {
-  return differInAllowListAlone(cluster, volume)
-    ? [...notAskedOfOptions, 'volume-consistent']
-    : notAskedOfOptions;
+const tlsOption = /^ssl\.|\.ssl$/;
+
+/** The gates that are skipped for setting `options`. Setting the allow list is the remedy if only that differs, and TLS options can be one too. */
+export function gatesWithoutOptions(
+  cluster: Cluster,
+  volume: ClusterVolume,
+  options: readonly string[] = [],
+): readonly VolumeGateName[] {
+  const skipped: VolumeGateName[] = [...notAskedOfOptions];
+  if (differInAllowListAlone(cluster, volume)) skipped.push('volume-consistent');
+  if (options.some((option) => tlsOption.test(option))) skipped.push('tls-usable');
+  return skipped;
 }
 
 /**

@@ -32,7 +32,7 @@ export const setOptionsGoal: GoalRule<'set-options'> = {
     const plan = proposedBefore(state, writePlan(state, cluster, goal, steps, notes));
     const may = `the options of ${name} can be set`;
     const mustNot = `the options of ${name} cannot be set now`;
-    const gates = gatesOfOptions(contextOf(state, cluster, volume));
+    const gates = gatesOfOptions(contextOf(state, cluster, volume), steps);
     return answerWithPlan(plan, may, mustNot, gates, checkOptions(plan, cluster));
   },
 
@@ -41,7 +41,7 @@ export const setOptionsGoal: GoalRule<'set-options'> = {
     if (!plan.steps.every((step) => wanted.has(changeBy(step)))) {
       return `${plan.goal.volume} is no longer declared like this, or was changed meanwhile`;
     }
-    return gatesOfOptions(context)[0];
+    return gatesOfOptions(context, plan.steps)[0];
   }),
 
   check: checkOptions,
@@ -72,7 +72,7 @@ function changeBy({ server: _, ...change }: Step): string {
 
 /** Only known options may be set, each once, and a start must come last. */
 function checkOptions(plan: PlanFor<'set-options'>, cluster: Cluster): Violation[] {
-  const options = plan.steps.flatMap((step) => (step.kind === 'set-option' ? [step.option] : []));
+  const options = optionsIn(plan.steps);
   const strange = options.filter((option) => !isVolumeOption(option));
   const start = plan.steps.findIndex(({ kind }) => kind === 'start-volume');
   return [
@@ -83,7 +83,14 @@ function checkOptions(plan: PlanFor<'set-options'>, cluster: Cluster): Violation
   ];
 }
 
-/** The closed gates for setting options of the volume. */
-export function gatesOfOptions(context: VolumeContext): string[] {
-  return closedGates(gateInputOf(context), gatesWithoutOptions(context.cluster, context.volume));
+function optionsIn(steps: readonly Step[]): string[] {
+  return steps.flatMap((step) => (step.kind === 'set-option' ? [step.option] : []));
+}
+
+/** The closed gates for setting options of the volume by `steps`. */
+export function gatesOfOptions(context: VolumeContext, steps: readonly Step[] = []): string[] {
+  return closedGates(
+    gateInputOf(context),
+    gatesWithoutOptions(context.cluster, context.volume, optionsIn(steps)),
+  );
 }

@@ -26,9 +26,9 @@ import { runningPlans } from '../plans/stored-plans.ts';
 import {
   type SharedSet,
   setsOn,
+  whyCannotReconnect,
   whyCutOff,
   whyImpaired,
-  whyNoReturn,
   whyQuorumLost,
   whyUnavailable,
 } from './lost-access.ts';
@@ -62,7 +62,7 @@ export function findObstacles(state: State, cluster: Cluster, server: ClusterSer
     ...sets.flatMap(whyUnavailable),
     ...sets.flatMap(whyImpaired),
     ...sets.flatMap((set) => whyCutOff(cluster, server, set)),
-    ...new Set(sets.flatMap(whyNoReturn)),
+    ...new Set(sets.flatMap(whyCannotReconnect)),
     ...whyQuorumLost(cluster, server),
     ...pendingHeals(cluster, server),
     ...sets.flatMap(

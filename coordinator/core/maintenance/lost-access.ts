@@ -85,7 +85,7 @@ export function whyImpaired(shared: SharedSet): string[] {
 }
 
 /** After a restart, clients must connect to the server again, and the server to the other bricks. */
-export function whyNoReturn({ volume: { volume }, set }: SharedSet): string[] {
+export function whyCannotReconnect({ volume: { volume }, set }: SharedSet): string[] {
   return set.bricks.flatMap(({ server }) => whyTlsFails(server, volume.name) ?? []);
 }
 

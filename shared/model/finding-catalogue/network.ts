@@ -49,6 +49,8 @@ export const aboutNetwork = {
   },
   'tls-unusable': {
     severity: 'critical',
+    // A renewal replaces the files one after another.
+    graceMs: 35_000,
     cause: 'A TLS certificate of GlusterFS was not renewed, or its files were not all installed.',
     remedy: `Do not change these volumes or restart a server: mounted clients keep working only until they connect again. To repair the files on SERVER, ${tlsGuide}.`,
   },

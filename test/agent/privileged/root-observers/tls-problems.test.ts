@@ -10,7 +10,6 @@ import { dayMs } from '../../../../shared/lib/time.ts';
 import type { Gluster } from '../../../../shared/model/gluster.ts';
 import { systemClock } from '../../../../shared/runtime/clock.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
-import { createOneAtATime } from '../../../../shared/runtime/one-at-a-time.ts';
 import { runCommand } from '../../../../shared/runtime/run-command.ts';
 
 /** Defines `issue NAME DAYS [AUTHORITY]`, which keeps an existing key, and installs a self-signed certificate for a year. */
@@ -39,7 +38,6 @@ async function problemsAfter(script: string, days = 0, volumes = [volume('films'
     clock: { ...systemClock, now: () => Date.now() + days * dayMs },
     filesystem: systemFilesystem,
     log: pino({ enabled: false }),
-    oneAtATime: createOneAtATime(systemClock),
     runCommand: (command) => runCommand({ ...command, file: 'echo', args: [join(directory, 'xlator')] }),
     storeDirectory: directory,
   });
@@ -55,6 +53,8 @@ test.each([
     5,
   ],
   ['a renewed one after the expired one', renewed, 366],
+  ['a certificate that is commented out', `sed -i 's/^/# /' glusterfs.ca; ${renewed}`, 0],
+  ['a byte order mark', "sed -i '1s/^/\uFEFF/' glusterfs.ca", 0],
   ['an authority', signed, 0],
   ['a renewed authority beside the old one', `${signed}; issue root 900; cat root.pem >>glusterfs.ca`, 201],
   ['an intermediate authority in the list', `${twoLevels}; cat middle.pem >>glusterfs.ca`, 0],
@@ -80,7 +80,14 @@ test.each([
   ['glusterfs.ca lacks the authority of glusterfs.pem', twoLevels, 0, false],
   ['glusterfs.key is not the unencrypted key of', 'issue other 1; mv other.key glusterfs.key', 0, false],
   ['glusterfs.pem contains no certificate', 'truncate -s 200 glusterfs.pem', 0, false],
-  ['glusterfs.ca lists another certificate with the name and key', renewed, 0, false],
+  ['of the same name that hides', renewed, 0, false],
+  ['glusterfs.ca is empty or damaged', 'truncate -s 200 glusterfs.ca', 0, false],
+  [
+    'needs the extended key usages',
+    'openssl req -x509 -key glusterfs.key -subj /CN=a -addext extendedKeyUsage=serverAuth | tee glusterfs.ca >glusterfs.pem',
+    0,
+    false,
+  ],
   ['glusterfs.ca is missing', 'rm glusterfs.ca', 0, false],
   ['cannot read glusterfs.ca', 'rm glusterfs.ca; mkdir glusterfs.ca', 0, false],
 ])('a problem: %s', async (words, script, days, isUsable) => {

@@ -1,5 +1,6 @@
 // Nothing may make clients connect again while a server of their volume accepts no TLS connections.
 import { expect, test } from 'vitest';
+import { setOptionRule } from '../../../../coordinator/core/execution/setting-rules.ts';
 import { closedGates } from '../../../../coordinator/core/gates/volume-gates.ts';
 import { glusterFindings } from '../../../../coordinator/core/health/gluster-findings.ts';
 import { foreseeOutage } from '../../../../coordinator/core/maintenance/foresee-outage.ts';
@@ -51,4 +52,22 @@ test('a server without bricks gets none, and no finding', () => {
   expect(own.map(({ reason }) => reason)).toEqual([fails('gluster4'), fails('gluster4')]);
   const adding = [{ host: 'gluster4', path: '/bricks/b2/vol1-2' }] as NewBrick[];
   expect(closedGates({ cluster, volume: cluster.volumes[0]!, adding })).toEqual([fails('gluster4')]);
+});
+
+test.each([
+  ['performance.write-behind', fails('gluster2')],
+  ['ssl.own-cert', null],
+  ['server.ssl', null],
+])('the obstacle to setting %s is %j', (option, obstacle) => {
+  const { cluster } = withProblem('gluster2');
+  const { name: volume, id: volumeId } = cluster.volumes[0]!.volume;
+  const step = {
+    kind: 'set-option',
+    server: cluster.servers[0]!.name,
+    volume,
+    volumeId,
+    option,
+    value: 'off',
+  } as const;
+  expect(setOptionRule.whyNotYet(step, cluster)).toBe(obstacle);
 });
