@@ -2,10 +2,10 @@
 // coordinator sends no events.
 import { setTimeout as delay } from 'node:timers/promises';
 import { MortarError } from '../../shared/lib/errors.ts';
+import { atTime } from '../../shared/lib/time.ts';
 import type { Client } from './client.ts';
 import { fold } from './fold.ts';
 import type { Terminal } from './terminal.ts';
-import { moment } from './wording.ts';
 
 /** The interval if the coordinator sends no events or is offline. */
 const pauseMs = 2_000;
@@ -93,7 +93,7 @@ interface Seen {
 /** Overwrites the screen line by line to avoid flicker. */
 function repaint({ text, at, problem }: Seen, { width, paint }: Terminal, height: number): string {
   const since = problem === null ? '' : `; error since then: ${paint(problem, 'red')}`;
-  const lines = `${fold(`As of ${moment(at)}${since}`, width)}\n\n${text}`.trimEnd().split('\n');
+  const lines = `${fold(`As of ${atTime(at)}${since}`, width)}\n\n${text}`.trimEnd().split('\n');
   const room = height - 1;
   const rest = lines.length - room + 1;
   const fitting = lines.length <= room ? lines : [...lines.slice(0, room - 1), `… ${rest} more lines`];

@@ -14,11 +14,6 @@ export function ago(ageMs: number): string {
   return `${formatDuration(Math.max(1, Math.ceil(ageMs / 1000)) * 1000)} ago`;
 }
 
-/** Formats a time in UTC with seconds: `2026-11-21 10:45:00Z`. `--json` includes the ms. */
-export function moment(time: number): string {
-  return new Date(time).toISOString().replace('T', ' ').replace(/\.\d+/, '');
-}
-
 /** Returns "2/3", or "unknown". */
 export function outOf(part: number | undefined, whole: number | undefined): string {
   return part === undefined || whole === undefined ? 'unknown' : `${part}/${whole}`;

@@ -1,5 +1,6 @@
 // `mortar findings`, `mute`, `unmute` and `mutes`: show and mute findings.
 import { MortarError } from '../../../shared/lib/errors.ts';
+import { atTime } from '../../../shared/lib/time.ts';
 import type { FindingCode, FindingName, ListedFinding } from '../../../shared/model/finding.ts';
 import type { FindingKind } from '../../../shared/model/finding-catalogue/finding-kind.ts';
 import { longestMuteMs } from '../../../shared/model/longest-mute.ts';
@@ -10,7 +11,6 @@ import type { MortarCommand } from '../mortar-command.ts';
 import { readDuration } from '../read-option.ts';
 import type { Run } from '../run.ts';
 import { printable } from '../table.ts';
-import { moment } from '../wording.ts';
 import { renderConsequences, renderRemedy } from './health.ts';
 
 export function addFindingCommands(program: MortarCommand): void {
@@ -80,7 +80,7 @@ function nameOf({ code, subject }: Mute): string {
 function describeMute(mute: Mute): string {
   const { code, subject, until } = mute;
   const back = `mortar unmute ${code}${subject === null ? '' : ` ${inShell(printable(subject))}`}`;
-  return `${nameOf(mute)} is muted until ${moment(until)}. To unmute: ${back}\n`;
+  return `${nameOf(mute)} is muted until ${atTime(until)}. To unmute: ${back}\n`;
 }
 
 export const findingList: List<ListedFinding> = {
@@ -119,8 +119,8 @@ function renderInFull(findings: readonly ListedFinding[]): string {
   return findings
     .map(
       ({ severity, code, subject, sentence, cause, remedy, since, mutedUntil, causedBy, consequences }) => {
-        const muted = mutedUntil === null ? '' : `, muted until ${moment(mutedUntil)}`;
-        const head = `${severity} ${code} ${printable(subject)}, since ${moment(since)}${muted}`;
+        const muted = mutedUntil === null ? '' : `, muted until ${atTime(mutedUntil)}`;
+        const head = `${severity} ${code} ${printable(subject)}, since ${atTime(since)}${muted}`;
         const origin = causedBy === undefined ? '' : `  Caused by: ${namesOf(causedBy)}\n`;
         const advice = `  Cause: ${cause}\n${renderRemedy(remedy, 'Remedy: ')}`;
         return `${head}\n  ${printable(sentence)}\n${origin}${advice}${renderConsequences(consequences)}`;

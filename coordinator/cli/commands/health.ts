@@ -1,5 +1,6 @@
 // `mortar health`: shows the status in one line, and the findings. The exit code contains the status for monitoring.
 import { counted } from '../../../shared/lib/counted.ts';
+import { atTime } from '../../../shared/lib/time.ts';
 import type { ListedFinding } from '../../../shared/model/finding.ts';
 import { causesAmong, fewOfEachCode } from '../../../shared/model/root-causes.ts';
 import { splitRemedy } from '../../../shared/model/split-remedy.ts';
@@ -8,7 +9,6 @@ import { unbroken } from '../fold.ts';
 import type { MortarCommand } from '../mortar-command.ts';
 import { printable } from '../table.ts';
 import type { Terminal } from '../terminal.ts';
-import { moment } from '../wording.ts';
 import { renderMaintenance } from './maintenance.ts';
 
 export function addHealthCommand(program: MortarCommand): void {
@@ -44,7 +44,7 @@ function renderFindings({ summary, findings, counts }: HealthView): string {
   const shown = fewOfEachCode(causes);
   const lines = shown.map(
     ({ severity, code, subject, sentence, since, remedy, consequences }) =>
-      `\n${severity} ${code} ${printable(subject)}\n${wordsOf(sentence)}  Found at ${moment(since)}\n${renderRemedy(remedy)}${renderConsequences(consequences)}`,
+      `\n${severity} ${code} ${printable(subject)}\n${wordsOf(sentence)}  Found at ${atTime(since)}\n${renderRemedy(remedy)}${renderConsequences(consequences)}`,
   );
   if (counts.muted > 0) lines.push(`\n${counted(counts.muted, 'finding')} muted: mortar findings\n`);
   const rest = causes.length - shown.length + (counts.unlisted ?? 0);

@@ -1,4 +1,6 @@
 // `mortar journal` shows the journal, newest last as in a log. `mortar events` follows it.
+
+import { atTime } from '../../../shared/lib/time.ts';
 import { endOfFinding } from '../../../shared/model/end-of-finding.ts';
 import { journalEvents } from '../../../shared/model/journal-events.ts';
 import type { JournalView } from '../../api/views/journal-view.ts';
@@ -8,7 +10,6 @@ import type { MortarCommand } from '../mortar-command.ts';
 import { readLog, withPeriod } from '../read-log.ts';
 import { printable } from '../table.ts';
 import { complainOnce, keepLooking } from '../watch.ts';
-import { moment } from '../wording.ts';
 
 export type JournalEntry = JournalView['items'][number];
 
@@ -84,6 +85,6 @@ export function addEventsCommand(program: MortarCommand): void {
 }
 
 function renderEntry({ at, event, message }: JournalEntry, endedAt: number | null): string {
-  const end = endedAt === null ? '' : ` (ended at ${moment(endedAt)})`;
-  return `${moment(at)}  ${event}: ${printable(message)}${end}\n`;
+  const end = endedAt === null ? '' : ` (ended at ${atTime(endedAt)})`;
+  return `${atTime(at)}  ${event}: ${printable(message)}${end}\n`;
 }

@@ -3,6 +3,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { MortarError } from '../../../shared/lib/errors.ts';
+import { atTime } from '../../../shared/lib/time.ts';
 import { readHostName } from '../../../shared/lib/value-kinds.ts';
 import { longestMaintenanceMs } from '../../../shared/model/longest-maintenance.ts';
 import type { MaintenanceView, OutageView } from '../../api/views/maintenance-view.ts';
@@ -13,7 +14,6 @@ import { readDuration } from '../read-option.ts';
 import type { Run } from '../run.ts';
 import { printable } from '../table.ts';
 import { changes, complainOnce } from '../watch.ts';
-import { moment } from '../wording.ts';
 
 interface Options {
   all?: boolean;
@@ -175,7 +175,7 @@ export function renderMaintenance(maintenance: MaintenanceView): string {
       ? `  To do: update or restart ${server}. If it is offline for less than 10 seconds, or not at all, run this afterwards: mortar maintenance --done\n`
       : '',
     findings.length === 0 ? '' : `  Expected meanwhile:\n${lines(findings.map((each) => each.sentence))}`,
-    `  Started ${moment(startedAt)} by ${printable(by)}${because}. Ends when ${server} is back and healed, at the latest ${moment(endsAt)}.\n`,
+    `  Started ${atTime(startedAt)} by ${printable(by)}${because}. Ends when ${server} is back and healed, at the latest ${atTime(endsAt)}.\n`,
   ].join('');
 }
 

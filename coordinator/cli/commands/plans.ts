@@ -1,12 +1,13 @@
 // `mortar plans [ID]`: lists the plans, or shows one with its events.
 import { formatDuration } from '../../../shared/lib/duration.ts';
+import { atTime } from '../../../shared/lib/time.ts';
 import { planStatuses, planWords } from '../../../shared/model/plan-statuses.ts';
 import type { PlanSummary, PlanView } from '../../api/views/plan-view.ts';
 import { type List, shareField } from '../list/list.ts';
 import type { MortarCommand } from '../mortar-command.ts';
 import type { Run } from '../run.ts';
 import { printable, renderTable } from '../table.ts';
-import { gauge, moment, ordinal, size } from '../wording.ts';
+import { gauge, ordinal, size } from '../wording.ts';
 import { renderBalance } from './balance.ts';
 import type { JournalEntry } from './journal.ts';
 
@@ -96,7 +97,7 @@ export function progressOf({ files, bytes, pending, share, bytesPerSecond, timeL
 /** Returns `stopping since 2026-11-21 10:00:00`. */
 function describeStatus({ status, stoppingSince }: PlanSummary): string {
   return status === 'stopping' && stoppingSince !== null
-    ? `${planWords[status]} since ${moment(stoppingSince)}`
+    ? `${planWords[status]} since ${atTime(stoppingSince)}`
     : planWords[status];
 }
 
@@ -143,7 +144,7 @@ function renderPlan(plan: PlanView, width: number | null): string {
 
 function renderJournal({ id, journal, writtenAt }: PlanView, width: number | null): string {
   const row = ({ at, event, message }: JournalEntry) => [
-    moment(at),
+    atTime(at),
     `+${formatDuration(Math.max(0, at - writtenAt))}`,
     event,
     message,

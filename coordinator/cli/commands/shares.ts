@@ -1,11 +1,13 @@
 // `mortar shares [NAME]`: lists shares with their use, or shows one with the commands for its clients.
+
+import { atTime } from '../../../shared/lib/time.ts';
 import type { S3View } from '../../api/views/s3-view.ts';
 import type { ShareView } from '../../api/views/share-view.ts';
 import { unbroken } from '../fold.ts';
 import type { List } from '../list/list.ts';
 import type { MortarCommand } from '../mortar-command.ts';
 import { printable } from '../table.ts';
-import { moment, size } from '../wording.ts';
+import { size } from '../wording.ts';
 
 export function addShareList(parent: MortarCommand, usage = 'shares [share]'): void {
   parent
@@ -58,7 +60,7 @@ export function renderShare(share: ShareView): string {
   } = share;
   const head = [
     `${name}: ${size(sizeBytes)} on ${volume}, ${state}${reason === null ? '' : `: ${reason}`}`,
-    `used: ${size(usedBytes)}${fullAt == null ? '' : `, full on ${moment(fullAt.likely)} at its present growth`}`,
+    `used: ${size(usedBytes)}${fullAt == null ? '' : `, full on ${atTime(fullAt.likely)} at its present growth`}`,
     `clients: ${allow.join(', ') || `none; to allow one: mortar share allow ${name} ADDRESS`}`,
     ...(glusterProblem == null ? [] : [glusterProblem]),
     ...(nfsProblem == null ? [] : [`NFS does not work yet: ${nfsProblem}`]),

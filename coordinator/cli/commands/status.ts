@@ -1,6 +1,7 @@
 // `mortar status`: shows the whole cluster on one screen, whatever its size: findings, servers with problems, usage, and current plans with
 // their remaining time.
 import { counted } from '../../../shared/lib/counted.ts';
+import { atTime } from '../../../shared/lib/time.ts';
 import { causesAmong } from '../../../shared/model/root-causes.ts';
 import type { HealthView } from '../../api/views/health-view.ts';
 import type { PlanSummary, PlanView } from '../../api/views/plan-view.ts';
@@ -12,7 +13,6 @@ import type { MortarCommand } from '../mortar-command.ts';
 import type { Run } from '../run.ts';
 import { printable } from '../table.ts';
 import type { Terminal } from '../terminal.ts';
-import { moment } from '../wording.ts';
 import { renderHealth, severityColours } from './health.ts';
 import { renderMaintenance } from './maintenance.ts';
 import { describeJob, planList, planPath } from './plans.ts';
@@ -62,7 +62,7 @@ async function openPlans({ client }: Run): Promise<OpenPlan[]> {
 
 function renderStatus({ health, servers, volumes, plans }: Status, terminal: Terminal): string {
   const parts = [
-    `${renderHealth(health, terminal)}${renderOthers(health, terminal)}${health.maintenance === undefined ? '' : renderMaintenance(health.maintenance)}as of ${moment(health.asOf)}\n`,
+    `${renderHealth(health, terminal)}${renderOthers(health, terminal)}${health.maintenance === undefined ? '' : renderMaintenance(health.maintenance)}as of ${atTime(health.asOf)}\n`,
     renderMost(serverList, servers, troubleOf, terminal.width, 'server'),
     renderMost(volumeList, volumes, needOf, terminal.width, 'volume'),
     ...(plans.length === 0 ? [] : [renderPlans(plans, terminal.width)]),

@@ -1,5 +1,6 @@
 // `mortar volumes [NAME]`: shows the usage of each volume by its fullest subvolume, and the current decision.
 import { counted } from '../../../shared/lib/counted.ts';
+import { atTime } from '../../../shared/lib/time.ts';
 import { isUnbalanced } from '../../../shared/model/is-unbalanced.ts';
 import { describeCheck, replicaWords } from '../../../shared/model/replica-words.ts';
 import {
@@ -13,7 +14,7 @@ import { renderCandidates } from '../candidates.ts';
 import { type Field, type List, renderList, shareField, usageField } from '../list/list.ts';
 import type { MortarCommand } from '../mortar-command.ts';
 import { printable } from '../table.ts';
-import { bar, moment, outOf, size } from '../wording.ts';
+import { bar, outOf, size } from '../wording.ts';
 import { brickList } from './bricks.ts';
 import { renderRemedy } from './health.ts';
 import { renderDecision } from './preview.ts';
@@ -149,11 +150,11 @@ export function renderReplica({ target, state, isFirstCopy, behindSince, check, 
   const line = [`geo-replication to ${target}: ${replicaWords[state]}`, delay, describeCheck(check)];
   const problems = (findings ?? []).map(
     ({ sentence, since, remedy }) =>
-      `  since ${moment(since)}: ${printable(sentence)}\n${renderRemedy(remedy)}`,
+      `  since ${atTime(since)}: ${printable(sentence)}\n${renderRemedy(remedy)}`,
   );
   return `${printable(line.join(', '))}\n${problems.join('')}`;
 }
 
 function describeDelay(behindSince: number | null): string {
-  return behindSince === null ? 'up to date' : `changes since ${moment(behindSince)} are not copied yet`;
+  return behindSince === null ? 'up to date' : `changes since ${atTime(behindSince)} are not copied yet`;
 }

@@ -4,8 +4,8 @@ import { formatDuration, parseDuration } from '../../../shared/lib/duration.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { parseMoment } from '../../../shared/lib/moment.ts';
 import { parsePercent } from '../../../shared/lib/percent.ts';
-import { dayMs } from '../../../shared/lib/time.ts';
-import { moment, size } from '../wording.ts';
+import { atTime, dayMs } from '../../../shared/lib/time.ts';
+import { size } from '../wording.ts';
 
 /** A text, a number, or null if it is unknown or missing. Sizes are in bytes, times and durations in ms. */
 export type Value = string | number | null;
@@ -48,7 +48,7 @@ export const kinds = {
     read: (text) => parseDuration(withoutAgo(text)),
     none: '-',
   },
-  time: { show: moment, write: (value) => new Date(value).toISOString(), read: readTime, none: '-' },
+  time: { show: atTime, write: (value) => new Date(value).toISOString(), read: readTime, none: '-' },
 } as const satisfies Record<string, Kind>;
 
 export type KindName = keyof typeof kinds;
