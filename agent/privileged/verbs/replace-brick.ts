@@ -19,7 +19,7 @@ export const replaceBrick: Verb<'replace-brick'> = {
   },
 
   async apply(step, edges): Promise<Applied> {
-    const found = await volumeToReconnect(step, edges);
+    const found = await volumeToReconnect(step, edges, (volume) => bricksToReach(step, volume));
     if (!found.ok) return refused(found.sentence);
     const sentence = whyNotReplace(step, found.volume);
     if (sentence) return refused(sentence);
@@ -39,14 +39,26 @@ function whyNotReplace(step: ReplaceBrick, volume: VolumeInfo): string | null {
   if (bricks.length !== step.brickCount) {
     return `${name} has ${counted(bricks.length, 'brick')} now, and the step was written for ${step.brickCount}`;
   }
-  const position = positionOf(volume, step.old);
-  if (position < 0) return `${specOf(step.old)} is not a brick of ${name}`;
+  if (positionOf(volume, step.old) < 0) return `${specOf(step.old)} is not a brick of ${name}`;
   if (positionOf(volume, step.new) >= 0) return `${specOf(step.new)} is a brick of ${name} already`;
-  const size = subvolumeSize(volume);
-  if (size < 2) return `${name} is a distribute volume: no other brick has the files of ${specOf(step.old)}`;
-  const first = position - (position % size);
-  const others = bricks.slice(first, first + size).filter((_, index) => first + index !== position);
+  const others = othersInSet(step, volume);
+  if (others.length === 0)
+    return `${name} is a distribute volume: no other brick has the files of ${specOf(step.old)}`;
   const beside = others.find(({ host }) => host.toLowerCase() === step.new.host.toLowerCase());
   if (beside === undefined) return null;
   return `${specOf(step.new)} would be on the server of ${specOf(beside)}, of the same subvolume`;
+}
+
+/** Other subvolumes may have dead bricks too. None if the quorum can depend on the old brick: no mount may work until it is replaced. */
+function bricksToReach(step: ReplaceBrick, volume: VolumeInfo): VolumeInfo['bricks'] {
+  const quorum = volume.options['cluster.quorum-type'];
+  const mayLackQuorum = quorum === 'fixed' || (quorum === 'auto' && volume.replicaCount === 2);
+  return mayLackQuorum ? [] : othersInSet(step, volume);
+}
+
+/** The other bricks of the old one's subvolume. */
+function othersInSet({ old }: ReplaceBrick, volume: VolumeInfo): VolumeInfo['bricks'] {
+  const position = positionOf(volume, old);
+  const setOf = (index: number): number => Math.floor(index / subvolumeSize(volume));
+  return volume.bricks.filter((_, index) => index !== position && setOf(index) === setOf(position));
 }

@@ -33,11 +33,16 @@ export async function volumeToRearrange(step: OfVolume, edges: StepEdges): Promi
   return { ok: false, sentence };
 }
 
-/** The same for a step after which all clients connect again. */
-export async function volumeToReconnect(step: OfVolume, edges: StepEdges): Promise<FoundVolume> {
+/** The same for a step after which all clients connect again. `neededOf` selects the bricks that must accept them. */
+export async function volumeToReconnect(
+  step: OfVolume & { server: string },
+  edges: StepEdges,
+  neededOf = ({ bricks }: VolumeInfo) => bricks,
+): Promise<FoundVolume> {
   const found = await volumeToRearrange(step, edges);
-  if (!found.ok || !needsTrialMount(found.volume)) return found;
-  const sentence = await whyNotMountable(found.volume, edges.runCommand);
+  const needed = found.ok && needsTrialMount(found.volume) ? neededOf(found.volume) : [];
+  if (needed.length === 0) return found;
+  const sentence = await whyNotMountable(step, needed, edges.runCommand);
   // The volume may have been changed meanwhile.
   return sentence === null ? volumeToRearrange(step, edges) : { ok: false, sentence };
 }

@@ -1,20 +1,24 @@
 // No brick of a volume is changed while its server cannot mount it. The lab tries real mounts.
 import { expect, onTestFinished, test } from 'vitest';
 import { runStep } from '../../../../agent/privileged/verbs/run-step.ts';
-import type { Step } from '../../../../shared/model/step.ts';
+import type { Step, StepOf } from '../../../../shared/model/step.ts';
 import { runCommand } from '../../../../shared/runtime/run-command.ts';
 import { glusterFixture } from '../gluster-stand-in.ts';
 import { openVerbs } from './verbs-on-stand-in.ts';
 
 const old = { host: 'fx2', path: '/b/b/dist' };
 const added = { host: 'fx1', path: '/c/dist' };
-const common = { volume: 'dist', volumeId: '428170b9-ae3c-412e-93d4-375eb2e34b6b', brickCountBefore: 2 };
+const common = {
+  server: 'fx1',
+  volume: 'dist',
+  volumeId: '428170b9-ae3c-412e-93d4-375eb2e34b6b',
+  brickCountBefore: 2,
+};
 
 test.each([
   ['server.ssl', 'none', { kind: 'add-brick', bricks: [added] }],
-  ['client.ssl', 'none', { kind: 'replace-brick', old, new: added }],
   ['auth.reject', 'none', { kind: 'remove-brick-start', bricks: [old], taskIdBefore: null }],
-  ['server.ssl', 'done', { kind: 'remove-brick-commit', bricks: [old] }],
+  ['client.ssl', 'done', { kind: 'remove-brick-commit', bricks: [old] }],
 ])('with %s and the task %s, %j is refused', async (option, task, step) => {
   const setting = `<option><name>${option}</name><value>on</value></option>`;
   const { edges, close } = await openVerbs(
@@ -28,6 +32,43 @@ test.each([
   onTestFinished(close);
   expect(await runStep({ ...common, ...step } as Step, edges)).toMatchObject({
     kind: 'refused',
-    message: expect.stringMatching(/^this server cannot mount dist, /),
+    message: expect.stringMatching(/^a trial mount of dist on fx1 has failed, /),
   });
 });
+
+test.each([
+  [3, 'auto', ['fx0:/b', 'fx2:/b']],
+  [2, 'none', ['fx0:/b']],
+  [2, 'auto', []],
+  [3, 'fixed', []],
+])(
+  'a replacement among %i copies with the quorum %s must reach %j',
+  async (replicaCount, quorum, expected) => {
+    const { edges, close } = await openVerbs({ info: glusterFixture('volume-info-after-busy.xml') });
+    onTestFinished(close);
+    const step = {
+      ...common,
+      kind: 'replace-brick',
+      old: { host: 'fx1', path: '/b' },
+      new: added,
+    } as unknown as StepOf<'replace-brick'>;
+    const read = (await edges.gluster.readVolume(step.volume))!;
+    const bricks = Array.from({ length: 6 }, (_, n) => ({ ...read.bricks[0]!, host: `fx${n}`, path: '/b' }));
+    const volume = {
+      ...read,
+      replicaCount,
+      bricks,
+      options: { 'server.ssl': 'on', 'cluster.quorum-type': quorum },
+    };
+    const args: string[] = [];
+    await runStep(step, {
+      ...edges,
+      gluster: { ...edges.gluster, readVolume: async () => volume },
+      runCommand(command) {
+        args.push(...command.args);
+        return runCommand({ ...command, file: 'false' });
+      },
+    });
+    expect(args.filter((word) => word.endsWith(':/b'))).toEqual(expected);
+  },
+);
