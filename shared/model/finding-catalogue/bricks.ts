@@ -11,7 +11,7 @@ const healEachFile =
 const indexLost =
   'The heal index of the brick was deleted, or its disk is failing or overloaded. Without the index, GlusterFS does not heal the files that other bricks have missed.';
 const restoreIndex =
-  'Check dmesg on SERVER. If SOURCE/.glusterfs/indices/xattrop is missing there, create it with mkdir -p. Then heal all files, even if this finding has ended.';
+  'Check dmesg on SERVER. If SOURCE/.glusterfs/indices lacks the directory xattrop, dirty or entry-changes, create it with mkdir -p. Then heal all files, even if this finding has ended.';
 
 export const aboutBricks = {
   'slot-unmounted': {
@@ -95,7 +95,7 @@ export const aboutBricks = {
     // A busy disk can miss the time limit of a few reads.
     graceMs: 5 * minuteMs,
     cause: indexLost,
-    remedy: `${restoreIndex} Run: gluster volume heal VOLUME full`,
+    remedy: `If a server has crashed or lost power, first follow /usr/share/doc/mortar-cli/guide/missing-copies.md on the coordinator host: a full heal can then overwrite good copies. ${restoreIndex} Granular heals would miss new files; enable them again when /var/log/glusterfs/glustershd.log shows the end of the full sweep. Run: gluster volume heal VOLUME granular-entry-heal disable && gluster volume heal VOLUME full`,
     cases: { dispersed: { cause: indexLost, remedy: `${restoreIndex} ${healEachFile}` } },
   },
   'brick-unknown': {
