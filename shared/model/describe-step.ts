@@ -22,7 +22,7 @@ export function describeStep(step: Step): string {
     case 'replace-brick':
       return `replace ${step.old.host}:${step.old.path} of ${step.volume} with ${step.new.host}:${step.new.path}`;
     case 'heal':
-      return `heal ${step.brick.host}:${step.brick.path} of ${step.volume} from the other bricks of its subvolume, and start crashed self-heal daemons in the pool`;
+      return `heal ${step.brick.host}:${step.brick.path} of ${step.volume} from the other bricks of its subvolume, and start stopped self-heal and quota daemons in the pool`;
     case 'remove-brick-start':
       return `move the files of ${specsOf(step)} to the other bricks of ${step.volume}`;
     case 'check-emptied':

@@ -106,7 +106,7 @@ export const Heal = Type.Object({
    * Set when the step is ordered. First marks the whole brick as outdated on the others, which takes the brick offline for some seconds.
    */
   beginsAnew: Type.Optional(Type.Boolean()),
-  /** Set when the step is ordered. The volumes whose self-heal daemons are started first. Agents of the first release ignore it. */
+  /** Set when the step is ordered. The volumes whose self-heal or quota daemons are started first. Agents of the first release ignore it. */
   daemonsToStart: Type.Optional(
     Type.Array(Type.Object({ volume: VolumeName, volumeId: VolumeId }), { maxItems: mostDaemonsToStart }),
   ),

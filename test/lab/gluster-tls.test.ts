@@ -13,7 +13,7 @@ for (const distribution of triedDistributions()) {
     let mortar: MortarLab;
 
     beforeAll(async () => {
-      mortar = await startMortarLab({ name: `tls-${distribution}`, distribution, servers: 1 });
+      mortar = await startMortarLab({ name: `tls-${distribution}`, distribution, servers: 3 });
     });
     afterAll(() => mortar?.stop());
 
@@ -55,12 +55,41 @@ for (const distribution of triedDistributions()) {
       const id = await startPlan(mortar, '/v1/volumes/music/plans', { goal: 'grow' });
       const plan = () => mortar.get(`/v1/plans/${id}`);
       await mortar.until('the refusal', async () =>
-        JSON.stringify(await plan()).includes('cannot mount music'),
+        JSON.stringify(await plan()).includes('a trial mount of music'),
       );
       expect(await server.sh('gluster volume info music')).toContain('Number of Bricks: 1\n');
 
       await server.sh('gluster volume set music auth.reject 192.0.2.1');
       await mortar.until('the expansion', async () => (await plan()).status === 'done', planLimitMs);
+    });
+
+    test('has a brick replaced only while its servers trust each other, and quotas stay enforced', async () => {
+      const [one, two] = [mortar.lab.server(1), mortar.lab.server(2)];
+      const files = await one.sh(`cd ${directory}; tar c glusterfs.* | base64`);
+      const install = `echo '${files}' | base64 -d | tar x -C ${directory}`;
+      for (const server of mortar.lab.servers.slice(1)) await server.sh(install);
+      const path = '/bricks/b1/books-1';
+      await one.sh(`gluster volume create books replica 3 gluster1:${path} gluster2:${path} gluster3:${path}
+        gluster volume set books client.ssl on server.ssl on; gluster volume start books
+        mkdir /mnt/books; mount -t glusterfs localhost:/books /mnt/books; seq 1000 >/mnt/books/a
+        gluster volume quota music enable`);
+      await untilReported(mortar, 'books', 3);
+      await two.sh(renew(100));
+      const id = await startPlan(mortar, '/v1/volumes/books/plans', {
+        goal: 'replace-brick',
+        brick: { host: 'gluster3', path },
+      });
+      const plan = () => mortar.get(`/v1/plans/${id}`);
+      await mortar.until('the refusal', async () =>
+        JSON.stringify(await plan()).includes(`no connection to gluster2:${path}`),
+      );
+      expect(await one.sh('gluster volume info books')).toContain(`gluster3:${path}`);
+
+      await two.sh(install);
+      await mortar.until('the replacement', async () => (await plan()).status === 'done', planLimitMs);
+      expect(
+        (await one.sh('gluster volume status music quotad')).match(/^Quota Daemon .* Y /gm),
+      ).toHaveLength(3);
     });
   });
 }

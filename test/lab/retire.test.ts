@@ -56,7 +56,7 @@ for (const distribution of triedDistributions()) {
       expect(await first.sh('gluster pool list')).not.toContain(third.name);
       expect(await third.sh('gluster pool list')).not.toContain(first.name);
       const { items } = await mortar.get(`/v1/journal?plan=${plan.id}&event=outcome`);
-      expect(JSON.stringify(items)).toMatch(/started the self-heal daemon of [^"]*other/);
+      expect(JSON.stringify(items)).toMatch(/started the daemons of [^"]*other/);
       expect(await first.sh('gluster volume status other shd')).toMatch(
         new RegExp(`on ${second.name} .* Y `),
       );

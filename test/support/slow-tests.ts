@@ -18,7 +18,7 @@ const ofCoordinator = [
   'core/activation-{cost,memory}.test.ts',
   'core/{laws,kept-conclusions,decisions/traps,declared/why-shares-wait,growth/a-year,what-if/simulate}.test.ts',
   'core/execution/{any-sequence,concurrent-plans,grow-while-retiring,heal-reminders,rebalance-rules}.test.ts',
-  'core/execution/{changed-by-hand,crashed-heal-daemons,restarted-removal}.test.ts',
+  'core/execution/{changed-by-hand,stopped-daemons,restarted-removal}.test.ts',
   'core/{forecast/forecast-full,what-if/quiet-hour}.test.ts',
   'core/goals/{create-volume,plan-first-disks,random-goals,replacing,shrinking}.test.ts',
   'core/{health/collect-findings,placement/random-clusters,placement/random-shapes,placement/unknown-sections}.test.ts',

@@ -6,7 +6,8 @@ import { childrenOf, childText, onlyChild } from './xml-element.ts';
 
 export interface VolumeProcesses {
   readonly bricksUp: number;
-  readonly healDaemonsDown: number;
+  /** For self-heal and quota. */
+  readonly daemonsDown: number;
 }
 
 /** Throws `bad-output`, and what `readReply` throws, also for a volume that is not started. */
@@ -15,11 +16,11 @@ export function parseVolumeStatus(text: string): VolumeProcesses {
   // For a daemon, <hostname> is its kind and <path> is its server.
   const processes = childrenOf(onlyChild(volumes, 'volume'), 'node').map((node) => ({
     isBrick: onlyChild(node, 'path').text.startsWith('/'),
-    isHealDaemon: onlyChild(node, 'hostname').text === 'Self-heal Daemon',
+    isDaemon: ['Self-heal Daemon', 'Quota Daemon'].includes(onlyChild(node, 'hostname').text),
     isUp: childText(node, 'status', parseCount) === 1,
   }));
   return {
     bricksUp: processes.filter(({ isBrick, isUp }) => isBrick && isUp).length,
-    healDaemonsDown: processes.filter(({ isHealDaemon, isUp }) => isHealDaemon && !isUp).length,
+    daemonsDown: processes.filter(({ isDaemon, isUp }) => isDaemon && !isUp).length,
   };
 }

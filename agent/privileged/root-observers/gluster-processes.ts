@@ -45,7 +45,9 @@ export async function findBrickProcess(
 /** Whether the quota daemon runs; null if glusterd has not started one. Throws MortarError if its files cannot be read. */
 export async function isQuotaDaemonUp(edges: ProcessEdges): Promise<boolean | null> {
   const found = await readProcess('quotad/quotad.pid', edges);
-  return found && wordAfter(found.words, '--volfile-id') === 'gluster/quotad';
+  return found === null
+    ? isUpWithoutPid('quotad', edges)
+    : wordAfter(found.words, '--volfile-id') === 'gluster/quotad';
 }
 
 /**
@@ -55,8 +57,12 @@ export async function isQuotaDaemonUp(edges: ProcessEdges): Promise<boolean | nu
 export async function isHealDaemonUp(volume: string, edges: ProcessEdges): Promise<boolean | null> {
   const found = await readProcess(`shd/${volume}/${volume}-shd.pid`, edges);
   if (found !== null) return wordAfter(found.words, '--process-name') === 'glustershd';
-  // glusterd deletes the pid file when it cannot restart the daemon, but keeps the directory.
-  const files = await edges.filesystem.readdir(join(edges.runDirectory, 'shd', volume)).catch(() => null);
+  return isUpWithoutPid(`shd/${volume}`, edges);
+}
+
+/** glusterd deletes the pid file of a daemon that it stops or cannot restart, but keeps the directory. */
+async function isUpWithoutPid(directory: string, edges: ProcessEdges): Promise<false | null> {
+  const files = await edges.filesystem.readdir(join(edges.runDirectory, directory)).catch(() => null);
   return files === null ? null : false;
 }
 

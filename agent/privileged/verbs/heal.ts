@@ -5,7 +5,7 @@ import { wait } from '../../../shared/runtime/clock.ts';
 import { readBrickAttributes } from '../root-observers/read-brick-attributes.ts';
 import { readHealIndex } from '../root-observers/read-heal-index.ts';
 import { positionOf, specOf } from './brick-sets.ts';
-import { startHealDaemons } from './start-heal-daemons.ts';
+import { startDaemons } from './start-daemons.ts';
 import { type Applied, problemOfChange, refused, type StepEdges, type Verb } from './verb.ts';
 import { volumeToRearrange } from './volume-of-step.ts';
 
@@ -23,9 +23,9 @@ export const heal: Verb<'heal'> = {
       return refused(`${volume.name} is ${volume.status}, and only a started volume heals`);
     const spec = specOf(step.brick);
     if (positionOf(volume, step.brick) < 0) return refused(`${spec} is not a brick of ${volume.name}`);
-    const daemons = await startHealDaemons(step, edges);
+    const daemons = await startDaemons(step, edges);
     if (daemons?.kind === 'unknown') return daemons;
-    if (step.isHealed) return daemons ?? { kind: 'begun', message: 'no self-heal daemon was started' };
+    if (step.isHealed) return daemons ?? { kind: 'begun', message: 'no daemon was started' };
     const { kind, message } = await requestHeal(step, volume.disperseCount > 0, edges);
     return { kind, message: daemons === null ? message : `${message}; ${daemons.message}` };
   },

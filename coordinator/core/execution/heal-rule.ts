@@ -16,10 +16,10 @@ import { unhealed } from '../gates/heal-backlog.ts';
 import { type BrickInSet, findBrick } from '../membership/brick-in-set.ts';
 import { whyHealingOff } from '../membership/heal-daemons.ts';
 import { holdsUnderHalf, lastCounted } from '../membership/unfilled-bricks.ts';
-import { whyDaemonStaysDown } from './crashed-heal-daemons.ts';
 import { observeFullDisk } from './full-heal-disk.ts';
 import { latestPossibleEnd } from './latest-possible-end.ts';
 import { failed, running, type StepObservation, type StepRule, unknown, type WorkDone } from './step-rule.ts';
+import { whyDaemonStaysDown } from './stopped-daemons.ts';
 
 type Heal = StepOf<'heal'>;
 

@@ -6,8 +6,8 @@ import type { State } from '../cluster/state.ts';
 import { allowOption } from '../membership/allow-list.ts';
 import { withPresentAccess } from '../membership/share-access.ts';
 import { withAddedBricks } from './added-bricks.ts';
-import { daemonsToStart } from './crashed-heal-daemons.ts';
 import { restartsHeal } from './heal-rule.ts';
+import { daemonsToStart } from './stopped-daemons.ts';
 import { isForeignTask, taskOn } from './volume-task.ts';
 
 /** The step `planned` of `record`, as it would be ordered now. */

@@ -12,12 +12,12 @@ describe.each(['10.3', '11.1'])('GlusterFS %s', (version) => {
     ['brick-down', 2],
     ['peer-down', 1],
   ])('%s has %i bricks up', (name, bricksUp) => {
-    expect(parseVolumeStatus(output(name))).toEqual({ bricksUp, healDaemonsDown: 0 });
+    expect(parseVolumeStatus(output(name))).toEqual({ bricksUp, daemonsDown: 0 });
   });
 
   test('a daemon that is down is not taken for a brick', () => {
     const crashed = output('rep').replace(/(?<=Self-heal Daemon.*<status>)1/s, '0');
-    expect(parseVolumeStatus(crashed)).toEqual({ bricksUp: 3, healDaemonsDown: 1 });
+    expect(parseVolumeStatus(crashed)).toEqual({ bricksUp: 3, daemonsDown: 1 });
   });
 
   test.each(['busy', 'not-started', 'unknown'])('%s is an error', (name) => {

@@ -210,6 +210,7 @@ test.each<[string, Record<string, string>, boolean | undefined]>([
   ['runs', { 'quotad/quotad.pid': '77\n', '77/cmdline': 'glusterfs\0--volfile-id\0gluster/quotad\0' }, true],
   ['was killed', { 'quotad/quotad.pid': '77\n' }, false],
   ['has left its PID to another program', { 'quotad/quotad.pid': '77\n', '77/cmdline': 'sshd\0' }, false],
+  ['was stopped by glusterd', { 'quotad/other': '' }, false],
   ['was never started', {}, undefined],
 ])('without get-state, the pid file shows that the quota daemon %s', async (_, files, isQuotaServed) => {
   for (const [path, text] of Object.entries(files)) {

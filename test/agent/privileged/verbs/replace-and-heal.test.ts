@@ -165,7 +165,7 @@ describe('heal', () => {
         readVolume: async (name) => ({ ...volume, ...(name === 'b' && b) }),
         async readProcesses(name) {
           if (name === 'b' && b instanceof Error) throw b;
-          return { bricksUp: volume.bricks.length, healDaemonsDown: 1, ...(name === 'b' && b) };
+          return { bricksUp: volume.bricks.length, daemonsDown: 1, ...(name === 'b' && b) };
         },
         async change([, verb, name, last]) {
           asked.push(verb === 'start' && last === 'force' ? name! : verb!);
@@ -189,7 +189,7 @@ describe('heal', () => {
       ['skips a volume that was stopped', ['accepted', { status: 'stopped' }], 'a c heal heal: done'],
       ['skips another volume of the same name', ['accepted', { id: 'another' }], 'a c heal heal: done'],
       ['skips a volume with a brick down', ['accepted', { bricksUp: 2 }], 'a c heal heal: done'],
-      ['skips a volume whose daemons run', ['accepted', { healDaemonsDown: 0 }], 'a c heal heal: done'],
+      ['skips a volume whose daemons run', ['accepted', { daemonsDown: 0 }], 'a c heal heal: done'],
       ['skips a volume that cannot be read', ['accepted', locked], 'a c heal heal: done'],
       ['heals although the starts fail', ['failed'], 'a b c heal heal: done'],
       ['ends if a start may still be running', ['unknown'], 'a: unknown'],
@@ -200,9 +200,7 @@ describe('heal', () => {
 
     test('says why a daemon was not started', async () => {
       const { message } = await starts('accepted', locked, { isHealed: true });
-      expect(message).toBe(
-        'cannot start the self-heal daemon of b: locked; started the self-heal daemon of a, c',
-      );
+      expect(message).toBe('cannot start the daemons of b: locked; started the daemons of a, c');
     });
   });
 

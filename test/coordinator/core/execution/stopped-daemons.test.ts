@@ -1,12 +1,13 @@
 // A replacement in vol1 during which the self-heal daemon of gluster2 crashes. That server also has a brick of the volume "other".
 import { expect, test } from 'vitest';
-import { daemonsToStart } from '../../../../coordinator/core/execution/crashed-heal-daemons.ts';
+import { daemonsToStart } from '../../../../coordinator/core/execution/stopped-daemons.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { Report } from '../../../../shared/model/report.ts';
 import type { StepOf } from '../../../../shared/model/step.ts';
-import { alikeServers, type StateSpec, type VolumeSpec } from '../../../support/cluster-builder.ts';
+import { alikeServers, onServer, type StateSpec, type VolumeSpec } from '../../../support/cluster-builder.ts';
 import { bricksOn, quiet, withDeadDisk } from '../../../support/replacement-cases.ts';
 import { half, run, started } from '../../../support/running-replacement.ts';
+import { gluster } from '../../../support/section-changes.ts';
 import { type SimulatedPool, stateOf } from '../../../support/simulated-pool.ts';
 import { all } from '../health/cause-states.ts';
 
@@ -121,4 +122,20 @@ test('the second attempt is not sent to a server that has gone offline', () => {
   const pool = healedWithoutDaemon();
   pool.now += 60_000;
   expect(run(pool, 1, { ...crashed, silentMs: { gluster3: 60_000 } }).status).toBe('done');
+});
+
+test.each<[Partial<VolumeSpec>, boolean]>([
+  [{}, true],
+  [{ options: {} }, false],
+  [{ status: 'stopped' }, false],
+  [{ bricks: ['gluster2:b1/other', 'gluster3:b1/other'] }, false],
+])('a stopped quota daemon is started for another volume with %j: %s', (spec, isStarted) => {
+  const pool = replacingBeside({ options: { 'features.quota': 'on' }, ...spec });
+  run(pool, 20, {
+    change: onServer(
+      'gluster2',
+      gluster(() => ({ isQuotaServed: false })),
+    ),
+  });
+  expect(startsIn(pool).includes('other')).toBe(isStarted);
 });

@@ -1,7 +1,8 @@
-// On GlusterFS 10, replacing a brick can crash the self-heal daemon of a server, which serves all its volumes. So the heal after a
-// replacement starts the daemons again, also for the other volumes of the pool.
+// Replacing a brick of a volume without a quota stops the quota daemons of all servers. On GlusterFS 10 it can also crash a self-heal
+// daemon. Each serves all volumes, so the heal after a replacement starts them again, also for the other volumes of the pool.
 import type { StepProgress } from '../../../shared/model/plan.ts';
 import { mostDaemonsToStart, type StepOf } from '../../../shared/model/step.ts';
+import { isOptionOn } from '../../../shared/model/volume.ts';
 import {
   bricksOf,
   type Cluster,
@@ -25,13 +26,22 @@ export function daemonsToStart(
   const isOwn = ({ volume }: ClusterVolume) => volume.id === step.volumeId;
   // Servers report only the daemons of their own bricks, but GlusterFS refuses a heal if the daemon of any peer is down.
   const isRefused = refusals > 1 && /Self-heal daemon is not running/.test(message ?? '');
+  const lacksHealDaemon = (each: ClusterVolume) =>
+    needsHealDaemon(each.volume) && (bricksWithoutDaemon(each).length > 0 || (isRefused && isOwn(each)));
   return (serverNamed(cluster, step.server)?.gluster?.volumes ?? [])
     .flatMap(({ id }) => volumeById(cluster, id) ?? [])
-    .filter((each) => bricksWithoutDaemon(each).length > 0 || (isRefused && isOwn(each)))
-    .filter((each) => needsHealDaemon(each.volume) && bricksNotUp(each).length === 0)
+    .filter((each) => (lacksHealDaemon(each) || lacksQuotaDaemon(each)) && bricksNotUp(each).length === 0)
     .sort((a, b) => Number(isOwn(b)) - Number(isOwn(a)))
     .slice(0, mostDaemonsToStart)
     .map(({ volume }) => ({ volume: volume.name, volumeId: volume.id }));
+}
+
+function lacksQuotaDaemon(whole: ClusterVolume): boolean {
+  return (
+    whole.volume.status === 'started' &&
+    isOptionOn(whole.volume, 'features.quota', false) &&
+    bricksOf(whole).some(({ server }) => server?.gluster?.isQuotaServed === false)
+  );
 }
 
 /** Why the operator must start a daemon of the healed volume, in one sentence with the command; null if Mortar does that, or none is down. */

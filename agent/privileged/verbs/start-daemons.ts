@@ -1,4 +1,4 @@
-// Starts crashed self-heal daemons. Only `volume start force` does that, for one volume at a time. It would also start a stopped volume, and
+// Starts self-heal and quota daemons. Only `volume start force` does that, for one volume at a time. It would also start a stopped volume, and
 // a brick that an operator has stopped because it is outdated. An order can be minutes old, so both are checked right before the command.
 import { MortarError } from '../../../shared/lib/errors.ts';
 import type { VolumeName } from '../../../shared/model/names.ts';
@@ -13,7 +13,7 @@ const limitMs = 30_000;
 const connectMs = 4_000;
 
 /** Continues after a volume that cannot be started. The result is `unknown` if a command may still be running, and null if none was due. */
-export async function startHealDaemons(
+export async function startDaemons(
   { daemonsToStart = [] }: StepOf<'heal'>,
   edges: StepEdges,
 ): Promise<Applied | null> {
@@ -27,7 +27,7 @@ export async function startHealDaemons(
     if (result === null) continue;
     if (result.kind === 'unknown') return result;
     if (result.kind !== 'applied') {
-      firstFailure ??= `cannot start the self-heal daemon of ${wanted.volume}: ${result.message}`;
+      firstFailure ??= `cannot start the daemons of ${wanted.volume}: ${result.message}`;
       continue;
     }
     if (started.length === 0) await wait(clock, connectMs);
@@ -35,7 +35,7 @@ export async function startHealDaemons(
   }
   // The names come last, because a long message is cut.
   const said = firstFailure === null ? [] : [firstFailure];
-  if (started.length > 0) said.push(`started the self-heal daemon of ${started.join(', ')}`);
+  if (started.length > 0) said.push(`started the daemons of ${started.join(', ')}`);
   return said.length === 0 ? null : { kind: 'begun', message: said.join('; ') };
 }
 
@@ -53,6 +53,6 @@ async function startIfNeeded(wanted: OfVolume, endsAt: number, edges: StepEdges)
 async function lacksOnlyDaemons(wanted: OfVolume, edges: StepEdges): Promise<boolean> {
   const found = await volumeOfStep(wanted, edges);
   if (!found.ok || found.volume.status !== 'started') return false;
-  const { bricksUp, healDaemonsDown } = await edges.gluster.readProcesses(wanted.volume);
-  return healDaemonsDown > 0 && bricksUp === found.volume.bricks.length;
+  const { bricksUp, daemonsDown } = await edges.gluster.readProcesses(wanted.volume);
+  return daemonsDown > 0 && bricksUp === found.volume.bricks.length;
 }
