@@ -42,11 +42,11 @@ export async function findBrickProcess(
   return { pid, port: Number.isInteger(port) && port > 0 && port < 65_536 ? port : null };
 }
 
-/** Whether the quota daemon runs; null if glusterd has not started one. Throws MortarError if its files cannot be read. */
+/** Whether the quota daemon runs; null if glusterd has not created its directory. Throws MortarError if its files cannot be read. */
 export async function isQuotaDaemonUp(edges: ProcessEdges): Promise<boolean | null> {
   const found = await readProcess('quotad/quotad.pid', edges);
   return found === null
-    ? isUpWithoutPid('quotad', edges)
+    ? downOrUnknown('quotad', edges)
     : wordAfter(found.words, '--volfile-id') === 'gluster/quotad';
 }
 
@@ -57,11 +57,11 @@ export async function isQuotaDaemonUp(edges: ProcessEdges): Promise<boolean | nu
 export async function isHealDaemonUp(volume: string, edges: ProcessEdges): Promise<boolean | null> {
   const found = await readProcess(`shd/${volume}/${volume}-shd.pid`, edges);
   if (found !== null) return wordAfter(found.words, '--process-name') === 'glustershd';
-  return isUpWithoutPid(`shd/${volume}`, edges);
+  return downOrUnknown(`shd/${volume}`, edges);
 }
 
 /** glusterd deletes the pid file of a daemon that it stops or cannot restart, but keeps the directory. */
-async function isUpWithoutPid(directory: string, edges: ProcessEdges): Promise<false | null> {
+async function downOrUnknown(directory: string, edges: ProcessEdges): Promise<false | null> {
   const files = await edges.filesystem.readdir(join(edges.runDirectory, directory)).catch(() => null);
   return files === null ? null : false;
 }

@@ -2,6 +2,7 @@
 // certificate works until its clients connect again.
 import { join } from 'node:path';
 import { describeError, MortarError } from '../../../shared/lib/errors.ts';
+import { minuteMs } from '../../../shared/lib/time.ts';
 import type { Gluster, TlsProblem } from '../../../shared/model/gluster.ts';
 import { isOptionOn, type Volume } from '../../../shared/model/volume.ts';
 import { isThere, readTextFile, readTextOrNull } from '../../../shared/runtime/files.ts';
@@ -12,6 +13,7 @@ import { judgeCertificate, type TlsFiles, unusable, type Verdict } from './judge
 /** Enough for thousands of certificates, and for the library. */
 const maxBytes = 8 * 1024 ** 2;
 const limitMs = 5_000;
+const keptMs = 10 * minuteMs;
 
 export type TlsEdges = Pick<HostEdges, 'clock' | 'filesystem' | 'log' | 'runCommand' | 'storeDirectory'>;
 
@@ -20,9 +22,10 @@ type Use = Pick<Volume, 'options'> & Partial<Pick<Volume, 'name'>>;
 
 /** Returns a function that takes the result of each look, and sets `tlsProblems`. */
 export function watchTls(edges: TlsEdges): (gluster: Gluster) => Promise<Gluster> {
-  // Hanging bricks can use up the one of the host.
+  // Reads of hanging bricks can use up the limit of `HostEdges.oneAtATime`.
   const oneAtATime = createOneAtATime(edges.clock);
   let tlsProblems: TlsProblem[] = [];
+  let checkedAt = 0;
   let build: { readonly version: string; readonly directory: string } | undefined;
 
   async function check({ version }: Gluster, uses: readonly Use[]): Promise<TlsProblem[]> {
@@ -35,8 +38,10 @@ export function watchTls(edges: TlsEdges): (gluster: Gluster) => Promise<Gluster
   return async (gluster) => {
     try {
       tlsProblems = await check(gluster, await findUses(gluster, edges));
+      checkedAt = edges.clock.elapsed();
     } catch (error) {
-      // A slow disk or an unknown build of GlusterFS says nothing about the files, so the last result stays.
+      // A slow disk or an unknown build of GlusterFS says nothing about the files, so the last result stays for a while.
+      if (edges.clock.elapsed() - checkedAt > keptMs) tlsProblems = [];
       edges.log.warn({ error: describeError(error) }, 'the TLS files of GlusterFS cannot be checked');
     }
     return tlsProblems.length === 0 ? gluster : { ...gluster, tlsProblems };

@@ -49,11 +49,13 @@ function whyNotReplace(step: ReplaceBrick, volume: VolumeInfo): string | null {
   return `${specOf(step.new)} would be on the server of ${specOf(beside)}, of the same subvolume`;
 }
 
-/** Other subvolumes may have dead bricks too. None if the quorum can depend on the old brick: no mount may work until it is replaced. */
+/** Other subvolumes may have dead bricks too. None if the quorum needs the old brick: no mount may work until it is replaced. */
 function bricksToReach(step: ReplaceBrick, volume: VolumeInfo): VolumeInfo['bricks'] {
   const quorum = volume.options['cluster.quorum-type'];
-  const mayLackQuorum = quorum === 'fixed' || (quorum === 'auto' && volume.replicaCount === 2);
-  return mayLackQuorum ? [] : othersInSet(step, volume);
+  const others = othersInSet(step, volume);
+  const isFirstOfTwo = volume.replicaCount === 2 && positionOf(volume, step.old) % 2 === 0;
+  const needsAll = quorum === 'fixed' && Number(volume.options['cluster.quorum-count']) > others.length;
+  return needsAll || (quorum === 'auto' && isFirstOfTwo) ? [] : others;
 }
 
 /** The other bricks of the old one's subvolume. */

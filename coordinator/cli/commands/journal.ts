@@ -1,5 +1,4 @@
 // `mortar journal` shows the journal, newest last as in a log. `mortar events` follows it.
-
 import { atTime } from '../../../shared/lib/time.ts';
 import { endOfFinding } from '../../../shared/model/end-of-finding.ts';
 import { journalEvents } from '../../../shared/model/journal-events.ts';

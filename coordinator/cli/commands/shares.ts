@@ -1,5 +1,4 @@
 // `mortar shares [NAME]`: lists shares with their use, or shows one with the commands for its clients.
-
 import { atTime } from '../../../shared/lib/time.ts';
 import type { S3View } from '../../api/views/s3-view.ts';
 import type { ShareView } from '../../api/views/share-view.ts';

@@ -22,7 +22,7 @@ import { freshReportsOf } from '../cluster/volume-reports.ts';
 import { listBricks, listed } from '../cluster/wording.ts';
 import { differInAllowListAlone } from '../membership/allow-list.ts';
 import { type PoolMember, poolOf } from '../membership/pool.ts';
-import { whyTlsFails } from '../membership/tls.ts';
+import { canRepairTls, whyTlsFails } from '../membership/tls.ts';
 import { serversOf } from '../view/view-volumes.ts';
 import { closedOf, type GateName, type Gates, gateTable } from './gate-table.ts';
 import { whyHalfMoved } from './half-moved.ts';
@@ -179,8 +179,6 @@ const notAskedOfOptions = [
   'heals-done',
 ] as const satisfies readonly VolumeGateName[];
 
-const tlsOption = /^ssl\.|\.ssl$/;
-
 /** The gates that are skipped for setting `options`. Setting the allow list is the remedy if only that differs, and TLS options can be one too. */
 export function gatesWithoutOptions(
   cluster: Cluster,
@@ -189,7 +187,7 @@ export function gatesWithoutOptions(
 ): readonly VolumeGateName[] {
   const skipped: VolumeGateName[] = [...notAskedOfOptions];
   if (differInAllowListAlone(cluster, volume)) skipped.push('volume-consistent');
-  if (options.some((option) => tlsOption.test(option))) skipped.push('tls-usable');
+  if (options.some(canRepairTls)) skipped.push('tls-usable');
   return skipped;
 }
 

@@ -6,6 +6,7 @@ import { isVolumeOption } from '../../../shared/model/volume-options.ts';
 import { type Cluster, type ClusterVolume, volumesNamed } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { closedGates, gatesWithoutOptions } from '../gates/volume-gates.ts';
+import { canRepairTls } from '../membership/tls.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
 import { checkSteps } from '../plans/check-steps.ts';
 import type { GoalRule, PlanFor } from '../plans/goal-rule.ts';
@@ -61,7 +62,10 @@ function findSteps(
   const server = serverFor(volume);
   if (server === undefined) return { volume, steps: [] };
   const of = { server, volume: name, volumeId: volume.volume.id };
-  const steps = options.map(({ option, value }): Step => ({ kind: 'set-option', ...of, option, value }));
+  // All other options may have to wait for a repair of TLS.
+  const steps = options
+    .toSorted((a, b) => Number(canRepairTls(b.option)) - Number(canRepairTls(a.option)))
+    .map(({ option, value }): Step => ({ kind: 'set-option', ...of, option, value }));
   return { volume, steps: needsStart ? [...steps, { kind: 'start-volume', ...of }] : steps };
 }
 

@@ -11,3 +11,8 @@ export function whyTlsFails(server: ClusterServer | null | undefined, volume: Vo
   );
   return problem === undefined ? null : `new TLS connections to ${server.name} fail: ${problem.sentence}`;
 }
+
+/** Whether the option selects the TLS files of a volume, or turns TLS off. */
+export function canRepairTls(option: string): boolean {
+  return ['ssl.own-cert', 'ssl.private-key', 'ssl.ca-list', 'client.ssl', 'server.ssl'].includes(option);
+}

@@ -95,7 +95,7 @@ export const aboutBricks = {
     // A busy disk can miss the time limit of a few reads.
     graceMs: 5 * minuteMs,
     cause: indexLost,
-    remedy: `If a server has crashed or lost power, first follow /usr/share/doc/mortar-cli/guide/missing-copies.md on the coordinator host: a full heal can then overwrite good copies. ${restoreIndex} Granular heals would miss new files; enable them again when /var/log/glusterfs/glustershd.log shows the end of the full sweep. Run: gluster volume heal VOLUME granular-entry-heal disable && gluster volume heal VOLUME full`,
+    remedy: `If a server has crashed or lost power, first follow /usr/share/doc/mortar-cli/guide/missing-copies.md on the coordinator host: a full heal can then overwrite good copies. ${restoreIndex} The command turns off granular heals, which would miss new files. When /var/log/glusterfs/glustershd.log shows the end of the full sweep, turn them on again: gluster volume heal VOLUME granular-entry-heal enable. Run: gluster volume heal VOLUME granular-entry-heal disable && gluster volume heal VOLUME full`,
     cases: { dispersed: { cause: indexLost, remedy: `${restoreIndex} ${healEachFile}` } },
   },
   'brick-unknown': {

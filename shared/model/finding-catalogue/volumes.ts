@@ -266,7 +266,7 @@ export const aboutVolumes = {
     cause:
       'The quota daemon (quotad) has crashed or was killed. Without it, clients can write more than their quota or share allows, and df can hang or show wrong sizes.',
     remedy:
-      'Start it again. This does not interrupt the volume. If it stops again, check /var/log/glusterfs/quotad.log on SERVER. Run: gluster volume start VOLUME force',
+      'Start it again. This does not interrupt the volume, but also starts its stopped bricks. If the daemon stops again, check /var/log/glusterfs/quotad.log on SERVER. Run: gluster volume start VOLUME force',
   },
   'share-full': {
     severity: 'warning',

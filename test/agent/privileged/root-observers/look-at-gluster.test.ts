@@ -211,7 +211,7 @@ test.each<[string, Record<string, string>, boolean | undefined]>([
   ['was killed', { 'quotad/quotad.pid': '77\n' }, false],
   ['has left its PID to another program', { 'quotad/quotad.pid': '77\n', '77/cmdline': 'sshd\0' }, false],
   ['was stopped by glusterd', { 'quotad/other': '' }, false],
-  ['was never started', {}, undefined],
+  ['is unknown without its directory', {}, undefined],
 ])('without get-state, the pid file shows that the quota daemon %s', async (_, files, isQuotaServed) => {
   for (const [path, text] of Object.entries(files)) {
     mkdirSync(join(storeDirectory, path, '..'), { recursive: true });

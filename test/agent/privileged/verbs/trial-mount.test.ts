@@ -37,19 +37,21 @@ test.each([
 });
 
 test.each([
-  [3, 'auto', ['fx0:/b', 'fx2:/b']],
-  [2, 'none', ['fx0:/b']],
-  [2, 'auto', []],
-  [3, 'fixed', []],
+  [3, 'auto', 'fx1', ['fx0:/b', 'fx2:/b']],
+  [3, 'fixed', 'fx4', ['fx3:/b', 'fx5:/b']],
+  [2, 'none', 'fx0', ['fx1:/b']],
+  [2, 'auto', 'fx1', ['fx0:/b']],
+  [2, 'auto', 'fx2', []],
+  [2, 'fixed', 'fx1', []],
 ])(
-  'a replacement among %i copies with the quorum %s must reach %j',
-  async (replicaCount, quorum, expected) => {
+  'with %i copies and the quorum %s, a replacement on %s must reach %j',
+  async (replicaCount, quorum, host, expected) => {
     const { edges, close } = await openVerbs({ info: glusterFixture('volume-info-after-busy.xml') });
     onTestFinished(close);
     const step = {
       ...common,
       kind: 'replace-brick',
-      old: { host: 'fx1', path: '/b' },
+      old: { host, path: '/b' },
       new: added,
     } as unknown as StepOf<'replace-brick'>;
     const read = (await edges.gluster.readVolume(step.volume))!;
@@ -58,7 +60,7 @@ test.each([
       ...read,
       replicaCount,
       bricks,
-      options: { 'server.ssl': 'on', 'cluster.quorum-type': quorum },
+      options: { 'server.ssl': 'on', 'cluster.quorum-type': quorum, 'cluster.quorum-count': '2' },
     };
     const args: string[] = [];
     await runStep(step, {

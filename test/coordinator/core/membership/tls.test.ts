@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { setOptionRule } from '../../../../coordinator/core/execution/setting-rules.ts';
 import { closedGates } from '../../../../coordinator/core/gates/volume-gates.ts';
+import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
 import { glusterFindings } from '../../../../coordinator/core/health/gluster-findings.ts';
 import { foreseeOutage } from '../../../../coordinator/core/maintenance/foresee-outage.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
@@ -15,6 +16,8 @@ import {
   onServer,
 } from '../../../support/cluster-builder.ts';
 import { decide } from '../../../support/decided-growth.ts';
+import { declare } from '../../../support/declare.ts';
+import { declaring } from '../../../support/declaring.ts';
 import { gluster, tlsProblem } from '../../../support/section-changes.ts';
 
 const spec: ClusterSpec = {
@@ -56,6 +59,7 @@ test('a server without bricks gets none, and no finding', () => {
 
 test.each([
   ['performance.write-behind', fails('gluster2')],
+  ['ssl.cipher-list', fails('gluster2')],
   ['ssl.own-cert', null],
   ['server.ssl', null],
 ])('the obstacle to setting %s is %j', (option, obstacle) => {
@@ -70,4 +74,18 @@ test.each([
     value: 'off',
   } as const;
   expect(setOptionRule.whyNotYet(step, cluster)).toBe(obstacle);
+});
+
+test('a declaration that repairs TLS does that before it sets other options', () => {
+  const { state, cluster } = withProblem('gluster2');
+  const { name } = cluster.volumes[0]!.volume;
+  const options = { 'performance.write-behind': 'off', 'ssl.own-cert': '/etc/b.pem' };
+  const volumes = [{ name, type: 'replica 3', subvolumes: 1, tags: [], options }];
+  const { rest } = declaring({ ...declare({ gluster1: '10.0.0.1' }), volumes });
+  expect(previewRequest({ ...state, ...rest }, { kind: 'set-options', volume: name }, morning)).toMatchObject(
+    {
+      decision: { kind: 'proposed' },
+      plan: { steps: [{ option: 'ssl.own-cert' }, { option: 'performance.write-behind' }] },
+    },
+  );
 });
