@@ -63,7 +63,7 @@ for (const distribution of triedDistributions()) {
       await mortar.until('the expansion', async () => (await plan()).status === 'done', planLimitMs);
     });
 
-    test('has a brick replaced only while its servers trust each other, and quotas stay enforced', async () => {
+    test('has a brick replaced only while its servers trust each other, and the quota daemons run afterwards', async () => {
       const [one, two] = [mortar.lab.server(1), mortar.lab.server(2)];
       const files = await one.sh(`cd ${directory}; tar c glusterfs.* | base64`);
       const install = `echo '${files}' | base64 -d | tar x -C ${directory}`;

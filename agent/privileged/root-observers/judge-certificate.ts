@@ -12,20 +12,17 @@ const longestChain = 6;
 /** serverAuth and clientAuth. */
 const purposes = ['1.3.6.1.5.5.7.3.1', '1.3.6.1.5.5.7.3.2'];
 
-export interface TlsFiles<T> {
-  readonly certificate: T;
-  readonly key: T;
-  readonly authorities: T;
+/** Their paths, or their texts. */
+export interface TlsFiles {
+  readonly certificate: string;
+  readonly key: string;
+  readonly authorities: string;
 }
 
 export type Verdict = Pick<TlsProblem, 'isUsable' | 'sentence'>;
 
 /** What is wrong at `now` (ms since 1970) with the files at `paths`; null if nothing. */
-export function judgeCertificate(
-  paths: TlsFiles<string>,
-  texts: TlsFiles<string>,
-  now: number,
-): Verdict | null {
+export function judgeCertificate(paths: TlsFiles, texts: TlsFiles, now: number): Verdict | null {
   const [own, ...intermediates] = certificatesIn(texts.certificate);
   if (own === undefined) return unusable(`${paths.certificate} contains no certificate in PEM format`);
   if (!isKeyOf(own, texts.key))

@@ -71,7 +71,7 @@ async function findProblems(uses: readonly Use[], directory: string, edges: TlsE
   return problems;
 }
 
-function pathsOf({ options }: Use, directory: string): TlsFiles<string> {
+function pathsOf({ options }: Use, directory: string): TlsFiles {
   return {
     certificate: options['ssl.own-cert'] ?? join(directory, 'glusterfs.pem'),
     key: options['ssl.private-key'] ?? join(directory, 'glusterfs.key'),
@@ -79,7 +79,7 @@ function pathsOf({ options }: Use, directory: string): TlsFiles<string> {
   };
 }
 
-async function judgeFiles(paths: TlsFiles<string>, { filesystem, clock }: TlsEdges): Promise<Verdict | null> {
+async function judgeFiles(paths: TlsFiles, { filesystem, clock }: TlsEdges): Promise<Verdict | null> {
   const texts = { certificate: '', key: '', authorities: '' };
   for (const part of ['certificate', 'key', 'authorities'] as const) {
     const text = await readTextOrNull(filesystem, paths[part], maxBytes);
