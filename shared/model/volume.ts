@@ -115,3 +115,7 @@ export function isOptionOn(
   const value = options[option];
   return value === undefined ? byDefault : ['on', 'enable', 'true', 'yes', '1'].includes(value.toLowerCase());
 }
+
+export function hasQuota(volume: Pick<Volume, 'options'>): boolean {
+  return isOptionOn(volume, 'features.quota', false);
+}

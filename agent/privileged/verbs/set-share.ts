@@ -3,7 +3,7 @@
 import { describeError, MortarError, systemCodeOf } from '../../../shared/lib/errors.ts';
 import { objectsOfShare, pathOfShare, type ShareName } from '../../../shared/model/share.ts';
 import type { StepOf } from '../../../shared/model/step.ts';
-import { isOptionOn } from '../../../shared/model/volume.ts';
+import { hasQuota } from '../../../shared/model/volume.ts';
 import { isThere } from '../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
@@ -61,10 +61,6 @@ function whyNotUsed({ files, s3 }: StepOf<'set-share'>, output: string): string 
   return hasObjects
     ? 'has objects: use it for a share with --s3, or choose another name'
     : 'has files of a share without objects: leave --s3 out, or choose another name';
-}
-
-function hasQuota(volume: VolumeInfo): boolean {
-  return isOptionOn(volume, 'features.quota', false);
 }
 
 /** Null if the change was accepted. */

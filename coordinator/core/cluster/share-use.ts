@@ -2,7 +2,7 @@
 import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
 import type { BrickShare } from '../../../shared/model/brick.ts';
 import type { Share } from '../../../shared/model/share.ts';
-import { dataBricksPerSubvolume, isOptionOn, type Volume } from '../../../shared/model/volume.ts';
+import { dataBricksPerSubvolume, hasQuota, type Volume } from '../../../shared/model/volume.ts';
 import type { ClusterVolume } from './cluster.ts';
 
 export interface ShareUse {
@@ -38,7 +38,7 @@ const usesIn = memoizeLast(
 );
 
 function readUse({ volume, subvolumes }: ClusterVolume, name: string): ShareUse | null {
-  if (!isOptionOn(volume, 'features.quota', false)) return { limitBytes: null, usedBytes: null };
+  if (!hasQuota(volume)) return { limitBytes: null, usedBytes: null };
   const sets = subvolumes.map(({ bricks }) =>
     bricks.flatMap(({ brick, seen }) => {
       if (brick.isArbiter || seen?.shares == null) return [];

@@ -1,6 +1,6 @@
 // The quota on the root of a volume, which limits all client data regardless of the number of bricks. Each brick reports the limit and its
 // own use. The use of the volume is the sum over its subvolumes, as in Gluster's quotad.
-import { dataBricksPerSubvolume, isOptionOn, type Volume } from '../../../shared/model/volume.ts';
+import { dataBricksPerSubvolume, hasQuota, isOptionOn, type Volume } from '../../../shared/model/volume.ts';
 import type { ClusterBrick, Subvolume } from './cluster.ts';
 
 export interface SetQuota {
@@ -21,7 +21,7 @@ export type VolumeQuota =
 
 /** The quota of `volume`. Agents of an earlier version do not report it, which counts as no quota. */
 export function quotaOf(volume: Volume, subvolumes: readonly Pick<Subvolume, 'bricks'>[]): VolumeQuota {
-  if (!isOptionOn(volume, 'features.quota', false)) return { kind: 'none' };
+  if (!hasQuota(volume)) return { kind: 'none' };
   const sets = subvolumes.map(({ bricks }) => dataQuotas(bricks));
   if (sets.some((set) => set.every((quota) => quota === undefined))) return { kind: 'none' };
   const told = sets.map((set) => set.filter((quota) => quota != null));

@@ -9,7 +9,7 @@ import { type BundleMount, mostVolfileServers } from '../../../shared/model/bund
 import { type DeclaredCluster, type Machine, namesOf } from '../../../shared/model/declared-cluster.ts';
 import { isServerName, type ServerName } from '../../../shared/model/names.ts';
 import { mountPointForS3 } from '../../../shared/model/s3-content.ts';
-import { isOptionOn, subvolumesOf, type Volume } from '../../../shared/model/volume.ts';
+import { hasQuota, subvolumesOf, type Volume } from '../../../shared/model/volume.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import { keepEqual } from '../cluster/collect-changed.ts';
 import { searchSubvolumes } from '../cluster/search-subvolumes.ts';
@@ -70,7 +70,7 @@ function describe(name: string, all: readonly ClusterVolume[]): MountableVolume 
     return { servers: [], waits: `there are ${counted(all.length, 'volume')} called ${name}` };
   const servers = hostsOf(first.volume, ...replacedHosts(first));
   const allow = first.volume.options['auth.allow'];
-  const lacksQuota = !isOptionOn(first.volume, 'features.quota', false);
+  const lacksQuota = !hasQuota(first.volume);
   if (first.volume.status === 'started') return { servers, waits: null, allow, lacksQuota };
   return { servers, waits: `the volume ${name} is not started`, allow };
 }

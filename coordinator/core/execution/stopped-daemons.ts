@@ -2,7 +2,7 @@
 // daemon. Each serves all volumes, so the heal after a replacement starts them again, also for the other volumes of the pool.
 import type { StepProgress } from '../../../shared/model/plan.ts';
 import { mostDaemonsToStart, type StepOf } from '../../../shared/model/step.ts';
-import { isOptionOn } from '../../../shared/model/volume.ts';
+import { hasQuota } from '../../../shared/model/volume.ts';
 import {
   bricksOf,
   type Cluster,
@@ -39,7 +39,7 @@ export function daemonsToStart(
 function lacksQuotaDaemon(whole: ClusterVolume): boolean {
   return (
     whole.volume.status === 'started' &&
-    isOptionOn(whole.volume, 'features.quota', false) &&
+    hasQuota(whole.volume) &&
     bricksOf(whole).some(({ server }) => server?.gluster?.isQuotaServed === false)
   );
 }

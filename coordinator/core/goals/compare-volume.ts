@@ -9,7 +9,7 @@ import {
   whyNotAfterStart,
   whyNotWithoutQuota,
 } from '../../../shared/model/unsettable-options.ts';
-import { isOptionOn } from '../../../shared/model/volume.ts';
+import { hasQuota } from '../../../shared/model/volume.ts';
 import { isSameValue } from '../../../shared/model/volume-options.ts';
 import { describeVolumeType } from '../../../shared/model/volume-type.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
@@ -76,9 +76,8 @@ export function compareVolume(
       `${option} of ${name} is ${volume.options[option] ?? 'not set'}, and declared as ${value}: it is not changed once there may be files`,
     );
   }
-  const hasQuota = isOptionOn(volume, 'features.quota', false);
   const isEarly = ({ option }: WantedOption): boolean =>
-    !hasQuota && whyNotWithoutQuota(name, option) !== null;
+    !hasQuota(volume) && whyNotWithoutQuota(name, option) !== null;
   told.push(...differing.filter(isEarly).flatMap(({ option }) => whyNotWithoutQuota(name, option) ?? []));
   const needsStart = volume.status === 'created';
   const refused = differing.flatMap(({ option, value }) => {

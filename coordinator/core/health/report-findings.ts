@@ -8,7 +8,7 @@ import type { Dropped } from '../../../shared/model/dropped.ts';
 import type { Finding } from '../../../shared/model/finding.ts';
 import { type Report, type SectionName, sectionValues } from '../../../shared/model/report.ts';
 import { isWithoutRoot, seen } from '../../../shared/model/section.ts';
-import { isOptionOn } from '../../../shared/model/volume.ts';
+import { hasQuota } from '../../../shared/model/volume.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { type ReportedServer, searchReported } from '../cluster/collect-reported.ts';
 import type { Role } from '../cluster/role.ts';
@@ -98,7 +98,7 @@ function findQuotaDaemonDown({ server, sections }: Report): Finding[] {
   const gluster = seen(sections.gluster);
   if (gluster?.isQuotaServed !== false) return [];
   const limited = gluster.volumes
-    .filter((volume) => volume.status === 'started' && isOptionOn(volume, 'features.quota', false))
+    .filter((volume) => volume.status === 'started' && hasQuota(volume))
     .map(({ name }) => name);
   const [first] = limited;
   if (first === undefined) return [];

@@ -4,7 +4,7 @@
 import type { FindingCode, FindingName } from '../../../shared/model/finding.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import { isWithoutRoot, seen } from '../../../shared/model/section.ts';
-import { isOptionOn } from '../../../shared/model/volume.ts';
+import { hasQuota } from '../../../shared/model/volume.ts';
 import { brickBySpec } from '../cluster/brick-by-spec.ts';
 import { isDownOrHanging, isHanging } from '../cluster/brick-port.ts';
 import {
@@ -215,7 +215,7 @@ function bricksBehindMount(subject: string, cluster: Cluster): Suspects {
 
 /** With a quota, `df` on a mount waits for them. */
 function quotaDaemonsOf(whole: ClusterVolume): FindingName[] {
-  if (!isOptionOn(whole.volume, 'features.quota', false)) return [];
+  if (!hasQuota(whole.volume)) return [];
   return bricksOf(whole).flatMap(({ server }) =>
     server === null ? [] : named('quota-daemon-down', server.name),
   );
