@@ -11,6 +11,10 @@ import type { LiveState } from './live-state.ts';
 const longestTurnMs = 10;
 /** The time limit for the last write, ms: the whole shutdown has 10 s. */
 const longestEndMs = 1_000;
+/** The average for one turn. With a turn each second, these are 11 GB a day. */
+const bytesPerTurn = 128 * 1024;
+/** What may be written above the average, such as all reports after a start. */
+const burstBytes = 32 * 1024 ** 2;
 
 export type ReportSaver = ReturnType<typeof createReportSaver>;
 
@@ -25,9 +29,10 @@ export function createReportSaver({
   clock: Pick<Clock, 'now'>;
 }) {
   const unsaved = new Set<ServerName>();
+  let allowedBytes = burstBytes;
 
   function save(limitMs: number): void {
-    if (unsaved.size > 0) store.saveReports(takeUntil(clock.now() + limitMs));
+    if (unsaved.size > 0) allowedBytes -= store.saveReports(takeUntil(clock.now() + limitMs));
   }
 
   function* takeUntil(time: number): Generator<StoredReport> {
@@ -45,8 +50,11 @@ export function createReportSaver({
   return {
     /** Marks the newest report of `server` as unsaved. A server that is already marked keeps its position. */
     markUnsaved: (server: ServerName): void => void unsaved.add(server),
-    /** Writes for a short time: at least one report, if there are any. */
-    saveSome: (): void => save(longestTurnMs),
+    /** Writes for a short time, unless earlier turns have written too much. */
+    saveSome(): void {
+      allowedBytes = Math.min(burstBytes, allowedBytes + bytesPerTurn);
+      if (allowedBytes > 0) save(longestTurnMs);
+    },
     /** Writes the remaining reports, for at most a second. */
     saveRest: (): void => save(longestEndMs),
   };

@@ -37,8 +37,14 @@ export function openReportCache(path: string, log: Log) {
   const drop = database.prepare<[string]>('DELETE FROM reports WHERE server = ?');
   const count = database.prepare<[], number>('SELECT count(*) FROM reports').pluck();
   const putAll = database.transaction((reports: Iterable<StoredReport>) => {
-    for (const { report, reportAt } of reports) put.run(report.server, reportAt, JSON.stringify(report));
+    let bytes = 0;
+    for (const { report, reportAt } of reports) {
+      const text = JSON.stringify(report);
+      put.run(report.server, reportAt, text);
+      bytes += text.length;
+    }
     if ((count.get() ?? 0) > maxReports) prune.run();
+    return bytes;
   });
   const dropFindings = database.prepare('DELETE FROM findings');
   const putFinding = database.prepare<KnownFinding>(
@@ -70,10 +76,15 @@ export function openReportCache(path: string, log: Log) {
     ...historyIn(database),
     /** Why the caches are only in memory until the next start; null if they are not. */
     cacheProblem: (): string | null => problem,
-    /** Stores the last report of each server. A failure is only logged, because agents send new ones. */
-    saveReports(reports: Iterable<StoredReport>): void {
+    /** Stores the last report of each server, and returns about how many bytes they have. A failure is only logged: agents send new ones. */
+    saveReports(reports: Iterable<StoredReport>): number {
+      let bytes = 0;
       // In memory they would take space and never be read.
-      if (problem === null) attempt(() => putAll.immediate(reports));
+      if (problem === null)
+        attempt(() => {
+          bytes = putAll.immediate(reports);
+        });
+      return bytes;
     },
     /** Passes each report through `intern` before it reads the next, because all of a large pool do not fit in memory. */
     loadReports(intern: (report: Report) => Report = (report) => report): StoredReport[] {

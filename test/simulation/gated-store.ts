@@ -53,9 +53,7 @@ export function gateStore(
         watcher.settled(outcome);
       }),
     // A failure of the cache is only logged, as in the real store.
-    saveReports: (reports) => {
-      if (process.isAlive() && !isFailing()) store.saveReports(reports);
-    },
+    saveReports: (reports) => (process.isAlive() && !isFailing() ? store.saveReports(reports) : 0),
     saveFindings: (known) => {
       if (process.isAlive() && !isFailing()) store.saveFindings(known);
     },

@@ -20,10 +20,12 @@ beforeEach(() => {
     clock: { now: () => now },
     store: {
       saveReports(reports: Iterable<StoredReport>) {
+        const before = written.length;
         for (const { report, reportAt } of reports) {
           written.push(`${report.server} ${reportAt}`);
           now += 4;
         }
+        return (written.length - before) * 1024 ** 2;
       },
     },
   });
@@ -52,4 +54,16 @@ test('the last turn is a long one, and what was forgotten is not in it', () => {
   live.forget('gluster2' as ServerName, 0);
   saver.saveRest();
   expect(written).toEqual(['gluster1 1', 'gluster3 1', 'gluster4 1']);
+});
+
+test('large reports are written at a limited rate, of all servers in turn, and at the end without a limit', () => {
+  const servers = ['gluster1', 'gluster2', 'gluster3', 'gluster4'];
+  for (let turn = 1; turn <= 800; turn += 1) {
+    for (const server of servers) report(server, turn);
+    saver.saveSome();
+  }
+  expect(written).toHaveLength(32 + 800 / 8);
+  expect(new Set(written.slice(-6).map((line) => line.split(' ')[0]))).toEqual(new Set(servers));
+  saver.saveRest();
+  expect(written.slice(-4).sort()).toEqual(servers.map((server) => `${server} 800`));
 });
