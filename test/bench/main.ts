@@ -3,6 +3,7 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { availableParallelism, cpus, loadavg } from 'node:os';
 import { join } from 'node:path';
+import { describeError } from '../../shared/lib/errors.ts';
 import { activation } from './activation.ts';
 import { api } from './api.ts';
 import { balance } from './balance.ts';
@@ -69,11 +70,16 @@ if (isCheck && isRecording) {
 const isChosen = ({ name, isOnlyByName }: Bench): boolean =>
   names.length > 0 ? names.includes(name) : isCheck === true || isOnlyByName !== true;
 const results: BenchResult[] = [];
+const unmeasured: string[] = [];
 for (const bench of benches.filter(isChosen)) {
   say(`${bench.name}: ${bench.question}`);
   const [loadBefore = 0] = loadavg();
   const beganAt = performance.now();
-  const rows = await bench.run(say, isCheck);
+  const rows = await bench.run(say, isCheck).catch((error) => {
+    if (!isCheck) throw error;
+    unmeasured.push(`${bench.name} was not measured: ${describeError(error)}`);
+    return [];
+  });
   say(`  ${bench.name} took ${Math.round((performance.now() - beganAt) / 1000)} s`);
   const [loadAfter = 0] = loadavg();
   const result = { bench, rows, machine: { cores: availableParallelism(), loadBefore, loadAfter } };
@@ -88,6 +94,7 @@ if (isRecording) {
   await writeFile(pagePath, recordFigures(await readFile(pagePath, 'utf8'), results, hardware));
 }
 const worse = isCheck ? worseFigures(await readFile(pagePath, 'utf8'), results) : [];
-for (const sentence of worse) process.stdout.write(`${sentence}\n`);
+for (const sentence of [...worse, ...unmeasured]) process.stdout.write(`${sentence}\n`);
 const isMissed = results.some(({ rows }) => rows.some((row) => row.goal?.isMet === false));
-process.exitCode = isMissed || worse.length > 0 ? 2 : 0;
+if (unmeasured.length > 0) process.exitCode = 1;
+else if (isMissed || worse.length > 0) process.exitCode = 2;
