@@ -74,13 +74,14 @@ const longestLabs = [
   ...['disk-provider', 'geo-replication', 'retire', 'gluster-contract', 'client-mounts', 'busy-clients'],
   ...['chaos', 'configuration', 'mesh', 'histories', 'zones', 'shrink', 'half-moved', 'blank-disk-growth'],
   ...[
+    'web-servers',
+    'gluster-tls',
     'hanging-volumes',
     'firewall',
     'tampering',
     'hand-made-volumes',
     'bare-servers',
     'adoption',
-    'web-servers',
   ],
 ].map(labTest);
 const longestFiles = [seedsTest, 'test/simulation/proof/killed-programs.test.ts', ...longestLabs];

@@ -6,9 +6,9 @@ import { join } from 'node:path';
 import { pino } from 'pino';
 import { expect, onTestFinished, test } from 'vitest';
 import { watchTls } from '../../../../agent/privileged/root-observers/tls-problems.ts';
-import { dayMs } from '../../../../shared/lib/time.ts';
+import { dayMs, minuteMs } from '../../../../shared/lib/time.ts';
 import type { Gluster } from '../../../../shared/model/gluster.ts';
-import { systemClock } from '../../../../shared/runtime/clock.ts';
+import { type Clock, systemClock } from '../../../../shared/runtime/clock.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { runCommand } from '../../../../shared/runtime/run-command.ts';
 
@@ -30,17 +30,22 @@ const volume = (name: string, options = {}, status = 'started') => ({
   options: { 'server.ssl': 'on', ...options },
 });
 
-async function problemsAfter(script: string, days = 0, volumes = [volume('films')]) {
+function watchAfter(script: string, clock: Partial<Clock>) {
   const directory = mkdtempSync(join(tmpdir(), 'mortar-tls-'));
   onTestFinished(() => rmSync(directory, { recursive: true }));
   execSync(`${setUp}\n${script}`, { cwd: directory, stdio: 'pipe' });
   const check = watchTls({
-    clock: { ...systemClock, now: () => Date.now() + days * dayMs },
+    clock: { ...systemClock, ...clock },
     filesystem: systemFilesystem,
     log: pino({ enabled: false }),
     runCommand: (command) => runCommand({ ...command, file: 'echo', args: [join(directory, 'xlator')] }),
     storeDirectory: directory,
   });
+  return { directory, check };
+}
+
+async function problemsAfter(script: string, days = 0, volumes = [volume('films')]) {
+  const { directory, check } = watchAfter(script, { now: () => Date.now() + days * dayMs });
   const { tlsProblems } = await check({ version: '10.3', volumes } as unknown as Gluster);
   return tlsProblems?.map((each) => ({ ...each, sentence: each.sentence.replaceAll(`${directory}/`, '') }));
 }
@@ -108,4 +113,17 @@ test('each set of files is reported once, with all that use it', async () => {
     { sentence: 'glusterfs.key is missing', volumes: ['films', 'music'], isOfGlusterd: true },
     { sentence: '/nonexistent/own.pem is missing', volumes: ['own'], isOfGlusterd: false },
   ]);
+});
+
+test('a problem is kept for ten minutes while the files cannot be checked', async () => {
+  let minutes = 60;
+  const { directory, check } = watchAfter('rm glusterfs.key', { elapsed: () => minutes * minuteMs });
+  const problemsWith = async (version: string) =>
+    (await check({ version, volumes: [volume('films')] } as unknown as Gluster)).tlsProblems;
+  expect(await problemsWith('10.3')).toHaveLength(1);
+  rmSync(join(directory, 'rpc-transport/socket.so'));
+  minutes += 10;
+  expect(await problemsWith('11.1')).toHaveLength(1);
+  minutes += 1;
+  expect(await problemsWith('11.1')).toBeUndefined();
 });
