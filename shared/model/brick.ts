@@ -66,6 +66,10 @@ export const Brick = Type.Object({
   isBlank: Type.Optional(Type.Boolean()),
   /** Whether the root directory has only hidden entries, as after `rm -r *`. Missing if the brick has hardly any files in `held`, or if unknown. */
   isRootEmpty: Type.Optional(Type.Boolean()),
+  /** Whether the root directory has mode 000. Missing if not, if unknown, and in reports of older agents. */
+  isRootLocked: Type.Optional(Type.Boolean()),
+  /** How many of the two POSIX ACLs, access and default, the root directory has. Missing if unknown, and in reports of older agents. */
+  rootAcls: Type.Optional(Type.Integer({ minimum: 0, maximum: 2 })),
   /** Whether the self-heal daemon of the volume on this server has ended while the brick is up. Missing if not, if unknown, and in reports of older agents. */
   isHealDaemonDown: Type.Optional(Type.Boolean()),
   /** Whether writes to its disk hang. That can last after the process was killed. Missing as above. */

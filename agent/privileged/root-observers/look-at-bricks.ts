@@ -115,6 +115,8 @@ async function lookAtBrick(
     held: disk?.value.held ?? null,
     ...(disk?.value.isBlank === true && { isBlank: true }),
     ...(disk?.value.isRootEmpty != null && { isRootEmpty: disk.value.isRootEmpty }),
+    ...(disk?.value.isRootLocked === true && { isRootLocked: true }),
+    ...(attributes.kind === 'read' && { rootAcls: attributes.acls }),
     ...(disk?.value.hasCorruptFiles === true && { hasCorruptFiles: true }),
     ...(process?.value != null && healDaemon?.value === false && { isHealDaemonDown: true }),
     ...(sharers > 1 && { sharers }),

@@ -1,5 +1,5 @@
 // Reads the extended attributes of a brick's root directory: the volume ID, which Gluster checks before it starts a brick, whether the
-// brick still needs data from the others, and the quota usage. Node cannot read extended attributes, so getfattr is used. Its time limit
+// brick still needs data from the others, its ACLs, and the quota usage. Node cannot read extended attributes, so getfattr is used. Its time limit
 // also detects a hanging disk.
 import { join } from 'node:path';
 import { Value } from 'typebox/value';
@@ -18,6 +18,8 @@ export type BrickAttributes =
       volumeId: string | null;
       /** Whether it is marked dirty. Gluster marks a new brick so until it was compared with the others. */
       isRootDirty: boolean;
+      /** The number of its POSIX ACLs. */
+      acls: number;
       quota: BrickQuota;
     }
   /** The attributes are unknown: no directory, no getfattr, or a disk error. */
@@ -32,16 +34,22 @@ const names = {
   quotaSize: 'trusted.glusterfs.quota.size',
 } as const;
 const pattern = `^(${Object.values(names).join('|').replaceAll('.', '\\.')})(\\.[0-9]+)?$`;
-const options = ['--absolute-names', '-d', '-m', pattern, '-e', 'hex', '--'];
+
+interface Query {
+  readonly pattern: string;
+  readonly maxBytesPerPath: number;
+}
+const withoutAcls: Query = { pattern, maxBytesPerPath: 16 * 1024 };
+/** Each of the two can have 64 KiB, which are printed in hexadecimal digits. */
+const withAcls: Query = { pattern: `${pattern}|^system\\.posix_acl_`, maxBytesPerPath: 272 * 1024 };
 
 /** A healthy disk responds in 2 ms, a busy one in tens of ms. */
 const timeoutMs = 5_000;
-const maxOutputBytes = 16 * 1024;
 /** For all bricks together. If one does not respond in this time, each gets its own program and its own limit. */
 const allTimeoutMs = 2_000;
 
 export async function readBrickAttributes(path: string, runCommand: RunCommand): Promise<BrickAttributes> {
-  const result = await runGetfattr([path], timeoutMs, runCommand);
+  const result = await runGetfattr([path], withAcls, timeoutMs, runCommand);
   if (result === null) return { kind: 'unknown' };
   if (result.isTimedOut) return { kind: 'hanging' };
   if (result.code !== 0) return { kind: 'unknown' };
@@ -65,10 +73,11 @@ export async function expectBrick(
 export async function readAllBrickAttributes(
   paths: readonly string[],
   runCommand: RunCommand,
+  query = withAcls,
 ): Promise<ReadonlyMap<string, BrickAttributes>> {
   const found = new Map<string, BrickAttributes>();
   if (paths.length < 2) return found;
-  const result = await runGetfattr(paths, allTimeoutMs, runCommand);
+  const result = await runGetfattr(paths, query, allTimeoutMs, runCommand);
   // With exit code 1, one of the paths could not be read. The others were. Without a code, the program was killed and its output is cut off.
   if (result === null || result.isTimedOut || result.code === null) return found;
   for (const [path, text] of splitByPath(result.stdout)) found.set(path, attributesIn(text));
@@ -76,8 +85,14 @@ export async function readAllBrickAttributes(
 }
 
 /** Null if the program cannot be run, or prints too much. */
-async function runGetfattr(paths: readonly string[], timeoutMs: number, runCommand: RunCommand) {
-  const limits = { timeoutMs, maxOutputBytes: maxOutputBytes * paths.length };
+async function runGetfattr(
+  paths: readonly string[],
+  query: Query,
+  timeoutMs: number,
+  runCommand: RunCommand,
+) {
+  const limits = { timeoutMs, maxOutputBytes: query.maxBytesPerPath * paths.length };
+  const options = ['--absolute-names', '-d', '-m', query.pattern, '-e', 'hex', '--'];
   try {
     return await runCommand({ file: 'getfattr', args: [...options, ...paths], ...limits });
   } catch (error) {
@@ -93,6 +108,7 @@ function attributesIn(text: string): BrickAttributes {
     kind: 'read',
     volumeId: id === null ? null : uuidOf(id),
     isRootDirty: /[^0]/.test(hexOf(text, names.dirty) ?? ''),
+    acls: text.match(/^system\.posix_acl_(access|default)=/gm)?.length ?? 0,
     quota: quotaIn(text),
   };
 }
@@ -148,7 +164,7 @@ export async function readBrickShares(
   if (names.length === 0) return [];
   const paths = names.map((name) => join(directory, name));
   // The brick itself always has attributes, so its absence means that nothing could be read.
-  const found = await readAllBrickAttributes([path, ...paths], runCommand);
+  const found = await readAllBrickAttributes([path, ...paths], runCommand, withoutAcls);
   if (!found.has(path)) return null;
   return names.flatMap((name) => {
     const attributes = found.get(join(directory, name));

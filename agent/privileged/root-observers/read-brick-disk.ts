@@ -24,6 +24,7 @@ interface BrickDisk {
   readonly held: number[] | null;
   readonly isBlank: boolean;
   readonly isRootEmpty: boolean | null;
+  readonly isRootLocked: boolean | null;
   readonly hasCorruptFiles: boolean | null;
 }
 
@@ -42,6 +43,7 @@ export async function readBrickDisk(
     held,
     isBlank: await isBlank(path, filesystem),
     isRootEmpty: hasFiles ? await isRootEmpty(path, filesystem).catch(() => null) : null,
+    isRootLocked: await isRootLocked(path, filesystem).catch(() => null),
     hasCorruptFiles: await hasCorruptFiles(path, filesystem).catch(() => null),
   };
 }
@@ -51,6 +53,10 @@ async function isRootEmpty(path: string, filesystem: Filesystem): Promise<boolea
   for await (const { name } of await filesystem.opendir(path))
     if (!name.startsWith('.') && name !== 'lost+found') return false;
   return true;
+}
+
+async function isRootLocked(path: string, filesystem: Filesystem): Promise<boolean> {
+  return ((await filesystem.lstat(path)).mode & 0o777) === 0;
 }
 
 /** True only if the directory exists without a gfid store; a read error proves nothing. */

@@ -5,6 +5,7 @@ import type { StepOf } from '../../../shared/model/step.ts';
 import { subvolumeSize } from '../../../shared/model/volume.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
 import { nameOf, specOf, whyNoSets } from './brick-sets.ts';
+import { copyRootAttributes } from './copy-root-attributes.ts';
 import { lacksMarks, markDirectories } from './mark-directories.ts';
 import { type Applied, refused, type Verb } from './verb.ts';
 import { type FoundVolume, volumeToRearrange, volumeToReconnect } from './volume-of-step.ts';
@@ -23,7 +24,11 @@ export const addBrick: Verb<'add-brick'> = {
     let found = ifExpandable(step, await volumeToReconnect(step, edges));
     let risk = '';
     if (found.ok && lacksMarks(found.volume)) {
-      const problem = await markDirectories(found.volume, edges.runCommand);
+      const { problem, isRootExposed } = await markDirectories(found.volume, edges.runCommand);
+      if (isRootExposed)
+        return refused(
+          `new bricks would reset the root directory of ${step.volume} to mode 000, and ${step.server} cannot protect it: ${problem}. Follow /usr/share/doc/mortar-cli/guide/permissions.md on the coordinator host`,
+        );
       if (problem !== null)
         risk = `; some directories were not protected against a reset to mode 000: ${problem}`;
       // The volume may have been changed meanwhile.
@@ -33,6 +38,9 @@ export const addBrick: Verb<'add-brick'> = {
     const bricks = step.bricks.map(specOf);
     const answer = await edges.gluster.change(['volume', 'add-brick', step.volume, ...bricks]);
     if (answer.kind !== 'accepted') return { kind: answer.kind, message: answer.message + risk };
+    const problem = await copyRootAttributes(found.volume, edges.runCommand);
+    if (problem !== null)
+      risk += `; the new bricks may lack the ACL and quota of its root directory: ${problem}`;
     return { kind: 'applied', message: `added ${counted(bricks.length, 'brick')} to ${step.volume}${risk}` };
   },
 };

@@ -54,6 +54,7 @@ export const gateTable = {
     'something-stays': ['gluster'],
     'data-move-is-safe': ['gluster', 'bricks'],
     'not-sharded': ['gluster'],
+    'root-attributes-copied': ['gluster', 'bricks'],
     'rest-has-room': ['gluster', 'bricks', 'filesystems'],
   },
   rebalance: {

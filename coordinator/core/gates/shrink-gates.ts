@@ -6,6 +6,7 @@ import type { BrickName } from '../../../shared/model/goal.ts';
 import type { Policy } from '../../../shared/model/policy.ts';
 import { isOptionOn } from '../../../shared/model/volume.ts';
 import { brickSpec, type Subvolume } from '../cluster/cluster.ts';
+import { missingAcl, missingQuota } from '../cluster/root-attributes.ts';
 import { inPercent } from '../cluster/wording.ts';
 import { whyAddDiverges } from '../membership/allow-list.ts';
 import { closedOf, type GateName, type Gates, gateTable } from './gate-table.ts';
@@ -38,6 +39,12 @@ const shrinkGates: Gates<GateName<'shrink'>, Question> = {
     isOptionOn(volume, 'features.shard', false)
       ? `${volume.name} is sharded, and stopping a removal can corrupt its files`
       : null,
+
+  /** Otherwise they could leave the volume with the last subvolume that has them. */
+  'root-attributes-copied': ({ volume }) => {
+    const missing = missingAcl(volume) ?? missingQuota(volume);
+    return missing && `${missing.sentence}; mortar health shows how to copy it`;
+  },
 
   'rest-has-room': ({ volume, leaving, rest, level }) => whyNoRoom(volume.volume.name, leaving, rest, level),
 };
@@ -86,7 +93,7 @@ export function spreadOver(leaving: readonly Subvolume[], rest: readonly Room[])
 }
 
 /** Whether the files fit elsewhere is checked when the new subvolume is placed. */
-const askedOfSuccession = ['data-move-is-safe', 'not-sharded'] as const;
+const askedOfSuccession = ['data-move-is-safe', 'not-sharded', 'root-attributes-copied'] as const;
 
 /** The same for moving the subvolumes of `bricks` to new bricks. */
 export function closedSuccessionGates(

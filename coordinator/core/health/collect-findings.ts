@@ -21,6 +21,7 @@ import { planFindings } from './plan-findings.ts';
 import { redundancyFindings } from './redundancy-findings.ts';
 import { replicationFindings } from './replication-findings.ts';
 import { reportFindings } from './report-findings.ts';
+import { rootFindings } from './root-findings.ts';
 import { serverFindings } from './server-findings.ts';
 import { traceCauses } from './trace-causes.ts';
 import { unreadFindings } from './unread-findings.ts';
@@ -45,6 +46,7 @@ export function collectFindings(
     ...diskFindings(state, cluster),
     ...diskSupplyFindings(state, cluster),
     ...cluster.volumes.flatMap(subvolumeFindings),
+    ...cluster.volumes.flatMap(rootFindings),
     ...redundancyFindings(state, cluster),
     ...volumeFindings(state, cluster, conclusions),
     ...clientFindings(state, cluster),

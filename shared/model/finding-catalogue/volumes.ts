@@ -3,6 +3,7 @@ import { minuteMs } from '../../lib/time.ts';
 import type { Advice, FindingKind } from './finding-kind.ts';
 import { aboutMoves } from './moves.ts';
 import { aboutPlans } from './plans.ts';
+import { aboutRoots } from './roots.ts';
 
 const unbalanced: Advice = {
   cause: 'Most files are still on the old bricks: subvolumes that were added later only receive new files.',
@@ -174,6 +175,7 @@ export const aboutVolumes = {
       'Mortar shows the volume, but never changes it. If it has a thin arbiter, do not add, remove or replace bricks: GlusterFS does not support that, and add-brick crashes glusterd. For more space, create another volume and copy the files.',
   },
   ...aboutMoves,
+  ...aboutRoots,
   'volume-diverged': {
     severity: 'critical',
     // After a manual change, the last server reports it within this time.

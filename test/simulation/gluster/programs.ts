@@ -44,8 +44,9 @@ async function answerTo(world: World, daemon: Daemon, command: Command): Promise
   const program = basename(file);
   if (program === 'gluster') return runGluster(world, daemon, args);
   if (program === 'systemctl' && args.at(-1) === 'glusterd.service') return glusterdUnit(world, daemon, args);
-  // The marks of directories, whose owners and modes are not simulated.
-  if (program === 'systemd-run' && args.some((word) => word.includes('dht.mds'))) return plainText('');
+  // The owners, modes and ACLs of directories are not simulated.
+  if (program === 'systemd-run' && args.some((word) => word.includes('/run/mortar-volume')))
+    return plainText('');
   await wait(world.clock, 2);
   if (program === 'nft') {
     if (!machine.isOn) return never;

@@ -85,7 +85,7 @@ export async function createObeyerWorld(): Promise<ObeyerWorld> {
             storeDirectory: directory,
           }),
           readMounts: async () => createMountTable('1 0 8:1 / / rw - ext4 /dev/sda1 rw'),
-          runCommand,
+          runCommand: (command) => runCommand({ ...command, file: 'true' }),
           filesystem: systemFilesystem,
           storeDirectory: directory,
           disks: noDisks,

@@ -28,6 +28,7 @@ import { quotaCases } from './quota-cases.ts';
 import { redundancyCases } from './redundancy-cases.ts';
 import { removalCases } from './removal-cases.ts';
 import { replicationCases } from './replication-cases.ts';
+import { rootCases } from './root-cases.ts';
 import { stuckCases } from './stuck-cases.ts';
 import { tamperCases } from './tamper-cases.ts';
 import { unreadCases } from './unread-cases.ts';
@@ -55,6 +56,7 @@ const allCases = [
   ...redundancyCases,
   ...unreadCases,
   ...quotaCases,
+  ...rootCases,
   ...ownCases,
   ...replicationCases,
 ];

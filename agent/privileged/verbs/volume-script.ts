@@ -1,0 +1,55 @@
+// Runs a shell script that reads a brick of a volume on this server, and changes the volume through a mount.
+import type { RunCommand } from '../../../shared/runtime/run-command.ts';
+import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
+import { runInUnit } from '../run-in-unit.ts';
+
+/**
+ * Arguments: the name of the volume, its ID in hexadecimal digits, and the paths of its bricks. `mount` also succeeds if the bricks refuse the
+ * client. With `root-squash=no` they treat it as a program of GlusterFS, which may also write to a full or read-only volume.
+ */
+const prelude = `
+export LC_ALL=C
+volume=$1 id=$2 top=/run/mortar-volume
+shift 2
+fail() { echo "$1" >&2; exit 1; }
+for brick in "$@" ""; do
+  [ -n "$brick" ] || fail "this server has none of its bricks"
+  getfattr -e hex -n trusted.glusterfs.volume-id "$brick" 2>/dev/null | grep -q "=0x$id" && break
+done
+enter() {
+  mkdir -p $top && mount -t glusterfs -o root-squash=no "$@" "localhost:/$volume" $top && mountpoint -q $top && cd $top ||
+    fail "it cannot be mounted"
+}`;
+
+/** Clients can replace a directory by a link to one of this server at any time, so the server's own disks are read-only. */
+const properties = [
+  'ProtectSystem=strict',
+  'PrivateTmp=yes',
+  'ProtectHome=read-only',
+  'ReadWritePaths=/run -/var/log/glusterfs',
+  'IgnoreSIGPIPE=no',
+];
+
+/**
+ * `script` can use `$brick`, `fail MESSAGE`, and `enter [OPTIONS OF MOUNT]`, which mounts the volume and changes to its root. `problem` is
+ * null if it succeeds. Throws as `runCommand` does.
+ */
+export async function runVolumeScript(
+  volume: VolumeInfo,
+  script: string,
+  timeoutMs: number,
+  runCommand: RunCommand,
+): Promise<{ stdout: string; problem: string | null }> {
+  const args = [volume.name, volume.id.replaceAll('-', ''), ...brickPaths(volume)];
+  const { ok, stdout, said, durationMs } = await runInUnit(
+    { script: `${prelude}\n${script}`, args, timeoutMs, maxOutputBytes: 64 * 1024, properties },
+    runCommand,
+  );
+  const why = durationMs >= timeoutMs ? `this took more than ${timeoutMs / 1_000} s` : said;
+  return { stdout, problem: ok ? null : why || 'the script failed' };
+}
+
+/** The paths of the bricks on all servers, oldest subvolume first. */
+export function brickPaths({ bricks }: VolumeInfo): string[] {
+  return [...new Set(bricks.map(({ path }) => path))];
+}

@@ -1,0 +1,53 @@
+// Finds subvolumes whose root directory lacks the ACL or the quota limit that others have. `gluster volume add-brick` copies neither.
+import { memoize } from '../../../shared/lib/memoize.ts';
+import type { Brick } from '../../../shared/model/brick.ts';
+import { hasQuota } from '../../../shared/model/volume.ts';
+import type { ClusterBrick, ClusterVolume } from './cluster.ts';
+import { collectSubvolumes } from './search-subvolumes.ts';
+import { listed } from './wording.ts';
+
+export interface MissingAttribute {
+  readonly sentence: string;
+  /** A brick that has it. */
+  readonly source: ClusterBrick;
+}
+
+export const missingAcl = findMissing('the ACL of the root directory', ({ rootAcls }) => rootAcls);
+
+const missingLimit = findMissing('the quota', ({ quota }) => quota && Number(quota.limitBytes !== null));
+
+export function missingQuota(whole: ClusterVolume): MissingAttribute | null {
+  return hasQuota(whole.volume) ? missingLimit(whole) : null;
+}
+
+/** `countOf` tells how many of the attributes a brick has, if that is known. One brick of a subvolume is enough: it heals the others. */
+function findMissing(
+  what: string,
+  countOf: (brick: Brick) => number | null | undefined,
+): (whole: ClusterVolume) => MissingAttribute | null {
+  const countOn = ({ seen, server, isUp }: ClusterBrick): number =>
+    (isUp && server?.isFresh && seen?.hasVolumeId ? countOf(seen) : null) ?? unknown;
+  const countsOf = collectSubvolumes(({ bricks }) => {
+    const counts = bricks.map(countOn);
+    return counts.includes(unknown) ? unknown : Math.max(...counts);
+  });
+  return (whole) => {
+    if (whole.subvolumes.length < 2) return null;
+    const counts = countsOf(whole);
+    const { most, lacking } = compare(counts);
+    if (lacking.length === 0) return null;
+    const source = whole.subvolumes[counts.indexOf(most)]?.bricks.find((brick) => countOn(brick) === most);
+    const where = `${lacking.length === 1 ? 'subvolume' : 'subvolumes'} ${listed(lacking)}`;
+    return source ? { sentence: `${what} of ${whole.volume.name} is missing on ${where}`, source } : null;
+  };
+}
+
+const unknown = -1;
+
+const compare = memoize((counts: readonly number[]) => {
+  const most = Math.max(...counts);
+  return {
+    most,
+    lacking: counts.flatMap((count, at) => (count !== unknown && count < most ? `${at + 1}` : [])),
+  };
+});

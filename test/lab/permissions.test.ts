@@ -1,0 +1,76 @@
+// GlusterFS resets the root of a volume to mode 000 at its first expansion, and leaves new bricks without the ACL and quota of the root.
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { describeLab } from './describe-lab.ts';
+import { followRemedy } from './follow-remedy.ts';
+import { carryOut, type MortarLab, startMortarLab, untilReported } from './mortar.ts';
+import { codeUnder } from './read-guide.ts';
+import { triedDistributions } from './tried-distributions.ts';
+
+/** Gives user 1000 all rights. The servers have no setfacl. */
+const acl = '0x0200000001000700ffffffff02000700e803000004000500ffffffff10000700ffffffff20000000ffffffff';
+
+for (const distribution of triedDistributions()) {
+  describeLab(`the root of a volume on ${distribution}`, () => {
+    let mortar: MortarLab;
+    const sh = (script: string) => mortar.lab.server(1).sh(script);
+    const findingsAbout = async (volume: string): Promise<{ code: string; remedy: string }[]> =>
+      (await mortar.get('/v1/findings')).items.filter(
+        ({ code, subject }: { code: string; subject: string }) =>
+          subject === volume && code.startsWith('root-'),
+      );
+
+    beforeAll(async () => {
+      mortar = await startMortarLab({ name: `root-${distribution}`, distribution, servers: 1 });
+    });
+    afterAll(() => mortar?.stop());
+
+    async function createVolume(name: string): Promise<void> {
+      await sh(`gluster volume create ${name} gluster1:/bricks/b1/${name}-1; gluster volume start ${name}
+        gluster volume quota ${name} enable; gluster volume quota ${name} limit-usage / 5GB
+        mkdir /mnt/${name}; mount -t glusterfs -o acl localhost:/${name} /mnt/${name}; cd /mnt/${name}
+        chown 12:34 .; chmod 2770 .; for kind in access default; do setfattr -n system.posix_acl_$kind -v ${acl} .; done`);
+    }
+
+    const attributesOf = (brick: string) =>
+      sh(`cd ${brick}; stat -c '%u:%g %a' .; getfattr -d -e hex -m 'posix_acl|NTACL|^user|quota.limit' .`);
+
+    test('keeps its attributes when Mortar adds a subvolume and removes the first one', async () => {
+      await createVolume('films');
+      await sh(`cd /mnt/films; mkdir d; setfattr -n security.NTACL -v 1 . d; setfattr -n 'user.a b=$c' -v 2 .
+        gluster volume quota films limit-objects / 500`);
+      const before = await attributesOf('/bricks/b1/films-1');
+      await untilReported(mortar, 'films', 1);
+      await carryOut(mortar, '/v1/volumes/films/plans', { goal: 'grow' });
+      expect(await attributesOf('/bricks/b2/films-2')).toBe(before);
+      await sh('cd /mnt/films; setpriv --reuid 1000 --regid 1000 --clear-groups touch $(seq 20)');
+
+      await sh(codeUnder('permissions.md', 'Before removing a subvolume'));
+      await carryOut(mortar, '/v1/volumes/films/plans', { goal: 'shrink', subvolume: 0 });
+      expect(await attributesOf('/bricks/b2/films-2')).toBe(before);
+      await sh(codeUnder('permissions.md', 'After removing a subvolume'));
+      expect(await sh('getfattr --only-values -n security.NTACL /bricks/b2/films-2/d')).toBe('1');
+    });
+
+    test('has findings after an expansion by hand, whose remedies restore it', async () => {
+      await createVolume('music');
+      const before = await attributesOf('/bricks/b1/music-1');
+      // The reset of the first expansion also copies the quota.
+      await sh(`gluster volume add-brick music gluster1:/bricks/b2/music-2
+        until getfattr -n trusted.glusterfs.dht /bricks/b2/music-2; do ls /mnt/music; sleep 0.5; done
+        gluster volume add-brick music gluster1:/bricks/b2/music-3`);
+      const findings = await mortar.until('three findings', async () => {
+        const found = await findingsAbout('music');
+        return found.length === 3 ? found : null;
+      });
+      const shrink = await mortar.send('POST', '/v1/volumes/music/plans', { goal: 'shrink', subvolume: 0 });
+      expect(JSON.stringify(shrink.body)).toContain('the ACL of the root directory of music is missing');
+
+      for (const { code, remedy } of findings) {
+        if (code === 'root-locked') await sh('chown 12:34 /mnt/music; chmod 2770 /mnt/music');
+        else await followRemedy(mortar, 'music', remedy.split(/ (?=Run: |On gluster1: )/));
+      }
+      expect(await attributesOf('/bricks/b2/music-3')).toBe(before);
+      await mortar.until('their end', async () => (await findingsAbout('music')).length === 0);
+    });
+  });
+}
