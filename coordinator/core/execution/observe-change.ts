@@ -44,7 +44,9 @@ export function observeChange(step: VolumeStep, cluster: Cluster, change: Volume
     const without = reports.filter((report) => !change.isIn(report.volume));
     if (without.length === reports.length) return change.lookBefore?.(volume, reports) ?? { kind: 'absent' };
     if (without.length > 0)
-      return partial(`${listServers(without)} does not show ${change.what} of ${step.volume}`);
+      return partial(
+        `${listServers(without)} ${without.length === 1 ? 'does' : 'do'} not show ${change.what} of ${step.volume}`,
+      );
     // Otherwise a commit that failed on an offline server would be detected too late.
     const silent = offlineMembers(change.awaited?.(volume) ?? poolOf(cluster, volume));
     if (silent.length > 0)

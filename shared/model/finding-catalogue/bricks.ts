@@ -47,7 +47,7 @@ export const aboutBricks = {
     quietMs: 10_000,
     cause: 'The brick process crashed, was killed, or stopped because its disk did not respond.',
     remedy:
-      'Start the brick again. If it does not stay up, check its disk and its log under /var/log/glusterfs/bricks. Run: gluster volume start VOLUME force',
+      'Start the brick again. If it does not stay up, check its disk, its log under /var/log/glusterfs/bricks, and whether glusterd.log reports exhausted ports. Run: gluster volume start VOLUME force',
     cases: {
       offline: {
         cause: 'Its server is offline, or cut off from the network.',
