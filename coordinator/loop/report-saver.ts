@@ -13,7 +13,7 @@ const longestTurnMs = 10;
 const longestEndMs = 1_000;
 /** The average for one turn. With a turn each second, these are 11 GB a day. */
 const bytesPerTurn = 128 * 1024;
-/** What may be written above the average, such as all reports after a start. */
+/** What may be written above the average, as after a start. */
 const burstBytes = 32 * 1024 ** 2;
 
 export type ReportSaver = ReturnType<typeof createReportSaver>;

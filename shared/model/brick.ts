@@ -69,7 +69,7 @@ export const Brick = Type.Object({
   /** Whether the root directory has mode 000. Missing if not, if unknown, and in reports of older agents. */
   isRootLocked: Type.Optional(Type.Boolean()),
   /** How many of the two POSIX ACLs, access and default, the root directory has. Missing if unknown, and in reports of older agents. */
-  rootAcls: Type.Optional(Type.Integer({ minimum: 0, maximum: 2 })),
+  rootAclCount: Type.Optional(Type.Integer({ minimum: 0, maximum: 2 })),
   /** Whether the self-heal daemon of the volume on this server has ended while the brick is up. Missing if not, if unknown, and in reports of older agents. */
   isHealDaemonDown: Type.Optional(Type.Boolean()),
   /** Whether writes to its disk hang. That can last after the process was killed. Missing as above. */

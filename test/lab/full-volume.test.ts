@@ -15,10 +15,10 @@ for (const distribution of triedDistributions()) {
     });
     afterAll(() => mortar?.stop());
 
-    test('has its directories marked before its first expansion', async () => {
+    test('has its directories protected in its first expansion', async () => {
       const server = mortar.lab.server(1);
       await makeVolume([server], { name: 'films', shape: 'distribute', slot: '/bricks/b1' });
-      await server.sh('cd /mnt/films; seq 40 | xargs mkdir');
+      await server.sh('cd /mnt/films; seq 40 | xargs mkdir; chmod 1777 .; setfattr -n user.kept -v yes .');
       await server.fillFilesystem('/bricks/b1', 1024 ** 2);
       await server.sh(`while setfattr -n user.probe /mnt/films/1; do sleep 0.5; done
         gluster volume set films features.read-only on`);
@@ -30,6 +30,9 @@ for (const distribution of triedDistributions()) {
       expect(JSON.stringify(await mortar.get(`/v1/plans/${id}`))).not.toContain('not protected');
       const marks = await server.sh('getfattr -n trusted.glusterfs.dht.mds /bricks/b1/films-1/*');
       expect(marks.match(/dht\.mds/g)).toHaveLength(40);
+      expect(
+        await server.sh('cd /bricks/b2/films-2; stat -c %a .; getfattr --only-values -n user.kept .'),
+      ).toBe('1777\nyes');
     });
   });
 }

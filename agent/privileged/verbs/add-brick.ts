@@ -37,10 +37,11 @@ export const addBrick: Verb<'add-brick'> = {
     if (!found.ok) return refused(found.sentence);
     const bricks = step.bricks.map(specOf);
     const answer = await edges.gluster.change(['volume', 'add-brick', step.volume, ...bricks]);
-    if (answer.kind !== 'accepted') return { kind: answer.kind, message: answer.message + risk };
-    const problem = await copyRootAttributes(found.volume, edges.runCommand);
+    const mayBeAdded = answer.kind === 'accepted' || answer.kind === 'unknown';
+    const problem = mayBeAdded ? await copyRootAttributes(found.volume, edges.runCommand) : null;
     if (problem !== null)
       risk += `; the new bricks may lack the ACL and quota of its root directory: ${problem}`;
+    if (answer.kind !== 'accepted') return { kind: answer.kind, message: answer.message + risk };
     return { kind: 'applied', message: `added ${counted(bricks.length, 'brick')} to ${step.volume}${risk}` };
   },
 };

@@ -12,14 +12,19 @@ const limitNames = 'trusted.glusterfs.quota.limit-(set|objects)';
 
 /**
  * On a brick, the name of a limit ends with the number of times that quota was enabled, and old ones can remain. A change through a mount also
- * succeeds if it misses bricks, so all must be connected first.
+ * succeeds if it misses bricks, so the script waits for them.
  */
 const script = `
-times=$(sed -n 's/^quota-version=//p' "${glusterdStore}/vols/$volume/info")
+suffix=$(sed -n '/=0$/d; s/^quota-version=/./p' "${glusterdStore}/vols/$volume/info")
 enter -o acl
-while grep -qx 'connected = 0' .meta/graphs/active/*-client-*/private; do sleep 0.2; done
-(cd "$brick" && getfattr -d -e hex -m "^(${plainNames}|${limitNames}[.]$times$)" .) |
-  sed -E 's/^(trusted[^=]*)[.][0-9]+=/\\1=/' | setfattr --restore=-`;
+for attempt in $(seq 50); do
+  missed=$(grep -Lx 'connected = 1' .meta/graphs/active/*-client-*/private 2>&1)
+  [ -n "$missed" ] || break
+  sleep 0.2
+done
+attributes=$(cd "$brick" && getfattr -d -e hex -m "^(${plainNames}|${limitNames}$suffix$)" .) || exit
+printf '%s\\n' "$attributes" | sed -E 's/^(trusted[^=]*)[.][0-9]+=/\\1=/' | setfattr --restore=- || exit
+[ -z "$missed" ] || fail "the mount has not reached all bricks"`;
 
 /** `volume` has only its old bricks. Returns why the attributes may be missing, or null. Does not throw, because the volume has changed. */
 export async function copyRootAttributes(volume: VolumeInfo, runCommand: RunCommand): Promise<string | null> {

@@ -8,11 +8,13 @@ import { listed } from './wording.ts';
 
 export interface MissingAttribute {
   readonly sentence: string;
+  /** The indices of the subvolumes without it. */
+  readonly lacking: readonly number[];
   /** A brick that has it. */
   readonly source: ClusterBrick;
 }
 
-export const missingAcl = findMissing('the ACL of the root directory', ({ rootAcls }) => rootAcls);
+export const missingAcl = findMissing('the ACL of the root directory', ({ rootAclCount }) => rootAclCount);
 
 const missingLimit = findMissing('the quota', ({ quota }) => quota && Number(quota.limitBytes !== null));
 
@@ -37,8 +39,10 @@ function findMissing(
     const { most, lacking } = compare(counts);
     if (lacking.length === 0) return null;
     const source = whole.subvolumes[counts.indexOf(most)]?.bricks.find((brick) => countOn(brick) === most);
-    const where = `${lacking.length === 1 ? 'subvolume' : 'subvolumes'} ${listed(lacking)}`;
-    return source ? { sentence: `${what} of ${whole.volume.name} is missing on ${where}`, source } : null;
+    const where = `${lacking.length === 1 ? 'subvolume' : 'subvolumes'} ${listed(lacking.map((at) => `${at + 1}`))}`;
+    return source
+      ? { sentence: `${what} of ${whole.volume.name} is missing on ${where}`, lacking, source }
+      : null;
   };
 }
 
@@ -48,6 +52,6 @@ const compare = memoize((counts: readonly number[]) => {
   const most = Math.max(...counts);
   return {
     most,
-    lacking: counts.flatMap((count, at) => (count !== unknown && count < most ? `${at + 1}` : [])),
+    lacking: counts.flatMap((count, at) => (count !== unknown && count < most ? at : [])),
   };
 });

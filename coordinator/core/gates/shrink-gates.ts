@@ -40,10 +40,12 @@ const shrinkGates: Gates<GateName<'shrink'>, Question> = {
       ? `${volume.name} is sharded, and stopping a removal can corrupt its files`
       : null,
 
-  /** Otherwise they could leave the volume with the last subvolume that has them. */
-  'root-attributes-copied': ({ volume }) => {
-    const missing = missingAcl(volume) ?? missingQuota(volume);
-    return missing && `${missing.sentence}; mortar health shows how to copy it`;
+  /** An attribute would be lost with the last subvolume that has it. */
+  'root-attributes-copied': ({ volume, rest }) => {
+    const missing = [missingAcl(volume), missingQuota(volume)].find((each) =>
+      rest.some(({ index }) => each?.lacking.includes(index)),
+    );
+    return missing ? `${missing.sentence}; mortar health shows how to copy it` : null;
   },
 
   'rest-has-room': ({ volume, leaving, rest, level }) => whyNoRoom(volume.volume.name, leaving, rest, level),

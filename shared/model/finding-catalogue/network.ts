@@ -86,7 +86,7 @@ export const aboutNetwork = {
       rejected: {
         cause:
           'The two servers can reach each other, but glusterd rejects the peer: the configuration of a volume or of its quota differs, or their versions of GlusterFS do not accept each other.',
-        remedy: `If their versions of GlusterFS differ, update the older one. If not, make sure that all other servers are online, then remove the volume configuration on SERVER. glusterd copies the configuration from the other servers again, and the bricks on SERVER stop for a moment. On SERVER: systemctl stop glusterd && mv /var/lib/glusterd/vols "$(mktemp -d)" && ${acceptPeers}`,
+        remedy: `If their versions of GlusterFS differ, update the older one. If not, make sure that all other servers and their bricks are online, then remove the volume configuration on SERVER. glusterd copies the configuration from the other servers again, and the bricks on SERVER stop for a moment. On SERVER: systemctl stop glusterd && mv /var/lib/glusterd/vols "$(mktemp -d)" && ${acceptPeers}`,
       },
       joining: {
         cause:

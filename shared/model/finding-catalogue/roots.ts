@@ -5,7 +5,7 @@ import type { FindingKind } from './finding-kind.ts';
 /** The servers report a change of the root at different times. */
 const graceMs = minuteMs;
 const notCopied =
-  'GlusterFS does not copy it to new bricks, and they were added by hand, or Mortar did not copy it.';
+  'Bricks were added by hand, by an older agent, or in an interrupted step. GlusterFS leaves them without some attributes of the root directory.';
 
 export const aboutRoots = {
   'root-locked': {
@@ -20,7 +20,7 @@ export const aboutRoots = {
     graceMs,
     cause: `${notCopied} Users who depend on the ACL cannot create some files, and do not see others.`,
     remedy:
-      'Copy the ACL from a brick that has it. On SERVER: mkdir -p /run/mortar-acl && mount -t glusterfs -o acl,root-squash=no localhost:/VOLUME /run/mortar-acl && (cd SOURCE && getfattr -d -m ^system.posix_acl_ .) | (cd /run/mortar-acl && setfattr --restore=-) && umount /run/mortar-acl',
+      'Check that the ACL is still wanted: getfacl SOURCE on SERVER shows it. Then copy it. On SERVER: mkdir -p /run/mortar-acl && mount -t glusterfs -o acl,root-squash=no localhost:/VOLUME /run/mortar-acl && mountpoint -q /run/mortar-acl && (cd SOURCE && getfattr -d -m ^system.posix_acl_ .) | (cd /run/mortar-acl && setfattr --restore=-); umount -l /run/mortar-acl',
   },
   'root-quota-missing': {
     severity: 'warning',

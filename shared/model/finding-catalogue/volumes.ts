@@ -193,7 +193,7 @@ export const aboutVolumes = {
       'one-lacks-it': {
         cause: 'The volume was lost from /var/lib/glusterd on that server, or a change failed half-way.',
         remedy:
-          'Do not change the volume until the servers agree. Make sure that all other servers are online, then restart glusterd on SERVER: it copies the missing configuration. Its bricks stop for a moment. Do not change the volume during the next minute. On SERVER: systemctl stop glusterd && sed -i s/^state=.*/state=3/ /var/lib/glusterd/peers/* && systemctl start glusterd',
+          'Do not change the volume until the servers agree. Make sure that all other servers and their bricks are online, then restart glusterd on SERVER: it copies the missing configuration. Its bricks stop for a moment. Do not change the volume during the next minute. On SERVER: systemctl stop glusterd && sed -i s/^state=.*/state=3/ /var/lib/glusterd/peers/* && systemctl start glusterd',
       },
     },
   },

@@ -96,7 +96,7 @@ test('only the bricks of this server are seen, each with its process, port and m
   edges = { ...edges, runCommand: async () => answerOf(attribute(volumeId)) };
   expect(await lookAtBricks(edges)).toEqual([
     {
-      rootAcls: 0,
+      rootAclCount: 0,
       volume: 'rep',
       volumeId,
       path: brick,

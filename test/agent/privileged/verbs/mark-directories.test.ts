@@ -36,7 +36,12 @@ async function expand(
     },
   });
   onTestFinished(close);
-  return { ...(await runStep(addBrickStep(volume, bricks), edges)), marked, copied };
+  return {
+    ...(await runStep(addBrickStep(volume, bricks), edges)),
+    marked,
+    copied,
+    changes: gluster.changes().length,
+  };
 }
 
 test('directories are marked before a volume gets its second subvolume', async () => {
@@ -44,6 +49,7 @@ test('directories are marked before a volume gets its second subvolume', async (
     kind: 'done',
     message: 'added 3 bricks to disp',
     marked: [0],
+    changes: 1,
     copied: [],
   });
 });
@@ -82,7 +88,7 @@ test('no bricks are added if that would reset the root', async () => {
   expect(await expand(oneSubvolume, { code: 1, stdout: 'exposed\n', stderr: 'no mount' })).toMatchObject({
     kind: 'refused',
     message: expect.stringContaining('cannot protect it: no mount'),
-    copied: [],
+    changes: 0,
   });
 });
 

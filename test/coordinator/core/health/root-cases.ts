@@ -6,7 +6,11 @@ import { wide } from '../../../support/removal-in-flight.ts';
 import { type findingCases, found, seen } from './finding-cases.ts';
 
 /** `vol1` with two subvolumes. `last` is the brick of the second one on gluster2. */
-function foundWith(first: Partial<Brick>, second: Partial<Brick>, { last = second, option = 'on' } = {}) {
+export function withRoots(
+  first: Partial<Brick>,
+  second: Partial<Brick>,
+  { last = second, option = 'on' } = {},
+) {
   const change = (report: Report): Report => {
     const ofSecond = report.server === 'gluster2' ? last : second;
     const bricks = seenValue(report.sections.bricks).map((brick) => ({
@@ -16,11 +20,14 @@ function foundWith(first: Partial<Brick>, second: Partial<Brick>, { last = secon
     return { ...report, sections: { ...report.sections, bricks: seen(bricks) } };
   };
   const volumes = { vol1: { ...wide.volumes.vol1!, options: { 'features.quota': option } } };
-  return found(buildState({ ...wide, volumes }, { change })).filter(([code]) => code?.startsWith('root-'));
+  return buildState({ ...wide, volumes }, { change });
 }
 
-const limited = { quota: { limitBytes: GiB, usedBytes: 0 } };
-const unlimited = { quota: { limitBytes: null, usedBytes: 0 } };
+const foundWith = (...roots: Parameters<typeof withRoots>) =>
+  found(withRoots(...roots)).filter(([code]) => code?.startsWith('root-'));
+
+export const limited = { quota: { limitBytes: GiB, usedBytes: 0 } };
+export const unlimited = { quota: { limitBytes: null, usedBytes: 0 } };
 
 export const rootCases: typeof findingCases = [
   [
@@ -35,17 +42,17 @@ export const rootCases: typeof findingCases = [
   ],
   [
     'a root that lacks one of two ACLs',
-    () => foundWith({ rootAcls: 1 }, { rootAcls: 2 }),
+    () => foundWith({ rootAclCount: 1 }, { rootAclCount: 2 }),
     [['root-acl-missing', 'vol1', 'the ACL of the root directory of vol1 is missing on subvolume 1']],
   ],
   [
     'nothing of an ACL that is being healed',
-    () => foundWith({ rootAcls: 2 }, { rootAcls: 0 }, { last: { rootAcls: 2 } }),
+    () => foundWith({ rootAclCount: 2 }, { rootAclCount: 0 }, { last: { rootAclCount: 2 } }),
     [],
   ],
   [
     'nothing of an ACL that an older agent does not report',
-    () => foundWith({ rootAcls: 2 }, { rootAcls: 0 }, { last: {} }),
+    () => foundWith({ rootAclCount: 2 }, { rootAclCount: 0 }, { last: {} }),
     [],
   ],
   [
