@@ -16,7 +16,7 @@ const limitNames = 'trusted.glusterfs.quota.limit-(set|objects)';
  */
 const script = `
 suffix=$(sed -n '/=0$/d; s/^quota-version=/./p' "${glusterdStore}/vols/$volume/info")
-enter -o acl
+enter --acl
 for attempt in $(seq 50); do
   missed=$(grep -Lx 'connected = 1' .meta/graphs/active/*-client-*/private 2>&1)
   [ -n "$missed" ] || break

@@ -4,8 +4,9 @@ import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
 import { runInUnit } from '../run-in-unit.ts';
 
 /**
- * Arguments: the name of the volume, its ID in hexadecimal digits, and the paths of its bricks. `mount` also succeeds if the bricks refuse the
- * client. With `root-squash=no` they treat it as a program of GlusterFS, which may also write to a full or read-only volume.
+ * Arguments: the name of the volume, its ID in hexadecimal digits, and the paths of its bricks. `mount` would take 0.1 s longer. The client
+ * also starts if the bricks refuse it, so the inode of the root is checked. With `--no-root-squash` they treat it as a program of GlusterFS,
+ * which may also write to a full or read-only volume.
  */
 const prelude = `
 export LC_ALL=C
@@ -17,8 +18,8 @@ for brick in "$@" ""; do
   getfattr -e hex -n trusted.glusterfs.volume-id "$brick" 2>/dev/null | grep -q "=0x$id" && break
 done
 enter() {
-  mkdir -p $top && mount -t glusterfs -o root-squash=no "$@" "localhost:/$volume" $top && mountpoint -q $top && cd $top ||
-    fail "it cannot be mounted"
+  mkdir -p $top && glusterfs --no-root-squash "$@" -s localhost --volfile-id="$volume" $top && cd $top &&
+    [ "$(stat -c %i .)" = 1 ] || fail "it cannot be mounted"
 }`;
 
 /** Clients can replace a directory by a link to one of this server at any time, so the server's own disks are read-only. */
@@ -31,7 +32,7 @@ const properties = [
 ];
 
 /**
- * `script` can use `$brick`, `fail MESSAGE`, and `enter [OPTIONS OF MOUNT]`, which mounts the volume and changes to its root. `problem` is
+ * `script` can use `$brick`, `fail MESSAGE`, and `enter [OPTIONS OF glusterfs]`, which mounts the volume and changes to its root. `problem` is
  * null if it succeeds. Throws as `runCommand` does.
  */
 export async function runVolumeScript(
