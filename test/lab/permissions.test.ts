@@ -44,6 +44,10 @@ for (const distribution of triedDistributions()) {
       expect(await attributesOf('/bricks/b2/films-2')).toBe(before);
       await sh('cd /mnt/films; setpriv --reuid 1000 --regid 1000 --clear-groups touch $(seq 20)');
 
+      await sh(
+        `setfattr -x system.posix_acl_access /mnt/films/7; ${codeUnder('permissions.md', 'Default ACLs')}`,
+      );
+      expect(await sh('cat ~/films.list')).toBe('/mnt/films/7\n');
       await sh(codeUnder('permissions.md', 'Before removing a subvolume'));
       await carryOut(mortar, '/v1/volumes/films/plans', { goal: 'shrink', subvolume: 0 });
       expect(await attributesOf('/bricks/b2/films-2')).toBe(before);
