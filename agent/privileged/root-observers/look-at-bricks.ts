@@ -116,7 +116,7 @@ async function lookAtBrick(
     ...(disk?.value.isBlank === true && { isBlank: true }),
     ...(disk?.value.isRootEmpty != null && { isRootEmpty: disk.value.isRootEmpty }),
     ...(disk?.value.isRootLocked === true && { isRootLocked: true }),
-    ...(attributes.kind === 'read' && { rootAclCount: attributes.acls }),
+    ...(attributes.kind === 'read' && { rootAclCount: attributes.aclCount }),
     ...(disk?.value.hasCorruptFiles === true && { hasCorruptFiles: true }),
     ...(process?.value != null && healDaemon?.value === false && { isHealDaemonDown: true }),
     ...(sharers > 1 && { sharers }),

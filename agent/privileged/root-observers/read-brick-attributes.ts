@@ -18,8 +18,7 @@ export type BrickAttributes =
       volumeId: string | null;
       /** Whether it is marked dirty. Gluster marks a new brick so until it was compared with the others. */
       isRootDirty: boolean;
-      /** The number of its POSIX ACLs. */
-      acls: number;
+      aclCount: number;
       quota: BrickQuota;
     }
   /** The attributes are unknown: no directory, no getfattr, or a disk error. */
@@ -108,7 +107,7 @@ function attributesIn(text: string): BrickAttributes {
     kind: 'read',
     volumeId: id === null ? null : uuidOf(id),
     isRootDirty: /[^0]/.test(hexOf(text, names.dirty) ?? ''),
-    acls: text.match(/^system\.posix_acl_(access|default)=/gm)?.length ?? 0,
+    aclCount: text.match(/^system\.posix_acl_(access|default)=/gm)?.length ?? 0,
     quota: quotaIn(text),
   };
 }

@@ -242,7 +242,8 @@ describe('the rest', () => {
 
   test('the last report of each server is kept', () => {
     const store = openStore({ directory: ':memory:', log });
-    store.saveReports([{ report: sampleReport('gluster1'), reportAt: 1 }]);
+    const first = sampleReport('gluster1');
+    expect(store.saveReports([{ report: first, reportAt: 1 }])).toBe(JSON.stringify(first).length);
     store.saveReports([1, 2].map((at) => ({ report: sampleReport(`gluster${at}`), reportAt: at + 10 })));
     expect(store.loadReports()).toEqual([
       { report: sampleReport('gluster1'), reportAt: 11 },
