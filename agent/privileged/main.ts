@@ -16,6 +16,7 @@ import { probeMount } from './mounts/probe-mount.ts';
 import { createPrivileged, releaseLimitMs } from './privileged.ts';
 import { createProofOfLife, probeThreadPool } from './prove-alive.ts';
 import { createSocketOwners } from './root-observers/find-socket-owners.ts';
+import { watchBrickPorts } from './root-observers/free-brick-ports.ts';
 import { lookAtPorts } from './root-observers/look-at-ports.ts';
 import { createUnixSocket } from './socket/unix-socket.ts';
 
@@ -38,20 +39,24 @@ void runDaemon({
     const config = await read();
     const log = createLogger({ name, level: config.logLevel });
     const socketOwners = createSocketOwners('/proc');
+    const files = {
+      filesystem: systemFilesystem,
+      storeDirectory: glusterdStore,
+      glusterdVolfile: '/etc/glusterfs/glusterd.vol',
+    };
+    const countBrickPorts = watchBrickPorts(files);
     const privileged = createPrivileged({
       config,
       log,
       clock: systemClock,
       runCommand,
-      filesystem: systemFilesystem,
+      ...files,
       entrance: createUnixSocket({ path: config.socket, group: 'mortar', log }),
-      lookAtPorts: () => lookAtPorts('/proc', socketOwners),
+      lookAtPorts: () => lookAtPorts('/proc', socketOwners).then(countBrickPorts),
       glusterCommand: 'gluster',
-      storeDirectory: glusterdStore,
       runDirectory: '/run/gluster',
       procDirectory: '/proc',
       hostsPath: '/etc/hosts',
-      glusterdVolfile: '/etc/glusterfs/glusterd.vol',
       probeMount,
       async countInodes(path) {
         const { files, ffree } = await statfs(path);

@@ -127,6 +127,11 @@ export async function readPoolOptions(edges: InfoEdges): Promise<ReadonlyMap<str
   return new Map(text.matchAll(/^([^=\n]+)=(.*)$/gm).map(([, key = '', value = '']) => [key, value]));
 }
 
+export async function hasMultiplexing(edges: InfoEdges): Promise<boolean> {
+  const options = await readPoolOptions(edges);
+  return /^(on|enable|true|yes|1)$/i.test(options.get('cluster.brick-multiplex') ?? '');
+}
+
 /** The text contains passwords, so it must not be exported. */
 async function readInfoFile(volume: VolumeName, edges: InfoEdges): Promise<string> {
   return (await readOrNull(edges, join(edges.storeDirectory, 'vols', volume, 'info'))) ?? '';

@@ -5,6 +5,9 @@ import { Nullable, otherwise, unknownProblem } from './schema.ts';
 /** Per port. A volume can have more clients, but these are a sufficient sample. */
 export const mostConnected = 100;
 
+/** More than any plan needs on one server. */
+export const ampleBrickPorts = 1_000;
+
 export const ListeningPort = Type.Object({
   protocol: Type.Union([Type.Literal('tcp'), Type.Literal('tcp6')]),
   address: Type.String({ maxLength: 64 }),
@@ -16,6 +19,8 @@ export const ListeningPort = Type.Object({
   connected: Type.Optional(Type.Array(Type.String({ maxLength: 64 }), { maxItems: mostConnected })),
   /** Whether a process of Gluster leaves new connections waiting, because it hangs. Missing if not, and in reports of older agents. */
   isStalled: Type.Optional(Type.Boolean()),
+  /** Only for glusterd: how many ports it can still give to bricks. Missing if ample, with brick multiplexing, and in reports of older agents. */
+  freeBrickPorts: Type.Optional(Type.Integer({ minimum: 0 })),
 });
 export type ListeningPort = Static<typeof ListeningPort>;
 

@@ -83,6 +83,8 @@ export const ports =
   });
 type Listening = Extract<Report['sections']['ports'], { kind: 'seen' }>['value'][number];
 
+export const freePorts = (freeBrickPorts: number) => ports(() => ({ freeBrickPorts }));
+
 /** The addresses that are connected to the bricks of gluster1, gluster2 and so on. */
 export const connectedTo =
   (...lists: string[][]) =>

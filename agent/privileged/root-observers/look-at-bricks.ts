@@ -12,7 +12,7 @@ import { mapAtMost } from '../../../shared/runtime/map-at-most.ts';
 import type { HostEdges } from '../host-edges.ts';
 import {
   expectGlusterd,
-  readPoolOptions,
+  hasMultiplexing,
   readStore,
   type StoredBrick,
   type StoredVolume,
@@ -136,11 +136,6 @@ async function answered<T>(
     if (error instanceof AssertionError) throw error;
     return null;
   }
-}
-
-async function hasMultiplexing(edges: BrickEdges): Promise<boolean> {
-  const options = await readPoolOptions(edges);
-  return /^(on|enable|true|yes|1)$/i.test(options.get('cluster.brick-multiplex') ?? '');
 }
 
 function healsOf(

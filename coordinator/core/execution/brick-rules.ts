@@ -100,7 +100,7 @@ export const createVolumeRule: StepRule<'create-volume'> = {
     const names = members.map(({ name }) => name);
     const stranger = step.bricks.find(({ host }) => !names.includes(host));
     if (stranger !== undefined) return `${stranger.host} is not in the pool of ${step.server}`;
-    return closedGatesOfPoolItself({ cluster, members, names })[0] ?? null;
+    return closedGatesOfPoolItself({ cluster, members, names, adding: step.bricks })[0] ?? null;
   },
 };
 

@@ -19,6 +19,7 @@ export const gateTable = {
     'stores-have-room': ['gluster', 'filesystems', 'store'],
     'peers-connected': ['gluster'],
     'ports-reachable': ['gluster', 'reach'],
+    'ports-free': ['targetPorts'],
     'names-agree': ['gluster', 'names'],
     'same-op-version': ['gluster'],
     'no-plan-running': [],

@@ -70,11 +70,9 @@ export const observations = {
 
   ports: ({ bricks = [] }) => unseen('ports', 'the open ports of', holdersOf(bricks)),
 
-  slots: ({ cluster, adding = [] }) => {
-    const hosts = new Set(adding.map((brick) => placeOf(brick).host));
-    const targets = [...hosts].flatMap((host) => serverNamed(cluster, host) ?? []);
-    return unseen('slots', 'the slots of', targets);
-  },
+  targetPorts: (asked) => unseen('ports', 'the open ports of', targetsOf(asked)),
+
+  slots: (asked) => unseen('slots', 'the slots of', targetsOf(asked)),
 
   names: ({ members, names, isForming = false }) => {
     const servers = serversOf(members);
@@ -96,6 +94,12 @@ export const observations = {
 } as const satisfies Record<string, Observation>;
 
 export type ObservationName = keyof typeof observations;
+
+/** The servers that get new bricks. */
+function targetsOf({ cluster, adding = [] }: Asked): ClusterServer[] {
+  const hosts = new Set(adding.map((brick) => placeOf(brick).host));
+  return [...hosts].flatMap((host) => serverNamed(cluster, host) ?? []);
+}
 
 function unseen(section: SectionName, what: string, servers: readonly ClusterServer[]): string | null {
   const failed = servers.filter(

@@ -1,5 +1,6 @@
 // The gates of a pool: conditions for any change in it. They apply to the remaining members, not to dead servers that are given up.
 import type { ClusterIntent } from '../../../shared/model/cluster-intent.ts';
+import { placeOf } from '../../../shared/model/goal.ts';
 import type { Maintenance } from '../../../shared/model/maintenance.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { PlanRecord } from '../../../shared/model/plan.ts';
@@ -7,6 +8,7 @@ import { type ClusterServer, serverNamed } from '../cluster/cluster.ts';
 import { describeUnread, hiddenVolumes, unreadOn } from '../cluster/unread.ts';
 import { listed } from '../cluster/wording.ts';
 import { describeDisconnected } from '../membership/disconnected.ts';
+import { whyShortOfPorts } from '../membership/free-ports.ts';
 import { relevantEvidence } from '../membership/mesh/relevant-evidence.ts';
 import { describeUnreachable, unreachablePairs } from '../membership/mesh/unreachable-pairs.ts';
 import { findNameProblems } from '../membership/name-problems.ts';
@@ -59,6 +61,15 @@ export const poolGates: Gates<GateName<'pool'>, PoolQuestion> = {
       ),
     ];
     return ways.length === 0 ? null : listed(ways);
+  },
+
+  'ports-free': ({ cluster, adding = [] }) => {
+    const byServer = [...Map.groupBy(adding, (brick) => placeOf(brick).host)];
+    return (
+      byServer.flatMap(
+        ([name, { length }]) => whyShortOfPorts(serverNamed(cluster, name), length) ?? [],
+      )[0] ?? null
+    );
   },
 
   'names-agree': ({ cluster, names }) => {

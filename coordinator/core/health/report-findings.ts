@@ -13,6 +13,7 @@ import type { Cluster } from '../cluster/cluster.ts';
 import { type ReportedServer, searchReported } from '../cluster/collect-reported.ts';
 import type { Role } from '../cluster/role.ts';
 import { listed } from '../cluster/wording.ts';
+import { freePortsIn } from '../membership/free-ports.ts';
 import { silentDiskFindings } from './disk-findings.ts';
 import { makeFinding } from './make-finding.ts';
 import { mountFindings } from './mount-findings.ts';
@@ -30,6 +31,7 @@ const findIn = memoizeLast((report: Report, role: Role): readonly Finding[] => [
   ...silentDiskFindings(report),
   ...mountFindings(report),
   ...findQuotaDaemonDown(report),
+  ...findNoFreePort(report),
   ...findFullLists(report),
   ...(report.dropped ?? []).map((dropped) => droppedFinding(report.server, dropped)),
   ...findLostParts(report),
@@ -104,6 +106,13 @@ function findQuotaDaemonDown({ server, sections }: Report): Finding[] {
   if (first === undefined) return [];
   const sentence = `the quota daemon on ${server} is down: the quotas and shares of ${listed(limited)} are not enforced there`;
   return [makeFinding('quota-daemon-down', server, sentence, { VOLUME: first, SERVER: server })];
+}
+
+function findNoFreePort(report: Report): Finding[] {
+  if (freePortsIn(report) > 0) return [];
+  const { server } = report;
+  const sentence = `all brick ports of ${server} are in use, so no other brick can start there`;
+  return [makeFinding('no-free-port', server, sentence, { SERVER: server })];
 }
 
 /** `by` is the server whose agent dropped them; null for the coordinator. */

@@ -56,6 +56,7 @@ export const suspectsOf: Partial<Record<FindingCode, FindSuspects>> = {
         ...troublesOfGlusterd(server),
         ...(isRejected ? named('peer-disconnected', server) : []),
         ...(found.member.isMissing ? named('volume-diverged', found.volume.volume.name) : []),
+        ...named('no-free-port', server),
       ],
       ...missingForQuorum(found, cluster).map((name) => named('peer-disconnected', name)),
     ];

@@ -6,6 +6,7 @@ import { unusedOverhead } from '../cluster/brick-space.ts';
 import { brickSpec, type ClusterBrick, type ClusterSlot } from '../cluster/cluster.ts';
 import { inPercent } from '../cluster/wording.ts';
 import { findDisconnected } from '../membership/disconnected.ts';
+import { whyShortOfPorts } from '../membership/free-ports.ts';
 import { whyTlsFails } from '../membership/tls.ts';
 import {
   freeFor,
@@ -65,7 +66,7 @@ export function judgeSlots(input: PlacementInput, servers: ReadonlySet<string>):
 interface Rules {
   readonly request: PlacementRequest;
   readonly ground: PlacementGround;
-  /** Every server of the pool, with the reason if its peers or the clients cannot connect to it. */
+  /** Every server of the pool, with the reason if its peers or the clients could not connect to a new brick there. */
   readonly membership: ReadonlyMap<string, string | null>;
   readonly bricks: ReadonlyMap<string, readonly ClusterBrick[]>;
   readonly tree: ZoneTree;
@@ -97,7 +98,9 @@ export function createJudge(
     membership: new Map(
       request.pool.map((member) => [
         member.server?.name ?? '',
-        disconnected.get(member.uuid) ?? whyTlsFails(member.server, request.volume),
+        disconnected.get(member.uuid) ??
+          whyTlsFails(member.server, request.volume) ??
+          whyShortOfPorts(member.server, 1),
       ]),
     ),
     bricks: Map.groupBy(request.bricks, ({ server }) => server?.name ?? ''),

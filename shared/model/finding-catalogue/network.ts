@@ -42,6 +42,12 @@ export const aboutNetwork = {
     remedy:
       'Open the whole range of brick ports (base-port to max-port in /etc/glusterfs/glusterd.vol) between all servers and clients.',
   },
+  'no-free-port': {
+    severity: 'warning',
+    cause: 'The range from base-port to max-port in /etc/glusterfs/glusterd.vol is too small.',
+    remedy:
+      'Raise max-port in /etc/glusterfs/glusterd.vol and open the new ports in your firewalls, then restart glusterd. On SERVER: systemctl restart glusterd',
+  },
   'tls-expires': {
     severity: 'warning',
     cause: 'GlusterFS does not renew its TLS certificates.',

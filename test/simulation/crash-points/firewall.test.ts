@@ -3,7 +3,7 @@
 // declaration must succeed.
 import { describe, expect, test } from 'vitest';
 import { renderRules, rulesOf } from '../../../agent/privileged/configuration/firewall/firewall-rules.ts';
-import { readGlusterdPorts } from '../../../agent/privileged/configuration/firewall/glusterd-ports.ts';
+import { parseGlusterdPorts } from '../../../agent/privileged/glusterd-ports.ts';
 import type { Bundle, FirewallContent } from '../../../shared/model/bundle.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import { signBundle } from '../../../shared/protocol/signing.ts';
@@ -84,7 +84,7 @@ async function carryOut(point: CrashPoint | null, loss: Loss) {
 /** Returns nft's listing of the rules of `bundle`. */
 async function printed({ content }: Bundle): Promise<string | null> {
   const nft = createFakeNft();
-  const text = renderRules(rulesOf(content.firewall as FirewallContent, readGlusterdPorts('')));
+  const text = renderRules(rulesOf(content.firewall as FirewallContent, parseGlusterdPorts('')));
   const limits = { timeoutMs: 1, maxOutputBytes: 1 };
   const input = `add table inet mortar\ndelete table inet mortar\n${text}`;
   await nft.runCommand({ file: 'nft', args: ['-f', '-'], input, ...limits });

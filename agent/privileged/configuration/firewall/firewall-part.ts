@@ -6,14 +6,13 @@ import { sha256Hex } from '../../../../shared/lib/hash.ts';
 import type { BundleContent } from '../../../../shared/model/bundle.ts';
 import type { FirewallState, PartFacts } from '../../../../shared/model/configuration-state.ts';
 import type { Timer } from '../../../../shared/runtime/clock.ts';
-import { readTextOrNull } from '../../../../shared/runtime/files.ts';
+import { type PortEdges, readGlusterdPorts } from '../../glusterd-ports.ts';
 import type { HostEdges } from '../../host-edges.ts';
 import { createTurns } from '../../orders/turns.ts';
 import { describeDifference } from '../describe-difference.ts';
 import { type Part, type PartLook, refusedBy } from '../part.ts';
 import { renderRules, rulesOf, tableName } from './firewall-rules.ts';
 import { createFirewallStore, type FirewallRecord, nothingKept } from './firewall-store.ts';
-import { readGlusterdPorts } from './glusterd-ports.ts';
 import { createNft } from './nft.ts';
 
 /** Enough for several reachability tests by the agent, each of which takes a second and may lose a packet. */
@@ -22,13 +21,8 @@ export const trialMs = 30_000;
 const againMs = 5_000;
 /** The reconciler, a confirmation and the timer each use one turn. */
 const maxWaiting = 8;
-const maxVolfileBytes = 64 * 1024;
 
-export interface FirewallEdges
-  extends Pick<HostEdges, 'filesystem' | 'stateDirectory' | 'runCommand' | 'clock' | 'log'> {
-  /** /etc/glusterfs/glusterd.vol */
-  glusterdVolfile: string;
-}
+export type FirewallEdges = PortEdges & Pick<HostEdges, 'stateDirectory' | 'runCommand' | 'clock' | 'log'>;
 
 export interface FirewallPart extends Part<'firewall'> {
   /**
@@ -55,8 +49,7 @@ export function createFirewallPart(edges: FirewallEdges): FirewallPart {
   /** Null if Mortar should have no table. */
   async function textOf(content: BundleContent['firewall']): Promise<string | null> {
     if (content === undefined) return null;
-    const volfile = await readTextOrNull(edges.filesystem, edges.glusterdVolfile, maxVolfileBytes);
-    const rules = rulesOf(content, readGlusterdPorts(volfile ?? ''));
+    const rules = rulesOf(content, await readGlusterdPorts(edges));
     return rules.ports.length === 0 ? null : renderRules(rules);
   }
 

@@ -80,6 +80,10 @@ const removals: Record<
     change: () => ({ ports: failed }),
     says: /^no data about the open ports of .* \(to see why: mortar servers gluster\d\)$/,
   },
+  targetPorts: {
+    change: () => ({ ports: failed }),
+    says: /^no data about the open ports of .* \(to see why: mortar servers gluster\d\)$/,
+  },
   slots: {
     change: () => ({ slots: failed }),
     says: /^no data about the slots of .* \(to see why: mortar servers gluster\d\)$/,

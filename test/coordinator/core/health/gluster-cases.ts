@@ -2,7 +2,7 @@
 import type { Gluster } from '../../../../shared/model/gluster.ts';
 import type { Volume } from '../../../../shared/model/volume.ts';
 import { buildState, morning, onServer, seenValue } from '../../../support/cluster-builder.ts';
-import { tlsProblem } from '../../../support/section-changes.ts';
+import { freePorts, tlsProblem } from '../../../support/section-changes.ts';
 import { clusterWith, type findingCases, found, seen, withChange } from './finding-cases.ts';
 
 /** What is found where the glusterd of gluster2 says something else. */
@@ -136,6 +136,18 @@ export const glusterCases: typeof findingCases = [
       ],
     ],
   ],
+  [
+    'a range of brick ports that is used up',
+    () => found(withChange('gluster2', freePorts(0))),
+    [
+      [
+        'no-free-port',
+        'gluster2',
+        'all brick ports of gluster2 are in use, so no other brick can start there',
+      ],
+    ],
+  ],
+  ['nothing of the last free port', () => found(withChange('gluster2', freePorts(1))), []],
   [
     'a release that loses files',
     () => foundWith({ version: '11.0' }).slice(1),

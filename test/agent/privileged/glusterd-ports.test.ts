@@ -1,6 +1,6 @@
 // The ports that glusterd.vol gives.
 import { expect, test } from 'vitest';
-import { readGlusterdPorts } from '../../../../../agent/privileged/configuration/firewall/glusterd-ports.ts';
+import { parseGlusterdPorts } from '../../../agent/privileged/glusterd-ports.ts';
 
 const volfile = (...options: string[]) =>
   `volume management\n    type mgmt/glusterd\n${options.map((option) => `    ${option}\n`).join('')}end-volume\n`;
@@ -37,11 +37,11 @@ test.each([
   ],
   ['a port is none', volfile('option max-port 99999'), [24_007, 24_007], [49_152, 65_535]],
 ])('where %s', (_, text, own, bricks) => {
-  expect(readGlusterdPorts(text)).toEqual([own, bricks]);
+  expect(parseGlusterdPorts(text)).toEqual([own, bricks]);
 });
 
 test('a range that ends before it begins is left out', () => {
-  expect(readGlusterdPorts(volfile('option base-port 50000', 'option max-port 40000'))).toEqual([
+  expect(parseGlusterdPorts(volfile('option base-port 50000', 'option max-port 40000'))).toEqual([
     [24_007, 24_007],
   ]);
 });

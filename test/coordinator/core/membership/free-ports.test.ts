@@ -1,0 +1,41 @@
+// A server gets no brick that could not start there for lack of a port.
+import { expect, test } from 'vitest';
+import { closedGates } from '../../../../coordinator/core/gates/volume-gates.ts';
+import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
+import type { NewBrick } from '../../../../shared/model/goal.ts';
+import {
+  alikeServers,
+  buildState,
+  type ClusterSpec,
+  morning,
+  onServer,
+} from '../../../support/cluster-builder.ts';
+import { decide } from '../../../support/decided-growth.ts';
+import { freePorts } from '../../../support/section-changes.ts';
+
+const spec: ClusterSpec = {
+  servers: alikeServers(4, { b1: { freePercent: 12 }, b2: {} }),
+  volumes: { vol1: { kind: 'replicate', members: 3, bricks: [1, 2, 3].map((n) => `gluster${n}:b1/vol1-1`) } },
+};
+
+test('an expansion uses the other servers', () => {
+  const { decision } = decide(spec, {}, { change: onServer('gluster2', freePorts(0)) });
+  expect(decision.kind).toBe('proposed');
+  const own = decision.candidates.filter(({ server }) => server === 'gluster2');
+  expect(own.map(({ reason }) => reason)).toEqual(Array(2).fill(expect.stringContaining('has no free port')));
+});
+
+test.each([
+  [0, 0, []],
+  [0, 1, ['gluster2 has no free port for 1 new brick']],
+  [1, 2, ['gluster2 has only 1 free port for 2 new bricks']],
+  [2, 2, []],
+])('with %i free ports, the obstacles to %i bricks are %j', (free, length, obstacles) => {
+  const cluster = viewCluster(buildState(spec, { change: onServer('gluster2', freePorts(free)) }), morning);
+  const adding = Array.from(
+    { length },
+    (_, n) => ({ host: 'gluster2', path: `/bricks/b2/${n}` }) as NewBrick,
+  );
+  const closed = closedGates({ cluster, volume: cluster.volumes[0]!, adding });
+  expect(closed.map((sentence) => sentence.split(':')[0])).toEqual(obstacles);
+});
