@@ -5,11 +5,12 @@ import { isBlankDisk } from '../../../shared/model/slot.ts';
 import type { ClusterSlot } from '../cluster/cluster.ts';
 import { listed } from '../cluster/wording.ts';
 import { describeDisconnected } from '../membership/disconnected.ts';
+import { whyShortOfPorts } from '../membership/free-ports.ts';
 import { awaitedServers, describeAwaited } from './awaited-servers.ts';
 import type { Chosen } from './choose-sets.ts';
 import { expectedOn, type Search } from './partial-set.ts';
 import { freeFor, type PlacementGround, type PlacementRequest } from './placement-request.ts';
-import type { BrickRole, SlotVerdict } from './slot-eligibility.ts';
+import { type BrickRole, isUsable, type SlotJudge, type SlotVerdict } from './slot-eligibility.ts';
 import { fillWith, placeOf, type TreeNode } from './zone-tree.ts';
 
 /** A finished search. */
@@ -128,9 +129,26 @@ export function whatIsMissing(
   const left = sets.length === 0 ? '' : ' left';
   const offered = `${has}${lacksData ? ' for data' : ''}${left}`;
   // The slots of servers that do not see each other are not usable, however much space they have.
-  const gap = describeDisconnected(request.pool)[0] ?? describeAwaited(awaitedServers(request.pool, ground));
+  const gap =
+    describeDisconnected(request.pool)[0] ??
+    describeAwaited(awaitedServers(request.pool, ground)) ??
+    describeRepairable(request.pool, judge);
   const cause = gap === null ? '' : ` while ${gap}`;
   return `${subjectOf(request, sets.length)} needs ${needsOf(request, what)}, but ${offered}${cause}`;
+}
+
+/** The first fault that keeps a server from taking a brick, and whose repair needs no new disk; null if there is none. */
+function describeRepairable(pool: PlacementRequest['pool'], judge: SlotJudge): string | null {
+  for (const { server } of pool) {
+    const verdicts = server === null ? [] : judge(server.name);
+    if (verdicts.length === 0 || verdicts.some(isUsable)) continue;
+    const faulty = verdicts.find(({ slot }) => slot.slot.problem !== null && slot.bricks.length === 0);
+    const fault =
+      whyShortOfPorts(server, 1) ??
+      (faulty && `the slot ${faulty.slot.server}:${faulty.slot.slot.path} cannot be used: ${faulty.reason}`);
+    if (fault !== undefined) return fault;
+  }
+  return null;
 }
 
 function subjectOf({ volume, fixed, firstNumber }: PlacementRequest, chosen: number): string {

@@ -25,6 +25,12 @@ test('an expansion uses the other servers', () => {
   expect(own.map(({ reason }) => reason)).toEqual(Array(2).fill(expect.stringContaining('has no free port')));
 });
 
+test('without other servers, the decision names the ports', () => {
+  const servers = alikeServers(3, { b1: { freePercent: 12 }, b2: {} });
+  const { decision } = decide({ ...spec, servers }, {}, { change: onServer('gluster2', freePorts(0)) });
+  expect(decision.sentence).toContain('only gluster1 and gluster3 have one while gluster2 has no free port');
+});
+
 test.each([
   [0, 0, []],
   [0, 1, ['gluster2 has no free port for 1 new brick']],
