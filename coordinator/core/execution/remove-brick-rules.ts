@@ -193,7 +193,9 @@ function observeMove(
     return running(halted.length === 0 ? moving : `${moving}; the move has failed on ${listServers(halted)}`);
   const withFailures = shares.filter(({ volume: { rebalance } }) => rebalance.failures > 0);
   if (withFailures.length > 0)
-    return failed(`some files of ${step.volume} could not be moved from ${listServers(withFailures)}`);
+    return failed(
+      `some files of ${step.volume} could not be moved from ${listServers(withFailures)}: their names are in /var/log/glusterfs/${step.volume}-rebalance.log there`,
+    );
   // Its process was killed, or a busy glusterd has missed its successful end. A new task moves what is left.
   const endedTask = halted[0]?.volume.rebalance.taskId;
   if (endedTask != null) return { kind: 'failed', sentence, endedTask };

@@ -67,7 +67,7 @@ export function writePlan<G extends Goal>(
     steps: [...steps],
     reasons: [
       ...reasons,
-      ...moveWarnings(steps),
+      ...moveWarnings(steps, cluster),
       ...quotaNote(cluster, goal, Math.max(before.sizeBytes, after.sizeBytes)),
     ],
     candidates: placement?.candidates ?? [],

@@ -20,7 +20,7 @@ export const aboutRoots = {
     graceMs,
     cause: `${notCopied} Users who depend on the ACL cannot create some files, and do not see others.`,
     remedy:
-      'Check that the ACL is still wanted: getfacl SOURCE on SERVER shows it. Then copy it. On SERVER: mkdir -p /run/mortar-acl && mount -t glusterfs -o acl,root-squash=no localhost:/VOLUME /run/mortar-acl && mountpoint -q /run/mortar-acl && (cd SOURCE && getfattr -d -m ^system.posix_acl_ .) | (cd /run/mortar-acl && setfattr --restore=-); umount -l /run/mortar-acl',
+      'Check that the ACL is still wanted: getfacl SOURCE on SERVER shows it (package acl). Then copy it. On SERVER: mkdir -p /run/mortar-acl && mount -t glusterfs -o acl,root-squash=no localhost:/VOLUME /run/mortar-acl && mountpoint -q /run/mortar-acl && (cd SOURCE && getfattr -d -m ^system.posix_acl_ .) | (cd /run/mortar-acl && setfattr --restore=-); umount -l /run/mortar-acl',
   },
   'root-quota-missing': {
     severity: 'warning',

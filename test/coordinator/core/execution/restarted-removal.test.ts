@@ -86,7 +86,10 @@ test('a removal does not wait for the search while its volume is almost full', (
 test('files that another server could not move end the plan', () => {
   const pool = killed();
   const { message } = run(pool, 60, 1000, onSecond({ status: 'completed', failures: 7 }));
-  expect([message, starts(pool)]).toEqual(['some files of vol1 could not be moved from gluster2', 1]);
+  expect([message, starts(pool)]).toEqual([
+    'some files of vol1 could not be moved from gluster2: their names are in /var/log/glusterfs/vol1-rebalance.log there',
+    1,
+  ]);
 });
 
 test.each([{}, { taskId: 'theirs', status: 'completed' }])(

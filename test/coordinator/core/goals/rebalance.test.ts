@@ -59,6 +59,7 @@ describe('a preview', () => {
     const { reasons } = preview(uneven, { isLayoutOnly }).plan!;
     for (const words of ['can store that write twice', 'can lose the last files'])
       expect(reasons.filter((reason) => reason.includes(words))).toHaveLength(count);
+    expect(reasons.join()).not.toContain('ACL');
   });
 
   test('of the layout alone moves nothing and has no balance', () => {

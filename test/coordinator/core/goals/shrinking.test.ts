@@ -55,7 +55,8 @@ describe('a plan', () => {
     pool.cluster.volumes.vol1!.rebalance = { taskId: 'task-9', status: 'completed', failures: 2 };
     expect(run(pool, 5)).toMatchObject({
       status: 'failed',
-      message: 'some files of vol1 could not be moved from gluster1 and gluster2',
+      message:
+        'some files of vol1 could not be moved from gluster1 and gluster2: their names are in /var/log/glusterfs/vol1-rebalance.log there',
     });
     expect(ordered(pool)).toEqual(['remove-brick-start', 'remove-brick-stop']);
   });
