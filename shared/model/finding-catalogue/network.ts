@@ -46,7 +46,7 @@ export const aboutNetwork = {
     severity: 'warning',
     cause: 'The range from base-port to max-port in /etc/glusterfs/glusterd.vol is too small.',
     remedy:
-      'Raise max-port in /etc/glusterfs/glusterd.vol and open the new ports in your firewalls, then restart glusterd. On SERVER: systemctl restart glusterd',
+      'Raise max-port in /etc/glusterfs/glusterd.vol and open the new ports in your firewalls. Then restart glusterd, on one server at a time: its bricks stop for a moment. On SERVER: systemctl restart glusterd',
   },
   'tls-expires': {
     severity: 'warning',
