@@ -25,7 +25,7 @@ import { type RunningMesh, runMesh } from './mesh/run-mesh.ts';
 import { createTcpProbe, type TcpConnect } from './mesh/tcp-probe.ts';
 import { sectionNames } from './observe/observation.ts';
 import { type ObserverEdges, observeServer } from './observe/observers.ts';
-import { createWatch, dependentSections, lookForRules, sectionsOfOutcome } from './observe/watch.ts';
+import { createWatch, dependentSections, lookForRules, sectionsChangedBy } from './observe/watch.ts';
 import type { PrivilegedClient } from './privileged-client.ts';
 
 export interface AgentEdges extends ObserverEdges {
@@ -185,7 +185,11 @@ export function createAgent(edges: AgentEdges): Agent {
   return {
     async start() {
       unsubscribe.push(
-        takeOrders({ ...link, obey: privileged.order, onOutcome: () => lookAndReport(sectionsOfOutcome) }),
+        takeOrders({
+          ...link,
+          obey: privileged.order,
+          onOutcome: ({ kind }, { step }) => lookAndReport(sectionsChangedBy(step.kind, kind)),
+        }),
         takeBundles({
           ...link,
           configure: privileged.configure,

@@ -181,6 +181,7 @@ export function createCoordinator(edges: CoordinatorEdges) {
     store,
     clock,
     activate: () => activation.activate(),
+    hurry: () => activation.hurry(),
     markUnsaved: reportSaver.markUnsaved,
     drop: dropped.drop,
     noteUnknownServer: asker.noteUnknownServer,

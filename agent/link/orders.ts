@@ -13,7 +13,7 @@ export interface OrderEdges extends Omit<LinkEdges, 'random'> {
   /** Passes an order on; throws if its result is unknown. */
   obey: (order: SignedOrder) => Promise<Outcome>;
   /** Called after an outcome was published, to check its effect. */
-  onOutcome: (outcome: Outcome) => void;
+  onOutcome: (outcome: Outcome, order: Order) => void;
 }
 
 /** Repeated orders are answered from the journal, so more different ones than this at a time are a flood. */
@@ -45,7 +45,7 @@ export function takeOrders(edges: OrderEdges): () => void {
     underWay.delete(name);
     if (outcome === null) return;
     edges.bus.publish(subjects.outcome(edges.server), encodeMessage('outcome', outcome));
-    edges.onOutcome(outcome);
+    edges.onOutcome(outcome, order);
   }
 
   return subscribeTo(edges, 'order', subjects.order(edges.server), take);

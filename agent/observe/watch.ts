@@ -7,8 +7,10 @@ import { memoizeLast } from '../../shared/lib/memoize.ts';
 import type { MountTable } from '../../shared/lib/mount-table.ts';
 import type { Brick } from '../../shared/model/brick.ts';
 import { isSilent } from '../../shared/model/filesystem.ts';
+import type { OutcomeKind } from '../../shared/model/order.ts';
 import type { Beat, SectionName, Sections } from '../../shared/model/report.ts';
 import { hasFailed, seen } from '../../shared/model/section.ts';
+import type { StepKind } from '../../shared/model/step.ts';
 import { isTaskActive } from '../../shared/model/volume.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';
 import { timeOf } from './files.ts';
@@ -44,14 +46,11 @@ const rulesRestMs = 5_000;
 
 const hostsPath = '/etc/hosts';
 
-/** Sections that an order may change. */
-export const sectionsOfOutcome: readonly SectionName[] = [
-  'gluster',
-  'slots',
-  'bricks',
-  'filesystems',
-  'ports',
-];
+/** The sections that an order may have changed. A needless look at Gluster would delay the order that follows a new directory. */
+export function sectionsChangedBy(step: StepKind, outcome: OutcomeKind): readonly SectionName[] {
+  if (step === 'make-brick-directory' && outcome === 'done') return ['slots'];
+  return ['gluster', 'slots', 'bricks', 'filesystems', 'ports'];
+}
 
 /**
  * Sections that depend on another section, and are read again when it changes. Ports are read after bricks because a new brick may have

@@ -27,6 +27,8 @@ const longestRestMs = 5_000;
 export interface Activation {
   /** Requests an activation soon. Calls are cheap, and many calls result in one activation. */
   activate(): void;
+  /** The same with the shortest pause, because a plan waits for it. Only for events that the coordinator's own orders limit. */
+  hurry(): void;
   /** The newest result; null before the first. */
   latest(): Reconciliation | null;
   stop(): void;
@@ -141,6 +143,10 @@ export function createActivation(edges: {
 
   return {
     activate: () => scheduleAt(clock.now()),
+    hurry() {
+      earliestAt = Math.min(earliestAt, clock.now() + leastRestMs);
+      scheduleAt(clock.now());
+    },
     latest: () => latest,
     stop() {
       isStopped = true;

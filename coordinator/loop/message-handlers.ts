@@ -31,6 +31,7 @@ export function createMessageHandlers(edges: {
   store: Store;
   clock: Clock;
   activate: () => void;
+  hurry: () => void;
   markUnsaved: (server: ServerName) => void;
   drop: DroppedMessages['drop'];
   noteUnknownServer: () => void;
@@ -83,7 +84,7 @@ export function createMessageHandlers(edges: {
       if (step?.kind === 'provide-disk' && outcome.kind === 'done') edges.settleDisk(step);
       store.settleOrder(outcome, journalEntryOf(outcome, volume, now));
       live.takeOutcome(outcome);
-      edges.activate();
+      edges.hurry();
     },
   };
 }

@@ -2,9 +2,38 @@
 import { expect, test } from 'vitest';
 import { createActivation } from '../../../coordinator/loop/activate.ts';
 import { hourMs } from '../../../shared/lib/time.ts';
+import type { Clock } from '../../../shared/runtime/clock.ts';
 import { buildState } from '../../support/cluster-builder.ts';
 import { recordLog } from '../../support/log-recorder.ts';
 import { createManualClock } from '../../support/manual-clock.ts';
+
+/** `follow` runs in the middle of each activation. */
+function loopWith(clock: Clock, follow: () => void) {
+  const state = buildState({ servers: {}, volumes: {} });
+  return createActivation({
+    ...{ clock, log: recordLog().log, live: { view: () => state, adopt() {} }, store: { save() {} } },
+    ...{ takeCharge() {}, send() {}, push() {}, onActivated() {}, follow },
+    onFailure(error) {
+      throw error;
+    },
+  });
+}
+
+test.each([
+  ['activate', 400],
+  ['hurry', 5],
+] as const)('after an activation of 100 ms, %s waits %i ms', async (request, waitMs) => {
+  const clock = createManualClock();
+  const times: number[] = [];
+  const activation = loopWith({ ...clock, elapsed: () => 100 * times.length }, () => times.push(clock.now()));
+  const beganAt = clock.now();
+  activation.activate();
+  await clock.advance(0);
+  activation[request]();
+  await clock.advance(1_000);
+  expect(times).toEqual([beganAt, beganAt + waitMs]);
+  activation.stop();
+});
 
 test.each([
   ['as it was', 0, 0],
@@ -13,21 +42,11 @@ test.each([
   ['set back by an hour during an activation', 0, -hourMs],
   ['set ahead by an hour during an activation', 0, hourMs],
 ])('with a clock that is %s, a signal is heeded within five seconds', async (_, stepMs, stepWithinMs) => {
-  const state = buildState({ servers: {}, volumes: {} });
   const clock = createManualClock();
   let times = 0;
-  const activation = createActivation({
-    ...{ clock, log: recordLog().log, live: { view: () => state, adopt() {} }, store: { save() {} } },
-    ...{ takeCharge() {}, send() {}, push() {} },
-    follow() {
-      if (times === 0) clock.set(clock.now() + stepWithinMs);
-    },
-    onFailure(error) {
-      throw error;
-    },
-    onActivated() {
-      times += 1;
-    },
+  const activation = loopWith(clock, () => {
+    if (times === 0) clock.set(clock.now() + stepWithinMs);
+    times += 1;
   });
   activation.activate();
   await clock.advance(0);

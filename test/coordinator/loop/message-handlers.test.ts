@@ -31,13 +31,15 @@ function setUp() {
   const dropped: string[] = [];
   const answered: string[] = [];
   let activations = 0;
+  const activate = () => {
+    activations += 1;
+  };
   const intake = createMessageHandlers({
     live,
     store,
     clock: createManualClock(),
-    activate: () => {
-      activations += 1;
-    },
+    activate,
+    hurry: activate,
     markUnsaved: () => {},
     drop: (sender, problem) => dropped.push(`${sender}: ${problem}`),
     noteUnknownServer: () => {},
