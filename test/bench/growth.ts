@@ -2,6 +2,7 @@
 // beside the same gluster commands typed one after the other. Both in one lab, in turn, hold set to 0.
 import type { ServerName } from '../../shared/model/names.ts';
 import { defaultPolicy, type Policy } from '../../shared/model/policy.ts';
+import { seen } from '../../shared/model/section.ts';
 import { decodeMessage } from '../../shared/protocol/messages.ts';
 import { subjects } from '../../shared/protocol/subjects.ts';
 import type { Bus } from '../../shared/runtime/bus.ts';
@@ -91,6 +92,11 @@ async function growByMortar(mortar: MortarLab, bus: Bus, name: string): Promise<
     slot: '/bricks/b1',
   });
   await mortar.until('the volume to be known', () => mortar.has(`/v1/volumes/${name}`));
+  // The gates of a volume that was just started can stay closed for some seconds.
+  await mortar.until('open gates', async () => {
+    const { body } = await mortar.send('POST', `/v1/volumes/${name}/plans`, { goal: 'grow' });
+    return body.decision.kind === 'proposed';
+  });
   await mortar.send('PUT', `/v1/volumes/${name}/policy`, policy);
   const seenAt = timeOfNewSpace(first, mountPoint);
   await seenAt.isWatching;
@@ -122,7 +128,7 @@ function timeOfNewSpace(
   return { isWatching, time };
 }
 
-/** When the first beat came in which the filesystem is below the policy's level. */
+/** When the first beat or report came in which the filesystem is below the policy's level. */
 async function timeOfCrossing(
   bus: Bus,
   server: Server,
@@ -130,16 +136,21 @@ async function timeOfCrossing(
 ): Promise<{ time: Promise<number> }> {
   const { sizeBytes } = await spaceOf(server, mountPoint);
   const levelBytes = (policy.level.freePercent / 100) * sizeBytes;
-  const time = new Promise<number>((resolve) => {
-    const end = bus.subscribe(subjects.beat(server.name as ServerName), ({ data }) => {
-      const beat = decodeMessage('beat', data);
-      const filesystem = beat.ok && beat.body.filesystems.find((one) => one.mountPoint === mountPoint);
-      if (!filesystem || filesystem.freeBytes >= levelBytes) return;
-      end();
-      resolve(Date.now());
-    });
+  const { promise, resolve } = Promise.withResolvers<number>();
+  const check = (filesystems: readonly { mountPoint: string; freeBytes?: number }[]): void => {
+    const { freeBytes = levelBytes } = filesystems.find((one) => one.mountPoint === mountPoint) ?? {};
+    if (freeBytes < levelBytes) resolve(Date.now());
+  };
+  const name = server.name as ServerName;
+  const endBeats = bus.subscribe(subjects.beat(name), ({ data }) => {
+    const beat = decodeMessage('beat', data);
+    if (beat.ok) check(beat.body.filesystems);
   });
-  return { time };
+  const endReports = bus.subscribe(subjects.report(name), ({ data }) => {
+    const report = decodeMessage('report', data);
+    if (report.ok) check(seen(report.body.sections.filesystems) ?? []);
+  });
+  return { time: promise.finally(endBeats).finally(endReports) };
 }
 
 async function removeVolume(mortar: MortarLab, name: string, mountPoint: string): Promise<void> {
