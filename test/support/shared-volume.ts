@@ -1,10 +1,12 @@
 // States with a volume `films` of three servers and its shares, for tests.
 import type { State } from '../../coordinator/core/cluster/state.ts';
 import type { BrickShare } from '../../shared/model/brick.ts';
+import type { Gluster } from '../../shared/model/gluster.ts';
 import type { VolumeName } from '../../shared/model/names.ts';
 import type { Share, ShareName } from '../../shared/model/share.ts';
 import type { ShareChanges } from '../../shared/model/share-intents.ts';
-import { alikeServers, buildState, GiB } from './cluster-builder.ts';
+import { alikeServers, buildState, GiB, onServer } from './cluster-builder.ts';
+import { gluster } from './section-changes.ts';
 
 export const photos: Share = {
   ...{ name: 'photos' as ShareName, volume: 'films' as VolumeName },
@@ -45,5 +47,24 @@ export function stateWith(
       },
     },
     { rest: { shares, shareChanges: { deleted: [], adopted: [], changedAt: 0, ...changes } } },
+  );
+}
+
+/** The volumes `films` and `music`, of which the `limited` ones have quotas. gluster2 reports `other`. */
+export function withQuotas(limited: readonly string[], other: Partial<Gluster>): State {
+  const volume = (name: string) => ({
+    kind: 'replicate' as const,
+    members: 3,
+    bricks: [1, 2, 3].map((n) => `gluster${n}:b1/${name}`),
+    options: { 'features.quota': limited.includes(name) ? 'on' : 'off' },
+  });
+  return buildState(
+    { servers: alikeServers(3, { b1: {} }), volumes: { films: volume('films'), music: volume('music') } },
+    {
+      change: onServer(
+        'gluster2',
+        gluster(() => other),
+      ),
+    },
   );
 }

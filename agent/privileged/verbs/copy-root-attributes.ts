@@ -30,7 +30,7 @@ printf '%s\\n' "$attributes" | sed -E 's/^(trusted[^=]*)[.][0-9]+=/\\1=/' | setf
 export async function copyRootAttributes(volume: VolumeInfo, runCommand: RunCommand): Promise<string | null> {
   try {
     if (!(await mayHaveAttributes(volume, runCommand))) return null;
-    return (await runVolumeScript(volume, script, timeoutMs, runCommand)).problem;
+    return (await runVolumeScript(volume, { script, timeoutMs }, runCommand)).problem;
   } catch (error) {
     return describeError(error);
   }

@@ -47,6 +47,6 @@ export async function markDirectories(
   volume: VolumeInfo,
   runCommand: RunCommand,
 ): Promise<{ problem: string | null; isRootExposed: boolean }> {
-  const { stdout, problem } = await runVolumeScript(volume, script, timeoutMs, runCommand);
+  const { stdout, problem } = await runVolumeScript(volume, { script, timeoutMs }, runCommand);
   return { problem, isRootExposed: /^exposed$/m.test(stdout) && !/^safe$/m.test(stdout) };
 }

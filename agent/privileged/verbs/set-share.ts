@@ -1,6 +1,7 @@
 // Gives a share its directory and its limit, which is a quota of GlusterFS, or takes the limit and the files away. The first share of a
 // volume enables its quota, for which GlusterFS counts all existing files once.
 import { describeError, MortarError, systemCodeOf } from '../../../shared/lib/errors.ts';
+import { describeSecondQuota, servesOneQuota } from '../../../shared/model/quota-daemon.ts';
 import { objectsOfShare, pathOfShare, type ShareName } from '../../../shared/model/share.ts';
 import type { StepOf } from '../../../shared/model/step.ts';
 import { hasQuota } from '../../../shared/model/volume.ts';
@@ -8,6 +9,7 @@ import { isThere } from '../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
 import { readBrickAttributes } from '../root-observers/read-brick-attributes.ts';
+import { overrideLimit } from './override-limit.ts';
 import { changeShareDirectory } from './share-directory.ts';
 import { type Applied, problemOfChange, refused, type StepEdges, type Verb } from './verb.ts';
 import { volumeOfStep } from './volume-of-step.ts';
@@ -28,15 +30,10 @@ export const setShare: Verb<'set-share'> = {
     const { volume } = found;
     if (volume.status !== 'started')
       return refused(`${volume.name} is ${volume.status}, and must be started`);
+    if (step.sizeBytes === null) return removeShare(step, volume, edges);
     const path = pathOfShare({ name: step.share });
-    if (step.sizeBytes === null) {
-      const { limitBytes } = await lookAtShare(volume, step.share, edges);
-      const removed = limitBytes === null ? null : await quota(volume, ['remove', path], edges);
-      if (removed !== null) return removed;
-      const answer = step.files === 'delete' ? await changeShareDirectory('remove', step, edges) : null;
-      if (answer?.ok === false) return answer;
-      return { kind: 'applied', message: `removed the limit of ${path} of ${volume.name}` };
-    }
+    const conflict = await whyNoQuota(volume, edges);
+    if (conflict !== null) return { kind: 'failed', message: conflict };
     const made = await changeShareDirectory('make', step, edges);
     if (!made.ok) return made;
     const whyNot = whyNotUsed(step, made.output);
@@ -50,6 +47,32 @@ export const setShare: Verb<'set-share'> = {
     return problem ?? { kind: 'applied', message: `set the size of ${path} of ${volume.name}` };
   },
 };
+
+async function removeShare(
+  step: StepOf<'set-share'>,
+  volume: VolumeInfo,
+  edges: StepEdges,
+): Promise<Applied> {
+  const path = pathOfShare({ name: step.share });
+  const { limitBytes } = await lookAtShare(volume, step.share, edges);
+  const failure = limitBytes === null ? null : await quota(volume, ['remove', path], edges);
+  if (failure !== null) return failure;
+  const message = `removed the limit of ${path} of ${volume.name}`;
+  if (step.files === 'delete') {
+    const answer = await changeShareDirectory('remove', step, edges);
+    return answer.ok ? { kind: 'applied', message } : answer;
+  }
+  const problem = await overrideLimit(volume, path, edges.runCommand).catch(describeError);
+  const risk = problem === null ? '' : `; the replacement of a brick can bring it back: ${problem}`;
+  return { kind: 'applied', message: message + risk };
+}
+
+/** The coordinator only checks this for a volume that exists when the share is requested. */
+async function whyNoQuota(volume: VolumeInfo, { gluster }: StepEdges): Promise<string | null> {
+  if (hasQuota(volume) || !servesOneQuota(await gluster.knownVersion())) return null;
+  const other = (await gluster.readState()).volumes.find((each) => each.id !== volume.id && hasQuota(each));
+  return other === undefined ? null : describeSecondQuota(volume.name, other.name);
+}
 
 /** Why the share cannot have the directory, given the output of its script, as a part of a sentence. Null if it can. */
 function whyNotUsed({ files, s3 }: StepOf<'set-share'>, output: string): string | null {

@@ -23,7 +23,7 @@ enter() {
 }`;
 
 /** Clients can replace a directory by a link to one of this server at any time, so the server's own disks are read-only. */
-const properties = [
+const sandbox = [
   'ProtectSystem=strict',
   'PrivateTmp=yes',
   'ProtectHome=read-only',
@@ -31,17 +31,25 @@ const properties = [
   'IgnoreSIGPIPE=no',
 ];
 
-/**
- * `script` can use `$brick`, `fail MESSAGE`, and `enter [OPTIONS OF glusterfs]`, which mounts the volume and changes to its root. `problem` is
- * null if it succeeds. Throws as `runCommand` does.
- */
+interface VolumeScript {
+  /** Can use `$brick`, `fail MESSAGE`, and `enter [OPTIONS OF glusterfs]`, which mounts the volume on `$top` and changes to it. */
+  readonly script: string;
+  readonly timeoutMs: number;
+  /** Its environment. The values have no spaces or quotes. */
+  readonly variables?: Readonly<Record<string, string>>;
+}
+
+/** `problem` is null if the script succeeds. Throws as `runCommand` does. */
 export async function runVolumeScript(
   volume: VolumeInfo,
-  script: string,
-  timeoutMs: number,
+  { script, timeoutMs, variables = {} }: VolumeScript,
   runCommand: RunCommand,
 ): Promise<{ stdout: string; problem: string | null }> {
   const args = [volume.name, volume.id.replaceAll('-', ''), ...brickPaths(volume)];
+  const properties = [
+    ...sandbox,
+    ...Object.entries(variables).map((pair) => `Environment=${pair.join('=')}`),
+  ];
   const { ok, stdout, said, durationMs } = await runInUnit(
     { script: `${prelude}\n${script}`, args, timeoutMs, maxOutputBytes: 64 * 1024, properties },
     runCommand,

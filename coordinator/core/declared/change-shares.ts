@@ -20,16 +20,14 @@ import { clientProblems, sortedClients } from '../../../shared/model/share-clien
 import { noShares, type ShareIntents } from '../../../shared/model/share-intents.ts';
 import { longestOptionValue } from '../../../shared/model/volume-options.ts';
 import { type Cluster, type ClusterVolume, volumeByName } from '../cluster/cluster.ts';
-import { declaredOptions } from '../cluster/declared-options.ts';
 import { isUseKnown, shareUseOf } from '../cluster/share-use.ts';
 import type { State } from '../cluster/state.ts';
 import { isDeclaredVolume, noSuchVolume } from '../cluster/unknown-names.ts';
 import { hadTimeToReport, whyVolumesUnknown } from '../cluster/unknown-volumes.ts';
-import { whyUnsupported } from '../gates/unsupported-volume.ts';
 import { whyTooMuch } from '../growth/promised-space.ts';
 import { allowOption, readAllowList } from '../membership/allow-list.ts';
 import { accessToSet, admits } from '../membership/share-access.ts';
-import { whyUnsafeForObjects } from '../membership/whole-volume.ts';
+import { whyNoShare } from './why-no-share.ts';
 
 export type ShareChange =
   /**
@@ -195,17 +193,10 @@ function create(
     const sentence = `an earlier share ${name} is still being deleted: try again in a minute. If its quota remains: gluster volume quota ${volume} remove ${pathOfShare(share)}`;
     return refuse('conflict', sentence);
   }
-  const real = found?.volume;
-  const isDeclared = isDeclaredVolume(state, volume);
-  if (real === undefined && !isDeclared) return refuse('not-found', noSuchVolume(cluster, volume));
-  const why = real === undefined ? null : whyUnsupported(real);
+  if (found === undefined && !isDeclaredVolume(state, volume))
+    return refuse('not-found', noSuchVolume(cluster, volume));
+  const why = whyNoShare(state, cluster, found, share);
   if (why !== null) return refuse('conflict', why);
-  if (real !== undefined && real.status !== 'started' && !isDeclared) {
-    const sentence = `${volume} is not started (it is ${real.status}); to start it: gluster volume start ${volume}`;
-    return refuse('conflict', sentence);
-  }
-  const exposed = share.keys === undefined ? null : whyExposed(state, found, volume);
-  if (exposed !== null) return refuse('conflict', exposed);
   const mustBeUnused = !mayHaveFiles && before === undefined;
   if (found !== undefined && mustBeUnused && isTaken(found, share, limitBytes, isRestored)) {
     const sentence = `${pathOfShare(share)} of ${volume} has another quota or other clients already; to replace them and keep its files: ${commandFor(share)} --use-files`;
@@ -247,19 +238,6 @@ function wasLimited({ plans }: State, { name, volume }: Share): boolean {
   return [...plans.values()].some(({ plan }) =>
     plan.steps.some((step) => step.kind === 'set-share' && step.share === name && step.volume === volume),
   );
-}
-
-/** Why a share of the volume cannot have objects, given who may mount the whole volume as declared, or else now; null if it can. */
-function whyExposed(
-  { declaration }: State,
-  real: ClusterVolume | undefined,
-  name: Share['volume'],
-): string | null {
-  const declared = declaration?.cluster.volumes.find((volume) => volume.name === name);
-  const options = declaration && declared ? declaredOptions(declaration.cluster, declared) : [];
-  const value = options.find(({ option }) => option === allowOption)?.value;
-  const servers = declaration?.cluster.servers ?? [];
-  return whyUnsafeForObjects(name, value ?? real?.volume.options[allowOption], servers);
 }
 
 /** `share` beside `others`. `promised` is what it had before. */

@@ -1,9 +1,10 @@
-// Findings about GlusterFS itself: incompatible versions, TLS files, and rebalances that have failed, are stuck or were started in an unsafe way.
+// Findings about GlusterFS itself: incompatible or faulty versions, TLS files, and rebalances that have failed, are stuck or were started in an unsafe way.
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import { counted } from '../../../shared/lib/counted.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
 import type { Finding } from '../../../shared/model/finding.ts';
 import { type Gluster, losesDataInRebalance, type TlsProblem } from '../../../shared/model/gluster.ts';
+import { unsafeQuotasOn } from '../../../shared/model/quota-daemon.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { type Member, membersAmong } from '../cluster/members.ts';
@@ -17,6 +18,7 @@ export function glusterFindings(state: State, cluster: Cluster): Finding[] {
   const members = membersAmong(cluster.servers);
   return [
     ...findVersions(members),
+    ...findUnsafeQuotas(members),
     ...findTlsProblems(members),
     ...findFailedRebalances(state, cluster, members),
     ...findStuckTasks(members),
@@ -44,6 +46,12 @@ const findVersions = memoize((members: readonly Member[]): readonly Finding[] =>
     findings.push(makeFinding('rebalance-unsafe', 'servers', sentence));
   }
   return findings;
+});
+
+const findUnsafeQuotas = memoize((members: readonly Member[]): readonly Finding[] => {
+  const names = new Set(members.flatMap(({ gluster }) => unsafeQuotasOn(gluster)));
+  const sentence = `${listed([...names].sort())} have quotas, but GlusterFS 11 can only serve those of one volume per pool: their clients can hang`;
+  return names.size === 0 ? [] : [makeFinding('quotas-unsafe', 'servers', sentence)];
 });
 
 const findTlsProblems = memoize((members: readonly Member[]): readonly Finding[] =>

@@ -3,6 +3,7 @@
 
 import type { FindingCode, FindingName } from '../../../shared/model/finding.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
+import { unsafeQuotasOn } from '../../../shared/model/quota-daemon.ts';
 import { isWithoutRoot, seen } from '../../../shared/model/section.ts';
 import { hasQuota } from '../../../shared/model/volume.ts';
 import { brickBySpec } from '../cluster/brick-by-spec.ts';
@@ -12,6 +13,7 @@ import {
   bricksOf,
   type Cluster,
   type ClusterBrick,
+  type ClusterServer,
   type ClusterVolume,
   serverNamed,
   volumeByName,
@@ -123,6 +125,7 @@ export const suspectsOf: Partial<Record<FindingCode, FindSuspects>> = {
     ],
   ],
 
+  'quota-daemon-down': (subject, cluster) => [faultOfQuotas(serverNamed(cluster, subject))],
   'glusterd-down': (subject) => [named('store-full', subject)],
   'get-state-fails': (subject) => [named('store-full', subject)],
   'section-failed': (subject, cluster) => {
@@ -218,6 +221,12 @@ function bricksBehindMount(subject: string, cluster: Cluster): Suspects {
 function quotaDaemonsOf(whole: ClusterVolume): FindingName[] {
   if (!hasQuota(whole.volume)) return [];
   return bricksOf(whole).flatMap(({ server }) =>
-    server === null ? [] : named('quota-daemon-down', server.name),
+    server === null ? [] : [...faultOfQuotas(server), ...named('quota-daemon-down', server.name)],
   );
+}
+
+function faultOfQuotas(server: ClusterServer | undefined): FindingName[] {
+  return server?.gluster && unsafeQuotasOn(server.gluster).length > 0
+    ? named('quotas-unsafe', 'servers')
+    : [];
 }

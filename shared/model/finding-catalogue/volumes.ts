@@ -3,6 +3,7 @@ import { minuteMs } from '../../lib/time.ts';
 import type { Advice, FindingKind } from './finding-kind.ts';
 import { aboutMoves } from './moves.ts';
 import { aboutPlans } from './plans.ts';
+import { aboutQuotas } from './quotas.ts';
 import { aboutRoots } from './roots.ts';
 
 const unbalanced: Advice = {
@@ -248,33 +249,7 @@ export const aboutVolumes = {
       'Create a plan to expand the volume, then approve it. If no expansion is possible, the reasons are shown. Run: mortar grow VOLUME',
     cases: casesOfLowSpace,
   },
-  'quota-full': {
-    severity: 'critical',
-    cause: 'Clients have written as much as the quota on the root of the volume allows.',
-    remedy:
-      'Delete files or raise the quota; more bricks do not help. Run: gluster volume quota VOLUME limit-usage / SIZE',
-  },
-  'quota-low': {
-    severity: 'warning',
-    cause:
-      'The space left in the root quota of the volume is below the policy threshold. The bricks still have space.',
-    remedy:
-      'Raise the quota before it is used up; more bricks do not help. Run: gluster volume quota VOLUME limit-usage / SIZE',
-  },
-  'quota-daemon-down': {
-    severity: 'warning',
-    // glusterd restarts it when the quota of a volume is changed.
-    graceMs: minuteMs,
-    cause:
-      'The quota daemon (quotad) has crashed or was killed. Without it, clients can write more than their quota or share allows, and df can hang or show wrong sizes.',
-    remedy:
-      'Start it again. This does not interrupt the volume, but also starts its stopped bricks. If the daemon stops again, check /var/log/glusterfs/quotad.log on SERVER. Run: gluster volume start VOLUME force',
-  },
-  'share-full': {
-    severity: 'warning',
-    cause: 'The clients of the share have written as much as its size allows.',
-    remedy: 'Delete files in it, or enlarge it; more bricks do not help. Run: mortar share resize NAME SIZE',
-  },
+  ...aboutQuotas,
   'no-room-to-grow': {
     severity: 'critical',
     ...withoutSlots,

@@ -73,3 +73,33 @@ test('a share does not count as deleted while its brick is not mounted', async (
     'no brick of films is mounted on this server',
   );
 });
+
+test.each([
+  ['11.1', 'on', 'failed', []],
+  ['11.1', 'off', 'applied', ['make', 'split']],
+  ['10.3', 'on', 'applied', ['make', 'split']],
+])('with %s and the quota of another volume %s, the first share is %s', async (version, quota, kind, run) => {
+  const gluster = {
+    ...edges.gluster,
+    knownVersion: async () => version,
+    readVolume: async () => ({ ...volume, options: {} }),
+    readState: async () => ({
+      volumes: [{ id: 'other', name: 'music', options: { 'features.quota': quota } }],
+    }),
+  };
+  expect(await setShare.apply(step, { ...edges, gluster } as unknown as StepEdges)).toMatchObject({ kind });
+  expect(scripts).toEqual(run);
+});
+
+test('a deletion says if the limit can come back', async () => {
+  const runCommand: StepEdges['runCommand'] = async (command) => ({
+    ...(await edges.runCommand(command)),
+    ...(command.file !== 'getfattr' && { code: 1, stderr: 'it cannot be mounted' }),
+  });
+  expect(await setShare.apply({ ...step, sizeBytes: null, files: 'keep' }, { ...edges, runCommand })).toEqual(
+    {
+      kind: 'applied',
+      message: expect.stringContaining('can bring it back: it cannot be mounted'),
+    },
+  );
+});

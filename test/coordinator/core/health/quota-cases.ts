@@ -1,7 +1,7 @@
 // What is found of a volume or a share whose quota stops clients before its disks do.
 import type { Report } from '../../../../shared/model/report.ts';
 import { buildState, GiB } from '../../../support/cluster-builder.ts';
-import { photos, stateWith } from '../../../support/shared-volume.ts';
+import { photos, stateWith, withQuotas } from '../../../support/shared-volume.ts';
 import { clusterWith, type findingCases, found } from './finding-cases.ts';
 
 /** `vol1` on disks of 100 GiB, half of them free, with a quota of 50 GiB. */
@@ -29,6 +29,9 @@ function foundWithDaemon(isQuotaServed: boolean | undefined, option = 'on') {
   return found(buildState({ ...cluster, volumes }, { change }));
 }
 
+const foundOn = (version: string, ...limited: string[]) =>
+  found(withQuotas(limited, { version })).filter(([code]) => code === 'quotas-unsafe');
+
 export const quotaCases: typeof findingCases = [
   [
     'a quota that is used up',
@@ -55,6 +58,19 @@ export const quotaCases: typeof findingCases = [
   ['nothing of a quota daemon that runs', () => foundWithDaemon(true), []],
   ['nothing of a quota daemon that GlusterFS does not show', () => foundWithDaemon(undefined), []],
   ['nothing of a quota daemon without a quota', () => foundWithDaemon(false, 'off'), []],
+  [
+    'quotas on two volumes with GlusterFS 11',
+    () => foundOn('11.1', 'films', 'music'),
+    [
+      [
+        'quotas-unsafe',
+        'servers',
+        'films and music have quotas, but GlusterFS 11 can only serve those of one volume per pool: their clients can hang',
+      ],
+    ],
+  ],
+  ['nothing of quotas on one volume', () => foundOn('11.1', 'music'), []],
+  ['nothing of quotas on two volumes with GlusterFS 10', () => foundOn('10.3', 'films', 'music'), []],
   [
     'a full share',
     () =>

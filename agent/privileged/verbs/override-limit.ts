@@ -1,0 +1,22 @@
+// Keeps the removed limit of a share from coming back. An expansion stores each limit on the new bricks a second time, under a name that no
+// client can remove. A heal turns that copy into a limit again, unless the directory has another one. So it gets -1, which limits nothing.
+import type { RunCommand } from '../../../shared/runtime/run-command.ts';
+import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
+import { runVolumeScript } from './volume-script.ts';
+
+const timeoutMs = 30_000;
+
+/** A client may have deleted the directory, or replaced it by a link. */
+const script = `
+enter
+cd -P ".$directory" 2>/dev/null && [ "$(pwd -P)" = "$top$directory" ] || exit 0
+setfattr -n trusted.glusterfs.quota.limit-set -v 0xffffffffffffffffffffffffffffffff .`;
+
+/** Returns why the limit of `directory` can still come back, or null. Throws as `runCommand` does. */
+export async function overrideLimit(
+  volume: VolumeInfo,
+  directory: string,
+  runCommand: RunCommand,
+): Promise<string | null> {
+  return (await runVolumeScript(volume, { script, timeoutMs, variables: { directory } }, runCommand)).problem;
+}

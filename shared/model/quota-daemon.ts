@@ -1,0 +1,22 @@
+// A fault of the quota daemon of GlusterFS 11. It uses the inode table of its first volume for all others, and since 11.0 a table only has
+// room for one volume. A request for another one corrupts its memory, and clients that wait for the answer hang.
+import { memoize } from '../lib/memoize.ts';
+import type { Gluster } from './gluster.ts';
+import { hasQuota } from './volume.ts';
+
+/** Whether only one volume of a pool may have quotas with this version. */
+export function servesOneQuota(version: string): boolean {
+  return version.startsWith('11.');
+}
+
+/** The names of the volumes that the daemon of a server serves, if they are too many; otherwise empty. */
+export const unsafeQuotasOn = memoize(({ version, volumes }: Gluster): readonly string[] => {
+  if (!servesOneQuota(version)) return [];
+  const served = volumes.filter((volume) => volume.status === 'started' && hasQuota(volume));
+  return served.length < 2 ? [] : served.map(({ name }) => name);
+});
+
+/** Why `volume` gets no share while `other` has quotas, in one sentence. */
+export function describeSecondQuota(volume: string, other: string): string {
+  return `${volume} cannot have shares while ${other} has quotas: with quotas on two volumes, clients of GlusterFS 11 hang. Create the share on ${other}. Or, if that needs no quotas or shares: gluster volume quota ${other} disable`;
+}

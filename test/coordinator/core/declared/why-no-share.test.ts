@@ -1,0 +1,32 @@
+// With GlusterFS 11, only one volume of a pool gets shares.
+import { expect, test } from 'vitest';
+import { changeShares } from '../../../../coordinator/core/declared/change-shares.ts';
+import { reconcile } from '../../../../coordinator/core/reconcile.ts';
+import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
+import type { Share } from '../../../../shared/model/share.ts';
+import { morning } from '../../../support/cluster-builder.ts';
+import { photos, withQuotas } from '../../../support/shared-volume.ts';
+
+const songs = { ...photos, name: 'songs', volume: 'music' } as Share;
+const refused = {
+  ok: false,
+  sentence: expect.stringContaining('music cannot have shares while films has quotas'),
+};
+
+test.each<[string, string, string[], Share[], object]>([
+  ['11.1', 'a quota on another volume', ['films'], [], refused],
+  ['11.1', 'a share that another volume is about to get', [], [photos], refused],
+  ['11.1', 'no quota', [], [], { ok: true }],
+  ['11.1', 'a second quota that was turned on by hand', ['films', 'music'], [], { ok: true }],
+  ['10.3', 'a quota on another volume', ['films'], [photos], { ok: true }],
+])('a new share with %s on one server and %s', (version, _, limited, shares, answer) => {
+  const state = { ...withQuotas(limited, { version }), shares };
+  const change = { kind: 'create', share: songs, mayHaveFiles: false } as const;
+  expect(changeShares(state, viewCluster(state, morning), change)).toMatchObject(answer);
+});
+
+test('a second quota is the cause of a crashed daemon', () => {
+  const state = withQuotas(['films', 'music'], { version: '11.1', isQuotaServed: false });
+  const down = reconcile(state, morning).findings.find(({ code }) => code === 'quota-daemon-down');
+  expect(down?.causedBy).toEqual([{ code: 'quotas-unsafe', subject: 'servers' }]);
+});
