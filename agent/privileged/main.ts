@@ -16,7 +16,7 @@ import { probeMount } from './mounts/probe-mount.ts';
 import { createPrivileged, releaseLimitMs } from './privileged.ts';
 import { createProofOfLife, probeThreadPool } from './prove-alive.ts';
 import { createSocketOwners } from './root-observers/find-socket-owners.ts';
-import { watchBrickPorts } from './root-observers/free-brick-ports.ts';
+import { createPortCounter } from './root-observers/free-brick-ports.ts';
 import { lookAtPorts } from './root-observers/look-at-ports.ts';
 import { createUnixSocket } from './socket/unix-socket.ts';
 
@@ -44,7 +44,7 @@ void runDaemon({
       storeDirectory: glusterdStore,
       glusterdVolfile: '/etc/glusterfs/glusterd.vol',
     };
-    const countBrickPorts = watchBrickPorts(files);
+    const withFreePorts = createPortCounter(files);
     const privileged = createPrivileged({
       config,
       log,
@@ -52,7 +52,7 @@ void runDaemon({
       runCommand,
       ...files,
       entrance: createUnixSocket({ path: config.socket, group: 'mortar', log }),
-      lookAtPorts: () => lookAtPorts('/proc', socketOwners).then(countBrickPorts),
+      lookAtPorts: () => lookAtPorts('/proc', socketOwners).then(withFreePorts),
       glusterCommand: 'gluster',
       runDirectory: '/run/gluster',
       procDirectory: '/proc',

@@ -16,7 +16,7 @@ import type { LiveState } from './live-state.ts';
 
 /**
  * The pause between two activations, as a multiple of the duration of the last one. This limits reconciling to a fifth of a core, however
- * many servers send beats. The pause is at least 5 ms, so simultaneous beats share an activation.
+ * many servers send beats. The pause is at least 5 ms, so simultaneous beats share an activation. The outcome of an order ends it early.
  */
 const restFactor = 4;
 const leastRestMs = 5;

@@ -16,7 +16,7 @@ export const unsafeQuotasOn = memoize(({ version, volumes }: Gluster): readonly 
   return served.length < 2 ? [] : served.map(({ name }) => name);
 });
 
-/** Why `volume` gets no share while `other` has quotas, in one sentence. */
+/** Why `volume` gets no share beside those of `other`, and what to do. */
 export function describeSecondQuota(volume: string, other: string): string {
-  return `${volume} cannot have shares while ${other} has quotas: with quotas on two volumes, clients of GlusterFS 11 hang. Create the share on ${other}. Or, if that needs no quotas or shares: gluster volume quota ${other} disable`;
+  return `${volume} cannot have shares while ${other} has shares or quotas: with quotas on two volumes, clients of GlusterFS 11 hang. Keep all shares on one volume: see /usr/share/doc/mortar-cli/guide/quotas.md on the coordinator host`;
 }

@@ -62,7 +62,7 @@ for (const distribution of triedDistributions()) {
 
     test('a second volume gets no share, and quotas that were turned on by hand are reported', async () => {
       expect((await create('songs', 'music')).stderr).toContain(
-        'music cannot have shares while films has quotas',
+        'music cannot have shares while films has shares or quotas',
       );
       const isReported = async () => (await readHealth(mortar)).findings.has('quotas-unsafe servers');
       await sh('gluster volume quota music enable');

@@ -83,6 +83,7 @@ export const ports =
   });
 type Listening = Extract<Report['sections']['ports'], { kind: 'seen' }>['value'][number];
 
+/** For a server with a brick: the others report no ports. */
 export const freePorts = (freeBrickPorts: number) => ports(() => ({ freeBrickPorts }));
 
 /** The addresses that are connected to the bricks of gluster1, gluster2 and so on. */

@@ -5,7 +5,7 @@ import type { HostEdges } from '../host-edges.ts';
 import { hasMultiplexing } from '../read-store.ts';
 
 /** Returns a function that adds `freeBrickPorts` to the sockets of glusterd. */
-export function watchBrickPorts(
+export function createPortCounter(
   edges: PortEdges & Pick<HostEdges, 'storeDirectory'>,
 ): (ports: ListeningPort[]) => Promise<ListeningPort[]> {
   /** glusterd reads its file only at its start, so an edit counts from then on. */

@@ -8,15 +8,17 @@ const timeoutMs = 30_000;
 
 /** A client may have deleted the directory, or replaced it by a link. */
 const script = `
+[ -d "$brick$path" ] || exit 0
 enter
-cd -P ".$directory" 2>/dev/null && [ "$(pwd -P)" = "$top$directory" ] || exit 0
+cd -P ".$path" || exit
+[ "$(pwd -P)" = "$top$path" ] || exit 0
 setfattr -n trusted.glusterfs.quota.limit-set -v 0xffffffffffffffffffffffffffffffff .`;
 
-/** Returns why the limit of `directory` can still come back, or null. Throws as `runCommand` does. */
+/** Returns why the limit of the directory `path` can still come back, or null. Throws as `runCommand` does. */
 export async function overrideLimit(
   volume: VolumeInfo,
-  directory: string,
+  path: string,
   runCommand: RunCommand,
 ): Promise<string | null> {
-  return (await runVolumeScript(volume, { script, timeoutMs, variables: { directory } }, runCommand)).problem;
+  return (await runVolumeScript(volume, { script, timeoutMs, path }, runCommand)).problem;
 }

@@ -130,7 +130,9 @@ function whyNotCommit(task: TaskReport): string | null {
     return `not all files have been moved: ${open.map(({ status }) => status).join(', ') || 'no server reports it'}`;
   }
   const failures = task.nodes.reduce((sum, node) => sum + node.failures, 0);
-  return failures === 0 ? null : `${failures} files could not be moved`;
+  return failures === 0
+    ? null
+    : `${failures} files could not be moved: see the rebalance logs in /var/log/glusterfs`;
 }
 
 function specsOf({ bricks }: Removal): string[] {

@@ -21,7 +21,8 @@ export const setShare: Verb<'set-share'> = {
     const seen = await lookAtShare(found.volume, step.share, edges);
     if (step.sizeBytes !== null)
       return seen.limitBytes === step.sizeBytes && (step.s3 !== true || seen.hasObjects);
-    return seen.limitBytes === null && !(step.files === 'delete' && seen.isThere);
+    // An overridden limit looks like none, so that part is always repeated.
+    return !seen.isThere || (step.files !== 'delete' && !hasQuota(found.volume));
   },
 
   async apply(step, edges): Promise<Applied> {
@@ -32,7 +33,7 @@ export const setShare: Verb<'set-share'> = {
       return refused(`${volume.name} is ${volume.status}, and must be started`);
     if (step.sizeBytes === null) return removeShare(step, volume, edges);
     const path = pathOfShare({ name: step.share });
-    const conflict = await whyNoQuota(volume, edges);
+    const conflict = await whyQuotaUnsafe(volume, edges);
     if (conflict !== null) return { kind: 'failed', message: conflict };
     const made = await changeShareDirectory('make', step, edges);
     if (!made.ok) return made;
@@ -64,11 +65,11 @@ async function removeShare(
   }
   const problem = await overrideLimit(volume, path, edges.runCommand).catch(describeError);
   const risk = problem === null ? '' : `; the replacement of a brick can bring it back: ${problem}`;
-  return { kind: 'applied', message: message + risk };
+  return { kind: 'begun', message: message + risk };
 }
 
-/** The coordinator only checks this for a volume that exists when the share is requested. */
-async function whyNoQuota(volume: VolumeInfo, { gluster }: StepEdges): Promise<string | null> {
+/** The coordinator checks this when the share is requested, which can be before glusterd runs. */
+async function whyQuotaUnsafe(volume: VolumeInfo, { gluster }: StepEdges): Promise<string | null> {
   if (hasQuota(volume) || !servesOneQuota(await gluster.knownVersion())) return null;
   const other = (await gluster.readState()).volumes.find((each) => each.id !== volume.id && hasQuota(each));
   return other === undefined ? null : describeSecondQuota(volume.name, other.name);

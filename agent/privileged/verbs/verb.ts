@@ -14,8 +14,8 @@ export interface StepEdges
 }
 
 /**
- * The result of an action before the check. applied: the change was requested and confirmed. begun: the same, but the effect is not visible
- * on this server, only in the reports. unknown: the change was requested, and the response was not received.
+ * The result of an action before the check. applied: the change was requested and confirmed. begun: the same, but the check on this
+ * server cannot see the effect. unknown: the change was requested, and the response was not received.
  */
 export interface Applied {
   kind: 'applied' | 'begun' | 'busy' | 'failed' | 'refused' | 'unknown';

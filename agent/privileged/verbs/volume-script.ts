@@ -4,14 +4,14 @@ import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
 import { runInUnit } from '../run-in-unit.ts';
 
 /**
- * Arguments: the name of the volume, its ID in hexadecimal digits, and the paths of its bricks. `mount` would take 0.1 s longer. The client
+ * Arguments: the name of the volume, its ID in hexadecimal digits, `path`, and the paths of its bricks. `mount` would take 0.1 s longer. The client
  * also starts if the bricks refuse it, so the inode of the root is checked. With `--no-root-squash` they treat it as a program of GlusterFS,
  * which may also write to a full or read-only volume.
  */
 const prelude = `
 export LC_ALL=C
-volume=$1 id=$2 top=/run/mortar-volume
-shift 2
+volume=$1 id=$2 path=$3 top=/run/mortar-volume
+shift 3
 fail() { echo "$1" >&2; exit 1; }
 for brick in "$@" ""; do
   [ -n "$brick" ] || fail "this server has none of its bricks"
@@ -23,7 +23,7 @@ enter() {
 }`;
 
 /** Clients can replace a directory by a link to one of this server at any time, so the server's own disks are read-only. */
-const sandbox = [
+const properties = [
   'ProtectSystem=strict',
   'PrivateTmp=yes',
   'ProtectHome=read-only',
@@ -35,21 +35,17 @@ interface VolumeScript {
   /** Can use `$brick`, `fail MESSAGE`, and `enter [OPTIONS OF glusterfs]`, which mounts the volume on `$top` and changes to it. */
   readonly script: string;
   readonly timeoutMs: number;
-  /** Its environment. The values have no spaces or quotes. */
-  readonly variables?: Readonly<Record<string, string>>;
+  /** A path in the volume, which the script gets as `$path`. */
+  readonly path?: string;
 }
 
 /** `problem` is null if the script succeeds. Throws as `runCommand` does. */
 export async function runVolumeScript(
   volume: VolumeInfo,
-  { script, timeoutMs, variables = {} }: VolumeScript,
+  { script, timeoutMs, path = '/' }: VolumeScript,
   runCommand: RunCommand,
 ): Promise<{ stdout: string; problem: string | null }> {
-  const args = [volume.name, volume.id.replaceAll('-', ''), ...brickPaths(volume)];
-  const properties = [
-    ...sandbox,
-    ...Object.entries(variables).map((pair) => `Environment=${pair.join('=')}`),
-  ];
+  const args = [volume.name, volume.id.replaceAll('-', ''), path, ...brickPaths(volume)];
   const { ok, stdout, said, durationMs } = await runInUnit(
     { script: `${prelude}\n${script}`, args, timeoutMs, maxOutputBytes: 64 * 1024, properties },
     runCommand,

@@ -2,9 +2,8 @@
 import { describeSecondQuota, servesOneQuota } from '../../../shared/model/quota-daemon.ts';
 import type { Share } from '../../../shared/model/share.ts';
 import { hasQuota } from '../../../shared/model/volume.ts';
-import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
+import { type Cluster, type ClusterVolume, serverNamed } from '../cluster/cluster.ts';
 import { declaredOptions } from '../cluster/declared-options.ts';
-import { sharesIn } from '../cluster/share-use.ts';
 import type { State } from '../cluster/state.ts';
 import { isDeclaredVolume } from '../cluster/unknown-names.ts';
 import { whyUnsupported } from '../gates/unsupported-volume.ts';
@@ -19,9 +18,11 @@ export function whyNoShare(
   real: ClusterVolume | undefined,
   { volume, keys }: Share,
 ): string | null {
-  const unfit =
-    real && (whyUnsupported(real.volume) ?? whyNotStarted(state, real) ?? whyNoQuota(state, cluster, real));
-  return unfit ?? (keys === undefined ? null : whyExposed(state, real, volume));
+  return (
+    (real && (whyUnsupported(real.volume) ?? whyNotStarted(state, real))) ??
+    whyQuotaUnsafe(state, cluster, real, volume) ??
+    (keys === undefined ? null : whyExposed(state, real, volume))
+  );
 }
 
 function whyNotStarted(state: State, { volume: { name, status } }: ClusterVolume): string | null {
@@ -30,16 +31,29 @@ function whyNotStarted(state: State, { volume: { name, status } }: ClusterVolume
 }
 
 /** A stopped volume can be started at any time, and a share that is not set up yet will turn on its quota. */
-function whyNoQuota({ shares }: State, cluster: Cluster, real: ClusterVolume): string | null {
-  const { volume } = real;
-  if (hasQuota(volume)) return null;
-  const other = poolOf(cluster, real)
-    .flatMap(({ server }) => server?.gluster ?? [])
-    .find(({ version }) => servesOneQuota(version))
-    ?.volumes.find(
-      (each) => each.id !== volume.id && (hasQuota(each) || sharesIn(shares, each.name).length > 0),
+function whyQuotaUnsafe(
+  state: State,
+  cluster: Cluster,
+  real: ClusterVolume | undefined,
+  name: Share['volume'],
+): string | null {
+  if (real && hasQuota(real.volume)) return null;
+  const servers = real
+    ? poolOf(cluster, real).map(({ server }) => server)
+    : (state.declaration?.cluster.servers ?? []).map((server) => serverNamed(cluster, server.name));
+  const gluster = servers
+    .flatMap((server) => server?.gluster ?? [])
+    .find(({ version }) => servesOneQuota(version));
+  if (gluster === undefined) return null;
+  const inPool = new Set(gluster.volumes.map((volume) => volume.name));
+  const shared = state.shares
+    .map(({ volume }) => volume)
+    .filter(
+      (volume) => inPool.has(volume) || (isDeclaredVolume(state, volume) && isDeclaredVolume(state, name)),
     );
-  return other === undefined ? null : describeSecondQuota(volume.name, other.name);
+  const limited = gluster.volumes.filter(hasQuota).map((volume) => volume.name);
+  const other = [...limited, ...shared].find((each) => each !== name);
+  return other === undefined ? null : describeSecondQuota(name, other);
 }
 
 /** Why a share of the volume cannot have objects, given who may mount the whole volume as declared, or else now; null if it can. */

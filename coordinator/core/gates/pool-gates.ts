@@ -8,7 +8,7 @@ import { type ClusterServer, serverNamed } from '../cluster/cluster.ts';
 import { describeUnread, hiddenVolumes, unreadOn } from '../cluster/unread.ts';
 import { listed } from '../cluster/wording.ts';
 import { describeDisconnected } from '../membership/disconnected.ts';
-import { whyShortOfPorts } from '../membership/free-ports.ts';
+import { describePortShortage, freePortsIn } from '../membership/free-ports.ts';
 import { relevantEvidence } from '../membership/mesh/relevant-evidence.ts';
 import { describeUnreachable, unreachablePairs } from '../membership/mesh/unreachable-pairs.ts';
 import { findNameProblems } from '../membership/name-problems.ts';
@@ -64,12 +64,12 @@ export const poolGates: Gates<GateName<'pool'>, PoolQuestion> = {
   },
 
   'ports-free': ({ cluster, adding = [] }) => {
-    const byServer = [...Map.groupBy(adding, (brick) => placeOf(brick).host)];
-    return (
-      byServer.flatMap(
-        ([name, { length }]) => whyShortOfPorts(serverNamed(cluster, name), length) ?? [],
-      )[0] ?? null
-    );
+    for (const [name, bricks] of Map.groupBy(adding, (brick) => placeOf(brick).host)) {
+      const server = serverNamed(cluster, name);
+      const free = server === undefined ? Infinity : freePortsIn(server.state.report);
+      if (free < bricks.length) return describePortShortage(name, free);
+    }
+    return null;
   },
 
   'names-agree': ({ cluster, names }) => {

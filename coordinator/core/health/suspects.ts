@@ -125,7 +125,7 @@ export const suspectsOf: Partial<Record<FindingCode, FindSuspects>> = {
     ],
   ],
 
-  'quota-daemon-down': (subject, cluster) => [faultOfQuotas(serverNamed(cluster, subject))],
+  'quota-daemon-down': (subject, cluster) => [unsafeQuotasOf(serverNamed(cluster, subject))],
   'glusterd-down': (subject) => [named('store-full', subject)],
   'get-state-fails': (subject) => [named('store-full', subject)],
   'section-failed': (subject, cluster) => {
@@ -221,11 +221,11 @@ function bricksBehindMount(subject: string, cluster: Cluster): Suspects {
 function quotaDaemonsOf(whole: ClusterVolume): FindingName[] {
   if (!hasQuota(whole.volume)) return [];
   return bricksOf(whole).flatMap(({ server }) =>
-    server === null ? [] : [...faultOfQuotas(server), ...named('quota-daemon-down', server.name)],
+    server === null ? [] : [...unsafeQuotasOf(server), ...named('quota-daemon-down', server.name)],
   );
 }
 
-function faultOfQuotas(server: ClusterServer | undefined): FindingName[] {
+function unsafeQuotasOf(server: ClusterServer | undefined): FindingName[] {
   return server?.gluster && unsafeQuotasOn(server.gluster).length > 0
     ? named('quotas-unsafe', 'servers')
     : [];

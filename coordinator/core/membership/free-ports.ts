@@ -3,7 +3,6 @@ import { counted } from '../../../shared/lib/counted.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
 import type { Report } from '../../../shared/model/report.ts';
 import { seen } from '../../../shared/model/section.ts';
-import type { ClusterServer } from '../cluster/cluster.ts';
 
 /** Infinite if the server reports no limit. */
 export const freePortsIn = memoize(
@@ -11,11 +10,8 @@ export const freePortsIn = memoize(
     seen(sections.ports)?.find((port) => port.freeBrickPorts !== undefined)?.freeBrickPorts ?? Infinity,
 );
 
-/** Why `count` more bricks cannot start on the server, in one sentence; null if they can. */
-export function whyShortOfPorts(server: ClusterServer | null | undefined, count: number): string | null {
-  if (server == null) return null;
-  const free = freePortsIn(server.state.report);
-  if (free >= count) return null;
+/** One sentence with the remedy. */
+export function describePortShortage(server: string, free: number): string {
   const ports = free === 0 ? 'no free port' : `only ${counted(free, 'free port')}`;
-  return `${server.name} has ${ports} for ${counted(count, 'new brick')}: raise max-port in its /etc/glusterfs/glusterd.vol, then restart glusterd`;
+  return `${server} has ${ports} for new bricks: raise max-port in its /etc/glusterfs/glusterd.vol, open the new ports in your firewalls, and restart glusterd, which stops its bricks for a moment`;
 }

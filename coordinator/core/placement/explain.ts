@@ -5,12 +5,17 @@ import { isBlankDisk } from '../../../shared/model/slot.ts';
 import type { ClusterSlot } from '../cluster/cluster.ts';
 import { listed } from '../cluster/wording.ts';
 import { describeDisconnected } from '../membership/disconnected.ts';
-import { whyShortOfPorts } from '../membership/free-ports.ts';
 import { awaitedServers, describeAwaited } from './awaited-servers.ts';
 import type { Chosen } from './choose-sets.ts';
 import { expectedOn, type Search } from './partial-set.ts';
 import { freeFor, type PlacementGround, type PlacementRequest } from './placement-request.ts';
-import { type BrickRole, isUsable, type SlotJudge, type SlotVerdict } from './slot-eligibility.ts';
+import {
+  type BrickRole,
+  isUsable,
+  type SlotJudge,
+  type SlotVerdict,
+  whyNotAllowed,
+} from './slot-eligibility.ts';
 import { fillWith, placeOf, type TreeNode } from './zone-tree.ts';
 
 /** A finished search. */
@@ -129,26 +134,30 @@ export function whatIsMissing(
   const left = sets.length === 0 ? '' : ' left';
   const offered = `${has}${lacksData ? ' for data' : ''}${left}`;
   // The slots of servers that do not see each other are not usable, however much space they have.
-  const gap =
-    describeDisconnected(request.pool)[0] ??
-    describeAwaited(awaitedServers(request.pool, ground)) ??
-    describeRepairable(request.pool, judge);
+  const gap = describeDisconnected(request.pool)[0] ?? describeAwaited(awaitedServers(request.pool, ground));
+  const repair = gap === null ? findRepair(request, judge, ground) : undefined;
   const cause = gap === null ? '' : ` while ${gap}`;
-  return `${subjectOf(request, sets.length)} needs ${needsOf(request, what)}, but ${offered}${cause}`;
+  return `${subjectOf(request, sets.length)} needs ${needsOf(request, what)}, but ${offered}${cause}${repair ? `; ${repair}` : ''}`;
 }
 
-/** The first fault that keeps a server from taking a brick, and whose repair needs no new disk; null if there is none. */
-function describeRepairable(pool: PlacementRequest['pool'], judge: SlotJudge): string | null {
+/** The first fault whose repair could give another server a usable slot, in one sentence. */
+function findRepair(
+  { pool, fixed }: PlacementRequest,
+  judge: SlotJudge,
+  ground: PlacementGround,
+): string | undefined {
+  const isFaulty = ({ slot }: SlotVerdict): boolean =>
+    slot.slot.problem !== null && slot.bricks.length === 0 && whyNotAllowed(slot, ground) === null;
   for (const { server } of pool) {
-    const verdicts = server === null ? [] : judge(server.name);
-    if (verdicts.length === 0 || verdicts.some(isUsable)) continue;
-    const faulty = verdicts.find(({ slot }) => slot.slot.problem !== null && slot.bricks.length === 0);
-    const fault =
-      whyShortOfPorts(server, 1) ??
-      (faulty && `the slot ${faulty.slot.server}:${faulty.slot.slot.path} cannot be used: ${faulty.reason}`);
-    if (fault !== undefined) return fault;
+    if (server === null || ground.cluster.retiring.has(server.name)) continue;
+    const verdicts = judge(server.name);
+    const withoutPort = verdicts.find(({ lacksPort }) => lacksPort);
+    if (withoutPort) return withoutPort.reason;
+    if (verdicts.some(isUsable) || fixed.some((member) => member.server?.name === server.name)) continue;
+    const faulty = verdicts.find(isFaulty);
+    if (faulty) return `the slot ${server.name}:${faulty.slot.slot.path} cannot be used: ${faulty.reason}`;
   }
-  return null;
+  return undefined;
 }
 
 function subjectOf({ volume, fixed, firstNumber }: PlacementRequest, chosen: number): string {

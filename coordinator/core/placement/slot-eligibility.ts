@@ -3,11 +3,11 @@
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { isBlankDisk } from '../../../shared/model/slot.ts';
 import { unusedOverhead } from '../cluster/brick-space.ts';
-import { brickSpec, type ClusterBrick, type ClusterSlot } from '../cluster/cluster.ts';
+import { brickSpec, type ClusterBrick, type ClusterSlot, serverNamed } from '../cluster/cluster.ts';
 import { inPercent } from '../cluster/wording.ts';
 import { findDisconnected } from '../membership/disconnected.ts';
-import { whyShortOfPorts } from '../membership/free-ports.ts';
 import { whyTlsFails } from '../membership/tls.ts';
+import { limitToPorts } from './limit-to-ports.ts';
 import {
   freeFor,
   type PlacementGround,
@@ -44,6 +44,8 @@ export interface SlotVerdict extends TreeSlot {
   readonly fits: BrickRole | 'nothing';
   /** Why nothing fits, or only an arbiter. */
   readonly reason: string;
+  /** Whether a free port is all that it lacks. */
+  readonly lacksPort?: true;
 }
 
 export interface UsableSlot extends SlotVerdict {
@@ -66,7 +68,7 @@ export function judgeSlots(input: PlacementInput, servers: ReadonlySet<string>):
 interface Rules {
   readonly request: PlacementRequest;
   readonly ground: PlacementGround;
-  /** Every server of the pool, with the reason if its peers or the clients could not connect to a new brick there. */
+  /** Every server of the pool, with the reason if its peers or the clients cannot connect to it. */
   readonly membership: ReadonlyMap<string, string | null>;
   readonly bricks: ReadonlyMap<string, readonly ClusterBrick[]>;
   readonly tree: ZoneTree;
@@ -98,9 +100,7 @@ export function createJudge(
     membership: new Map(
       request.pool.map((member) => [
         member.server?.name ?? '',
-        disconnected.get(member.uuid) ??
-          whyTlsFails(member.server, request.volume) ??
-          whyShortOfPorts(member.server, 1),
+        disconnected.get(member.uuid) ?? whyTlsFails(member.server, request.volume),
       ]),
     ),
     bricks: Map.groupBy(request.bricks, ({ server }) => server?.name ?? ''),
@@ -116,7 +116,9 @@ export function createJudge(
   };
   const judged = new Map<string, readonly SlotVerdict[]>();
   return (server) => {
-    const verdicts = judged.get(server) ?? judgeServer(tree.slots.get(server) ?? [], rules);
+    const verdicts =
+      judged.get(server) ??
+      limitToPorts(judgeServer(tree.slots.get(server) ?? [], rules), serverNamed(ground.cluster, server));
     judged.set(server, verdicts);
     return verdicts;
   };

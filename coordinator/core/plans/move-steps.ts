@@ -44,7 +44,7 @@ function aclWarning(volumes: readonly ClusterVolume[]): string[] {
   const names = volumes
     .filter((whole) => bricksOf(whole).some(({ seen }) => (seen?.rootAclCount ?? 0) > 0))
     .map(({ volume }) => volume.name);
-  const warning = `moved files of ${listed(names)} without an ACL get the default ACL of their directory, which can give more users access: to list them first, follow /usr/share/doc/mortar-cli/guide/permissions.md`;
+  const warning = `on ${listed(names)}, a moved file without an ACL gets the default ACL of its directory, which can give more users access: to list such files first, follow /usr/share/doc/mortar-cli/guide/permissions.md`;
   return names.length === 0 ? [] : [warning];
 }
 

@@ -93,7 +93,7 @@ const casesOfLowSpace = {
 const withoutSlots: Advice = {
   cause: 'The volume should be expanded, but there are not enough free slots on different servers.',
   remedy:
-    'Mount new disks; mortar health shows how many servers need one. On each of these servers, add a [[slots]] entry to /etc/mortar/agent.toml. Set its path to the mount point. Then restart mortar-privileged and mortar-agent. A new server must also be in the pool: gluster peer probe NEW-SERVER. Or let a disk provider create the disks: see [disks] in man mortar-coordinator.toml. To see why each slot was rejected: mortar grow VOLUME --dry-run -o wide.',
+    'If the finding names a fault, repair it. Otherwise mount new disks; mortar health shows how many servers need one. On each of these servers, add a [[slots]] entry to /etc/mortar/agent.toml. Set its path to the mount point. Then restart mortar-privileged and mortar-agent. A new server must also be in the pool: gluster peer probe NEW-SERVER. Or let a disk provider create the disks: see [disks] in man mortar-coordinator.toml. To see why each slot was rejected: mortar grow VOLUME --dry-run -o wide.',
 };
 
 const atLimit: Advice = {

@@ -1,7 +1,7 @@
 // Which signs make the agent look, and that nothing else does.
 import { expect, test } from 'vitest';
 import { createMounts, type Mounts } from '../../../agent/observe/mounts.ts';
-import { createWatch } from '../../../agent/observe/watch.ts';
+import { createWatch, sectionsChangedBy } from '../../../agent/observe/watch.ts';
 import type { AbsolutePath } from '../../../shared/model/names.ts';
 import type { Sections } from '../../../shared/model/report.ts';
 import type { RebalanceStatus } from '../../../shared/model/volume.ts';
@@ -255,4 +255,12 @@ test.each<[string, number, Parameters<typeof sampleSections>[0]]>([
   expect(await look()).toEqual([]);
   await clock.advance(1);
   expect(await look()).toEqual([name]);
+});
+
+test.each([
+  ['make-brick-directory', 'done', false],
+  ['make-brick-directory', 'unknown', true],
+  ['add-brick', 'done', true],
+] as const)('whether Gluster is read after %s is %s: %s', (step, outcome, isRead) => {
+  expect(sectionsChangedBy(step, outcome).includes('gluster')).toBe(isRead);
 });

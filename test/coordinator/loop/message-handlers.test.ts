@@ -30,16 +30,13 @@ function setUp() {
   });
   const dropped: string[] = [];
   const answered: string[] = [];
-  let activations = 0;
-  const activate = () => {
-    activations += 1;
-  };
+  const activations: string[] = [];
   const intake = createMessageHandlers({
     live,
     store,
     clock: createManualClock(),
-    activate,
-    hurry: activate,
+    activate: () => activations.push('soon'),
+    hurry: () => activations.push('at once'),
     markUnsaved: () => {},
     drop: (sender, problem) => dropped.push(`${sender}: ${problem}`),
     noteUnknownServer: () => {},
@@ -48,7 +45,7 @@ function setUp() {
   });
   const journal = () =>
     store.journal({ plan: planId(1), order: 'oldest-first', limit: 10, from: null }).items;
-  return { intake, live, store, order, dropped, answered, journal, activations: () => activations };
+  return { intake, live, store, order, dropped, answered, journal, activations };
 }
 
 test('an agent that has obeyed a higher epoch lifts this coordinator above it', () => {
@@ -82,7 +79,7 @@ test('an epoch that no coordinator can have reached is not believed, and changes
   const { intake, live, dropped, activations } = setUp();
   intake.report(sampleReport('gluster1', { epoch: 999_999_999_999 }));
   expect(dropped).toEqual([expect.stringMatching(/^gluster1: its epoch 999999999999 is far above/)]);
-  expect([live.view().epoch, live.view().servers.size, activations()]).toEqual([1, 0, 0]);
+  expect([live.view().epoch, live.view().servers.size, activations]).toEqual([1, 0, []]);
 });
 
 test('a view is answered once, and only to a server that is known by a report', () => {
@@ -112,7 +109,7 @@ test('an awaited outcome is kept as of when it came, with its line in the journa
   expect(journal()).toMatchObject([
     { event: 'outcome', message: expect.stringMatching(/ \(the command took 2h 5m\)$/) },
   ]);
-  expect([live.view().orders.size, activations()]).toEqual([0, 1]);
+  expect([live.view().orders.size, activations]).toEqual([0, ['at once']]);
 });
 
 test.each([
@@ -123,5 +120,5 @@ test.each([
 ])('an outcome %s is passed over without a write', (_, over) => {
   const { intake, live, order, journal, activations } = setUp();
   intake.outcome({ ...sampleOutcome(order), ...over });
-  expect([journal(), live.view().orders.size, activations()]).toEqual([[], 1, 0]);
+  expect([journal(), live.view().orders.size, activations]).toEqual([[], 1, []]);
 });

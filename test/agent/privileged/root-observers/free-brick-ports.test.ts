@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { watchBrickPorts } from '../../../../agent/privileged/root-observers/free-brick-ports.ts';
+import { createPortCounter } from '../../../../agent/privileged/root-observers/free-brick-ports.ts';
 import type { ListeningPort } from '../../../../shared/model/network.ts';
 import { systemFilesystem as filesystem } from '../../../../shared/runtime/filesystem.ts';
 
@@ -27,7 +27,7 @@ function setUp(lastPort: number) {
   const glusterdVolfile = join(storeDirectory, 'glusterd.vol');
   const limitTo = (port: number) => writeFileSync(glusterdVolfile, `option max-port ${port}\n`);
   limitTo(lastPort);
-  const watch = watchBrickPorts({ filesystem, storeDirectory, glusterdVolfile });
+  const watch = createPortCounter({ filesystem, storeDirectory, glusterdVolfile });
   async function countFree(pid = 1) {
     const [own, ...rest] = await watch([socket(24_007, 'glusterd', pid), ...others]);
     expect(rest).toEqual(others);

@@ -1,5 +1,6 @@
 // The step that sets the size of a share: its directory is checked even if an earlier share has left a limit there.
 import { beforeEach, expect, test } from 'vitest';
+import { runStep } from '../../../../agent/privileged/verbs/run-step.ts';
 import { setShare } from '../../../../agent/privileged/verbs/set-share.ts';
 import type { StepEdges } from '../../../../agent/privileged/verbs/verb.ts';
 import type { StepOf } from '../../../../shared/model/step.ts';
@@ -98,8 +99,17 @@ test('a deletion says if the limit can come back', async () => {
   });
   expect(await setShare.apply({ ...step, sizeBytes: null, files: 'keep' }, { ...edges, runCommand })).toEqual(
     {
-      kind: 'applied',
+      kind: 'begun',
       message: expect.stringContaining('can bring it back: it cannot be mounted'),
     },
   );
+});
+
+test('a deletion overrides a limit that is already removed', async () => {
+  const runCommand: StepEdges['runCommand'] = async (command) => ({
+    ...(await edges.runCommand(command)),
+    stdout: '',
+  });
+  const { kind } = await runStep({ ...step, sizeBytes: null, files: 'keep' }, { ...edges, runCommand });
+  expect([kind, scripts.length]).toEqual(['done', 1]);
 });

@@ -70,7 +70,7 @@ describe('a volume', () => {
     expect(plan).toBe(null);
     expect(decision.kind).toBe('no-room');
     expect(decision.sentence).toBe(
-      `${crossing}, but there is no room to expand it: a new subvolume of vol1 needs 2 different servers with a usable slot each, but no server has one while the slot gluster1:/bricks/b2 cannot be used: nothing is mounted at /bricks/b2`,
+      `${crossing}, but there is no room to expand it: a new subvolume of vol1 needs 2 different servers with a usable slot each, but no server has one; the slot gluster1:/bricks/b2 cannot be used: nothing is mounted at /bricks/b2`,
     );
     expect(
       decision.candidates.map(({ server, slot, verdict, reason }) => [`${server}:${slot}`, verdict, reason]),

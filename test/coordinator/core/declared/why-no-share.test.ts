@@ -5,12 +5,14 @@ import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { Share } from '../../../../shared/model/share.ts';
 import { morning } from '../../../support/cluster-builder.ts';
+import { declare } from '../../../support/declare.ts';
+import { declaring } from '../../../support/declaring.ts';
 import { photos, withQuotas } from '../../../support/shared-volume.ts';
 
 const songs = { ...photos, name: 'songs', volume: 'music' } as Share;
 const refused = {
   ok: false,
-  sentence: expect.stringContaining('music cannot have shares while films has quotas'),
+  sentence: expect.stringContaining('music cannot have shares while films has shares or quotas'),
 };
 
 test.each<[string, string, string[], Share[], object]>([
@@ -23,6 +25,24 @@ test.each<[string, string, string[], Share[], object]>([
   const state = { ...withQuotas(limited, { version }), shares };
   const change = { kind: 'create', share: songs, mayHaveFiles: false } as const;
   expect(changeShares(state, viewCluster(state, morning), change)).toMatchObject(answer);
+});
+
+test('volumes that are only declared count too', () => {
+  const [one, two] = ['one', 'two'].map((name) => ({ ...photos, name, volume: name })) as [Share, Share];
+  const volumes = [one, two].map(({ volume: name }) => ({
+    name,
+    type: 'replica 3',
+    subvolumes: 1,
+    tags: [],
+    options: {},
+  }));
+  const { rest } = declaring({ ...declare({ gluster2: '10.0.0.2' }), volumes });
+  const state = { ...withQuotas([], { version: '11.1' }), ...rest, shares: [one] };
+  expect(
+    changeShares(state, viewCluster(state, morning), { kind: 'create', share: two, mayHaveFiles: false }),
+  ).toMatchObject({
+    sentence: expect.stringContaining('two cannot have shares while one has'),
+  });
 });
 
 test('a second quota is the cause of a crashed daemon', () => {
