@@ -41,10 +41,11 @@ void runDaemon({
     const socketOwners = createSocketOwners('/proc');
     const files = {
       filesystem: systemFilesystem,
+      procDirectory: '/proc',
       storeDirectory: glusterdStore,
       glusterdVolfile: '/etc/glusterfs/glusterd.vol',
     };
-    const withFreePorts = createPortCounter(files);
+    const withFreePorts = createPortCounter({ ...files, log, stateDirectory: config.stateDirectory });
     const privileged = createPrivileged({
       config,
       log,
@@ -55,7 +56,6 @@ void runDaemon({
       lookAtPorts: () => lookAtPorts('/proc', socketOwners).then(withFreePorts),
       glusterCommand: 'gluster',
       runDirectory: '/run/gluster',
-      procDirectory: '/proc',
       hostsPath: '/etc/hosts',
       probeMount,
       async countInodes(path) {

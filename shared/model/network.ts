@@ -5,9 +5,6 @@ import { Nullable, otherwise, unknownProblem } from './schema.ts';
 /** Per port. A volume can have more clients, but these are a sufficient sample. */
 export const mostConnected = 100;
 
-/** More than any plan needs on one server. */
-export const ampleBrickPorts = 1_000;
-
 export const ListeningPort = Type.Object({
   protocol: Type.Union([Type.Literal('tcp'), Type.Literal('tcp6')]),
   address: Type.String({ maxLength: 64 }),

@@ -1,33 +1,61 @@
 // Counts the ports that glusterd can still give to bricks. Operators often narrow their range for a firewall.
-import { ampleBrickPorts, type ListeningPort } from '../../../shared/model/network.ts';
+import { join } from 'node:path';
+import { describeError } from '../../../shared/lib/errors.ts';
+import type { ListeningPort } from '../../../shared/model/network.ts';
+import { readTextFile, readTextOrNull, writeFileDurably } from '../../../shared/runtime/files.ts';
 import { type PortEdges, type PortRange, readGlusterdPorts } from '../glusterd-ports.ts';
 import type { HostEdges } from '../host-edges.ts';
 import { hasMultiplexing } from '../read-store.ts';
+import { readSocketTables } from './look-at-ports.ts';
+import { parseLocalPorts } from './parse-sockets.ts';
+
+type CounterEdges = PortEdges &
+  Pick<HostEdges, 'log' | 'procDirectory' | 'stateDirectory' | 'storeDirectory'>;
+
+/** A larger range is not counted: no server runs that many brick processes. */
+const ampleBrickPorts = 2_000;
+const maxBytes = 1024;
 
 /** Returns a function that adds `freeBrickPorts` to the sockets of glusterd. */
-export function createPortCounter(
-  edges: PortEdges & Pick<HostEdges, 'storeDirectory'>,
-): (ports: ListeningPort[]) => Promise<ListeningPort[]> {
-  /** glusterd reads its file only at its start, so an edit counts from then on. */
-  let known: { pid: number; range: PortRange | undefined } | undefined;
+export function createPortCounter(edges: CounterEdges): (ports: ListeningPort[]) => Promise<ListeningPort[]> {
+  let known: { pid: number; range: PortRange | null } | undefined;
 
-  async function countFree(pid: number, ports: readonly ListeningPort[]): Promise<number | null> {
-    if (known?.pid !== pid) {
-      const [, range] = await readGlusterdPorts(edges);
-      known = { pid, range };
-    }
-    if (known.range === undefined) return null;
-    const [first, last] = known.range;
-    const taken = new Set(ports.map(({ port }) => port).filter((port) => port >= first && port <= last));
-    const free = last - first + 1 - taken.size;
-    return free >= ampleBrickPorts || (await hasMultiplexing(edges)) ? null : free;
+  async function countFree(pid: number): Promise<number | null> {
+    if (known?.pid !== pid) known = { pid, range: await narrowRangeOf(pid, edges) };
+    const { range } = known;
+    if (range === null || (await hasMultiplexing(edges))) return null;
+    const [first, last] = range;
+    // glusterd takes no port with any socket. Those of a stopped brick remain for a minute.
+    const taken = parseLocalPorts(await readSocketTables(edges.procDirectory));
+    return last - first + 1 - [...taken].filter((port) => port >= first && port <= last).length;
   }
 
   return async (ports) => {
     const pid = ports.find(({ process }) => process === 'glusterd')?.pid;
     // A file that cannot be read must not hide the ports.
-    const freeBrickPorts = pid == null ? null : await countFree(pid, ports).catch(() => null);
+    const freeBrickPorts = pid == null ? null : await countFree(pid).catch(() => null);
     if (freeBrickPorts === null) return ports;
     return ports.map((port) => (port.pid === pid ? { ...port, freeBrickPorts } : port));
   };
+}
+
+/**
+ * The brick ports of the glusterd with this PID; null if they are ample. It reads its file only at its start, so the range is stored, as
+ * `BOOT-ID/PID FIRST LAST`.
+ */
+async function narrowRangeOf(pid: number, edges: CounterEdges): Promise<PortRange | null> {
+  const { filesystem, log, procDirectory, stateDirectory } = edges;
+  const bootId = await readTextFile(filesystem, join(procDirectory, 'sys/kernel/random/boot_id'), {
+    maxBytes,
+  });
+  const run = `${bootId.trim()}/${pid}`;
+  const path = join(stateDirectory, 'brick-ports');
+  const stored = /^(\S+) (\d+) (\d+)$/.exec((await readTextOrNull(filesystem, path, maxBytes)) ?? '');
+  if (stored?.[1] === run) return [Number(stored[2]), Number(stored[3])];
+  const [, range] = await readGlusterdPorts(edges);
+  if (range === undefined || range[1] - range[0] >= ampleBrickPorts) return null;
+  await writeFileDurably(filesystem, path, [run, ...range].join(' '), { mode: 0o600 }).catch((error) =>
+    log.warn({ error: describeError(error) }, `cannot write ${path}`),
+  );
+  return range;
 }

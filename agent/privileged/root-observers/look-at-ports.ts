@@ -61,8 +61,12 @@ export async function lookAtPorts(
 async function stillQueued(ports: ReadonlySet<number>, procDirectory: string): Promise<ReadonlySet<number>> {
   if (ports.size === 0) return ports;
   await delay(acceptLimitMs);
-  const tables = (await readTable(procDirectory, 'tcp')) + (await readTable(procDirectory, 'tcp6'));
-  return ports.intersection(parseQueuedPorts(tables, leastQueued));
+  return ports.intersection(parseQueuedPorts(await readSocketTables(procDirectory), leastQueued));
+}
+
+/** The text of /proc/net/tcp and tcp6. */
+export async function readSocketTables(procDirectory: string): Promise<string> {
+  return (await readTable(procDirectory, 'tcp')) + (await readTable(procDirectory, 'tcp6'));
 }
 
 /** Returns a function that lists the other hosts that are connected to a port. A server may have ten thousand connections. */

@@ -36,6 +36,11 @@ export function parseQueuedPorts(text: string, least: number): Set<number> {
   return new Set(queued.map(([, port = '']) => Number.parseInt(port, 16)));
 }
 
+/** Returns the local ports of all sockets in the same text, whatever their state. */
+export function parseLocalPorts(text: string): Set<number> {
+  return new Set(text.matchAll(/: \w+:(\w+) /g).map(([, port = '']) => Number.parseInt(port, 16)));
+}
+
 /** Returns the connections in the same text, whichever side opened them. */
 export function parseConnections(text: string, protocol: 'tcp' | 'tcp6'): Connection[] {
   // Each client has a connection to each brick, so most addresses occur many times.

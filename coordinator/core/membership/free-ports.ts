@@ -13,5 +13,5 @@ export const freePortsIn = memoize(
 /** One sentence with the remedy. */
 export function describePortShortage(server: string, free: number): string {
   const ports = free === 0 ? 'no free port' : `only ${counted(free, 'free port')}`;
-  return `${server} has ${ports} for new bricks: raise max-port in its /etc/glusterfs/glusterd.vol, open the new ports in your firewalls, and restart glusterd, which stops its bricks for a moment`;
+  return `${server} has ${ports} for new bricks: raise max-port in its /etc/glusterfs/glusterd.vol by twice the number of its bricks or more, open the new ports in your firewalls, and restart glusterd, which stops its bricks for a moment`;
 }

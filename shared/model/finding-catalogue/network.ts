@@ -46,7 +46,7 @@ export const aboutNetwork = {
     severity: 'warning',
     cause: 'The range from base-port to max-port in /etc/glusterfs/glusterd.vol is too small.',
     remedy:
-      'Raise max-port in /etc/glusterfs/glusterd.vol and open the new ports in your firewalls. Then restart glusterd, on one server at a time: its bricks stop for a moment. On SERVER: systemctl restart glusterd',
+      'Raise max-port in /etc/glusterfs/glusterd.vol by at least twice the number of bricks on SERVER: the old ports stay blocked for a minute after a restart. Open the new ones in your firewalls. Then restart glusterd, on one server at a time: its bricks stop for a moment. On SERVER: systemctl restart glusterd',
   },
   'tls-expires': {
     severity: 'warning',

@@ -1,11 +1,12 @@
 // The free ports of a narrow range, from real files.
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { createPortCounter } from '../../../../agent/privileged/root-observers/free-brick-ports.ts';
 import type { ListeningPort } from '../../../../shared/model/network.ts';
 import { systemFilesystem as filesystem } from '../../../../shared/runtime/filesystem.ts';
+import { recordLog } from '../../../support/log-recorder.ts';
 
 const socket = (port: number, process: string, pid = port): ListeningPort => ({
   protocol: 'tcp',
@@ -14,26 +15,38 @@ const socket = (port: number, process: string, pid = port): ListeningPort => ({
   process,
   pid,
 });
-const others = [
-  socket(22, 'sshd'),
-  socket(49_152, 'glusterfsd'),
-  socket(49_153, 'nginx'),
-  socket(49_153, 'nginx'),
-];
+const others = [socket(49_152, 'glusterfsd')];
+/** Port 22 and 49152 listen, the second has a client, and 49153 is in TIME-WAIT. */
+const table = `   0: 00000000:0016 00000000:0000 0A 00000000:00000000
+   1: 00000000:C000 00000000:0000 0A 00000000:00000000
+   2: 0100000A:C000 0200000A:C005 01 00000000:00000000
+   3: 0100000A:C001 0200000A:C006 06 00000000:00000000
+`;
 
 function setUp(lastPort: number) {
-  const storeDirectory = mkdtempSync(join(tmpdir(), 'mortar-ports-'));
-  onTestFinished(() => rmSync(storeDirectory, { recursive: true }));
-  const glusterdVolfile = join(storeDirectory, 'glusterd.vol');
-  const limitTo = (port: number) => writeFileSync(glusterdVolfile, `option max-port ${port}\n`);
+  const directory = mkdtempSync(join(tmpdir(), 'mortar-ports-'));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const write = (name: string, text: string) => {
+    mkdirSync(dirname(join(directory, name)), { recursive: true });
+    writeFileSync(join(directory, name), text);
+  };
+  const limitTo = (port: number) => write('glusterd.vol', `option max-port ${port}\n`);
+  const boot = (id: string) => write('sys/kernel/random/boot_id', `${id}\n`);
   limitTo(lastPort);
-  const watch = createPortCounter({ filesystem, storeDirectory, glusterdVolfile });
-  async function countFree(pid = 1) {
-    const [own, ...rest] = await watch([socket(24_007, 'glusterd', pid), ...others]);
-    expect(rest).toEqual(others);
-    return own?.freeBrickPorts;
+  boot('first');
+  write('net/tcp', table);
+  function startAgent() {
+    const withFreePorts = createPortCounter({
+      ...{ filesystem, log: recordLog().log, glusterdVolfile: join(directory, 'glusterd.vol') },
+      ...{ storeDirectory: directory, stateDirectory: directory, procDirectory: directory },
+    });
+    return async (pid = 1) => {
+      const [own, ...rest] = await withFreePorts([socket(24_007, 'glusterd', pid), ...others]);
+      expect(rest).toEqual(others);
+      return own?.freeBrickPorts;
+    };
   }
-  return { limitTo, countFree, options: join(storeDirectory, 'options') };
+  return { limitTo, boot, startAgent, countFree: startAgent(), options: join(directory, 'options') };
 }
 
 test.each([
@@ -51,6 +64,15 @@ test('a wider range counts when glusterd has restarted', async () => {
   await countFree();
   limitTo(49_163);
   expect([await countFree(), await countFree(2)]).toEqual([0, 10]);
+});
+
+test('a wider range counts after a boot, but not after a restart of the agent', async () => {
+  const { limitTo, boot, startAgent, countFree } = setUp(49_153);
+  await countFree();
+  limitTo(49_163);
+  expect(await startAgent()()).toBe(0);
+  boot('second');
+  expect(await startAgent()()).toBe(10);
 });
 
 test('bricks that share a process need no ports of their own', async () => {
