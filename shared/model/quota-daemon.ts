@@ -9,11 +9,16 @@ export function servesOneQuota(version: string): boolean {
   return version.startsWith('11.');
 }
 
-/** The names of the volumes that the daemon of a server serves, if they are too many; otherwise empty. */
-export const unsafeQuotasOn = memoize(({ version, volumes }: Gluster): readonly string[] => {
-  if (!servesOneQuota(version)) return [];
-  const served = volumes.filter((volume) => volume.status === 'started' && hasQuota(volume));
-  return served.length < 2 ? [] : served.map(({ name }) => name);
+/** The names of the volumes that the daemon of a server serves. */
+export function servedQuotasOn({ volumes }: Gluster): string[] {
+  return volumes.filter((volume) => volume.status === 'started' && hasQuota(volume)).map(({ name }) => name);
+}
+
+/** The same if they are too many; otherwise empty. */
+export const unsafeQuotasOn = memoize((gluster: Gluster): readonly string[] => {
+  if (!servesOneQuota(gluster.version)) return [];
+  const served = servedQuotasOn(gluster);
+  return served.length < 2 ? [] : served;
 });
 
 /** Why `volume` gets no share beside those of `other`, and what to do. */

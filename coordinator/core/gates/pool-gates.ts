@@ -8,7 +8,7 @@ import { type ClusterServer, serverNamed } from '../cluster/cluster.ts';
 import { describeUnread, hiddenVolumes, unreadOn } from '../cluster/unread.ts';
 import { listed } from '../cluster/wording.ts';
 import { describeDisconnected } from '../membership/disconnected.ts';
-import { describePortShortage, freePortsIn } from '../membership/free-ports.ts';
+import { describePortShortage, freePortsOn } from '../membership/free-ports.ts';
 import { relevantEvidence } from '../membership/mesh/relevant-evidence.ts';
 import { describeUnreachable, unreachablePairs } from '../membership/mesh/unreachable-pairs.ts';
 import { findNameProblems } from '../membership/name-problems.ts';
@@ -65,8 +65,7 @@ export const poolGates: Gates<GateName<'pool'>, PoolQuestion> = {
 
   'ports-free': ({ cluster, adding = [] }) => {
     for (const [name, bricks] of Map.groupBy(adding, (brick) => placeOf(brick).host)) {
-      const server = serverNamed(cluster, name);
-      const free = server === undefined ? Infinity : freePortsIn(server.state.report);
+      const free = freePortsOn(cluster, name);
       if (free < bricks.length) return describePortShortage(name, free);
     }
     return null;

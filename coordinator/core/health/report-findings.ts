@@ -6,9 +6,9 @@ import { memoizeLast } from '../../../shared/lib/memoize.ts';
 import { atTime } from '../../../shared/lib/time.ts';
 import type { Dropped } from '../../../shared/model/dropped.ts';
 import type { Finding } from '../../../shared/model/finding.ts';
+import { servedQuotasOn } from '../../../shared/model/quota-daemon.ts';
 import { type Report, type SectionName, sectionValues } from '../../../shared/model/report.ts';
 import { isWithoutRoot, seen } from '../../../shared/model/section.ts';
-import { hasQuota } from '../../../shared/model/volume.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { type ReportedServer, searchReported } from '../cluster/collect-reported.ts';
 import type { Role } from '../cluster/role.ts';
@@ -99,9 +99,7 @@ function findFailedSections({ server, sections }: Report, role: Role): Finding[]
 function findQuotaDaemonDown({ server, sections }: Report): Finding[] {
   const gluster = seen(sections.gluster);
   if (gluster?.isQuotaServed !== false) return [];
-  const limited = gluster.volumes
-    .filter((volume) => volume.status === 'started' && hasQuota(volume))
-    .map(({ name }) => name);
+  const limited = servedQuotasOn(gluster);
   const [first] = limited;
   if (first === undefined) return [];
   const sentence = `the quota daemon on ${server} is down: the quotas and shares of ${listed(limited)} are not enforced there`;

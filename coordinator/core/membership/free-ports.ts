@@ -3,12 +3,19 @@ import { counted } from '../../../shared/lib/counted.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
 import type { Report } from '../../../shared/model/report.ts';
 import { seen } from '../../../shared/model/section.ts';
+import { type Cluster, serverNamed } from '../cluster/cluster.ts';
 
 /** Infinite if the server reports no limit. */
 export const freePortsIn = memoize(
   ({ sections }: Report): number =>
     seen(sections.ports)?.find((port) => port.freeBrickPorts !== undefined)?.freeBrickPorts ?? Infinity,
 );
+
+/** The same by name. Other checks refuse an unknown server. */
+export function freePortsOn(cluster: Cluster, name: string): number {
+  const server = serverNamed(cluster, name);
+  return server === undefined ? Infinity : freePortsIn(server.state.report);
+}
 
 /** One sentence with the remedy. */
 export function describePortShortage(server: string, free: number): string {

@@ -135,9 +135,10 @@ export function whatIsMissing(
   const offered = `${has}${lacksData ? ' for data' : ''}${left}`;
   // The slots of servers that do not see each other are not usable, however much space they have.
   const gap = describeDisconnected(request.pool)[0] ?? describeAwaited(awaitedServers(request.pool, ground));
-  const repair = gap === null ? findRepair(request, judge, ground) : undefined;
-  const cause = gap === null ? '' : ` while ${gap}`;
-  return `${subjectOf(request, sets.length)} needs ${needsOf(request, what)}, but ${offered}${cause}${repair ? `; ${repair}` : ''}`;
+  const shortage = `${subjectOf(request, sets.length)} needs ${needsOf(request, what)}, but ${offered}`;
+  if (gap !== null) return `${shortage} while ${gap}`;
+  const repair = findRepair(request, judge, ground);
+  return repair === undefined ? shortage : `${shortage}; ${repair}`;
 }
 
 /** The first fault whose repair could give another server a usable slot, in one sentence. */

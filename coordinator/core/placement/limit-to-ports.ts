@@ -1,11 +1,9 @@
 // Leaves a server only as many usable slots as it has free ports, so that all bricks of a plan can start.
-import type { ClusterServer } from '../cluster/cluster.ts';
-import { describePortShortage, freePortsIn } from '../membership/free-ports.ts';
+import { describePortShortage } from '../membership/free-ports.ts';
 import type { SlotVerdict } from './slot-eligibility.ts';
 
-/** `verdicts` about the slots of `server`. Free space does not decide which stay usable: it changes with every beat. */
-export function limitToPorts(verdicts: SlotVerdict[], server: ClusterServer | undefined): SlotVerdict[] {
-  const free = server === undefined ? Infinity : freePortsIn(server.state.report);
+/** `verdicts` about the slots of a server with `free` ports. Free space does not decide which stay usable: it changes with every beat. */
+export function limitToPorts(verdicts: SlotVerdict[], free: number): SlotVerdict[] {
   if (free >= verdicts.length) return verdicts;
   const surplus = new Set(
     verdicts

@@ -3,9 +3,10 @@
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { isBlankDisk } from '../../../shared/model/slot.ts';
 import { unusedOverhead } from '../cluster/brick-space.ts';
-import { brickSpec, type ClusterBrick, type ClusterSlot, serverNamed } from '../cluster/cluster.ts';
+import { brickSpec, type ClusterBrick, type ClusterSlot } from '../cluster/cluster.ts';
 import { inPercent } from '../cluster/wording.ts';
 import { findDisconnected } from '../membership/disconnected.ts';
+import { freePortsOn } from '../membership/free-ports.ts';
 import { whyTlsFails } from '../membership/tls.ts';
 import { limitToPorts } from './limit-to-ports.ts';
 import {
@@ -118,7 +119,7 @@ export function createJudge(
   return (server) => {
     const verdicts =
       judged.get(server) ??
-      limitToPorts(judgeServer(tree.slots.get(server) ?? [], rules), serverNamed(ground.cluster, server));
+      limitToPorts(judgeServer(tree.slots.get(server) ?? [], rules), freePortsOn(ground.cluster, server));
     judged.set(server, verdicts);
     return verdicts;
   };
