@@ -19,6 +19,7 @@ const maxBytes = 1024;
 /** Returns a function that adds `freeBrickPorts` to the sockets of glusterd. */
 export function createPortCounter(edges: CounterEdges): (ports: ListeningPort[]) => Promise<ListeningPort[]> {
   let known: { pid: number; range: PortRange | null } | undefined;
+  let lastProblem: string | null = null;
 
   async function countFree(pid: number): Promise<number | null> {
     if (known?.pid !== pid) known = { pid, range: await narrowRangeOf(pid, edges) };
@@ -30,10 +31,18 @@ export function createPortCounter(edges: CounterEdges): (ports: ListeningPort[])
     return last - first + 1 - [...taken].filter((port) => port >= first && port <= last).length;
   }
 
+  /** A file that cannot be read must not hide the ports, or fill the log. */
+  function warnOnce(error: unknown): null {
+    const problem = describeError(error);
+    if (problem !== lastProblem)
+      edges.log.warn({ error: problem }, 'cannot count the free brick ports, so plans do not check them');
+    lastProblem = problem;
+    return null;
+  }
+
   return async (ports) => {
     const pid = ports.find(({ process }) => process === 'glusterd')?.pid;
-    // A file that cannot be read must not hide the ports.
-    const freeBrickPorts = pid == null ? null : await countFree(pid).catch(() => null);
+    const freeBrickPorts = pid == null ? null : await countFree(pid).catch(warnOnce);
     if (freeBrickPorts === null) return ports;
     return ports.map((port) => (port.pid === pid ? { ...port, freeBrickPorts } : port));
   };

@@ -65,7 +65,10 @@ async function removeShare(
   }
   const problem = await overrideLimit(volume, path, edges.runCommand).catch(describeError);
   const risk = problem === null ? '' : `; the replacement of a brick can bring it back: ${problem}`;
-  return { kind: 'begun', message: message + risk };
+  const isLimited = (await lookAtShare(volume, step.share, edges)).limitBytes !== null;
+  return isLimited
+    ? { kind: 'unknown', message: `${message}, but its brick still has it${risk}` }
+    : { kind: 'begun', message: message + risk };
 }
 
 /** The coordinator checks this when the share is requested, which can be before glusterd runs. */

@@ -35,9 +35,10 @@ function setUp(lastPort: number) {
   limitTo(lastPort);
   boot('first');
   write('net/tcp', table);
+  const { log, records } = recordLog();
   function startAgent() {
     const withFreePorts = createPortCounter({
-      ...{ filesystem, log: recordLog().log, glusterdVolfile: join(directory, 'glusterd.vol') },
+      ...{ filesystem, log, glusterdVolfile: join(directory, 'glusterd.vol') },
       ...{ storeDirectory: directory, stateDirectory: directory, procDirectory: directory },
     });
     return async (pid = 1) => {
@@ -46,7 +47,7 @@ function setUp(lastPort: number) {
       return own?.freeBrickPorts;
     };
   }
-  return { limitTo, boot, startAgent, countFree: startAgent(), options: join(directory, 'options') };
+  return { records, limitTo, boot, startAgent, countFree: startAgent(), options: join(directory, 'options') };
 }
 
 test.each([
@@ -81,8 +82,9 @@ test('bricks that share a process need no ports of their own', async () => {
   expect(await countFree()).toBeUndefined();
 });
 
-test('an unreadable file only hides the count', async () => {
-  const { countFree, options } = setUp(49_152);
+test('an unreadable file only hides the count, and is logged once', async () => {
+  const { countFree, options, records } = setUp(49_152);
   mkdirSync(options);
-  expect(await countFree()).toBeUndefined();
+  expect([await countFree(), await countFree()]).toEqual([undefined, undefined]);
+  expect(records).toMatchObject([{ message: expect.stringContaining('cannot count the free brick ports') }]);
 });

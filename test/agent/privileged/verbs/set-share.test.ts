@@ -95,6 +95,7 @@ test.each([
 test('a deletion says if the limit can come back', async () => {
   const runCommand: StepEdges['runCommand'] = async (command) => ({
     ...(await edges.runCommand(command)),
+    stdout: '',
     ...(command.file !== 'getfattr' && { code: 1, stderr: 'it cannot be mounted' }),
   });
   expect(await setShare.apply({ ...step, sizeBytes: null, files: 'keep' }, { ...edges, runCommand })).toEqual(
@@ -112,4 +113,11 @@ test('a deletion overrides a limit that is already removed', async () => {
   });
   const { kind } = await runStep({ ...step, sizeBytes: null, files: 'keep' }, { ...edges, runCommand });
   expect([kind, scripts.length]).toEqual(['done', 1]);
+});
+
+test('a deletion is not done while the brick has the limit', async () => {
+  expect(await runStep({ ...step, sizeBytes: null, files: 'keep' }, edges)).toEqual({
+    kind: 'unknown',
+    message: 'removed the limit of /shares/photos of films, but its brick still has it',
+  });
 });
