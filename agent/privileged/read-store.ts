@@ -10,6 +10,7 @@ import { wait } from '../../shared/runtime/clock.ts';
 import { describeFailure } from '../../shared/runtime/failures.ts';
 import { isThere, readTextOrNull, unlessMissing } from '../../shared/runtime/files.ts';
 import type { Filesystem } from '../../shared/runtime/filesystem.ts';
+import { parseServedBricks } from './gluster/parse-client-volfile.ts';
 import {
   parseCksum,
   parseSessions,
@@ -19,8 +20,8 @@ import {
 } from './gluster/parse-store.ts';
 import type { HostEdges } from './host-edges.ts';
 
-/** The info of a volume with 1,000 bricks is about 60 KiB. */
-const maxFileBytes = 4 * 1024 * 1024;
+/** The info of a volume with 1,000 bricks is about 60 KiB, and its volfile 600 KiB. */
+const maxFileBytes = 8 * 1024 * 1024;
 /** The global options are a few lines. */
 const maxOptionsBytes = 64 * 1024;
 
@@ -68,6 +69,8 @@ export interface StoredVolume {
   /** Its geo-replication sessions. */
   sessions: Session[];
   bricks: StoredBrick[];
+  /** The bricks that its clients get, as `HOST:PATH`. Missing if there is no volfile for TCP. */
+  served?: string[];
 }
 
 export interface Store {
@@ -185,6 +188,7 @@ async function readVolume(edges: StoreEdges, directory: string, uuid: string): P
   }
   const own = bricks.filter(({ peer }) => peer === uuid);
   if (own.length > 1) for (const brick of own) brick.sharers = await readSharers(edges, directory, brick);
+  const volfile = await readOrNull(edges, join(directory, `${basename(directory)}.tcp-fuse.vol`));
   // Each file is consistent, but the set may not be. The checksum belongs to the version only if `info` has not changed.
   const isUnchanged = info === (await readOrNull(edges, join(directory, 'info')));
   return {
@@ -196,6 +200,7 @@ async function readVolume(edges: StoreEdges, directory: string, uuid: string): P
     unsupported: unsupportedParts(info),
     sessions: parseSessions(info),
     bricks,
+    ...(volfile !== null && { served: parseServedBricks(volfile) }),
   };
 }
 

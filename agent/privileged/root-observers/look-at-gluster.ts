@@ -23,6 +23,7 @@ import {
   type StoreEdges,
 } from '../read-store.ts';
 import { isQuotaDaemonUp, type ProcessEdges } from './gluster-processes.ts';
+import { findUnserved, withoutUnserved } from './unserved-bricks.ts';
 
 export interface GlusterEdges extends StoreEdges, ProcessEdges {
   gluster: Pick<GlusterCli, 'readState' | 'knownVersion'>;
@@ -60,11 +61,16 @@ export async function lookAtGluster(edges: GlusterEdges): Promise<Gluster> {
 
 /** Whether glusterd has a volume or brick that is not in its store yet. */
 function isChanging({ volumes }: GlusterdState, store: Store): boolean {
-  return volumes.some(({ id, name, bricks }) => {
-    const stored = store.volumes.find((volume) => volume.id === id);
-    if (stored === undefined) return !store.unread.has(name);
-    return bricks.some((brick) => findBrick(brick, stored) === undefined);
+  return volumes.some((volume) => {
+    const stored = findStored(volume, store);
+    if (stored === undefined) return !store.unread.has(volume.name);
+    const isStored = volume.bricks.every((brick) => findBrick(brick, stored) !== undefined);
+    return !isStored || findUnserved(volume, stored) !== null;
   });
+}
+
+function findStored(volume: StateVolume, { volumes }: Store): StoredVolume | undefined {
+  return volumes.find(({ id }) => id === volume.id);
 }
 
 /** The ratio is written as `51` or `51%`. glusterd ignores one that is not a number. */
@@ -77,15 +83,19 @@ function quorumIn(options: ReadonlyMap<string, string>): Pick<Gluster, 'quorumPe
 function glusterIn(version: string, state: GlusterdState, store: Store): object {
   const allPeers = readEach('peer', state.peers, namesOfPeer, (peer) => fitting(validPeer, peerIn(peer)));
   const allVolumes = readEach('volume', state.volumes, namesOfVolume, (volume) => {
-    const stored = store.volumes.find(({ id }) => id === volume.id);
-    return fitting(validVolume, volumeIn(volume, stored, store.unread.get(volume.name)));
+    const stored = findStored(volume, store);
+    return fitting(
+      validVolume,
+      volumeIn(withoutUnserved(volume, stored), stored, store.unread.get(volume.name)),
+    );
   });
   const peers = keepAtMost(mostEntries, 'peer', allPeers, ({ uuid, hostNames: [name] }) => ({
     name,
     id: uuid,
   }));
   const volumes = keepAtMost(mostEntries, 'volume', allVolumes, namesOfVolume);
-  const unread = [...state.unread, ...peers.unread, ...volumes.unread];
+  const unserved = state.volumes.flatMap((volume) => findUnserved(volume, findStored(volume, store)) ?? []);
+  const unread = [...state.unread, ...peers.unread, ...unserved, ...volumes.unread];
   return {
     // A glusterd without contact to a peer since its start reports no UUID, although its store has it.
     uuid: state.uuid === nullUuid ? store.uuid : state.uuid,

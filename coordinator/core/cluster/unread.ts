@@ -30,6 +30,17 @@ export function unreadOn(servers: readonly ClusterServer[], kind: Unread['kind']
   return found;
 }
 
+/** The volumes on these servers whose clients do not get all bricks. */
+export function unservedOn(servers: readonly ClusterServer[]): UnreadEntry[] {
+  return unreadOn(servers, 'volume').filter(({ entry }) => entry.listedBricks !== undefined);
+}
+
+/** Null if the clients of these servers get all bricks of the volume. */
+export function whyUnserved(servers: readonly ClusterServer[], volumeId: string | null): string | null {
+  const found = unservedOn(servers).find(({ entry }) => entry.id === volumeId);
+  return found === undefined ? null : describeUnread(found.server.name, found.entry);
+}
+
 /** The volumes on these servers that no server could read, so the location of their bricks is unknown. */
 export function hiddenVolumes(servers: readonly ClusterServer[], { volumes }: Cluster): UnreadEntry[] {
   const unread = unreadOn(servers, 'volume');
@@ -39,7 +50,8 @@ export function hiddenVolumes(servers: readonly ClusterServer[], { volumes }: Cl
 }
 
 /** `gluster1 cannot read the volume films: …` */
-export function describeUnread(where: string, { kind, name, id, problem }: Unread): string {
+export function describeUnread(where: string, { kind, name, id, problem, listedBricks }: Unread): string {
   const called = name ?? id;
+  if (listedBricks !== undefined) return `${called} is incomplete on ${where}: ${problem}`;
   return `${where} cannot read ${called === null ? `a ${kind} of its glusterd` : `the ${kind} ${called}`}: ${problem}`;
 }

@@ -59,9 +59,10 @@ export const volumeGates: Gates<GateName<'volume'>, VolumeQuestion> = {
   'volume-read': ({ volume: { volume, knownBy }, members }) => {
     for (const { server } of members) {
       const unread = server?.gluster?.unread;
-      if (!server?.isFresh || unread === undefined || knownBy.includes(server.name)) continue;
+      if (!server?.isFresh || unread === undefined) continue;
       const entry = findUnread(unread, volume);
-      if (entry !== undefined) return describeUnread(server.name, { ...entry, name: volume.name });
+      if (entry !== undefined && (entry.listedBricks !== undefined || !knownBy.includes(server.name)))
+        return describeUnread(server.name, { ...entry, name: volume.name });
     }
     return null;
   },

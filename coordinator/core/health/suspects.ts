@@ -72,7 +72,11 @@ export const suspectsOf: Partial<Record<FindingCode, FindSuspects>> = {
     return firstBeside(first) === first ? [named('heal-daemon-down', first)] : [];
   },
   'heals-waiting': (subject) => [named('heal-daemon-down', subject)],
-  'plan-stuck': (subject) => [[...named('heal-daemon-down', subject), ...named('heals-waiting', subject)]],
+  'plan-stuck': (subject) => [
+    (['bricks-not-served', 'heal-daemon-down', 'heals-waiting'] as const).flatMap((code) =>
+      named(code, subject),
+    ),
+  ],
   'rebalance-idle': (subject, cluster) =>
     volumesNamed(cluster, subject).flatMap(bricksOf).filter(isHanging).map(troublesOfBrick),
   'brick-not-healed': (subject, cluster) => [troublesOfDisk(subject, cluster)],
@@ -93,6 +97,7 @@ export const suspectsOf: Partial<Record<FindingCode, FindSuspects>> = {
 
   'peer-disconnected': suspectsOfDisconnect,
 
+  'bricks-not-served': (subject) => [named('volume-diverged', subject)],
   'volume-diverged': (subject, cluster, _isFound, hasCode) => {
     const volume = volumeByName(cluster, subject);
     if (volume === undefined) return [];

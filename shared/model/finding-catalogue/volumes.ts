@@ -205,6 +205,21 @@ export const aboutVolumes = {
     remedy:
       'Run the command in the finding before any glusterd restarts; it sets the same value on all servers. A declared volume is repaired automatically.',
   },
+  'bricks-not-served': {
+    severity: 'warning',
+    // glusterd is still starting the bricks.
+    graceMs: 35_000,
+    cause: 'An add-brick failed half-way, or the volfile of the clients is damaged.',
+    remedy:
+      'Make sure that all servers are connected, and that gluster volume status VOLUME shows every brick online. If one is offline, fix the cause in the glusterd.log of its server, and start it with gluster volume start VOLUME force. Then set any option, so that glusterd gives all bricks to the clients. If no plan is waiting for them, rebalance the volume afterwards. Run: gluster volume set VOLUME user.rewritten yes',
+    cases: {
+      'on-some': {
+        cause: 'An add-brick failed half-way, and only some servers have the new bricks in memory.',
+        remedy:
+          'Do not change or start the volume: that would split its configuration. Fix the cause of the failed add-brick, which is in glusterd.log. Make sure that all other servers and their bricks are online and no heals are pending, then restart glusterd on SERVER: it forgets the new bricks. Its other bricks stop for a moment. On SERVER: systemctl restart glusterd',
+      },
+    },
+  },
   'volume-unreadable': {
     severity: 'warning',
     // glusterd is still writing a change.

@@ -32,6 +32,11 @@ const unreadOn = (server: string): Change =>
     return { volumes: [], unread: [entry] };
   });
 
+const unservedOn = (server: string, listedBricks: number): Change =>
+  glusterOn(server, ({ volumes: [volume] }) => ({
+    unread: [{ kind: 'volume', name: 'vol1', id: volume?.id ?? null, problem: 'too few', listedBricks }],
+  }));
+
 const newer =
   (server: string): Change =>
   (report: Report) =>
@@ -82,6 +87,24 @@ test.each<[string, string, State, string | null]>([
       ),
     }),
     null,
+  ],
+  [
+    'half-added bricks on two of three servers',
+    'bricks-not-served',
+    buildState(clusterWith(), { change: all(unservedOn('gluster2', 6), unservedOn('gluster3', 6)) }),
+    'On gluster2: systemctl restart glusterd',
+  ],
+  [
+    'half-added bricks on all servers',
+    'bricks-not-served',
+    buildState(clusterWith(), { change: all(...[1, 2, 3].map((at) => unservedOn(`gluster${at}`, 6))) }),
+    'Run: gluster volume set vol1 user.rewritten yes',
+  ],
+  [
+    'an empty volfile on one server',
+    'bricks-not-served',
+    buildState(clusterWith(), { change: unservedOn('gluster2', 3) }),
+    'Run: gluster volume set vol1 user.rewritten yes',
   ],
   [
     'a volume that one server cannot read',

@@ -40,6 +40,14 @@ export const unreadCases: typeof findingCases = [
     ],
   ],
   [
+    'bricks that clients do not get',
+    () =>
+      foundWhere(({ volumes: [volume] }) => ({
+        unread: unread({ name: 'vol1', id: volume?.id ?? null, problem: 'too few', listedBricks: 6 }),
+      })),
+    [['bricks-not-served', 'vol1', 'vol1 is incomplete on gluster2: too few']],
+  ],
+  [
     'a server that is being probed',
     () =>
       foundWhere(() => ({ unread: unread({ kind: 'peer', name: 'gluster9', problem: 'it has no UUID' }) })),

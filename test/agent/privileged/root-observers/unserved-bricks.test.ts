@@ -1,0 +1,33 @@
+// What is reported of a volume whose volfile lacks bricks.
+import { expect, test } from 'vitest';
+import { parseServedBricks } from '../../../../agent/privileged/gluster/parse-client-volfile.ts';
+import type { StateVolume } from '../../../../agent/privileged/gluster/parse-get-state.ts';
+import type { StoredVolume } from '../../../../agent/privileged/read-store.ts';
+import {
+  findUnserved,
+  withoutUnserved,
+} from '../../../../agent/privileged/root-observers/unserved-bricks.ts';
+
+const paragraph = (host: string, subvolume = '/b/films') => `volume films-client-0
+    type protocol/client
+    option remote-subvolume ${subvolume}
+    option remote-host ${host}
+end-volume
+`;
+
+// Each letter is the host of a brick.
+test.each([
+  ['a complete volume', 2, 'ab', 'ab', 'ab', undefined],
+  ['a thin arbiter', 2, 'ab', 'abt', 'ab', undefined],
+  ['a new subvolume', 2, 'abcd', 'ab', 'ab', 4],
+  ['a third copy', 3, 'abc', 'ab', 'abc', 3],
+  ['second copies of two subvolumes', 2, 'acbd', 'ab', 'acbd', 4],
+  ['an empty volfile', 2, 'ab', '', 'ab', 2],
+])('%s', (_, replicaCount, listed, served, reported, listedBricks) => {
+  const bricks = [...listed].map((host) => ({ host, path: '/b/films' }));
+  const volume = { replicaCount, disperseCount: 0, bricks } as StateVolume;
+  const volfile = [...[...served].map((host) => paragraph(host)), paragraph('a', 'snapd-films')].join('\n');
+  const stored = { served: parseServedBricks(volfile) } as StoredVolume;
+  expect(withoutUnserved(volume, stored).bricks.map(({ host }) => host)).toEqual([...reported]);
+  expect(findUnserved(volume, stored)?.listedBricks).toBe(listedBricks);
+});
