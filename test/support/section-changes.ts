@@ -133,3 +133,12 @@ export const tlsProblem = (other: Partial<TlsProblem> = {}): TlsProblem => ({
   isOfGlusterd: false,
   ...other,
 });
+
+/** The glusterd of `server` lists more bricks of each volume than it gives to clients. */
+export const unservedOn = (server: string, listedBricks: number) =>
+  onServer(
+    server,
+    gluster(({ volumes }) => ({
+      unread: volumes.map(({ name, id }) => ({ kind: 'volume', name, id, problem: 'too few', listedBricks })),
+    })),
+  );

@@ -10,6 +10,7 @@ import { type PlanRecord, type StepProgress, stepsOf } from '../../../shared/mod
 import type { Step, StepKind } from '../../../shared/model/step.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
+import { whyUnserved } from '../cluster/unread.ts';
 import type { PoolQuestion } from '../gates/pool-gates.ts';
 import { hasLoweredLimit } from '../plans/free-disk-limit.ts';
 import { runningPlans } from '../plans/stored-plans.ts';
@@ -53,7 +54,9 @@ export function isChangingPool(state: State, cluster: Cluster, record: PlanRecor
   const step = stepsOf(record)[at];
   const progress = steps[at];
   if (step === undefined || progress === undefined) return true;
-  if (progress.status === 'ordered') return ruleOf(step).outcomeDone !== 'starts';
+  // Half-added bricks stay until an operator has repaired them.
+  const isHalfAdded = step.kind === 'add-brick' && whyUnserved(cluster.servers, step.volumeId) !== null;
+  if (progress.status === 'ordered' && !isHalfAdded) return ruleOf(step).outcomeDone !== 'starts';
   if (isHeldUp(progress, cluster.now)) return false;
   const awaited = ruleOf(step).awaitsOperator?.(step, cluster, progress) ?? null;
   return awaited === null && !waitsForWindow(step) && whyAfterOthers(state, record, at) === null;

@@ -6,6 +6,7 @@ import type { Gluster, Unread } from '../../../../shared/model/gluster.ts';
 import type { Report } from '../../../../shared/model/report.ts';
 import { splitRemedy } from '../../../../shared/model/split-remedy.ts';
 import { buildState, morning, onServer, seenValue } from '../../../support/cluster-builder.ts';
+import { unservedOn } from '../../../support/section-changes.ts';
 import { all, bricks, type Change } from './cause-states.ts';
 import { configured } from './configuration-cases.ts';
 import { clusterWith, seen } from './finding-cases.ts';
@@ -31,11 +32,6 @@ const unreadOn = (server: string): Change =>
     const entry: Unread = { kind: 'volume', name: 'vol1', id: null, problem: 'a file is missing' };
     return { volumes: [], unread: [entry] };
   });
-
-const unservedOn = (server: string, listedBricks: number): Change =>
-  glusterOn(server, ({ volumes: [volume] }) => ({
-    unread: [{ kind: 'volume', name: 'vol1', id: volume?.id ?? null, problem: 'too few', listedBricks }],
-  }));
 
 const newer =
   (server: string): Change =>
