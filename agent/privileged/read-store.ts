@@ -21,7 +21,7 @@ import {
 import type { HostEdges } from './host-edges.ts';
 
 /** The info of a volume with 1,000 bricks is about 60 KiB, and its volfile 600 KiB. */
-const maxFileBytes = 8 * 1024 * 1024;
+const maxFileBytes = 4 * 1024 * 1024;
 /** The global options are a few lines. */
 const maxOptionsBytes = 64 * 1024;
 
@@ -69,8 +69,8 @@ export interface StoredVolume {
   /** Its geo-replication sessions. */
   sessions: Session[];
   bricks: StoredBrick[];
-  /** The bricks that its clients get, as `HOST:PATH`. Missing if there is no volfile for TCP. */
-  served?: string[];
+  /** The bricks that its clients get, as `HOST:PATH`. Empty if they are unknown. */
+  served: string[];
 }
 
 export interface Store {
@@ -188,7 +188,7 @@ async function readVolume(edges: StoreEdges, directory: string, uuid: string): P
   }
   const own = bricks.filter(({ peer }) => peer === uuid);
   if (own.length > 1) for (const brick of own) brick.sharers = await readSharers(edges, directory, brick);
-  const volfile = await readOrNull(edges, join(directory, `${basename(directory)}.tcp-fuse.vol`));
+  const served = await readServed(edges, directory);
   // Each file is consistent, but the set may not be. The checksum belongs to the version only if `info` has not changed.
   const isUnchanged = info === (await readOrNull(edges, join(directory, 'info')));
   return {
@@ -200,8 +200,16 @@ async function readVolume(edges: StoreEdges, directory: string, uuid: string): P
     unsupported: unsupportedParts(info),
     sessions: parseSessions(info),
     bricks,
-    ...(volfile !== null && { served: parseServedBricks(volfile) }),
+    served,
   };
+}
+
+/** An unreadable volfile must not hide the volume. */
+async function readServed(edges: StoreEdges, directory: string): Promise<string[]> {
+  const path = join(directory, `trusted-${basename(directory)}.tcp-fuse.vol`);
+  const text = await readOrNull(edges, path).catch(() => null);
+  // Without the copy, the names would keep the whole text in memory, with its password.
+  return structuredClone(parseServedBricks(text ?? ''));
 }
 
 /** The number of bricks that glusterd believes to be on the filesystem of `brick`, from the file that configures its process. */

@@ -32,7 +32,7 @@ export const Unread = Type.Object({
   id: Nullable(Type.String({ minLength: 1, maxLength: 64 })),
   problem: Type.String({ maxLength: 512 }),
   /** The number of bricks that glusterd lists, if its clients get fewer. The rest of such a volume can still be in `volumes`. */
-  listedBricks: Type.Optional(Type.Integer({ minimum: 1 })),
+  listedBrickCount: Type.Optional(Type.Integer({ minimum: 1 })),
 });
 export type Unread = Static<typeof Unread>;
 

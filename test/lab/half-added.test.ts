@@ -22,7 +22,7 @@ for (const distribution of triedDistributions()) {
       await untilReported(mortar, volume, 2);
     }
     const findingOf = async (volume: string) =>
-      (await readHealth(mortar)).findings.get(`bricks-not-served ${volume}`) ?? null;
+      (await readHealth(mortar)).findings.get(`bricks-half-added ${volume}`) ?? null;
     const untilFound = (volume: string, command: string) =>
       mortar.until(command, async () => {
         const lines = await findingOf(volume);
@@ -62,7 +62,7 @@ for (const distribution of triedDistributions()) {
         rmdir ${logOf('music')}`);
       const lines = await untilFound('music', 'On gluster1: systemctl restart glusterd');
       const { body } = await mortar.send('POST', '/v1/volumes/music/plans', { goal: 'grow' });
-      expect(JSON.stringify(body)).toContain('music is incomplete on gluster1');
+      expect(JSON.stringify(body)).toContain('music has half-added bricks on gluster1');
 
       await followRemedy(mortar, 'music', lines);
       await carryOut(mortar, '/v1/volumes/music/plans', { goal: 'grow' });

@@ -134,11 +134,19 @@ export const tlsProblem = (other: Partial<TlsProblem> = {}): TlsProblem => ({
   ...other,
 });
 
-/** The glusterd of `server` lists more bricks of each volume than it gives to clients. */
-export const unservedOn = (server: string, listedBricks: number) =>
+/** The glusterd of `server` lists more bricks of `volume` than it gives to clients. */
+export const listsBricks = (server: string, listedBrickCount: number, volume = 'vol1') =>
   onServer(
     server,
     gluster(({ volumes }) => ({
-      unread: volumes.map(({ name, id }) => ({ kind: 'volume', name, id, problem: 'too few', listedBricks })),
+      unread: volumes
+        .filter(({ name }) => name === volume)
+        .map(({ name, id }) => ({
+          kind: 'volume',
+          name,
+          id,
+          problem: 'too few',
+          listedBrickCount,
+        })),
     })),
   );

@@ -23,7 +23,7 @@ import {
   type StoreEdges,
 } from '../read-store.ts';
 import { isQuotaDaemonUp, type ProcessEdges } from './gluster-processes.ts';
-import { findUnserved, withoutUnserved } from './unserved-bricks.ts';
+import { lookForHalfAdded, withoutHalfAdded } from './half-added-bricks.ts';
 
 export interface GlusterEdges extends StoreEdges, ProcessEdges {
   gluster: Pick<GlusterCli, 'readState' | 'knownVersion'>;
@@ -64,8 +64,7 @@ function isChanging({ volumes }: GlusterdState, store: Store): boolean {
   return volumes.some((volume) => {
     const stored = findStored(volume, store);
     if (stored === undefined) return !store.unread.has(volume.name);
-    const isStored = volume.bricks.every((brick) => findBrick(brick, stored) !== undefined);
-    return !isStored || findUnserved(volume, stored) !== null;
+    return volume.bricks.some((brick) => findBrick(brick, stored) === undefined);
   });
 }
 
@@ -86,7 +85,7 @@ function glusterIn(version: string, state: GlusterdState, store: Store): object 
     const stored = findStored(volume, store);
     return fitting(
       validVolume,
-      volumeIn(withoutUnserved(volume, stored), stored, store.unread.get(volume.name)),
+      volumeIn(withoutHalfAdded(volume, stored), stored, store.unread.get(volume.name)),
     );
   });
   const peers = keepAtMost(mostEntries, 'peer', allPeers, ({ uuid, hostNames: [name] }) => ({
@@ -94,8 +93,10 @@ function glusterIn(version: string, state: GlusterdState, store: Store): object 
     id: uuid,
   }));
   const volumes = keepAtMost(mostEntries, 'volume', allVolumes, namesOfVolume);
-  const unserved = state.volumes.flatMap((volume) => findUnserved(volume, findStored(volume, store)) ?? []);
-  const unread = [...state.unread, ...peers.unread, ...unserved, ...volumes.unread];
+  const halfAdded = state.volumes.flatMap(
+    (volume) => lookForHalfAdded(volume, findStored(volume, store)) ?? [],
+  );
+  const unread = [...state.unread, ...peers.unread, ...halfAdded, ...volumes.unread];
   return {
     // A glusterd without contact to a peer since its start reports no UUID, although its store has it.
     uuid: state.uuid === nullUuid ? store.uuid : state.uuid,

@@ -1,5 +1,5 @@
 // Peers and volumes that exist in a glusterd but could not be read. They are not treated as missing, and nothing that may be one of them is
-// changed.
+// changed. Half-added bricks are reported in the same way, beside the rest of their volume.
 import type { Unread } from '../../../shared/model/gluster.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
 import type { Cluster, ClusterServer } from './cluster.ts';
@@ -31,27 +31,29 @@ export function unreadOn(servers: readonly ClusterServer[], kind: Unread['kind']
 }
 
 /** The volumes on these servers whose clients do not get all bricks. */
-export function unservedOn(servers: readonly ClusterServer[]): UnreadEntry[] {
-  return unreadOn(servers, 'volume').filter(({ entry }) => entry.listedBricks !== undefined);
+export function halfAddedOn(servers: readonly ClusterServer[]): UnreadEntry[] {
+  return unreadOn(servers, 'volume').filter(({ entry }) => entry.listedBrickCount !== undefined);
 }
 
 /** Null if the clients of these servers get all bricks of the volume. */
-export function whyUnserved(servers: readonly ClusterServer[], volumeId: string | null): string | null {
-  const found = unservedOn(servers).find(({ entry }) => entry.id === volumeId);
+export function whyHalfAdded(servers: readonly ClusterServer[], volumeId: string | null): string | null {
+  const found = halfAddedOn(servers).find(({ entry }) => entry.id === volumeId);
   return found === undefined ? null : describeUnread(found.server.name, found.entry);
 }
 
-/** The volumes on these servers that no server could read, so the location of their bricks is unknown. */
+/** The volumes on these servers that no server could read, or with half-added bricks: the location of some bricks is unknown. */
 export function hiddenVolumes(servers: readonly ClusterServer[], { volumes }: Cluster): UnreadEntry[] {
   const unread = unreadOn(servers, 'volume');
   if (unread.length === 0) return [];
   const known = new Set<string>(volumes.flatMap(({ volume }) => [volume.id, volume.name]));
-  return unread.filter(({ entry }) => !known.has(entry.id ?? entry.name ?? ''));
+  return unread.filter(
+    ({ entry }) => entry.listedBrickCount !== undefined || !known.has(entry.id ?? entry.name ?? ''),
+  );
 }
 
 /** `gluster1 cannot read the volume films: …` */
-export function describeUnread(where: string, { kind, name, id, problem, listedBricks }: Unread): string {
+export function describeUnread(where: string, { kind, name, id, problem, listedBrickCount }: Unread): string {
   const called = name ?? id;
-  if (listedBricks !== undefined) return `${called} is incomplete on ${where}: ${problem}`;
+  if (listedBrickCount !== undefined) return `${called} has half-added bricks on ${where}: ${problem}`;
   return `${where} cannot read ${called === null ? `a ${kind} of its glusterd` : `the ${kind} ${called}`}: ${problem}`;
 }

@@ -10,7 +10,7 @@ import { type PlanRecord, type StepProgress, stepsOf } from '../../../shared/mod
 import type { Step, StepKind } from '../../../shared/model/step.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
-import { whyUnserved } from '../cluster/unread.ts';
+import { whyHalfAdded } from '../cluster/unread.ts';
 import type { PoolQuestion } from '../gates/pool-gates.ts';
 import { hasLoweredLimit } from '../plans/free-disk-limit.ts';
 import { runningPlans } from '../plans/stored-plans.ts';
@@ -55,7 +55,7 @@ export function isChangingPool(state: State, cluster: Cluster, record: PlanRecor
   const progress = steps[at];
   if (step === undefined || progress === undefined) return true;
   // Half-added bricks stay until an operator has repaired them.
-  const isHalfAdded = step.kind === 'add-brick' && whyUnserved(cluster.servers, step.volumeId) !== null;
+  const isHalfAdded = step.kind === 'add-brick' && whyHalfAdded(cluster.servers, step.volumeId) !== null;
   if (progress.status === 'ordered' && !isHalfAdded) return ruleOf(step).outcomeDone !== 'starts';
   if (isHeldUp(progress, cluster.now)) return false;
   const awaited = ruleOf(step).awaitsOperator?.(step, cluster, progress) ?? null;

@@ -5,7 +5,7 @@
 import { counted } from '../../../shared/lib/counted.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
-import { whyUnserved } from '../cluster/unread.ts';
+import { whyHalfAdded } from '../cluster/unread.ts';
 import { freshReportsOf, type VolumeReport } from '../cluster/volume-reports.ts';
 import { listNames } from '../cluster/wording.ts';
 import { offlineMembers, type PoolMember, poolOf } from '../membership/pool.ts';
@@ -41,8 +41,8 @@ export function observeVolume(
 }
 
 export function observeChange(step: VolumeStep, cluster: Cluster, change: VolumeChange): StepObservation {
-  const unserved = whyUnserved(cluster.servers, step.volumeId);
-  if (unserved !== null) return unknown(unserved);
+  const halfAdded = whyHalfAdded(cluster.servers, step.volumeId);
+  if (halfAdded !== null) return unknown(halfAdded);
   return observeVolume(step, cluster, (volume, reports) => {
     const without = reports.filter((report) => !change.isIn(report.volume));
     if (without.length === reports.length) return change.lookBefore?.(volume, reports) ?? { kind: 'absent' };

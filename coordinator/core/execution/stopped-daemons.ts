@@ -11,6 +11,7 @@ import {
   serverNamed,
   volumeById,
 } from '../cluster/cluster.ts';
+import { whyHalfAdded } from '../cluster/unread.ts';
 import { listBricks } from '../cluster/wording.ts';
 import { bricksWithoutDaemon, describeDaemonsDown, needsHealDaemon } from '../membership/heal-daemons.ts';
 
@@ -31,6 +32,7 @@ export function daemonsToStart(
   return (serverNamed(cluster, step.server)?.gluster?.volumes ?? [])
     .flatMap(({ id }) => volumeById(cluster, id) ?? [])
     .filter((each) => (lacksHealDaemon(each) || lacksQuotaDaemon(each)) && bricksNotUp(each).length === 0)
+    .filter(({ volume }) => whyHalfAdded(cluster.servers, volume.id) === null)
     .sort((a, b) => Number(isOwn(b)) - Number(isOwn(a)))
     .slice(0, mostDaemonsToStart)
     .map(({ volume }) => ({ volume: volume.name, volumeId: volume.id }));

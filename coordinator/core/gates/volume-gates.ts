@@ -61,7 +61,7 @@ export const volumeGates: Gates<GateName<'volume'>, VolumeQuestion> = {
       const unread = server?.gluster?.unread;
       if (!server?.isFresh || unread === undefined) continue;
       const entry = findUnread(unread, volume);
-      if (entry !== undefined && (entry.listedBricks !== undefined || !knownBy.includes(server.name)))
+      if (entry !== undefined && (entry.listedBrickCount !== undefined || !knownBy.includes(server.name)))
         return describeUnread(server.name, { ...entry, name: volume.name });
     }
     return null;

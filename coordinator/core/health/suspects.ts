@@ -73,7 +73,7 @@ export const suspectsOf: Partial<Record<FindingCode, FindSuspects>> = {
   },
   'heals-waiting': (subject) => [named('heal-daemon-down', subject)],
   'plan-stuck': (subject) => [
-    (['bricks-not-served', 'heal-daemon-down', 'heals-waiting'] as const).flatMap((code) =>
+    (['bricks-half-added', 'heal-daemon-down', 'heals-waiting'] as const).flatMap((code) =>
       named(code, subject),
     ),
   ],
@@ -97,7 +97,7 @@ export const suspectsOf: Partial<Record<FindingCode, FindSuspects>> = {
 
   'peer-disconnected': suspectsOfDisconnect,
 
-  'bricks-not-served': (subject) => [named('volume-diverged', subject)],
+  'bricks-half-added': (subject) => [named('volume-diverged', subject)],
   'volume-diverged': (subject, cluster, _isFound, hasCode) => {
     const volume = volumeByName(cluster, subject);
     if (volume === undefined) return [];

@@ -3,16 +3,16 @@ import { memoize } from '../../../shared/lib/memoize.ts';
 import type { Finding } from '../../../shared/model/finding.ts';
 import type { Cluster, ClusterServer } from '../cluster/cluster.ts';
 import { type Member, membersAmong } from '../cluster/members.ts';
-import { describeUnread, type UnreadEntry, unreadOn, unservedOn } from '../cluster/unread.ts';
+import { describeUnread, halfAddedOn, type UnreadEntry, unreadOn } from '../cluster/unread.ts';
 import { listed } from '../cluster/wording.ts';
 import { makeFinding } from './make-finding.ts';
 
 export function unreadFindings({ servers }: Cluster): Finding[] {
   if (!isPartlyRead(membersAmong(servers))) return [];
-  const unserved = Map.groupBy(unservedOn(servers), ({ entry }) => entry.id);
-  const unread = unreadOn(servers, 'volume').filter(({ entry }) => !unserved.has(entry.id));
+  const halfAdded = Map.groupBy(halfAddedOn(servers), ({ entry }) => entry.id);
+  const unread = unreadOn(servers, 'volume').filter(({ entry }) => !halfAdded.has(entry.id));
   return [
-    ...[...unserved.values()].flatMap((entries) => findUnserved(entries, servers)),
+    ...[...halfAdded.values()].flatMap((entries) => findHalfAdded(entries, servers)),
     ...findUnreadEntries('volume-unreadable', unread, servers),
     ...findUnreadEntries('peer-unreadable', unreadOn(servers, 'peer'), []),
     ...findFailingGetState(servers.filter(({ isFresh }) => isFresh)),
@@ -24,19 +24,23 @@ const isPartlyRead = memoize((members: readonly Member[]): boolean =>
 );
 
 /** `entries` are about one volume. Its new bricks can only stay if every server lists them. */
-function findUnserved(entries: readonly UnreadEntry[], servers: readonly ClusterServer[]): Finding[] {
-  const most = Math.max(...entries.map(({ entry }) => entry.listedBricks ?? 0));
-  const first = entries.find(({ entry }) => entry.listedBricks === most);
+function findHalfAdded(entries: readonly UnreadEntry[], servers: readonly ClusterServer[]): Finding[] {
+  const most = Math.max(...entries.map(({ entry }) => entry.listedBrickCount ?? 0));
+  const first = entries.find(({ entry }) => entry.listedBrickCount === most);
   if (first === undefined) return [];
   const { server, entry } = first;
-  const counts = new Map(entries.map(({ server, entry }) => [server.name, entry.listedBricks]));
-  const isOnSome = membersAmong(servers).some(({ name, gluster }) => {
-    const count = counts.get(name) ?? gluster.volumes.find(({ id }) => id === entry.id)?.bricks.length;
-    return count !== undefined && count < most;
-  });
+  const counts = new Map(entries.map(({ server, entry }) => [server.name, entry.listedBrickCount]));
+  const byUuid = new Map(
+    membersAmong(servers).map(({ name, gluster }) => [
+      gluster.uuid,
+      counts.get(name) ?? gluster.volumes.find(({ id }) => id === entry.id)?.bricks.length,
+    ]),
+  );
+  const ofPeers = (server.gluster?.peers ?? []).map(({ uuid }) => byUuid.get(uuid));
+  const where = ofPeers.every((count) => count === most) ? 'on-all' : 'on-some';
+  const details = ofPeers.includes(undefined) ? {} : { as: where, SERVER: server.name };
   const sentence = describeUnread(listed([...counts.keys()]), entry);
-  const details = isOnSome ? { as: 'on-some', SERVER: server.name } : {};
-  return [makeFinding('bricks-not-served', entry.name ?? server.name, sentence, details)];
+  return [makeFinding('bricks-half-added', entry.name ?? server.name, sentence, details)];
 }
 
 /** One finding for each volume or peer, with the reason from the first server that reports it. */

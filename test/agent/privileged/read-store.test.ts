@@ -27,6 +27,7 @@ test('the volumes, whose bricks they are, and their generation are read', async 
         hasTimes: true,
         unsupported: [],
         sessions: [],
+        served: [],
         bricks: peers.map((peer, at) => ({ host: `fx${at + 1}`, path: '/b/b/rep', peer, isLeaving: false })),
       },
     ],

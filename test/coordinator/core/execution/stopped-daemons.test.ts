@@ -7,7 +7,7 @@ import type { StepOf } from '../../../../shared/model/step.ts';
 import { alikeServers, onServer, type StateSpec, type VolumeSpec } from '../../../support/cluster-builder.ts';
 import { bricksOn, quiet, withDeadDisk } from '../../../support/replacement-cases.ts';
 import { half, run, started } from '../../../support/running-replacement.ts';
-import { gluster } from '../../../support/section-changes.ts';
+import { gluster, listsBricks } from '../../../support/section-changes.ts';
 import { type SimulatedPool, stateOf } from '../../../support/simulated-pool.ts';
 import { all } from '../health/cause-states.ts';
 
@@ -69,6 +69,12 @@ test.each<[string, Partial<VolumeSpec>]>([
 ])('a volume that %s is left alone', (_, spec) => {
   const pool = replacingBeside(spec);
   run(pool, 20, crashed);
+  expect(startsIn(pool)).toEqual(['', 'vol1', 'vol1']);
+});
+
+test('a volume with half-added bricks is left alone, because the command would store them', () => {
+  const pool = replacingBeside();
+  run(pool, 20, { change: all(crashed.change!, listsBricks('gluster2', 4, 'other')) });
   expect(startsIn(pool)).toEqual(['', 'vol1', 'vol1']);
 });
 

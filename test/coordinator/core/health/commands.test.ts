@@ -6,7 +6,7 @@ import type { Gluster, Unread } from '../../../../shared/model/gluster.ts';
 import type { Report } from '../../../../shared/model/report.ts';
 import { splitRemedy } from '../../../../shared/model/split-remedy.ts';
 import { buildState, morning, onServer, seenValue } from '../../../support/cluster-builder.ts';
-import { unservedOn } from '../../../support/section-changes.ts';
+import { listsBricks } from '../../../support/section-changes.ts';
 import { all, bricks, type Change } from './cause-states.ts';
 import { configured } from './configuration-cases.ts';
 import { clusterWith, seen } from './finding-cases.ts';
@@ -86,21 +86,23 @@ test.each<[string, string, State, string | null]>([
   ],
   [
     'half-added bricks on two of three servers',
-    'bricks-not-served',
-    buildState(clusterWith(), { change: all(unservedOn('gluster2', 6), unservedOn('gluster3', 6)) }),
+    'bricks-half-added',
+    buildState(clusterWith(), { change: all(listsBricks('gluster2', 6), listsBricks('gluster3', 6)) }),
     'On gluster2: systemctl restart glusterd',
   ],
   [
     'half-added bricks on all servers',
-    'bricks-not-served',
-    buildState(clusterWith(), { change: all(...[1, 2, 3].map((at) => unservedOn(`gluster${at}`, 6))) }),
+    'bricks-half-added',
+    buildState(clusterWith(), { change: all(...[1, 2, 3].map((at) => listsBricks(`gluster${at}`, 6))) }),
     'Run: gluster volume set vol1 user.rewritten yes',
   ],
   [
-    'an empty volfile on one server',
-    'bricks-not-served',
-    buildState(clusterWith(), { change: unservedOn('gluster2', 3) }),
-    'Run: gluster volume set vol1 user.rewritten yes',
+    'half-added bricks while the list of a server is unknown',
+    'bricks-half-added',
+    buildState(clusterWith(), {
+      change: all(unreadOn('gluster1'), listsBricks('gluster2', 6), listsBricks('gluster3', 6)),
+    }),
+    null,
   ],
   [
     'a volume that one server cannot read',

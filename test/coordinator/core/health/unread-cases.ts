@@ -43,9 +43,9 @@ export const unreadCases: typeof findingCases = [
     'bricks that clients do not get',
     () =>
       foundWhere(({ volumes: [volume] }) => ({
-        unread: unread({ name: 'vol1', id: volume?.id ?? null, problem: 'too few', listedBricks: 6 }),
+        unread: unread({ name: 'vol1', id: volume?.id ?? null, problem: 'too few', listedBrickCount: 6 }),
       })),
-    [['bricks-not-served', 'vol1', 'vol1 is incomplete on gluster2: too few']],
+    [['bricks-half-added', 'vol1', 'vol1 has half-added bricks on gluster2: too few']],
   ],
   [
     'a server that is being probed',

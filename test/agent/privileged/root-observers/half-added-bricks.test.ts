@@ -4,9 +4,9 @@ import { parseServedBricks } from '../../../../agent/privileged/gluster/parse-cl
 import type { StateVolume } from '../../../../agent/privileged/gluster/parse-get-state.ts';
 import type { StoredVolume } from '../../../../agent/privileged/read-store.ts';
 import {
-  findUnserved,
-  withoutUnserved,
-} from '../../../../agent/privileged/root-observers/unserved-bricks.ts';
+  lookForHalfAdded,
+  withoutHalfAdded,
+} from '../../../../agent/privileged/root-observers/half-added-bricks.ts';
 
 const paragraph = (host: string, subvolume = '/b/films') => `volume films-client-0
     type protocol/client
@@ -22,12 +22,12 @@ test.each([
   ['a new subvolume', 2, 'abcd', 'ab', 'ab', 4],
   ['a third copy', 3, 'abc', 'ab', 'abc', 3],
   ['second copies of two subvolumes', 2, 'acbd', 'ab', 'acbd', 4],
-  ['an empty volfile', 2, 'ab', '', 'ab', 2],
-])('%s', (_, replicaCount, listed, served, reported, listedBricks) => {
+  ['an unreadable volfile', 2, 'ab', '', 'ab', undefined],
+])('%s', (_, replicaCount, listed, served, reported, listedBrickCount) => {
   const bricks = [...listed].map((host) => ({ host, path: '/b/films' }));
   const volume = { replicaCount, disperseCount: 0, bricks } as StateVolume;
   const volfile = [...[...served].map((host) => paragraph(host)), paragraph('a', 'snapd-films')].join('\n');
   const stored = { served: parseServedBricks(volfile) } as StoredVolume;
-  expect(withoutUnserved(volume, stored).bricks.map(({ host }) => host)).toEqual([...reported]);
-  expect(findUnserved(volume, stored)?.listedBricks).toBe(listedBricks);
+  expect(withoutHalfAdded(volume, stored).bricks.map(({ host }) => host)).toEqual([...reported]);
+  expect(lookForHalfAdded(volume, stored)?.listedBrickCount).toBe(listedBrickCount);
 });

@@ -7,15 +7,15 @@ import type { StateVolume } from '../gluster/parse-get-state.ts';
 import type { StoredVolume } from '../read-store.ts';
 
 /** Null if clients get all bricks, or that is unknown. */
-export function findUnserved({ name, id, bricks }: StateVolume, stored?: StoredVolume): Unread | null {
-  const served = stored?.served;
-  if (served === undefined || served.length >= bricks.length) return null;
+export function lookForHalfAdded({ name, id, bricks }: StateVolume, stored?: StoredVolume): Unread | null {
+  const served = stored?.served ?? [];
+  if (served.length === 0 || served.length >= bricks.length) return null;
   const problem = `glusterd lists ${counted(bricks.length, 'brick')}, but gives ${served.length} to clients`;
-  return { kind: 'volume', name, id, problem, listedBricks: bricks.length };
+  return { kind: 'volume', name, id, problem, listedBrickCount: bricks.length };
 }
 
 /** The volume without the subvolumes at its end that clients do not get, so that its free space is theirs. */
-export function withoutUnserved(volume: StateVolume, stored?: StoredVolume): StateVolume {
+export function withoutHalfAdded(volume: StateVolume, stored?: StoredVolume): StateVolume {
   const served = stored?.served ?? [];
   if (served.length === 0 || served.length >= volume.bricks.length) return volume;
   const bricks = volume.bricks.slice(0, served.length);
