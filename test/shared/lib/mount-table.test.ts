@@ -69,6 +69,8 @@ test.each([
   ['rw', 'rw', false],
   ['ro', 'rw', true],
   ['rw', 'ro', true],
+  ['rw', 'rw,errors=remount-ro,emergency_ro', true],
+  ['rw', 'rw,shutdown', true],
   ['rw,errors=remount-ro', 'rw', false],
 ])('a mount with %s of a filesystem with %s: read-only is %s', (options, superOptions, expected) => {
   const table = createMountTable(`20 1 8:1 / / ${options} - ext4 /dev/vda ${superOptions}\n`);
