@@ -41,7 +41,7 @@ const rebalanceGates: Gates<GateName<'rebalance'>, Question> = {
 
 /** Why files of `volume` must not move to another subvolume, in one sentence; null if they may. */
 export function whyFilesStay(volume: ClusterVolume, declared: DeclaredCluster | null): string | null {
-  return whyVersionUnsafe(volume) ?? whyOptionStays(volume, declared);
+  return whyVersionUnsafe(volume) ?? whyLocksMigrate(volume.volume) ?? whyOptionStays(volume, declared);
 }
 
 /** Why a rebalance moves no files of `volume`, however long it waits, in one sentence; null if it may. */
@@ -61,6 +61,13 @@ function whyOptionStays({ volume }: ClusterVolume, declared: DeclaredCluster | n
   const options = declaredOptions(declared, wanted).map(({ option, value }) => [option, value]);
   return isOptionOn({ options: Object.fromEntries(options) }, lookupOption, false)
     ? `cluster.lookup-optimize of ${volume.name} is declared as on, so clients would not find some of the moved files; declare it as off first`
+    : null;
+}
+
+/** Seen on 10.3 and 11.1, in fop_setactivelk_stub. Only volumes without copies can have the option, so their files are then unavailable. */
+function whyLocksMigrate(volume: Volume): string | null {
+  return isOptionOn(volume, 'cluster.lock-migration', false)
+    ? `cluster.lock-migration of ${volume.name} is on, so moving a locked file would crash bricks (to turn it off: gluster volume set ${volume.name} cluster.lock-migration off)`
     : null;
 }
 
@@ -85,7 +92,12 @@ export function closedRebalanceGates(
 
 /** Why files of `volume` must not move between its subvolumes, in one sentence; null if they may. */
 export function whyNoDataMove(volume: ClusterVolume): string | null {
-  return whyVersionUnsafe(volume) ?? whyFilesHidden(volume.volume) ?? whyHalfMoved(volume);
+  return (
+    whyVersionUnsafe(volume) ??
+    whyLocksMigrate(volume.volume) ??
+    whyFilesHidden(volume.volume) ??
+    whyHalfMoved(volume)
+  );
 }
 
 /** Why the Gluster version of a server makes moving files of `volume` unsafe, in one sentence; null if all versions are safe. */

@@ -160,6 +160,12 @@ describe('a preview', () => {
       /20 GiB would move, and subvolume 1 would have 10.0% free, below 20%/,
     ],
     ['files are sharded', wide, { change: sharded }, /can corrupt its files/],
+    [
+      'locks would move with their files',
+      { ...wide, volumes: { vol1: { ...volume, options: { 'cluster.lock-migration': 'enable' } } } },
+      {},
+      /would crash bricks/,
+    ],
     ['Gluster loses data in it', wide, { change: old }, /can delete files/],
     [
       'a removal is open already',
