@@ -205,16 +205,16 @@ const disksOf = ({ servers }: ClusterSpec, server: string): [string, DiskSpec][]
 
 function filesystemsOf(cluster: ClusterSpec, server: string): Filesystem[] {
   const disks = disksOf(cluster, server);
-  const bricks = disks.flatMap(([name, disk], index): Filesystem[] => {
+  const bricks = disks.flatMap(([name, disk]): Filesystem[] => {
     if (disk.isMounted === false || disk.isBlank === true) return [];
     const device = disks.findIndex(([other]) => other === (disk.sameAs ?? name));
     const sizeBytes = (disk.sizeGiB ?? 100) * GiB;
     return [
       {
         mountPoint: `/bricks/${name}` as AbsolutePath,
-        device: `/dev/vd${index}`,
+        device: `/dev/vd${device}`,
         deviceNumber: `252:${device}`,
-        type: 'xfs',
+        type: disk.type ?? 'xfs',
         options: ['rw'],
         isReadOnly: disk.isReadOnly ?? false,
         isRoot: disk.isRoot ?? false,

@@ -16,6 +16,8 @@ export interface DiskSpec {
   /** Whether it is a whole disk that must be formatted first; `sizeGiB` is the size of the disk then. */
   isBlank?: boolean;
   isReadOnly?: boolean;
+  /** Of the filesystem; `xfs` by default. */
+  type?: string;
   isRoot?: boolean;
   isDown?: boolean;
   /** The disk that shares its filesystem with this slot; by default each has its own. */

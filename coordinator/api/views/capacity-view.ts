@@ -97,10 +97,13 @@ function sumNow(subvolumes: readonly PresentUse[], pastOf: PastOf): Omit<Sample,
 }
 
 function emptySlotsOf({ slots }: Cluster): CapacityView['emptySlots'] {
-  const empty = slots.flatMap(({ slot, bricks, filesystem }) =>
-    slot.problem === null && bricks.length === 0 && filesystem !== null ? [filesystem.freeBytes] : [],
+  const empty = slots.flatMap(({ server, slot, bricks, filesystem }) =>
+    slot.problem === null && bricks.length === 0 && filesystem !== null
+      ? [[`${server} ${filesystem.deviceNumber}`, filesystem.freeBytes] as const]
+      : [],
   );
-  return { total: empty.length, freeBytes: empty.reduce((a, b) => a + b, 0) };
+  // Several slots can be on one filesystem.
+  return { total: empty.length, freeBytes: new Map(empty).values().reduce((a, b) => a + b, 0) };
 }
 
 function expansionsIn({ plans }: State, from: number): CapacityView['expansions'] {

@@ -58,8 +58,10 @@ function capacitiesOf(
 
 function slotsOf(name: string, kind: Capacity['kind'], slots: readonly SlotView[]): Capacity {
   const usable = slots.filter(({ problem }) => problem === null);
+  // Several slots can be on one filesystem.
+  const disks = new Map(usable.map((slot) => [`${slot.server} ${slot.device ?? slot.mountPoint}`, slot]));
   return {
-    ...sumOf(usable),
+    ...sumOf([...disks.values()]),
     name,
     kind,
     freeSlots: usable.filter(({ bricks }) => bricks.length === 0).length,

@@ -98,7 +98,7 @@ const replacementGates: Gates<GateName<'replacement'>, Question> = {
     const { name, kind } = volume.volume;
     const { member, others } = found;
     if (mayStart(member) && hasOnlyCopies(kind, member)) {
-      return `${brickSpec(found.member.brick)} has pending heals: the other bricks lack this data, which would be lost. To start the brick, so it is healed: gluster volume start ${name} force`;
+      return `${brickSpec(found.member.brick)} has pending heals: the other bricks may lack this data, which would be lost. To start the brick, so it is healed: gluster volume start ${name} force`;
     }
     const set = isDead ? others : [member, ...others];
     const unknown = unknownBacklog(kind, set, isDead);

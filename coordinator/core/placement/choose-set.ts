@@ -40,7 +40,7 @@ export interface SlotSet {
  *    possible.
  * 2. Even expected fill at every level of the tree: the least filled zone, then its least filled server, then its least filled filesystem,
  *    each including the new brick and relative to its size. When a lost copy is replaced, the emptiest filesystem comes first, wherever it
- *    is.
+ *    is. Another type of filesystem counts as fuller.
  * 3. Few copysets: servers that already share a subvolume are preferred if none of their zones, servers and filesystems would be more than
  *    2 percentage points fuller than in the set from rule 2.
  * 4. Among filesystems of a server with a fill within that tolerance: the size closest to the volume's own bricks.
@@ -127,8 +127,13 @@ function dataSlotsOn({ judge, taken }: Choice, server: TreeNode, mostBytes: numb
   );
 }
 
-function dataFill(request: PlacementRequest, { leaf }: UsableSlot): number {
-  return fillWith(leaf, expectedOn(request, 'data', leaf.sizeBytes));
+/** Filesystems differ in their limits, so some files may not fit on another type. Such a slot counts as this much fuller. */
+const otherTypeFill = 0.5;
+
+function dataFill(request: PlacementRequest, { leaf, slot }: UsableSlot): number {
+  const { likeTypes } = request;
+  const isAlike = likeTypes.size === 0 || likeTypes.has(slot.filesystem?.type ?? '');
+  return fillWith(leaf, expectedOn(request, 'data', leaf.sizeBytes)) + (isAlike ? 0 : otherTypeFill);
 }
 
 function pickOn(choice: Choice, server: TreeNode, mostBytes = Number.POSITIVE_INFINITY): UsableSlot | null {

@@ -80,6 +80,8 @@ export interface PlacementRequest {
   readonly likeBytes: number | null;
   /** Whether a data brick may be much smaller than that: a small copy is better than a missing one. */
   readonly isAnySize: boolean;
+  /** The types of the filesystems whose files the new bricks get; empty if there are none to match. */
+  readonly likeTypes: ReadonlySet<string>;
 }
 
 /**
@@ -104,6 +106,9 @@ function newSubvolumeOf(
     bricks: bricksOf(volume),
     firstNumber: volume.subvolumes.length + 1,
     likeBytes: sizes.length === 0 ? null : Math.min(...sizes),
+    likeTypes: new Set(
+      like.flatMap(({ brick, filesystem }) => (brick.isArbiter ? [] : (filesystem?.type ?? []))),
+    ),
   };
 }
 
@@ -128,6 +133,7 @@ function firstSubvolumeOf({
     mustHoldInodes: 0,
     likeBytes: null,
     isAnySize: false,
+    likeTypes: new Set(),
   };
 }
 

@@ -16,6 +16,7 @@ import { brickHost } from '../membership/brick-host.ts';
 import { type ChosenBrick, noSpace } from '../placement/brick-set.ts';
 import { copysetsOf, scatterWidthOf } from '../placement/copysets.ts';
 import { serversOf } from '../view/view-volumes.ts';
+import { brickWarnings } from './brick-warnings.ts';
 import type { PlanWith } from './goal-rule.ts';
 import { hashPlan } from './hash-plan.ts';
 import { moveSteps, moveWarnings } from './move-steps.ts';
@@ -67,6 +68,7 @@ export function writePlan<G extends Goal>(
     steps: [...steps],
     reasons: [
       ...reasons,
+      ...brickWarnings(steps, cluster),
       ...moveWarnings(steps, cluster),
       ...quotaNote(cluster, goal, Math.max(before.sizeBytes, after.sizeBytes)),
     ],

@@ -1,5 +1,5 @@
 // Every list takes the same options: its order, rows, columns and format.
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
 import type { PlanSummary } from '../../../coordinator/api/views/plan-view.ts';
 import { planList } from '../../../coordinator/cli/commands/plans.ts';
@@ -204,6 +204,14 @@ test('df adds up volumes and free slots', async () => {
   const { stdout } = await runMortar(['df'], { url });
   expect(stdout).toMatch(/^all volumes +volumes +200 GiB +130 GiB +70 GiB +\[#######---\] +65% +-$/m);
   expect(stdout).toMatch(/^all slots +slots .* 14$/m);
+});
+
+test('df and the capacity count a filesystem with two slots once', async () => {
+  const servers = alikeServers(2, { b1: {}, b2: { sameAs: 'b1' } });
+  const { served, url } = await serveOnPort(buildState({ servers, volumes: {} }));
+  onTestFinished(() => served.api.close());
+  expect((await runMortar(['df'], { url })).stdout).toMatch(/^all slots +slots +200 GiB /m);
+  expect((await served.api.inject('/v1/capacity')).json().emptySlots.freeBytes).toBe(190 * 1024 ** 3);
 });
 
 test('top has a line for each volume, the fullest first without a trend', async () => {

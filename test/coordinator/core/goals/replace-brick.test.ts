@@ -139,7 +139,7 @@ test.each<[string, ClusterSpec, StateSpec, RegExp]>([
     'its process has ended, and only it has some of the data',
     replica({ ...healthy.servers, gluster3: { ...data, b1: { ...data.b1, isDown: true } } }),
     bricksOn('gluster3', { pendingHeals: 300 }),
-    /gluster3:\S+ has pending heals: the other bricks lack this data/,
+    /gluster3:\S+ has pending heals: the other bricks may lack this data/,
   ],
   [
     'another brick has a backlog of its own',

@@ -42,7 +42,7 @@ test.each<[string, ClusterSpec, number, string, RegExp]>([
     healthy,
     70,
     'proposed',
-    /40 GiB of vol1 will be healed to the new brick$/,
+    /40 GiB of vol1 will be healed to the new brick; [^;]* locks [^;]*$/,
   ],
 ])('a brick with %s', (_, cluster, holes, kind, reasons) => {
   const { decision } = preview(cluster, third, withHoles(holes));

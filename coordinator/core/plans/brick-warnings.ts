@@ -1,0 +1,39 @@
+// The warnings of plans that change the bricks of a volume.
+import { compareText } from '../../../shared/lib/compare-text.ts';
+import { includesBrick, placeOf, slotPathOf } from '../../../shared/model/goal.ts';
+import type { Step, StepOf } from '../../../shared/model/step.ts';
+import { bricksOf, type Cluster, volumeById } from '../cluster/cluster.ts';
+import { slotAt } from '../cluster/cluster-index.ts';
+import { listed } from '../cluster/wording.ts';
+
+type BrickStep = StepOf<'add-brick' | 'replace-brick' | 'remove-brick-start'>;
+
+const lockWarning =
+  'a new brick does not get the locks that clients hold: restart programs that keep files locked before the next brick of the same subvolume is replaced';
+
+export function brickWarnings(steps: readonly Step[], cluster: Cluster): string[] {
+  const changes = steps.filter(
+    (step) =>
+      step.kind === 'add-brick' || step.kind === 'replace-brick' || step.kind === 'remove-brick-start',
+  );
+  return [
+    ...new Set(changes.flatMap((step) => warnOfMixedTypes(step, cluster) ?? [])),
+    ...(changes.some(({ kind }) => kind === 'replace-brick') ? [lockWarning] : []),
+  ];
+}
+
+/** A heal never ends if a file does not fit, and a removal drops the attributes of such a directory. */
+function warnOfMixedTypes(step: BrickStep, cluster: Cluster): string | null {
+  const volume = volumeById(cluster, step.volumeId);
+  if (volume === undefined) return null;
+  const replaced = step.kind === 'replace-brick' ? [step.old] : [];
+  const added = step.kind === 'replace-brick' ? [step.new] : step.kind === 'add-brick' ? step.bricks : [];
+  const places = [
+    ...bricksOf(volume).filter(({ brick }) => !includesBrick(replaced, brick)),
+    ...added.map(placeOf).map(({ host, path }) => slotAt(cluster, host, slotPathOf(path))),
+  ];
+  const types = [...new Set(places.flatMap((place) => place?.filesystem?.type ?? []))].sort(compareText);
+  return types.length < 2
+    ? null
+    : `${step.volume} uses ${listed(types)} during this plan, and large attributes, links or files of one may not fit on another: first read /usr/share/doc/mortar-cli/guide/filesystems.md`;
+}
