@@ -36,8 +36,9 @@ export function parseXml(text: string, what: string): XmlReply {
   };
 }
 
+/** Usually 0 or -1. If a brick does not start, it is the negative exit code of its process. */
 function parseReturn(text: string, where: string): number {
-  return text === '-1' ? -1 : parseCount(text, where);
+  return /^-[1-9]\d{0,8}$/.test(text) ? Number(text) : parseCount(text, where);
 }
 
 function parseTree(text: string, what: string): XmlElement {

@@ -71,3 +71,9 @@ describe('an envelope', () => {
     expect(() => parseXml(text, 'it')).toThrow(expect.objectContaining({ code: 'output-too-large' }));
   });
 });
+
+it('a failure can have another opRet than -1', () => {
+  expect(parseXml(envelope(fine.replace('<opRet>0', '<opRet>-255')), 'add-brick')).toMatchObject({
+    opRet: -255,
+  });
+});
