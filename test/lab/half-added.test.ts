@@ -60,7 +60,7 @@ for (const distribution of triedDistributions()) {
       await mortar.lab.server(1).sh(`mkdir ${logOf('music')}
         gluster --mode=script volume add-brick music gluster1:/bricks/b2/music-2 gluster2:/bricks/b2/music-2 || true
         rmdir ${logOf('music')}`);
-      const lines = await untilFound('music', 'On gluster1: systemctl restart glusterd');
+      const lines = await untilFound('music', 'On gluster1: systemctl');
       const { body } = await mortar.send('POST', '/v1/volumes/music/plans', { goal: 'grow' });
       expect(JSON.stringify(body)).toContain('music has half-added bricks on gluster1');
 

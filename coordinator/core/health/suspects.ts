@@ -97,7 +97,6 @@ export const suspectsOf: Partial<Record<FindingCode, FindSuspects>> = {
 
   'peer-disconnected': suspectsOfDisconnect,
 
-  'bricks-half-added': (subject) => [named('volume-diverged', subject)],
   'volume-diverged': (subject, cluster, _isFound, hasCode) => {
     const volume = volumeByName(cluster, subject);
     if (volume === undefined) return [];
@@ -116,6 +115,7 @@ export const suspectsOf: Partial<Record<FindingCode, FindSuspects>> = {
         ...holders.flatMap((name) => codes.flatMap((code) => named(code, name))),
         // Its remedy must come first: the one for a diverged volume restarts glusterd, which the peers would then reject.
         ...named('allow-lists-differ', subject),
+        ...named('bricks-half-added', subject),
         ...(first === undefined || first === volume ? [] : named('volume-diverged', first.volume.name)),
       ],
     ];

@@ -7,12 +7,13 @@ import { describeUnread, halfAddedOn, type UnreadEntry, unreadOn } from '../clus
 import { listed } from '../cluster/wording.ts';
 import { makeFinding } from './make-finding.ts';
 
-export function unreadFindings({ servers }: Cluster): Finding[] {
+export function unreadFindings(cluster: Cluster): Finding[] {
+  const { servers } = cluster;
   if (!isPartlyRead(membersAmong(servers))) return [];
   const halfAdded = Map.groupBy(halfAddedOn(servers), ({ entry }) => entry.id);
   const unread = unreadOn(servers, 'volume').filter(({ entry }) => !halfAdded.has(entry.id));
   return [
-    ...[...halfAdded.values()].flatMap((entries) => findHalfAdded(entries, servers)),
+    ...[...halfAdded.values()].flatMap((entries) => findHalfAdded(entries, cluster)),
     ...findUnreadEntries('volume-unreadable', unread, servers),
     ...findUnreadEntries('peer-unreadable', unreadOn(servers, 'peer'), []),
     ...findFailingGetState(servers.filter(({ isFresh }) => isFresh)),
@@ -24,7 +25,7 @@ const isPartlyRead = memoize((members: readonly Member[]): boolean =>
 );
 
 /** `entries` are about one volume. Its new bricks can only stay if every server lists them. */
-function findHalfAdded(entries: readonly UnreadEntry[], servers: readonly ClusterServer[]): Finding[] {
+function findHalfAdded(entries: readonly UnreadEntry[], { servers, volumes }: Cluster): Finding[] {
   const most = Math.max(...entries.map(({ entry }) => entry.listedBrickCount ?? 0));
   const first = entries.find(({ entry }) => entry.listedBrickCount === most);
   if (first === undefined) return [];
@@ -37,7 +38,11 @@ function findHalfAdded(entries: readonly UnreadEntry[], servers: readonly Cluste
     ]),
   );
   const ofPeers = (server.gluster?.peers ?? []).map(({ uuid }) => byUuid.get(uuid));
-  const where = ofPeers.every((count) => count === most) ? 'on-all' : 'on-some';
+  const isStored = volumes.some(
+    ({ volume, isConsistent }) => volume.id === entry.id && isConsistent === false,
+  );
+  const onSome = isStored ? 'stored-on-some' : 'on-some';
+  const where = ofPeers.every((count) => count === most) ? 'on-all' : onSome;
   const details = ofPeers.includes(undefined) ? {} : { as: where, SERVER: server.name };
   const sentence = describeUnread(listed([...counts.keys()]), entry);
   return [makeFinding('bricks-half-added', entry.name ?? server.name, sentence, details)];

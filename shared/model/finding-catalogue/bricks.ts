@@ -161,7 +161,7 @@ export const aboutBricks = {
     severity: 'critical',
     cause: 'The kernel made the filesystem read-only after a disk error, or it is mounted with ro.',
     remedy:
-      'Check the kernel log: dmesg. If the disk is healthy, unmount it, repair its filesystem (XFS: xfs_repair DEVICE, ext4: fsck DEVICE), and mount it again. Otherwise replace its bricks: mortar replace-brick VOLUME BRICK.',
+      'Check the kernel log: dmesg. If the disk is healthy, wait until GlusterFS has stopped its bricks. Then unmount it, repair its filesystem (XFS: xfs_repair DEVICE, ext4: fsck DEVICE), and mount it again. Otherwise replace its bricks: mortar replace-brick VOLUME BRICK.',
     cases: {
       xfs: {
         cause: 'The kernel made the filesystem read-only after a disk error, or it is mounted with ro.',

@@ -66,7 +66,7 @@ export const aboutNetwork = {
     cause:
       'glusterd was stopped, is not enabled at boot (as Debian installs it), or exits because its configuration conflicts with that of its peers.',
     remedy:
-      'Start glusterd. If it stops again, check the end of /var/log/glusterfs/glusterd.log. No volume can be changed until it runs. On SERVER: systemctl enable --now glusterd',
+      'Start glusterd. If systemd refuses because it was started too often, run systemctl reset-failed glusterd first. If it stops again, check the end of /var/log/glusterfs/glusterd.log. No volume can be changed until it runs. On SERVER: systemctl enable --now glusterd',
   },
   'gluster-versions-differ': {
     severity: 'warning',

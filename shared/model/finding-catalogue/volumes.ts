@@ -206,9 +206,9 @@ export const aboutVolumes = {
       'Run the command in the finding before any glusterd restarts; it sets the same value on all servers. A declared volume is repaired automatically.',
   },
   'bricks-half-added': {
-    severity: 'warning',
-    // glusterd is still starting the bricks.
-    graceMs: 35_000,
+    severity: 'critical',
+    // glusterd may be starting many bricks. Its command waits this long.
+    graceMs: 120_000,
     cause: 'An add-brick failed half-way; GlusterFS does not roll back changes.',
     remedy:
       'Do not change the volume. The repair depends on which servers list the new bricks, so bring all servers, their glusterd and their agents online. If that is not possible, follow /usr/share/doc/mortar-cli/guide/half-added-bricks.md on the coordinator host.',
@@ -216,12 +216,17 @@ export const aboutVolumes = {
       'on-all': {
         cause: 'An add-brick failed half-way, after it had reached all servers.',
         remedy:
-          'Make sure that all servers are connected, and that gluster volume status VOLUME shows every brick online. If one is offline, fix the cause in the glusterd.log of its server, and start it with gluster volume start VOLUME force. Then set any option, so that glusterd gives all bricks to the clients. If no plan is waiting for them, rebalance the volume afterwards. Run: gluster volume set VOLUME user.rewritten yes',
+          'Make sure that all servers are connected, and that gluster volume status VOLUME shows every brick online. If one is offline, fix the cause in the glusterd.log of its server, and start it with gluster volume start VOLUME force. Then set any option, so that glusterd gives all bricks to the clients. If they are new subvolumes and no plan is waiting, rebalance the volume afterwards. Run: gluster volume set VOLUME user.rewritten yes',
+      },
+      'stored-on-some': {
+        cause: 'The volume was started or changed after an add-brick had failed half-way.',
+        remedy:
+          'Do not change the volume: clients could get different bricks, and lose writes. Follow /usr/share/doc/mortar-cli/guide/half-added-bricks.md on the coordinator host.',
       },
       'on-some': {
         cause: 'An add-brick failed half-way, and only some servers have the new bricks in memory.',
         remedy:
-          'Do not change or start the volume: that would split its configuration. If volume-diverged is reported, follow that remedy first. Otherwise fix the cause of the failed add-brick, which is in glusterd.log. Make sure that all other servers and their bricks are online and no heals are pending, then restart glusterd on SERVER: it forgets the new bricks. Its other bricks stop for a moment. On SERVER: systemctl restart glusterd',
+          'Do not change or start the volume: that would split its configuration. Fix the cause of the failed add-brick, which is in glusterd.log. Make sure that all other servers and their bricks are online and no heals are pending, then restart glusterd on SERVER: it forgets the new bricks. Its other bricks stop for a moment. On SERVER: systemctl reset-failed glusterd && systemctl restart glusterd',
       },
     },
   },

@@ -88,7 +88,20 @@ test.each<[string, string, State, string | null]>([
     'half-added bricks on two of three servers',
     'bricks-half-added',
     buildState(clusterWith(), { change: all(listsBricks('gluster2', 6), listsBricks('gluster3', 6)) }),
-    'On gluster2: systemctl restart glusterd',
+    'On gluster2: systemctl reset-failed glusterd && systemctl restart glusterd',
+  ],
+  [
+    'half-added bricks that one server has stored',
+    'bricks-half-added',
+    buildState(clusterWith(), {
+      change: all(
+        listsBricks('gluster2', 6),
+        glusterOn('gluster2', ({ volumes }) => ({
+          volumes: volumes.map((volume) => ({ ...volume, checksum: 7 })),
+        })),
+      ),
+    }),
+    null,
   ],
   [
     'half-added bricks on all servers',
