@@ -51,9 +51,9 @@ export function isWithin(path: string, directory: string): boolean {
   return path === directory || path.startsWith(directory === '/' ? '/' : `${directory}/`);
 }
 
-/** After an error, the ext4 of newer kernels stays `rw`, and shows one of the last two. */
-const withoutWrites: ReadonlySet<string> = new Set(['ro', 'emergency_ro', 'shutdown']);
+/** After an error, the ext4 of newer kernels stays `rw`, and shows `emergency_ro` or `shutdown`. */
+const readOnlyOptions: ReadonlySet<string> = new Set(['ro', 'emergency_ro', 'shutdown']);
 
 export function isReadOnly(mount: Mount): boolean {
-  return mount.options.includes('ro') || mount.superOptions.some((option) => withoutWrites.has(option));
+  return mount.options.includes('ro') || mount.superOptions.some((option) => readOnlyOptions.has(option));
 }

@@ -6,6 +6,7 @@ import type { Volume } from '../../../shared/model/volume.ts';
 import { brickSpec, type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
 import { closedGatesOfPoolItself } from '../gates/pool-gates.ts';
 import { closedReplacementGates } from '../gates/replacement-gates.ts';
+import { whyOptionBreaksLayout } from '../gates/unsafe-options.ts';
 import { closedGrowthGates } from '../gates/volume-gates.ts';
 import { findBrick } from '../membership/brick-in-set.ts';
 import { livingMembers, offlineMembers, type PoolMember, poolOf, poolWith } from '../membership/pool.ts';
@@ -32,7 +33,7 @@ export const addBrickRule: StepRule<'add-brick'> = {
   whyNotYet({ volume: name, volumeId, bricks }, cluster) {
     const volume = volumeById(cluster, volumeId);
     if (volume === undefined) return `no server knows ${name}`;
-    return closedGrowthGates({ cluster, volume, adding: bricks })[0] ?? null;
+    return closedGrowthGates({ cluster, volume, adding: bricks })[0] ?? whyOptionBreaksLayout(volume.volume);
   },
 };
 

@@ -12,6 +12,7 @@ import { freshReportsOf, type VolumeReport } from '../cluster/volume-reports.ts'
 import { listed, listNames } from '../cluster/wording.ts';
 import { noteRestart } from '../gates/half-moved.ts';
 import { whyNoDataMove } from '../gates/rebalance-gates.ts';
+import { whyOptionBreaksLayout } from '../gates/unsafe-options.ts';
 import { serversOf } from '../view/view-volumes.ts';
 import { filesMoved } from './files-moved.ts';
 import { outcomeWayMs } from './latest-possible-end.ts';
@@ -52,8 +53,11 @@ const common = {
 
 export const fixLayoutRule: StepRule<'fix-layout'> = {
   ...common,
-  // Pending heals do not prevent a new layout, and under load there may always be some.
-  whyNotYet: (step, cluster) => whyVolumeClosed(step, cluster, ['heals-done']),
+  whyNotYet(step, cluster) {
+    const volume = volumeById(cluster, step.volumeId)?.volume;
+    // Pending heals do not prevent a new layout, and under load there may always be some.
+    return (volume && whyOptionBreaksLayout(volume)) ?? whyVolumeClosed(step, cluster, ['heals-done']);
+  },
 };
 
 export const rebalanceRule: StepRule<'rebalance'> = {

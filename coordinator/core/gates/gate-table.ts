@@ -60,6 +60,7 @@ export const gateTable = {
   },
   rebalance: {
     'several-subvolumes': ['gluster'],
+    'layout-may-change': ['gluster'],
     'files-may-move': ['gluster', 'bricks'],
     'not-sharded': ['gluster'],
     'space-known': ['gluster', 'bricks', 'filesystems'],

@@ -13,6 +13,7 @@ import { closedOf, type GateName, type Gates, gateTable } from './gate-table.ts'
 import { whyHalfMoved } from './half-moved.ts';
 import { whyNoInodesToBalance } from './inode-room.ts';
 import { spreadEvenly } from './spread-evenly.ts';
+import { whyOptionBreaksLayout, whyOptionBreaksMoves } from './unsafe-options.ts';
 import { whyUnsupported } from './unsupported-volume.ts';
 import { type GateInput, questionOf, type VolumeQuestion } from './volume-gates.ts';
 
@@ -26,6 +27,8 @@ interface Question extends VolumeQuestion {
 const rebalanceGates: Gates<GateName<'rebalance'>, Question> = {
   'several-subvolumes': ({ volume: { volume, subvolumes } }) =>
     subvolumes.length > 1 ? null : `${volume.name} has only one subvolume`,
+
+  'layout-may-change': ({ volume: { volume } }) => whyOptionBreaksLayout(volume),
 
   'files-may-move': ({ volume, declared }) => whyFilesStay(volume, declared) ?? whyHalfMoved(volume),
 
@@ -41,7 +44,7 @@ const rebalanceGates: Gates<GateName<'rebalance'>, Question> = {
 
 /** Why files of `volume` must not move to another subvolume, in one sentence; null if they may. */
 export function whyFilesStay(volume: ClusterVolume, declared: DeclaredCluster | null): string | null {
-  return whyVersionUnsafe(volume) ?? whyLocksMigrate(volume.volume) ?? whyOptionStays(volume, declared);
+  return whyVersionUnsafe(volume) ?? whyOptionBreaksMoves(volume.volume) ?? whyOptionStays(volume, declared);
 }
 
 /** Why a rebalance moves no files of `volume`, however long it waits, in one sentence; null if it may. */
@@ -64,13 +67,6 @@ function whyOptionStays({ volume }: ClusterVolume, declared: DeclaredCluster | n
     : null;
 }
 
-/** Seen on 10.3 and 11.1, in fop_setactivelk_stub. Only volumes without copies can have the option, so their files are then unavailable. */
-function whyLocksMigrate(volume: Volume): string | null {
-  return isOptionOn(volume, 'cluster.lock-migration', false)
-    ? `cluster.lock-migration of ${volume.name} is on, so moving a locked file would crash bricks (to turn it off: gluster volume set ${volume.name} cluster.lock-migration off)`
-    : null;
-}
-
 /** Moving files of sharded volumes was seen to corrupt them if a removal of bricks had been stopped before, which cannot be detected. */
 export function whySharded(volume: Volume): string | null {
   return isOptionOn(volume, 'features.shard', false)
@@ -86,7 +82,7 @@ export function closedRebalanceGates(
   const never = whyUnsupported(input.volume.volume);
   if (never !== null) return [never];
   const question = { ...questionOf(input), declared };
-  const names = isLayoutOnly ? (['several-subvolumes'] as const) : undefined;
+  const names = isLayoutOnly ? (['several-subvolumes', 'layout-may-change'] as const) : undefined;
   return closedOf(gateTable.rebalance, rebalanceGates, question, names);
 }
 
@@ -94,7 +90,7 @@ export function closedRebalanceGates(
 export function whyNoDataMove(volume: ClusterVolume): string | null {
   return (
     whyVersionUnsafe(volume) ??
-    whyLocksMigrate(volume.volume) ??
+    whyOptionBreaksMoves(volume.volume) ??
     whyFilesHidden(volume.volume) ??
     whyHalfMoved(volume)
   );

@@ -11,6 +11,7 @@ import { inPercent } from '../cluster/wording.ts';
 import { ongoing } from '../execution/concurrent-plans.ts';
 import { whyNoInodesToBalance } from '../gates/inode-room.ts';
 import { whyNeverMoved } from '../gates/rebalance-gates.ts';
+import { whyOptionBreaksLayout } from '../gates/unsafe-options.ts';
 import { whatIsNotTold } from '../gates/unsupported-volume.ts';
 import { closedGrowthGates, whyRepairFirst } from '../gates/volume-gates.ts';
 import { whyAddDiverges } from '../membership/allow-list.ts';
@@ -63,7 +64,7 @@ export function planGrowth(wanted: Growth): GrowthPlan {
   const noGain = whyNoGain(volume) ?? whyBricksAddNothing(volume, policy);
   const inPlace = noGain === null ? planInPlace(growth) : null;
   if (inPlace !== null) return inPlace;
-  const refusal = noGain ?? whyAddDiverges(cluster, volume);
+  const refusal = noGain ?? whyOptionBreaksLayout(volume.volume) ?? whyAddDiverges(cluster, volume);
   if (refusal !== null) {
     return {
       kind: 'refused',

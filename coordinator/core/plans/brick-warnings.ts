@@ -11,6 +11,9 @@ type BrickStep = StepOf<'add-brick' | 'replace-brick' | 'remove-brick-start'>;
 const lockWarning =
   'a new brick does not get the locks that clients hold: restart programs that keep files locked before the next brick of the same subvolume is replaced';
 
+const linkWarning =
+  'GlusterFS 11 can delete names of files with hard links during a removal: to list them first, follow /usr/share/doc/mortar-cli/guide/hard-links.md on the coordinator host';
+
 export function brickWarnings(steps: readonly Step[], cluster: Cluster): string[] {
   const changes = steps.filter(
     (step) =>
@@ -19,10 +22,17 @@ export function brickWarnings(steps: readonly Step[], cluster: Cluster): string[
   return [
     ...new Set(changes.flatMap((step) => warnOfMixedTypes(step, cluster) ?? [])),
     ...(changes.some(({ kind }) => kind === 'replace-brick') ? [lockWarning] : []),
+    ...(changes.some((step) => mayLoseLinks(step, cluster)) ? [linkWarning] : []),
   ];
 }
 
-/** A heal never ends if a file does not fit, and a removal drops the attributes of such a directory. */
+function mayLoseLinks({ kind, volumeId }: BrickStep, cluster: Cluster): boolean {
+  const volume = volumeById(cluster, volumeId);
+  if (kind !== 'remove-brick-start' || volume === undefined) return false;
+  return bricksOf(volume).some(({ server }) => Number.parseInt(server?.gluster?.version ?? '', 10) >= 11);
+}
+
+/** A heal never ends if a file does not fit, and a removal drops attributes of directories that do not fit. Arbiters store attributes too. */
 function warnOfMixedTypes(step: BrickStep, cluster: Cluster): string | null {
   const volume = volumeById(cluster, step.volumeId);
   if (volume === undefined) return null;
@@ -35,5 +45,5 @@ function warnOfMixedTypes(step: BrickStep, cluster: Cluster): string | null {
   const types = [...new Set(places.flatMap((place) => place?.filesystem?.type ?? []))].sort(compareText);
   return types.length < 2
     ? null
-    : `${step.volume} uses ${listed(types)} during this plan, and large attributes, links or files of one may not fit on another: first read /usr/share/doc/mortar-cli/guide/filesystems.md`;
+    : `${step.volume} uses ${listed(types)} during this plan, which have different limits for files and attributes: first read /usr/share/doc/mortar-cli/guide/filesystems.md on the coordinator host`;
 }

@@ -15,6 +15,7 @@ import {
   buildState,
   type ClusterSpec,
   morning,
+  onServer,
   type StateSpec,
   seenValue,
 } from '../../../support/cluster-builder.ts';
@@ -22,6 +23,7 @@ import { declare } from '../../../support/declare.ts';
 import { declaring } from '../../../support/declaring.ts';
 import { wide } from '../../../support/removal-in-flight.ts';
 import { quiet } from '../../../support/replacement-cases.ts';
+import { gluster } from '../../../support/section-changes.ts';
 
 function preview(cluster: ClusterSpec = wide, subvolume: number | null = null, spec: StateSpec = {}) {
   const request = { kind: 'shrink', volume: 'vol1' as VolumeName, subvolume } as const;
@@ -45,6 +47,19 @@ test('a proposal that the volume has outgrown is not kept, and ends', () => {
   const state = buildState(grown, { ...quiet, rest: { plans } });
   const [ended] = endObsoleteProposals(state, viewCluster(state, morning), morning);
   expect(ended?.message).toBe('vol1 has 6 bricks now, and the plan was written for 4');
+});
+
+test.each([
+  ['10.3', false],
+  ['11.1', true],
+])('on %s, the warning of lost hard links is %s', (version, isWarned) => {
+  const { plan } = preview(wide, null, {
+    change: onServer(
+      'gluster2',
+      gluster(() => ({ version })),
+    ),
+  });
+  expect(plan?.reasons.join().includes('hard links')).toBe(isWarned);
 });
 
 const kinds = (plan: Plan | null) => plan?.steps.map(({ kind }) => kind);
