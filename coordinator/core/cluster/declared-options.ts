@@ -38,3 +38,13 @@ function authAllow(cluster: DeclaredCluster, allow: readonly string[]): string {
   const others = allow.map((each) => addresses.get(each) ?? each);
   return [...new Set([...servers, ...others])].sort(compareText).join(',');
 }
+
+/** The options that the declaration gives the volume of that name; none if it is not declared. */
+export function asDeclared(
+  cluster: DeclaredCluster | null,
+  name: string,
+): { options: Record<string, string> } {
+  const volume = cluster?.volumes.find((each) => each.name === name);
+  const all = cluster === null || volume === undefined ? [] : declaredOptions(cluster, volume);
+  return { options: Object.fromEntries(all.map(({ option, value }) => [option, value])) };
+}

@@ -6,7 +6,7 @@ import type { DeclaredCluster } from '../../../shared/model/declared-cluster.ts'
 import { losesDataInRebalance } from '../../../shared/model/gluster.ts';
 import { isOptionOn, type Volume } from '../../../shared/model/volume.ts';
 import type { ClusterVolume } from '../cluster/cluster.ts';
-import { declaredOptions } from '../cluster/declared-options.ts';
+import { asDeclared } from '../cluster/declared-options.ts';
 import { searchSubvolumes } from '../cluster/search-subvolumes.ts';
 import { listed } from '../cluster/wording.ts';
 import { closedOf, type GateName, type Gates, gateTable } from './gate-table.ts';
@@ -28,7 +28,7 @@ const rebalanceGates: Gates<GateName<'rebalance'>, Question> = {
   'several-subvolumes': ({ volume: { volume, subvolumes } }) =>
     subvolumes.length > 1 ? null : `${volume.name} has only one subvolume`,
 
-  'layout-may-change': ({ volume: { volume } }) => whyOptionBreaksLayout(volume),
+  'layout-may-change': ({ volume: { volume }, declared }) => whyOptionBreaksLayout(volume, declared),
 
   'files-may-move': ({ volume, declared }) => whyFilesStay(volume, declared) ?? whyHalfMoved(volume),
 
@@ -44,7 +44,11 @@ const rebalanceGates: Gates<GateName<'rebalance'>, Question> = {
 
 /** Why files of `volume` must not move to another subvolume, in one sentence; null if they may. */
 export function whyFilesStay(volume: ClusterVolume, declared: DeclaredCluster | null): string | null {
-  return whyVersionUnsafe(volume) ?? whyOptionBreaksMoves(volume.volume) ?? whyOptionStays(volume, declared);
+  return (
+    whyVersionUnsafe(volume) ??
+    whyOptionBreaksMoves(volume.volume, declared) ??
+    whyOptionStays(volume, declared)
+  );
 }
 
 /** Why a rebalance moves no files of `volume`, however long it waits, in one sentence; null if it may. */
@@ -59,10 +63,7 @@ export function whyUnmovable(volume: ClusterVolume, declared: DeclaredCluster | 
 
 /** A plan first turns the option off. If it is declared as on, it would be turned on again. */
 function whyOptionStays({ volume }: ClusterVolume, declared: DeclaredCluster | null): string | null {
-  const wanted = declared?.volumes.find(({ name }) => name === volume.name);
-  if (declared === null || wanted === undefined) return null;
-  const options = declaredOptions(declared, wanted).map(({ option, value }) => [option, value]);
-  return isOptionOn({ options: Object.fromEntries(options) }, lookupOption, false)
+  return isOptionOn(asDeclared(declared, volume.name), lookupOption, false)
     ? `cluster.lookup-optimize of ${volume.name} is declared as on, so clients would not find some of the moved files; declare it as off first`
     : null;
 }

@@ -64,7 +64,10 @@ export function planGrowth(wanted: Growth): GrowthPlan {
   const noGain = whyNoGain(volume) ?? whyBricksAddNothing(volume, policy);
   const inPlace = noGain === null ? planInPlace(growth) : null;
   if (inPlace !== null) return inPlace;
-  const refusal = noGain ?? whyOptionBreaksLayout(volume.volume) ?? whyAddDiverges(cluster, volume);
+  const refusal =
+    noGain ??
+    whyOptionBreaksLayout(volume.volume, state.declaration?.cluster) ??
+    whyAddDiverges(cluster, volume);
   if (refusal !== null) {
     return {
       kind: 'refused',

@@ -207,8 +207,8 @@ export const aboutVolumes = {
   },
   'bricks-half-added': {
     severity: 'critical',
-    // glusterd may be starting many bricks. Its command waits this long.
-    graceMs: 120_000,
+    // glusterd may be starting many bricks.
+    graceMs: 60_000,
     cause: 'An add-brick failed half-way; GlusterFS does not roll back changes.',
     remedy:
       'Do not change the volume. The repair depends on which servers list the new bricks, so bring all servers, their glusterd and their agents online. If that is not possible, follow /usr/share/doc/mortar-cli/guide/half-added-bricks.md on the coordinator host.',
@@ -216,7 +216,7 @@ export const aboutVolumes = {
       'on-all': {
         cause: 'An add-brick failed half-way, after it had reached all servers.',
         remedy:
-          'Make sure that all servers are connected, and that gluster volume status VOLUME shows every brick online. If one is offline, fix the cause in the glusterd.log of its server, and start it with gluster volume start VOLUME force. Then set any option, so that glusterd gives all bricks to the clients. If they are new subvolumes and no plan is waiting, rebalance the volume afterwards. Run: gluster volume set VOLUME user.rewritten yes',
+          'Make sure that all servers are connected, and that gluster volume status VOLUME shows every brick online. If one is offline, fix the cause in the glusterd.log of its server, and start it with gluster volume start VOLUME force. Then set any option, so that glusterd gives all bricks to the clients. If the bricks form new subvolumes and no plan is waiting, rebalance the volume afterwards. Run: gluster volume set VOLUME user.rewritten yes',
       },
       'stored-on-some': {
         cause: 'The volume was started or changed after an add-brick had failed half-way.',
