@@ -1,5 +1,6 @@
 // Peers and volumes that exist in a glusterd but could not be read. They are not treated as missing, and nothing that may be one of them is
 // changed. Half-added bricks are reported in the same way, beside the rest of their volume.
+import { memoize } from '../../../shared/lib/memoize.ts';
 import type { Unread } from '../../../shared/model/gluster.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
 import type { Cluster, ClusterServer } from './cluster.ts';
@@ -30,10 +31,10 @@ export function unreadOn(servers: readonly ClusterServer[], kind: Unread['kind']
   return found;
 }
 
-/** The volumes on these servers whose clients do not get all bricks. */
-export function halfAddedOn(servers: readonly ClusterServer[]): UnreadEntry[] {
-  return unreadOn(servers, 'volume').filter(({ entry }) => entry.listedBrickCount !== undefined);
-}
+/** The volumes on these servers whose clients do not get all bricks. Cached, because each waiting volume asks during an add-brick. */
+export const halfAddedOn = memoize((servers: readonly ClusterServer[]): readonly UnreadEntry[] =>
+  unreadOn(servers, 'volume').filter(({ entry }) => entry.listedBrickCount !== undefined),
+);
 
 /** Null if the clients of these servers get all bricks of the volume. */
 export function whyHalfAdded(servers: readonly ClusterServer[], volumeId: string | null): string | null {
