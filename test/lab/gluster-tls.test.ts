@@ -8,8 +8,10 @@ import { triedDistributions } from './tried-distributions.ts';
 for (const distribution of triedDistributions()) {
   describeLab(`a volume with restricted access on ${distribution}`, () => {
     const directory = distribution === 'bookworm' ? '/usr/lib/ssl' : '/etc/ssl';
+    // The agent may read the files at any time, so they are replaced whole.
     const renew = (days: number) => `cd ${directory}
-      openssl x509 -new -key glusterfs.key -subj /CN=gluster1 -days ${days} | tee glusterfs.ca >glusterfs.pem`;
+      openssl x509 -new -key glusterfs.key -subj /CN=gluster1 -days ${days} | tee new.ca >new.pem
+      mv new.pem glusterfs.pem; mv new.ca glusterfs.ca`;
     let mortar: MortarLab;
 
     beforeAll(async () => {
@@ -26,8 +28,8 @@ for (const distribution of triedDistributions()) {
         mkdir /mnt/films; mount -t glusterfs localhost:/films /mnt/films; mkdir /mnt/films/d
         ${renew(0)}`);
       await untilReported(mortar, 'films', 1);
-      const { sentence } = await mortar.until('the finding', async () => (await findings())[0] ?? null);
-      expect(sentence).toContain(`to films on gluster1 fail: ${directory}/glusterfs.pem expired at`);
+      const expired = `to films on gluster1 fail: ${directory}/glusterfs.pem expired at`;
+      await mortar.until(expired, async () => (await findings())[0]?.sentence.includes(expired) === true);
 
       await server.sh(
         'fallocate -l $(($(df -B1 --output=avail /bricks/b1 | tail -n 1) * 6 / 10)) /bricks/b1/filler',
