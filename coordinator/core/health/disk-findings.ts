@@ -99,14 +99,13 @@ function findReadOnly(readOnly: readonly ClusterBrick[]): Finding[] {
   return sortedByText(byDisk, ([subject]) => subject).map(([subject, members]) => {
     const sentence = `the filesystem ${subject} is read-only. Affected bricks: ${listBricks(members)}`;
     const [first] = members;
-    if (first?.filesystem?.type !== 'xfs') return makeFinding('disk-read-only', subject, sentence);
     return makeFinding('disk-read-only', subject, sentence, {
-      as: 'xfs',
-      VOLUME: first.seen?.volume,
-      SERVER: subject.slice(0, subject.indexOf(':')),
-      BRICK: brickSpec(first.brick),
-      MOUNT: first.filesystem.mountPoint,
-      DEVICE: first.filesystem.device,
+      as: first?.filesystem?.type === 'xfs' ? 'xfs' : undefined,
+      VOLUME: first?.seen?.volume,
+      SERVER: first?.server?.name,
+      BRICK: first && brickSpec(first.brick),
+      MOUNT: first?.filesystem?.mountPoint,
+      DEVICE: first?.filesystem?.device,
     });
   });
 }
