@@ -2,6 +2,7 @@
 
 import { resolve } from 'node:path';
 import { errorCodeOf, MortarError } from '../../shared/lib/errors.ts';
+import { restartGlusterd } from '../../shared/model/glusterd-commands.ts';
 import { type CommandResult, onOneLine, type RunCommand } from '../../shared/runtime/run-command.ts';
 import type { RefusalKind } from './gluster/classify-error.ts';
 import { parseOutcome } from './gluster/parse-outcome.ts';
@@ -141,8 +142,7 @@ export function createGlusterCli(edges: GlusterCliEdges): GlusterCli {
 }
 
 /** glusterd misses the end of a rebalance that is over before it has connected to its process. It then refuses all changes of the volume. */
-const missedEnd =
-  '. If no rebalance is running, the glusterd that refuses has missed its end. A restart stops its bricks for a moment. Run there: systemctl restart glusterd';
+const missedEnd = `. If no rebalance is running, the glusterd that refuses has missed its end. A restart stops its bricks for a moment. Run there: ${restartGlusterd}`;
 
 function answerIn(result: CommandResult): ChangeAnswer {
   try {

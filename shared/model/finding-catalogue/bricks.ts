@@ -1,5 +1,7 @@
 // Findings about slots, the disks behind them, and bricks.
+
 import { minuteMs } from '../../lib/time.ts';
+import { restartGlusterd, stopGlusterd } from '../glusterd-commands.ts';
 import type { FindingKind } from './finding-kind.ts';
 
 /** Disks in fstab also have such a unit. */
@@ -62,8 +64,7 @@ export const aboutBricks = {
       missing: {
         cause:
           'glusterd on its server does not know the brick: its configuration was lost, or a change of the volume failed half-way.',
-        remedy:
-          'Restart glusterd, which copies the configuration of the volume from its peers. The bricks on SERVER stop for a moment. On SERVER: systemctl restart glusterd',
+        remedy: `Restart glusterd, which copies the configuration of the volume from its peers. The bricks on SERVER stop for a moment. On SERVER: ${restartGlusterd}`,
       },
     },
   },
@@ -154,8 +155,7 @@ export const aboutBricks = {
     graceMs: 40_000,
     cause:
       'glusterd has copied the volume from a peer, for example after its server was reinstalled. It then assumes that all its bricks of the volume share one filesystem. Clients can still write to all the space.',
-    remedy:
-      "Let glusterd count the bricks again. This restarts all bricks of the server, so check first that it can go offline: mortar maintenance SERVER --check. On SERVER: systemctl stop glusterd && glusterd --xlator-option '*.upgrade=on' -N || true; systemctl start glusterd",
+    remedy: `Let glusterd count the bricks again. This restarts all bricks of the server, so check first that it can go offline: mortar maintenance SERVER --check. On SERVER: ${stopGlusterd} && glusterd --xlator-option '*.upgrade=on' -N || true; systemctl start glusterd`,
   },
   'disk-read-only': {
     severity: 'critical',

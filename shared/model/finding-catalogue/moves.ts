@@ -1,5 +1,7 @@
 // Findings about the tasks that move the files of a volume: rebalances and removals of bricks.
+
 import { minuteMs } from '../../lib/time.ts';
+import { restartGlusterd } from '../glusterd-commands.ts';
 import type { FindingKind } from './finding-kind.ts';
 
 export const aboutMoves = {
@@ -9,8 +11,7 @@ export const aboutMoves = {
     graceMs: minuteMs,
     cause:
       'The process of a rebalance or removal has crashed or was killed, and glusterd has not noticed. The task cannot finish, and the volume cannot be expanded.',
-    remedy:
-      'Check /var/log/glusterfs/VOLUME-rebalance.log on SERVER. If files were being moved, repair the half-moved ones first: follow /usr/share/doc/mortar-cli/guide/half-moved-files.md on the coordinator host. Then restart glusterd on SERVER, which continues the task. The bricks on SERVER stop for a moment, which interrupts volumes without replicas. For the others, make sure that all servers are online and no heals are pending. On SERVER: systemctl restart glusterd',
+    remedy: `Check /var/log/glusterfs/VOLUME-rebalance.log on SERVER. If files were being moved, repair the half-moved ones first: follow /usr/share/doc/mortar-cli/guide/half-moved-files.md on the coordinator host. Then restart glusterd on SERVER, which continues the task. The bricks on SERVER stop for a moment, which interrupts volumes without replicas. For the others, make sure that all servers are online and no heals are pending. On SERVER: ${restartGlusterd}`,
   },
   'rebalance-idle': {
     severity: 'warning',

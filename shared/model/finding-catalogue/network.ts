@@ -1,4 +1,5 @@
 // Findings about connectivity and host names.
+import { restartGlusterd, stopGlusterd } from '../glusterd-commands.ts';
 import type { FindingKind } from './finding-kind.ts';
 
 /** glusterd stores the progress with each peer (state), and does not restart the handshake automatically. */
@@ -45,8 +46,7 @@ export const aboutNetwork = {
   'no-free-port': {
     severity: 'warning',
     cause: 'The range from base-port to max-port in /etc/glusterfs/glusterd.vol is too small.',
-    remedy:
-      'Raise max-port in /etc/glusterfs/glusterd.vol by at least twice the number of bricks on SERVER: the old ports stay blocked for a minute after a restart. Open the new ones in your firewalls. Then restart glusterd, on one server at a time: its bricks stop for a moment. On SERVER: systemctl restart glusterd',
+    remedy: `Raise max-port in /etc/glusterfs/glusterd.vol by at least twice the number of bricks on SERVER: the old ports stay blocked for a minute after a restart. Open the new ones in your firewalls. Then restart glusterd, on one server at a time: its bricks stop for a moment. On SERVER: ${restartGlusterd}`,
   },
   'tls-expires': {
     severity: 'warning',
@@ -92,12 +92,12 @@ export const aboutNetwork = {
       rejected: {
         cause:
           'The two servers can reach each other, but glusterd rejects the peer: the configuration of a volume or of its quota differs, or their versions of GlusterFS do not accept each other.',
-        remedy: `If their versions of GlusterFS differ, update the older one. If not, make sure that all other servers and their bricks are online, then remove the volume configuration on SERVER. glusterd copies the configuration from the other servers again, and the bricks on SERVER stop for a moment. On SERVER: systemctl stop glusterd && mv /var/lib/glusterd/vols "$(mktemp -d)" && ${acceptPeers}`,
+        remedy: `If their versions of GlusterFS differ, update the older one. If not, make sure that all other servers and their bricks are online, then remove the volume configuration on SERVER. glusterd copies the configuration from the other servers again, and the bricks on SERVER stop for a moment. On SERVER: ${stopGlusterd} && mv /var/lib/glusterd/vols "$(mktemp -d)" && ${acceptPeers}`,
       },
       joining: {
         cause:
           'The two servers can reach each other, but the handshake between their glusterd was interrupted.',
-        remedy: `Mark the peer as accepted and restart glusterd, on one server after the other. The bricks on it stop for a moment. On SERVER and on PEER: systemctl stop glusterd && ${acceptPeers}`,
+        remedy: `Mark the peer as accepted and restart glusterd, on one server after the other. The bricks on it stop for a moment. On SERVER and on PEER: ${stopGlusterd} && ${acceptPeers}`,
       },
     },
   },
@@ -107,19 +107,18 @@ export const aboutNetwork = {
     graceMs: 20_000,
     cause:
       'The server was reinstalled or lost /var/lib/glusterd, so glusterd created a new UUID that its peers do not know.',
-    remedy: `Restore the old UUID and the entry of one peer. glusterd copies everything else from that peer. On SERVER: systemctl stop glusterd && sed -i s/^UUID=.*/UUID=IDENTITY/ /var/lib/glusterd/glusterd.info && ${writePeer} && systemctl start glusterd`,
+    remedy: `Restore the old UUID and the entry of one peer. glusterd copies everything else from that peer. On SERVER: ${stopGlusterd} && sed -i s/^UUID=.*/UUID=IDENTITY/ /var/lib/glusterd/glusterd.info && ${writePeer} && systemctl start glusterd`,
     cases: {
       'without-peers': {
         cause: 'A part of /var/lib/glusterd was lost on that server, or was not restored with the rest.',
-        remedy: `Restore the entry of one peer. glusterd copies everything else from it, and the bricks on SERVER stop for a moment. On SERVER: systemctl stop glusterd && ${writePeer} && systemctl start glusterd`,
+        remedy: `Restore the entry of one peer. glusterd copies everything else from it, and the bricks on SERVER stop for a moment. On SERVER: ${stopGlusterd} && ${writePeer} && systemctl start glusterd`,
       },
     },
   },
   'peer-outside': {
     severity: 'critical',
     cause: 'The server was detached from the pool, or the pool was created again, while it was offline.',
-    remedy:
-      'Remove the configuration of its old pool. The files in its old bricks are kept until you remove them. On SERVER: systemctl stop glusterd && mv /var/lib/glusterd/vols /var/lib/glusterd/peers "$(mktemp -d)" && systemctl start glusterd',
+    remedy: `Remove the configuration of its old pool. The files in its old bricks are kept until you remove them. On SERVER: ${stopGlusterd} && mv /var/lib/glusterd/vols /var/lib/glusterd/peers "$(mktemp -d)" && systemctl start glusterd`,
   },
   'cloned-glusterd': {
     severity: 'critical',
@@ -129,7 +128,7 @@ export const aboutNetwork = {
     cases: {
       known: {
         cause: 'A server was cloned after glusterd had run on it. No peer knows the name of the clone.',
-        remedy: `Remove the copied configuration from SERVER, so that it gets its own UUID. On SERVER: systemctl stop glusterd && mv ${identity} "$(mktemp -d)" && systemctl start glusterd && gluster system:: uuid get`,
+        remedy: `Remove the copied configuration from SERVER, so that it gets its own UUID. On SERVER: ${stopGlusterd} && mv ${identity} "$(mktemp -d)" && systemctl start glusterd && gluster system:: uuid get`,
       },
     },
   },

@@ -1,13 +1,14 @@
 // Findings about volumes, their space and their plans.
+
 import { minuteMs } from '../../lib/time.ts';
+import { restartGlusterd, stopGlusterd } from '../glusterd-commands.ts';
 import type { FindingKind } from './finding-kind.ts';
 import { aboutMoves } from './moves.ts';
 import { aboutPlans } from './plans.ts';
 import { aboutRoots } from './roots.ts';
 import { aboutSpace } from './space.ts';
 
-const takeFromOthers =
-  'Make sure that all other servers and their bricks are online and no heals are pending, then remove the configuration of the volume on SERVER. glusterd copies the configuration from the other servers again, and the bricks on SERVER stop for a moment. Do not change the volume during the next minute. On SERVER: systemctl stop glusterd && mv /var/lib/glusterd/vols/VOLUME "$(mktemp -d)" && sed -i s/^state=.*/state=3/ /var/lib/glusterd/peers/* && systemctl start glusterd';
+const takeFromOthers = `Make sure that all other servers and their bricks are online and no heals are pending, then remove the configuration of the volume on SERVER. glusterd copies the configuration from the other servers again, and the bricks on SERVER stop for a moment. Do not change the volume during the next minute. On SERVER: ${stopGlusterd} && mv /var/lib/glusterd/vols/VOLUME "$(mktemp -d)" && sed -i s/^state=.*/state=3/ /var/lib/glusterd/peers/* && systemctl start glusterd`;
 
 const startHealDaemon =
   'Start it again. This does not interrupt clients, but it also starts bricks that you have stopped. If the finding stays or returns, end the old process on that server first (pkill -KILL -f "process-name glustershd"), then start it for each of its volumes. If it stops again, check /var/log/glusterfs/glustershd.log.';
@@ -92,8 +93,7 @@ export const aboutVolumes = {
       },
       'one-lacks-it': {
         cause: 'The volume was lost from /var/lib/glusterd on that server, or a change failed half-way.',
-        remedy:
-          'Do not change the volume until the servers agree. Make sure that all other servers and their bricks are online, then restart glusterd on SERVER: it copies the missing configuration. Its bricks stop for a moment. Do not change the volume during the next minute. On SERVER: systemctl stop glusterd && sed -i s/^state=.*/state=3/ /var/lib/glusterd/peers/* && systemctl start glusterd',
+        remedy: `Do not change the volume until the servers agree. Make sure that all other servers and their bricks are online, then restart glusterd on SERVER: it copies the missing configuration. Its bricks stop for a moment. Do not change the volume during the next minute. On SERVER: ${stopGlusterd} && sed -i s/^state=.*/state=3/ /var/lib/glusterd/peers/* && systemctl start glusterd`,
       },
     },
   },
@@ -124,8 +124,7 @@ export const aboutVolumes = {
       },
       'on-some': {
         cause: 'An add-brick failed half-way, and only some servers have the new bricks in memory.',
-        remedy:
-          'Do not change or start the volume: that would split its configuration. Fix the cause of the failed add-brick, which is in glusterd.log. Make sure that all other servers and their bricks are online and no heals are pending, then restart glusterd on SERVER: it forgets the new bricks. Its other bricks stop for a moment. On SERVER: systemctl reset-failed glusterd && systemctl restart glusterd',
+        remedy: `Do not change or start the volume: that would split its configuration. Fix the cause of the failed add-brick, which is in glusterd.log. Make sure that all other servers and their bricks are online and no heals are pending, then restart glusterd on SERVER: it forgets the new bricks. Its other bricks stop for a moment. On SERVER: ${restartGlusterd}`,
       },
     },
   },

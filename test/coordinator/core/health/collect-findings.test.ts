@@ -194,7 +194,9 @@ test.each([
 test('a server that lacks a volume is given it without taking away what is not there', () => {
   const [finding] = reconcile(buildState(clusterWith(), { change: emptied }), morning).findings;
   expect(finding?.code).toBe('volume-diverged');
-  expect(finding?.remedy).toMatch(/ On gluster3: systemctl stop glusterd && .* && systemctl start glusterd$/);
+  expect(finding?.remedy).toMatch(
+    / On gluster3: systemctl reset-failed glusterd; systemctl stop glusterd && .* && systemctl start glusterd$/,
+  );
   expect(finding?.remedy).not.toContain('mv ');
 });
 

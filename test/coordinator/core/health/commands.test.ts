@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
+import { findingCatalogue } from '../../../../shared/model/finding.ts';
 import type { Gluster, Unread } from '../../../../shared/model/gluster.ts';
 import type { Report } from '../../../../shared/model/report.ts';
 import { splitRemedy } from '../../../../shared/model/split-remedy.ts';
@@ -71,7 +72,7 @@ test.each<[string, string, State, string | null]>([
     'a clone that no peer knows by its name',
     'cloned-glusterd',
     buildState(clusterWith(), { change: cloned }),
-    'On gluster3: systemctl stop glusterd && mv /var/lib/glusterd/glusterd.info /var/lib/glusterd/peers /var/lib/glusterd/vols "$(mktemp -d)" && systemctl start glusterd && gluster system:: uuid get',
+    'On gluster3: systemctl reset-failed glusterd; systemctl stop glusterd && mv /var/lib/glusterd/glusterd.info /var/lib/glusterd/peers /var/lib/glusterd/vols "$(mktemp -d)" && systemctl start glusterd && gluster system:: uuid get',
   ],
   [
     'two of one identity that no peer knows',
@@ -88,7 +89,7 @@ test.each<[string, string, State, string | null]>([
     'half-added bricks on two of three servers',
     'bricks-half-added',
     buildState(clusterWith(), { change: all(listsBricks('gluster2', 6), listsBricks('gluster3', 6)) }),
-    'On gluster2: systemctl reset-failed glusterd && systemctl restart glusterd',
+    'On gluster2: systemctl reset-failed glusterd; systemctl restart glusterd',
   ],
   [
     'half-added bricks that one server has stored',
@@ -121,7 +122,7 @@ test.each<[string, string, State, string | null]>([
     'a volume that one server cannot read',
     'volume-unreadable',
     buildState(clusterWith(), { change: unreadOn('gluster2') }),
-    'On gluster2: systemctl stop glusterd && mv /var/lib/glusterd/vols/vol1 "$(mktemp -d)" && sed -i s/^state=.*/state=3/ /var/lib/glusterd/peers/* && systemctl start glusterd',
+    'On gluster2: systemctl reset-failed glusterd; systemctl stop glusterd && mv /var/lib/glusterd/vols/vol1 "$(mktemp -d)" && sed -i s/^state=.*/state=3/ /var/lib/glusterd/peers/* && systemctl start glusterd',
   ],
   [
     'a volume that two servers cannot read',
@@ -160,4 +161,15 @@ test('an edit that was put back asks for nothing', () => {
   const state = configured({ repaired: { at: morning - 60_000, difference: ['+ 10.9.9.9 x'] } });
   const { findings } = reconcile(state, morning);
   expect(findings.find(({ code }) => code === 'configuration-drift')?.remedy).toMatch(/^No action required/);
+});
+
+test('no remedy stops a glusterd that systemd may refuse to start again', () => {
+  expect(JSON.stringify(findingCatalogue)).not.toMatch(
+    /(?<!reset-failed glusterd; )systemctl (stop|restart) glusterd/,
+  );
+});
+
+test('the remedy for a read-only ext4 names its device and its brick', () => {
+  const finding = reconcile(readOnly('ext4'), morning).findings.find(({ code }) => code === 'disk-read-only');
+  expect(finding?.remedy).toMatch(/fsck \/dev\/.*replace-brick vol1 gluster2:\/bricks\/b1\/vol1-1/);
 });
