@@ -76,6 +76,7 @@ const longestLabs = [
   ...[
     'web-servers',
     'gluster-tls',
+    'stranded-clients',
     'hanging-volumes',
     'firewall',
     'tampering',

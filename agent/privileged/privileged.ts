@@ -14,6 +14,7 @@ import { createGlusterCli } from './gluster-cli.ts';
 import { startSearcher } from './half-moved/start-searcher.ts';
 import type { HostEdges } from './host-edges.ts';
 import { createKeyring } from './keyring.ts';
+import { createConnectionFinder } from './mounts/mount-connections.ts';
 import { createMountsPart } from './mounts/mounts-part.ts';
 import type { ProbeMount } from './mounts/probe-mount.ts';
 import { createMountWatch } from './mounts/watch-mounts.ts';
@@ -111,7 +112,8 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
     const obeyer = createObeyer({ server, readPublicKey, epochs, journal, tickets, clock, log, step });
     stack.defer('the order under way', () => obeyer.idle(), lastOrderLimitMs);
 
-    const watch = createMountWatch({ ...host, probeMount: edges.probeMount });
+    const findConnections = createConnectionFinder(host.procDirectory);
+    const watch = createMountWatch({ ...host, probeMount: edges.probeMount, findConnections });
     const parts = {
       hosts: createHostsFile(filesystem, edges.hostsPath),
       firewall: createFirewallPart({ ...host, glusterdVolfile: edges.glusterdVolfile }),

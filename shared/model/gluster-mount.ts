@@ -7,6 +7,15 @@ import { Nullable, OneOf } from './schema.ts';
 /** The maximum number of mounts to check. */
 export const mostGlusterMounts = 128;
 
+/** The addresses that the client process of a mount is connected to. */
+const MountConnections = Type.Object({
+  /** The glusterd that tells it about changes of the volume. Null if it has none. */
+  glusterd: Nullable(Type.String({ maxLength: 64 })),
+  /** Any one brick. It shows the pool of the mount, because volumes of different pools can have the same name. */
+  brick: Type.String({ maxLength: 64 }),
+});
+export type MountConnections = Static<typeof MountConnections>;
+
 export const GlusterMount = Type.Object({
   mountPoint: AbsolutePath,
   /** The source of the mount: `alpha:/films`. */
@@ -24,5 +33,7 @@ export const GlusterMount = Type.Object({
   mended: Nullable(
     Type.Object({ at: Type.Integer({ minimum: 0 }), reason: Type.String({ maxLength: 512 }) }),
   ),
+  /** Missing if unknown, and in reports of older agents. */
+  connections: Type.Optional(MountConnections),
 });
 export type GlusterMount = Static<typeof GlusterMount>;

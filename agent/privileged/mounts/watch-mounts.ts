@@ -8,6 +8,7 @@ import { type GlusterMount, mostGlusterMounts } from '../../../shared/model/glus
 import { createOneAtATime } from '../../../shared/runtime/one-at-a-time.ts';
 import type { HostEdges } from '../host-edges.ts';
 import { isGlusterMount, volumeOfSource } from './gluster-source.ts';
+import type { FindConnections } from './mount-connections.ts';
 import type { ProbeMount } from './probe-mount.ts';
 
 /** A healthy mount responds in milliseconds. If a brick has just gone offline, some seconds are normal. */
@@ -23,6 +24,7 @@ export type WatchedMount = Omit<GlusterMount, 'isOwn' | 'mended'>;
 
 export interface WatchEdges extends Pick<HostEdges, 'clock' | 'readMounts'> {
   probeMount: ProbeMount;
+  findConnections: FindConnections;
 }
 
 export interface MountWatch {
@@ -31,7 +33,7 @@ export interface MountWatch {
 }
 
 /** Creates the watch over the mounts of this machine; probes nothing yet. */
-export function createMountWatch({ clock, readMounts, probeMount }: WatchEdges): MountWatch {
+export function createMountWatch({ clock, readMounts, probeMount, findConnections }: WatchEdges): MountWatch {
   const oneAtATime = createOneAtATime(clock, mostHanging);
   /** By the kernel's mount ID, which is new after each mount. */
   let known = new Map<number, WatchedMount>();
@@ -42,7 +44,14 @@ export function createMountWatch({ clock, readMounts, probeMount }: WatchEdges):
     const mounts = visible.filter(isGlusterMount).slice(0, mostGlusterMounts);
     const watched = await Promise.all(mounts.map(async (mount) => [mount.id, await ask(mount)] as const));
     known = new Map(watched);
-    return watched.map(([, each]) => each).sort((a, b) => (a.mountPoint < b.mountPoint ? -1 : 1));
+    // The section of ports reports why the sockets cannot be read, and mounts must still be repaired.
+    const found = await findConnections(mounts).catch(() => null);
+    return watched
+      .map(([, each]) => {
+        const connections = found?.get(each.mountPoint);
+        return connections === undefined ? each : { ...each, connections };
+      })
+      .sort((a, b) => (a.mountPoint < b.mountPoint ? -1 : 1));
   }
 
   async function ask(mount: Mount): Promise<WatchedMount> {

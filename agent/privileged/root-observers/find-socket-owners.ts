@@ -1,9 +1,6 @@
 // Finds the processes that own sockets. The kernel only lists the sockets of each process, as links of its open files. A socket keeps its
 // owner, so later looks only read the link that was found before.
-import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { tryOrNull } from '../../../shared/runtime/failures.ts';
-import { listFileLinks, readFileLink } from './open-files.ts';
+import { listFileLinks, listProcesses, readProcessName, socketAt } from './open-files.ts';
 
 export interface SocketOwner {
   pid: number;
@@ -32,35 +29,26 @@ export function createSocketOwners(procDirectory: string): FindSocketOwners {
   /** The number of looks at which a socket had no owner. */
   let misses = new Map<number, number>();
   return (inodes) => {
-    places = new Map([...places].filter(([inode, { link }]) => inodes.has(inode) && inodeAt(link) === inode));
+    places = new Map(
+      [...places].filter(([inode, { link }]) => inodes.has(inode) && socketAt(link) === inode),
+    );
     const unowned = () => [...inodes].filter((inode) => !places.has(inode));
     const missesOf = (inode: number) => misses.get(inode) ?? 0;
     if (unowned().some((inode) => missesOf(inode) < mostSearches)) search(procDirectory, inodes, places);
     misses = new Map(unowned().map((inode) => [inode, missesOf(inode) + 1]));
     return new Map(
-      [...places].map(([inode, { pid }]) => {
-        const name = tryOrNull(() => readFileSync(join(procDirectory, `${pid}`, 'comm'), 'utf8')) ?? '';
-        return [inode, { pid, name: name.trim() }];
-      }),
+      [...places].map(([inode, { pid }]) => [inode, { pid, name: readProcessName(procDirectory, pid) }]),
     );
   };
 }
 
 /** Adds the missing ones of `inodes` to `places`. */
 function search(procDirectory: string, inodes: ReadonlySet<number>, places: Map<number, Place>): void {
-  for (const entry of readdirSync(procDirectory)) {
-    if (!/^[0-9]+$/.test(entry)) continue;
+  for (const pid of listProcesses(procDirectory)) {
     if (places.size === inodes.size) break;
-    for (const link of listFileLinks(procDirectory, Number(entry)).take(mostFiles)) {
-      const inode = inodeAt(link);
-      if (inode !== null && inodes.has(inode) && !places.has(inode))
-        places.set(inode, { pid: Number(entry), link });
+    for (const link of listFileLinks(procDirectory, pid).take(mostFiles)) {
+      const inode = socketAt(link);
+      if (inode !== null && inodes.has(inode) && !places.has(inode)) places.set(inode, { pid, link });
     }
   }
-}
-
-/** Null if the open file is not a socket, or is closed. */
-function inodeAt(link: string): number | null {
-  const inode = /^socket:\[([0-9]+)\]$/.exec(readFileLink(link) ?? '')?.[1];
-  return inode === undefined ? null : Number(inode);
 }

@@ -16,10 +16,16 @@ export interface Connection {
   peer: string;
 }
 
+export interface RemoteEnd {
+  address: string;
+  port: number;
+}
+
 /** The states 0A and 01 are TCP_LISTEN and TCP_ESTABLISHED of the kernel's tcp_states.h. */
 const listeningLine = /: (\w+):(\w+) \S+ 0A(?: +\S+){5} +(\d+)/g;
 const queueLine = /: \w+:(\w+) \S+ 0A \w+:(\w+)/g;
 const establishedLine = /: \w+:(\w+) (\w+):\w+ 01 /g;
+const remoteEndLine = / (\w+):(\w+) 01(?: +\S+){5} +(\d+)/g;
 
 /** Returns the listening sockets in the text of /proc/net/tcp or tcp6. Invalid lines are skipped. */
 export function parseListeningSockets(text: string, protocol: 'tcp' | 'tcp6'): ListeningSocket[] {
@@ -47,13 +53,27 @@ export function parseConnections(text: string, protocol: 'tcp' | 'tcp6'): Connec
   const peers = new Map<string, string | undefined>();
   const connections: Connection[] = [];
   for (const [, hexPort = '', hexPeer = ''] of text.matchAll(establishedLine)) {
-    if (!peers.has(hexPeer))
-      peers.set(hexPeer, addressOf[protocol](hexPeer)?.replace(/^::ffff:(?=\d+\.)/, ''));
+    if (!peers.has(hexPeer)) peers.set(hexPeer, peerOf(hexPeer, protocol));
     const peer = peers.get(hexPeer);
     const port = Number.parseInt(hexPort, 16);
     if (peer !== undefined && port > 0) connections.push({ port, peer });
   }
   return connections;
+}
+
+/** Returns the other ends of the connected ones among the sockets `inodes`, in the text of either table or both. */
+export function parseRemoteEnds(text: string, inodes: ReadonlySet<number>): Map<number, RemoteEnd> {
+  const ends = new Map<number, RemoteEnd>();
+  for (const [, hexPeer = '', hexPort = '', inode] of text.matchAll(remoteEndLine)) {
+    if (!inodes.has(Number(inode))) continue;
+    const address = peerOf(hexPeer, 'tcp') ?? peerOf(hexPeer, 'tcp6');
+    if (address !== undefined) ends.set(Number(inode), { address, port: Number.parseInt(hexPort, 16) });
+  }
+  return ends;
+}
+
+function peerOf(hex: string, protocol: 'tcp' | 'tcp6'): string | undefined {
+  return addressOf[protocol](hex)?.replace(/^::ffff:(?=\d+\.)/, '');
 }
 
 const addressOf = { tcp: addressOf4, tcp6: addressOf6 };

@@ -1,4 +1,4 @@
-// Findings about mounted volumes and declared mounts: not responding, cut off from bricks, missing, waiting, or mounted again.
+// Findings about mounted volumes and declared mounts: not responding, cut off from bricks or glusterd, missing, waiting, or mounted again.
 
 import { atTime } from '../../../shared/lib/time.ts';
 import type { MountsState } from '../../../shared/model/configuration-state.ts';
@@ -6,10 +6,11 @@ import type { Finding } from '../../../shared/model/finding.ts';
 import type { GlusterMount } from '../../../shared/model/gluster-mount.ts';
 import type { Report } from '../../../shared/model/report.ts';
 import { seen } from '../../../shared/model/section.ts';
-import { brickSpec, type Cluster } from '../cluster/cluster.ts';
+import { brickSpec, type Cluster, type ClusterVolume } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { listed } from '../cluster/wording.ts';
 import { lastingMissed } from '../membership/cut-off-clients.ts';
+import { whyStranded } from '../membership/stranded-clients.ts';
 import { makeFinding } from './make-finding.ts';
 
 export function mountFindings({ server, sections }: Report): Finding[] {
@@ -21,21 +22,32 @@ export function mountFindings({ server, sections }: Report): Finding[] {
   ];
 }
 
-/** One finding for each volume. Clients that miss the same bricks share a clause. */
-export function clientFindings({ cutOffSince = {} }: State, cluster: Cluster): Finding[] {
-  return cluster.volumes.flatMap((volume) => {
-    const missed = lastingMissed(cutOffSince, cluster, volume);
-    const [first] = missed.values();
-    if (first === undefined) return [];
-    const { name } = volume.volume;
-    const clauses = [...Map.groupBy(missed, ([, bricks]) => listed(bricks.map(brickSpec)))].map(
-      ([bricks, alike]) =>
-        `${listed(alike.map(([client]) => client))} ${alike.length === 1 ? 'is' : 'are'} not connected to ${bricks}`,
-    );
-    const more = clauses.length > mostClauses ? `; and ${clauses.length - mostClauses} more` : '';
-    const sentence = `clients of ${name} do not reach all bricks: ${clauses.slice(0, mostClauses).join('; ')}${more}`;
-    return makeFinding('client-cut-off', name, sentence, { VOLUME: name, SERVER: first[0]?.host });
-  });
+export function clientFindings(state: State, cluster: Cluster): Finding[] {
+  return cluster.volumes.flatMap((volume) => [
+    ...findCutOff(state, cluster, volume),
+    ...findStranded(cluster, volume),
+  ]);
+}
+
+function findStranded(cluster: Cluster, volume: ClusterVolume): Finding[] {
+  const { name } = volume.volume;
+  const sentence = whyStranded(cluster, volume);
+  return sentence === null ? [] : [makeFinding('client-stranded', name, sentence, { VOLUME: name })];
+}
+
+/** Clients that miss the same bricks share a clause. */
+function findCutOff({ cutOffSince = {} }: State, cluster: Cluster, volume: ClusterVolume): Finding[] {
+  const missed = lastingMissed(cutOffSince, cluster, volume);
+  const [first] = missed.values();
+  if (first === undefined) return [];
+  const { name } = volume.volume;
+  const clauses = [...Map.groupBy(missed, ([, bricks]) => listed(bricks.map(brickSpec)))].map(
+    ([bricks, alike]) =>
+      `${listed(alike.map(([client]) => client))} ${alike.length === 1 ? 'is' : 'are'} not connected to ${bricks}`,
+  );
+  const more = clauses.length > mostClauses ? `; and ${clauses.length - mostClauses} more` : '';
+  const sentence = `clients of ${name} do not reach all bricks: ${clauses.slice(0, mostClauses).join('; ')}${more}`;
+  return [makeFinding('client-cut-off', name, sentence, { VOLUME: name, SERVER: first[0]?.host })];
 }
 
 const mostClauses = 3;

@@ -1,10 +1,11 @@
-// The warnings of plans that change the bricks of a volume.
+// The warnings of plans that change the bricks of a volume or its pool.
 import { compareText } from '../../../shared/lib/compare-text.ts';
 import { includesBrick, placeOf, slotPathOf } from '../../../shared/model/goal.ts';
 import type { Step, StepOf } from '../../../shared/model/step.ts';
 import { bricksOf, type Cluster, volumeById } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
 import { listed } from '../cluster/wording.ts';
+import { whyStranded } from '../membership/stranded-clients.ts';
 
 type BrickStep = StepOf<'add-brick' | 'replace-brick' | 'remove-brick-start'>;
 
@@ -15,15 +16,33 @@ const linkWarning =
   'GlusterFS 11 can delete names of files with hard links during a removal: to list them first, follow /usr/share/doc/mortar-cli/guide/hard-links.md on the coordinator host';
 
 export function brickWarnings(steps: readonly Step[], cluster: Cluster): string[] {
-  const changes = steps.filter(
-    (step) =>
-      step.kind === 'add-brick' || step.kind === 'replace-brick' || step.kind === 'remove-brick-start',
-  );
+  const changes = steps.filter(isBrickStep);
   return [
     ...new Set(changes.flatMap((step) => warnOfMixedTypes(step, cluster) ?? [])),
     ...(changes.some(({ kind }) => kind === 'replace-brick') ? [lockWarning] : []),
     ...(changes.some((step) => mayLoseLinks(step, cluster)) ? [linkWarning] : []),
+    ...whyClientsMiss(steps, cluster),
+    ...steps.flatMap((step) => (step.kind === 'detach-peer' ? warnOfDetached(step) : [])),
   ];
+}
+
+/** The clients that would not learn of these steps, in one sentence for each volume. A rebalance needs options on the clients. */
+export function whyClientsMiss(steps: readonly Step[], cluster: Cluster): string[] {
+  const ids = steps.flatMap((step) =>
+    isBrickStep(step) || step.kind === 'rebalance' || step.kind === 'fix-layout' ? step.volumeId : [],
+  );
+  return [...new Set(ids)].flatMap((id) => {
+    const volume = volumeById(cluster, id);
+    return (volume && whyStranded(cluster, volume)) ?? [];
+  });
+}
+
+function isBrickStep(step: Step): step is BrickStep {
+  return step.kind === 'add-brick' || step.kind === 'replace-brick' || step.kind === 'remove-brick-start';
+}
+
+function warnOfDetached({ name }: StepOf<'detach-peer'>): string {
+  return `clients that stay connected to the glusterd of ${name} miss later changes of their volumes: after this plan, keep ${name} turned off, or run systemctl disable --now glusterd on it`;
 }
 
 function mayLoseLinks({ kind, volumeId }: BrickStep, cluster: Cluster): boolean {

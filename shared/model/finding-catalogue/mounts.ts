@@ -22,6 +22,15 @@ export const aboutMounts = {
     remedy:
       'On the client, the log of the mount under /var/log/glusterfs shows why. Check that it resolves the names of these servers (getent hosts SERVER), and that firewalls allow port 24007 and all brick ports. It then connects automatically. If not, mount VOLUME again.',
   },
+  'client-stranded': {
+    severity: 'warning',
+    // The servers look at their connections up to half a minute apart.
+    graceMs: 60_000,
+    cause:
+      'The client gets the configuration of the volume from a server that has left the pool, or that it cannot resolve or reach. Until that ends, Mortar does not add bricks or move files automatically.',
+    remedy:
+      'If a retired server still runs glusterd, stop it there with systemctl disable --now glusterd. Most clients then connect to another server. If the finding stays, mount VOLUME again on the client, from a server of the pool. Details are in /usr/share/doc/mortar-cli/guide/stranded-clients.md on the coordinator host.',
+  },
   'mount-missing': {
     severity: 'warning',
     cause: 'The directory is not empty, something else is mounted there, or the client package is missing.',

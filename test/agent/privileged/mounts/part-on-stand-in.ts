@@ -35,6 +35,7 @@ export function createMachine() {
         oneAtATime: createOneAtATime(clock),
         systemctl: createSystemctl(runCommand),
         watch: createMountWatch({
+          findConnections: async () => new Map(),
           ...{ clock, readMounts },
           probeMount(mountPoint) {
             const answer = answers.get(mountPoint) ?? { kind: 'answers' };

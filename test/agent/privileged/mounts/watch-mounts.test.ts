@@ -15,6 +15,7 @@ function setUp(text: string) {
   const pending = new Map<string, (answer: ProbeAnswer) => void>();
   const world = { text, hanging: new Set<string>(), failing: new Map<string, string>() };
   const watch = createMountWatch({
+    findConnections: async () => new Map(),
     clock,
     readMounts: async () => createMountTable(world.text),
     probeMount(mountPoint) {

@@ -5,6 +5,7 @@ import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import type { MountsState } from '../../../../shared/model/configuration-state.ts';
 import type { GlusterMount } from '../../../../shared/model/gluster-mount.ts';
 import { buildState, morning } from '../../../support/cluster-builder.ts';
+import { withClients } from '../../../support/pool-clients.ts';
 import { sampleMount } from '../../../support/sample-mount.ts';
 import { connectedTo } from '../../../support/section-changes.ts';
 import { clusterWith, found, seen, withChange } from './finding-cases.ts';
@@ -23,6 +24,17 @@ const subject = 'gluster2:/mnt/films';
 
 export const mountCases: [string, () => [string, string, string][], [string, string, string][]][] = [
   ['a mount that answers', () => found(mounted({ isOwn: true })), []],
+  [
+    'a client without a glusterd',
+    () => found(buildState(clusterWith(), { change: withClients(['192.0.2.1']) })),
+    [
+      [
+        'client-stranded',
+        'vol1',
+        '192.0.2.1 is not connected to any glusterd of the pool, and can lose writes if the bricks of vol1 change',
+      ],
+    ],
+  ],
   [
     'clients that miss a brick',
     () => {

@@ -1,0 +1,152 @@
+// Finds clients that use a volume without a connection to any glusterd of its pool, for example because theirs was retired. They work until
+// the bricks change. They miss that change, and then lose writes without an error.
+import { compareText } from '../../../shared/lib/compare-text.ts';
+import { isLoopbackAddress, normalizeAddress } from '../../../shared/lib/ip-address.ts';
+import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
+import type { GlusterMount } from '../../../shared/model/gluster-mount.ts';
+import type { ServerName } from '../../../shared/model/names.ts';
+import { mostConnected } from '../../../shared/model/network.ts';
+import { seen } from '../../../shared/model/section.ts';
+import { isOptionOn, type Volume } from '../../../shared/model/volume.ts';
+import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
+import { collectReported, type ReportedServer } from '../cluster/collect-reported.ts';
+import type { Member } from '../cluster/members.ts';
+import { memoizeVolume } from '../cluster/volume-cache.ts';
+import { listed } from '../cluster/wording.ts';
+import {
+  type ClientAt,
+  type Connections,
+  clientAtIn,
+  clientsAmong,
+  connectionsIn,
+  networkOf,
+} from './client-connections.ts';
+import { membersListedBy, reportingMembersOf } from './pool.ts';
+
+/** Operators turn it off if clients reach glusterd through a load balancer, which looks the same as a retired server. */
+const checkOption = 'user.mortar-check-clients';
+
+/** The stranded clients of `volume` in one sentence; null if none is known. It can name a client that is just connecting. */
+export function whyStranded(cluster: Cluster, volume: ClusterVolume): string | null {
+  if (!isOptionOn(volume.volume, checkOption, true)) return null;
+  const clientAt = clientAtIn(cluster);
+  const clients = onAllBricks(volume.volume, clientAt, connectionsIn(volume));
+  const mounts = byVolume(mountsAmong(cluster.servers)).get(volume.volume.name);
+  if (clients.size === 0 && mounts === undefined) return null;
+  const pool = viewPool(reportingMembersOf(cluster, volume), listenersAmong(cluster.servers), clientAt);
+  return pool && describeStranded(volume.volume, pool, clients, mounts);
+}
+
+const describeStranded = memoizeVolume(
+  (
+    { name }: Volume,
+    pool: Pool,
+    clients: ReadonlySet<string>,
+    mounts: readonly HostMount[] | undefined,
+  ): string | null => {
+    const stranded = mounts?.filter((mount) => isStranded(mount, pool)) ?? [];
+    const others = withoutGlusterd(clients, pool).filter(
+      (client) => !stranded.some(({ host }) => host === client),
+    );
+    const all = [...stranded.map(({ host, mountPoint }) => `${host}:${mountPoint}`), ...others].sort(
+      compareText,
+    );
+    if (all.length === 0) return null;
+    return `${listed(all)} ${all.length === 1 ? 'is' : 'are'} not connected to any glusterd of the pool, and can lose writes if the bricks of ${name} change`;
+  },
+);
+
+function isStranded({ host, connections }: HostMount, pool: Pool): boolean {
+  const isOfPool = (address: string) =>
+    isLoopbackAddress(address) ? pool.names.has(host) : pool.addresses.has(address);
+  if (connections === undefined || !isOfPool(connections.brick)) return false;
+  return connections.glusterd === null || !isOfPool(connections.glusterd);
+}
+
+/** Nothing is certain if a client may reach glusterd with an address in another network. */
+function withoutGlusterd(clients: ReadonlySet<string>, { served, formerPeers }: Pool): string[] {
+  if (served === null) return [];
+  const networks = [...served.difference(clients).difference(formerPeers)].filter(isAddress).map(networkOf);
+  return [...clients.difference(served)].filter(
+    (client) => !isAddress(client) || networks.every((network) => network === networkOf(client)),
+  );
+}
+
+const isAddress = (client: string): boolean => normalizeAddress(client) !== null;
+
+/** Clients that miss bricks have their own finding. An address that only one server sees may be that of a container on it. */
+const onAllBricks = memoizeVolume(
+  (_volume: Volume, clientAt: ClientAt, sets: readonly (readonly Connections[])[]): ReadonlySet<string> => {
+    const bricks = sets.flat().filter(({ isShared }) => !isShared);
+    if (bricks.every(({ server }) => server === bricks[0]?.server)) return new Set();
+    return bricks
+      .map(({ addresses }) => clientsAmong(addresses, clientAt))
+      .reduce((a, b) => a.intersection(b));
+  },
+);
+
+interface HostMount extends GlusterMount {
+  readonly host: ServerName;
+}
+
+const mountsAmong = collectReported(({ name, isFresh, report }: ReportedServer) => {
+  const mounts = isFresh ? seen(report.sections.mounts) : null;
+  return mounts === null || mounts.length === 0 ? null : withHost(mounts, name);
+});
+
+const withHost = memoizeLast((mounts: readonly GlusterMount[], host: ServerName): readonly HostMount[] =>
+  mounts.map((mount) => ({ ...mount, host })),
+);
+
+const byVolume = memoize((lists: readonly (readonly HostMount[])[]) =>
+  Map.groupBy(lists.flat(), ({ volume }) => volume),
+);
+
+interface Pool {
+  readonly names: ReadonlySet<ServerName>;
+  readonly addresses: ReadonlySet<string>;
+  /** The clients of all its glusterds; null if a list may be cut short. */
+  readonly served: ReadonlySet<string> | null;
+  /** The hosts that are connected to every glusterd, as a detached one still is. */
+  readonly formerPeers: ReadonlySet<string>;
+}
+
+/** Null unless every glusterd runs and is reported: a client may be waiting for one of them. */
+const viewPool = memoizeLast(
+  (members: readonly Member[], all: readonly Listener[], clientAt: ClientAt): Pool | null => {
+    const names = new Set(members.map(({ name }) => name));
+    const listeners = all.filter(({ name }) => names.has(name));
+    if (members.some(({ gluster }) => membersListedBy(gluster).size > listeners.length)) return null;
+    const lists = listeners.map(({ connected }) => clientsAmong(connected, clientAt));
+    const served = new Set(lists.flatMap((clients) => [...clients]));
+    return {
+      names,
+      addresses: new Set(listeners.flatMap(({ addresses }) => addresses)),
+      served: listeners.every(({ connected }) => connected.length < mostConnected) ? served : null,
+      formerPeers: lists.reduce((a, b) => a.intersection(b), served),
+    };
+  },
+);
+
+/** An online server with a running glusterd, and the addresses that are connected to it. */
+interface Listener {
+  readonly name: ServerName;
+  readonly addresses: readonly string[];
+  readonly connected: readonly string[];
+}
+
+const listenersAmong = collectReported(({ name, isFresh, report: { sections } }: ReportedServer) => {
+  const connected = seen(sections.ports)?.find(({ process }) => process === 'glusterd')?.connected;
+  const addresses = seen(sections.addresses);
+  return isFresh && connected !== undefined && addresses !== null
+    ? toListener(addresses, connected, name)
+    : null;
+});
+
+const toListener = memoizeLast(
+  (addresses: readonly string[], connected: readonly string[], name: ServerName): Listener => ({
+    name,
+    addresses,
+    connected,
+  }),
+);
