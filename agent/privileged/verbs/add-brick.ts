@@ -6,6 +6,7 @@ import { subvolumeSize } from '../../../shared/model/volume.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
 import { nameOf, specOf, whyNoSets } from './brick-sets.ts';
 import { copyRootAttributes } from './copy-root-attributes.ts';
+import { rememberSetgid } from './keep-setgid.ts';
 import { lacksMarks, markDirectories } from './mark-directories.ts';
 import { type Applied, refused, type Verb } from './verb.ts';
 import { type FoundVolume, volumeToRearrange, volumeToReconnect } from './volume-of-step.ts';
@@ -29,22 +30,29 @@ export const addBrick: Verb<'add-brick'> = {
         return refused(
           `new bricks would reset the root directory of ${step.volume} to mode 000, and ${step.server} cannot protect it: ${problem}. Follow /usr/share/doc/mortar-cli/guide/permissions.md on the coordinator host`,
         );
-      if (problem !== null)
-        risk = `; some directories were not protected against a reset to mode 000: ${problem}`;
+      risk = describeRisk('some directories were not protected against a reset to mode 000', problem);
       // The volume may have been changed meanwhile.
       found = ifExpandable(step, await volumeToRearrange(step, edges));
     }
     if (!found.ok) return refused(found.sentence);
+    const restoreSetgid = await rememberSetgid(found.volume, edges.runCommand);
     const bricks = step.bricks.map(specOf);
     const answer = await edges.gluster.change(['volume', 'add-brick', step.volume, ...bricks]);
-    const mayBeAdded = answer.kind === 'accepted' || answer.kind === 'unknown';
-    const problem = mayBeAdded ? await copyRootAttributes(found.volume, edges.runCommand) : null;
-    if (problem !== null)
-      risk += `; the new bricks may lack the ACL and quota of its root directory: ${problem}`;
+    if (answer.kind === 'accepted' || answer.kind === 'unknown') {
+      risk += describeRisk(
+        'the new bricks may lack the ACL and quota of its root directory',
+        await copyRootAttributes(found.volume, edges.runCommand),
+      );
+      risk += describeRisk('some directories may lose their setgid bit', await restoreSetgid());
+    }
     if (answer.kind !== 'accepted') return { kind: answer.kind, message: answer.message + risk };
     return { kind: 'applied', message: `added ${counted(bricks.length, 'brick')} to ${step.volume}${risk}` };
   },
 };
+
+function describeRisk(risk: string, problem: string | null): string {
+  return problem === null ? '' : `; ${risk}: ${problem}`;
+}
 
 function ifExpandable(step: AddBrick, found: FoundVolume): FoundVolume {
   const sentence = found.ok ? whyNotAdd(step, found.volume) : null;

@@ -17,11 +17,7 @@ const limitNames = 'trusted.glusterfs.quota.limit-(set|objects)';
 const script = `
 suffix=$(sed -n '/=0$/d; s/^quota-version=/./p' "${glusterdStore}/vols/$volume/info")
 enter --acl
-for attempt in $(seq 50); do
-  missed=$(grep -Lx 'connected = 1' .meta/graphs/active/*-client-*/private 2>&1)
-  [ -n "$missed" ] || break
-  sleep 0.2
-done
+await_bricks
 attributes=$(cd "$brick" && getfattr -d -e hex -m "^(${plainNames}|${limitNames}$suffix$)" .) || exit
 printf '%s\\n' "$attributes" | sed -E 's/^(trusted[^=]*)[.][0-9]+=/\\1=/' | setfattr --restore=- || exit
 [ -z "$missed" ] || fail "the mount has not reached all bricks"`;

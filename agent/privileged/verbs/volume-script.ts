@@ -20,6 +20,13 @@ done
 enter() {
   mkdir -p $top && glusterfs --no-root-squash "$@" -s localhost --volfile-id="$volume" $top && cd $top &&
     [ "$(stat -c %i .)" = 1 ] || fail "it cannot be mounted"
+}
+await_bricks() {
+  for attempt in $(seq 50); do
+    missed=$(grep -Lx 'connected = 1' .meta/graphs/active/*-client-*/private 2>&1)
+    [ -n "$missed" ] || break
+    sleep 0.2
+  done
 }`;
 
 /** Clients can replace a directory by a link to one of this server at any time, so the server's own disks are read-only. */
@@ -31,11 +38,16 @@ const properties = [
   'IgnoreSIGPIPE=no',
 ];
 
+const maxOutputBytes = 64 * 1024;
+
 interface VolumeScript {
-  /** Can use `$brick`, `fail MESSAGE`, and `enter [OPTIONS OF glusterfs]`, which mounts the volume on `$top` and changes to it. */
+  /**
+   * Can use `$brick`, `fail MESSAGE`, and `enter [OPTIONS OF glusterfs]`, which mounts the volume on `$top` and changes to it. After
+   * `await_bricks`, `$missed` is empty if the mount has reached all bricks.
+   */
   readonly script: string;
   readonly timeoutMs: number;
-  /** A path in the volume, which the script gets as `$path`. */
+  /** One or more paths in the volume, which the script gets as `$path`. */
   readonly path?: string;
 }
 
@@ -45,13 +57,27 @@ export async function runVolumeScript(
   { script, timeoutMs, path = '/' }: VolumeScript,
   runCommand: RunCommand,
 ): Promise<{ stdout: string; problem: string | null }> {
-  const args = [volume.name, volume.id.replaceAll('-', ''), path, ...brickPaths(volume)];
+  const args = argumentsOf(volume, path);
   const { ok, stdout, said, durationMs } = await runInUnit(
-    { script: `${prelude}\n${script}`, args, timeoutMs, maxOutputBytes: 64 * 1024, properties },
+    { script: `${prelude}\n${script}`, args, timeoutMs, maxOutputBytes, properties },
     runCommand,
   );
   const why = durationMs >= timeoutMs ? `this took more than ${timeoutMs / 1_000} s` : said;
   return { stdout, problem: ok ? null : why || 'the script failed' };
+}
+
+/** The output of a script that only reads `$brick`, and so needs no unit. Throws as `runCommand` does. */
+export async function readBrick(
+  volume: VolumeInfo,
+  { script, timeoutMs }: VolumeScript,
+  runCommand: RunCommand,
+): Promise<string> {
+  const args = ['-c', `${prelude}\n${script}`, 'sh', ...argumentsOf(volume, '/')];
+  return (await runCommand({ file: '/bin/sh', args, timeoutMs, maxOutputBytes })).stdout;
+}
+
+function argumentsOf(volume: VolumeInfo, path: string): string[] {
+  return [volume.name, volume.id.replaceAll('-', ''), path, ...brickPaths(volume)];
 }
 
 /** The paths of the bricks on all servers, oldest subvolume first. */

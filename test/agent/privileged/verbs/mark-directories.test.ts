@@ -24,12 +24,14 @@ const twoSubvolumes = {
 async function expand(
   { volume, info, bricks, attributes }: typeof oneSubvolume,
   result: Partial<CommandResult> | Error = {},
+  withSetgid = '',
 ) {
   const [marked, copied]: [number[], number[]] = [[], []];
   const files = { info, answer: glusterFixture('add-brick.xml'), after: withBricks(info, bricks) };
   const { gluster, edges, close } = await openVerbs(files, {
     async runCommand({ file, args }) {
       if (file === 'getfattr') return { ...succeeded, stdout: attributes };
+      if (file === '/bin/sh') return { ...succeeded, stdout: withSetgid };
       (args.join().includes('dht.mds') ? marked : copied).push(gluster.changes().length);
       if (result instanceof Error) throw result;
       return { ...succeeded, ...result };
@@ -101,3 +103,12 @@ test.each([{ code: 1, stderr: 'no mount' }, new Error('no mount')])(
     });
   },
 );
+
+test('the outcome says that setgid bits were not restored', async () => {
+  expect(
+    await expand({ ...twoSubvolumes, attributes: '' }, new Error('no mount'), btoa('team/.\0')),
+  ).toMatchObject({
+    kind: 'done',
+    message: 'added 1 brick to dist; some directories may lose their setgid bit: no mount',
+  });
+});
