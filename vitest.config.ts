@@ -76,6 +76,7 @@ const longestLabs = [
   ...[
     'web-servers',
     'gluster-tls',
+    'special-files',
     'stranded-clients',
     'hanging-volumes',
     'firewall',

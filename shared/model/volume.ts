@@ -75,6 +75,8 @@ export const Volume = Type.Object({
     isProcessGone: Type.Optional(Type.Boolean()),
     /** Whether its process has read less than 16 KiB in a minute. Missing as above. */
     isProcessIdle: Type.Optional(Type.Boolean()),
+    /** Whether its process is in an endless loop on a sparse file, also after the task was stopped. Missing as above. */
+    isProcessLooping: Type.Optional(Type.Boolean()),
   }),
   /** glusterd's configuration version and checksum. They must be equal on all servers; otherwise the pool has diverged. */
   version: Nullable(Type.Integer({ minimum: 0 })),

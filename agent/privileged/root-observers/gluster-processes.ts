@@ -71,12 +71,18 @@ export async function findRebalanceProcess(
   volume: string,
   uuid: string,
   edges: ProcessEdges & Pick<HostEdges, 'storeDirectory'>,
-): Promise<{ pid: number; isUp: boolean } | null> {
+): Promise<{ pid: number; isUp: boolean; logFile: string | undefined } | null> {
   const found = await readProcess(
     join(edges.storeDirectory, 'vols', volume, 'rebalance', `${uuid}.pid`),
     edges,
   );
-  return found && { pid: found.pid, isUp: wordAfter(found.words, '--volfile-id') === `rebalance/${volume}` };
+  return (
+    found && {
+      pid: found.pid,
+      isUp: wordAfter(found.words, '--volfile-id') === `rebalance/${volume}`,
+      logFile: wordAfter(found.words, '-l'),
+    }
+  );
 }
 
 /**

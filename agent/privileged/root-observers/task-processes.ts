@@ -1,4 +1,4 @@
-// Detects rebalances and removals whose process has died, or waits for a lock or a brick. glusterd shows both as running forever.
+// Detects rebalances and removals whose process has died, loops, or waits for a lock or a brick. glusterd shows them as running forever.
 //
 // It has their counters only after a `status` command, which locks the volume on all servers, and the counters stand still during a large
 // file. So the measure of progress is what the process reads.
@@ -9,6 +9,7 @@ import { isTaskActive, type Volume } from '../../../shared/model/volume.ts';
 import type { HostEdges } from '../host-edges.ts';
 import { findRebalanceProcess, type ProcessEdges } from './gluster-processes.ts';
 import { bytesReadBy } from './process-activity.ts';
+import { showsLoop } from './task-log.ts';
 
 /** A working process reads megabytes per minute. A waiting one reads 60 bytes for each brick that it waits for, and 400 per `status` command. */
 const leastBytesPerMinute = 16 * 1024;
@@ -23,7 +24,7 @@ interface Sample {
   readonly isIdle: boolean;
 }
 
-/** Returns a function that takes the result of each look, and sets `isProcessGone` and `isProcessIdle`. */
+/** Returns a function that takes the result of each look, and sets `isProcessGone`, `isProcessLooping` and `isProcessIdle`. */
 export function watchTaskProcesses(edges: TaskEdges): (gluster: Gluster) => Promise<Gluster> {
   let last = new Map<VolumeId, Sample>();
 
@@ -32,14 +33,22 @@ export function watchTaskProcesses(edges: TaskEdges): (gluster: Gluster) => Prom
 
     async function mark(volume: Volume): Promise<Volume> {
       const { id, name, rebalance } = volume;
-      if (!isTaskActive(rebalance.status)) return volume;
+      const isActive = isTaskActive(rebalance.status);
+      // A process in a loop outlives its stopped task.
+      if (!isActive && !last.has(id)) return volume;
+      const marked = (flag: Partial<Volume['rebalance']>): Volume => ({
+        ...volume,
+        rebalance: { ...rebalance, ...flag },
+      });
       const found = await findRebalanceProcess(name, gluster.uuid, edges).catch(() => null);
-      if (found?.isUp === false) return { ...volume, rebalance: { ...rebalance, isProcessGone: true } };
-      const sample = found?.isUp ? takeSample(found.pid, edges) : null;
-      if (sample === null) return volume;
-      const baseline = baselineAfter(sample, last.get(id));
-      samples.set(id, baseline);
-      return baseline.isIdle ? { ...volume, rebalance: { ...rebalance, isProcessIdle: true } } : volume;
+      if (found === null) return volume;
+      if (!found.isUp) return isActive ? marked({ isProcessGone: true }) : volume;
+      const sample = takeSample(found.pid, edges);
+      const baseline = sample && baselineAfter(sample, last.get(id));
+      if (baseline !== null) samples.set(id, baseline);
+      if (found.logFile !== undefined && (await showsLoop(found.logFile)))
+        return marked({ isProcessLooping: true });
+      return isActive && baseline?.isIdle ? marked({ isProcessIdle: true }) : volume;
     }
 
     const volumes = await Promise.all(gluster.volumes.map(mark));

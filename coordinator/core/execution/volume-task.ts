@@ -58,7 +58,7 @@ export function describeStandstill(reports: readonly VolumeReport[]): string | n
     : `waiting for the process of the task on ${listServers(still)}; if that lasts, see mortar health`;
 }
 
-/** Whether the process of the volume's task is missing or idle on an online server. */
+/** Whether the process of the volume's task is missing, idle or in a loop on an online server. */
 export function hasStandstill(volumeId: VolumeId, cluster: Cluster): boolean {
   const known = volumeById(cluster, volumeId);
   return (
@@ -68,5 +68,9 @@ export function hasStandstill(volumeId: VolumeId, cluster: Cluster): boolean {
 }
 
 function standsStill({ rebalance }: Volume): boolean {
-  return rebalance.isProcessGone === true || rebalance.isProcessIdle === true;
+  return (
+    rebalance.isProcessGone === true ||
+    rebalance.isProcessIdle === true ||
+    rebalance.isProcessLooping === true
+  );
 }

@@ -104,19 +104,32 @@ function hasFailed({ rebalance: { status, failures } }: Volume): boolean {
 }
 
 const taskProblems = [
-  { code: 'rebalance-stuck', flag: 'isProcessGone', words: 'its process has ended' },
-  { code: 'rebalance-idle', flag: 'isProcessIdle', words: 'it makes no progress there' },
+  {
+    code: 'rebalance-stuck',
+    flag: 'isProcessGone',
+    describe: (servers: string) => `is shown as running on ${servers}, but its process has ended`,
+  },
+  {
+    code: 'rebalance-idle',
+    flag: 'isProcessIdle',
+    describe: (servers: string) => `is shown as running on ${servers}, but it makes no progress there`,
+  },
+  {
+    code: 'rebalance-looping',
+    flag: 'isProcessLooping',
+    describe: (servers: string) => `cannot finish the move of a sparse file on ${servers}`,
+  },
 ] as const;
 
 const findStuckTasks = memoize((members: readonly Member[]): readonly Finding[] =>
-  taskProblems.flatMap(({ code, flag, words }) => {
+  taskProblems.flatMap(({ code, flag, describe }) => {
     const stuck = members.flatMap(({ name, gluster }) =>
       gluster.volumes
         .filter(({ rebalance }) => rebalance[flag])
         .map((volume) => ({ name, volume: volume.name })),
     );
     return [...Map.groupBy(stuck, ({ volume }) => volume)].map(([volume, servers]) => {
-      const sentence = `a rebalance or removal of ${volume} is shown as running on ${listNames(servers)}, but ${words}`;
+      const sentence = `a rebalance or removal of ${volume} ${describe(listNames(servers))}`;
       return makeFinding(code, volume, sentence, { SERVER: servers[0]?.name });
     });
   }),

@@ -22,6 +22,13 @@ export const aboutMoves = {
     remedy:
       'Do not kill the process: that can damage the files that it is moving. Follow the other findings about VOLUME, and check /var/log/glusterfs/VOLUME-rebalance.log on SERVER. To find what it waits for, follow /usr/share/doc/mortar-cli/guide/hanging-volumes.md on the coordinator host.',
   },
+  'rebalance-looping': {
+    severity: 'warning',
+    cause:
+      'GlusterFS loops forever if the copies of a sparse file have different holes, as they do after a heal. Until the loop ends, the volume cannot be expanded.',
+    remedy:
+      'Do not kill the process: that can damage the files that it is moving. Cancelling its plan does not end the loop. To end it, follow /usr/share/doc/mortar-cli/guide/hanging-volumes.md on the coordinator host.',
+  },
   'rebalance-failed': {
     severity: 'warning',
     cause:

@@ -23,12 +23,13 @@ function watch() {
   let total = 0;
   return async (
     seconds: number,
-    { bytes = 0, pid = 77, status = 'started', line = ownLine, isCounted = true } = {},
+    { bytes = 0, pid = 77, status = 'started', line = ownLine, isCounted = true, log = '' } = {},
   ) => {
     await clock.advance(seconds * 1_000);
     total += bytes;
     write('vols/rep/rebalance/own.pid', `${pid}\n`);
-    write(`${pid}/cmdline`, line.replaceAll(' ', '\0'));
+    write(`${pid}/cmdline`, [...line.split(' '), '-l', join(directory, 'log')].join('\0'));
+    write('log', log);
     if (isCounted) write(`${pid}/io`, `rchar: ${total}\nwchar: 0\n`);
     const { volumes } = await mark({
       uuid: 'own',
@@ -79,4 +80,29 @@ test('a new process has its own minute', async () => {
     true,
     false,
   ]);
+});
+
+const seek =
+  'W [MSGID: 114031] [client-rpc-fops_v2.c:1881:client4_0_seek_cbk] 0-rep-client-1: remote operation failed.';
+const once = `[2027-01-01 07:34:23.767561 +0000] ${seek}\n`;
+const repeated = (times: number) => `The message "${seek}" repeated ${times} times between [a] and [b]\n`;
+const moved = '[dht-rebalance.c:2172:dht_migrate_file] 0-rep-dht: completed migration of /a\n';
+const looping = moved.repeat(2_000) + once + repeated(39_454) + once;
+
+test.each([
+  ['seeks that go on', looping, true],
+  ['a loop that has ended', looping + moved, undefined],
+  ['the loop of an earlier process', `${looping}Started running version\n`, undefined],
+  ['many sparse files before a large one', moved + repeated(5_000) + repeated(5_000), undefined],
+  ['one sparse file', moved + repeated(2) + once, undefined],
+])('the log of %s', async (_, log, isLooping) => {
+  expect((await watch()(0, { log }))?.isProcessLooping).toBe(isLooping);
+});
+
+test('a loop is reported after its task was stopped, until the process ends', async () => {
+  const taskAfter = watch();
+  const stopped = { status: 'stopped', log: looping };
+  await taskAfter(0);
+  expect(await taskAfter(30, stopped)).toEqual({ status: 'stopped', isProcessLooping: true });
+  expect(await taskAfter(30, { ...stopped, line: '' })).toEqual({ status: 'stopped' });
 });

@@ -70,7 +70,7 @@ test('a removal is as far as what is left on its bricks says', () => {
   expect(job?.bytesPerSecond).toBe(Math.round((10 * GiB) / 100));
 });
 
-test.each([{ isProcessIdle: true }, { isProcessGone: true }])(
+test.each([{ isProcessIdle: true }, { isProcessGone: true }, { isProcessLooping: true }])(
   'a removal with %j has no time left',
   (task) => {
     const step = { kind: 'remove-brick-start', bricks: [leaving], brickCountBefore: 2, taskIdBefore: null };

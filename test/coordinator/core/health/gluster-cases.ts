@@ -176,6 +176,17 @@ export const glusterCases: typeof findingCases = [
     ],
   ],
   [
+    'a rebalance that loops',
+    () => foundAfter({ status: 'started', isProcessLooping: true }),
+    [
+      [
+        'rebalance-looping',
+        'vol1',
+        'a rebalance or removal of vol1 cannot finish the move of a sparse file on gluster1, gluster2 and gluster3',
+      ],
+    ],
+  ],
+  [
     'a rebalance that failed',
     () => foundAfter({ status: 'failed', failures: 3 }),
     [
