@@ -21,7 +21,7 @@ const restoreScript = `
 enter
 await_bricks
 [ -z "$missed" ] || fail "the mount has not reached all bricks"
-printf %s "$path" | base64 -d | xargs -0 -n 1 -P 4 sh -c '
+printf %s "$input" | base64 -d | xargs -0 -n 1 -P 4 sh -c '
   cd -P "$0/$1" 2>/dev/null && [ "$PWD/." = "$0/$1" ] || exit 0
   exec chmod g+s .' $top`;
 
@@ -31,9 +31,9 @@ export async function rememberSetgid(
   runCommand: RunCommand,
 ): Promise<() => Promise<string | null>> {
   try {
-    const path = await readBrick(volume, { script: listScript, timeoutMs: 5_000 }, runCommand);
-    if (path === '') return async () => null;
-    const restore = { script: restoreScript, timeoutMs: 30_000, path };
+    const input = await readBrick(volume, { script: listScript, timeoutMs: 5_000 }, runCommand);
+    if (input === '') return async () => null;
+    const restore = { script: restoreScript, timeoutMs: 30_000, input };
     return () => runVolumeScript(volume, restore, runCommand).then(({ problem }) => problem, describeError);
   } catch (error) {
     return async () => describeError(error);

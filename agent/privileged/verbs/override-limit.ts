@@ -8,10 +8,10 @@ const timeoutMs = 30_000;
 
 /** A client may have deleted the directory, or replaced it by a link. */
 const script = `
-[ -d "$brick$path" ] || exit 0
+[ -d "$brick$input" ] || exit 0
 enter
-cd -P ".$path" || exit
-[ "$(pwd -P)" = "$top$path" ] || exit 0
+cd -P ".$input" || exit
+[ "$(pwd -P)" = "$top$input" ] || exit 0
 setfattr -n trusted.glusterfs.quota.limit-set -v 0xffffffffffffffffffffffffffffffff .`;
 
 /** Returns why the limit of the directory `path` can still come back, or null. Throws as `runCommand` does. */
@@ -20,5 +20,5 @@ export async function overrideLimit(
   path: string,
   runCommand: RunCommand,
 ): Promise<string | null> {
-  return (await runVolumeScript(volume, { script, timeoutMs, path }, runCommand)).problem;
+  return (await runVolumeScript(volume, { script, timeoutMs, input: path }, runCommand)).problem;
 }

@@ -1,16 +1,17 @@
 // Runs a shell script that reads a brick of a volume on this server, and changes the volume through a mount.
-import type { RunCommand } from '../../../shared/runtime/run-command.ts';
+import { MortarError } from '../../../shared/lib/errors.ts';
+import { onOneLine, type RunCommand } from '../../../shared/runtime/run-command.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
 import { runInUnit } from '../run-in-unit.ts';
 
 /**
- * Arguments: the name of the volume, its ID in hexadecimal digits, `path`, and the paths of its bricks. `mount` would take 0.1 s longer. The client
+ * Arguments: the name of the volume, its ID in hexadecimal digits, `input`, and the paths of its bricks. `mount` would take 0.1 s longer. The client
  * also starts if the bricks refuse it, so the inode of the root is checked. With `--no-root-squash` they treat it as a program of GlusterFS,
  * which may also write to a full or read-only volume.
  */
 const prelude = `
 export LC_ALL=C
-volume=$1 id=$2 path=$3 top=/run/mortar-volume
+volume=$1 id=$2 input=$3 top=/run/mortar-volume
 shift 3
 fail() { echo "$1" >&2; exit 1; }
 for brick in "$@" ""; do
@@ -47,17 +48,17 @@ interface VolumeScript {
    */
   readonly script: string;
   readonly timeoutMs: number;
-  /** One or more paths in the volume, which the script gets as `$path`. */
-  readonly path?: string;
+  /** The script gets it as `$input`. */
+  readonly input?: string;
 }
 
 /** `problem` is null if the script succeeds. Throws as `runCommand` does. */
 export async function runVolumeScript(
   volume: VolumeInfo,
-  { script, timeoutMs, path = '/' }: VolumeScript,
+  { script, timeoutMs, input }: VolumeScript,
   runCommand: RunCommand,
 ): Promise<{ stdout: string; problem: string | null }> {
-  const args = argumentsOf(volume, path);
+  const args = argumentsOf(volume, input);
   const { ok, stdout, said, durationMs } = await runInUnit(
     { script: `${prelude}\n${script}`, args, timeoutMs, maxOutputBytes, properties },
     runCommand,
@@ -66,18 +67,21 @@ export async function runVolumeScript(
   return { stdout, problem: ok ? null : why || 'the script failed' };
 }
 
-/** The output of a script that only reads `$brick`, and so needs no unit. Throws as `runCommand` does. */
+/** The output of a script that only reads `$brick`, and so needs no unit. Throws MortarError if it fails. */
 export async function readBrick(
   volume: VolumeInfo,
-  { script, timeoutMs }: VolumeScript,
+  { script, timeoutMs, input }: VolumeScript,
   runCommand: RunCommand,
 ): Promise<string> {
-  const args = ['-c', `${prelude}\n${script}`, 'sh', ...argumentsOf(volume, '/')];
-  return (await runCommand({ file: '/bin/sh', args, timeoutMs, maxOutputBytes })).stdout;
+  const args = ['-c', `${prelude}\n${script}`, 'sh', ...argumentsOf(volume, input)];
+  const { code, stdout, stderr } = await runCommand({ file: '/bin/sh', args, timeoutMs, maxOutputBytes });
+  if (code !== 0)
+    throw new MortarError('command-failed', onOneLine(stderr, 500) || 'its brick does not respond');
+  return stdout;
 }
 
-function argumentsOf(volume: VolumeInfo, path: string): string[] {
-  return [volume.name, volume.id.replaceAll('-', ''), path, ...brickPaths(volume)];
+function argumentsOf(volume: VolumeInfo, input = '-'): string[] {
+  return [volume.name, volume.id.replaceAll('-', ''), input, ...brickPaths(volume)];
 }
 
 /** The paths of the bricks on all servers, oldest subvolume first. */

@@ -2,7 +2,7 @@
 // have a fixed order, and the first obstacle gives the decision its sentence.
 
 import { counted } from '../../../shared/lib/counted.ts';
-import { type Policy, policyObstacles } from '../../../shared/model/policy.ts';
+import { policyObstacles } from '../../../shared/model/policy.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import type { GrowthConclusion } from '../cluster/conclusion.ts';
 import type { State } from '../cluster/state.ts';
@@ -10,7 +10,6 @@ import { waitForFreedSpace, waitForNewSizes } from '../growth/hold-and-cooldown.
 import { openProposal } from '../growth/past-growths.ts';
 import { gatesOfGrowth } from '../growth/plan-growth.ts';
 import { whyNoSpaceWanted } from '../growth/weigh-levels.ts';
-import { whyClientsMiss } from '../plans/brick-warnings.ts';
 import { decideBricks, decideInPlace } from './decide-bricks.ts';
 import { whetherLayoutFixed } from './decide-layout.ts';
 import { decideRebalance, withoutBricks } from './decide-rebalance.ts';
@@ -46,7 +45,7 @@ export function decideEvaluated(
     whetherOnlyInPlace(question) ??
     whetherRebalanced(question) ??
     decideBricks(question);
-  return conclude(own, whetherClientsFollow(question, answer) ?? answer);
+  return conclude(own, answer);
 }
 
 /** The same conclusion for `volume` at `now` (ms since 1970); null if it also depends on the rest of the cluster. */
@@ -67,24 +66,13 @@ function conclude({ state, volume, policy, crossings }: VolumeQuestion, answer: 
       plan: answer.plan?.id ?? answer.runningPlan ?? openProposal(state, volume.volume)?.plan.id ?? null,
     },
     plan: answer.plan ?? null,
-    isAuto: isAuto(policy, answer),
+    isAuto: policy.mode === 'auto' && answer.needsApproval !== true,
     changed: answer.changed ?? null,
     limits: answer.limits ?? [],
     isRebalanceUseful: answer.isRebalanceUseful ?? false,
     ...crossings,
     wakeAt: answer.wakeAt ?? null,
   };
-}
-
-function isAuto({ mode }: Policy, { needsApproval }: Answer): boolean {
-  return mode === 'auto' && needsApproval !== true;
-}
-
-/** No gate, because connections can mislead: an operator can still approve the plan, which has the same sentence as a warning. */
-function whetherClientsFollow(question: Question, answer: Answer): Answer | null {
-  if (answer.plan == null || !isAuto(question.policy, answer)) return null;
-  const reasons = whyClientsMiss(answer.plan.steps, question.cluster);
-  return reasons.length === 0 ? null : blocked(question, 'cannot be changed now', reasons);
 }
 
 function whetherAllowed(question: Question): Answer | null {
