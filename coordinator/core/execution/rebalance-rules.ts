@@ -13,18 +13,12 @@ import { listed, listNames } from '../cluster/wording.ts';
 import { noteRestart } from '../gates/half-moved.ts';
 import { whyNoDataMove } from '../gates/rebalance-gates.ts';
 import { whyOptionBreaksLayout } from '../gates/unsafe-options.ts';
+import { closedLayoutGates } from '../gates/volume-gates.ts';
 import { serversOf } from '../view/view-volumes.ts';
 import { filesMoved } from './files-moved.ts';
 import { outcomeWayMs } from './latest-possible-end.ts';
 import { listServers } from './observe-change.ts';
-import {
-  failed,
-  running,
-  type StepObservation,
-  type StepRule,
-  unknown,
-  whyVolumeClosed,
-} from './step-rule.ts';
+import { failed, running, type StepObservation, type StepRule, unknown } from './step-rule.ts';
 import { describeStandstill, observeForeignTask, startedTask } from './volume-task.ts';
 
 type RebalanceTask = StepOf<'fix-layout' | 'rebalance'>;
@@ -54,9 +48,14 @@ const common = {
 export const fixLayoutRule: StepRule<'fix-layout'> = {
   ...common,
   whyNotYet(step, cluster) {
-    const volume = volumeById(cluster, step.volumeId)?.volume;
+    const volume = volumeById(cluster, step.volumeId);
+    if (volume === undefined) return `no server knows ${step.volume}`;
     // Pending heals do not prevent a new layout, and under load there may always be some.
-    return (volume && whyOptionBreaksLayout(volume)) ?? whyVolumeClosed(step, cluster, ['heals-done']);
+    return (
+      whyOptionBreaksLayout(volume.volume) ??
+      closedLayoutGates({ cluster, volume }, ['heals-done'])[0] ??
+      null
+    );
   },
 };
 
@@ -64,7 +63,8 @@ export const rebalanceRule: StepRule<'rebalance'> = {
   ...common,
   whyNotYet(step, cluster) {
     const volume = volumeById(cluster, step.volumeId);
-    return (volume && whyNoDataMove(volume)) ?? whyVolumeClosed(step, cluster);
+    if (volume === undefined) return `no server knows ${step.volume}`;
+    return whyNoDataMove(volume) ?? closedLayoutGates({ cluster, volume })[0] ?? null;
   },
 };
 

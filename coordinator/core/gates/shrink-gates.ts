@@ -15,7 +15,7 @@ import { type Receiver, whyNoInodesToDrain } from './inode-room.ts';
 import { whyFilesStay } from './rebalance-gates.ts';
 import type { Spread } from './spread-evenly.ts';
 import { whyUnsupported } from './unsupported-volume.ts';
-import { closedGates, type GateInput, questionOf, type VolumeQuestion } from './volume-gates.ts';
+import { closedLayoutGates, type GateInput, questionOf, type VolumeQuestion } from './volume-gates.ts';
 
 type FreeLevel = Pick<Policy['level'], 'freePercent' | 'freeBytes'>;
 
@@ -134,5 +134,5 @@ export function closedShrinkGates(
     declared,
   };
   const own = closedOf(gateTable.shrink, shrinkGates, question, names);
-  return [...new Set([...own, ...closedGates(input, except)])];
+  return [...new Set([...own, ...closedLayoutGates(input, except)])];
 }

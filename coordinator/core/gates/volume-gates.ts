@@ -22,6 +22,7 @@ import { freshReportsOf } from '../cluster/volume-reports.ts';
 import { listBricks, listed } from '../cluster/wording.ts';
 import { differInAllowListAlone } from '../membership/allow-list.ts';
 import { type PoolMember, poolOf } from '../membership/pool.ts';
+import { whyStranded } from '../membership/stranded-clients.ts';
 import { canRepairTls, whyTlsFails } from '../membership/tls.ts';
 import { serversOf } from '../view/view-volumes.ts';
 import { closedOf, type GateName, type Gates, gateTable } from './gate-table.ts';
@@ -205,6 +206,11 @@ export function closedGates(input: GateInput, except: readonly VolumeGateName[] 
   return [...new Set([...closedPoolGates(question), ...ofVolume])];
 }
 
+/** The same for a change of subvolumes or of the places of files, which every client must learn of. */
+export function closedLayoutGates(input: GateInput, except?: readonly VolumeGateName[]): string[] {
+  return closedGates(input, except).concat(whyStranded(input.cluster, input.volume) ?? []);
+}
+
 /**
  * The major versions of GlusterFS on which volumes of a type were expanded with hundreds of pending heals of files and directories. All
  * were healed completely afterwards.
@@ -225,7 +231,7 @@ export function closedGrowthGates(input: GateInput): string[] {
   const isTried = serversOf(volume).every(({ gluster }) =>
     versions.includes(gluster?.version.split('.')[0] ?? ''),
   );
-  return closedGates(input, isTried && !mayBeInSplitBrain(volume) ? ['heals-done'] : []);
+  return closedLayoutGates(input, isTried && !mayBeInSplitBrain(volume) ? ['heals-done'] : []);
 }
 
 /**

@@ -6,7 +6,7 @@ import type { Step } from '../../../shared/model/step.ts';
 import { type Subvolume, volumeById } from '../cluster/cluster.ts';
 import { closedRebalanceGates } from '../gates/rebalance-gates.ts';
 import { areInodesEven, describeFill, isEven, spreadEvenly } from '../gates/spread-evenly.ts';
-import { closedGates } from '../gates/volume-gates.ts';
+import { closedLayoutGates } from '../gates/volume-gates.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
 import {
   checkLimit,
@@ -81,7 +81,7 @@ function gatesNow(
   return {
     never: closedRebalanceGates(input, { declared, isLayoutOnly }),
     // Pending heals do not prevent a fix-layout.
-    notYet: closedGates(input, isLayoutOnly ? ['heals-done'] : []),
+    notYet: closedLayoutGates(input, isLayoutOnly ? ['heals-done'] : []),
   };
 }
 

@@ -17,7 +17,7 @@ export interface Connections {
   readonly isShared: boolean;
 }
 
-interface Host extends Pick<ReportedServer, 'name' | 'role'> {
+export interface Host extends Pick<ReportedServer, 'name' | 'role'> {
   readonly addresses: readonly string[];
 }
 
@@ -33,7 +33,7 @@ export function networkOf(address: string): string {
   return address.replace(/\w+$/, '');
 }
 
-const hostsAmong = collectReported(({ name, role, report }: ReportedServer) => {
+export const hostsAmong = collectReported(({ name, role, report }: ReportedServer) => {
   const addresses = seen(report.sections.addresses);
   return addresses && toHost(addresses, name, role);
 });

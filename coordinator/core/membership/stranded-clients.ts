@@ -19,6 +19,8 @@ import {
   clientAtIn,
   clientsAmong,
   connectionsIn,
+  type Host,
+  hostsAmong,
   networkOf,
 } from './client-connections.ts';
 import { membersListedBy, reportingMembersOf } from './pool.ts';
@@ -33,7 +35,12 @@ export function whyStranded(cluster: Cluster, volume: ClusterVolume): string | n
   const clients = onAllBricks(volume.volume, clientAt, connectionsIn(volume));
   const mounts = byVolume(mountsAmong(cluster.servers)).get(volume.volume.name);
   if (clients.size === 0 && mounts === undefined) return null;
-  const pool = viewPool(reportingMembersOf(cluster, volume), listenersAmong(cluster.servers), clientAt);
+  const pool = viewPool(
+    reportingMembersOf(cluster, volume),
+    hostsAmong(cluster.servers),
+    listenersAmong(cluster.servers),
+    clientAt,
+  );
   return pool && describeStranded(volume.volume, pool, clients, mounts);
 }
 
@@ -65,7 +72,7 @@ function isStranded({ host, connections }: HostMount, pool: Pool): boolean {
 
 /** Nothing is certain if a client may reach glusterd with an address in another network. */
 function withoutGlusterd(clients: ReadonlySet<string>, { served, formerPeers }: Pool): string[] {
-  if (served === null) return [];
+  if (served === null || clients.isSubsetOf(served)) return [];
   const networks = [...served.difference(clients).difference(formerPeers)].filter(isAddress).map(networkOf);
   return [...clients.difference(served)].filter(
     (client) => !isAddress(client) || networks.every((network) => network === networkOf(client)),
@@ -105,7 +112,7 @@ const byVolume = memoize((lists: readonly (readonly HostMount[])[]) =>
 interface Pool {
   readonly names: ReadonlySet<ServerName>;
   readonly addresses: ReadonlySet<string>;
-  /** The clients of all its glusterds; null if a list may be cut short. */
+  /** The clients of all its glusterds; null if a list is missing or may be cut short. */
   readonly served: ReadonlySet<string> | null;
   /** The hosts that are connected to every glusterd, as a detached one still is. */
   readonly formerPeers: ReadonlySet<string>;
@@ -113,40 +120,39 @@ interface Pool {
 
 /** Null unless every glusterd runs and is reported: a client may be waiting for one of them. */
 const viewPool = memoizeLast(
-  (members: readonly Member[], all: readonly Listener[], clientAt: ClientAt): Pool | null => {
-    const names = new Set(members.map(({ name }) => name));
-    const listeners = all.filter(({ name }) => names.has(name));
-    if (members.some(({ gluster }) => membersListedBy(gluster).size > listeners.length)) return null;
-    const lists = listeners.map(({ connected }) => clientsAmong(connected, clientAt));
+  (
+    members: readonly Member[],
+    hosts: readonly Host[],
+    listeners: readonly Listener[],
+    clientAt: ClientAt,
+  ): Pool | null => {
+    const names = new Set(members.filter(({ isFresh }) => isFresh).map(({ name }) => name));
+    const servers = hosts.filter(({ name }) => names.has(name));
+    if (members.some(({ gluster }) => membersListedBy(gluster).size > servers.length)) return null;
+    const lists = listeners
+      .filter(({ name }) => names.has(name))
+      .map(({ connected }) => clientsAmong(connected, clientAt));
     const served = new Set(lists.flatMap((clients) => [...clients]));
     return {
       names,
-      addresses: new Set(listeners.flatMap(({ addresses }) => addresses)),
-      served: listeners.every(({ connected }) => connected.length < mostConnected) ? served : null,
+      addresses: new Set(servers.flatMap(({ addresses }) => addresses)),
+      served: lists.length === servers.length ? served : null,
       formerPeers: lists.reduce((a, b) => a.intersection(b), served),
     };
   },
 );
 
-/** An online server with a running glusterd, and the addresses that are connected to it. */
+/** A server, and all addresses that are connected to its glusterd. */
 interface Listener {
   readonly name: ServerName;
-  readonly addresses: readonly string[];
   readonly connected: readonly string[];
 }
 
-const listenersAmong = collectReported(({ name, isFresh, report: { sections } }: ReportedServer) => {
-  const connected = seen(sections.ports)?.find(({ process }) => process === 'glusterd')?.connected;
-  const addresses = seen(sections.addresses);
-  return isFresh && connected !== undefined && addresses !== null
-    ? toListener(addresses, connected, name)
-    : null;
+const listenersAmong = collectReported(({ name, report }: ReportedServer) => {
+  const connected = seen(report.sections.ports)?.find((port) => port.process === 'glusterd')?.connected;
+  return connected === undefined || connected.length >= mostConnected ? null : toListener(connected, name);
 });
 
 const toListener = memoizeLast(
-  (addresses: readonly string[], connected: readonly string[], name: ServerName): Listener => ({
-    name,
-    addresses,
-    connected,
-  }),
+  (connected: readonly string[], name: ServerName): Listener => ({ name, connected }),
 );

@@ -21,20 +21,15 @@ export function brickWarnings(steps: readonly Step[], cluster: Cluster): string[
     ...new Set(changes.flatMap((step) => warnOfMixedTypes(step, cluster) ?? [])),
     ...(changes.some(({ kind }) => kind === 'replace-brick') ? [lockWarning] : []),
     ...(changes.some((step) => mayLoseLinks(step, cluster)) ? [linkWarning] : []),
-    ...whyClientsMiss(steps, cluster),
+    ...new Set(changes.flatMap((step) => warnOfStranded(step, cluster) ?? [])),
     ...steps.flatMap((step) => (step.kind === 'detach-peer' ? warnOfDetached(step) : [])),
   ];
 }
 
-/** The clients that would not learn of these steps, in one sentence for each volume. A rebalance needs options on the clients. */
-export function whyClientsMiss(steps: readonly Step[], cluster: Cluster): string[] {
-  const ids = steps.flatMap((step) =>
-    isBrickStep(step) || step.kind === 'rebalance' || step.kind === 'fix-layout' ? step.volumeId : [],
-  );
-  return [...new Set(ids)].flatMap((id) => {
-    const volume = volumeById(cluster, id);
-    return (volume && whyStranded(cluster, volume)) ?? [];
-  });
+/** Other changes wait for stranded clients, but a missing copy must not. */
+function warnOfStranded({ kind, volumeId }: BrickStep, cluster: Cluster): string | null {
+  const volume = volumeById(cluster, volumeId);
+  return kind === 'replace-brick' && volume !== undefined ? whyStranded(cluster, volume) : null;
 }
 
 function isBrickStep(step: Step): step is BrickStep {

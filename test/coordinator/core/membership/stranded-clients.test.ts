@@ -1,13 +1,15 @@
 // Clients without a glusterd of the pool, connections that merely look like that, and what plans do about them.
 import { expect, test } from 'vitest';
+import { ruleOf } from '../../../../coordinator/core/execution/step-rules.ts';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
 import { whyStranded } from '../../../../coordinator/core/membership/stranded-clients.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { mostConnected } from '../../../../shared/model/network.ts';
 import { buildState, morning, onServer } from '../../../support/cluster-builder.ts';
-import { fillingCluster, policies } from '../../../support/plan-in-flight.ts';
+import { addBrick, fillingCluster, fixLayout, policies, poolAt } from '../../../support/plan-in-flight.ts';
 import { withClients, withMount } from '../../../support/pool-clients.ts';
+import { wide } from '../../../support/removal-in-flight.ts';
 import { healthy } from '../../../support/replacement-cases.ts';
 import { failed, ports } from '../../../support/section-changes.ts';
 import { all, type Change } from '../health/cause-states.ts';
@@ -56,6 +58,22 @@ test.each<[string, Change, string | undefined]>([
     undefined,
   ],
   ['a mount has no glusterd', mountedFrom(null), mount],
+  [
+    'the same while ports are unknown',
+    all(
+      mountedFrom(null),
+      onServer('gluster4', () => ({ ports: failed })),
+    ),
+    mount,
+  ],
+  [
+    'it may wait for a stopped glusterd',
+    all(
+      mountedFrom(null),
+      onServer('gluster4', () => ({ gluster: failed })),
+    ),
+    undefined,
+  ],
   ['its glusterd is outside the pool', mountedFrom('10.0.0.9'), mount],
   ['the same with a local brick', mountedFrom('10.0.0.9', '127.0.1.1'), mount],
   ['its glusterd has no brick', mountedFrom('10.0.0.4'), undefined],
@@ -81,7 +99,29 @@ test('an automatic expansion waits for a stranded client', () => {
   });
 });
 
-test('a requested plan warns of the client, and of the server that it detaches', () => {
+test.each([{ kind: 'grow' }, { kind: 'rebalance', isLayoutOnly: true }, { kind: 'shrink', subvolume: null }])(
+  'so does the request %j',
+  (request) => {
+    expect(
+      previewRequest(
+        buildState(wide, { change: stranded }),
+        { ...request, volume: 'vol1' } as never,
+        morning,
+      ),
+    ).toMatchObject({
+      decision: { kind: 'blocked', sentence: expect.stringContaining(one) },
+    });
+  },
+);
+
+test.each([addBrick, fixLayout])('so does step %i of an approved expansion', (index) => {
+  const { step } = poolAt(index).order;
+  expect(
+    ruleOf(step).whyNotYet(step, viewCluster(buildState(fillingCluster, { change: stranded }), morning)),
+  ).toContain(one);
+});
+
+test('a retirement by replacement only warns of the client, and of the server that it detaches', () => {
   const state = buildState(healthy, { change: stranded });
   expect(previewRequest(state, { kind: 'retire', server: 'gluster3' } as never, morning)).toMatchObject({
     plan: {
