@@ -16,14 +16,19 @@ for depth in 2 5; do
   timeout 1 stdbuf -o0 find . -mindepth 1 -maxdepth $depth -path './.glusterfs*' -prune -o -type d -perm -2000 -prune -printf '%P/.\\0' | whole
 done 2>/dev/null | sort -zu | head -c 48000 | whole | base64 -w 0`;
 
-/** A client may have deleted a directory, or replaced it by a link. */
+/**
+ * The first pass creates the directories on the new bricks, so a client can still undo it. A client may also have deleted a directory, or
+ * replaced it by a link.
+ */
 const restoreScript = `
 enter
 await_bricks
 [ -z "$missed" ] || fail "the mount has not reached all bricks"
-printf %s "$input" | base64 -d | xargs -0 -n 1 -P 4 sh -c '
-  cd -P "$0/$1" 2>/dev/null && [ "$PWD/." = "$0/$1" ] || exit 0
-  exec chmod g+s .' $top`;
+for pass in first second; do
+  printf %s "$input" | base64 -d | xargs -0 -n 1 -P 4 sh -c '
+    cd -P "$0/$1" 2>/dev/null && [ "$PWD/." = "$0/$1" ] || exit 0
+    exec chmod g+s .' $top
+done`;
 
 /** Lists the directories before the change. Returns a function for after it, which says why some may lose the bit, or null. Neither throws. */
 export async function rememberSetgid(
