@@ -134,7 +134,7 @@ export function poolServers(step: VolumeStep, cluster: Cluster): ClusterServer[]
 export function whyVolumeClosed(
   step: VolumeStep,
   cluster: Cluster,
-  except: readonly VolumeGateName[] = [],
+  except: readonly VolumeGateName[],
 ): string | null {
   const volume = volumeOfStep(step, cluster);
   if (volume === undefined) return `no server knows ${step.volume}`;
