@@ -155,6 +155,8 @@ describeLab('growth over two zones of unlike servers', () => {
 
   test('a rebalance of another program blocks it, and once that has ended it grows and starts its own', async () => {
     const one = mortar.lab.server(1);
+    // Without directories, the fix-layout can end before its process is suspended.
+    await one.sh(`cd ${mountPoint}; mkdir $(seq -f directory%g 10)`);
     await setPolicy(policyFor('plan', 8, 'layout'));
     const { plan } = await decided('proposed');
     const [daemon] = await Promise.all([
