@@ -27,10 +27,14 @@ for (const distribution of triedDistributions()) {
     }
 
     test('directories keep their setgid bit', async () => {
+      // The race is rare, so a hook does the same damage to all of them.
+      for (const server of mortar.lab.servers)
+        await server.sh(`printf '#!/bin/sh\\nchmod g-s /bricks/b1/teams/a/b/*\\n' |
+          install -D /dev/stdin /var/lib/glusterd/hooks/1/add-brick/pre/S00-lose-setgid.sh`);
       const modes = "find . -type d -printf '%m %p\\n' | sort";
       await fillAndExpand(
         'teams',
-        `mkdir -p plain a/b; cd a/b; mkdir -- $(seq 60) '-x $y' "$(printf '\\377\\nz')"; chmod 2770 ./*
+        `mkdir -p plain a/b; cd a/b; mkdir -- $(seq 10) '-x $y' "$(printf '\\377\\nz')"; chmod 2770 ./*
         mkdir 1/sub; cd /mnt; ${modes} >~/modes`,
       );
       expect(await sh(mounted('teams', modes))).toBe(await sh('cat ~/modes'));
