@@ -13,6 +13,9 @@ import { type FoundVolume, volumeToRearrange, volumeToReconnect } from './volume
 
 type AddBrick = StepOf<'add-brick'>;
 
+/** Reading the volume takes about this long, so an earlier second read would only delay the expansion. */
+const currentForMs = 50;
+
 export const addBrick: Verb<'add-brick'> = {
   async isDone(step, edges) {
     const volume = await edges.gluster.readVolume(step.volume);
@@ -22,20 +25,22 @@ export const addBrick: Verb<'add-brick'> = {
   },
 
   async apply(step, edges): Promise<Applied> {
-    let found = ifExpandable(step, await volumeToReconnect(step, edges));
+    const before = ifExpandable(step, await volumeToReconnect(step, edges));
+    if (!before.ok) return refused(before.sentence);
+    const readAt = edges.clock.elapsed();
     let risk = '';
-    if (found.ok && lacksMarks(found.volume)) {
-      const { problem, isRootExposed } = await markDirectories(found.volume, edges.runCommand);
+    if (lacksMarks(before.volume)) {
+      const { problem, isRootExposed } = await markDirectories(before.volume, edges.runCommand);
       if (isRootExposed)
         return refused(
           `new bricks would reset the root directory of ${step.volume} to mode 000, and ${step.server} cannot protect it: ${problem}. Follow /usr/share/doc/mortar-cli/guide/permissions.md on the coordinator host`,
         );
       risk = describeRisk('some directories were not protected against a reset to mode 000', problem);
-      // The volume may have been changed meanwhile.
-      found = ifExpandable(step, await volumeToRearrange(step, edges));
     }
+    const restoreSetgid = await rememberSetgid(before.volume, edges.runCommand);
+    const isOutdated = edges.clock.elapsed() - readAt > currentForMs;
+    const found = isOutdated ? ifExpandable(step, await volumeToRearrange(step, edges)) : before;
     if (!found.ok) return refused(found.sentence);
-    const restoreSetgid = await rememberSetgid(found.volume, edges.runCommand);
     const bricks = step.bricks.map(specOf);
     const answer = await edges.gluster.change(['volume', 'add-brick', step.volume, ...bricks]);
     if (answer.kind === 'accepted' || answer.kind === 'unknown') {

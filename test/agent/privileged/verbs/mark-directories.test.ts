@@ -1,6 +1,7 @@
 // When add-brick protects the directories of a volume, and what it reports. The labs `growth` and `permissions` show the effect on real servers.
 import { expect, onTestFinished, test } from 'vitest';
 import { runStep } from '../../../../agent/privileged/verbs/run-step.ts';
+import { systemClock } from '../../../../shared/runtime/clock.ts';
 import type { CommandResult } from '../../../../shared/runtime/run-command.ts';
 import { glusterFixture, withBricks } from '../gluster-stand-in.ts';
 import { addBrickStep } from '../orders/make-order.ts';
@@ -70,21 +71,29 @@ test.each([
   });
 });
 
-test('no bricks are added if the volume was expanded while its directories were marked', async () => {
-  const { volume, info, bricks } = oneSubvolume;
-  const { gluster, edges, close } = await openVerbs(
-    { info },
-    {
-      async runCommand() {
-        gluster.set({ info: withBricks(info, ['fx1:/other', 'fx2:/other', 'fx3:/other']) });
-        return succeeded;
+test.each([
+  ['marked', oneSubvolume],
+  ['searched for setgid bits', twoSubvolumes],
+])(
+  'no bricks are added if the volume was expanded while its directories were %s',
+  async (_, { volume, info, bricks }) => {
+    let elapsedMs = 0;
+    const { gluster, edges, close } = await openVerbs(
+      { info },
+      {
+        clock: { ...systemClock, elapsed: () => elapsedMs },
+        async runCommand() {
+          elapsedMs += 1_000;
+          gluster.set({ info: withBricks(info, ['fx1:/other', 'fx2:/other', 'fx3:/other']) });
+          return succeeded;
+        },
       },
-    },
-  );
-  onTestFinished(close);
-  expect(await runStep(addBrickStep(volume, bricks), edges)).toMatchObject({ kind: 'refused' });
-  expect(gluster.changes()).toEqual([]);
-});
+    );
+    onTestFinished(close);
+    expect(await runStep(addBrickStep(volume, bricks), edges)).toMatchObject({ kind: 'refused' });
+    expect(gluster.changes()).toEqual([]);
+  },
+);
 
 test('no bricks are added if that would reset the root', async () => {
   expect(await expand(oneSubvolume, { code: 1, stdout: 'exposed\n', stderr: 'no mount' })).toMatchObject({
