@@ -225,7 +225,7 @@ function findMisled({ server, sections }: Report, hosts: HostsState, owners: Own
   return wrong.map(({ name, addresses, error, owner }) => {
     const answer = addresses.length > 0 ? listed(addresses) : (error ?? 'nothing');
     const sentence = `on ${server}, the name ${name} is declared as ${owner.address}, but resolves to ${answer}, although /etc/hosts is right`;
-    return makeFinding('name-not-as-declared', `${server}/${name}`, sentence);
+    return makeFinding('name-not-as-declared', `${server}/${name}`, sentence, { NAME: name });
   });
 }
 

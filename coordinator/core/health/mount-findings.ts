@@ -87,7 +87,9 @@ function findMissing(name: string, { at, volume, state, reason }: MountsState['m
     case 'starting':
       return [];
     case 'waiting':
-      return [makeFinding('mount-waiting', subject, `the mount of ${what} waits${because}`)];
+      return [
+        makeFinding('mount-waiting', subject, `the mount of ${what} waits${because}`, { VOLUME: volume }),
+      ];
     case 'leaving':
       return missing(`${what} is still mounted but no longer declared`);
     case 'failing':

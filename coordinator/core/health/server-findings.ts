@@ -51,7 +51,7 @@ function findClonedAgents({ returnedRuns }: State, now: number): Finding[] {
   return [...returnedRuns].flatMap(([name, { count, at }]) => {
     if (count < returnsOfClones || now - at >= returnWindowMs) return [];
     const sentence = `two agents report as ${name}: one machine is a clone of the other`;
-    return [makeFinding('cloned-agent', name, sentence)];
+    return [makeFinding('cloned-agent', name, sentence, { NAME: name })];
   });
 }
 

@@ -5,6 +5,7 @@ import { canonicalJson } from '../../../shared/lib/canonical-json.ts';
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
 import type { Gluster } from '../../../shared/model/gluster.ts';
+import { restartGlusterd } from '../../../shared/model/glusterd-commands.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import type { Member } from '../cluster/members.ts';
@@ -93,7 +94,7 @@ export function whyAddDiverges({ servers }: Cluster, { volume }: ClusterVolume):
   if (new Set(reports.map((report) => report.volume.options[oldOption])).size < 2) return null;
   const holders = reports.filter((report) => report.volume.options[oldOption] !== undefined);
   const names = listed(holders.map(({ server }) => server.name));
-  return `glusterd on ${names} has an older ${allowOption} of ${volume.name} in memory, which is not the same on all servers, and adding bricks would bring it back: restart glusterd there first, one server at a time. Its bricks stop for a moment`;
+  return `glusterd on ${names} has an older ${allowOption} of ${volume.name} in memory, which is not the same on all servers, and adding bricks would bring it back: restart glusterd there first, one server at a time (${restartGlusterd}). Its bricks stop for a moment`;
 }
 
 /** `gluster volume set films auth.allow '10.0.0.1,gluster1'`, for a shell. */

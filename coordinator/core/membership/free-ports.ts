@@ -1,6 +1,8 @@
 // Whether new bricks can start on a server. Without a port, add-brick fails on that server alone, and the pool has two configurations.
+
 import { counted } from '../../../shared/lib/counted.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
+import { restartGlusterd } from '../../../shared/model/glusterd-commands.ts';
 import type { Report } from '../../../shared/model/report.ts';
 import { seen } from '../../../shared/model/section.ts';
 import { type Cluster, serverNamed } from '../cluster/cluster.ts';
@@ -20,5 +22,5 @@ export function freePortsOn(cluster: Cluster, name: string): number {
 /** One sentence with the remedy. */
 export function describePortShortage(server: string, free: number): string {
   const ports = free === 0 ? 'no free port' : `only ${counted(free, 'free port')}`;
-  return `${server} has ${ports} for new bricks: raise max-port in its /etc/glusterfs/glusterd.vol by twice the number of its bricks or more, open the new ports in your firewalls, and restart glusterd, which stops its bricks for a moment`;
+  return `${server} has ${ports} for new bricks: raise max-port in its /etc/glusterfs/glusterd.vol by twice the number of its bricks or more, open the new ports in your firewalls, and restart glusterd (${restartGlusterd}), which stops its bricks for a moment`;
 }

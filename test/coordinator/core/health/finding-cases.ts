@@ -1,5 +1,6 @@
 // One case for each code of the catalogue: what is wrong, and every finding that follows from it.
 
+import { expect } from 'vitest';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { defaultClusterIntent } from '../../../../shared/model/cluster-intent.ts';
@@ -33,8 +34,12 @@ export function clusterWith(
   };
 }
 
+/** Also checks that remedies have no placeholders for what Mortar knows. */
 export function found(state: State, now = morning): [string, string, string][] {
-  return reconcile(state, now).findings.map(({ code, subject, sentence }) => [code, subject, sentence]);
+  const { findings } = reconcile(state, now);
+  for (const { remedy } of findings)
+    expect(remedy).not.toMatch(/ (VOLUME|SERVER|PEER|MOUNT|NAME(?! SIZE))\b/);
+  return findings.map(({ code, subject, sentence }) => [code, subject, sentence]);
 }
 
 export function withChange(

@@ -149,7 +149,7 @@ describe('after a replacement', () => {
 
   test('a volume does not grow while some glusterds remember the old value and others do not', () => {
     expect(whyAddDiverges(...look(addresses, { change: afterReplacement(['gluster2']) }))).toBe(
-      'glusterd on gluster2 has an older auth.allow of vol1 in memory, which is not the same on all servers, and adding bricks would bring it back: restart glusterd there first, one server at a time. Its bricks stop for a moment',
+      'glusterd on gluster2 has an older auth.allow of vol1 in memory, which is not the same on all servers, and adding bricks would bring it back: restart glusterd there first, one server at a time (systemctl reset-failed glusterd; systemctl restart glusterd). Its bricks stop for a moment',
     );
   });
 
