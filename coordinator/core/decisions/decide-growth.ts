@@ -2,6 +2,7 @@
 // have a fixed order, and the first obstacle gives the decision its sentence.
 
 import { counted } from '../../../shared/lib/counted.ts';
+import type { Plan } from '../../../shared/model/plan.ts';
 import { policyObstacles } from '../../../shared/model/policy.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import type { GrowthConclusion } from '../cluster/conclusion.ts';
@@ -35,12 +36,10 @@ export function decideEvaluated(
   cluster: Cluster,
   isExplained: boolean,
 ): GrowthConclusion {
-  const { state, volume } = own;
   const question = { ...own, cluster, isExplained };
   const answer =
     answerAlone(own) ??
-    whetherAllowed(question) ??
-    waiting(question, waitForNewSizes(state, cluster, volume.volume) ?? waitForFreedSpace(question)) ??
+    whetherHeld(question) ??
     whetherLayoutFixed(question) ??
     whetherOnlyInPlace(question) ??
     whetherRebalanced(question) ??
@@ -75,9 +74,26 @@ function conclude({ state, volume, policy, crossings }: VolumeQuestion, answer: 
   };
 }
 
-function whetherAllowed(question: Question): Answer | null {
+/** Some gates hold back new bricks, but not larger filesystems. */
+function whetherHeld(question: Question): Answer | null {
+  const held = findObstacle(question);
+  const { space } = question.volume;
+  if (held?.kind !== 'blocked' || space === null) return held;
+  const inPlace = decideInPlace(question, space);
+  return inPlace?.plan != null && findObstacle(question, inPlace.plan) === null ? inPlace : held;
+}
+
+function findObstacle(question: Question, plan?: Plan): Answer | null {
+  const { state, cluster, volume } = question;
+  return (
+    whetherAllowed(question, plan) ??
+    waiting(question, waitForNewSizes(state, cluster, volume.volume) ?? waitForFreedSpace(question))
+  );
+}
+
+function whetherAllowed(question: Question, plan?: Plan): Answer | null {
   const { policy, whyIncomplete } = question;
-  const gates = gatesOfGrowth(question);
+  const gates = gatesOfGrowth(question, plan);
   // The gates do not ask for a server that its peers have detached, although a brick is still there.
   const reasons = gates.length === 0 && whyIncomplete !== null ? [whyIncomplete] : gates;
   if (reasons.length > 0) {

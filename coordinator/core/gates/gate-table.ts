@@ -39,6 +39,9 @@ export const gateTable = {
     'no-removal-open': ['gluster'],
     'heals-done': ['gluster', 'bricks'],
   },
+  layout: {
+    'clients-follow': ['gluster', 'poolPorts', 'addresses'],
+  },
   replacement: {
     'has-copies': ['gluster'],
     'peers-allowed': ['gluster'],

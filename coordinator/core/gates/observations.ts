@@ -70,6 +70,16 @@ export const observations = {
 
   ports: ({ bricks = [] }) => unseen('ports', 'the open ports of', holdersOf(bricks)),
 
+  poolPorts: ({ members }) => unseen('ports', 'the open ports of', serversOf(members)),
+
+  /** Agents of the first release do not report them. */
+  addresses: ({ members }) =>
+    unseen(
+      'addresses',
+      'the addresses of',
+      serversOf(members).filter(({ state }) => state.report.sections.addresses !== undefined),
+    ),
+
   targetPorts: (asked) => unseen('ports', 'the open ports of', targetsOf(asked)),
 
   slots: (asked) => unseen('slots', 'the slots of', targetsOf(asked)),

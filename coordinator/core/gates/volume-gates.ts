@@ -159,6 +159,10 @@ export const volumeGates: Gates<GateName<'volume'>, VolumeQuestion> = {
   'heals-done': (question) => whyHealsPending(question.volume, observed(question)),
 };
 
+export const layoutGates: Gates<GateName<'layout'>, VolumeQuestion> = {
+  'clients-follow': ({ cluster, volume }) => whyStranded(cluster, volume),
+};
+
 /** Why files of the volume must not move between its subvolumes yet: pending heals or half-moved files. Null if there are none. */
 export function whyRepairFirst(cluster: Cluster, volume: ClusterVolume): string | null {
   return (
@@ -198,17 +202,22 @@ export function gatesWithoutOptions(
  * unsupported volume this is the only sentence. The gates in `except` are skipped.
  */
 export function closedGates(input: GateInput, except: readonly VolumeGateName[] = []): string[] {
+  return findClosed(input, except, false);
+}
+
+/** The same for a change of subvolumes or of the places of files, which every client must learn of. */
+export function closedLayoutGates(input: GateInput, except: readonly VolumeGateName[] = []): string[] {
+  return findClosed(input, except, true);
+}
+
+function findClosed(input: GateInput, except: readonly VolumeGateName[], changesLayout: boolean): string[] {
   const never = whyUnsupported(input.volume.volume);
   if (never !== null) return [never];
   const question = questionOf(input);
   const asked = names.filter((name) => !except.includes(name));
   const ofVolume = closedOf(gateTable.volume, volumeGates, question, asked);
-  return [...new Set([...closedPoolGates(question), ...ofVolume])];
-}
-
-/** The same for a change of subvolumes or of the places of files, which every client must learn of. */
-export function closedLayoutGates(input: GateInput, except?: readonly VolumeGateName[]): string[] {
-  return closedGates(input, except).concat(whyStranded(input.cluster, input.volume) ?? []);
+  const ofLayout = changesLayout ? closedOf(gateTable.layout, layoutGates, question) : [];
+  return [...new Set([...closedPoolGates(question), ...ofVolume, ...ofLayout])];
 }
 
 /**
@@ -223,15 +232,15 @@ const triedWhileHealing: Readonly<Record<string, readonly string[]>> = {
 
 /**
  * The same for new bricks and a new layout. They move no files, so pending heals do not matter where this was tried. A fix-layout failed if
- * a directory was in split-brain.
+ * a directory was in split-brain. A growth in place changes no layout.
  */
-export function closedGrowthGates(input: GateInput): string[] {
+export function closedGrowthGates(input: GateInput, { isInPlace = false } = {}): string[] {
   const { volume } = input;
   const versions = triedWhileHealing[describeVolumeType(volume.volume)] ?? [];
   const isTried = serversOf(volume).every(({ gluster }) =>
     versions.includes(gluster?.version.split('.')[0] ?? ''),
   );
-  return closedLayoutGates(input, isTried && !mayBeInSplitBrain(volume) ? ['heals-done'] : []);
+  return findClosed(input, isTried && !mayBeInSplitBrain(volume) ? ['heals-done'] : [], !isInPlace);
 }
 
 /**

@@ -20,7 +20,7 @@ export const growGoal: GoalRule<'grow'> = {
 
   whyNotNow: obstacleOfVolume((context, record) => {
     const { volume, policy } = context;
-    const [gate] = gatesOfGrowth(context);
+    const [gate] = gatesOfGrowth(context, record.plan);
     if (gate !== undefined) return gate;
     const { name } = volume.volume;
     if (volume.space === null) return `the space of ${name} is unknown`;

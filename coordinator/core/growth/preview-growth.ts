@@ -41,7 +41,10 @@ function preview(context: VolumeContext): Preview {
   const trigger = `${name} has ${fullest}`;
   const wanted = { ...context, before: volume.space, trigger, isExplained: true };
   const growth = planGrowth(wanted);
-  const gates = [...gatesOfGrowth(context), ...policyObstacles(policy)];
+  const gates = [
+    ...gatesOfGrowth(context, growth.kind === 'planned' ? growth.plan : undefined),
+    ...policyObstacles(policy),
+  ];
   const mustNot = `${name} (${fullest}) cannot be changed now`;
   if (growth.kind === 'planned') {
     const { plan } = growth;

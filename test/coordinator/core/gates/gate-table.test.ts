@@ -12,6 +12,8 @@ import { closedReplacementGates } from '../../../../coordinator/core/gates/repla
 import { closedShrinkGates } from '../../../../coordinator/core/gates/shrink-gates.ts';
 import {
   closedGates,
+  closedLayoutGates,
+  layoutGates,
   questionOf,
   type VolumeQuestion,
   volumeGates,
@@ -80,6 +82,14 @@ const removals: Record<
     change: () => ({ ports: failed }),
     says: /^no data about the open ports of .* \(to see why: mortar servers gluster\d\)$/,
   },
+  poolPorts: {
+    change: () => ({ ports: failed }),
+    says: /^no data about the open ports of .* \(to see why: mortar servers gluster\d\)$/,
+  },
+  addresses: {
+    change: () => ({ addresses: failed }),
+    says: /^no data about the addresses of .* \(to see why: mortar servers gluster\d\)$/,
+  },
   targetPorts: {
     change: () => ({ ports: failed }),
     says: /^no data about the open ports of .* \(to see why: mortar servers gluster\d\)$/,
@@ -120,15 +130,16 @@ function questionIn(cluster: Cluster): VolumeQuestion {
   return questionOf({ cluster, volume, running: [], adding });
 }
 
-const gates = { pool: poolGates, volume: volumeGates } as const;
-const needs = (['pool', 'volume'] as const).flatMap((kind) =>
+const gates = { pool: poolGates, volume: volumeGates, layout: layoutGates } as const;
+const kinds = ['pool', 'volume', 'layout'] as const;
+const needs = kinds.flatMap((kind) =>
   Object.entries<readonly ObservationName[]>(gateTable[kind]).flatMap(([gate, observations]) =>
     observations.map((observation) => ({ kind, gate, observation })),
   ),
 );
 
 test('with every observation there, all gates of a healthy volume are open', () => {
-  for (const kind of ['pool', 'volume'] as const) {
+  for (const kind of kinds) {
     const table = gates[kind] as Gates<string, VolumeQuestion>;
     expect(closedOf(gateTable[kind], table, questionIn(healthy))).toEqual([]);
   }
@@ -147,19 +158,23 @@ describe.each(needs)('the gate $gate is closed without $observation', ({ kind, g
   });
 });
 
-test.each(Object.keys(removals).filter((name) => name !== 'slots') as ObservationName[])(
-  'neither a replacement nor a removal goes on without %s from one server',
-  (observation) => {
-    const cluster = viewCluster(without(observation, ['gluster2']), morning);
-    const volume = cluster.volumes[0] as ClusterVolume;
-    const brick = { host: 'gluster1' as ServerName, path: '/bricks/b1/vol1' as AbsolutePath };
-    const found = findBrick(volume, brick);
-    if (found === undefined) throw new Error('no such brick');
-    const input = { cluster, volume, running: [] };
-    for (const sentences of [closedReplacementGates(input, found), closedShrinkGates(input, [brick], {})])
-      expect(sentences).toContainEqual(expect.stringMatching(removals[observation].says));
-  },
-);
+test.each(
+  Object.keys(removals).filter((name) => name !== 'slots' && name !== 'addresses') as ObservationName[],
+)('neither a replacement nor a removal goes on without %s from one server', (observation) => {
+  const cluster = viewCluster(without(observation, ['gluster2']), morning);
+  const volume = cluster.volumes[0] as ClusterVolume;
+  const brick = { host: 'gluster1' as ServerName, path: '/bricks/b1/vol1' as AbsolutePath };
+  const found = findBrick(volume, brick);
+  if (found === undefined) throw new Error('no such brick');
+  const input = { cluster, volume, running: [] };
+  for (const sentences of [closedReplacementGates(input, found), closedShrinkGates(input, [brick], {})])
+    expect(sentences).toContainEqual(expect.stringMatching(removals[observation].says));
+});
+
+test('the layout does not change without the addresses of one server', () => {
+  const input = questionIn(viewCluster(without('addresses', ['gluster2']), morning));
+  expect(closedLayoutGates(input)).toEqual([expect.stringMatching(removals.addresses.says)]);
+});
 
 test.each(gateTable.rebalance['space-known'])(
   'no files are moved to other subvolumes without %s from one server',

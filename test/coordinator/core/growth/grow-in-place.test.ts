@@ -1,5 +1,6 @@
 // A device that has grown is used before new bricks are asked for, once, and only where it really has grown.
 import { describe, expect, test } from 'vitest';
+import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
 import {
   alikeServers,
@@ -12,7 +13,9 @@ import {
   seenValue,
 } from '../../../support/cluster-builder.ts';
 import type { DiskSpec } from '../../../support/disk-spec.ts';
+import { withClients } from '../../../support/pool-clients.ts';
 import { previewGrowthAt } from '../../../support/preview-growth-at.ts';
+import { failed } from '../../../support/section-changes.ts';
 import { activate, createPool, runToEnd } from '../../../support/simulated-pool.ts';
 
 const vol1 = 'vol1' as VolumeName;
@@ -116,5 +119,30 @@ describe('carried out', () => {
     expect(runToEnd(pool, { policies }).status).toBe('failed');
     const steps = [...pool.memory.plans.values()].at(-1)?.plan.steps;
     expect(steps?.map(({ kind, server }) => [kind, server])).toEqual([['grow-filesystem', 'gluster2']]);
+  });
+});
+
+describe('with a stranded client', () => {
+  const change = withClients(['192.0.2.1']);
+  const stateWith = (disk: DiskSpec) => buildState(cluster(disk), { policies: { vol1: autoPolicy }, change });
+
+  test('filesystems still grow, automatically and on request', () => {
+    const state = stateWith({ deviceGiB: 200 });
+    const { decisions, ordersToSend } = reconcile(state, morning);
+    expect(decisions).toMatchObject([{ kind: 'growing' }]);
+    expect(JSON.stringify(ordersToSend)).toContain('grow-filesystem');
+    expect(previewGrowthAt(state, vol1, morning)?.decision.kind).toBe('proposed');
+  });
+
+  test('no bricks are added', () => {
+    expect(reconcile(stateWith({}), morning).decisions).toMatchObject([{ kind: 'blocked' }]);
+  });
+
+  test('other gates still hold the filesystems back', () => {
+    const state = buildState(cluster({ deviceGiB: 200 }), {
+      policies: { vol1: autoPolicy },
+      change: (report) => onServer('gluster2', () => ({ names: failed }))(change(report)),
+    });
+    expect(reconcile(state, morning)).toMatchObject({ decisions: [{ kind: 'blocked' }], ordersToSend: [] });
   });
 });
