@@ -52,5 +52,7 @@ export const BrickWalk = Type.Object({
   hasMore: Type.Boolean(),
   /** The holes of sparse files, in the last complete pass or the current one. Missing if none were seen, and in reports of older agents. */
   holeBytes: Type.Optional(Type.Integer({ minimum: 0 })),
+  /** Whether a file had several names in one of these two passes. Missing if none had, and in reports of older agents. */
+  hasHardLinks: Type.Optional(Type.Boolean()),
 });
 export type BrickWalk = Static<typeof BrickWalk>;

@@ -76,6 +76,7 @@ export async function walkBrick(brick: BrickKey, edges: BrickWalkEdges): Promise
     const paths = await tree.next(count);
     if (paths === null) return end();
     const entries = await edges.look(paths);
+    await noteHardLinks(entries);
     let { watched, hasMore } = state;
     for (const suspect of findSuspects(entries, hasTimes)) {
       const added = addSuspect(watched, suspect, clock.now());
@@ -93,6 +94,14 @@ export async function walkBrick(brick: BrickKey, edges: BrickWalkEdges): Promise
     };
     if (isOver(savedAt, saveEveryMs, clock.now())) await save();
     return Math.max(1, paths.length + windows - windowsBefore);
+  }
+
+  /** Looks twice, because a file has two names for a moment while it is renamed. */
+  async function noteHardLinks(entries: readonly Entry[]): Promise<void> {
+    if (state.linkedPass === state.beganAt) return;
+    const paths = entries.filter(hasSeveralNames).map(({ path }) => path);
+    if (paths.length > 0 && (await edges.look(paths)).some(hasSeveralNames))
+      state = { ...state, linkedPass: state.beganAt };
   }
 
   /** An interrupted pass continues at once. */
@@ -133,6 +142,8 @@ export async function walkBrick(brick: BrickKey, edges: BrickWalkEdges): Promise
     told() {
       const holeBytes = Math.max(state.passedHoleBytes ?? 0, state.holeBytes ?? 0);
       const halfMoved = confirmedFiles(state.watched, 'half-moved');
+      const { linkedPass = -1, beganAt, passed } = state;
+      const hasHardLinks = linkedPass === beganAt || linkedPass === passed?.from;
       return {
         passedFrom: state.passed?.from ?? null,
         entries: state.entries,
@@ -140,6 +151,7 @@ export async function walkBrick(brick: BrickKey, edges: BrickWalkEdges): Promise
         ...(halfMoved !== null && { halfMoved }),
         hasMore: state.hadMore || state.hasMore,
         ...(holeBytes > 0 && { holeBytes }),
+        ...(hasHardLinks && { hasHardLinks }),
       };
     },
   };
@@ -150,6 +162,11 @@ function findSuspects(entries: readonly Entry[], hasTimes: boolean): NonNullable
     const kind = judgeEntry(entry, hasTimes);
     return kind === null ? [] : [{ entry, kind }];
   });
+}
+
+/** One of the links is that of its gfid. */
+function hasSeveralNames({ type, links }: Entry): boolean {
+  return type !== 'directory' && links > 2;
 }
 
 /** A file may have many names, but has only one gfid link. A single file can have a hole of 8 EiB. */

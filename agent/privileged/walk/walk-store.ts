@@ -21,6 +21,8 @@ export const WalkState = Type.Object({
   /** The holes of sparse files in the last complete pass, and in the current one. Earlier versions did not store them. */
   passedHoleBytes: Type.Optional(Type.Integer({ minimum: 0 })),
   holeBytes: Type.Optional(Type.Integer({ minimum: 0 })),
+  /** The start of the last pass that saw a file with several names. */
+  linkedPass: Type.Optional(Type.Integer({ minimum: 0 })),
   /** Null between two passes. */
   cursor: Nullable(Cursor),
   watched: Type.Array(Watched, { maxItems: mostWatched }),

@@ -58,6 +58,7 @@ export const gateTable = {
     'something-stays': ['gluster'],
     'data-move-is-safe': ['gluster', 'bricks'],
     'not-sharded': ['gluster'],
+    'links-listed': ['gluster', 'bricks'],
     'root-attributes-copied': ['gluster', 'bricks'],
     'rest-has-room': ['gluster', 'bricks', 'filesystems'],
   },

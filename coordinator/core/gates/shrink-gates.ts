@@ -11,6 +11,7 @@ import { inPercent } from '../cluster/wording.ts';
 import { whyAddDiverges } from '../membership/allow-list.ts';
 import { closedOf, type GateName, type Gates, gateTable } from './gate-table.ts';
 import { whyHalfMoved } from './half-moved.ts';
+import { whyLinksAtRisk } from './hard-links.ts';
 import { type Receiver, whyNoInodesToDrain } from './inode-room.ts';
 import { whyFilesStay } from './rebalance-gates.ts';
 import type { Spread } from './spread-evenly.ts';
@@ -39,6 +40,8 @@ const shrinkGates: Gates<GateName<'shrink'>, Question> = {
     isOptionOn(volume, 'features.shard', false)
       ? `${volume.name} is sharded, and stopping a removal can corrupt its files`
       : null,
+
+  'links-listed': ({ volume }) => whyLinksAtRisk(volume),
 
   /** An attribute would be lost with the last subvolume that has it. */
   'root-attributes-copied': ({ volume, rest }) => {
@@ -95,7 +98,12 @@ export function spreadOver(leaving: readonly Subvolume[], rest: readonly Room[])
 }
 
 /** Whether the files fit elsewhere is checked when the new subvolume is placed. */
-const askedOfSuccession = ['data-move-is-safe', 'not-sharded', 'root-attributes-copied'] as const;
+const askedOfSuccession = [
+  'data-move-is-safe',
+  'not-sharded',
+  'links-listed',
+  'root-attributes-copied',
+] as const;
 
 /** The same for moving the subvolumes of `bricks` to new bricks. */
 export function closedSuccessionGates(

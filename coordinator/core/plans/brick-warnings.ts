@@ -5,6 +5,7 @@ import type { Step, StepOf } from '../../../shared/model/step.ts';
 import { bricksOf, type Cluster, volumeById } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
 import { listed } from '../cluster/wording.ts';
+import { linkWarning, mayLoseLinks } from '../gates/hard-links.ts';
 import { whyStranded } from '../membership/stranded-clients.ts';
 
 type BrickStep = StepOf<'add-brick' | 'replace-brick' | 'remove-brick-start'>;
@@ -12,15 +13,12 @@ type BrickStep = StepOf<'add-brick' | 'replace-brick' | 'remove-brick-start'>;
 const lockWarning =
   'a new brick does not get the locks that clients hold: restart programs that keep files locked before the next brick of the same subvolume is replaced';
 
-const linkWarning =
-  'GlusterFS 11 can delete names of files with hard links during a removal: to list them first, follow /usr/share/doc/mortar-cli/guide/hard-links.md on the coordinator host';
-
 export function brickWarnings(steps: readonly Step[], cluster: Cluster): string[] {
   const changes = steps.filter(isBrickStep);
   return [
     ...new Set(changes.flatMap((step) => warnOfMixedTypes(step, cluster) ?? [])),
     ...(changes.some(({ kind }) => kind === 'replace-brick') ? [lockWarning] : []),
-    ...(changes.some((step) => mayLoseLinks(step, cluster)) ? [linkWarning] : []),
+    ...(changes.some((step) => needsLinkWarning(step, cluster)) ? [linkWarning] : []),
     ...new Set(changes.flatMap((step) => warnOfStranded(step, cluster) ?? [])),
     ...steps.flatMap((step) => (step.kind === 'detach-peer' ? warnOfDetached(step) : [])),
   ];
@@ -40,10 +38,9 @@ function warnOfDetached({ name }: StepOf<'detach-peer'>): string {
   return `clients that stay connected to the glusterd of ${name} miss later changes of their volumes: after this plan, keep ${name} turned off, or run systemctl disable --now glusterd on it`;
 }
 
-function mayLoseLinks({ kind, volumeId }: BrickStep, cluster: Cluster): boolean {
+function needsLinkWarning({ kind, volumeId }: BrickStep, cluster: Cluster): boolean {
   const volume = volumeById(cluster, volumeId);
-  if (kind !== 'remove-brick-start' || volume === undefined) return false;
-  return bricksOf(volume).some(({ server }) => Number.parseInt(server?.gluster?.version ?? '', 10) >= 11);
+  return kind === 'remove-brick-start' && volume !== undefined && mayLoseLinks(volume);
 }
 
 /** A heal never ends if a file does not fit, and a removal drops attributes of directories that do not fit. Arbiters store attributes too. */

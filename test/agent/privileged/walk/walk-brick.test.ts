@@ -20,7 +20,7 @@ const foreign = (path: string): Entry => ({
   identity: null,
 });
 
-test('a pass comes to its end although every suspect is due again at each turn', async () => {
+async function startWalk(entryAt: (path: string) => Entry) {
   const clock = createManualClock();
   let state: WalkState = {
     ...{ passed: null, beganAt: 0, entries: 0, cursor: null, watched: [], hadMore: false, hasMore: false },
@@ -37,12 +37,40 @@ test('a pass comes to its end although every suspect is due again at each turn',
     ...{ clock, store, restMs: 1_000_000, lookAgainMs: 1_000, count: 4 },
     mustBeThere: async () => {},
     readWindow: async (_, from, count) => names.slice(from, from + count),
-    look: async (paths) => paths.map(foreign),
+    look: async (paths) => paths.map(entryAt),
   });
-  for (let turn = 0; turn < 30 && walk.told().passedFrom === null; turn += 1) {
-    await walk.turn(true);
-    await clock.advance(1_000);
+  async function nextPass() {
+    const { passedFrom } = walk.told();
+    await clock.advance(1_000_000);
+    for (let turn = 0; turn < 30 && walk.told().passedFrom === passedFrom; turn += 1) {
+      await walk.turn(true);
+      await clock.advance(1_000);
+    }
+    expect(walk.told().passedFrom).not.toBe(passedFrom);
+    return walk.told();
   }
-  expect(walk.told()).toMatchObject({ passedFrom: expect.any(Number), entries: 20 });
-  expect(walk.told().tampered).toMatchObject([{ kind: 'foreign' }]);
+  return { nextPass };
+}
+
+test('a pass comes to its end although every suspect is due again at each turn', async () => {
+  const { nextPass } = await startWalk(foreign);
+  expect(await nextPass()).toMatchObject({ entries: 20, tampered: [{ kind: 'foreign' }] });
+});
+
+test('hard links are reported until a whole pass finds none', async () => {
+  let links = 3;
+  const { nextPass } = await startWalk((path) => ({ ...foreign(path), links: path === 'f7' ? links : 2 }));
+  expect((await nextPass()).hasHardLinks).toBe(true);
+  links = 2;
+  expect((await nextPass()).hasHardLinks).toBeUndefined();
+});
+
+test('neither a directory nor a file that is being renamed counts as a hard link', async () => {
+  let looks = 0;
+  const { nextPass } = await startWalk((path) =>
+    path === 'f7'
+      ? { ...foreign(path), links: ++looks === 1 ? 3 : 2 }
+      : { ...foreign(path), type: 'directory', links: 5 },
+  );
+  expect((await nextPass()).hasHardLinks).toBeUndefined();
 });

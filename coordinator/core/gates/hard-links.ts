@@ -1,0 +1,20 @@
+// GlusterFS 11 can delete names of files with hard links during a removal, without an error. Operators must list the names first.
+import { isOptionOn } from '../../../shared/model/volume.ts';
+import { bricksOf, type ClusterVolume } from '../cluster/cluster.ts';
+
+/** Operators turn it off once they have their list. */
+const checkOption = 'user.mortar-check-links';
+
+export const linkWarning =
+  'GlusterFS 11 can delete names of files with hard links during a removal: to list them first, follow /usr/share/doc/mortar-cli/guide/hard-links.md on the coordinator host';
+
+export function mayLoseLinks(volume: ClusterVolume): boolean {
+  return bricksOf(volume).some(({ server }) => Number.parseInt(server?.gluster?.version ?? '', 10) >= 11);
+}
+
+/** Why no subvolume may be removed; null if no hard links are known. All bricks count, because files also move between those that stay. */
+export function whyLinksAtRisk(volume: ClusterVolume): string | null {
+  if (!mayLoseLinks(volume) || !isOptionOn(volume.volume, checkOption, true)) return null;
+  const hasLinks = bricksOf(volume).some(({ seen }) => seen?.walk?.hasHardLinks);
+  return hasLinks ? `${volume.volume.name} has hard links, and ${linkWarning}` : null;
+}
