@@ -10,7 +10,7 @@ interface UnsafeOption {
 }
 
 /** It also applies to the link files of DHT, which then look like empty files. */
-const forcedMode: UnsafeOption = {
+export const forcedMode: UnsafeOption = {
   option: 'storage.force-create-mode',
   harm: 'clients would read some files as empty',
   isSet: ({ options }) => /[1-7]/.test(options[forcedMode.option] ?? ''),

@@ -75,6 +75,13 @@ export const aboutVolumes = {
     remedy:
       'Mortar shows the volume, but never changes it. If it has a thin arbiter, do not add, remove or replace bricks: GlusterFS does not support that, and add-brick crashes glusterd. For more space, create another volume and copy the files.',
   },
+  'option-unsafe': {
+    severity: 'warning',
+    cause:
+      'GlusterFS also applies storage.force-create-mode to its pointers between subvolumes, which then look like empty files.',
+    remedy:
+      'Remove the option from cluster.toml if it is there, and turn it off. If VOLUME has several subvolumes, then follow /usr/share/doc/mortar-cli/guide/unsafe-options.md on the coordinator host. Run: gluster volume reset VOLUME storage.force-create-mode',
+  },
   ...aboutMoves,
   ...aboutRoots,
   'volume-diverged': {
