@@ -77,6 +77,7 @@ const longestLabs = [
     'web-servers',
     'gluster-tls',
     'special-files',
+    'gluster-upgrade',
     'stranded-clients',
     'hanging-volumes',
     'firewall',

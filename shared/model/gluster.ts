@@ -97,3 +97,7 @@ export type Gluster = Static<typeof Gluster>;
 export function losesDataInRebalance(version: string): boolean {
   return /^11\.0($|[^0-9])/.test(version);
 }
+
+export function isAtLeast11(version: string): boolean {
+  return Number.parseInt(version, 10) >= 11;
+}

@@ -5,7 +5,8 @@ import { MortarError } from '../../shared/lib/errors.ts';
 import { bootServer } from './boot-server.ts';
 import { clearMachine } from './clear-lab.ts';
 import { diskPath, growDisk } from './disks.ts';
-import { type LabRecord, serverDirectory, serverName } from './lab-record.ts';
+import { provideImage } from './image.ts';
+import { type Distribution, type LabRecord, serverDirectory, serverName } from './lab-record.ts';
 import { serverAddress, setLink } from './network.ts';
 import { cutPower } from './power-cut.ts';
 import { isAlive, type ProcessIdentity } from './process-identity.ts';
@@ -34,6 +35,7 @@ export type Server = ReturnType<typeof openServer>;
 export function openServer(record: LabRecord, index: number) {
   const directory = serverDirectory(record.name, index);
   const name = serverName(index);
+  let { image } = record;
   let init: ProcessIdentity | null = null;
 
   const mustInit = (): ProcessIdentity => {
@@ -76,7 +78,17 @@ export function openServer(record: LabRecord, index: number) {
 
     /** Boots the server after a power cut and waits until it is up. */
     async boot(): Promise<void> {
-      init = await bootServer(record, index);
+      init = await bootServer({ ...record, image }, index);
+    },
+    /** Restarts the server on the image of `distribution`, with its own files and disks. Later boots by this object keep it. */
+    async upgrade(distribution: Distribution): Promise<void> {
+      image = await provideImage(distribution, () => undefined);
+      // The IDs of groups differ between the images, so the server needs its own copy of them.
+      await this.sh(
+        'touch /etc/passwd /etc/group; systemctl enable glusterd; systemctl stop glusterd; sync -f /bricks/*',
+      );
+      await this.powerCut();
+      await this.boot();
     },
     /** Kills the server at once. Its disks lose unsynced data; its root does not (see power-cut.ts). */
     async powerCut(): Promise<void> {

@@ -1,4 +1,5 @@
 // GlusterFS 11 can delete names of files with hard links during a removal, without an error. Operators must list the names first.
+import { isAtLeast11 } from '../../../shared/model/gluster.ts';
 import { isOptionOn } from '../../../shared/model/volume.ts';
 import { bricksOf, type ClusterVolume } from '../cluster/cluster.ts';
 
@@ -9,7 +10,7 @@ export const linkWarning =
   'GlusterFS 11 can delete names of files with hard links during a removal: to list them first, follow /usr/share/doc/mortar-cli/guide/hard-links.md on the coordinator host';
 
 export function mayLoseLinks(volume: ClusterVolume): boolean {
-  return bricksOf(volume).some(({ server }) => Number.parseInt(server?.gluster?.version ?? '', 10) >= 11);
+  return bricksOf(volume).some(({ server }) => isAtLeast11(server?.gluster?.version ?? ''));
 }
 
 /** Why no subvolume may be removed; null if no hard links are known. All bricks count, because files also move between those that stay. */

@@ -73,7 +73,7 @@ export const aboutNetwork = {
     cause:
       'A GlusterFS update is in progress or has skipped a server; peers of different versions may reject each other.',
     remedy:
-      'Update the other servers one at a time, and wait until there are no pending heals before the next. Then run gluster volume set all cluster.op-version NUMBER on one server, with the number that gluster volume get all cluster.max-op-version shows.',
+      'From version 10 to 11, first read /usr/share/doc/mortar-cli/guide/gluster-upgrade.md on the coordinator host. Update the other servers one at a time, and wait until there are no pending heals before the next. Then run gluster volume set all cluster.op-version NUMBER on one server, with the number that gluster volume get all cluster.max-op-version shows.',
   },
   'rebalance-unsafe': {
     severity: 'warning',

@@ -21,6 +21,7 @@ import {
 } from '../../../support/cluster-builder.ts';
 import { declare } from '../../../support/declare.ts';
 import { declaring } from '../../../support/declaring.ts';
+import { gluster } from '../../../support/section-changes.ts';
 import { activate, createPool, runToEnd, stateOf } from '../../../support/simulated-pool.ts';
 
 const declared: DeclaredCluster = declare({
@@ -130,6 +131,18 @@ test.each<[string, ClusterSpec, StateSpec, RegExp]>([
     { ...bare, volumes: { vol1: on('gluster1'), vol2: on('gluster2') } },
     declaring(declared),
     /gluster2 has volumes of its own \(vol2\), and Gluster takes no server with volumes into a pool/,
+  ],
+  [
+    'GlusterFS 11 on a server that would join volumes of version 10',
+    { ...bare, volumes: { vol1: on('gluster1') } },
+    {
+      ...declaring(declared),
+      change: onServer(
+        'gluster2',
+        gluster(() => ({ version: '11.1' })),
+      ),
+    },
+    /GlusterFS 11.1 on gluster2 cannot copy the volumes of gluster1, which runs 10.3/,
   ],
   [
     'a server that has not taken its names yet',

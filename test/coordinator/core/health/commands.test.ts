@@ -125,6 +125,17 @@ test.each<[string, string, State, string | null]>([
     'On gluster2: systemctl reset-failed glusterd; systemctl stop glusterd && mv /var/lib/glusterd/vols/vol1 "$(mktemp -d)" && sed -i s/^state=.*/state=3/ /var/lib/glusterd/peers/* && systemctl start glusterd',
   ],
   [
+    'a volume that one server cannot read, in a pool with GlusterFS 10 and 11',
+    'volume-unreadable',
+    buildState(clusterWith(), {
+      change: all(
+        unreadOn('gluster2'),
+        glusterOn('gluster3', () => ({ version: '11.1' })),
+      ),
+    }),
+    null,
+  ],
+  [
     'a volume that two servers cannot read',
     'volume-unreadable',
     buildState(clusterWith(), { change: all(unreadOn('gluster2'), unreadOn('gluster3')) }),
