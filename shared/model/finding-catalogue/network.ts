@@ -92,7 +92,7 @@ export const aboutNetwork = {
       rejected: {
         cause:
           'The two servers can reach each other, but glusterd rejects the peer: the configuration of a volume or of its quota differs, or their versions of GlusterFS do not accept each other.',
-        remedy: `If their versions of GlusterFS differ, update the older one. If not, make sure that all other servers and their bricks are online, then remove the volume configuration on SERVER. glusterd copies the configuration from the other servers again, and the bricks on SERVER stop for a moment. On SERVER: ${stopGlusterd} && mv /var/lib/glusterd/vols "$(mktemp -d)" && ${acceptPeers}`,
+        remedy: `If their versions of GlusterFS differ, update the older one. If not, make sure that all other servers and their bricks are online, then remove the volume configuration on SERVER. glusterd copies the configuration from the other servers again, and the bricks on SERVER stop for a moment. On SERVER: ${stopGlusterd} && mv /var/lib/glusterd/vols "$(mktemp -d -p /var/backups)" && ${acceptPeers}`,
       },
       joining: {
         cause:
@@ -118,7 +118,7 @@ export const aboutNetwork = {
   'peer-outside': {
     severity: 'critical',
     cause: 'The server was detached from the pool, or the pool was created again, while it was offline.',
-    remedy: `Remove the configuration of its old pool. The files in its old bricks are kept until you remove them. On SERVER: ${stopGlusterd} && mv /var/lib/glusterd/vols /var/lib/glusterd/peers "$(mktemp -d)" && systemctl start glusterd`,
+    remedy: `Remove the configuration of its old pool. The files in its old bricks are kept until you remove them. On SERVER: ${stopGlusterd} && mv /var/lib/glusterd/vols /var/lib/glusterd/peers "$(mktemp -d -p /var/backups)" && systemctl start glusterd`,
   },
   'cloned-glusterd': {
     severity: 'critical',
@@ -128,7 +128,7 @@ export const aboutNetwork = {
     cases: {
       known: {
         cause: 'A server was cloned after glusterd had run on it. No peer knows the name of the clone.',
-        remedy: `Remove the copied configuration from SERVER, so that it gets its own UUID. On SERVER: ${stopGlusterd} && mv ${identity} "$(mktemp -d)" && systemctl start glusterd && gluster system:: uuid get`,
+        remedy: `Remove the copied configuration from SERVER, so that it gets its own UUID. On SERVER: ${stopGlusterd} && mv ${identity} "$(mktemp -d -p /var/backups)" && systemctl start glusterd && gluster system:: uuid get`,
       },
     },
   },

@@ -8,7 +8,7 @@ import { aboutPlans } from './plans.ts';
 import { aboutRoots } from './roots.ts';
 import { aboutSpace } from './space.ts';
 
-const takeFromOthers = `Make sure that all other servers and their bricks are online and no heals are pending, then remove the configuration of the volume on SERVER. glusterd copies the configuration from the other servers again, and the bricks on SERVER stop for a moment. Do not change the volume during the next minute. On SERVER: ${stopGlusterd} && mv /var/lib/glusterd/vols/VOLUME "$(mktemp -d)" && sed -i s/^state=.*/state=3/ /var/lib/glusterd/peers/* && systemctl start glusterd`;
+const takeFromOthers = `Make sure that all other servers and their bricks are online and no heals are pending, then remove the configuration of the volume on SERVER. glusterd copies the configuration from the other servers again, and the bricks on SERVER stop for a moment. Do not change the volume during the next minute. On SERVER: ${stopGlusterd} && mv /var/lib/glusterd/vols/VOLUME "$(mktemp -d -p /var/backups)" && sed -i s/^state=.*/state=3/ /var/lib/glusterd/peers/* && systemctl start glusterd`;
 
 const startHealDaemon =
   'Start it again. This does not interrupt clients, but it also starts bricks that you have stopped. If the finding stays or returns, end the old process on that server first (pkill -KILL -f "process-name glustershd"), then start it for each of its volumes. If it stops again, check /var/log/glusterfs/glustershd.log.';

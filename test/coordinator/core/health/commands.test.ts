@@ -72,7 +72,7 @@ test.each<[string, string, State, string | null]>([
     'a clone that no peer knows by its name',
     'cloned-glusterd',
     buildState(clusterWith(), { change: cloned }),
-    'On gluster3: systemctl reset-failed glusterd; systemctl stop glusterd && mv /var/lib/glusterd/glusterd.info /var/lib/glusterd/peers /var/lib/glusterd/vols "$(mktemp -d)" && systemctl start glusterd && gluster system:: uuid get',
+    'On gluster3: systemctl reset-failed glusterd; systemctl stop glusterd && mv /var/lib/glusterd/glusterd.info /var/lib/glusterd/peers /var/lib/glusterd/vols "$(mktemp -d -p /var/backups)" && systemctl start glusterd && gluster system:: uuid get',
   ],
   [
     'two of one identity that no peer knows',
@@ -122,7 +122,7 @@ test.each<[string, string, State, string | null]>([
     'a volume that one server cannot read',
     'volume-unreadable',
     buildState(clusterWith(), { change: unreadOn('gluster2') }),
-    'On gluster2: systemctl reset-failed glusterd; systemctl stop glusterd && mv /var/lib/glusterd/vols/vol1 "$(mktemp -d)" && sed -i s/^state=.*/state=3/ /var/lib/glusterd/peers/* && systemctl start glusterd',
+    'On gluster2: systemctl reset-failed glusterd; systemctl stop glusterd && mv /var/lib/glusterd/vols/vol1 "$(mktemp -d -p /var/backups)" && sed -i s/^state=.*/state=3/ /var/lib/glusterd/peers/* && systemctl start glusterd',
   ],
   [
     'a volume that one server cannot read, in a pool with GlusterFS 10 and 11',
