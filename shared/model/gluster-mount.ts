@@ -7,12 +7,20 @@ import { Nullable, OneOf } from './schema.ts';
 /** The maximum number of mounts to check. */
 export const mostGlusterMounts = 128;
 
-/** The addresses that the client process of a mount is connected to. */
-const MountConnections = Type.Object({
+/** The addresses that a client process is connected to. */
+const ClientConnections = Type.Object({
   /** The glusterd that tells it about changes of the volume. Null if it has none. */
   glusterd: Nullable(Type.String({ maxLength: 64 })),
   /** Any one brick. It shows the pool of the mount, because volumes of different pools can have the same name. */
   brick: Type.String({ maxLength: 64 }),
+});
+
+export const mostEarlierClients = 8;
+
+const MountConnections = Type.Object({
+  ...ClientConnections.properties,
+  /** Those of earlier mounts at the same place: after a lazy unmount, programs keep using them. Missing if there are none. */
+  earlier: Type.Optional(Type.Array(ClientConnections, { maxItems: mostEarlierClients })),
 });
 export type MountConnections = Static<typeof MountConnections>;
 

@@ -3,7 +3,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Mount } from '../../../shared/lib/parse-mountinfo.ts';
-import type { MountConnections } from '../../../shared/model/gluster-mount.ts';
+import { type MountConnections, mostEarlierClients } from '../../../shared/model/gluster-mount.ts';
 import { glusterdPort } from '../../../shared/model/roster.ts';
 import { readSocketTables } from '../root-observers/look-at-ports.ts';
 import { listFileLinks, listProcesses, readProcessName, socketAt } from '../root-observers/open-files.ts';
@@ -17,6 +17,11 @@ export type FindConnections = (
 interface Socket {
   readonly link: string;
   readonly inode: number;
+}
+
+interface Client {
+  readonly mountPoint: string;
+  readonly sockets: readonly Socket[];
 }
 
 interface Survey {
@@ -55,11 +60,11 @@ function isOutdated({ sockets, isComplete }: Survey, looks: number): boolean {
 
 async function surveyClients(procDirectory: string, mountPoints: ReadonlySet<string>): Promise<Survey> {
   const clients = await findClients(procDirectory, mountPoints);
-  const inodes = new Set([...clients.values()].flat().map(({ inode }) => inode));
+  const inodes = new Set(clients.flatMap(({ sockets }) => sockets).map(({ inode }) => inode));
   const ends = parseRemoteEnds(await readSocketTables(procDirectory), inodes);
   const connections = new Map<string, MountConnections>();
   const sockets: Socket[] = [];
-  for (const [mountPoint, own] of clients) {
+  for (const { mountPoint, sockets: own } of clients.toReversed()) {
     const connected = own.flatMap((socket) => {
       const end = ends.get(socket.inode);
       return end === undefined ? [] : { ...socket, ...end };
@@ -67,18 +72,18 @@ async function surveyClients(procDirectory: string, mountPoints: ReadonlySet<str
     const glusterd = connected.find(({ port }) => port === glusterdPort);
     const brick = connected.find(({ port }) => port !== glusterdPort);
     if (brick === undefined) continue;
-    connections.set(mountPoint, { glusterd: glusterd?.address ?? null, brick: brick.address });
+    const found = { glusterd: glusterd?.address ?? null, brick: brick.address };
+    const newest = connections.get(mountPoint);
+    const earlier = [found, ...(newest?.earlier ?? [])].slice(0, mostEarlierClients);
+    connections.set(mountPoint, newest === undefined ? found : { ...newest, earlier });
     sockets.push(brick, ...(glusterd === undefined ? [] : [glusterd]));
   }
-  return { connections, sockets, isComplete: sockets.length === 2 * clients.size };
+  return { connections, sockets, isComplete: sockets.length === 2 * clients.length };
 }
 
-/** The sockets of the client process of each mount point. An older process can remain after a lazy unmount, so the last one counts. */
-async function findClients(
-  procDirectory: string,
-  mountPoints: ReadonlySet<string>,
-): Promise<Map<string, Socket[]>> {
-  const clients = new Map<string, Socket[]>();
+/** The client processes of these mount points, usually oldest first. */
+async function findClients(procDirectory: string, mountPoints: ReadonlySet<string>): Promise<Client[]> {
+  const clients: Client[] = [];
   for (const pid of listProcesses(procDirectory)) {
     if (readProcessName(procDirectory, pid) !== 'glusterfs') continue;
     const commandLine = await readFile(join(procDirectory, `${pid}`, 'cmdline'), 'utf8').catch(() => '');
@@ -89,7 +94,7 @@ async function findClients(
       const inode = socketAt(link);
       return inode === null ? [] : { link, inode };
     });
-    clients.set(mountPoint, sockets);
+    clients.push({ mountPoint, sockets });
   }
   return clients;
 }

@@ -66,8 +66,8 @@ const describeStranded = memoizeVolume(
 function isStranded({ host, connections }: HostMount, pool: Pool): boolean {
   const isOfPool = (address: string) =>
     isLoopbackAddress(address) ? pool.names.has(host) : pool.addresses.has(address);
-  if (connections === undefined || !isOfPool(connections.brick)) return false;
-  return connections.glusterd === null || !isOfPool(connections.glusterd);
+  const clients = connections === undefined ? [] : [connections, ...(connections.earlier ?? [])];
+  return clients.some(({ brick, glusterd }) => isOfPool(brick) && (glusterd === null || !isOfPool(glusterd)));
 }
 
 /** Nothing is certain if a client may reach glusterd with an address in another network. */

@@ -1,8 +1,9 @@
 // The warnings of plans that change the bricks of a volume or its pool.
 import { compareText } from '../../../shared/lib/compare-text.ts';
 import { includesBrick, placeOf, slotPathOf } from '../../../shared/model/goal.ts';
+import { seen } from '../../../shared/model/section.ts';
 import type { Step, StepOf } from '../../../shared/model/step.ts';
-import { bricksOf, type Cluster, volumeById } from '../cluster/cluster.ts';
+import { bricksOf, type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
 import { listed } from '../cluster/wording.ts';
 import { linkWarning, mayLoseLinks } from '../gates/hard-links.ts';
@@ -20,7 +21,7 @@ export function brickWarnings(steps: readonly Step[], cluster: Cluster): string[
     ...(changes.some(({ kind }) => kind === 'replace-brick') ? [lockWarning] : []),
     ...(changes.some((step) => needsLinkWarning(step, cluster)) ? [linkWarning] : []),
     ...new Set(changes.flatMap((step) => warnOfStranded(step, cluster) ?? [])),
-    ...steps.flatMap((step) => (step.kind === 'detach-peer' ? warnOfDetached(step) : [])),
+    ...steps.flatMap((step) => (step.kind === 'detach-peer' ? warnOfDetached(step, cluster) : [])),
   ];
 }
 
@@ -34,8 +35,15 @@ function isBrickStep(step: Step): step is BrickStep {
   return step.kind === 'add-brick' || step.kind === 'replace-brick' || step.kind === 'remove-brick-start';
 }
 
-function warnOfDetached({ name }: StepOf<'detach-peer'>): string {
-  return `clients that stay connected to the glusterd of ${name} miss later changes of their volumes: after this plan, keep ${name} turned off, or run systemctl disable --now glusterd on it`;
+function warnOfDetached({ name }: StepOf<'detach-peer'>, cluster: Cluster): string[] {
+  const ofClients = `clients that stay connected to the glusterd of ${name} miss later changes of their volumes: after this plan, keep ${name} turned off, or run systemctl disable --now glusterd on it`;
+  const mounts = seen(serverNamed(cluster, name)?.state.report.sections.mounts) ?? [];
+  if (mounts.length === 0) return [ofClients];
+  const places = listed(mounts.map(({ mountPoint }) => mountPoint));
+  return [
+    ofClients,
+    `mounts on a retired server are not watched, and can lose writes: after this plan, unmount ${places} on ${name}`,
+  ];
 }
 
 function needsLinkWarning({ kind, volumeId }: BrickStep, cluster: Cluster): boolean {

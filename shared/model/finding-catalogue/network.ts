@@ -136,7 +136,7 @@ export const aboutNetwork = {
     severity: 'warning',
     cause: 'Debian’s installer writes the host name on the line of 127.0.1.1 in /etc/hosts.',
     remedy:
-      'In /etc/hosts on that server, remove the name from the line that begins with 127., and add a line with the storage address of the server and the name.',
+      'In /etc/hosts on that server, remove the name from the line that begins with 127., and add a line with the storage address of the server and the name. Then mount its GlusterFS volumes again.',
   },
   'name-disagrees': {
     severity: 'warning',

@@ -60,11 +60,14 @@ test('does not read the sockets again while the connections last', async () => {
   for (let looks = 0; looks < 5; looks++) expect((await look())?.glusterd).toBe('10.0.0.1');
 });
 
-test('ignores the process of an earlier mount', async () => {
+test('reports the process of an earlier mount while it is connected', async () => {
   const { run, look } = setUp();
   run(9, [toFirst, toBrick]);
   run(10, [toSecond, toBrick]);
-  expect((await look())?.glusterd).toBe('10.0.0.2');
+  const newest = { glusterd: '10.0.0.2', brick: '10.0.0.3' };
+  expect(await look()).toEqual({ ...newest, earlier: [{ ...newest, glusterd: '10.0.0.1' }] });
+  run(9, []);
+  expect(await look()).toEqual(newest);
 });
 
 test.each([

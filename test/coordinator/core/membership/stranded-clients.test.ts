@@ -19,6 +19,7 @@ const [one, near, far] = ['192.0.2.1', '192.0.2.2', '198.51.100.1'];
 const many = Array.from({ length: mostConnected }, (_, at) => `192.0.2.${at + 100}`);
 const stranded = withClients([one]);
 const mount = 'gluster2:/mnt/films';
+const local = { glusterd: '10.0.0.2', brick: '10.0.0.2' };
 const mountedFrom = (glusterd: string | null, brick = '10.0.0.1') =>
   all(withClients([]), withMount({ glusterd, brick }));
 
@@ -73,6 +74,11 @@ test.each<[string, Change, string | undefined]>([
       onServer('gluster4', () => ({ gluster: failed })),
     ),
     undefined,
+  ],
+  [
+    'a program still uses an earlier mount without one',
+    all(withClients([]), withMount({ ...local, earlier: [{ ...local, glusterd: null }] })),
+    mount,
   ],
   ['its glusterd is outside the pool', mountedFrom('10.0.0.9'), mount],
   ['the same with a local brick', mountedFrom('10.0.0.9', '127.0.1.1'), mount],
@@ -130,5 +136,12 @@ test('a retirement by replacement only warns of the client, and of the server th
         expect.stringContaining('keep gluster3 turned off'),
       ]),
     },
+  });
+});
+
+test('a retirement names the mounts that nobody watches afterwards', () => {
+  const state = buildState(healthy, { change: withMount(local) });
+  expect(previewRequest(state, { kind: 'retire', server: 'gluster2' } as never, morning)).toMatchObject({
+    plan: { reasons: expect.arrayContaining([expect.stringContaining('unmount /mnt/films on gluster2')]) },
   });
 });
