@@ -77,7 +77,6 @@ const longestLabs = [
     'web-servers',
     'gluster-tls',
     'special-files',
-    'gluster-upgrade',
     'stranded-clients',
     'hanging-volumes',
     'firewall',

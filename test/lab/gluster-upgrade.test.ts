@@ -63,8 +63,8 @@ describeLab('a pool with GlusterFS 10 and 11', () => {
     await onNew('systemctl start glusterd');
     await untilReferred('volume-diverged');
     const [pack = '', unpack = ''] = scriptsUnder('Copy the configuration');
-    const packed = await onOld(`${pack}gzip </root/films.tar | base64 -w 0`);
-    await onNew(`echo ${packed} | base64 -d | gunzip >/root/films.tar\n${unpack}`);
+    const packed = await onOld(`${pack}gzip <~/films.tar | base64 -w 0`);
+    await onNew(`echo ${packed} | base64 -d | gunzip >~/films.tar\n${unpack}`);
     await untilRepaired();
     expect(await onNew('gluster volume info films')).toContain('user.missed: yes');
   });

@@ -6,12 +6,11 @@ import type { Finding } from '../../../shared/model/finding.ts';
 import { type Gluster, losesDataInRebalance, type TlsProblem } from '../../../shared/model/gluster.ts';
 import { unsafeQuotasOn } from '../../../shared/model/quota-daemon.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
-import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
+import type { Cluster } from '../cluster/cluster.ts';
 import { type Member, membersAmong } from '../cluster/members.ts';
 import type { State } from '../cluster/state.ts';
 import { listed, listNames } from '../cluster/wording.ts';
 import { areFilesHidden } from '../gates/rebalance-gates.ts';
-import { forcedMode } from '../gates/unsafe-options.ts';
 import { makeFinding } from './make-finding.ts';
 import { isBeingChanged } from './plan-findings.ts';
 
@@ -24,7 +23,6 @@ export function glusterFindings(state: State, cluster: Cluster): Finding[] {
     ...findFailedRebalances(state, cluster, members),
     ...findStuckTasks(members),
     ...findHiddenFiles(cluster, members),
-    ...cluster.volumes.filter(({ volume }) => forcedMode.isSet(volume)).map(reportForcedMode),
   ];
 }
 
@@ -136,13 +134,6 @@ const findStuckTasks = memoize((members: readonly Member[]): readonly Finding[] 
     });
   }),
 );
-
-/** The other unsafe options do no harm until files are moved. */
-function reportForcedMode({ volume: { name }, subvolumes }: ClusterVolume): Finding {
-  const harm = subvolumes.length > 1 ? ', and clients can read some files as empty' : '';
-  const sentence = `${forcedMode.option} of ${name} is set: it gets no new subvolumes${harm}`;
-  return makeFinding('option-unsafe', name, sentence);
-}
 
 function findHiddenFiles({ volumes }: Cluster, members: readonly Member[]): Finding[] {
   const moved = withMovedFiles(members);

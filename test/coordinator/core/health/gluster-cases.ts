@@ -219,17 +219,6 @@ export const glusterCases: typeof findingCases = [
       ],
     ],
   ],
-  [
-    'an option that makes files look empty',
-    () => foundAfterMove({ 'storage.force-create-mode': '0660' }, { files: 0 }),
-    [
-      [
-        'option-unsafe',
-        'vol1',
-        'storage.force-create-mode of vol1 is set: it gets no new subvolumes, and clients can read some files as empty',
-      ],
-    ],
-  ],
   ['nothing of a fix-layout before a replacement', () => foundAfterMove({}, { isReset: true, files: 0 }), []],
   [
     'nothing of files that were moved after that option was turned off',

@@ -139,7 +139,7 @@ test('a retirement by replacement only warns of the client, and of the server th
   });
 });
 
-test('a retirement names the mounts that nobody watches afterwards', () => {
+test('a retirement names the mounts that are no longer watched afterwards', () => {
   const state = buildState(healthy, { change: withMount(local) });
   expect(previewRequest(state, { kind: 'retire', server: 'gluster2' } as never, morning)).toMatchObject({
     plan: { reasons: expect.arrayContaining([expect.stringContaining('unmount /mnt/films on gluster2')]) },
