@@ -64,7 +64,7 @@ export function volumeOf(cluster: ClusterSpec, name: string): Volume {
     }),
     unsupported: spec.unsupported ?? [],
     options: {
-      ...(spec.reserve === null ? {} : { 'storage.reserve': spec.reserve ?? '0' }),
+      ...(spec.reserve === null ? {} : { 'storage.reserve': spec.reserve ?? '0.000000000000001' }),
       ...spec.options,
     },
     rebalance: { taskId: null, status: 'not-started', failures: 0, skipped: 0, ...spec.rebalance },

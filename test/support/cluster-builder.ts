@@ -35,7 +35,7 @@ export interface VolumeSpec {
   leaving?: string[];
   unsupported?: Volume['unsupported'];
   options?: Record<string, string>;
-  /** storage.reserve: 0 by default, so that tests have round numbers; null if it is not set. */
+  /** storage.reserve: less than a byte by default, so that tests have round numbers; null if it is not set. */
   reserve?: string | null;
   /** The quota on the root that each brick reports; if omitted, the agents do not support it. */
   quota?: BrickQuota | null;

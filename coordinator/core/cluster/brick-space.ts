@@ -59,11 +59,18 @@ export function brickSpace(
   };
 }
 
-/** The reserved bytes for a filesystem of a given size. Values below 100 are percentages, whatever their unit; others are sizes. */
-const parseReserve = memoize((options: Volume['options']): ((sizeBytes: number) => number) | null => {
-  const text = options['storage.reserve'] ?? defaultReserve;
+const parseReserve = memoize((options: Volume['options']) =>
+  parseSpaceLimit(options['storage.reserve'] ?? defaultReserve),
+);
+
+export function hasNoReserve({ options }: Volume): boolean {
+  return Number.parseFloat(options['storage.reserve'] ?? defaultReserve) === 0;
+}
+
+/** The bytes that an option keeps free of a given size; null if it is invalid. Values below 100 are percentages, whatever their unit. */
+export function parseSpaceLimit(text: string): ((sizeBytes: number) => number) | null {
   const [, number, unit = ''] = /^\s*(\d+(?:\.\d*)?|\.\d+)(%|[KMGTP]B?)?$/i.exec(text) ?? [];
   if (number === undefined) return null;
   const value = Number(number) * 1024 ** Math.max(0, ' KMGTP'.indexOf(unit.charAt(0).toUpperCase()));
   return value < 100 ? (sizeBytes) => Math.round((sizeBytes * value) / 100) : () => Math.round(value);
-});
+}

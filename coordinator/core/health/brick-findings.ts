@@ -14,6 +14,7 @@ import { searchSubvolumes } from '../cluster/search-subvolumes.ts';
 import { halfMovedOn, interruptedMoveOf } from '../gates/half-moved.ts';
 import { lostQuorumFor } from '../membership/server-quorum.ts';
 import { makeFinding } from './make-finding.ts';
+import { findDivertedShards } from './option-findings.ts';
 import { setFindings } from './redundancy-findings.ts';
 
 export const subvolumeFindings = searchSubvolumes((subvolume, volume): Finding[] => [
@@ -27,6 +28,7 @@ export const subvolumeFindings = searchSubvolumes((subvolume, volume): Finding[]
     ...findFailedSearch(volume, member),
   ]),
   ...findHalfMoved(volume, subvolume),
+  ...findDivertedShards(volume, subvolume),
   ...setFindings(volume, subvolume),
 ]);
 

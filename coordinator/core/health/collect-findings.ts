@@ -15,6 +15,7 @@ import { glusterFindings } from './gluster-findings.ts';
 import { makeFinding, sortFindings } from './make-finding.ts';
 import { clientFindings } from './mount-findings.ts';
 import { firewallFindings, nameFindings, withMesh } from './network-findings.ts';
+import { optionFindings } from './option-findings.ts';
 import { withOwn } from './own-findings.ts';
 import { peerFindings } from './peer-findings.ts';
 import { planFindings } from './plan-findings.ts';
@@ -48,6 +49,7 @@ export function collectFindings(
     ...diskSupplyFindings(state, cluster),
     ...cluster.volumes.flatMap(subvolumeFindings),
     ...cluster.volumes.flatMap(rootFindings),
+    ...cluster.volumes.flatMap(optionFindings),
     ...redundancyFindings(state, cluster),
     ...volumeFindings(state, cluster, conclusions),
     ...clientFindings(state, cluster),

@@ -38,6 +38,7 @@ export function setFindings(volume: Volume, subvolume: Subvolume): Finding[] {
     ...findDown(volume, subvolume),
     ...findTogether(volume, subvolume),
     ...findUnknownHeals(volume, subvolume),
+    ...findFullArbiter(volume, subvolume),
   ];
 }
 
@@ -49,6 +50,15 @@ function findDown(volume: Volume, { index, bricks }: Subvolume): Finding[] {
   const why = `${listBricks(down)} ${down.length === 1 ? 'is' : 'are'} ${state}${rule}`;
   const sentence = `subvolume ${index + 1} of ${volume.name} is offline: ${why}`;
   return [makeFinding('subvolume-down', nameOf(volume, index), sentence)];
+}
+
+/** The space of an arbiter is not part of the space of its volume, so no other finding shows this. */
+function findFullArbiter({ name }: Volume, { bricks }: Subvolume): Finding[] {
+  const arbiter = bricks.find(({ brick }) => brick.isArbiter);
+  if (arbiter?.freeBytes !== 0 || arbiter.isUp !== true) return [];
+  const spec = brickSpec(arbiter.brick);
+  const sentence = `the arbiter ${spec} of ${name} has no free space: if a data brick fails, clients cannot create files`;
+  return [makeFinding('arbiter-full', spec, sentence, { VOLUME: name, BRICK: spec })];
 }
 
 /** Whether the failure of one server takes down more bricks of the set than it can lose. */

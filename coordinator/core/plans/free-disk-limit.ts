@@ -44,8 +44,12 @@ export function isLimitInTheWay(volume: Volume, { movingBytes, subvolumes }: Spr
   return isUsual(volume) && movingBytes > room * usableShare;
 }
 
-function isUsual({ options }: Volume): boolean {
-  return (options[option] ?? `${usualPercent}%`) === `${usualPercent}%`;
+export function freeDiskLimit({ options }: Volume): string {
+  return options[option] ?? `${usualPercent}%`;
+}
+
+function isUsual(volume: Volume): boolean {
+  return freeDiskLimit(volume) === `${usualPercent}%`;
 }
 
 /** Whether `step` lowers the limit for the move that follows. */

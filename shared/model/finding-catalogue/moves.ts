@@ -32,7 +32,7 @@ export const aboutMoves = {
   'rebalance-failed': {
     severity: 'warning',
     cause:
-      'A server or a brick went offline during the rebalance, a disk was full, or clients wrote to files while they were moved. Such files stay intact where they are.',
+      'A server or a brick went offline during the rebalance, a disk was full or below cluster.min-free-disk, or clients wrote to files while they were moved. Such files stay intact where they are.',
     remedy:
       'Check /var/log/glusterfs/VOLUME-rebalance.log on these servers, and fix the cause. If it names /.trashcan, list that directory with ls -lR through a mount. Repair any half-moved files that Mortar reports. Then repeat the shrink or retirement if that was what failed, or else start a new rebalance: mortar rebalance VOLUME. If no rebalance is needed any more, end this finding with mortar rebalance VOLUME --layout-only.',
   },

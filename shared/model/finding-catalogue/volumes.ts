@@ -4,6 +4,7 @@ import { minuteMs } from '../../lib/time.ts';
 import { restartGlusterd, stopGlusterd } from '../glusterd-commands.ts';
 import type { FindingKind } from './finding-kind.ts';
 import { aboutMoves } from './moves.ts';
+import { aboutOptions } from './options.ts';
 import { aboutPlans } from './plans.ts';
 import { aboutRoots } from './roots.ts';
 import { aboutSpace } from './space.ts';
@@ -63,11 +64,17 @@ export const aboutVolumes = {
       'The volume was created with force, and the order of its bricks puts several copies of the same files on one server.',
     remedy: 'Move one of these bricks to another server. Run: mortar replace-brick VOLUME BRICK',
   },
+  'arbiter-full': {
+    severity: 'warning',
+    cause: 'Its disk is full, or storage.reserve is a size that only suits the larger data bricks.',
+    remedy:
+      'Keep both data bricks online. Free space on the disk of the arbiter, or set a smaller reserve: gluster volume set VOLUME storage.reserve 1. Then request a heal: gluster volume heal VOLUME. Or move the arbiter: mortar replace-brick VOLUME BRICK.',
+  },
   'two-copies': {
     severity: 'info',
     cause: 'The volume was created with replica 2 and without an arbiter.',
     remedy:
-      'Without an arbiter, a network failure between the two bricks can cause a split-brain. To add an arbiter: gluster volume add-brick VOLUME replica 3 arbiter 1 BRICK….',
+      'Without an arbiter, a network failure between the two bricks can cause a split-brain. Choose one new brick for each subvolume, in their order, each on a server without a brick of that subvolume. With several subvolumes, GlusterFS may accept them only with force at the end. To add them: gluster volume add-brick VOLUME replica 3 arbiter 1 BRICK….',
   },
   'volume-unsupported': {
     severity: 'info',
@@ -75,13 +82,7 @@ export const aboutVolumes = {
     remedy:
       'Mortar shows the volume, but never changes it. If it has a thin arbiter, do not add, remove or replace bricks: GlusterFS does not support that, and add-brick crashes glusterd. For more space, create another volume and copy the files.',
   },
-  'option-unsafe': {
-    severity: 'warning',
-    cause:
-      'GlusterFS also applies storage.force-create-mode to its pointers between subvolumes, which then look like empty files.',
-    remedy:
-      'Remove the option from cluster.toml if it is there, and turn it off. If VOLUME has several subvolumes, then follow /usr/share/doc/mortar-cli/guide/unsafe-options.md on the coordinator host. Run: gluster volume reset VOLUME storage.force-create-mode',
-  },
+  ...aboutOptions,
   ...aboutMoves,
   ...aboutRoots,
   'volume-diverged': {

@@ -22,6 +22,7 @@ import { limitCases } from './limit-cases.ts';
 import { meshCases, noTrouble } from './mesh-cases.ts';
 import { messageCases } from './message-cases.ts';
 import { mountCases } from './mount-cases.ts';
+import { optionCases } from './option-cases.ts';
 import { outsiderCases } from './outsider-cases.ts';
 import { ownCases } from './own-cases.ts';
 import { quotaCases } from './quota-cases.ts';
@@ -57,6 +58,7 @@ const allCases = [
   ...unreadCases,
   ...quotaCases,
   ...rootCases,
+  ...optionCases,
   ...ownCases,
   ...replicationCases,
 ];

@@ -21,6 +21,23 @@ const bricksOn = (...servers: number[]) =>
 
 export const redundancyCases: typeof findingCases = [
   [
+    'an arbiter that is smaller than the reserve',
+    () => {
+      const { servers, volumes } = clusterWith();
+      const vol1 = { ...volumes.vol1!, kind: 'arbiter' as const, reserve: '2GB' };
+      return found(
+        buildState({ servers: { ...servers, gluster3: { b1: { sizeGiB: 1 } } }, volumes: { vol1 } }),
+      );
+    },
+    [
+      [
+        'arbiter-full',
+        'gluster3:/bricks/b1/vol1-1',
+        'the arbiter gluster3:/bricks/b1/vol1-1 of vol1 has no free space: if a data brick fails, clients cannot create files',
+      ],
+    ],
+  ],
+  [
     'a set that has lost two of three bricks',
     () => {
       const cluster = clusterWith();

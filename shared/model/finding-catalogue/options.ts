@@ -1,0 +1,32 @@
+// Findings about volume options that make clients fail.
+import type { FindingKind } from './finding-kind.ts';
+
+const undeclare = 'Remove the option from cluster.toml if it is there.';
+
+export const aboutOptions = {
+  'mode-forced': {
+    severity: 'warning',
+    cause:
+      'GlusterFS also applies storage.force-create-mode to its pointers between subvolumes, which then look like empty files.',
+    remedy: `${undeclare} Turn it off. If VOLUME has several subvolumes, then follow /usr/share/doc/mortar-cli/guide/unsafe-options.md on the coordinator host. Run: gluster volume reset VOLUME storage.force-create-mode`,
+  },
+  'reserve-off': {
+    severity: 'warning',
+    cause:
+      'Without a reserve, a brick stops checking its free space, and does not notice that files were deleted.',
+    remedy: `${undeclare} Restore the default of 1%. Run: gluster volume reset VOLUME storage.reserve`,
+  },
+  'layout-unweighted': {
+    severity: 'warning',
+    cause:
+      'Each subvolume gets the same share of the files, whatever its size. The estimates in plans assume shares by size.',
+    remedy: `${undeclare} Turn it on. Existing directories change with the next rebalance. Run: gluster volume set VOLUME cluster.weighted-rebalance on`,
+  },
+  'shards-diverted': {
+    severity: 'warning',
+    cause:
+      'GlusterFS creates the shards of that subvolume on others, and such a write can fail with "Stale file handle".',
+    remedy:
+      'Delete files, or enlarge the disks of that subvolume. A lower limit gains time while more than 1% is free: gluster volume set VOLUME cluster.min-free-disk 1%.',
+  },
+} as const satisfies Record<string, FindingKind>;

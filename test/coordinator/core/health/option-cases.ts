@@ -1,0 +1,64 @@
+// What is found about the options of a volume.
+import { alikeServers, buildState } from '../../../support/cluster-builder.ts';
+import type { DiskSpec } from '../../../support/disk-spec.ts';
+import { type findingCases, found } from './finding-cases.ts';
+
+/** The volume has two subvolumes. The first has 100 GiB, half of them free. */
+function foundWith(options: Record<string, string>, second: DiskSpec = {}) {
+  const servers = alikeServers(1, { b1: { freePercent: 50 }, b2: second });
+  const bricks = ['gluster1:b1/vol1', 'gluster1:b2/vol1'];
+  return found(buildState({ servers, volumes: { vol1: { kind: 'distribute', bricks, options } } }));
+}
+
+const unweighted = { 'cluster.weighted-rebalance': 'off' };
+const sharded = (limit: string) => ({ 'features.shard': 'on', 'cluster.min-free-disk': limit });
+
+export const optionCases: typeof findingCases = [
+  [
+    'an option that makes files look empty',
+    () => foundWith({ 'storage.force-create-mode': '0660' }),
+    [
+      [
+        'mode-forced',
+        'vol1',
+        'storage.force-create-mode of vol1 is set: it gets no new subvolumes, and clients can read some files as empty',
+      ],
+    ],
+  ],
+  ...['0', '0%', '0.0', '0GB'].map((reserve): (typeof findingCases)[number] => [
+    `a reserve of ${reserve}`,
+    () => foundWith({ 'storage.reserve': reserve }),
+    [
+      [
+        'reserve-off',
+        'vol1',
+        'storage.reserve of vol1 is 0: a brick that was full when this was set keeps refusing writes',
+      ],
+    ],
+  ]),
+  [
+    'a layout without weights on unequal disks',
+    () => foundWith(unweighted, { sizeGiB: 200 }),
+    [
+      [
+        'layout-unweighted',
+        'vol1',
+        'cluster.weighted-rebalance of vol1 is off: its smaller subvolumes fill first, even after a rebalance',
+      ],
+    ],
+  ],
+  ['nothing of it on similar disks', () => foundWith(unweighted, { sizeGiB: 110 }), []],
+  ...['60%', '60', '60GB'].map((limit): (typeof findingCases)[number] => [
+    `a sharded volume below a limit of ${limit}`,
+    () => foundWith(sharded(limit)),
+    [
+      [
+        'shards-diverted',
+        'vol1/1',
+        `subvolume 1 of vol1 has less free space than cluster.min-free-disk (${limit}): writes to new shards can fail`,
+      ],
+    ],
+  ]),
+  ['nothing of a sharded volume above its limit', () => foundWith(sharded('40%')), []],
+  ['nothing of that limit without shards', () => foundWith({ 'cluster.min-free-disk': '60%' }), []],
+];
