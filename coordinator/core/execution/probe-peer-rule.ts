@@ -7,6 +7,7 @@ import { describeUnread, unreadOn } from '../cluster/unread.ts';
 import { closedPoolGates } from '../gates/pool-gates.ts';
 import { describePeerState } from '../membership/disconnected.ts';
 import { findClones } from '../membership/find-clones.ts';
+import { whyTooNewToJoin } from '../membership/mixed-versions.ts';
 import { knowsAs } from '../membership/peer-names.ts';
 import {
   changeByCommand,
@@ -66,8 +67,11 @@ function lookBetween(step: ProbePeer, told: GlusterServer, other: GlusterServer)
   const theirs = peers.find((peer) => peer.uuid === told.gluster.uuid);
   if (mine === undefined && theirs === undefined) {
     const [stranger] = peers;
-    if (stranger === undefined) return { kind: 'absent' };
-    return failed(`${other.name} is in another pool already, with ${stranger.hostNames[0]}`);
+    if (stranger !== undefined)
+      return failed(`${other.name} is in another pool already, with ${stranger.hostNames[0]}`);
+    // The plan does not know the version of a glusterd that it has to start first.
+    const tooNew = whyTooNewToJoin(other, told);
+    return tooNew === null ? { kind: 'absent' } : failed(tooNew);
   }
   if (mine?.isMember !== true || !mine.isConnected) return notJoined(told, other, mine);
   if (theirs?.isMember !== true || !theirs.isConnected) return notJoined(other, told, theirs);

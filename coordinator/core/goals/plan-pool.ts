@@ -10,7 +10,7 @@ import { collectReported, type ReportedServer } from '../cluster/collect-reporte
 import type { State } from '../cluster/state.ts';
 import { listed } from '../cluster/wording.ts';
 import { findClones } from '../membership/find-clones.ts';
-import { cannotCopyVolumes, upgradeAdvice } from '../membership/mixed-versions.ts';
+import { whyTooNewToJoin } from '../membership/mixed-versions.ts';
 import { findMisnamed, type Misnamed, type PoolServer } from '../membership/peer-names.ts';
 
 export interface PoolObstacle {
@@ -72,7 +72,7 @@ const changesAmong = memoize((servers: readonly PoolServer[]): PoolChanges => {
       return server === undefined ? [] : [{ server, sentence: what }];
     }),
     ...joining.flatMap((server) => {
-      const sentence = whyNotTaken(server, first);
+      const sentence = whyNotTaken(server, first) ?? whyTooNewToJoin(server, first);
       return sentence === null ? [] : [{ server: server.name, sentence }];
     }),
   ];
@@ -136,8 +136,6 @@ function whyNotTaken({ name, gluster }: PoolServer, first: PoolServer): string |
     const names = listed(peers.map(({ hostNames, uuid }) => hostNames[0] ?? uuid));
     return `${name} is in another pool than ${first.name} already, with ${names}: detach it there first, or do not declare both`;
   }
-  if (gluster !== null && first.gluster !== null && cannotCopyVolumes(gluster, first.gluster))
-    return `GlusterFS ${gluster.version} on ${name} cannot copy the volumes of ${first.name}, which runs ${first.gluster.version}: to upgrade the pool first, ${upgradeAdvice}`;
   const unread = (gluster?.unread ?? []).filter(({ kind }) => kind === 'volume');
   const volumes = [...(gluster?.volumes ?? []), ...unread].map(
     (volume) => volume.name ?? 'one without a name',

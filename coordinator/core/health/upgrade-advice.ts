@@ -7,7 +7,7 @@ import { inMixedPools, upgradeAdvice } from '../membership/mixed-versions.ts';
 const advice = {
   cause:
     'The pool runs both GlusterFS 10 and 11. Version 11 stores volumes differently, and cannot copy their configuration from version 10.',
-  remedy: `Do not restart glusterd, remove its files or upgrade another server yet: bricks could stay offline. First ${upgradeAdvice}.`,
+  remedy: `Do not change a volume until the servers agree. Do not restart glusterd, remove its files or upgrade another server yet: bricks could stay offline. First ${upgradeAdvice}.`,
 };
 
 export function withUpgradeAdvice(findings: Finding[], { servers }: Cluster): Finding[] {

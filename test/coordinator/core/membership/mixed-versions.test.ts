@@ -1,0 +1,54 @@
+// What is refused while GlusterFS 10 and 11 would share a pool.
+import { expect, test } from 'vitest';
+import { probePeerRule } from '../../../../coordinator/core/execution/probe-peer-rule.ts';
+import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
+import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
+import type { ServerName, VolumeName } from '../../../../shared/model/names.ts';
+import { alikeServers, buildState, morning, onServer } from '../../../support/cluster-builder.ts';
+import { declare } from '../../../support/declare.ts';
+import { declaring } from '../../../support/declaring.ts';
+import { gluster } from '../../../support/section-changes.ts';
+import { all } from '../health/cause-states.ts';
+
+const servers = alikeServers(2, { b1: {} });
+const upgraded = (names: string[]) =>
+  all(
+    ...names.map((name) =>
+      onServer(
+        name,
+        gluster(() => ({ version: '11.1' })),
+      ),
+    ),
+  );
+
+test.each([
+  [['gluster2'], 'failed'],
+  [['gluster1'], 'absent'],
+  [['gluster1', 'gluster2'], 'absent'],
+])('with version 11 on %j, the probe of gluster2 is %s before its order', (names, kind) => {
+  const volumes = { vol1: { kind: 'distribute' as const, bricks: ['gluster1:b1/vol1'] } };
+  const cluster = viewCluster(
+    buildState({ servers, volumes, pools: [] }, { change: upgraded(names) }),
+    morning,
+  );
+  const step = {
+    kind: 'probe-peer',
+    server: 'gluster1' as ServerName,
+    name: 'gluster2' as ServerName,
+    peer: null,
+  } as const;
+  expect(probePeerRule.observe(step, cluster, {} as never)).toMatchObject({ kind });
+});
+
+test.each([
+  [['gluster2'], 'vol1 cannot be created now: the pool runs both GlusterFS 10 and 11'],
+  [['gluster1', 'gluster2'], 'vol1 can be created'],
+])('with version 11 on %j, %s', (names, sentence) => {
+  const name = 'vol1' as VolumeName;
+  const volumes = [{ name, type: 'replica 2', subvolumes: 1, tags: [], options: {} }];
+  const declared = declaring({ ...declare({ gluster1: '10.0.0.1', gluster2: '10.0.0.2' }), volumes });
+  const state = buildState({ servers, volumes: {} }, { ...declared, change: upgraded(names) });
+  expect(previewRequest(state, { kind: 'create-volume', volume: name }, morning)).toMatchObject({
+    decision: { sentence: expect.stringContaining(sentence) },
+  });
+});
