@@ -38,7 +38,7 @@ export const addBrick: Verb<'add-brick'> = {
       risk = describeRisk('some directories were not protected against a reset to mode 000', problem);
     }
     const restoreSetgid = await rememberSetgid(before.volume, edges.runCommand);
-    const isOutdated = edges.clock.elapsed() - readAt > currentForMs;
+    const isOutdated = lacksMarks(before.volume) || edges.clock.elapsed() - readAt > currentForMs;
     const found = isOutdated ? ifExpandable(step, await volumeToRearrange(step, edges)) : before;
     if (!found.ok) return refused(found.sentence);
     const bricks = step.bricks.map(specOf);
