@@ -15,7 +15,7 @@ export function optionFindings(volume: ClusterVolume): Finding[] {
 function findForcedMode({ volume, subvolumes }: ClusterVolume): Finding[] {
   if (!forcedMode.isSet(volume)) return [];
   const harm = subvolumes.length > 1 ? ', and clients can read some files as empty' : '';
-  const sentence = `${forcedMode.option} of ${volume.name} is set: it gets no new subvolumes${harm}`;
+  const sentence = `${forcedMode.option} of ${volume.name} is set: the volume gets no new subvolumes${harm}`;
   return [makeFinding('mode-forced', volume.name, sentence)];
 }
 

@@ -8,7 +8,7 @@ export const aboutOptions = {
     severity: 'warning',
     cause:
       'GlusterFS also applies storage.force-create-mode to its pointers between subvolumes, which then look like empty files.',
-    remedy: `${undeclare} Turn it off. If VOLUME has several subvolumes, then follow /usr/share/doc/mortar-cli/guide/unsafe-options.md on the coordinator host. Run: gluster volume reset VOLUME storage.force-create-mode`,
+    remedy: `${undeclare} Reset it. After the reset, if VOLUME has several subvolumes, follow /usr/share/doc/mortar-cli/guide/unsafe-options.md on the coordinator host. Run: gluster volume reset VOLUME storage.force-create-mode`,
   },
   'reserve-off': {
     severity: 'warning',
@@ -27,6 +27,6 @@ export const aboutOptions = {
     cause:
       'GlusterFS creates the shards of that subvolume on others, and such a write can fail with "Stale file handle".',
     remedy:
-      'Delete files, or enlarge the disks of that subvolume. A lower limit gains time while more than 1% is free: gluster volume set VOLUME cluster.min-free-disk 1%.',
+      'Delete files, or enlarge the disks of that subvolume. A lower limit gains time while more than 1% is free. Set it in cluster.toml if it is there, or else: gluster volume set VOLUME cluster.min-free-disk 1%.',
   },
 } as const satisfies Record<string, FindingKind>;

@@ -68,13 +68,13 @@ export const aboutVolumes = {
     severity: 'warning',
     cause: 'Its disk is full, or storage.reserve is a size that only suits the larger data bricks.',
     remedy:
-      'Keep both data bricks online. Free space on the disk of the arbiter, or set a smaller reserve: gluster volume set VOLUME storage.reserve 1. Then request a heal: gluster volume heal VOLUME. Or move the arbiter: mortar replace-brick VOLUME BRICK.',
+      'Keep both data bricks online. Free space on the disk of the arbiter, or set a smaller reserve, also in cluster.toml if it is there: gluster volume set VOLUME storage.reserve 1. Then request a heal: gluster volume heal VOLUME. Or move the arbiter: mortar replace-brick VOLUME BRICK.',
   },
   'two-copies': {
     severity: 'info',
     cause: 'The volume was created with replica 2 and without an arbiter.',
     remedy:
-      'Without an arbiter, a network failure between the two bricks can cause a split-brain. Choose one new brick for each subvolume, in their order, each on a server without a brick of that subvolume. With several subvolumes, GlusterFS may accept them only with force at the end. To add them: gluster volume add-brick VOLUME replica 3 arbiter 1 BRICK….',
+      'Without an arbiter, a network failure between the two bricks can cause a split-brain. Choose one new brick for each subvolume, in their order, each on a server without a brick of that subvolume. With several subvolumes, GlusterFS may accept them only with force at the end, which also accepts used directories and the root filesystem. To add them: gluster volume add-brick VOLUME replica 3 arbiter 1 BRICK….',
   },
   'volume-unsupported': {
     severity: 'info',

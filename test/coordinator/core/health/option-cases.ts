@@ -21,7 +21,7 @@ export const optionCases: typeof findingCases = [
       [
         'mode-forced',
         'vol1',
-        'storage.force-create-mode of vol1 is set: it gets no new subvolumes, and clients can read some files as empty',
+        'storage.force-create-mode of vol1 is set: the volume gets no new subvolumes, and clients can read some files as empty',
       ],
     ],
   ],
