@@ -21,6 +21,7 @@ interface Socket {
 
 interface Client {
   readonly mountPoint: string;
+  readonly volume: string | undefined;
   readonly sockets: readonly Socket[];
 }
 
@@ -81,7 +82,7 @@ async function surveyClients(procDirectory: string, mountPoints: ReadonlySet<str
   return { connections, sockets, isComplete: sockets.length === 2 * clients.length };
 }
 
-/** The client processes of these mount points, usually oldest first. */
+/** The client processes of these mount points, usually oldest first. Those of a volume that another one has replaced are left out. */
 async function findClients(procDirectory: string, mountPoints: ReadonlySet<string>): Promise<Client[]> {
   const clients: Client[] = [];
   for (const pid of listProcesses(procDirectory)) {
@@ -94,7 +95,9 @@ async function findClients(procDirectory: string, mountPoints: ReadonlySet<strin
       const inode = socketAt(link);
       return inode === null ? [] : { link, inode };
     });
-    clients.push({ mountPoint, sockets });
+    const volume = /--volfile-id[=\0]\/?([\w-]+)/.exec(commandLine)?.[1];
+    clients.push({ mountPoint, volume, sockets });
   }
-  return clients;
+  const volumes = new Map(clients.map(({ mountPoint, volume }) => [mountPoint, volume]));
+  return clients.filter(({ mountPoint, volume }) => volume === volumes.get(mountPoint));
 }

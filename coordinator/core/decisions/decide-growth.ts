@@ -2,11 +2,11 @@
 // have a fixed order, and the first obstacle gives the decision its sentence.
 
 import { counted } from '../../../shared/lib/counted.ts';
-import type { Plan } from '../../../shared/model/plan.ts';
 import { policyObstacles } from '../../../shared/model/policy.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import type { GrowthConclusion } from '../cluster/conclusion.ts';
 import type { State } from '../cluster/state.ts';
+import { growsInPlace } from '../growth/grow-in-place.ts';
 import { waitForFreedSpace, waitForNewSizes } from '../growth/hold-and-cooldown.ts';
 import { openProposal } from '../growth/past-growths.ts';
 import { gatesOfGrowth } from '../growth/plan-growth.ts';
@@ -76,24 +76,24 @@ function conclude({ state, volume, policy, crossings }: VolumeQuestion, answer: 
 
 /** Some gates hold back new bricks, but not larger filesystems. */
 function whetherHeld(question: Question): Answer | null {
-  const held = findObstacle(question);
+  const held = whetherAllowed(question);
+  if (held === null) return whetherSettling(question);
   const { space } = question.volume;
-  if (held?.kind !== 'blocked' || space === null) return held;
-  const inPlace = decideInPlace(question, space);
-  return inPlace?.plan != null && findObstacle(question, inPlace.plan) === null ? inPlace : held;
+  const answer = space && decideInPlace(question, space);
+  // If an operator has refused the growth, the answer can be a rebalance.
+  const isInPlace = answer !== null && (answer.plan == null || growsInPlace(answer.plan));
+  if (!isInPlace || whetherAllowed(question, { isInPlace }) !== null) return held;
+  return whetherSettling(question) ?? answer;
 }
 
-function findObstacle(question: Question, plan?: Plan): Answer | null {
+function whetherSettling(question: Question): Answer | null {
   const { state, cluster, volume } = question;
-  return (
-    whetherAllowed(question, plan) ??
-    waiting(question, waitForNewSizes(state, cluster, volume.volume) ?? waitForFreedSpace(question))
-  );
+  return waiting(question, waitForNewSizes(state, cluster, volume.volume) ?? waitForFreedSpace(question));
 }
 
-function whetherAllowed(question: Question, plan?: Plan): Answer | null {
+function whetherAllowed(question: Question, { isInPlace = false } = {}): Answer | null {
   const { policy, whyIncomplete } = question;
-  const gates = gatesOfGrowth(question, plan);
+  const gates = gatesOfGrowth(question, { isInPlace });
   // The gates do not ask for a server that its peers have detached, although a brick is still there.
   const reasons = gates.length === 0 && whyIncomplete !== null ? [whyIncomplete] : gates;
   if (reasons.length > 0) {

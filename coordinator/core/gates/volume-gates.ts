@@ -22,7 +22,7 @@ import { freshReportsOf } from '../cluster/volume-reports.ts';
 import { listBricks, listed } from '../cluster/wording.ts';
 import { differInAllowListAlone } from '../membership/allow-list.ts';
 import { type PoolMember, poolOf } from '../membership/pool.ts';
-import { whyStranded } from '../membership/stranded-clients.ts';
+import { areClientsChecked, whyStranded } from '../membership/stranded-clients.ts';
 import { canRepairTls, whyTlsFails } from '../membership/tls.ts';
 import { serversOf } from '../view/view-volumes.ts';
 import { closedOf, type GateName, type Gates, gateTable } from './gate-table.ts';
@@ -216,7 +216,8 @@ function findClosed(input: GateInput, except: readonly VolumeGateName[], changes
   const question = questionOf(input);
   const asked = names.filter((name) => !except.includes(name));
   const ofVolume = closedOf(gateTable.volume, volumeGates, question, asked);
-  const ofLayout = changesLayout ? closedOf(gateTable.layout, layoutGates, question) : [];
+  const ofLayout =
+    changesLayout && areClientsChecked(input.volume) ? closedOf(gateTable.layout, layoutGates, question) : [];
   return [...new Set([...closedPoolGates(question), ...ofVolume, ...ofLayout])];
 }
 

@@ -6,6 +6,7 @@ import type { State } from '../cluster/state.ts';
 import { noSuchVolume } from '../cluster/unknown-names.ts';
 import { inPercent } from '../cluster/wording.ts';
 import { judgeTrigger } from '../growth/fill-rate.ts';
+import { growsInPlace } from '../growth/grow-in-place.ts';
 import { gatesOfGrowth, planGrowth } from '../growth/plan-growth.ts';
 import { previewGrowth } from '../growth/preview-growth.ts';
 import { describeTarget, freePercentOf, hasTarget } from '../growth/size-growth.ts';
@@ -20,7 +21,7 @@ export const growGoal: GoalRule<'grow'> = {
 
   whyNotNow: obstacleOfVolume((context, record) => {
     const { volume, policy } = context;
-    const [gate] = gatesOfGrowth(context, record.plan);
+    const [gate] = gatesOfGrowth(context, { isInPlace: growsInPlace(record.plan) });
     if (gate !== undefined) return gate;
     const { name } = volume.volume;
     if (volume.space === null) return `the space of ${name} is unknown`;

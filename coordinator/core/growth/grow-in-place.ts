@@ -113,6 +113,10 @@ function wasTried(state: State, { volume }: ClusterVolume, wanted: GrowFilesyste
   );
 }
 
+export function growsInPlace({ steps }: { readonly steps: readonly Step[] }): boolean {
+  return steps.every(({ kind }) => kind === 'grow-filesystem');
+}
+
 /** Whether `plan` only grows filesystems that a cancelled plan would have grown, for example after it was cancelled halfway. */
 export function isRestOfCancelled({ steps }: PlanFor<'grow'>, { status, plan }: RecordFor<'grow'>): boolean {
   return (

@@ -4,7 +4,7 @@
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { counted } from '../../../shared/lib/counted.ts';
 import { formatDuration } from '../../../shared/lib/duration.ts';
-import type { Candidate, Plan, Space } from '../../../shared/model/plan.ts';
+import type { Candidate, Space } from '../../../shared/model/plan.ts';
 import type { ClusterVolume } from '../cluster/cluster.ts';
 import { openPlans } from '../cluster/plan-index.ts';
 import { inPercent } from '../cluster/wording.ts';
@@ -91,9 +91,11 @@ export function planGrowth(wanted: Growth): GrowthPlan {
     : planBricks(growth, changed);
 }
 
-/** The sentences of all closed gates for a growth that would start now. Without a plan, it is taken to add bricks. */
-export function gatesOfGrowth({ state, cluster, volume }: VolumeContext, plan?: Plan): string[] {
-  const isInPlace = plan?.steps.every(({ kind }) => kind === 'grow-filesystem') ?? false;
+/** The sentences of all closed gates for a growth that would start now. */
+export function gatesOfGrowth(
+  { state, cluster, volume }: VolumeContext,
+  { isInPlace = false } = {},
+): string[] {
   return closedGrowthGates({ cluster, volume, ...ongoing(state, cluster, volume, true) }, { isInPlace });
 }
 

@@ -10,6 +10,7 @@ import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
 import type { Preview } from '../plans/goal-rule.ts';
 import { contextOf, type VolumeContext } from '../plans/policy-of.ts';
 import { fillRateOf, lasts, lastsUntilFirstFull } from './fill-rate.ts';
+import { growsInPlace } from './grow-in-place.ts';
 import { crossedLevels, describeFullest, judgeLevel } from './level.ts';
 import { planDisks } from './plan-disks.ts';
 import { gatesOfGrowth, planGrowth } from './plan-growth.ts';
@@ -41,10 +42,8 @@ function preview(context: VolumeContext): Preview {
   const trigger = `${name} has ${fullest}`;
   const wanted = { ...context, before: volume.space, trigger, isExplained: true };
   const growth = planGrowth(wanted);
-  const gates = [
-    ...gatesOfGrowth(context, growth.kind === 'planned' ? growth.plan : undefined),
-    ...policyObstacles(policy),
-  ];
+  const isInPlace = growth.kind === 'planned' && growsInPlace(growth.plan);
+  const gates = [...gatesOfGrowth(context, { isInPlace }), ...policyObstacles(policy)];
   const mustNot = `${name} (${fullest}) cannot be changed now`;
   if (growth.kind === 'planned') {
     const { plan } = growth;

@@ -26,11 +26,13 @@ import {
 import { membersListedBy, reportingMembersOf } from './pool.ts';
 
 /** Operators turn it off if clients reach glusterd through a load balancer, which looks the same as a retired server. */
-const checkOption = 'user.mortar-check-clients';
+export function areClientsChecked({ volume }: ClusterVolume): boolean {
+  return isOptionOn(volume, 'user.mortar-check-clients', true);
+}
 
 /** The stranded clients of `volume` in one sentence; null if none is known. It can name a client that is just connecting. */
 export function whyStranded(cluster: Cluster, volume: ClusterVolume): string | null {
-  if (!isOptionOn(volume.volume, checkOption, true)) return null;
+  if (!areClientsChecked(volume)) return null;
   const clientAt = clientAtIn(cluster);
   const clients = onAllBricks(volume.volume, clientAt, connectionsIn(volume));
   const mounts = byVolume(mountsAmong(cluster.servers)).get(volume.volume.name);

@@ -80,3 +80,10 @@ test.each([
   run(9, inodes, option);
   expect(await look()).toBeUndefined();
 });
+
+test('ignores an earlier mount of another volume', async () => {
+  const { run, look } = setUp();
+  run(9, [toBrick], '--volfile-id=/music');
+  run(10, [toSecond, toBrick], '--volfile-id=/films');
+  expect(await look()).toEqual({ glusterd: '10.0.0.2', brick: '10.0.0.3' });
+});

@@ -176,6 +176,12 @@ test('the layout does not change without the addresses of one server', () => {
   expect(closedLayoutGates(input)).toEqual([expect.stringMatching(removals.addresses.says)]);
 });
 
+test('they are not needed if the check of clients is off', () => {
+  const volumes = { vol1: { ...spec.volumes.vol1, options: { 'user.mortar-check-clients': 'off' } } };
+  const state = without('addresses', ['gluster2'], { ...spec, volumes });
+  expect(closedLayoutGates(questionIn(viewCluster(state, morning)))).toEqual([]);
+});
+
 test.each(gateTable.rebalance['space-known'])(
   'no files are moved to other subvolumes without %s from one server',
   (observation) => {
