@@ -9,7 +9,7 @@ export function parsePercent(text: string): number {
   throw new MortarError('bad-input', `invalid percentage "${text}": write for example 15%`);
 }
 
-/** Returns the used part as a whole number. Only a full one is 100. */
+/** Returns the used part as a whole number. Only a full one is 100. More than 100% is free if a filesystem has grown since its last report. */
 export function usedPercent(freePercent: number): number {
-  return Math.round(Math.min(100 - freePercent, freePercent > 0 ? 99 : 100));
+  return Math.round(Math.min(Math.max(0, 100 - freePercent), freePercent > 0 ? 99 : 100));
 }
