@@ -24,6 +24,9 @@ export const gateTable = {
     'same-op-version': ['gluster'],
     'no-plan-running': [],
   },
+  creation: {
+    'same-store-format': ['gluster'],
+  },
   volume: {
     'volume-started': ['gluster'],
     'holders-known': ['gluster'],

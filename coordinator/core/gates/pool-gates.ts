@@ -1,16 +1,19 @@
 // The gates of a pool: conditions for any change in it. They apply to the remaining members, not to dead servers that are given up.
 import type { ClusterIntent } from '../../../shared/model/cluster-intent.ts';
+import { followUpgradeGuide } from '../../../shared/model/finding-catalogue/mixed-versions.ts';
 import { placeOf } from '../../../shared/model/goal.ts';
 import type { Maintenance } from '../../../shared/model/maintenance.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { PlanRecord } from '../../../shared/model/plan.ts';
 import { type ClusterServer, serverNamed } from '../cluster/cluster.ts';
+import { membersAmong } from '../cluster/members.ts';
 import { describeUnread, hiddenVolumes, unreadOn } from '../cluster/unread.ts';
 import { listed } from '../cluster/wording.ts';
 import { describeDisconnected } from '../membership/disconnected.ts';
 import { describePortShortage, freePortsOn } from '../membership/free-ports.ts';
 import { relevantEvidence } from '../membership/mesh/relevant-evidence.ts';
 import { describeUnreachable, unreachablePairs } from '../membership/mesh/unreachable-pairs.ts';
+import { isInMixedPool } from '../membership/mixed-versions.ts';
 import { findNameProblems } from '../membership/name-problems.ts';
 import type { PoolMember } from '../membership/pool.ts';
 import { closedOf, type GateName, type Gates, gateTable } from './gate-table.ts';
@@ -114,6 +117,19 @@ export function closedPoolGates(question: PoolQuestion, names?: readonly GateNam
  */
 export function closedGatesOfPoolItself(question: PoolQuestion): string[] {
   return [...closedPoolGates(question), ...hiddenFrom(question)];
+}
+
+export const creationGates: Gates<GateName<'creation'>, PoolQuestion> = {
+  'same-store-format': ({ cluster, members }) =>
+    members.some(({ name }) => isInMixedPool(membersAmong(cluster.servers), name))
+      ? `the pool runs both GlusterFS 10 and 11, which store a new volume differently: to finish the upgrade first, ${followUpgradeGuide}`
+      : null,
+};
+
+/** The same for creating a volume. */
+export function closedCreationGates(question: PoolQuestion): string[] {
+  const own = closedOf(gateTable.creation, creationGates, question);
+  return [...new Set([...closedGatesOfPoolItself(question), ...own])];
 }
 
 /** The volumes of the pool that cannot be read, one sentence each. */

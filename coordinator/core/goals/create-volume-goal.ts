@@ -7,8 +7,7 @@ import type { Cluster } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { unreadOn } from '../cluster/unread.ts';
 import { ongoing } from '../execution/concurrent-plans.ts';
-import { closedGatesOfPoolItself } from '../gates/pool-gates.ts';
-import { whyNewVolumeDiverges } from '../membership/mixed-versions.ts';
+import { closedCreationGates } from '../gates/pool-gates.ts';
 import { poolOf } from '../membership/pool.ts';
 import { pooled } from '../membership/pooled.ts';
 import { isSlotAwaited } from '../placement/awaited-servers.ts';
@@ -126,6 +125,5 @@ function gatesNow(
 ): string[] {
   const members = poolOf(cluster, volumeToBe(goal.volume, goal, server));
   const names = members.map(({ name }) => name);
-  const closed = closedGatesOfPoolItself({ cluster, members, names, ...ongoing(state, cluster, null) });
-  return closed.concat(whyNewVolumeDiverges(cluster, server) ?? []);
+  return closedCreationGates({ cluster, members, names, ...ongoing(state, cluster, null) });
 }

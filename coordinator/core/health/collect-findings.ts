@@ -26,7 +26,6 @@ import { rootFindings } from './root-findings.ts';
 import { serverFindings } from './server-findings.ts';
 import { traceCauses } from './trace-causes.ts';
 import { unreadFindings } from './unread-findings.ts';
-import { withUpgradeAdvice } from './upgrade-advice.ts';
 import { volumeFindings } from './volume-findings.ts';
 
 /**
@@ -61,7 +60,6 @@ export function collectFindings(
     ...planFindings(state, cluster, conclusions),
     ...waiting.map(({ subject, sentence }) => makeFinding('not-as-declared', subject, sentence)),
   ];
-  const advised = withUpgradeAdvice(findings, cluster);
-  const traced = traceCauses(withOwn(withMesh(advised, cluster), state, cluster.now), cluster);
+  const traced = traceCauses(withOwn(withMesh(findings, cluster), state, cluster.now), cluster);
   return sortFindings(markExpected(traced, state.intent.maintenance, cluster));
 }

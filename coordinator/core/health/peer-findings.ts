@@ -9,6 +9,7 @@ import { allMembersAmong, type Member, membersAmong } from '../cluster/members.t
 import { listed } from '../cluster/wording.ts';
 import { describePeerState } from '../membership/disconnected.ts';
 import { findClones } from '../membership/find-clones.ts';
+import { isInMixedPool } from '../membership/mixed-versions.ts';
 import { describeDoubt, doubtsOf, hasPeer, membersListedBy } from '../membership/pool.ts';
 import { type UnclaimedPeers, unclaimedPeers } from '../membership/unclaimed-peers.ts';
 import { makeFinding } from './make-finding.ts';
@@ -27,7 +28,7 @@ export interface DoubtedPeer {
 
 export function peerFindings(cluster: Cluster): Finding[] {
   return [
-    ...findDisconnectedPeers(findDoubtedPeers(cluster)),
+    ...findDisconnectedPeers(findDoubtedPeers(cluster), membersAmong(cluster.servers)),
     ...findChangedIdentities(cluster),
     ...findAmongMembers(membersAmong(cluster.servers)),
     ...findPeersWithoutAgent(membersAmong(cluster.servers), unclaimedPeers(cluster.servers)),
@@ -74,13 +75,15 @@ const doubtingMembers = memoize((members: readonly Member[]): readonly Member[] 
 });
 
 /** One finding for each peer, with all observers. This also shows connections that are blocked in one direction. */
-const findDisconnectedPeers = memoize((peers: ReadonlyMap<string, DoubtedPeer>): readonly Finding[] =>
-  [...peers.values()].map(({ name, observers, states, kind }) => {
-    const sentence = describePeerState(observers, name, listed(states));
-    if (kind === 'disconnected') return makeFinding('peer-disconnected', name, sentence);
-    const details = { as: kind, SERVER: name, PEER: listed(observers) };
-    return makeFinding('peer-disconnected', name, `${sentence}, although they are connected`, details);
-  }),
+const findDisconnectedPeers = memoizeLast(
+  (peers: ReadonlyMap<string, DoubtedPeer>, members: readonly Member[]): readonly Finding[] =>
+    [...peers.values()].map(({ name, observers, states, kind }) => {
+      const sentence = describePeerState(observers, name, listed(states));
+      if (kind === 'disconnected') return makeFinding('peer-disconnected', name, sentence);
+      const as = kind === 'rejected' && isInMixedPool(members, name) ? 'mixed-pool' : kind;
+      const details = { as, SERVER: name, PEER: listed(observers) };
+      return makeFinding('peer-disconnected', name, `${sentence}, although they are connected`, details);
+    }),
 );
 
 /** Its bricks and its membership belong to the previous identity. */

@@ -33,6 +33,7 @@ import {
   allowOption,
   differInAllowListAlone,
 } from '../membership/allow-list.ts';
+import { isInMixedPool } from '../membership/mixed-versions.ts';
 import { reportingMembersOf } from '../membership/pool.ts';
 import { policyOf } from '../plans/policy-of.ts';
 import { makeFinding } from './make-finding.ts';
@@ -100,6 +101,8 @@ const describeDivergence = memoizeVolume(
     );
     const all = [...versions, ...without.map((name) => `${name} does not have it`)];
     const sentence = `the servers have different configurations of ${volume.name}: ${listed(all, 8)}`;
+    if (reports.some(({ server }) => isInMixedPool(members, server.name)))
+      return [makeFinding('volume-diverged', volume.name, sentence, { as: 'mixed-pool' })];
     const differing = oddOneOf([
       ...reports.map((report) => [report.server.name, generationOf(report.volume)] as const),
       ...without.map((name) => [name, ''] as const),

@@ -1,6 +1,7 @@
 // Findings about connectivity and host names.
 import { restartGlusterd, stopGlusterd } from '../glusterd-commands.ts';
 import type { FindingKind } from './finding-kind.ts';
+import { inMixedPool } from './mixed-versions.ts';
 
 /** glusterd stores the progress with each peer (state), and does not restart the handshake automatically. */
 const acceptPeers = 'sed -i s/^state=.*/state=3/ /var/lib/glusterd/peers/* && systemctl start glusterd';
@@ -94,6 +95,7 @@ export const aboutNetwork = {
           'The two servers can reach each other, but glusterd rejects the peer: the configuration of a volume or of its quota differs, or their versions of GlusterFS do not accept each other.',
         remedy: `If their versions of GlusterFS differ, update the older one. If not, make sure that all other servers and their bricks are online, then remove the volume configuration on SERVER. glusterd copies the configuration from the other servers again, and the bricks on SERVER stop for a moment. On SERVER: ${stopGlusterd} && mv /var/lib/glusterd/vols "$(mktemp -d -p /var/backups)" && ${acceptPeers}`,
       },
+      'mixed-pool': inMixedPool,
       joining: {
         cause:
           'The two servers can reach each other, but the handshake between their glusterd was interrupted.',

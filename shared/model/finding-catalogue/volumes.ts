@@ -3,6 +3,7 @@
 import { minuteMs } from '../../lib/time.ts';
 import { restartGlusterd, stopGlusterd } from '../glusterd-commands.ts';
 import type { FindingKind } from './finding-kind.ts';
+import { inMixedPool } from './mixed-versions.ts';
 import { aboutMoves } from './moves.ts';
 import { aboutOptions } from './options.ts';
 import { aboutPlans } from './plans.ts';
@@ -94,6 +95,7 @@ export const aboutVolumes = {
     remedy:
       'Do not change the volume until the servers agree. Compare the output of gluster volume info on each server, and decide which configuration is right. On each server with a different configuration, stop glusterd, move /var/lib/glusterd/vols/VOLUME away (it has only the configuration, no files), and start glusterd. It copies the configuration from its peers.',
     cases: {
+      'mixed-pool': inMixedPool,
       'one-differs': {
         cause:
           'A change failed half-way or was made while a server was offline; GlusterFS does not roll back changes.',
@@ -145,6 +147,7 @@ export const aboutVolumes = {
     remedy:
       'The volume is not changed until it can be read. Compare the output of gluster volume info VOLUME between the servers, and also the files in /var/lib/glusterd/vols/VOLUME. If all servers have the same, update Mortar.',
     cases: {
+      'mixed-pool': inMixedPool,
       'on-one': {
         cause:
           'A file below /var/lib/glusterd/vols is missing or damaged on that server; the others have it.',

@@ -6,7 +6,7 @@ import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { detachPeerRule } from '../../../../coordinator/core/execution/detach-peer-rule.ts';
 import { closedOf, type Gates, gateTable } from '../../../../coordinator/core/gates/gate-table.ts';
 import type { ObservationName } from '../../../../coordinator/core/gates/observations.ts';
-import { poolGates } from '../../../../coordinator/core/gates/pool-gates.ts';
+import { creationGates, poolGates } from '../../../../coordinator/core/gates/pool-gates.ts';
 import { closedRebalanceGates } from '../../../../coordinator/core/gates/rebalance-gates.ts';
 import { closedReplacementGates } from '../../../../coordinator/core/gates/replacement-gates.ts';
 import { closedShrinkGates } from '../../../../coordinator/core/gates/shrink-gates.ts';
@@ -130,8 +130,8 @@ function questionIn(cluster: Cluster): VolumeQuestion {
   return questionOf({ cluster, volume, running: [], adding });
 }
 
-const gates = { pool: poolGates, volume: volumeGates, layout: layoutGates } as const;
-const kinds = ['pool', 'volume', 'layout'] as const;
+const gates = { pool: poolGates, creation: creationGates, volume: volumeGates, layout: layoutGates } as const;
+const kinds = ['pool', 'creation', 'volume', 'layout'] as const;
 const needs = kinds.flatMap((kind) =>
   Object.entries<readonly ObservationName[]>(gateTable[kind]).flatMap(([gate, observations]) =>
     observations.map((observation) => ({ kind, gate, observation })),
