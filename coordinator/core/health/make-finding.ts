@@ -6,6 +6,7 @@ import { type Finding, type FindingCode, findingCatalogue } from '../../../share
 import type { FindingKind } from '../../../shared/model/finding-catalogue/finding-kind.ts';
 import { aboutVolumes } from '../../../shared/model/finding-catalogue/volumes.ts';
 import { severities } from '../../../shared/model/severity.ts';
+import type { Volume } from '../../../shared/model/volume.ts';
 
 /** The words in capitals in a remedy that stand for a value. */
 type Placeholder =
@@ -39,6 +40,11 @@ export function makeFinding(
   const values: Readonly<Record<string, string | undefined>> = { ...others, VOLUME };
   const remedy = advice.remedy.replace(/\b[A-Z]{4,}\b/g, (word) => values[word] ?? word);
   return { code, severity: kind.severity, subject, sentence, cause: advice.cause, remedy };
+}
+
+/** `films/2`: the subject for the subvolume with index 1. */
+export function subvolumeSubject({ name }: Volume, index: number): string {
+  return `${name}/${index + 1}`;
 }
 
 /** The volume that `subject` names; undefined if it names something else, such as a subvolume (`films/2`). */

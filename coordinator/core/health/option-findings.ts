@@ -5,7 +5,7 @@ import { hasNoReserve, parseSpaceLimit } from '../cluster/brick-space.ts';
 import type { ClusterVolume, Subvolume } from '../cluster/cluster.ts';
 import { forcedMode } from '../gates/unsafe-options.ts';
 import { freeDiskLimit } from '../plans/free-disk-limit.ts';
-import { makeFinding } from './make-finding.ts';
+import { makeFinding, subvolumeSubject } from './make-finding.ts';
 
 export function optionFindings(volume: ClusterVolume): Finding[] {
   return [...findForcedMode(volume), ...findNoReserve(volume), ...findUnweighted(volume)];
@@ -43,5 +43,5 @@ export function findDivertedShards(volume: Volume, { index, sizeBytes, freeBytes
   const limit = freeDiskLimit(volume);
   if (freeBytes >= (parseSpaceLimit(limit)?.(sizeBytes) ?? 0)) return [];
   const sentence = `subvolume ${index + 1} of ${volume.name} has less free space than cluster.min-free-disk (${limit}): writes to new shards can fail`;
-  return [makeFinding('shards-diverted', `${volume.name}/${index + 1}`, sentence, { VOLUME: volume.name })];
+  return [makeFinding('shards-diverted', subvolumeSubject(volume, index), sentence, { VOLUME: volume.name })];
 }

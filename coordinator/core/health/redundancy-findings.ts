@@ -17,7 +17,7 @@ import {
   volumesWithoutDaemon,
 } from '../membership/heal-daemons.ts';
 import { hasAllFiles, unevenSets, unfilledBricks } from '../membership/unfilled-bricks.ts';
-import { makeFinding } from './make-finding.ts';
+import { makeFinding, subvolumeSubject } from './make-finding.ts';
 import { hasAdvancingPlan, newlyHealing } from './plan-findings.ts';
 import { neededBricks, quorumOfSet } from './volume-condition.ts';
 
@@ -49,7 +49,7 @@ function findDown(volume: Volume, { index, bricks }: Subvolume): Finding[] {
   const state = down.some(isHanging) ? 'not responding' : 'down';
   const why = `${listBricks(down)} ${down.length === 1 ? 'is' : 'are'} ${state}${rule}`;
   const sentence = `subvolume ${index + 1} of ${volume.name} is offline: ${why}`;
-  return [makeFinding('subvolume-down', nameOf(volume, index), sentence)];
+  return [makeFinding('subvolume-down', subvolumeSubject(volume, index), sentence)];
 }
 
 /** The space of an arbiter is not part of the space of its volume, so no other finding shows this. */
@@ -73,7 +73,7 @@ function findTogether(volume: Volume, { index, bricks }: Subvolume): Finding[] {
   if (worst === undefined) return [];
   const sentence = `subvolume ${index + 1} of ${volume.name} depends on one server, which holds ${listBricks(worst)}`;
   const details = { VOLUME: volume.name, BRICK: worst.map(({ brick }) => brickSpec(brick)).at(-1) };
-  return [makeFinding('copies-together', nameOf(volume, index), sentence, details)];
+  return [makeFinding('copies-together', subvolumeSubject(volume, index), sentence, details)];
 }
 
 /** Only if all members are up: heals for an offline one must wait. A plan monitors its own heal, but cannot turn self-heal on. */
@@ -150,8 +150,4 @@ function findPairs({ volume }: ClusterVolume): Finding[] {
   if (!isPair || volume.unsupported?.length !== 0) return [];
   const sentence = `${volume.name} has two copies of each file and no arbiter`;
   return [makeFinding('two-copies', volume.name, sentence)];
-}
-
-function nameOf({ name }: Volume, index: number): string {
-  return `${name}/${index + 1}`;
 }

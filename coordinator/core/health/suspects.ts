@@ -22,6 +22,7 @@ import {
 import { missedBricks } from '../membership/cut-off-clients.ts';
 import { bricksWithoutDaemon, volumesWithoutDaemon } from '../membership/heal-daemons.ts';
 import { concludeMesh, type MeshConclusion } from '../membership/mesh/conclude-mesh.ts';
+import { subvolumeSubject } from './make-finding.ts';
 import { findDoubtedPeers } from './peer-findings.ts';
 import {
   type FindSuspects,
@@ -39,7 +40,7 @@ export const suspectsOf: Partial<Record<FindingCode, FindSuspects>> = {
   'subvolume-down': (subject, cluster) =>
     volumesNamed(cluster, subject.slice(0, subject.lastIndexOf('/')))
       .flatMap(({ volume, subvolumes }) =>
-        subvolumes.filter(({ index }) => subject === `${volume.name}/${index + 1}`),
+        subvolumes.filter(({ index }) => subject === subvolumeSubject(volume, index)),
       )
       .flatMap(({ bricks }) => bricks.filter(isDownOrHanging))
       .map(troublesOfBrick),
@@ -213,7 +214,7 @@ function bricksBehindMount(subject: string, cluster: Cluster): Suspects {
     [
       ...concludeMesh(cluster).filter(isBeyond),
       ...volume.subvolumes.flatMap(({ index }) =>
-        named('subvolume-down', `${volume.volume.name}/${index + 1}`),
+        named('subvolume-down', subvolumeSubject(volume.volume, index)),
       ),
       ...bricksOf(volume).flatMap(troublesOfBrick),
       ...quotaDaemonsOf(volume),
