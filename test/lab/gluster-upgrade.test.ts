@@ -3,12 +3,9 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { restartGlusterd, stopGlusterd } from '../../shared/model/glusterd-commands.ts';
 import { describeLab } from './describe-lab.ts';
 import { type MortarLab, startMortarLab, untilReported } from './mortar.ts';
-import { readGuide } from './read-guide.ts';
+import { scriptsUnder } from './read-guide.ts';
 
-const scriptsUnder = (heading: string): string[] =>
-  readGuide('gluster-upgrade.md')
-    .filter(({ section }) => section === heading)
-    .flatMap(({ commands }) => commands.map(({ script }) => script));
+const guide = 'gluster-upgrade.md';
 
 describeLab('a pool with GlusterFS 10 and 11', () => {
   let mortar: MortarLab;
@@ -19,7 +16,7 @@ describeLab('a pool with GlusterFS 10 and 11', () => {
 
   const untilReferred = (code: string) =>
     mortar.until(`${code} to refer to the guide`, async () =>
-      (await findings(code)).some(({ remedy }) => remedy.includes('gluster-upgrade.md')),
+      (await findings(code)).some(({ remedy }) => remedy.includes(guide)),
     );
 
   async function untilRepaired(): Promise<void> {
@@ -49,7 +46,8 @@ describeLab('a pool with GlusterFS 10 and 11', () => {
     await onNew(restartGlusterd);
     await untilReferred('peer-disconnected');
     const brick = await onOld('pgrep glusterfsd');
-    for (const script of scriptsUnder('Remove the option')) await Promise.all([onOld(script), onNew(script)]);
+    for (const script of scriptsUnder(guide, 'Remove the option'))
+      await Promise.all([onOld(script), onNew(script)]);
     await untilRepaired();
     expect(await onOld('pgrep glusterfsd')).toBe(brick);
   });
@@ -62,7 +60,7 @@ describeLab('a pool with GlusterFS 10 and 11', () => {
     await onOld('gluster volume set films user.missed yes');
     await onNew('systemctl start glusterd');
     await untilReferred('volume-diverged');
-    const [pack = '', unpack = ''] = scriptsUnder('Copy the configuration');
+    const [pack = '', unpack = ''] = scriptsUnder(guide, 'Copy the configuration');
     const packed = await onOld(`${pack}gzip <~/films.tar | base64 -w 0`);
     await onNew(`echo ${packed} | base64 -d | gunzip >~/films.tar\n${unpack}`);
     await untilRepaired();

@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { describeLab } from './describe-lab.ts';
 import { carryOut, type MortarLab, startMortarLab } from './mortar.ts';
-import { readGuide } from './read-guide.ts';
+import { scriptsUnder } from './read-guide.ts';
 
 const plans = '/v1/volumes/films/plans';
 const shrink = { goal: 'shrink', subvolume: 0 };
@@ -24,8 +24,7 @@ describeLab('hard links', () => {
   afterAll(() => mortar?.stop());
 
   async function followGuide(heading: string): Promise<void> {
-    const blocks = readGuide('hard-links.md').filter(({ section }) => section === heading);
-    for (const { script } of blocks.flatMap(({ commands }) => commands)) await sh(script);
+    for (const script of scriptsUnder('hard-links.md', heading)) await sh(script);
   }
 
   const untilRefused = () =>

@@ -32,10 +32,16 @@ export function readGuide(page: string): GuideBlock[] {
   });
 }
 
-/** Returns the first script under a heading of `page`. */
+/** Returns all scripts under a heading of `page`. */
+export function scriptsUnder(page: string, heading: string): string[] {
+  return readGuide(page)
+    .filter(({ section }) => section === heading)
+    .flatMap(({ commands }) => commands.map(({ script }) => script));
+}
+
+/** Returns the first of them. */
 export function codeUnder(page: string, heading: string): string {
-  const block = readGuide(page).find(({ section }) => section === heading);
-  return present(block?.commands[0], `the code under "${heading}" in ${page}`).script;
+  return present(scriptsUnder(page, heading)[0], `the code under "${heading}" in ${page}`);
 }
 
 function commandsIn(code: string): GuideBlock['commands'] {

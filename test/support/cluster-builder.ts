@@ -16,6 +16,7 @@ import type { Volume, VolumeKind } from '../../shared/model/volume.ts';
 import { beatOf } from './beat-of.ts';
 import { glusterOf, uuidOf, volumeOf } from './build-gluster.ts';
 import { type DiskSpec, slotDiskOf } from './disk-spec.ts';
+import { seenAt } from './seen-at.ts';
 
 export const GiB = 1024 ** 3;
 /** 2026-11-21 10:00:00 UTC. */
@@ -153,7 +154,7 @@ export function seenValue<T>(section: { kind: 'seen'; value: T } | { kind: 'fail
 }
 
 function reportOf(cluster: ClusterSpec, server: string, at: number): Report {
-  const seen = <T>(value: T) => ({ kind: 'seen' as const, seenAt: at, value });
+  const seen = seenAt(at);
   return {
     server: server as ServerName,
     run: `run-of-${server}`,

@@ -5,6 +5,7 @@ import { viewCluster } from '../../coordinator/core/view/view-cluster.ts';
 import type { LiveState } from '../../coordinator/loop/live-state.ts';
 import type { PlainPath } from '../../shared/model/disk.ts';
 import type { Report } from '../../shared/model/report.ts';
+import { seenAt } from './seen-at.ts';
 
 const applied = { state: 'applied' as const, problem: null, difference: [], repaired: null };
 
@@ -19,7 +20,7 @@ export function declareFleet(live: LiveState, reports: readonly Report[], now: n
   }));
   live.apply({ declaration: { cluster: { ...cluster, mounts }, changedAt: now, consents: [] } });
   live.apply({ configurations: compileBundles(live.view(), viewCluster(live.view(), now)) });
-  const seen = <T>(value: T) => ({ kind: 'seen' as const, seenAt: now, value });
+  const seen = seenAt(now);
   return reports.map((report) => {
     const wanted = live.view().configurations.get(report.server);
     if (wanted === undefined) return report;

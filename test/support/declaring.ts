@@ -3,6 +3,7 @@ import { contentFor } from '../../coordinator/core/configuration/compile-bundles
 import { type Declaration, type DeclaredCluster, machinesOf } from '../../shared/model/declared-cluster.ts';
 import type { Report } from '../../shared/model/report.ts';
 import type { StateSpec } from './cluster-builder.ts';
+import { seenAt } from './seen-at.ts';
 
 /** Adds the declaration to the state of a described cluster. It was declared at `changedAt` (ms since 1970) after a preview. */
 export function declaring(
@@ -19,7 +20,7 @@ export function declaring(
   const change = (report: Report): Report => {
     const own = configurations.find(({ server }) => server === report.server);
     if (own === undefined) return report;
-    const seen = <T>(value: T) => ({ kind: 'seen' as const, seenAt: report.sentAt, value });
+    const seen = seenAt(report.sentAt);
     const names = machines.map(({ name, address }) => ({
       ...{ name, addresses: [address], error: null },
       ...{ isLocal: name === report.server, isLoopback: false },

@@ -6,6 +6,7 @@ import type { Report } from '../../shared/model/report.ts';
 import { seenValue } from './cluster-builder.ts';
 import { largeState, tebibyte } from './large-cluster.ts';
 import { withClients } from './pool-conditions.ts';
+import { seenAt } from './seen-at.ts';
 
 /** What one glusterd may list; each report of a member has all of them. */
 export const poolSize = 1_000;
@@ -49,7 +50,7 @@ function clientOf(member: Report, index: number, names: NameResolution[]): Repor
     ...{ failedAt: member.sentAt, code: 'not-installed', lastSeenAt: null },
     message: 'there is no glusterd on this machine',
   };
-  const seen = <T>(value: T) => ({ kind: 'seen' as const, seenAt: member.sentAt, value });
+  const seen = seenAt(member.sentAt);
   const addresses = seen([`10.2.${index >> 8}.${index & 255}`]);
   const sections = {
     ...others,

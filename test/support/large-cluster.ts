@@ -21,6 +21,7 @@ import type { Slot } from '../../shared/model/slot.ts';
 import type { Volume, VolumeBrick, VolumeKind } from '../../shared/model/volume.ts';
 import { beatOf } from './beat-of.ts';
 import { buildState, rootFilesystem } from './cluster-builder.ts';
+import { seenAt } from './seen-at.ts';
 
 export interface LargeSpec {
   /** Zone of each server, null for none. */
@@ -158,7 +159,7 @@ function sectionsOf(
   gluster: Gluster,
   names: NameResolution[],
 ): Sections {
-  const seen = <T>(value: T) => ({ kind: 'seen' as const, seenAt: largeNow, value });
+  const seen = seenAt(largeNow);
   const used = new Set(bricks.map(({ mountPoint }) => mountPoint));
   const filesystems = disksOf(server).map(
     (sizeBytes, index): Filesystem => ({

@@ -2,11 +2,11 @@
 import { version } from '../../shared/lib/version.ts';
 import type { AbsolutePath, PeerUuid, ServerName } from '../../shared/model/names.ts';
 import type { Report } from '../../shared/model/report.ts';
-import type { Section } from '../../shared/model/section.ts';
 import { makeVolume } from './make-volume.ts';
+import { seenAt } from './seen-at.ts';
 
-const seenAt = 1_700_000_000_000;
-const seen = <T>(value: T): Section<T> => ({ kind: 'seen', seenAt, value });
+const sentAt = 1_700_000_000_000;
+const seen = seenAt(sentAt);
 
 /** Returns a report of server g1 with a replica 3 volume. */
 export function makeReport(): Report {
@@ -16,7 +16,7 @@ export function makeReport(): Report {
     server: 'g1' as ServerName,
     run: 'run-00000001',
     sequence: 7,
-    sentAt: seenAt,
+    sentAt,
     agentVersion: version,
     epoch: 3,
     sections: {
@@ -45,7 +45,7 @@ export function makeReport(): Report {
       }),
       bricks: {
         kind: 'failed',
-        failedAt: seenAt,
+        failedAt: sentAt,
         code: 'privileged-unavailable',
         message: 'the socket is not there',
         lastSeenAt: null,

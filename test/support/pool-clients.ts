@@ -5,8 +5,9 @@ import type { ListeningPort } from '../../shared/model/network.ts';
 import type { Report } from '../../shared/model/report.ts';
 import { morning, onServer, seenValue } from './cluster-builder.ts';
 import { sampleMount } from './sample-mount.ts';
+import { seenAt } from './seen-at.ts';
 
-const seen = <T>(value: T) => ({ kind: 'seen' as const, seenAt: morning, value });
+const seen = seenAt(morning);
 const glusterd: ListeningPort = {
   protocol: 'tcp',
   address: '0.0.0.0',

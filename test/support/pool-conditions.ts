@@ -6,11 +6,12 @@ import type { Report } from '../../shared/model/report.ts';
 import type { Volume } from '../../shared/model/volume.ts';
 import { onServer, seenValue } from './cluster-builder.ts';
 import { largeNow, serverName } from './large-cluster.ts';
+import { seenAt } from './seen-at.ts';
 
 type Change = (report: Report) => Report;
 
 const affected = serverName(1);
-const seen = <T>(value: T) => ({ kind: 'seen' as const, seenAt: largeNow, value });
+const seen = seenAt(largeNow);
 
 function withGluster(change: (gluster: Gluster, server: string) => Partial<Gluster>): Change {
   return (report) => {

@@ -8,6 +8,7 @@ import { defaultPolicy, type Policy } from '../../../shared/model/policy.ts';
 import type { Share, ShareName } from '../../../shared/model/share.ts';
 import { alikeServers, buildState, GiB } from '../../support/cluster-builder.ts';
 import { sampleMount } from '../../support/sample-mount.ts';
+import { seenAt } from '../../support/seen-at.ts';
 import { type ServedState, serveOnPort } from '../api/served-state.ts';
 import { runMortar } from './run-mortar.ts';
 
@@ -45,7 +46,7 @@ const state = buildState(
   {
     rest: { shares: [photos], shareChanges: { deleted: [], adopted: ['photos' as ShareName], changedAt: 0 } },
     change: (report) => {
-      const seen = <T>(value: T) => ({ kind: 'seen' as const, seenAt: report.sentAt, value });
+      const seen = seenAt(report.sentAt);
       const places = ['/mnt/films', '/mnt/films/inner', '/bricks/b1/vol1/inner'];
       const mounts = [...places.map((at) => mountedAt(at)), mountedAt('/mnt/part', 'gluster1:/vol1/\npart')];
       const addresses = seen([report.server.replace('gluster', '10.0.0.')]);

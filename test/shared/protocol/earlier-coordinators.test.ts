@@ -7,9 +7,10 @@ import type { Report } from '../../../shared/model/report.ts';
 import { decodeMessage } from '../../../shared/protocol/messages.ts';
 import { sampleReport } from '../../support/sample-report.ts';
 import { sampleBrick, sampleGluster, sampleVolume } from '../../support/sample-sections.ts';
+import { seenAt } from '../../support/seen-at.ts';
 
 const long = 'x'.repeat(64) as VolumeName;
-const seen = <T>(value: T) => ({ kind: 'seen' as const, seenAt: 7, value });
+const seen = seenAt(7);
 const withSections = (sections: Partial<Report['sections']>): Report => {
   const report = sampleReport('gluster1');
   return { ...report, sections: { ...report.sections, ...sections } };

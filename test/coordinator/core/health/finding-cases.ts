@@ -16,6 +16,7 @@ import {
   onServer,
   seenValue,
 } from '../../../support/cluster-builder.ts';
+import { seenAt } from '../../../support/seen-at.ts';
 import { activate, createPool, stateOf } from '../../../support/simulated-pool.ts';
 
 export function clusterWith(
@@ -49,7 +50,7 @@ export function withChange(
   return buildState(clusterWith(), { change: onServer(server, change) });
 }
 
-export const seen = <T>(value: T) => ({ kind: 'seen' as const, seenAt: morning, value });
+export const seen = seenAt(morning);
 
 export const named =
   (name: string, over: Partial<NameResolution>) =>

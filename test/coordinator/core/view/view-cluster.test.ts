@@ -14,6 +14,7 @@ import {
   onServer,
   seenValue,
 } from '../../../support/cluster-builder.ts';
+import { seen } from '../health/finding-cases.ts';
 
 const replica3: ClusterSpec = {
   servers: alikeServers(3, { b1: { freePercent: 50 }, b2: {} }),
@@ -293,7 +294,3 @@ const failed = {
   message: 'it did not answer',
   lastSeenAt: null,
 };
-
-function seen<T>(value: T) {
-  return { kind: 'seen' as const, seenAt: morning, value };
-}
