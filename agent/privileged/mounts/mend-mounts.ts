@@ -3,6 +3,7 @@
 import type { BundleMount } from '../../../shared/model/bundle.ts';
 import type { GlusterMount } from '../../../shared/model/gluster-mount.ts';
 import type { HostEdges } from '../host-edges.ts';
+import { findClientProcesses } from './client-processes.ts';
 import { type Attempts, decideMending, noAttempts, type Trouble } from './decide-mending.ts';
 import type { SurveyedMount } from './survey-mounts.ts';
 import type { WatchedMount } from './watch-mounts.ts';
@@ -21,8 +22,10 @@ export interface Mender {
   forget(): void;
 }
 
-export function createMender(edges: Pick<HostEdges, 'clock' | 'log' | 'systemctl'>): Mender {
-  const { clock, log, systemctl } = edges;
+export function createMender(
+  edges: Pick<HostEdges, 'clock' | 'log' | 'systemctl' | 'procDirectory'>,
+): Mender {
+  const { clock, log, systemctl, procDirectory } = edges;
   let attempts = new Map<string, Attempts>();
   const mended = new Map<string, NonNullable<GlusterMount['mended']>>();
 
@@ -60,9 +63,11 @@ export function createMender(edges: Pick<HostEdges, 'clock' | 'log' | 'systemctl
         return { kind: 'silent', since: watched.since };
       case 'disconnected': {
         const state = await systemctl.show(unit);
-        // A failed query does not mean that the client is gone. systemd removes the cgroup with its last process and then reports no number
-        // of tasks.
-        return state === null ? null : { kind: 'disconnected', hasClient: (state.tasks ?? 0) > 0 };
+        // A failed query does not mean that the client is gone.
+        if (state === null) return null;
+        // systemd reports no number after the last process has ended, but also while task accounting is off.
+        const count = state.tasks ?? (await findClientProcesses(procDirectory, new Set([mount.at]))).length;
+        return { kind: 'disconnected', hasClient: count > 0 };
       }
       case 'failing':
         return null;

@@ -21,7 +21,7 @@ const mendEveryMs = 5_000;
 /** The reconciler's write, a repair, and requests in the meantime. */
 const maxWaiting = 4;
 
-export interface MountsEdges extends WriteEdges, Pick<HostEdges, 'clock' | 'log'> {
+export interface MountsEdges extends WriteEdges, Pick<HostEdges, 'clock' | 'log' | 'procDirectory'> {
   watch: MountWatch;
 }
 

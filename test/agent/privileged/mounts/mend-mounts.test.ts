@@ -1,11 +1,124 @@
-// The units of mounts are only read for a repair.
-import { expect, onTestFinished, test, vi } from 'vitest';
+// Which mounts are remounted when they do not respond.
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import type { MountsPart } from '../../../../agent/privileged/mounts/mounts-part.ts';
+import type { ProbeAnswer } from '../../../../agent/privileged/mounts/probe-mount.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { createMachine, keep, wanted } from './part-on-stand-in.ts';
 
+let machine: ReturnType<typeof createMachine>;
+let systemd: ReturnType<typeof createMachine>['systemd'];
+let films: string;
+beforeEach(() => {
+  machine = createMachine();
+  ({ systemd, films } = machine);
+});
+afterEach(() => machine.stop());
+
+const create = () => machine.create();
+const mount = (over: Parameters<typeof machine.mount>[0] = {}) => machine.mount(over);
+const pass = (part: MountsPart, ms: number) => machine.pass(part, ms);
+
+describe('what does not answer', () => {
+  const ended: ProbeAnswer = { kind: 'failed', message: 'stat: Transport endpoint is not connected' };
+
+  test('is remounted where the client process has ended, and that is told for an hour', async () => {
+    const part = create();
+    await keep(part, wanted(mount()));
+    const id = systemd.idOf(films);
+    machine.answers.set(films, ended);
+    await pass(part, 10_000);
+    expect(systemd.idOf(films)).toBe(id);
+    systemd.endClient(films);
+    await pass(part, 10_000);
+    machine.answers.clear();
+    await machine.clock.advance(2_000);
+    expect(systemd.idOf(films)).not.toBe(id);
+    const [watched] = await part.watched();
+    expect(watched).toMatchObject({ isOwn: true, answer: 'answers', mended: { reason: ended.message } });
+    await machine.clock.advance(3_600_001);
+    expect((await part.watched())[0]?.mended).toBeNull();
+    // The next look starts a repair, before any timer does.
+    const mended = systemd.idOf(films);
+    machine.answers.set(films, ended);
+    systemd.endClient(films);
+    machine.clock.set(machine.clock.now() + 2_000);
+    await part.watched();
+    await expect.poll(() => systemd.idOf(films)).not.toBe(mended);
+  });
+
+  test('is left alone where systemd does not say whether a client lives', async () => {
+    const said = { code: 1, stdout: '' };
+    let isUnknown = false;
+    const part = machine.create(undefined, async (command) => {
+      const result = await systemd.runCommand(command);
+      return isUnknown && command.args.includes('show') ? { ...result, ...said } : result;
+    });
+    await keep(part, wanted(mount()));
+    const id = systemd.idOf(films);
+    machine.answers.set(films, ended);
+    systemd.endClient(films);
+    isUnknown = true;
+    await pass(part, 600_000);
+    expect(systemd.idOf(films)).toBe(id);
+    isUnknown = false;
+    await pass(part, 10_000);
+    expect(systemd.idOf(films)).not.toBe(id);
+  });
+
+  test('is left alone while its client lives, even if systemd counts no tasks', async () => {
+    const part = machine.create(undefined, async (command) => {
+      const result = await systemd.runCommand(command);
+      return { ...result, stdout: result.stdout.replace(/(?<=TasksCurrent=)\d+/, '[not set]') };
+    });
+    const client = systemd.place('proc/9');
+    mkdirSync(client, { recursive: true });
+    writeFileSync(`${client}/comm`, 'glusterfs\n');
+    writeFileSync(`${client}/cmdline`, `glusterfs\0${films}\0`);
+    await keep(part, wanted(mount()));
+    const id = systemd.idOf(films);
+    machine.answers.set(films, ended);
+    await pass(part, 10_000);
+    expect(systemd.idOf(films)).toBe(id);
+    rmSync(client, { recursive: true });
+    await pass(part, 10_000);
+    expect(systemd.idOf(films)).not.toBe(id);
+  });
+
+  test('and hangs for minutes is ended first', async () => {
+    const part = create();
+    await keep(part, wanted(mount()));
+    const id = systemd.idOf(films);
+    machine.answers.set(films, 'silence');
+    await pass(part, 120_000);
+    expect(systemd.idOf(films)).toBe(id);
+    await pass(part, 60_000);
+    const unit = systemd.units()[0];
+    expect(systemd.commands.slice(-2)).toEqual([
+      `systemctl kill --signal=SIGKILL ${unit}`,
+      `systemctl restart --no-block ${unit}`,
+    ]);
+    expect(systemd.idOf(films)).not.toBe(id);
+  });
+
+  test('and is not Mortar’s, or waits for its volume, is only told', async () => {
+    systemd.mount(systemd.place('other'), 'alpha:/other');
+    const part = create();
+    await keep(part, wanted(mount()));
+    await keep(part, wanted(mount({ waits: 'the volume films is not started' })));
+    for (const at of [films, systemd.place('other')]) machine.answers.set(at, ended);
+    systemd.endClient(films);
+    const ids = [systemd.idOf(films), systemd.idOf(systemd.place('other'))];
+    await pass(part, 600_000);
+    expect([systemd.idOf(films), systemd.idOf(systemd.place('other'))]).toEqual(ids);
+    expect((await part.watched()).map(({ isOwn, answer }) => [isOwn, answer])).toEqual([
+      [true, 'disconnected'],
+      [false, 'disconnected'],
+    ]);
+  });
+});
+
 test('reads no unit while all mounts respond', async () => {
-  const machine = createMachine();
-  onTestFinished(machine.stop);
   const lstat = vi.fn(systemFilesystem.lstat);
   const part = machine.create({ ...systemFilesystem, lstat });
   await keep(part, wanted(machine.mount()));

@@ -32,6 +32,7 @@ export function createMachine() {
       const { readMounts, unitDirectory, fstabPath } = systemd;
       const part = createMountsPart({
         ...{ filesystem, runCommand, clock, log, readMounts, unitDirectory, fstabPath },
+        procDirectory: systemd.place('proc'),
         oneAtATime: createOneAtATime(clock),
         systemctl: createSystemctl(runCommand),
         watch: createMountWatch({
