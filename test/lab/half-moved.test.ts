@@ -6,6 +6,7 @@ import { killDuring, slowMoves } from './kill-move.ts';
 import { type MortarLab, planLimitMs, startMortarLab, startPlan, untilReported } from './mortar.ts';
 import { codeUnder } from './read-guide.ts';
 import { triedDistributions } from './tried-distributions.ts';
+import { skipLinkCheck } from './volume.ts';
 
 /** The rebalance is first, because it moves no files to a fuller disk. */
 const cases = [
@@ -49,7 +50,7 @@ for (const distribution of triedDistributions()) {
         const inVolume = (script: string) =>
           sh(`${mount}; (cd /mnt/${volume}; ${script}); umount -l /mnt/${volume}`);
         await sh(`gluster volume create ${volume} gluster1:${from}; gluster volume set ${volume} ${slowMoves}
-        gluster volume start ${volume}`);
+        ${skipLinkCheck(volume)}; gluster volume start ${volume}`);
         await inVolume(`mkdir /run/${volume}; for n in $(seq 40); do head -c 1M /dev/urandom > "/run/${volume}/file $n"; done
         cp -r /run/${volume} d`);
         await sh(`gluster volume add-brick ${volume} gluster1:${to}`);

@@ -5,6 +5,7 @@ import { followRemedy } from './follow-remedy.ts';
 import { carryOut, type MortarLab, startMortarLab, untilReported } from './mortar.ts';
 import { codeUnder } from './read-guide.ts';
 import { triedDistributions } from './tried-distributions.ts';
+import { skipLinkCheck } from './volume.ts';
 
 /** Gives user 1000 all rights. The servers have no setfacl. */
 const acl = '0x0200000001000700ffffffff02000700e803000004000500ffffffff10000700ffffffff20000000ffffffff';
@@ -25,7 +26,7 @@ for (const distribution of triedDistributions()) {
     afterAll(() => mortar?.stop());
 
     async function createVolume(name: string): Promise<void> {
-      await sh(`gluster volume create ${name} gluster1:/bricks/b1/${name}-1; gluster volume start ${name}
+      await sh(`gluster volume create ${name} gluster1:/bricks/b1/${name}-1; ${skipLinkCheck(name)}; gluster volume start ${name}
         gluster volume quota ${name} enable; gluster volume quota ${name} limit-usage / 5GB
         mkdir /mnt/${name}; mount -t glusterfs -o acl localhost:/${name} /mnt/${name}; cd /mnt/${name}
         chown 12:34 .; chmod 2770 .; for kind in access default; do setfattr -n system.posix_acl_$kind -v ${acl} .; done`);

@@ -5,6 +5,7 @@ import { distributions } from './lab-record.ts';
 import { carryOut, type MortarLab, startMortarLab, untilReported, writerProgram } from './mortar.ts';
 import { codeUnder } from './read-guide.ts';
 import { triedDistributions } from './tried-distributions.ts';
+import { skipLinkCheck } from './volume.ts';
 
 const mebibyte = 1024 ** 2;
 
@@ -52,7 +53,7 @@ for (const distribution of distributions) {
       const first = mortar.lab.server(1);
       const mountPoint = `/mnt/${name}`;
       await first.sh(`gluster --mode=script volume create ${name} ${words} ${specs.join(' ')}`);
-      await first.sh(`gluster --mode=script volume start ${name}`);
+      await first.sh(`${skipLinkCheck(name)}; gluster --mode=script volume start ${name}`);
       await first.sh(`mkdir -p ${mountPoint}; mount -t glusterfs ${first.name}:/${name} ${mountPoint}`);
       await untilReported(mortar, name, specs.length);
       const list = `/root/${name}.jsonl`;

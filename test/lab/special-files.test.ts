@@ -4,6 +4,7 @@ import { describeLab } from './describe-lab.ts';
 import { carryOut, type MortarLab, planLimitMs, startMortarLab, startPlan, untilReported } from './mortar.ts';
 import { codeUnder } from './read-guide.ts';
 import { triedDistributions } from './tried-distributions.ts';
+import { skipLinkCheck } from './volume.ts';
 
 const mounted = (volume: string, script: string) =>
   `mount -t glusterfs gluster1:${volume} /mnt; (cd /mnt; ${script}); umount /mnt`;
@@ -20,7 +21,7 @@ for (const distribution of triedDistributions()) {
     async function fillAndExpand(volume: string, script: string): Promise<void> {
       const bricks = mortar.lab.servers.map(({ name }) => `${name}:/bricks/b1/${volume}`).join(' ');
       await sh(`gluster volume create ${volume} replica 3 ${bricks}
-        gluster volume set ${volume} diagnostics.client-log-flush-timeout 30; gluster volume start ${volume}
+        gluster volume set ${volume} diagnostics.client-log-flush-timeout 30; ${skipLinkCheck(volume)}; gluster volume start ${volume}
         ${mounted(volume, script)}`);
       await untilReported(mortar, volume, 3);
       await carryOut(mortar, `/v1/volumes/${volume}/plans`, { goal: 'grow' });

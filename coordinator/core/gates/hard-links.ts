@@ -1,7 +1,7 @@
 // GlusterFS 11 can delete names of files with hard links during a removal, without an error. Operators must list the names first.
 import { isAtLeast11 } from '../../../shared/model/gluster.ts';
 import { isOptionOn } from '../../../shared/model/volume.ts';
-import { bricksOf, type ClusterVolume } from '../cluster/cluster.ts';
+import { bricksOf, type ClusterVolume, type Subvolume } from '../cluster/cluster.ts';
 
 /** Operators turn it off once they have their list. */
 const checkOption = 'user.mortar-check-links';
@@ -15,7 +15,23 @@ export function mayLoseLinks(volume: ClusterVolume): boolean {
 
 /** Why no subvolume may be removed; null if no hard links are known. All bricks count, because files also move between those that stay. */
 export function whyLinksAtRisk(volume: ClusterVolume): string | null {
-  if (!mayLoseLinks(volume) || !isOptionOn(volume.volume, checkOption, true)) return null;
+  if (!areLinksChecked(volume)) return null;
   const hasLinks = bricksOf(volume).some(({ seen }) => seen?.walk?.hasHardLinks);
   return hasLinks ? `${volume.volume.name} has hard links, and ${linkWarning}` : null;
+}
+
+/** The same while the first scan may still find some. */
+export function whyLinksUnknown(volume: ClusterVolume): string | null {
+  if (!areLinksChecked(volume) || !volume.subvolumes.some(isInFirstScan)) return null;
+  return `the first scan of ${volume.volume.name} for hard links has not ended, and ${linkWarning}`;
+}
+
+function areLinksChecked(volume: ClusterVolume): boolean {
+  return mayLoseLinks(volume) && isOptionOn(volume.volume, checkOption, true);
+}
+
+/** Each brick of a subvolume has all its names, so one complete scan is enough. If no brick is scanned, there is nothing to wait for. */
+function isInFirstScan({ bricks }: Subvolume): boolean {
+  const walks = bricks.flatMap(({ seen }) => seen?.walk ?? []);
+  return walks.length > 0 && walks.every(({ passedFrom }) => passedFrom === null);
 }

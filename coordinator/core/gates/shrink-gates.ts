@@ -11,7 +11,7 @@ import { inPercent } from '../cluster/wording.ts';
 import { whyAddDiverges } from '../membership/allow-list.ts';
 import { closedOf, type GateName, type Gates, gateTable } from './gate-table.ts';
 import { whyHalfMoved } from './half-moved.ts';
-import { whyLinksAtRisk } from './hard-links.ts';
+import { whyLinksAtRisk, whyLinksUnknown } from './hard-links.ts';
 import { type Receiver, whyNoInodesToDrain } from './inode-room.ts';
 import { whyFilesStay } from './rebalance-gates.ts';
 import type { Spread } from './spread-evenly.ts';
@@ -41,7 +41,9 @@ const shrinkGates: Gates<GateName<'shrink'>, Question> = {
       ? `${volume.name} is sharded, and stopping a removal can corrupt its files`
       : null,
 
-  'links-listed': ({ volume }) => whyLinksAtRisk(volume),
+  /** A step does not wait for the scan, because its plan may have just added bricks. */
+  'links-listed': ({ volume, running }) =>
+    whyLinksAtRisk(volume) ?? (running === undefined ? null : whyLinksUnknown(volume)),
 
   /** An attribute would be lost with the last subvolume that has it. */
   'root-attributes-copied': ({ volume, rest }) => {

@@ -6,22 +6,36 @@ import { buildState, morning, onServer } from '../../../support/cluster-builder.
 import { wide } from '../../../support/removal-in-flight.ts';
 import { bricks, gluster } from '../../../support/section-changes.ts';
 
+const off = { 'user.mortar-check-links': 'off' };
+const begun = { passedFrom: null, entries: 1, tampered: [], hasMore: false };
+const scans = {
+  none: null,
+  begun,
+  ended: { ...begun, passedFrom: 1 },
+  found: { ...begun, hasHardLinks: true },
+};
+const found = [expect.stringMatching(/^vol1 has hard links, .*hard-links.md/)];
+const unknown = [expect.stringMatching(/^the first scan of vol1 .*hard-links.md/)];
+
 test.each([
-  ['11.1', true, {}, true],
-  ['11.1', true, { 'user.mortar-check-links': 'off' }, false],
-  ['11.1', false, {}, false],
-  ['10.3', true, {}, false],
-])('on %s, hard links: %s, options: %j; refused: %s', (version, hasHardLinks, options, isRefused) => {
-  const walk = { passedFrom: null, entries: 1, tampered: [], hasMore: false, hasHardLinks };
+  ['11.1', 'found', {}, found, found],
+  ['11.1', 'found', off, [], []],
+  ['11.1', 'begun', {}, unknown, []],
+  ['11.1', 'begun', off, [], []],
+  ['11.1', 'ended', {}, [], []],
+  ['11.1', 'none', {}, [], []],
+  ['10.3', 'found', {}, [], []],
+  ['10.3', 'begun', {}, [], []],
+] as const)('on %s, scan: %s, options: %j', (version, scan, options, forPlan, forStep) => {
   const change = onServer('gluster2', (sections) => ({
     ...gluster(() => ({ version }))(sections),
-    ...bricks({ walk })(sections),
+    ...bricks({ walk: scans[scan] })(sections),
   }));
   const volumes = { vol1: { ...wide.volumes.vol1!, options } };
   const cluster = viewCluster(buildState({ ...wide, volumes }, { change }), morning);
   const input = { cluster, volume: cluster.volumes[0]! };
   const leaving = input.volume.volume.bricks.slice(-1);
-  const expected = isRefused ? [expect.stringMatching(/^vol1 has hard links, .*hard-links.md/)] : [];
-  expect(closedShrinkGates(input, leaving, {})).toEqual(expected);
-  expect(closedSuccessionGates(input, leaving, null)).toEqual(expected);
+  expect(closedShrinkGates({ ...input, running: [] }, leaving, {})).toEqual(forPlan);
+  expect(closedSuccessionGates({ ...input, running: [] }, leaving, null)).toEqual(forPlan);
+  expect(closedShrinkGates(input, leaving, {})).toEqual(forStep);
 });
