@@ -21,6 +21,7 @@ import { describeUnread, findUnread } from '../cluster/unread.ts';
 import { freshReportsOf } from '../cluster/volume-reports.ts';
 import { listBricks, listed } from '../cluster/wording.ts';
 import { differInAllowListAlone } from '../membership/allow-list.ts';
+import { whyBricksMayDisagree } from '../membership/mixed-versions.ts';
 import { type PoolMember, poolOf } from '../membership/pool.ts';
 import { areClientsChecked, whyStranded } from '../membership/stranded-clients.ts';
 import { canRepairTls, whyTlsFails } from '../membership/tls.ts';
@@ -160,8 +161,15 @@ export const volumeGates: Gates<GateName<'volume'>, VolumeQuestion> = {
 };
 
 export const layoutGates: Gates<GateName<'layout'>, VolumeQuestion> = {
+  'bricks-agree': ({ cluster, volume }) => whyBricksMayDisagree(cluster, volume),
+
   'clients-follow': ({ cluster, volume }) => whyStranded(cluster, volume),
 };
+
+function layoutGatesOf(volume: ClusterVolume): GateName<'layout'>[] {
+  const all = Object.keys(layoutGates) as GateName<'layout'>[];
+  return all.filter((name) => name !== 'clients-follow' || areClientsChecked(volume));
+}
 
 /** Why files of the volume must not move between its subvolumes yet: pending heals or half-moved files. Null if there are none. */
 export function whyRepairFirst(cluster: Cluster, volume: ClusterVolume): string | null {
@@ -216,8 +224,9 @@ function findClosed(input: GateInput, except: readonly VolumeGateName[], changes
   const question = questionOf(input);
   const asked = names.filter((name) => !except.includes(name));
   const ofVolume = closedOf(gateTable.volume, volumeGates, question, asked);
-  const ofLayout =
-    changesLayout && areClientsChecked(input.volume) ? closedOf(gateTable.layout, layoutGates, question) : [];
+  const ofLayout = changesLayout
+    ? closedOf(gateTable.layout, layoutGates, question, layoutGatesOf(input.volume))
+    : [];
   return [...new Set([...closedPoolGates(question), ...ofVolume, ...ofLayout])];
 }
 

@@ -16,6 +16,7 @@ import {
   needsHealDaemon,
   volumesWithoutDaemon,
 } from '../membership/heal-daemons.ts';
+import { whyBricksDisagree } from '../membership/mixed-versions.ts';
 import { hasAllFiles, unevenSets, unfilledBricks } from '../membership/unfilled-bricks.ts';
 import { makeFinding, subvolumeSubject } from './make-finding.ts';
 import { hasAdvancingPlan, newlyHealing } from './plan-findings.ts';
@@ -29,6 +30,7 @@ export function redundancyFindings(state: State, cluster: Cluster): Finding[] {
       ...findDaemonsDown(volume),
       ...findUnfilled(state, volume, cluster.now),
       ...findPairs(volume),
+      ...findMixedVersions(volume),
     ]);
 }
 
@@ -150,4 +152,9 @@ function findPairs({ volume }: ClusterVolume): Finding[] {
   if (!isPair || volume.unsupported?.length !== 0) return [];
   const sentence = `${volume.name} has two copies of each file and no arbiter`;
   return [makeFinding('two-copies', volume.name, sentence)];
+}
+
+function findMixedVersions(volume: ClusterVolume): Finding[] {
+  const sentence = whyBricksDisagree(volume);
+  return sentence === null ? [] : [makeFinding('brick-versions-differ', volume.volume.name, sentence)];
 }

@@ -21,6 +21,7 @@ import { neededBricks } from '../health/volume-condition.ts';
 import { toleratedLosses } from '../membership/brick-in-set.ts';
 import { knownNames } from '../membership/known-names.ts';
 import { whyReachUnknown } from '../membership/mesh/unreachable-pairs.ts';
+import { whyBricksDisagree } from '../membership/mixed-versions.ts';
 import { describeUnfilled, unfilledBricks } from '../membership/unfilled-bricks.ts';
 import { runningPlans } from '../plans/stored-plans.ts';
 import {
@@ -46,6 +47,7 @@ export function foreseeOutage(state: State, cluster: Cluster, server: ClusterSer
     obstacles: findObstacles(state, cluster, server),
     effects: [
       ...volumesOf(sets).flatMap((volume) => describeDegraded(volume, sets, server.name)),
+      ...volumesOf(sets).flatMap((volume) => whyBricksDisagree(volume) ?? []),
       ...mountsFrom(cluster, server),
       ...gatewayClients(state, cluster, server),
     ],

@@ -1,8 +1,11 @@
-// GlusterFS 11 cannot copy the configuration of a volume from version 10, as glusterd otherwise does when it joins or returns to a pool.
+// What fails while a pool runs both GlusterFS 10 and 11. Version 11 cannot copy the configuration of a volume from version 10. Their bricks
+// also answer some operations differently, and clients of a dispersed volume take that for damage.
 import { memoize } from '../../../shared/lib/memoize.ts';
 import { followUpgradeGuide } from '../../../shared/model/finding-catalogue/mixed-versions.ts';
 import { isAtLeast11 } from '../../../shared/model/gluster.ts';
-import type { Member } from '../cluster/members.ts';
+import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
+import { type Member, membersAmong } from '../cluster/members.ts';
+import { searchSubvolumes } from '../cluster/search-subvolumes.ts';
 import type { PoolServer } from './peer-names.ts';
 
 /** Why `joining` would be left without the volumes of `member`; null if it would not, has volumes already, or a version is unknown. */
@@ -11,6 +14,29 @@ export function whyTooNewToJoin(joining: PoolServer, member: PoolServer): string
   if (own === null || pool === null || own.volumes.length > 0 || pool.volumes.length === 0) return null;
   if (!isAtLeast11(own.version) || isAtLeast11(pool.version)) return null;
   return `GlusterFS ${own.version} on ${joining.name} cannot copy the volumes of ${member.name}, which runs ${pool.version}: to upgrade the pool first, ${followUpgradeGuide}`;
+}
+
+/** Why clients of `volume` can get errors now; null unless it is dispersed and a subvolume has bricks of both versions. */
+export function whyBricksDisagree(volume: ClusterVolume): string | null {
+  const { kind, name } = volume.volume;
+  return kind === 'disperse' && mixedSubvolumes(volume).length > 0
+    ? `the dispersed volume ${name} has bricks on both GlusterFS 10 and 11: renames and fallocate can fail, and leave files that do not heal`
+    : null;
+}
+
+const mixedSubvolumes = searchSubvolumes(({ index, bricks }) => {
+  const versions = bricks.flatMap(({ server }) => server?.gluster?.version ?? []);
+  return new Set(versions.map(isAtLeast11)).size > 1 ? [index] : [];
+});
+
+/** Why new bricks or moved files put `volume` at risk; null if they do not. The whole pool counts, because any server can get a brick. */
+export function whyBricksMayDisagree(
+  { servers }: Cluster,
+  { volume, knownBy }: ClusterVolume,
+): string | null {
+  return volume.kind === 'disperse' && knownBy.some((name) => isInMixedPool(membersAmong(servers), name))
+    ? `${volume.name} is dispersed, and its files can lose their redundancy while the pool runs both GlusterFS 10 and 11: to finish the upgrade, ${followUpgradeGuide}`
+    : null;
 }
 
 /** Whether the pool of `server` runs both versions. */

@@ -7,6 +7,7 @@ import { bricksOf, type Cluster, serverNamed, volumeById } from '../cluster/clus
 import { slotAt } from '../cluster/cluster-index.ts';
 import { listed } from '../cluster/wording.ts';
 import { linkWarning, mayLoseLinks } from '../gates/hard-links.ts';
+import { whyBricksMayDisagree } from '../membership/mixed-versions.ts';
 import { whyStranded } from '../membership/stranded-clients.ts';
 
 type BrickStep = StepOf<'add-brick' | 'replace-brick' | 'remove-brick-start'>;
@@ -20,15 +21,16 @@ export function brickWarnings(steps: readonly Step[], cluster: Cluster): string[
     ...new Set(changes.flatMap((step) => warnOfMixedTypes(step, cluster) ?? [])),
     ...(changes.some(({ kind }) => kind === 'replace-brick') ? [lockWarning] : []),
     ...(changes.some((step) => needsLinkWarning(step, cluster)) ? [linkWarning] : []),
-    ...new Set(changes.flatMap((step) => warnOfStranded(step, cluster) ?? [])),
+    ...new Set(changes.flatMap((step) => warnOfSkippedGates(step, cluster))),
     ...steps.flatMap((step) => (step.kind === 'detach-peer' ? warnOfDetached(step, cluster) : [])),
   ];
 }
 
-/** Other changes wait for stranded clients, but a missing copy must not. */
-function warnOfStranded({ kind, volumeId }: BrickStep, cluster: Cluster): string | null {
+/** Other changes wait for these, but a missing copy must not. */
+function warnOfSkippedGates({ kind, volumeId }: BrickStep, cluster: Cluster): string[] {
   const volume = volumeById(cluster, volumeId);
-  return kind === 'replace-brick' && volume !== undefined ? whyStranded(cluster, volume) : null;
+  if (kind !== 'replace-brick' || volume === undefined) return [];
+  return [whyBricksMayDisagree, whyStranded].flatMap((why) => why(cluster, volume) ?? []);
 }
 
 function isBrickStep(step: Step): step is BrickStep {

@@ -3,7 +3,7 @@
 import { minuteMs } from '../../lib/time.ts';
 import { restartGlusterd, stopGlusterd } from '../glusterd-commands.ts';
 import type { FindingKind } from './finding-kind.ts';
-import { inMixedPool } from './mixed-versions.ts';
+import { followUpgradeGuide, inMixedPool } from './mixed-versions.ts';
 import { aboutMoves } from './moves.ts';
 import { aboutOptions } from './options.ts';
 import { aboutPlans } from './plans.ts';
@@ -36,7 +36,7 @@ export const aboutVolumes = {
       dispersed: {
         cause:
           'A brick of a dispersed volume was down or did not respond, or the self-heal daemon does not work.',
-        remedy: requestHeal,
+        remedy: `If files do not heal after an upgrade to GlusterFS 11, ${followUpgradeGuide}. ${requestHeal}`,
       },
       disabled: {
         cause: 'The self-heal daemon is turned off for this volume.',
@@ -70,6 +70,12 @@ export const aboutVolumes = {
     cause: 'Its disk is full, or storage.reserve is a size that only suits the larger data bricks.',
     remedy:
       'Keep both data bricks online. Free space on the disk of the arbiter, or set a smaller reserve, also in cluster.toml if it is there: gluster volume set VOLUME storage.reserve 1. Then request a heal: gluster volume heal VOLUME. Or move the arbiter: mortar replace-brick VOLUME BRICK.',
+  },
+  'brick-versions-differ': {
+    severity: 'warning',
+    cause:
+      'The two versions answer some operations differently, and clients take the bricks of one version for damaged.',
+    remedy: `Stop the programs that write to VOLUME until all its servers run version 11. To finish the upgrade, ${followUpgradeGuide}.`,
   },
   'two-copies': {
     severity: 'info',

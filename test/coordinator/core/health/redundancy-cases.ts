@@ -9,7 +9,7 @@ import {
   type VolumeSpec,
 } from '../../../support/cluster-builder.ts';
 import { meshViews, unreachable } from '../../../support/mesh-views.ts';
-import { ports, bricks as withBricks, withUnfilled } from '../../../support/section-changes.ts';
+import { gluster, ports, bricks as withBricks, withUnfilled } from '../../../support/section-changes.ts';
 import { clusterWith, type findingCases, found, seen, withChange } from './finding-cases.ts';
 
 /** The codes and subjects that are found of a volume like this on so many healthy servers. */
@@ -34,6 +34,27 @@ export const redundancyCases: typeof findingCases = [
         'arbiter-full',
         'gluster3:/bricks/b1/vol1-1',
         'the arbiter gluster3:/bricks/b1/vol1-1 of vol1 has no free space: if a data brick fails, clients cannot create files',
+      ],
+    ],
+  ],
+  [
+    'a dispersed volume during an upgrade',
+    () => {
+      const { servers, volumes } = clusterWith();
+      const vol1 = { ...volumes.vol1!, kind: 'disperse' as const, redundancy: 1 };
+      const change = onServer(
+        'gluster3',
+        gluster(() => ({ version: '11.1' })),
+      );
+      return found(buildState({ servers, volumes: { vol1 } }, { change })).filter(
+        ([, subject]) => subject === 'vol1',
+      );
+    },
+    [
+      [
+        'brick-versions-differ',
+        'vol1',
+        'the dispersed volume vol1 has bricks on both GlusterFS 10 and 11: renames and fallocate can fail, and leave files that do not heal',
       ],
     ],
   ],

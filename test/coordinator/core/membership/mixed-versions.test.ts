@@ -1,7 +1,10 @@
 // What is refused while GlusterFS 10 and 11 would share a pool.
 import { expect, test } from 'vitest';
 import { probePeerRule } from '../../../../coordinator/core/execution/probe-peer-rule.ts';
+import { closedLayoutGates } from '../../../../coordinator/core/gates/volume-gates.ts';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
+import { foreseeOutage } from '../../../../coordinator/core/maintenance/foresee-outage.ts';
+import { brickWarnings } from '../../../../coordinator/core/plans/brick-warnings.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { ServerName, VolumeName } from '../../../../shared/model/names.ts';
 import { alikeServers, buildState, morning, onServer } from '../../../support/cluster-builder.ts';
@@ -52,3 +55,29 @@ test.each([
     decision: { sentence: expect.stringContaining(sentence) },
   });
 });
+
+test.each([
+  { kind: 'disperse', names: ['gluster2'], isHeld: true, failsNow: true },
+  { kind: 'disperse', names: ['gluster4'], isHeld: true, failsNow: false },
+  { kind: 'disperse', names: [], isHeld: false, failsNow: false },
+  { kind: 'replicate', names: ['gluster2'], isHeld: false, failsNow: false },
+] as const)(
+  '$kind on three of four servers, with version 11 on $names',
+  ({ kind, names, isHeld, failsNow }) => {
+    const bricks = [1, 2, 3].map((server) => `gluster${server}:b1/vol1`);
+    const options = { 'user.mortar-check-clients': 'off' };
+    const vol1 = { kind, members: 3, redundancy: kind === 'disperse' ? 1 : 0, bricks, options };
+    const state = buildState(
+      { servers: alikeServers(4, { b1: {} }), volumes: { vol1 } },
+      { change: upgraded([...names]) },
+    );
+    const cluster = viewCluster(state, morning);
+    const volume = cluster.volumes[0]!;
+    const [brick] = volume.volume.bricks;
+    const replacement = { kind: 'replace-brick', volumeId: volume.volume.id, old: brick, new: brick };
+    const warns = (sentences: readonly string[]) => sentences.join().includes('both GlusterFS 10 and 11');
+    expect(warns(closedLayoutGates({ cluster, volume }))).toBe(isHeld);
+    expect(warns(brickWarnings([replacement as never], cluster))).toBe(isHeld);
+    expect(warns(foreseeOutage(state, cluster, cluster.servers[0]!).effects)).toBe(failsNow);
+  },
+);
