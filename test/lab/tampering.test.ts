@@ -65,7 +65,8 @@ describeLab('direct writes to bricks', () => {
       gluster --mode=script volume start films
       mkdir -p ${mount}; mount -t glusterfs ${one.name}:/films ${mount}
       mkdir ${mount}/kept; for n in $(seq 60); do echo $n >${mount}/kept/f$n; done
-      touch -d '5 days ago' ${mount}/kept/*`);
+      touch -d '5 days ago' ${mount}/kept/*
+      touch -d '50 years' ${mount}/future; echo written >>${mount}/future`);
     await one.sh(`systemd-run --quiet --unit=client bash -c '${client}'`);
   });
   afterAll(() => mortar?.stop());

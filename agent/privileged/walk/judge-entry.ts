@@ -32,14 +32,14 @@ export type Entry = {
 export interface Identity {
   readonly gfid: string;
   readonly link: LinkState;
-  /** Time of the last write according to trusted.glusterfs.mdata, in ms since 1970; null if it is missing. */
+  /** Time of the last write according to trusted.glusterfs.mdata, in ms since 1970; null if it is unknown. */
   readonly notedAt: number | null;
   /** Whether it is a DHT link file, or the file is being moved. */
   readonly isPointer: boolean;
 }
 
 /** Gluster stores the client's time, and the disk the server's. Clocks in use differ by less than a day, even one set to local time. */
-const mostClockErrorMs = 86_400_000;
+export const mostClockErrorMs = 86_400_000;
 
 /** Returns the sign that `entry` shows, or null. `hasTimes`: whether the volume stores file times (features.ctime). */
 export function judgeEntry(entry: Entry, hasTimes: boolean): Sign | null {

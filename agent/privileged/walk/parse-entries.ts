@@ -1,6 +1,6 @@
 // Parses the output of `stat` and `getfattr` for many paths, PURE. The output omits missing paths.
 import { unescapeOctal } from '../unescape-octal.ts';
-import type { Entry, Identity } from './judge-entry.ts';
+import { type Entry, type Identity, mostClockErrorMs } from './judge-entry.ts';
 
 /** The inode data of one path. */
 export type StatLine = Pick<Entry, 'type' | 'hasMoveBits' | 'inode' | 'links' | 'holeBytes' | 'modifiedAt'>;
@@ -76,6 +76,10 @@ export function splitByPath(text: string): Map<string, string> {
  */
 function notedTime(hex: string | undefined): number | null {
   if (hex === undefined || !/^01[0-9a-f]{112}$/.test(hex)) return null;
-  const mtime = Buffer.from(hex, 'hex').subarray(25);
-  return Number(mtime.readBigInt64BE(0)) * 1000 + Math.round(Number(mtime.readBigInt64BE(8)) / 1e6);
+  const bytes = Buffer.from(hex, 'hex');
+  const timeAt = (offset: number) =>
+    Number(bytes.readBigInt64BE(offset)) * 1000 + Math.round(Number(bytes.readBigInt64BE(offset + 8)) / 1e6);
+  const [ctime, mtime] = [timeAt(9), timeAt(25)];
+  // A write never lowers the time, so one that was set to the future is not that of the last write.
+  return mtime - ctime > mostClockErrorMs ? null : mtime;
 }

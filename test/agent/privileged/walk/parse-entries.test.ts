@@ -59,3 +59,9 @@ test('what is cut or of another version says nothing', () => {
   const other = `# file: /b/a\ntrusted.gfid=0x${gfid}\ntrusted.glusterfs.mdata=0x02${mdata.slice(2)}\n`;
   expect(parseAttributes(other).get('/b/a')?.notedAt).toBeNull();
 });
+
+test('a time that was set to the future is not that of the last write', () => {
+  const in2088 = mdata.replace('5e0be100', 'de0be100');
+  const text = `# file: /b/a\ntrusted.gfid=0x${gfid}\ntrusted.glusterfs.mdata=0x${in2088}\n`;
+  expect(parseAttributes(text).get('/b/a')?.notedAt).toBeNull();
+});
