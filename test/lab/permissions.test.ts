@@ -1,5 +1,6 @@
 // GlusterFS resets the root of a volume to mode 000 at its first expansion, and leaves new bricks without the ACL and quota of the root.
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { defaultPolicy } from '../../shared/model/policy.ts';
 import { describeLab } from './describe-lab.ts';
 import { followRemedy } from './follow-remedy.ts';
 import { carryOut, type MortarLab, startMortarLab, untilReported } from './mortar.ts';
@@ -80,3 +81,30 @@ for (const distribution of triedDistributions()) {
     });
   });
 }
+
+describeLab('a volume whose first brick has missed changes', () => {
+  let mortar: MortarLab;
+  beforeAll(async () => {
+    mortar = await startMortarLab({ name: 'outdated-brick', servers: 3 });
+  });
+  afterAll(() => mortar?.stop());
+
+  test('has its new directories protected when it is expanded, and keeps the attributes of its root', async () => {
+    const [outdated, current] = [mortar.lab.server(1), mortar.lab.server(2)];
+    await current.sh(`gluster volume create films replica 3 $(seq -f gluster%g:/bricks/b1/films 3); gluster volume start films
+      gluster volume heal films disable; mount -t glusterfs gluster2:films /mnt; mkdir /mnt/old; setfattr -n user.state -v old /mnt`);
+    await outdated.sh('kill -9 $(cat /run/gluster/vols/films/gluster1-*.pid)');
+    await current.sh(
+      'mkdir /mnt/old/new; setfattr -n user.state -v new /mnt; umount /mnt; gluster volume start films force',
+    );
+    await mortar.until('the pending heals', async () => {
+      const { items } = await mortar.get('/v1/bricks');
+      return items.filter(({ pendingHeals }: { pendingHeals: number }) => pendingHeals > 0).length === 2;
+    });
+    // A fix-layout would add the mark too.
+    await mortar.send('PUT', '/v1/volumes/films/policy', { ...defaultPolicy, rebalance: 'none' });
+    await carryOut(mortar, '/v1/volumes/films/plans', { goal: 'grow' });
+    expect.soft(await current.sh('getfattr -m mds /bricks/b1/films/old/new')).toContain('dht.mds');
+    expect(await current.sh('getfattr --only-values -n user.state /bricks/b?/films*')).toBe('newnew');
+  });
+});

@@ -6,10 +6,10 @@ import { runVolumeScript } from './volume-script.ts';
 
 const timeoutMs = 30_000;
 
-/** A client may have deleted the directory, or replaced it by a link. */
+/** A client may have deleted the directory, or replaced it by a link. The brick alone may lack it until its heal. */
 const script = `
-[ -d "$brick$input" ] || exit 0
 enter
+[ -d "$brick$input" ] || [ -d ".$input" ] || exit 0
 cd -P ".$input" || exit
 [ "$(pwd -P)" = "$top$input" ] || exit 0
 setfattr -n trusted.glusterfs.quota.limit-set -v 0xffffffffffffffffffffffffffffffff .`;

@@ -4,6 +4,7 @@ import { type BrickName, includesBrick } from '../../../shared/model/goal.ts';
 import type { StepOf } from '../../../shared/model/step.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
 import { brickSpec, type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
+import { whyBrickOutdated } from '../gates/outdated-brick.ts';
 import { closedGatesOfPoolItself } from '../gates/pool-gates.ts';
 import { closedReplacementGates } from '../gates/replacement-gates.ts';
 import { whyOptionBreaksLayout } from '../gates/unsafe-options.ts';
@@ -30,10 +31,14 @@ export const addBrickRule: StepRule<'add-brick'> = {
     }),
 
   witnesses: poolServers,
-  whyNotYet({ volume: name, volumeId, bricks }, cluster) {
+  whyNotYet({ server, volume: name, volumeId, bricks }, cluster) {
     const volume = volumeById(cluster, volumeId);
     if (volume === undefined) return `no server knows ${name}`;
-    return closedGrowthGates({ cluster, volume, adding: bricks })[0] ?? whyOptionBreaksLayout(volume.volume);
+    return (
+      closedGrowthGates({ cluster, volume, adding: bricks })[0] ??
+      whyOptionBreaksLayout(volume.volume) ??
+      whyBrickOutdated(volume, server)
+    );
   },
 };
 

@@ -8,6 +8,7 @@ import type { Plan } from '../../../shared/model/plan.ts';
 import type { Policy } from '../../../shared/model/policy.ts';
 import { filesystemAt } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
+import { upToDateServer, whyBrickOutdated } from '../gates/outdated-brick.ts';
 import { shapeOf } from '../placement/brick-set.ts';
 import type { PlacementInput } from '../placement/placement-request.ts';
 import { judgeSlots } from '../placement/slot-eligibility.ts';
@@ -33,7 +34,8 @@ export function whyNoLongerHolds(
   if (bricks.length === 0)
     return `the filesystems of ${volume.volume.name} would no longer be expanded in place`;
   const planned = bricks.length / shapeOf(volume.volume).members;
-  if (planned === count) return whySlotUnusable(bricks, input);
+  if (planned === count)
+    return whySlotUnusable(bricks, input) ?? (isCancelled ? null : whyOtherServer(plan, input));
   return `${volume.volume.name} would now be expanded by ${counted(count, 'subvolume')}, and the plan adds ${planned}`;
 }
 
@@ -47,6 +49,13 @@ function lacksData(plan: Plan, { cluster }: PlacementInput): boolean {
     slots.some(({ slot }) => slot.problem === null && slot.entries === null) ||
     filesystems.some(({ deviceBytes }) => deviceBytes == null)
   );
+}
+
+/** Why a new plan would let another server add the bricks; null if the planned one may, or none. */
+function whyOtherServer({ steps }: Plan, { volume }: PlacementInput): string | null {
+  const step = steps.find(({ kind }) => kind === 'add-brick');
+  const why = step === undefined ? null : whyBrickOutdated(volume, step.server);
+  return why !== null && upToDateServer(volume) !== undefined ? why : null;
 }
 
 function whySlotUnusable(bricks: readonly BrickName[], input: PlacementInput): string | null {

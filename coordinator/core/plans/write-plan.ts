@@ -12,6 +12,7 @@ import type { Step, StepOf } from '../../../shared/model/step.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
 import { type Cluster, type ClusterVolume, volumeByName } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
+import { upToDateServer } from '../gates/outdated-brick.ts';
 import { brickHost } from '../membership/brick-host.ts';
 import { type ChosenBrick, noSpace } from '../placement/brick-set.ts';
 import { copysetsOf, scatterWidthOf } from '../placement/copysets.ts';
@@ -109,7 +110,10 @@ export function growthSteps(
 ): Step[] {
   const { cluster, volume, policy } = context;
   const servers = bricks.map((brick) => brick.server);
-  const server = serversOf(volume).find(({ isFresh }) => isFresh)?.name ?? servers.toSorted(compareText)[0];
+  const server =
+    upToDateServer(volume) ??
+    serversOf(volume).find(({ isFresh }) => isFresh)?.name ??
+    servers.toSorted(compareText)[0];
   if (server === undefined) return [];
   return [
     ...addSteps(context, bricks, server),

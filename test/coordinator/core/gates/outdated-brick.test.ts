@@ -1,0 +1,48 @@
+// A server whose brick has missed changes does not add bricks.
+import { expect, test } from 'vitest';
+import { alikeServers, autoPolicy } from '../../../support/cluster-builder.ts';
+import { healing } from '../../../support/section-changes.ts';
+import { activate, createPool, runToEnd, type SimulatedPool } from '../../../support/simulated-pool.ts';
+
+const policies = { vol1: autoPolicy };
+const change = healing('vol1', 'gluster1');
+const fullPool = () =>
+  createPool({
+    servers: alikeServers(3, { b1: { freePercent: 8 }, b2: {} }),
+    volumes: {
+      vol1: { kind: 'replicate', members: 3, bricks: [1, 2, 3].map((n) => `gluster${n}:b1/vol1-1`) },
+    },
+  });
+const orderedToAdd = ({ orders }: SimulatedPool) =>
+  orders.flatMap(({ step }) => (step.kind === 'add-brick' ? step.server : []));
+
+function pass(pool: SimulatedPool, seconds: number, spec: Parameters<typeof activate>[1]): void {
+  for (let second = 0; second < seconds; second++) {
+    activate(pool, spec);
+    pool.now += 1000;
+  }
+}
+
+test('a new plan chooses another server', () => {
+  const pool = fullPool();
+  expect(runToEnd(pool, { policies, change }).status).toBe('done');
+  expect(orderedToAdd(pool)).toEqual(['gluster2']);
+});
+
+test('a running plan waits for the heal', () => {
+  const pool = fullPool();
+  pass(pool, 1, { policies });
+  pass(pool, 60, { policies, change });
+  expect(orderedToAdd(pool)).toEqual([]);
+  pass(pool, 60, { policies });
+  expect(orderedToAdd(pool)).toEqual(['gluster1']);
+});
+
+test('a proposal is replaced once', () => {
+  const pool = fullPool();
+  const proposing = { policies: { vol1: { ...autoPolicy, mode: 'plan' } } } as const;
+  for (const spec of [proposing, { ...proposing, change }, proposing]) pass(pool, 5, spec);
+  const plans = [...pool.memory.plans.values()];
+  expect(plans.map(({ plan }) => plan.steps.at(-1)?.server)).toEqual(['gluster1', 'gluster2']);
+  expect(plans.at(-1)?.status).toBe('proposed');
+});
