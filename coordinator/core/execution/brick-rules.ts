@@ -5,7 +5,7 @@ import type { StepOf } from '../../../shared/model/step.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
 import { brickSpec, type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
 import { whyBrickOutdated } from '../gates/outdated-brick.ts';
-import { closedGatesOfPoolItself } from '../gates/pool-gates.ts';
+import { closedCreationGates } from '../gates/pool-gates.ts';
 import { closedReplacementGates } from '../gates/replacement-gates.ts';
 import { whyOptionBreaksLayout } from '../gates/unsafe-options.ts';
 import { closedGrowthGates } from '../gates/volume-gates.ts';
@@ -106,7 +106,7 @@ export const createVolumeRule: StepRule<'create-volume'> = {
     const names = members.map(({ name }) => name);
     const stranger = step.bricks.find(({ host }) => !names.includes(host));
     if (stranger !== undefined) return `${stranger.host} is not in the pool of ${step.server}`;
-    return closedGatesOfPoolItself({ cluster, members, names, adding: step.bricks })[0] ?? null;
+    return closedCreationGates({ cluster, members, names, adding: step.bricks })[0] ?? null;
   },
 };
 

@@ -43,7 +43,7 @@ export const gateTable = {
     'heals-done': ['gluster', 'bricks'],
   },
   layout: {
-    'bricks-agree': ['gluster'],
+    'same-major-version': ['gluster'],
     'clients-follow': ['gluster', 'poolPorts', 'addresses'],
   },
   replacement: {

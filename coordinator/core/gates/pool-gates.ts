@@ -6,14 +6,13 @@ import type { Maintenance } from '../../../shared/model/maintenance.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { PlanRecord } from '../../../shared/model/plan.ts';
 import { type ClusterServer, serverNamed } from '../cluster/cluster.ts';
-import { membersAmong } from '../cluster/members.ts';
 import { describeUnread, hiddenVolumes, unreadOn } from '../cluster/unread.ts';
 import { listed } from '../cluster/wording.ts';
 import { describeDisconnected } from '../membership/disconnected.ts';
 import { describePortShortage, freePortsOn } from '../membership/free-ports.ts';
 import { relevantEvidence } from '../membership/mesh/relevant-evidence.ts';
 import { describeUnreachable, unreachablePairs } from '../membership/mesh/unreachable-pairs.ts';
-import { isInMixedPool } from '../membership/mixed-versions.ts';
+import { inMixedPools } from '../membership/mixed-versions.ts';
 import { findNameProblems } from '../membership/name-problems.ts';
 import type { PoolMember } from '../membership/pool.ts';
 import { closedOf, type GateName, type Gates, gateTable } from './gate-table.ts';
@@ -121,7 +120,7 @@ export function closedGatesOfPoolItself(question: PoolQuestion): string[] {
 
 export const creationGates: Gates<GateName<'creation'>, PoolQuestion> = {
   'same-store-format': ({ cluster, members }) =>
-    members.some(({ name }) => isInMixedPool(membersAmong(cluster.servers), name))
+    members.some(({ name }) => inMixedPools(cluster.servers).has(name))
       ? `the pool runs both GlusterFS 10 and 11, which store a new volume differently: to finish the upgrade first, ${followUpgradeGuide}`
       : null,
 };

@@ -21,7 +21,7 @@ import { describeUnread, findUnread } from '../cluster/unread.ts';
 import { freshReportsOf } from '../cluster/volume-reports.ts';
 import { listBricks, listed } from '../cluster/wording.ts';
 import { differInAllowListAlone } from '../membership/allow-list.ts';
-import { whyBricksMayDisagree } from '../membership/mixed-versions.ts';
+import { whyPoolVersionsDiffer } from '../membership/mixed-versions.ts';
 import { type PoolMember, poolOf } from '../membership/pool.ts';
 import { areClientsChecked, whyStranded } from '../membership/stranded-clients.ts';
 import { canRepairTls, whyTlsFails } from '../membership/tls.ts';
@@ -161,7 +161,7 @@ export const volumeGates: Gates<GateName<'volume'>, VolumeQuestion> = {
 };
 
 export const layoutGates: Gates<GateName<'layout'>, VolumeQuestion> = {
-  'bricks-agree': ({ cluster, volume }) => whyBricksMayDisagree(cluster, volume),
+  'same-major-version': ({ cluster, volume }) => whyPoolVersionsDiffer(cluster, volume),
 
   'clients-follow': ({ cluster, volume }) => whyStranded(cluster, volume),
 };

@@ -9,7 +9,7 @@ import { allMembersAmong, type Member, membersAmong } from '../cluster/members.t
 import { listed } from '../cluster/wording.ts';
 import { describePeerState } from '../membership/disconnected.ts';
 import { findClones } from '../membership/find-clones.ts';
-import { isInMixedPool } from '../membership/mixed-versions.ts';
+import { inMixedPools } from '../membership/mixed-versions.ts';
 import { describeDoubt, doubtsOf, hasPeer, membersListedBy } from '../membership/pool.ts';
 import { type UnclaimedPeers, unclaimedPeers } from '../membership/unclaimed-peers.ts';
 import { makeFinding } from './make-finding.ts';
@@ -28,7 +28,7 @@ export interface DoubtedPeer {
 
 export function peerFindings(cluster: Cluster): Finding[] {
   return [
-    ...findDisconnectedPeers(findDoubtedPeers(cluster), membersAmong(cluster.servers)),
+    ...findDisconnectedPeers(findDoubtedPeers(cluster), inMixedPools(cluster.servers)),
     ...findChangedIdentities(cluster),
     ...findAmongMembers(membersAmong(cluster.servers)),
     ...findPeersWithoutAgent(membersAmong(cluster.servers), unclaimedPeers(cluster.servers)),
@@ -76,11 +76,11 @@ const doubtingMembers = memoize((members: readonly Member[]): readonly Member[] 
 
 /** One finding for each peer, with all observers. This also shows connections that are blocked in one direction. */
 const findDisconnectedPeers = memoizeLast(
-  (peers: ReadonlyMap<string, DoubtedPeer>, members: readonly Member[]): readonly Finding[] =>
+  (peers: ReadonlyMap<string, DoubtedPeer>, mixed: ReadonlySet<string>): readonly Finding[] =>
     [...peers.values()].map(({ name, observers, states, kind }) => {
       const sentence = describePeerState(observers, name, listed(states));
       if (kind === 'disconnected') return makeFinding('peer-disconnected', name, sentence);
-      const as = kind === 'rejected' && isInMixedPool(members, name) ? 'mixed-pool' : kind;
+      const as = kind === 'rejected' && mixed.has(name) ? 'mixed-pool' : kind;
       const details = { as, SERVER: name, PEER: listed(observers) };
       return makeFinding('peer-disconnected', name, `${sentence}, although they are connected`, details);
     }),

@@ -16,7 +16,7 @@ import {
   needsHealDaemon,
   volumesWithoutDaemon,
 } from '../membership/heal-daemons.ts';
-import { whyBricksDisagree } from '../membership/mixed-versions.ts';
+import { whyBrickVersionsDiffer } from '../membership/mixed-versions.ts';
 import { hasAllFiles, unevenSets, unfilledBricks } from '../membership/unfilled-bricks.ts';
 import { makeFinding, subvolumeSubject } from './make-finding.ts';
 import { hasAdvancingPlan, newlyHealing } from './plan-findings.ts';
@@ -155,6 +155,6 @@ function findPairs({ volume }: ClusterVolume): Finding[] {
 }
 
 function findMixedVersions(volume: ClusterVolume): Finding[] {
-  const sentence = whyBricksDisagree(volume);
+  const sentence = whyBrickVersionsDiffer(volume);
   return sentence === null ? [] : [makeFinding('brick-versions-differ', volume.volume.name, sentence)];
 }

@@ -5,7 +5,7 @@ import type { Cluster, ClusterServer } from '../cluster/cluster.ts';
 import { type Member, membersAmong } from '../cluster/members.ts';
 import { describeUnread, halfAddedOn, type UnreadEntry, unreadOn } from '../cluster/unread.ts';
 import { listed } from '../cluster/wording.ts';
-import { isInMixedPool } from '../membership/mixed-versions.ts';
+import { inMixedPools } from '../membership/mixed-versions.ts';
 import { makeFinding } from './make-finding.ts';
 
 export function unreadFindings(cluster: Cluster): Finding[] {
@@ -60,7 +60,7 @@ function findUnreadEntries(
     if (first === undefined) return [];
     const names = new Set([first, ...others].map(({ server }) => server.name));
     const sentence = describeUnread(listed([...names]), first.entry);
-    if (code === 'volume-unreadable' && isInMixedPool(membersAmong(servers), first.server.name))
+    if (code === 'volume-unreadable' && inMixedPools(servers).has(first.server.name))
       return [makeFinding(code, subject, sentence, { as: 'mixed-pool' })];
     const isAlone = names.size === 1 && servers.some((server) => isReadOn(server, first));
     const details = isAlone ? { as: 'on-one', SERVER: first.server.name } : {};

@@ -33,7 +33,7 @@ import {
   allowOption,
   differInAllowListAlone,
 } from '../membership/allow-list.ts';
-import { isInMixedPool } from '../membership/mixed-versions.ts';
+import { inMixedPools } from '../membership/mixed-versions.ts';
 import { reportingMembersOf } from '../membership/pool.ts';
 import { policyOf } from '../plans/policy-of.ts';
 import { makeFinding } from './make-finding.ts';
@@ -88,11 +88,21 @@ function findDivergence(state: State, cluster: Cluster, seen: ClusterVolume): re
   if (isConsistent !== false || differInAllowListAlone(cluster, seen)) return [];
   // While a plan changes the volume, some servers report the change earlier than others; the plan monitors that.
   if (hasAdvancingPlan(state, cluster, volume)) return [];
-  return describeDivergence(volume, membersAmong(cluster.servers), serversWithout(cluster, seen));
+  return describeDivergence(
+    volume,
+    membersAmong(cluster.servers),
+    serversWithout(cluster, seen),
+    inMixedPools(cluster.servers),
+  );
 }
 
 const describeDivergence = memoizeVolume(
-  (volume: Volume, members: readonly Member[], without: readonly string[]): readonly Finding[] => {
+  (
+    volume: Volume,
+    members: readonly Member[],
+    without: readonly string[],
+    mixed: ReadonlySet<string>,
+  ): readonly Finding[] => {
     const reports = freshReportsOf(members, volume);
     if (reports.length === 0) return [];
     const versions = reports.map(
@@ -101,7 +111,7 @@ const describeDivergence = memoizeVolume(
     );
     const all = [...versions, ...without.map((name) => `${name} does not have it`)];
     const sentence = `the servers have different configurations of ${volume.name}: ${listed(all, 8)}`;
-    if (reports.some(({ server }) => isInMixedPool(members, server.name)))
+    if (reports.some(({ server }) => mixed.has(server.name)))
       return [makeFinding('volume-diverged', volume.name, sentence, { as: 'mixed-pool' })];
     const differing = oddOneOf([
       ...reports.map((report) => [report.server.name, generationOf(report.volume)] as const),

@@ -4,7 +4,7 @@ import { memoize } from '../../../shared/lib/memoize.ts';
 import { followUpgradeGuide } from '../../../shared/model/finding-catalogue/mixed-versions.ts';
 import { isAtLeast11 } from '../../../shared/model/gluster.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
-import { type Member, membersAmong } from '../cluster/members.ts';
+import { allMembersAmong, type Member } from '../cluster/members.ts';
 import { searchSubvolumes } from '../cluster/search-subvolumes.ts';
 import type { PoolServer } from './peer-names.ts';
 
@@ -17,7 +17,7 @@ export function whyTooNewToJoin(joining: PoolServer, member: PoolServer): string
 }
 
 /** Why clients of `volume` can get errors now; null unless it is dispersed and a subvolume has bricks of both versions. */
-export function whyBricksDisagree(volume: ClusterVolume): string | null {
+export function whyBrickVersionsDiffer(volume: ClusterVolume): string | null {
   const { kind, name } = volume.volume;
   return kind === 'disperse' && mixedSubvolumes(volume).length > 0
     ? `the dispersed volume ${name} has bricks on both GlusterFS 10 and 11: renames and fallocate can fail, and leave files that do not heal`
@@ -30,21 +30,21 @@ const mixedSubvolumes = searchSubvolumes(({ index, bricks }) => {
 });
 
 /** Why new bricks or moved files put `volume` at risk; null if they do not. The whole pool counts, because any server can get a brick. */
-export function whyBricksMayDisagree(
+export function whyPoolVersionsDiffer(
   { servers }: Cluster,
   { volume, knownBy }: ClusterVolume,
 ): string | null {
-  return volume.kind === 'disperse' && knownBy.some((name) => isInMixedPool(membersAmong(servers), name))
+  return volume.kind === 'disperse' && knownBy.some((name) => inMixedPools(servers).has(name))
     ? `${volume.name} is dispersed, and its files can lose their redundancy while the pool runs both GlusterFS 10 and 11: to finish the upgrade, ${followUpgradeGuide}`
     : null;
 }
 
-/** Whether the pool of `server` runs both versions. */
-export function isInMixedPool(members: readonly Member[], server: string): boolean {
-  return inMixedPools(members).has(server);
+/** The names of the servers whose pool runs both versions. An offline server counts with its last report. */
+export function inMixedPools(servers: Cluster['servers']): ReadonlySet<string> {
+  return mixedAmong(allMembersAmong(servers));
 }
 
-const inMixedPools = memoize((members: readonly Member[]): ReadonlySet<string> => {
+const mixedAmong = memoize((members: readonly Member[]): ReadonlySet<string> => {
   const isNew = new Map(members.map(({ gluster }) => [gluster.uuid, isAtLeast11(gluster.version)]));
   if (new Set(isNew.values()).size < 2) return new Set();
   const mixed = members.filter(({ gluster }) =>

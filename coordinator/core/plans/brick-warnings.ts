@@ -7,7 +7,7 @@ import { bricksOf, type Cluster, serverNamed, volumeById } from '../cluster/clus
 import { slotAt } from '../cluster/cluster-index.ts';
 import { listed } from '../cluster/wording.ts';
 import { linkWarning, mayLoseLinks } from '../gates/hard-links.ts';
-import { whyBricksMayDisagree } from '../membership/mixed-versions.ts';
+import { whyPoolVersionsDiffer } from '../membership/mixed-versions.ts';
 import { whyStranded } from '../membership/stranded-clients.ts';
 
 type BrickStep = StepOf<'add-brick' | 'replace-brick' | 'remove-brick-start'>;
@@ -30,7 +30,7 @@ export function brickWarnings(steps: readonly Step[], cluster: Cluster): string[
 function warnOfSkippedGates({ kind, volumeId }: BrickStep, cluster: Cluster): string[] {
   const volume = volumeById(cluster, volumeId);
   if (kind !== 'replace-brick' || volume === undefined) return [];
-  return [whyBricksMayDisagree, whyStranded].flatMap((why) => why(cluster, volume) ?? []);
+  return [whyPoolVersionsDiffer, whyStranded].flatMap((why) => why(cluster, volume) ?? []);
 }
 
 function isBrickStep(step: Step): step is BrickStep {

@@ -1,9 +1,11 @@
 // What is refused while GlusterFS 10 and 11 would share a pool.
 import { expect, test } from 'vitest';
+import { createVolumeRule } from '../../../../coordinator/core/execution/brick-rules.ts';
 import { probePeerRule } from '../../../../coordinator/core/execution/probe-peer-rule.ts';
 import { closedLayoutGates } from '../../../../coordinator/core/gates/volume-gates.ts';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
 import { foreseeOutage } from '../../../../coordinator/core/maintenance/foresee-outage.ts';
+import { inMixedPools } from '../../../../coordinator/core/membership/mixed-versions.ts';
 import { brickWarnings } from '../../../../coordinator/core/plans/brick-warnings.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { ServerName, VolumeName } from '../../../../shared/model/names.ts';
@@ -81,3 +83,17 @@ test.each([
     expect(warns(foreseeOutage(state, cluster, cluster.servers[0]!).effects)).toBe(failsNow);
   },
 );
+
+const mixedPool = buildState({ servers, volumes: {} }, { change: upgraded(['gluster2']) });
+
+test('a plan that has started before the upgrade creates no volume', () => {
+  const step = { kind: 'create-volume', server: 'gluster1', volume: 'vol1', bricks: [] };
+  expect(createVolumeRule.whyNotYet(step as never, viewCluster(mixedPool, morning))).toContain(
+    'both GlusterFS 10 and 11',
+  );
+});
+
+test('a pool stays mixed while its servers are offline', () => {
+  const nextDay = viewCluster(mixedPool, morning + 86_400_000);
+  expect([...inMixedPools(nextDay.servers)]).toEqual(['gluster1', 'gluster2']);
+});
