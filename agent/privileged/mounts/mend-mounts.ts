@@ -1,9 +1,11 @@
 // Remounts Mortar's mounts that failed or no longer respond. The delay grows with each attempt, and a hanging client is only replaced a few
 // times per hour. Mounts of others are never touched.
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import type { BundleMount } from '../../../shared/model/bundle.ts';
 import type { GlusterMount } from '../../../shared/model/gluster-mount.ts';
 import type { HostEdges } from '../host-edges.ts';
-import { findClientProcesses } from './client-processes.ts';
+import { listProcesses, readProcessName } from '../root-observers/open-files.ts';
 import { type Attempts, decideMending, noAttempts, type Trouble } from './decide-mending.ts';
 import type { SurveyedMount } from './survey-mounts.ts';
 import type { WatchedMount } from './watch-mounts.ts';
@@ -66,8 +68,8 @@ export function createMender(
         // A failed query does not mean that the client is gone.
         if (state === null) return null;
         // systemd reports no number after the last process has ended, but also while task accounting is off.
-        const count = state.tasks ?? (await findClientProcesses(procDirectory, new Set([mount.at]))).length;
-        return { kind: 'disconnected', hasClient: count > 0 };
+        const hasClient = state.tasks === null ? await hasClientInUnit(procDirectory, unit) : state.tasks > 0;
+        return { kind: 'disconnected', hasClient };
       }
       case 'failing':
         return null;
@@ -99,4 +101,14 @@ export function createMender(
       attempts = new Map();
     },
   };
+}
+
+async function hasClientInUnit(procDirectory: string, unit: string): Promise<boolean> {
+  for (const pid of listProcesses(procDirectory)) {
+    if (readProcessName(procDirectory, pid) !== 'glusterfs') continue;
+    const groups = await readFile(join(procDirectory, `${pid}`, 'cgroup'), 'utf8').catch(() => '');
+    // systemd puts an underscore before names that the kernel could use, such as `memory.mount`.
+    if (groups.replaceAll('/_', '/').includes(`/${unit}\n`)) return true;
+  }
+  return false;
 }

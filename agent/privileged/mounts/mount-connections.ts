@@ -1,12 +1,13 @@
 // Finds the glusterd that tells each mount about changes of its volume. The source of a mount names only the first one: its client process
 // moves on to the next server whenever it loses the connection.
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import type { Mount } from '../../../shared/lib/parse-mountinfo.ts';
 import { type MountConnections, mostEarlierClients } from '../../../shared/model/gluster-mount.ts';
 import { glusterdPort } from '../../../shared/model/roster.ts';
 import { readSocketTables } from '../root-observers/look-at-ports.ts';
-import { listFileLinks, socketAt } from '../root-observers/open-files.ts';
+import { listFileLinks, listProcesses, readProcessName, socketAt } from '../root-observers/open-files.ts';
 import { parseRemoteEnds } from '../root-observers/parse-sockets.ts';
-import { findClientProcesses } from './client-processes.ts';
 
 /** Returns the connections of `mounts` by mount point. Mounts are omitted if their process is unknown or reaches no brick. */
 export type FindConnections = (
@@ -84,13 +85,17 @@ async function surveyClients(procDirectory: string, mountPoints: ReadonlySet<str
 /** The client processes of these mount points, usually oldest first. Those of a volume that another one has replaced are left out. */
 async function findClients(procDirectory: string, mountPoints: ReadonlySet<string>): Promise<Client[]> {
   const clients: Client[] = [];
-  for (const { pid, mountPoint, words } of await findClientProcesses(procDirectory, mountPoints)) {
-    if (words.some((word) => otherPort.test(word))) continue;
+  for (const pid of listProcesses(procDirectory)) {
+    if (readProcessName(procDirectory, pid) !== 'glusterfs') continue;
+    const commandLine = await readFile(join(procDirectory, `${pid}`, 'cmdline'), 'utf8').catch(() => '');
+    const words = commandLine.split('\0');
+    const mountPoint = words.findLast((word) => mountPoints.has(word));
+    if (mountPoint === undefined || words.some((word) => otherPort.test(word))) continue;
     const sockets = [...listFileLinks(procDirectory, pid)].flatMap((link) => {
       const inode = socketAt(link);
       return inode === null ? [] : { link, inode };
     });
-    const volume = /--volfile-id[= ]\/?([\w-]+)/.exec(words.join(' '))?.[1];
+    const volume = /--volfile-id[=\0]\/?([\w-]+)/.exec(commandLine)?.[1];
     clients.push({ mountPoint, volume, sockets });
   }
   const volumes = new Map(clients.map(({ mountPoint, volume }) => [mountPoint, volume]));

@@ -1,5 +1,5 @@
 // Which mounts are remounted when they do not respond.
-import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { MountsPart } from '../../../../agent/privileged/mounts/mounts-part.ts';
 import type { ProbeAnswer } from '../../../../agent/privileged/mounts/probe-mount.ts';
@@ -71,16 +71,16 @@ describe('what does not answer', () => {
       const result = await systemd.runCommand(command);
       return { ...result, stdout: result.stdout.replace(/(?<=TasksCurrent=)\d+/, '[not set]') };
     });
+    await keep(part, wanted(mount()));
     const client = systemd.place('proc/9');
     mkdirSync(client, { recursive: true });
     writeFileSync(`${client}/comm`, 'glusterfs\n');
-    writeFileSync(`${client}/cmdline`, `glusterfs\0${films}\0`);
-    await keep(part, wanted(mount()));
+    writeFileSync(`${client}/cgroup`, `0::/system.slice/${systemd.enabled()[0]}\n`);
     const id = systemd.idOf(films);
     machine.answers.set(films, ended);
     await pass(part, 10_000);
     expect(systemd.idOf(films)).toBe(id);
-    rmSync(client, { recursive: true });
+    writeFileSync(`${client}/cgroup`, '0::/user.slice\n');
     await pass(part, 10_000);
     expect(systemd.idOf(films)).not.toBe(id);
   });
