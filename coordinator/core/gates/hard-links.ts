@@ -1,7 +1,7 @@
 // GlusterFS 11 can delete names of files with hard links during a removal, without an error. Operators must list the names first.
 import { isAtLeast11 } from '../../../shared/model/gluster.ts';
 import { isOptionOn } from '../../../shared/model/volume.ts';
-import { bricksOf, type ClusterVolume, type Subvolume } from '../cluster/cluster.ts';
+import { bricksOf, type ClusterBrick, type ClusterVolume } from '../cluster/cluster.ts';
 
 /** Operators turn it off once they have their list. */
 const checkOption = 'user.mortar-check-links';
@@ -22,7 +22,7 @@ export function whyLinksAtRisk(volume: ClusterVolume): string | null {
 
 /** The same while the first scan may still find some. */
 export function whyLinksUnknown(volume: ClusterVolume): string | null {
-  if (!areLinksChecked(volume) || !volume.subvolumes.some(isInFirstScan)) return null;
+  if (!areLinksChecked(volume) || !bricksOf(volume).some(isInFirstScan)) return null;
   return `the first scan of ${volume.volume.name} for hard links has not ended, and ${linkWarning}`;
 }
 
@@ -30,8 +30,7 @@ function areLinksChecked(volume: ClusterVolume): boolean {
   return mayLoseLinks(volume) && isOptionOn(volume.volume, checkOption, true);
 }
 
-/** Each brick of a subvolume has all its names, so one complete scan is enough. If no brick is scanned, there is nothing to wait for. */
-function isInFirstScan({ bricks }: Subvolume): boolean {
-  const walks = bricks.flatMap(({ seen }) => seen?.walk ?? []);
-  return walks.length > 0 && walks.every(({ passedFrom }) => passedFrom === null);
+/** One complete scan per subvolume is not enough: a new brick may have been scanned before its heal. */
+function isInFirstScan({ seen }: ClusterBrick): boolean {
+  return seen?.walk?.passedFrom === null;
 }
