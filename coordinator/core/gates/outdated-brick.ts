@@ -1,20 +1,20 @@
-// The server that adds bricks reads the directories and the root attributes of the volume from its own first brick. If that brick has missed
+// The server that adds bricks reads the directories and the root attributes of the volume from one of its own bricks. If that brick has missed
 // changes, newer directories can be reset to mode 000, and an old ACL comes back.
 import type { ServerName } from '../../../shared/model/names.ts';
-import { brickSpec, type ClusterBrick, type ClusterVolume } from '../cluster/cluster.ts';
+import { brickSpec, bricksOf, type ClusterBrick, type ClusterVolume } from '../cluster/cluster.ts';
 import { unfilledBricks } from '../membership/unfilled-bricks.ts';
 import { serversOf } from '../view/view-volumes.ts';
 import { healBacklog } from './heal-backlog.ts';
 
 /** Why `server` must not add bricks to the volume now, in one sentence; null if its brick is not known to be outdated. */
-export function whyBrickOutdated({ volume, subvolumes }: ClusterVolume, server: ServerName): string | null {
-  const isOwn = (member: ClusterBrick) => member.server?.name === server;
-  const set = subvolumes.find(({ bricks }) => bricks.some(isOwn))?.bricks ?? [];
-  const own = set.find(isOwn);
+export function whyBrickOutdated(volume: ClusterVolume, server: ServerName): string | null {
+  const own = brickReadOn(volume, server);
   if (own === undefined) return null;
-  // The marks of pending heals are on the bricks that have the newer data.
-  const sources = healBacklog(volume.kind, set);
-  const isOutdated = (sources.length > 0 && !sources.includes(own)) || unfilledBricks(set).includes(own);
+  const set = volume.subvolumes.find(({ bricks }) => bricks.includes(own))?.bricks ?? [];
+  // After an outage, all other bricks have marks. Fewer do at the end of a heal, because servers report at different times.
+  const sources = healBacklog(volume.volume.kind, set);
+  const isBehind = set.length > 1 && set.every((member) => sources.includes(member) === (member !== own));
+  const isOutdated = isBehind || unfilledBricks(set).includes(own);
   return isOutdated ? `${server} cannot add bricks until ${brickSpec(own.brick)} is healed` : null;
 }
 
@@ -22,4 +22,12 @@ export function whyBrickOutdated({ volume, subvolumes }: ClusterVolume, server: 
 export function upToDateServer(volume: ClusterVolume): ServerName | undefined {
   return serversOf(volume).find(({ name, isFresh }) => isFresh && whyBrickOutdated(volume, name) === null)
     ?.name;
+}
+
+/** The agent takes the first path in the volume under which its server has a brick (volume-script.ts). */
+function brickReadOn(volume: ClusterVolume, server: ServerName): ClusterBrick | undefined {
+  const own = bricksOf(volume).filter((member) => member.server?.name === server);
+  const byPath = new Map(own.map((member) => [member.brick.path, member]));
+  const first = volume.volume.bricks.find(({ path }) => byPath.has(path));
+  return first && byPath.get(first.path);
 }

@@ -1,7 +1,10 @@
 // A server whose brick has missed changes does not add bricks.
 import { expect, test } from 'vitest';
-import { alikeServers, autoPolicy } from '../../../support/cluster-builder.ts';
-import { healing } from '../../../support/section-changes.ts';
+import { whyBrickOutdated } from '../../../../coordinator/core/gates/outdated-brick.ts';
+import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
+import type { ServerName } from '../../../../shared/model/names.ts';
+import { alikeServers, autoPolicy, buildState, morning, onServer } from '../../../support/cluster-builder.ts';
+import { bricks, healing } from '../../../support/section-changes.ts';
 import { activate, createPool, runToEnd, type SimulatedPool } from '../../../support/simulated-pool.ts';
 
 const policies = { vol1: autoPolicy };
@@ -41,8 +44,24 @@ test('a running plan waits for the heal', () => {
 test('a proposal is replaced once', () => {
   const pool = fullPool();
   const proposing = { policies: { vol1: { ...autoPolicy, mode: 'plan' } } } as const;
-  for (const spec of [proposing, { ...proposing, change }, proposing]) pass(pool, 5, spec);
+  const almostHealed = { ...proposing, change: onServer('gluster3', bricks({ pendingHeals: 5 })) };
+  for (const spec of [proposing, { ...proposing, change }, almostHealed, proposing]) pass(pool, 5, spec);
   const plans = [...pool.memory.plans.values()];
   expect(plans.map(({ plan }) => plan.steps.at(-1)?.server)).toEqual(['gluster1', 'gluster2']);
   expect(plans.at(-1)?.status).toBe('proposed');
+});
+
+test.each([
+  { kind: 'replicate', redundancy: 0 },
+  { kind: 'disperse', redundancy: 1 },
+] as const)('$kind: the brick that counts is the one that the agent reads', (type) => {
+  const places = ['1:b2', '2:b1', '3:b1', '1:b1', '2:b2', '3:b2'];
+  const vol1 = { ...type, members: 3, bricks: places.map((place) => `gluster${place}/vol1`) };
+  const state = buildState(
+    { servers: alikeServers(3, { b1: {}, b2: {} }), volumes: { vol1 } },
+    { change: healing('vol1', 'gluster2') },
+  );
+  expect(whyBrickOutdated(viewCluster(state, morning).volumes[0]!, 'gluster2' as ServerName)).toBe(
+    'gluster2 cannot add bricks until gluster2:/bricks/b2/vol1 is healed',
+  );
 });
