@@ -105,6 +105,21 @@ describeLab('declared mounts', () => {
     await mortar.until('its end', async () => (await found()) === null, 60_000);
   });
 
+  test('a mount stays while its bricks are down, even if systemd counts no tasks', async () => {
+    await second.sh(`systemctl set-property --runtime '${unit}' TasksAccounting=no`);
+    const before = await second.sh(client);
+    for (const server of [first, second]) await server.sh('kill -9 $(cat /run/gluster/vols/films/*.pid)');
+    await finding('mount-not-answering', second);
+    // Longer than the interval of repairs.
+    await first.sh('sleep 6; gluster volume start films force');
+    await Promise.all([second, web].map(mounted));
+    expect(await second.sh(client)).toBe(before);
+    await mortar.until(
+      'the findings to end',
+      async () => (await mortar.get('/v1/findings?code=mount-not-answering')).items.length === 0,
+    );
+  });
+
   test('a client process that ends is found, and the volume remounted; of one that hangs it is told', async () => {
     const ends = async () => {
       await second.sh(`kill -9 $(${client})`);
