@@ -36,7 +36,7 @@ export interface WalkerEdges
 }
 
 export interface Walker {
-  /** Returns the results for a brick; null before its first turn. */
+  /** Returns the results for a brick; null until it is listed. */
   told(brick: BrickKey): BrickWalk | null;
   /** Resolves when no read is in progress. */
   stop(): Promise<void>;
@@ -74,7 +74,7 @@ export async function startWalker(edges: WalkerEdges): Promise<Walker> {
     await list().catch(quiet('cannot list the bricks'));
     for (let tries = bricks.length; tries > 0; tries -= 1) {
       const brick = bricks[0] as Turner;
-      const count = await turn(brick).catch(quiet(`the walk of ${brick.path} pauses`, brick));
+      const count = await turn(brick).catch(pause(brick));
       // The next turn is for the same brick while that saves checking another one.
       if (count === 0 || isOver(brick.thereAt, thereMs, clock.now())) bricks.push(bricks.shift() as Turner);
       if (count > 0) return pauseAfter(count, clock.now() - beganAt);
@@ -104,6 +104,9 @@ export async function startWalker(edges: WalkerEdges): Promise<Walker> {
       ...knownOf(brick),
       ...brick,
     }));
+    // Gates need the stored results, and the last of many bricks gets its turn only after minutes.
+    for (const brick of bricks.filter(({ retryAt }) => retryAt === 0))
+      await walkOf(brick).catch(pause(brick));
     await store.keepOnly(bricks);
   }
 
@@ -113,6 +116,10 @@ export async function startWalker(edges: WalkerEdges): Promise<Walker> {
 
   async function turn(brick: Turner): Promise<number> {
     if (clock.elapsed() < brick.retryAt) return 0;
+    return (await walkOf(brick)).turn(brick.hasTimes);
+  }
+
+  async function walkOf(brick: Turner): Promise<OneBrickWalk> {
     brick.walk ??= await walkBrick(brick, {
       clock,
       store,
@@ -123,7 +130,7 @@ export async function startWalker(edges: WalkerEdges): Promise<Walker> {
       readWindow: readWindowsBelow(brick.path, edges.oneAtATime, runStoppable),
       look: (paths) => lookAtEntries(brick.path, paths, runStoppable),
     });
-    return brick.walk.turn(brick.hasTimes);
+    return brick.walk;
   }
 
   const runStoppable: RunCommand = (command) => edges.runCommand({ ...command, signal: stopping.signal });
@@ -133,6 +140,8 @@ export async function startWalker(edges: WalkerEdges): Promise<Walker> {
     await expectBrick(brick, runStoppable);
     brick.thereAt = clock.now();
   }
+
+  const pause = (brick: Turner) => quiet(`the walk of ${brick.path} pauses`, brick);
 
   function quiet(what: string, brick?: Turner): (error: unknown) => number {
     return (error) => {

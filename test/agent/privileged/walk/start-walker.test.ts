@@ -202,16 +202,23 @@ test('with no entries a second nothing is walked, and nothing is told', async ()
   expect(told()).toBeNull();
 });
 
-test('many bricks take turns, however often it is looked which there are', async () => {
+/** Adds three bricks to the volume, and returns their paths. */
+function addBricks(): string[] {
   const paths = Array.from({ length: 3 }, (_, index) => join(root, `brick${index}`));
   const bricks = join(storeDirectory, 'vols/rep/bricks');
   const [known = ''] = readdirSync(bricks).sort();
   const text = readFileSync(join(bricks, known), 'utf8');
   for (const path of paths) {
     mkdirSync(path);
-    for (let number = 0; number < 1_100; number += 1) writeFileSync(join(path, `f${number}`), '');
     writeFileSync(join(bricks, `fx1:${path.replaceAll('/', '-')}`), text.replaceAll(brick, path));
   }
+  return paths;
+}
+
+test('many bricks take turns, however often it is looked which there are', async () => {
+  const paths = addBricks();
+  for (const path of paths)
+    for (let number = 0; number < 1_100; number += 1) writeFileSync(join(path, `f${number}`), '');
   // A turn each ten seconds, more often than the list is read.
   const { walker } = await start({ entriesPerSecond: 100 });
   await until(() => {
@@ -219,6 +226,14 @@ test('many bricks take turns, however often it is looked which there are', async
     expect(Math.min(...entries)).toBeGreaterThan(0);
     expect(Math.max(...entries)).toBeLessThan(1_100);
   });
+});
+
+test('all bricks are reported while the first turn still runs', async () => {
+  const paths = addBricks();
+  const { walker } = await start({}, (command) =>
+    runCommand({ ...command, file: 'sleep', args: ['600'], timeoutMs: 600_000 }),
+  );
+  await until(() => expect(paths.map((path) => walker.told({ volumeId, path })?.entries)).toEqual([0, 0, 0]));
 });
 
 test('the holes of a sparse file count once, survive a restart, and end with the next pass', async () => {
