@@ -31,7 +31,9 @@ export const growGoal: GoalRule<'grow'> = {
     if (unwanted !== null) return unwanted;
     const growth = planGrowth({ ...context, before: volume.space, trigger: '', proposal: record });
     if (growth.kind !== 'planned') return growth.reasons[0] ?? growth.changed;
-    return growth.changed === null ? null : `${growth.changed}; look at the volume's new plan`;
+    return growth.changed === null
+      ? null
+      : `${growth.changed}; look at the volume's new plan: mortar grow ${name}`;
   }),
 
   check: checkOfVolume(checkGrowth),
