@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import type { BundleMount } from '../../../shared/model/bundle.ts';
 import type { GlusterMount } from '../../../shared/model/gluster-mount.ts';
 import type { HostEdges } from '../host-edges.ts';
-import { listProcesses, readProcessName } from '../root-observers/open-files.ts';
+import { listProcessesNamed } from '../root-observers/open-files.ts';
 import { type Attempts, decideMending, noAttempts, type Trouble } from './decide-mending.ts';
 import type { SurveyedMount } from './survey-mounts.ts';
 import type { WatchedMount } from './watch-mounts.ts';
@@ -104,8 +104,7 @@ export function createMender(
 }
 
 async function hasClientInUnit(procDirectory: string, unit: string): Promise<boolean> {
-  for (const pid of listProcesses(procDirectory)) {
-    if (readProcessName(procDirectory, pid) !== 'glusterfs') continue;
+  for (const pid of listProcessesNamed(procDirectory, 'glusterfs')) {
     const groups = await readFile(join(procDirectory, `${pid}`, 'cgroup'), 'utf8').catch(() => '');
     // systemd puts an underscore before names that the kernel could use, such as `memory.mount`.
     if (groups.replaceAll('/_', '/').includes(`/${unit}\n`)) return true;

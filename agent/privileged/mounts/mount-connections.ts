@@ -6,7 +6,7 @@ import type { Mount } from '../../../shared/lib/parse-mountinfo.ts';
 import { type MountConnections, mostEarlierClients } from '../../../shared/model/gluster-mount.ts';
 import { glusterdPort } from '../../../shared/model/roster.ts';
 import { readSocketTables } from '../root-observers/look-at-ports.ts';
-import { listFileLinks, listProcesses, readProcessName, socketAt } from '../root-observers/open-files.ts';
+import { listFileLinks, listProcessesNamed, socketAt } from '../root-observers/open-files.ts';
 import { parseRemoteEnds } from '../root-observers/parse-sockets.ts';
 
 /** Returns the connections of `mounts` by mount point. Mounts are omitted if their process is unknown or reaches no brick. */
@@ -85,8 +85,7 @@ async function surveyClients(procDirectory: string, mountPoints: ReadonlySet<str
 /** The client processes of these mount points, usually oldest first. Those of a volume that another one has replaced are left out. */
 async function findClients(procDirectory: string, mountPoints: ReadonlySet<string>): Promise<Client[]> {
   const clients: Client[] = [];
-  for (const pid of listProcesses(procDirectory)) {
-    if (readProcessName(procDirectory, pid) !== 'glusterfs') continue;
+  for (const pid of listProcessesNamed(procDirectory, 'glusterfs')) {
     const commandLine = await readFile(join(procDirectory, `${pid}`, 'cmdline'), 'utf8').catch(() => '');
     const words = commandLine.split('\0');
     const mountPoint = words.findLast((word) => mountPoints.has(word));

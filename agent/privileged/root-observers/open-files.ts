@@ -43,3 +43,7 @@ export function listProcesses(procDirectory: string): number[] {
 export function readProcessName(procDirectory: string, pid: number): string {
   return tryOrNull(() => readFileSync(join(procDirectory, `${pid}`, 'comm'), 'utf8').trim()) ?? '';
 }
+
+export function listProcessesNamed(procDirectory: string, name: string): number[] {
+  return listProcesses(procDirectory).filter((pid) => readProcessName(procDirectory, pid) === name);
+}
