@@ -119,10 +119,12 @@ export function closedGatesOfPoolItself(question: PoolQuestion): string[] {
 }
 
 export const creationGates: Gates<GateName<'creation'>, PoolQuestion> = {
-  'same-store-format': ({ cluster, members }) =>
-    members.some(({ name }) => inMixedPools(cluster.servers).has(name))
+  'same-store-format': ({ cluster, members }) => {
+    const mixed = inMixedPools(cluster.servers);
+    return members.some(({ name }) => mixed.has(name))
       ? `the pool runs both GlusterFS 10 and 11, which store a new volume differently: to finish the upgrade first, ${followUpgradeGuide}`
-      : null,
+      : null;
+  },
 };
 
 /** The same for creating a volume. */

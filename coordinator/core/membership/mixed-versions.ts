@@ -34,7 +34,8 @@ export function whyPoolVersionsDiffer(
   { servers }: Cluster,
   { volume, knownBy }: ClusterVolume,
 ): string | null {
-  return volume.kind === 'disperse' && knownBy.some((name) => inMixedPools(servers).has(name))
+  const mixed = inMixedPools(servers);
+  return volume.kind === 'disperse' && knownBy.some((name) => mixed.has(name))
     ? `${volume.name} is dispersed, and its files can lose their redundancy while the pool runs both GlusterFS 10 and 11: to finish the upgrade, ${followUpgradeGuide}`
     : null;
 }
