@@ -1,7 +1,6 @@
 // Which mounts are remounted when they do not respond.
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import type { MountsPart } from '../../../../agent/privileged/mounts/mounts-part.ts';
 import type { ProbeAnswer } from '../../../../agent/privileged/mounts/probe-mount.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { createMachine, keep, wanted } from './part-on-stand-in.ts';
@@ -15,22 +14,18 @@ beforeEach(() => {
 });
 afterEach(() => machine.stop());
 
-const create = () => machine.create();
-const mount = (over: Parameters<typeof machine.mount>[0] = {}) => machine.mount(over);
-const pass = (part: MountsPart, ms: number) => machine.pass(part, ms);
-
 describe('what does not answer', () => {
   const ended: ProbeAnswer = { kind: 'failed', message: 'stat: Transport endpoint is not connected' };
 
   test('is remounted where the client process has ended, and that is told for an hour', async () => {
-    const part = create();
-    await keep(part, wanted(mount()));
+    const part = machine.create();
+    await keep(part, wanted(machine.mount()));
     const id = systemd.idOf(films);
     machine.answers.set(films, ended);
-    await pass(part, 10_000);
+    await machine.pass(part, 10_000);
     expect(systemd.idOf(films)).toBe(id);
     systemd.endClient(films);
-    await pass(part, 10_000);
+    await machine.pass(part, 10_000);
     machine.answers.clear();
     await machine.clock.advance(2_000);
     expect(systemd.idOf(films)).not.toBe(id);
@@ -54,15 +49,15 @@ describe('what does not answer', () => {
       const result = await systemd.runCommand(command);
       return isUnknown && command.args.includes('show') ? { ...result, ...said } : result;
     });
-    await keep(part, wanted(mount()));
+    await keep(part, wanted(machine.mount()));
     const id = systemd.idOf(films);
     machine.answers.set(films, ended);
     systemd.endClient(films);
     isUnknown = true;
-    await pass(part, 600_000);
+    await machine.pass(part, 600_000);
     expect(systemd.idOf(films)).toBe(id);
     isUnknown = false;
-    await pass(part, 10_000);
+    await machine.pass(part, 10_000);
     expect(systemd.idOf(films)).not.toBe(id);
   });
 
@@ -71,28 +66,28 @@ describe('what does not answer', () => {
       const result = await systemd.runCommand(command);
       return { ...result, stdout: result.stdout.replace(/(?<=TasksCurrent=)\d+/, '[not set]') };
     });
-    await keep(part, wanted(mount()));
+    await keep(part, wanted(machine.mount()));
     const client = systemd.place('proc/9');
     mkdirSync(client, { recursive: true });
     writeFileSync(`${client}/comm`, 'glusterfs\n');
     writeFileSync(`${client}/cgroup`, `0::/system.slice/${systemd.enabled()[0]}\n`);
     const id = systemd.idOf(films);
     machine.answers.set(films, ended);
-    await pass(part, 10_000);
+    await machine.pass(part, 10_000);
     expect(systemd.idOf(films)).toBe(id);
     writeFileSync(`${client}/cgroup`, '0::/user.slice\n');
-    await pass(part, 10_000);
+    await machine.pass(part, 10_000);
     expect(systemd.idOf(films)).not.toBe(id);
   });
 
   test('and hangs for minutes is ended first', async () => {
-    const part = create();
-    await keep(part, wanted(mount()));
+    const part = machine.create();
+    await keep(part, wanted(machine.mount()));
     const id = systemd.idOf(films);
     machine.answers.set(films, 'silence');
-    await pass(part, 120_000);
+    await machine.pass(part, 120_000);
     expect(systemd.idOf(films)).toBe(id);
-    await pass(part, 60_000);
+    await machine.pass(part, 60_000);
     const unit = systemd.units()[0];
     expect(systemd.commands.slice(-2)).toEqual([
       `systemctl kill --signal=SIGKILL ${unit}`,
@@ -103,13 +98,13 @@ describe('what does not answer', () => {
 
   test('and is not Mortar’s, or waits for its volume, is only told', async () => {
     systemd.mount(systemd.place('other'), 'alpha:/other');
-    const part = create();
-    await keep(part, wanted(mount()));
-    await keep(part, wanted(mount({ waits: 'the volume films is not started' })));
+    const part = machine.create();
+    await keep(part, wanted(machine.mount()));
+    await keep(part, wanted(machine.mount({ waits: 'the volume films is not started' })));
     for (const at of [films, systemd.place('other')]) machine.answers.set(at, ended);
     systemd.endClient(films);
     const ids = [systemd.idOf(films), systemd.idOf(systemd.place('other'))];
-    await pass(part, 600_000);
+    await machine.pass(part, 600_000);
     expect([systemd.idOf(films), systemd.idOf(systemd.place('other'))]).toEqual(ids);
     expect((await part.watched()).map(({ isOwn, answer }) => [isOwn, answer])).toEqual([
       [true, 'disconnected'],
