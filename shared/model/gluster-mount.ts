@@ -41,6 +41,8 @@ export const GlusterMount = Type.Object({
   mended: Nullable(
     Type.Object({ at: Type.Integer({ minimum: 0 }), reason: Type.String({ maxLength: 512 }) }),
   ),
+  /** Whether the local directory under one of Mortar's mounts has files. Missing if it has none, or if that is unknown. */
+  hidesFiles: Type.Optional(Type.Boolean()),
   /** Missing if unknown, and in reports of older agents. */
   connections: Type.Optional(MountConnections),
 });

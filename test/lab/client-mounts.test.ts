@@ -154,6 +154,21 @@ describeLab('declared mounts', () => {
     });
   });
 
+  test('files under a mount are found and rescued, and no more can be written there', async () => {
+    const below = (script: string) =>
+      second.run(['unshare', '-m', 'sh', '-ec', `umount -nl ${at}; cd ${at}; ${script}`]);
+    const expectLocked = async () => expect((await below('mkdir lost')).stderr).toContain('not permitted');
+    await expectLocked();
+    await below('chattr -i .; mkdir day; echo one >day/upload; echo two >.state');
+    await second.sh('systemctl restart mortar-privileged');
+    const code = `mount-hides-files ${second.name}:${at}`;
+    const found = async () => (await readHealth(mortar)).findings.get(code) ?? null;
+    await followRemedy(mortar, at, await mortar.until(code, found));
+    expect(await second.sh(`cd ${at}.hidden; cat day/upload .state ${at}/hello`)).toBe('one\ntwo\nhello\n');
+    await mortar.until('its end', async () => (await found()) === null);
+    await expectLocked();
+  });
+
   test('a client that boots while the first server is down asks the second', async () => {
     await first.powerCut();
     await web.boot();
@@ -176,5 +191,6 @@ describeLab('declared mounts', () => {
       async () => !/films/.test(await web.sh('cat /proc/mounts')),
     );
     await mortar.until('no unit', async () => !/films/.test(await web.sh('ls /etc/systemd/system')));
+    await web.sh(`rmdir ${at}`);
   });
 });

@@ -12,6 +12,7 @@ import { createTurns } from '../orders/turns.ts';
 import { delayBefore } from './decide-mending.ts';
 import { findOwnUnits } from './find-units.ts';
 import { createMender } from './mend-mounts.ts';
+import { createMountPointLocks } from './mount-point-locks.ts';
 import { type LeavingMount, type Survey, surveyMounts } from './survey-mounts.ts';
 import type { MountWatch } from './watch-mounts.ts';
 import { removeMount, type WriteEdges, writeMount } from './write-mounts.ts';
@@ -35,6 +36,7 @@ export interface MountsPart extends Part<'mounts'> {
 export function createMountsPart(edges: MountsEdges): MountsPart {
   const { clock, log, systemctl, watch } = edges;
   const mender = createMender(edges);
+  const locks = createMountPointLocks(edges);
   const turns = createTurns(maxWaiting);
   /** `nextAt` is a time of `clock.elapsed`. */
   const refusedRemovals = new Map<string, { count: number; nextAt: number; problem: string }>();
@@ -54,9 +56,13 @@ export function createMountsPart(edges: MountsEdges): MountsPart {
   async function mend(): Promise<void> {
     if (wantedNow === null || wantedNow.mounts.length === 0) return;
     const watched = await watch.look();
-    if (mender.isIdle(wantedNow.mounts, watched)) return;
+    if (mender.isIdle(wantedNow.mounts, watched) && !wantedNow.mounts.some(({ at }) => locks.isDue(at)))
+      return;
     const { declared } = await surveyMounts(wantedNow.mounts, edges);
     await mender.mend(declared, watched);
+    // Without a unit, nothing would remove the lock.
+    for (const { mount, facts } of declared)
+      if (facts.unit.kind === 'own' && locks.isDue(mount.at)) await locks.lock(mount.at);
   }
 
   function note({ content, generation }: Wanted<'mounts'>): readonly BundleMount[] {
@@ -75,6 +81,7 @@ export function createMountsPart(edges: MountsEdges): MountsPart {
     const problems: (string | null)[] = [];
     for (const each of leaving) problems.push(await remove(each).catch(describeFailure));
     for (const each of declared) {
+      if (each.facts.mounted === null) locks.forget(each.mount.at);
       problems.push(
         each.judgement.state === 'refused'
           ? each.judgement.reason
@@ -87,7 +94,8 @@ export function createMountsPart(edges: MountsEdges): MountsPart {
 
   /** Retried with growing delays, because the mount may be in use for a while. */
   async function remove(each: LeavingMount): Promise<string | null> {
-    const { name } = each.unit;
+    const { name, at } = each.unit;
+    locks.forget(at);
     const before = refusedRemovals.get(name);
     if (before !== undefined && clock.elapsed() < before.nextAt) return before.problem;
     const problem = await removeMount(each, edges);
@@ -142,6 +150,7 @@ export function createMountsPart(edges: MountsEdges): MountsPart {
         ...each,
         isOwn: own.has(each.mountPoint),
         mended: mender.mendedAt(each.mountPoint),
+        ...(locks.hasFiles(each.mountPoint) && { hidesFiles: true }),
       }));
     },
     tend,

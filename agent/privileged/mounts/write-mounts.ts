@@ -6,6 +6,7 @@ import { writeFileDurably } from '../../../shared/runtime/files.ts';
 import { onOneLine } from '../../../shared/runtime/run-command.ts';
 import type { HostEdges } from '../host-edges.ts';
 import { volumeOfSource } from './gluster-source.ts';
+import { unlockMountPoint } from './mount-point-locks.ts';
 import { renderMountUnit } from './mount-unit-text.ts';
 import type { LeavingMount, SurveyEdges, SurveyedMount } from './survey-mounts.ts';
 
@@ -56,7 +57,8 @@ export async function removeMount(
   }
   // systemd assigns any mount at that place to the unit, and would unmount a foreign one too.
   const stopped = mounted === 'foreign' ? null : await systemctl.run('stop', name);
-  if (stopped !== null) return stopped;
+  const problem = stopped ?? (await unlockMountPoint(at, edges.runCommand));
+  if (problem !== null) return problem;
   await filesystem.rm(path, { force: true });
   return systemctl.run('daemon-reload');
 }

@@ -18,6 +18,7 @@ export function mountFindings({ server, sections }: Report): Finding[] {
   const declared = seen(sections.configuration)?.parts.mounts?.mounts ?? [];
   return [
     ...mounts.flatMap((mount) => findSilent(server, mount)),
+    ...mounts.flatMap((mount) => findHiddenFiles(server, mount)),
     ...declared.flatMap((mount) => findMissing(server, mount)),
   ];
 }
@@ -73,6 +74,13 @@ function findSilent(name: string, mount: GlusterMount): Finding[] {
   if (mended === null) return [];
   const sentence = `${what} was mounted again at ${atTime(mended.at)}: ${mended.reason}`;
   return [makeFinding('mount-mended', subject, sentence)];
+}
+
+function findHiddenFiles(name: string, { mountPoint, hidesFiles }: GlusterMount): Finding[] {
+  if (!hidesFiles) return [];
+  const subject = `${name}:${mountPoint}`;
+  const sentence = `the mount on ${subject} hides local files, which are not in the volume`;
+  return [makeFinding('mount-hides-files', subject, sentence, { SERVER: name, MOUNT: mountPoint })];
 }
 
 function findMissing(name: string, { at, volume, state, reason }: MountsState['mounts'][number]): Finding[] {

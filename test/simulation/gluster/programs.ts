@@ -44,8 +44,8 @@ async function answerTo(world: World, daemon: Daemon, command: Command): Promise
   const program = basename(file);
   if (program === 'gluster') return runGluster(world, daemon, args);
   if (program === 'systemctl' && args.at(-1) === 'glusterd.service') return glusterdUnit(world, daemon, args);
-  // The owners, modes and ACLs of directories are not simulated.
-  if (program === 'systemd-run' && args.some((word) => word.includes('/run/mortar-volume')))
+  // The owners, modes, ACLs and flags of directories are not simulated.
+  if (program === 'systemd-run' && args.some((word) => /\/run\/mortar-(volume|mount-point)/.test(word)))
     return plainText('');
   await wait(world.clock, 2);
   if (program === 'nft') {

@@ -37,6 +37,7 @@ test('a mount is written as a unit, enabled and mounted; then there is nothing m
   );
   expect(systemd.mounted()).toEqual(['alpha:/films on /mnt/films']);
   expect(systemd.enabled()).toHaveLength(1);
+  await part.tend();
   const done = systemd.commands.length;
   expect(await keep(part, wish)).toMatchObject({
     kind: 'as-wanted',
@@ -216,4 +217,16 @@ test('another volume on the same place takes the place of the first', async () =
   await keep(part, wanted(mount()));
   expect((await keep(part, wanted(mount({ volume: 'music' })))).kind).toBe('as-wanted');
   expect(systemd.mounted()).toEqual(['alpha:/music on /mnt/films']);
+});
+
+test('a mount point that cannot be locked is used anyway, and tried again until it is locked', async () => {
+  const tries = () => systemd.commands.filter((command) => command.includes('chattr +i')).length;
+  systemd.canLock = false;
+  const part = create();
+  expect(statesIn(await keep(part, wanted(mount())))).toEqual(['mounted']);
+  await pass(part, 300_000);
+  expect(tries()).toBe(6);
+  systemd.canLock = true;
+  await pass(part, 900_000);
+  expect([tries(), ...systemd.locked]).toEqual([7, films]);
 });

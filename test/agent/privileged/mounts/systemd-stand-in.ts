@@ -45,6 +45,9 @@ export function createSystemd() {
     place: (name: string) => join(directory, 'mnt', name),
     /** Places that are in use. */
     busy: new Set<string>(),
+    /** Places whose local directory is immutable. */
+    locked: new Set<string>(),
+    canLock: true,
     /** Whether a volume can be mounted now. */
     isReachable: true,
     commands,
@@ -90,7 +93,9 @@ export function createSystemd() {
     async runCommand({ file, args }: Command): Promise<CommandResult> {
       const words = args.filter((word) => !['--quiet', '--no-ask-password'].includes(word));
       commands.push([basename(file), ...words].join(' '));
-      const problem = file.endsWith('/systemd-run') ? umount(args.at(-1) ?? '') : systemctl(words);
+      const problem = file.endsWith('/systemd-run')
+        ? runUnit(args.join(' '), args.at(-1) ?? '')
+        : systemctl(words);
       const isText = typeof problem === 'object' && problem !== null;
       return {
         ...{ code: problem === null || isText ? 0 : 1, signal: null, isTimedOut: false, durationMs: 1 },
@@ -98,6 +103,14 @@ export function createSystemd() {
       };
     },
   };
+
+  function runUnit(command: string, at: string): string | null {
+    if (!command.includes('chattr')) return umount(at);
+    if (command.includes('chattr -i')) world.locked.delete(at);
+    else if (world.canLock) world.locked.add(at);
+    else return 'chattr: Operation not supported';
+    return null;
+  }
 
   function umount(at: string): string | null {
     if (world.busy.has(at)) return `umount: ${at}: target is busy.\n`;

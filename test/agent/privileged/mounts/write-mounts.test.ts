@@ -33,13 +33,17 @@ describe('killed around any of its deeds', () => {
         const machine = createMachine();
         const { systemd, films } = machine;
         const [before, after] = [old(machine.mount), wish(machine.mount)];
-        await keep(machine.create(), wanted(...before));
+        const first = machine.create();
+        await keep(first, wanted(...before));
+        await first.tend();
         const killed = await cutAt(machine, { deed, side }, after);
         if (deed % 2 === 1) systemd.reboot();
         const next = machine.create();
         await next.begin();
         expect((await keep(next, wanted(...after))).kind, `cut ${side} deed ${deed}`).toBe('as-wanted');
         expect(systemd.mounted()).toEqual(end);
+        await next.tend();
+        expect([...systemd.locked]).toEqual(after.map(({ at }) => at));
         expect(systemd.enabled()).toEqual(systemd.units());
         expect(systemd.units()).toHaveLength(after.length);
         for (const each of after) {

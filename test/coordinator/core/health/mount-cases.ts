@@ -52,6 +52,17 @@ export const mountCases: [string, () => [string, string, string][], [string, str
     ],
   ],
   [
+    'a mount over local files',
+    () => found(mounted({ isOwn: true, hidesFiles: true })),
+    [
+      [
+        'mount-hides-files',
+        subject,
+        `the mount on ${subject} hides local files, which are not in the volume`,
+      ],
+    ],
+  ],
+  [
     'a mount that hangs',
     () => found(mounted({ answer: 'silent', error: 'it does not answer', isOwn: true })),
     [

@@ -1,0 +1,66 @@
+// Makes the local directory under each of Mortar's mounts immutable. Otherwise programs write to it while the volume is not mounted, and the
+// next mount hides their files.
+import type { RunCommand } from '../../../shared/runtime/run-command.ts';
+import type { HostEdges } from '../host-edges.ts';
+import { runInUnit, type UnitResult } from '../run-in-unit.ts';
+import { delayBefore } from './decide-mending.ts';
+
+/** A bind mount of the parent shows the directory without the volume. The owner of the parent may have replaced it by a link. */
+const prelude = `
+enter() {
+  parent=$(dirname "$1") view=/run/mortar-mount-point
+  below=$view/$(basename "$1")
+  cd -P "$parent" && [ "$PWD" = "$parent" ] && mkdir -p $view && mount -nc --bind . $view && cd -P "$below" && [ "$PWD" = "$below" ]
+}`;
+
+/** Prints a line if there are files. Such a directory is not locked, so that they can be moved. */
+const lockScript = `
+list() { find . -mindepth 1 -print -quit; }
+enter "$1" && { [ -n "$(list)" ] || chattr +i .; } && list`;
+
+const unlockScript = `if enter "$1" && lsattr -d . | grep -q i; then chattr -i .; fi`;
+
+export interface MountPointLocks {
+  /** Whether `at` is not known to be locked, and the delay after the last attempt is over. */
+  isDue(at: string): boolean;
+  /** A failure is only logged, because not every filesystem and container has immutable directories. */
+  lock(at: string): Promise<void>;
+  /** Whether the local directory had files at the last attempt. */
+  hasFiles(at: string): boolean;
+  /** Makes `at` due, because its directory may be a new one. */
+  forget(at: string): void;
+}
+
+export function createMountPointLocks(
+  edges: Pick<HostEdges, 'clock' | 'log' | 'runCommand'>,
+): MountPointLocks {
+  const { clock, log, runCommand } = edges;
+  /** `nextAt` is a time of `clock.elapsed`. */
+  const attempts = new Map<string, { count: number; nextAt: number; hasFiles: boolean }>();
+  return {
+    isDue: (at) => clock.elapsed() >= (attempts.get(at)?.nextAt ?? 0),
+    async lock(at) {
+      const { ok, stdout, said } = await runBelow(at, lockScript, runCommand);
+      const count = (attempts.get(at)?.count ?? 0) + 1;
+      const hasFiles = stdout !== '';
+      const delayMs = ok && !hasFiles ? Number.POSITIVE_INFINITY : delayBefore(count);
+      attempts.set(at, { count, nextAt: clock.elapsed() + delayMs, hasFiles });
+      if (!ok && count === 1) log.warn({ at, problem: said }, 'cannot make the mount point immutable');
+    },
+    hasFiles: (at) => attempts.get(at)?.hasFiles ?? false,
+    forget: (at) => attempts.delete(at),
+  };
+}
+
+/** Returns null on success, else the reason. */
+export async function unlockMountPoint(at: string, runCommand: RunCommand): Promise<string | null> {
+  const { ok, said } = await runBelow(at, unlockScript, runCommand);
+  return ok ? null : `${at} cannot be made writable again: ${said || 'it does not respond'}`;
+}
+
+function runBelow(at: string, script: string, runCommand: RunCommand): Promise<UnitResult> {
+  return runInUnit(
+    { script: `${prelude}\n${script}`, args: [at], timeoutMs: 10_000, maxOutputBytes: 64 * 1024 },
+    runCommand,
+  );
+}
