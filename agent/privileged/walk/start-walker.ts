@@ -75,8 +75,7 @@ export async function startWalker(edges: WalkerEdges): Promise<Walker> {
     for (let tries = bricks.length; tries > 0; tries -= 1) {
       const brick = bricks[0] as Turner;
       const count = await turn(brick).catch(pause(brick));
-      // The next turn is for the same brick while that saves checking another one.
-      if (count === 0 || isOver(brick.thereAt, thereMs, clock.now())) bricks.push(bricks.shift() as Turner);
+      bricks.push(bricks.shift() as Turner);
       if (count > 0) return pauseAfter(count, clock.now() - beganAt);
     }
     return idleMs;
@@ -97,13 +96,10 @@ export async function startWalker(edges: WalkerEdges): Promise<Walker> {
     // Ordered by last turn, so every brick gets one.
     const known = bricks.flatMap((brick) => found.filter((each) => isSameBrick(each, brick)));
     const fresh = found.filter((brick) => knownOf(brick) === undefined);
-    bricks = [...known, ...fresh].map((brick) => ({
-      walk: null,
-      retryAt: 0,
-      thereAt: 0,
-      ...knownOf(brick),
-      ...brick,
-    }));
+    // The walk of a known brick refers to its object.
+    bricks = [...known, ...fresh].map((brick) =>
+      Object.assign(knownOf(brick) ?? { walk: null, retryAt: 0, thereAt: 0 }, brick),
+    );
     // Gates need the stored results, and the last of many bricks gets its turn only after minutes.
     for (const brick of bricks.filter(({ retryAt }) => retryAt === 0))
       await walkOf(brick).catch(pause(brick));
