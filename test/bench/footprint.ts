@@ -19,6 +19,8 @@ const mostCorePercent = 0.5;
 
 interface Cost {
   mebibytes: number;
+  /** The rest are pages of programs, which the kernel can drop at any time. */
+  anonymousMebibytes: number;
   cpuSeconds: number;
 }
 
@@ -80,7 +82,7 @@ async function measure(server: Server, windows: number, say: (line: string) => v
       figures[who].core.push((100 * (after[who].cpuSeconds - before[who].cpuSeconds)) / seconds);
     }
     say(
-      `  window ${window}: agent ${figures.agent.pss.at(-1)?.toFixed(1)} MiB PSS, ${figures.agent.core.at(-1)?.toFixed(2)} % of a core`,
+      `  window ${window}: agent ${figures.agent.pss.at(-1)?.toFixed(1)} MiB PSS (${after.agent.anonymousMebibytes.toFixed(1)} anonymous), ${figures.agent.core.at(-1)?.toFixed(2)} % of a core`,
     );
   }
   return [
@@ -113,6 +115,7 @@ async function costs(server: Server): Promise<{ agent: Cost; exporter: Cost }> {
   return {
     agent: {
       mebibytes: agent.mebibytes + privileged.mebibytes,
+      anonymousMebibytes: agent.anonymousMebibytes + privileged.anonymousMebibytes,
       cpuSeconds: agent.cpuSeconds + privileged.cpuSeconds,
     },
     exporter,
@@ -122,12 +125,14 @@ async function costs(server: Server): Promise<{ agent: Cost; exporter: Cost }> {
 /** PSS of a unit's main process, and its CPU time with that of its ended children (utime, stime, cutime, cstime: 1/100 s). */
 export async function costOf(server: Server, unit: string): Promise<Cost> {
   const text = await server.sh(
-    `pid=$(systemctl show -p MainPID --value ${unit}); grep ^Pss: /proc/$pid/smaps_rollup; sed 's/.*) //' /proc/$pid/stat`,
+    `pid=$(systemctl show -p MainPID --value ${unit}); grep -E '^Pss(_Anon)?:' /proc/$pid/smaps_rollup; sed 's/.*) //' /proc/$pid/stat`,
   );
-  const [pss = '', stat = ''] = text.trim().split('\n');
+  const [pss = '', anonymous = '', stat = ''] = text.trim().split('\n');
   const ticks = stat.split(' ').slice(11, 15).map(Number);
+  const mebibytesIn = (line: string) => Number(line.replaceAll(/[^0-9]/g, '')) / 1024;
   return {
-    mebibytes: Number(pss.replaceAll(/[^0-9]/g, '')) / 1024,
+    mebibytes: mebibytesIn(pss),
+    anonymousMebibytes: mebibytesIn(anonymous),
     cpuSeconds: ticks.reduce((sum, tick) => sum + tick, 0) / 100,
   };
 }
