@@ -6,6 +6,7 @@ import type { ServerName } from '../../../../shared/model/names.ts';
 import { alikeServers, autoPolicy, buildState, morning, onServer } from '../../../support/cluster-builder.ts';
 import { bricks, healing } from '../../../support/section-changes.ts';
 import { activate, createPool, runToEnd, type SimulatedPool } from '../../../support/simulated-pool.ts';
+import { all } from '../health/cause-states.ts';
 
 const policies = { vol1: autoPolicy };
 const change = healing('vol1', 'gluster1');
@@ -64,4 +65,14 @@ test.each([
   expect(whyBrickOutdated(viewCluster(state, morning).volumes[0]!, 'gluster2' as ServerName)).toBe(
     'gluster2 cannot add bricks until gluster2:/bricks/b2/vol1 is healed',
   );
+});
+
+test('a new brick that lacks most files is outdated without any pending heal', () => {
+  const pool = fullPool();
+  const unfilled = all(
+    ...['gluster2', 'gluster3'].map((name) => onServer(name, bricks({ held: [100] }))),
+    onServer('gluster1', bricks({ held: [1], isRootDirty: true })),
+  );
+  runToEnd(pool, { policies, change: unfilled });
+  expect(orderedToAdd(pool)).toEqual(['gluster2']);
 });
