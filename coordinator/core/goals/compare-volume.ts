@@ -16,6 +16,7 @@ import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import { declaredOptions, type WantedOption } from '../cluster/declared-options.ts';
 import { variantsOf } from '../cluster/volume-reports.ts';
 import { allowOption, isSameAllowList, withPeerNames } from '../membership/allow-list.ts';
+import { whyBrickVersionsDiffer } from '../membership/mixed-versions.ts';
 import { withShareAccess } from '../membership/share-access.ts';
 
 export interface VolumeDifferences {
@@ -53,7 +54,8 @@ export function compareVolume(
     );
   }
   if (volume.status === 'stopped') {
-    told.push(`${name} is stopped; to start it: gluster volume start ${name}`);
+    const when = whyBrickVersionsDiffer(real) === null ? '' : ' once all its servers run GlusterFS 11';
+    told.push(`${name} is stopped; to start it${when}: gluster volume start ${name}`);
   }
   // An earlier version accepted these options.
   for (const [option, value] of Object.entries(declared.options)) {

@@ -3,7 +3,7 @@
 import { memoize } from '../../../shared/lib/memoize.ts';
 import { followUpgradeGuide } from '../../../shared/model/finding-catalogue/mixed-versions.ts';
 import { isAtLeast11 } from '../../../shared/model/gluster.ts';
-import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
+import type { Cluster, ClusterServer, ClusterVolume } from '../cluster/cluster.ts';
 import { allMembersAmong, type Member } from '../cluster/members.ts';
 import { searchSubvolumes } from '../cluster/search-subvolumes.ts';
 import type { PoolServer } from './peer-names.ts';
@@ -28,6 +28,16 @@ const mixedSubvolumes = searchSubvolumes(({ index, bricks }) => {
   const versions = bricks.flatMap(({ server }) => server?.gluster?.version ?? []);
   return new Set(versions.map(isAtLeast11)).size > 1 ? [index] : [];
 });
+
+/** A warning for a maintenance of `server`, which may be the first of an upgrade; null if an upgrade would not harm `volume`. */
+export function warnBeforeUpgrade(
+  { volume }: ClusterVolume,
+  { name, gluster }: ClusterServer,
+): string | null {
+  return volume.kind === 'disperse' && gluster !== null && !isAtLeast11(gluster.version)
+    ? `if you upgrade ${name} to GlusterFS 11 (Debian 13), the dispersed volume ${volume.name} must be stopped first: ${followUpgradeGuide}`
+    : null;
+}
 
 /** Why new bricks or moved files put `volume` at risk; null if they do not. The whole pool counts, because any server can get a brick. */
 export function whyPoolVersionsDiffer(

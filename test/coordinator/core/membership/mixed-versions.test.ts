@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { createVolumeRule } from '../../../../coordinator/core/execution/brick-rules.ts';
 import { probePeerRule } from '../../../../coordinator/core/execution/probe-peer-rule.ts';
 import { closedLayoutGates } from '../../../../coordinator/core/gates/volume-gates.ts';
+import { compareVolume } from '../../../../coordinator/core/goals/compare-volume.ts';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
 import { foreseeOutage } from '../../../../coordinator/core/maintenance/foresee-outage.ts';
 import { inMixedPools } from '../../../../coordinator/core/membership/mixed-versions.ts';
@@ -80,7 +81,13 @@ test.each([
     const warns = (sentences: readonly string[]) => sentences.join().includes('both GlusterFS 10 and 11');
     expect(warns(closedLayoutGates({ cluster, volume }))).toBe(isHeld);
     expect(warns(brickWarnings([replacement as never], cluster))).toBe(isHeld);
-    expect(warns(foreseeOutage(state, cluster, cluster.servers[0]!).effects)).toBe(failsNow);
+    const { effects } = foreseeOutage(state, cluster, cluster.servers[0]!);
+    expect(warns(effects)).toBe(failsNow);
+    expect(effects.join().includes('must be stopped first')).toBe(kind === 'disperse' && !failsNow);
+    const declared = { name: volume.volume.name, type: 'replica 3', tags: [], options: {} };
+    const stopped = { ...volume, volume: { ...volume.volume, status: 'stopped' as const } };
+    const { told } = compareVolume(declare({}), declared, cluster, stopped);
+    expect(told.join().includes('once all its servers run GlusterFS 11')).toBe(failsNow);
   },
 );
 
