@@ -36,14 +36,14 @@ export function newestProposal<G extends Goal>(
   state: Pick<State, 'plans'>,
   goal: G,
 ): PlanWith<G> | undefined {
-  const wanted = textOf(goal);
-  const open = openPlans(state).filter(
-    ({ status, plan }) => status === 'proposed' && textOf(plan.goal) === wanted,
-  );
+  const open = byGoal(openPlans(state)).get(textOf(goal)) ?? [];
   return newestOpen(open)?.plan as PlanWith<G> | undefined;
 }
 
 const textOf = memoize((goal: Goal) => canonicalJson(goal));
+const byGoal = memoize((records: readonly PlanRecord[]) =>
+  Map.groupBy(records, ({ plan }) => textOf(plan.goal)),
+);
 
 /** The newest proposal for `goal` if it still `holds`. Otherwise operators would get a new plan whenever two slots swap ranks. */
 export function validProposal<G extends Goal>(
