@@ -51,6 +51,11 @@ function whyOfTheSystem(path: string): string | null {
   return above === undefined ? null : `it would hide ${above}, which belongs to the system`;
 }
 
+/** Whether the source of a mount is a directory of a volume, such as `alpha:/films/shorts`. */
+export function namesDirectory(source: string): boolean {
+  return /:\/?[^/:]+\/+[^/]/.test(source);
+}
+
 const seconds = /^\d{1,9}(\.\d{1,3})?$/;
 const count = /^\d{1,9}$/;
 const yesNo = /^(yes|no|on|off|enable|disable|true|false)$/;

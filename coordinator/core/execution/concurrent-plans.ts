@@ -103,10 +103,10 @@ export function whyAfterOthers(state: State, record: PlanRecord, index: number):
   return other === undefined ? null : `waiting for the end of ${other.plan.id}`;
 }
 
-/** The step at `index`, or the move of files for which it sets an option or the throttle: they begin together. */
+/** The step at `index`, or the task for which it sets an option or the throttle: they begin together. */
 function changeAt(steps: readonly Step[], index: number): Step | undefined {
   const next = steps.slice(index).find(({ kind }) => kind !== 'set-option' && kind !== 'set-throttle');
-  return next?.kind === 'remove-brick-start' ? next : steps[index];
+  return next?.kind === 'remove-brick-start' || next?.kind === 'fix-layout' ? next : steps[index];
 }
 
 function hasWorkOn(record: PlanRecord, volumeId: string): boolean {

@@ -12,7 +12,7 @@ import { describeFill, spreadEvenly } from '../gates/spread-evenly.ts';
 import { expectedMoveMs } from '../growth/past-rebalances.ts';
 import { isLimitReached, noteOnLimit, withLowerLimit } from '../plans/free-disk-limit.ts';
 import type { PlanFor } from '../plans/goal-rule.ts';
-import { moveSteps, optionNote } from '../plans/move-steps.ts';
+import { layoutNote, moveSteps, optionNote, stepsBeforeLayout } from '../plans/move-steps.ts';
 import type { VolumeContext } from '../plans/policy-of.ts';
 import { layoutStep, serverFor, spaceNow, writePlan } from '../plans/write-plan.ts';
 
@@ -27,7 +27,7 @@ export function planRebalance(
   const steps = stepsFor(context, goal, balance);
   const own =
     balance === null
-      ? [whyLayout]
+      ? [whyLayout, ...layoutNote(steps)]
       : [...describeBalance(balance), ...optionNote(volume.volume), ...noteOnLimit(steps)];
   const notes = { reasons: [...reasons, ...own], before: spaceNow(volume) };
   const plan = writePlan(state, cluster, goal, steps, notes);
@@ -40,7 +40,7 @@ function stepsFor(context: VolumeContext, goal: GoalOf<'rebalance'>, balance: Ba
   const { volume } = context.volume;
   const server = serverFor(context.volume);
   if (server === undefined) return [];
-  if (goal.isLayoutOnly) return [layoutStep(volume, server)];
+  if (goal.isLayoutOnly) return [...stepsBeforeLayout(context, server), layoutStep(volume, server)];
   const steps = moveSteps(volume, goal.throttle ?? context.policy.longWork.throttle, server);
   return balance !== null && isLimitReached(volume, balance) ? withLowerLimit(steps, volume, server) : steps;
 }

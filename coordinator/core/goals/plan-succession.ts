@@ -5,15 +5,17 @@ import { includesBrick, isSameBrick } from '../../../shared/model/goal.ts';
 import type { PlanId, ServerName } from '../../../shared/model/names.ts';
 import type { PlanRecord, Space } from '../../../shared/model/plan.ts';
 import type { Step } from '../../../shared/model/step.ts';
+import type { Volume } from '../../../shared/model/volume.ts';
 import { brickSpec, type ClusterVolume, type Subvolume } from '../cluster/cluster.ts';
 import { type Room, whyNoRoom } from '../gates/shrink-gates.ts';
 import { plansOfKind } from '../growth/past-growths.ts';
 import type { BrickSet } from '../placement/brick-set.ts';
 import { placeBricks } from '../placement/place-bricks.ts';
 import { requestCopy } from '../placement/placement-request.ts';
+import { withoutOptionOff } from '../plans/check-move.ts';
 import { type Exchange, exchangesOf } from '../plans/exchanges.ts';
 import { noteOnLimit } from '../plans/free-disk-limit.ts';
-import { optionNote, removalSteps } from '../plans/move-steps.ts';
+import { optionNote, removalSteps, stepsToFindFiles } from '../plans/move-steps.ts';
 import { sessionNote } from '../plans/session-steps.ts';
 import { addSteps, layoutStep } from '../plans/write-plan.ts';
 import { serversOf } from '../view/view-volumes.ts';
@@ -65,9 +67,14 @@ export function resumeSuccession(input: ReplacementInput, fresh: Replacement): M
   if (rest.length === 0 || whyNoRoom(volume.name, [old], rest, level) !== null) return null;
   const removal = removalSteps(old, rest, input, volume.bricks.length, server);
   // The earlier fix-layout may be incomplete, and a removal then leaves files behind.
-  const steps = removal && [layoutStep(volume, server), ...removal];
+  const steps = removal && afterLayout(removal, volume, server);
   const why = `subvolume ${old.index + 1} of ${volume.name} is emptied and removed: ${earlier} has already added a subvolume for its files`;
   return steps && { steps, reasons: reasonsFor(input, why, steps), missing: null };
+}
+
+/** A fix-layout, and then `removal`. Clients that mount a directory need cluster.lookup-optimize off before both. */
+function afterLayout(removal: readonly Step[], volume: Volume, server: ServerName): Step[] {
+  return [...stepsToFindFiles(volume, server), layoutStep(volume, server), ...withoutOptionOff(removal)];
 }
 
 function earlierAttempt({ state, volume: { volume }, found }: ReplacementInput): PlanId | undefined {
@@ -117,5 +124,5 @@ function stepsFor(input: ReplacementInput, old: Subvolume, set: BrickSet, rest: 
   const count = volume.volume.bricks.length + set.bricks.length;
   const removal = removalSteps(old, rest, input, count, server);
   if (removal === null) return [];
-  return [...addSteps(input, set.bricks, server), layoutStep(volume.volume, server), ...removal];
+  return [...addSteps(input, set.bricks, server), ...afterLayout(removal, volume.volume, server)];
 }

@@ -13,6 +13,7 @@ import {
   checkMove,
   checkThrottle,
   withoutLimitLowered,
+  withoutOptionOff,
   withoutThrottle,
 } from '../plans/check-move.ts';
 import { checkSpace } from '../plans/check-space.ts';
@@ -94,7 +95,7 @@ export function checkRebalance(
   return [
     ...checkSteps(plan, cluster),
     ...(isLayoutOnly
-      ? checkLayout(plan.steps)
+      ? checkLayout(withoutOptionOff(plan.steps))
       : checkMove(withoutLimitLowered(withoutThrottle(plan)), volume)),
     ...checkLimit(plan.steps, volume.volume),
     ...checkThrottle(plan, () => throttle ?? policy.longWork.throttle),

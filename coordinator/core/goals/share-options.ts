@@ -18,11 +18,7 @@ export function stepsToStopMerging(state: State, volume: Volume, server: ServerN
   return [{ kind: 'set-option', ...of, option: aggregateOption, value: '0' }];
 }
 
-/**
- * A client that mounts a directory never sees the mark on the root of the volume that says whether all files are where the layout expects
- * them. With cluster.lookup-optimize, it assumes that they are: on GlusterFS 11.1, it did not find half of the older files after an
- * expansion.
- */
+/** Clients mount the directory of a share, and would miss files after an expansion (directory-mounts.ts). */
 export function lookupSteps(state: State, volume: Volume, server: ServerName): Step[] {
   return isDeclared(state, volume, lookupOption) ? [] : stepsToFindFiles(volume, server);
 }

@@ -21,6 +21,7 @@ import { type PlacementInput, rulesOf } from '../placement/placement-request.ts'
 import { reservationsFor } from '../placement/reservations.ts';
 import { checkGrowth } from '../plans/check-growth.ts';
 import type { PlanFor } from '../plans/goal-rule.ts';
+import { layoutNote } from '../plans/move-steps.ts';
 import { whyNoLongerHolds } from '../plans/plan-validity.ts';
 import type { VolumeContext } from '../plans/policy-of.ts';
 import { mostNotChosen } from '../plans/propose-plan.ts';
@@ -125,18 +126,19 @@ function planBricks(growth: Growth, changed: string | null): GrowthPlan {
   const ending = endingOf(growth, placement.added, after);
   const bricks = sets.flatMap((set) => set.bricks);
   const servers = [...new Set(bricks.map(({ server }) => server))];
+  const steps = growthSteps(growth, bricks, ending.kind);
   const reasons = [
     growth.trigger,
     ...describeGain(growth, sets.length, after),
     ...limits,
     missing && `no more than that is possible: ${missing}`,
     ending.note,
+    ...layoutNote(steps),
     ...(growth.others ?? []),
     ...servers.map((server) => brickHost(cluster, volume, server).note),
     whatIsNotTold(volume),
   ].filter((reason) => reason !== null);
   const goal = { kind: 'grow', volume: volume.name, volumeId: volume.id } as const;
-  const steps = growthSteps(growth, bricks, ending.kind);
   const plan = writePlan(state, cluster, goal, steps, { reasons, before, after, placement });
   const violations = checkGrowth(plan, growth).map(describeViolation);
   if (violations.length === 0) return { kind: 'planned', plan, limits, changed };

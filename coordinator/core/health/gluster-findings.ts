@@ -11,6 +11,7 @@ import { type Member, membersAmong } from '../cluster/members.ts';
 import type { State } from '../cluster/state.ts';
 import { listed, listNames } from '../cluster/wording.ts';
 import { areFilesHidden } from '../gates/rebalance-gates.ts';
+import { hasDirectoryMounts } from '../membership/directory-mounts.ts';
 import { makeFinding } from './make-finding.ts';
 import { isBeingChanged } from './plan-findings.ts';
 
@@ -135,12 +136,17 @@ const findStuckTasks = memoize((members: readonly Member[]): readonly Finding[] 
   }),
 );
 
-function findHiddenFiles({ volumes }: Cluster, members: readonly Member[]): Finding[] {
+function findHiddenFiles(cluster: Cluster, members: readonly Member[]): Finding[] {
   const moved = withMovedFiles(members);
-  return volumes.flatMap(({ volume, subvolumes }) => {
-    if (!moved.has(volume.id) || subvolumes.length < 2 || !areFilesHidden(volume)) return [];
-    const sentence = `files of ${volume.name} were moved, and cluster.lookup-optimize is on: clients may not find some of them`;
-    return [makeFinding('files-hidden', volume.name, sentence)];
+  return cluster.volumes.flatMap(({ volume, subvolumes }) => {
+    if (subvolumes.length < 2 || !areFilesHidden(volume)) return [];
+    if (moved.has(volume.id)) {
+      const sentence = `files of ${volume.name} were moved, and cluster.lookup-optimize is on: clients may not find some of them`;
+      return [makeFinding('files-hidden', volume.name, sentence)];
+    }
+    if (volume.rebalance.taskId === null || !hasDirectoryMounts(cluster, volume)) return [];
+    const sentence = `the layout of ${volume.name} has changed, and cluster.lookup-optimize is on: clients that mount one of its directories may not find older files`;
+    return [makeFinding('files-hidden', volume.name, sentence, { as: 'in-directory' })];
   });
 }
 

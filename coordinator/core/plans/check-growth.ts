@@ -13,7 +13,7 @@ import { poolOf } from '../membership/pool.ts';
 import { checkAllowed, checkHostNames, checkZones, offeringServers } from './check-allowed.ts';
 import { checkDisks } from './check-disks.ts';
 import { checkFilesystemPlan } from './check-filesystem-plan.ts';
-import { checkMove, checkThrottle, withoutThrottle } from './check-move.ts';
+import { checkMove, checkThrottle, withoutOptionOff, withoutThrottle } from './check-move.ts';
 import { checkSlot, type SlotContext } from './check-slot.ts';
 import { checkLimits, checkSpace, sizeWith } from './check-space.ts';
 import { checkBrickCount, checkSteps, isPlacing } from './check-steps.ts';
@@ -71,7 +71,7 @@ function checkEnding(
   steps: readonly Step[],
   { cluster, volume, policy, isCancelled }: SlotContext,
 ): Violation[] {
-  const kinds = steps.map(({ kind }) => kind);
+  const kinds = withoutOptionOff(steps).map(({ kind }) => kind);
   const isAsked = policy.rebalance === 'data';
   const mayMove = isAsked || (policy.rebalance === 'layout' && policy.balance.mode === 'auto');
   const repair = whyRepairFirst(cluster, volume);

@@ -74,9 +74,10 @@ function checkFindable(steps: readonly Step[], volume: Volume): Violation[] {
     : [broken('form', `clients would not find some files of ${volume.name} that have moved`)];
 }
 
-/** The steps without those that turn off cluster.lookup-optimize before files move. */
+/** The steps without those that turn off cluster.lookup-optimize before files move or the layout changes. */
 export function withoutOptionOff(steps: readonly Step[]): Step[] {
-  return steps.filter((step, index) => !turnsLookupOptimizeOff(step) || !steps.slice(index).some(movesFiles));
+  const last = steps.findLastIndex((step) => movesFiles(step) || step.kind === 'fix-layout');
+  return steps.filter((step, index) => !turnsLookupOptimizeOff(step) || index > last);
 }
 
 /**

@@ -20,8 +20,8 @@ import { serversOf } from '../view/view-volumes.ts';
 import { brickWarnings } from './brick-warnings.ts';
 import type { PlanWith } from './goal-rule.ts';
 import { hashPlan } from './hash-plan.ts';
-import { moveSteps, moveWarnings } from './move-steps.ts';
-import type { VolumeInCluster } from './policy-of.ts';
+import { moveSteps, moveWarnings, stepsBeforeLayout } from './move-steps.ts';
+import type { VolumeContext, VolumeInCluster } from './policy-of.ts';
 import { stepsForNewServers } from './session-steps.ts';
 
 /** What a plan states besides its goal and its steps. */
@@ -104,7 +104,7 @@ export function spaceNow({ volume, subvolumes, space }: ClusterVolume): Space {
 
 /** Adds new subvolumes to `volume`, then fixes its layout or moves files to them, as `ending` says. */
 export function growthSteps(
-  context: VolumeInCluster,
+  context: VolumeContext,
   bricks: readonly ChosenBrick[],
   ending: 'fix-layout' | 'rebalance' | null,
 ): Step[] {
@@ -117,7 +117,9 @@ export function growthSteps(
   if (server === undefined) return [];
   return [
     ...addSteps(context, bricks, server),
-    ...(ending === 'fix-layout' ? [layoutStep(volume.volume, server)] : []),
+    ...(ending === 'fix-layout'
+      ? [...stepsBeforeLayout(context, server), layoutStep(volume.volume, server)]
+      : []),
     ...(ending === 'rebalance' ? moveSteps(volume.volume, policy.longWork.throttle, server) : []),
     // At the end, because the other cluster may be unreachable.
     ...stepsForNewServers(cluster, volume, servers),

@@ -58,6 +58,14 @@ export const aboutMoves = {
       'A rebalance or a removal of bricks was started with a gluster command. The option cluster.lookup-optimize was on, which is the default. With this option, clients do not find some of the moved files. Mortar turns it off before moving files; the gluster command leaves it on.',
     remedy:
       'GlusterFS 11 may also have deleted files during the move: compare the volume with a backup. To make the hidden files visible again, turn the option off. Run: gluster volume set VOLUME cluster.lookup-optimize off',
+    cases: {
+      'in-directory': {
+        cause:
+          'A fix-layout ran while cluster.lookup-optimize was on. Clients that mount a directory then look for each file only at its new place.',
+        remedy:
+          'A client that wrote to such a file has created a second one with the same name: compare the directory with a backup. If cluster.toml declares the option, change it there. Run: gluster volume set VOLUME cluster.lookup-optimize off',
+      },
+    },
   },
   'removal-open': {
     severity: 'warning',

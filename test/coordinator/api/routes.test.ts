@@ -108,6 +108,7 @@ describe('a preview', () => {
       'make-brick-directory',
       'make-brick-directory',
       'add-brick',
+      'set-option',
       'fix-layout',
     ]);
     expect(stored(store).plans).toEqual([]);
@@ -133,7 +134,7 @@ describe('a plan', () => {
     const served = await serveState(state);
     const { api, orders } = served;
     const [plan] = await plansOf(served);
-    expect(plan).toMatchObject({ status: 'proposed', volume: 'vol1', progress: { total: 5, done: 0 } });
+    expect(plan).toMatchObject({ status: 'proposed', volume: 'vol1', progress: { total: 6, done: 0 } });
     expect(orders).toEqual([]);
 
     const answer = await post(api, `/v1/plans/${plan.id}/approve`, { hash: plan.hash });

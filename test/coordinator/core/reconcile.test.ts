@@ -71,10 +71,11 @@ describe('a volume in mode auto whose fullest subvolume is below its level', () 
     expect(record.plan.steps.map((step) => step.kind)).toEqual([
       ...Array.from({ length: members }, () => 'make-brick-directory'),
       'add-brick',
+      'set-option',
       'fix-layout',
     ]);
     expect(pool.cluster.volumes.vol1?.bricks).toHaveLength(members * 2);
-    expect(pool.orders).toHaveLength(members + 2);
+    expect(pool.orders).toHaveLength(members + 3);
     expect(record.steps.map((step) => step.attempts)).toEqual(record.plan.steps.map(() => 1));
   });
 

@@ -63,6 +63,7 @@ test('where only blank disks are free, each is formatted before any directory is
     'make-brick-directory gluster1',
     'make-brick-directory gluster2',
     'add-brick gluster1',
+    'set-option gluster1',
     'fix-layout gluster1',
   ]);
   expect(plan?.steps[0]).toEqual({

@@ -50,6 +50,7 @@ describe('a volume', () => {
     expect(decision.reasons).toEqual([
       crossing,
       '1 more subvolume raises the free space of the whole volume from 12.3% to 53.6%; the target is 40%',
+      expect.stringContaining('cluster.lookup-optimize is turned off'),
     ]);
   });
 
@@ -138,7 +139,7 @@ describe('a limit', () => {
     const policy = { target: { freePercent: 70 }, limits: { ...limits, maxBricks: 5 } };
     const { decision, plan } = decide(cluster(12.35, disks), policy);
     expect(plan?.after.bricks).toBe(4);
-    expect(decision.reasons.at(-1)).toBe(
+    expect(decision.reasons).toContain(
       'vol1 has 2 bricks and is expanded by 2 at a time, but limits.maxBricks is 5',
     );
     expect(decide(cluster(12.35, disks), { target: { freePercent: 70 }, limits }).plan?.after.bricks).toBe(8);
@@ -238,6 +239,6 @@ test('a volume whose plan is carried out says how far it is', () => {
     kind: 'growing',
     plan: plan.id,
     sentence:
-      'vol1 is being expanded by grow-vol1-20261121t100000z, step 1 of 4: create the brick directory /bricks/b2/vol1-2 on gluster1',
+      'vol1 is being expanded by grow-vol1-20261121t100000z, step 1 of 5: create the brick directory /bricks/b2/vol1-2 on gluster1',
   });
 });

@@ -64,7 +64,7 @@ describe('a preview', () => {
 
   test('of the layout alone moves nothing and has no balance', () => {
     const { plan } = preview(uneven, { isLayoutOnly: true });
-    expect(words(plan!)).toEqual(['fix-layout']);
+    expect(words(plan!)).toEqual(['cluster.lookup-optimize=off', 'fix-layout']);
     expect(plan).not.toHaveProperty('balance');
   });
 

@@ -46,7 +46,7 @@ function kindsOf(disk: DiskSpec, policy = policyWith({}), type = 'xfs'): string[
 }
 
 const inPlace = ['grow-filesystem', 'grow-filesystem'];
-const newBricks = ['make-brick-directory', 'make-brick-directory', 'add-brick', 'fix-layout'];
+const newBricks = ['make-brick-directory', 'make-brick-directory', 'add-brick', 'set-option', 'fix-layout'];
 
 test.each<[string, DiskSpec, string, string[]]>([
   ['a device that has doubled', { deviceGiB: 200 }, 'xfs', inPlace],
