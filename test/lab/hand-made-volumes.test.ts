@@ -75,6 +75,25 @@ describeLab('a volume that an operator made', () => {
     expect(Number(files)).toBeLessThan(24);
   });
 
+  test('whose client mounts a directory grows once auth.allow is complete, and that client finds all files', async () => {
+    const [first] = servers as [Server];
+    await first.sh(`gluster volume create parts ${first.address}:/bricks/b2/parts; gluster volume start parts
+      mkdir /mnt/parts; mount -t glusterfs localhost:/parts /mnt/parts; mkdir /mnt/parts/a
+      for n in $(seq 40); do echo $n >/mnt/parts/a/$n; done; umount -l /mnt/parts
+      gluster volume set parts auth.allow '/a(${client.address})'`);
+    const [, command = ''] = await mortar.until('the refusal', async () =>
+      /would crash its bricks. To list them: (.+?'.+?')/.exec(
+        (await run('grow', 'parts', '--dry-run')).stdout,
+      ),
+    );
+    await first.sh(command);
+    expect(await carryOut(mortar, '/v1/volumes/parts/plans', { goal: 'grow' })).toMatchObject({
+      status: 'done',
+    });
+    const read = `mkdir /mnt/a; mount -t glusterfs ${first.address}:/parts/a /mnt/a; cd /mnt/a; cat $(seq 40) | wc -l`;
+    expect(await client.sh(read)).toBe('40\n');
+  });
+
   test('whose servers differ in who may mount it is repaired once it is declared, and keeps its pool through a replaced brick', async () => {
     await mortar.until('the finding', async () =>
       (await findings()).some(({ code, subject }) => code === 'allow-lists-differ' && subject === 'films'),

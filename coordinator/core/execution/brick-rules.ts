@@ -9,6 +9,7 @@ import { closedCreationGates } from '../gates/pool-gates.ts';
 import { closedReplacementGates } from '../gates/replacement-gates.ts';
 import { whyOptionBreaksLayout } from '../gates/unsafe-options.ts';
 import { closedGrowthGates } from '../gates/volume-gates.ts';
+import { whyAddCrashes } from '../membership/allow-list.ts';
 import { findBrick } from '../membership/brick-in-set.ts';
 import { livingMembers, offlineMembers, type PoolMember, poolOf, poolWith } from '../membership/pool.ts';
 import { byOthers, observeChange } from './observe-change.ts';
@@ -37,6 +38,7 @@ export const addBrickRule: StepRule<'add-brick'> = {
     return (
       closedGrowthGates({ cluster, volume, adding: bricks })[0] ??
       whyOptionBreaksLayout(volume.volume) ??
+      whyAddCrashes(cluster, volume) ??
       whyBrickOutdated(volume, server)
     );
   },

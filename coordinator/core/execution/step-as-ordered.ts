@@ -20,7 +20,7 @@ export function stepAsOrdered(
 ): Step {
   if (planned.kind === 'rebalance-stop') return sparingForeignTask(planned, record, cluster);
   const step = withAddedBricks(withReported(planned, progress, cluster), record, state, cluster);
-  return withAccess(step, record, cluster);
+  return withAccess(step, state.orders.get(progress.orderId ?? '')?.step, record, cluster);
 }
 
 /**
@@ -50,11 +50,14 @@ function withReported(step: Step, progress: StepProgress, cluster: Cluster): Ste
 }
 
 /** The clients of shares are part of an option with others, which may have changed since the plan was written. */
-function withAccess(step: Step, { plan }: PlanRecord, cluster: Cluster): Step {
+function withAccess(step: Step, sent: Step | undefined, { plan }: PlanRecord, cluster: Cluster): Step {
   if (step.kind !== 'set-option' || step.option !== allowOption || plan.goal.kind !== 'set-shares')
     return step;
   const volume = volumeById(cluster, plan.goal.volumeId);
-  return volume === undefined ? step : { ...step, value: withPresentAccess(cluster, volume, step.value) };
+  if (volume === undefined) return step;
+  // A server that has joined since the order is added by the next plan.
+  if (sent?.kind === 'set-option' && sent.value === volume.volume.options[allowOption]) return sent;
+  return { ...step, value: withPresentAccess(cluster, volume, step.value) };
 }
 
 function sparingForeignTask(step: StepOf<'rebalance-stop'>, { steps }: PlanRecord, cluster: Cluster): Step {

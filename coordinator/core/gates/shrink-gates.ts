@@ -8,7 +8,7 @@ import { isOptionOn } from '../../../shared/model/volume.ts';
 import { brickSpec, type Subvolume } from '../cluster/cluster.ts';
 import { missingAcl, missingQuota } from '../cluster/root-attributes.ts';
 import { inPercent } from '../cluster/wording.ts';
-import { whyAddDiverges } from '../membership/allow-list.ts';
+import { whyAddCrashes, whyAddDiverges } from '../membership/allow-list.ts';
 import { closedOf, type GateName, type Gates, gateTable } from './gate-table.ts';
 import { whyHalfMoved } from './half-moved.ts';
 import { whyLinksAtRisk, whyLinksUnknown } from './hard-links.ts';
@@ -113,9 +113,9 @@ export function closedSuccessionGates(
   bricks: readonly BrickName[],
   declared: DeclaredCluster | null,
 ): string[] {
-  const diverging = whyAddDiverges(input.cluster, input.volume);
+  const refusal = whyAddCrashes(input.cluster, input.volume) ?? whyAddDiverges(input.cluster, input.volume);
   const closed = closedShrinkGates(input, bricks, { declared }, askedOfSuccession);
-  return diverging === null ? closed : [diverging, ...closed];
+  return refusal === null ? closed : [refusal, ...closed];
 }
 
 interface ShrinkOptions extends Partial<Pick<Question, 'level' | 'declared'>> {

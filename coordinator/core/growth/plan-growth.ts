@@ -14,7 +14,7 @@ import { whyNeverMoved } from '../gates/rebalance-gates.ts';
 import { whyOptionBreaksLayout } from '../gates/unsafe-options.ts';
 import { whatIsNotTold } from '../gates/unsupported-volume.ts';
 import { closedGrowthGates, whyRepairFirst } from '../gates/volume-gates.ts';
-import { whyAddDiverges } from '../membership/allow-list.ts';
+import { whyAddCrashes, whyAddDiverges } from '../membership/allow-list.ts';
 import { brickHost } from '../membership/brick-host.ts';
 import { addSpace, shapeOf } from '../placement/brick-set.ts';
 import { type PlacementInput, rulesOf } from '../placement/placement-request.ts';
@@ -68,6 +68,7 @@ export function planGrowth(wanted: Growth): GrowthPlan {
   const refusal =
     noGain ??
     whyOptionBreaksLayout(volume.volume, state.declaration?.cluster) ??
+    whyAddCrashes(cluster, volume) ??
     whyAddDiverges(cluster, volume);
   if (refusal !== null) {
     return {

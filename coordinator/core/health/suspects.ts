@@ -60,6 +60,7 @@ export const suspectsOf: Partial<Record<FindingCode, FindSuspects>> = {
         ...(isRejected ? named('peer-disconnected', server) : []),
         ...(found.member.isMissing ? named('volume-diverged', found.volume.volume.name) : []),
         ...named('no-free-port', server),
+        ...named('bricks-half-added', found.volume.volume.name),
       ],
       ...missingForQuorum(found, cluster).map((name) => named('peer-disconnected', name)),
     ];
@@ -95,6 +96,10 @@ export const suspectsOf: Partial<Record<FindingCode, FindSuspects>> = {
   ],
   'slot-unmounted': (subject) => [onTheWayTo(subject, ['disk-not-answering'])],
   'slot-refused': (subject) => [onTheWayTo(subject, ['disk-not-answering', 'disk-read-only'])],
+
+  // Setting the option would split the configuration.
+  'allow-lists-differ': (subject) => [named('bricks-half-added', subject)],
+  'allow-list-incomplete': (subject) => [named('bricks-half-added', subject)],
 
   'peer-disconnected': suspectsOfDisconnect,
 

@@ -32,6 +32,7 @@ import {
   allowListToSet,
   allowOption,
   differInAllowListAlone,
+  whyAddCrashes,
 } from '../membership/allow-list.ts';
 import { inMixedPools } from '../membership/mixed-versions.ts';
 import { reportingMembersOf } from '../membership/pool.ts';
@@ -78,7 +79,10 @@ function findUnsupported({ volume }: ClusterVolume): Finding[] {
 function findAllowLists(cluster: Cluster, clusterVolume: ClusterVolume): Finding[] {
   const { name } = clusterVolume.volume;
   const value = allowListToSet(cluster, clusterVolume);
-  if (value === null) return [];
+  if (value === null) {
+    const why = whyAddCrashes(cluster, clusterVolume);
+    return why === null ? [] : [makeFinding('allow-list-incomplete', name, why)];
+  }
   const sentence = `${allowOption} of ${name} differs between the servers: the peers will reject the next server on which glusterd restarts. Run first: ${allowCommand(name, value)}`;
   return [makeFinding('allow-lists-differ', name, sentence)];
 }

@@ -97,6 +97,16 @@ export function whyAddDiverges({ servers }: Cluster, { volume }: ClusterVolume):
   return `glusterd on ${names} has an older ${allowOption} of ${volume.name} in memory, which is not the same on all servers, and adding bricks would bring it back: restart glusterd there first, one server at a time (${restartGlusterd}). Its bricks stop for a moment`;
 }
 
+/** Why an add-brick would crash the bricks; null if it would not. They cannot read the plain names that glusterd appends to `/dir(…)`. */
+export function whyAddCrashes(cluster: Cluster, volume: ClusterVolume): string | null {
+  const { name, options } = volume.volume;
+  const value = options[allowOption] ?? '';
+  const complete = value.includes('(') ? withPeerNames(cluster, volume, value) : value;
+  return complete === value
+    ? null
+    : `${allowOption} of ${name} has directories and does not list all servers, so an expansion would crash its bricks. To list them: ${allowCommand(name, complete)}`;
+}
+
 /** `gluster volume set films auth.allow '10.0.0.1,gluster1'`, for a shell. */
 export function allowCommand(volume: string, value: string): string {
   return `gluster volume set ${volume} ${allowOption} '${value}'`;

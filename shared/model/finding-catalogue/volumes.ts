@@ -120,6 +120,15 @@ export const aboutVolumes = {
     remedy:
       'Run the command in the finding before any glusterd restarts; it sets the same value on all servers. A declared volume is repaired automatically.',
   },
+  'allow-list-incomplete': {
+    severity: 'warning',
+    // Mortar completes the list of a volume with shares after a server has joined.
+    graceMs: 60_000,
+    cause:
+      'Before it adds or replaces a brick, GlusterFS appends the missing servers to auth.allow, in a form that is invalid beside directories.',
+    remedy:
+      'Run the command in the finding; it lets the servers mount the whole volume. Until then, Mortar does not add or replace its bricks.',
+  },
   'bricks-half-added': {
     severity: 'critical',
     // glusterd may be starting many bricks.

@@ -42,6 +42,17 @@ const foundLate = (lateMs: Record<string, number>) => {
 
 export const glusterCases: typeof findingCases = [
   [
+    'auth.allow with a directory, and without the servers',
+    () => foundAfterMove({ 'auth.allow': '/a(web1)' }, { taskId: null, status: 'not-started' }),
+    [
+      [
+        'allow-list-incomplete',
+        'vol1',
+        "auth.allow of vol1 has directories and does not list all servers, so an expansion would crash its bricks. To list them: gluster volume set vol1 auth.allow '/a(web1),/(gluster1|gluster2|gluster3)'",
+      ],
+    ],
+  ],
+  [
     'who may mount a volume, of which each glusterd has another list',
     () => {
       const { vol1 } = clusterWith().volumes;

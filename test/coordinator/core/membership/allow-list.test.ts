@@ -2,6 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import type { Cluster, ClusterVolume } from '../../../../coordinator/core/cluster/cluster.ts';
 import { exportCluster } from '../../../../coordinator/core/declared/export-cluster.ts';
+import { addBrickRule } from '../../../../coordinator/core/execution/brick-rules.ts';
+import { stepAsOrdered } from '../../../../coordinator/core/execution/step-as-ordered.ts';
 import { compareVolume } from '../../../../coordinator/core/goals/compare-volume.ts';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
 import {
@@ -195,4 +197,34 @@ test('no brick is replaced before all servers are named', () => {
     `auth.allow of vol1 does not list all servers, so it would differ between them after the replacement. To list them: gluster volume set vol1 auth.allow '${whole}'`,
   ]);
   expect([reasonsFor(whole), reasonsFor()]).toEqual([[], []]);
+});
+
+test.each([
+  ['/a(web1),/(*)', true],
+  ['/(gluster1|gluster2)', true],
+  ['/a(web1),/(gluster1|gluster2|gluster3)', false],
+  ['10.0.0.0/24', false],
+])('with %s, an add-brick is refused in a preview and in a running plan: %s', (value, isRefused) => {
+  const [cluster, { volume }] = look(value);
+  const preview = previewRequest(buildState(spec(value)), { kind: 'grow', volume: volume.name }, morning);
+  const step = {
+    kind: 'add-brick',
+    server: 'gluster1',
+    volume: volume.name,
+    volumeId: volume.id,
+    bricks: [],
+  };
+  for (const answer of [preview, addBrickRule.whyNotYet(step as never, cluster)])
+    expect(JSON.stringify(answer).includes('would crash')).toBe(isRefused);
+});
+
+test('the value that was set for a share counts, although a server has joined since', () => {
+  const value = '/(*|gluster1|gluster2),/shares/photos(web1)';
+  const [cluster, { volume }] = look(value);
+  const step = { kind: 'set-option', option: 'auth.allow', value } as never;
+  const record = { plan: { goal: { kind: 'set-shares', volumeId: volume.id } } } as never;
+  const state = { ...buildState(spec(value)), orders: new Map([['sent', { step } as never]]) };
+  const after = (orderId: string | null) => stepAsOrdered(step, { orderId } as never, record, state, cluster);
+  expect(after('sent')).toMatchObject({ value });
+  expect(after(null)).toMatchObject({ value: expect.stringContaining('gluster3') });
 });
