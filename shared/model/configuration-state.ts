@@ -82,7 +82,7 @@ export const MountsState = Type.Object({
       at: AbsolutePath,
       volume: VolumeName,
       state: OneOf(mountStates),
-      /** Why the volume is not mounted, in one sentence. */
+      /** Why the volume is not mounted, or not as declared, in one sentence. */
       reason: Nullable(Type.String({ maxLength: 1024 })),
     }),
     { maxItems: 2 * mostMountsOnOne },

@@ -32,6 +32,10 @@ export const GlusterMount = Type.Object({
   /** Whether Mortar mounted it and may therefore remount it. */
   isOwn: Type.Boolean(),
   isReadOnly: Type.Boolean(),
+  /** The options that the kernel shows, such as `acl` and `ro`. Missing in reports of older agents. */
+  flags: Type.Optional(Type.Array(Type.String({ pattern: '^[a-z]{1,16}$' }), { maxItems: 16 })),
+  /** Set for a bind mount of a part of `source`. */
+  isBoundPart: Type.Optional(Type.Boolean()),
   answer: OneOf(mountAnswers),
   /** The error in one sentence. Null if the mount responds. */
   error: Nullable(Type.String({ maxLength: 512 })),
@@ -47,3 +51,8 @@ export const GlusterMount = Type.Object({
   connections: Type.Optional(MountConnections),
 });
 export type GlusterMount = Static<typeof GlusterMount>;
+
+/** The options that `mount` is known to have. */
+export function knownOptions({ flags, isReadOnly }: GlusterMount): string[] {
+  return flags ?? (isReadOnly ? ['ro'] : []);
+}

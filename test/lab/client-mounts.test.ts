@@ -7,6 +7,7 @@ import { type Ended, runMortar } from '../coordinator/cli/run-mortar.ts';
 import { describeLab } from './describe-lab.ts';
 import { followRemedy, readHealth } from './follow-remedy.ts';
 import { type MortarLab, startMortarLab } from './mortar.ts';
+import { codeUnder } from './read-guide.ts';
 import type { Server } from './server.ts';
 import { unmount } from './unmount.ts';
 
@@ -167,6 +168,20 @@ describeLab('declared mounts', () => {
     expect(await second.sh(`cd ${at}.hidden; cat day/upload .state ${at}/hello`)).toBe('one\ntwo\nhello\n');
     await mortar.until('its end', async () => (await found()) === null);
     await expectLocked();
+  });
+
+  test('new options are missed until the remedy, which also starts a service that the mount wants', async () => {
+    await second.sh(`printf '[Unit]\\nRequiresMountsFor=${at}\\n[Service]\\nExecStart=sleep 600\\n' >/etc/systemd/system/app.service
+      ${codeUnder('declared-cluster.md', 'Services that use a mount').replace('/mnt/films', at)}`);
+    expect(await apply(declared().replace('"noatime"', '"ro", "acl"'))).toMatchObject({ code: 0 });
+    const found = async () =>
+      (await readHealth(mortar)).findings.get(`mount-outdated ${second.name}:${at}`) ?? null;
+    const lines = await mortar.until('the finding', found);
+    expect(lines[0]).toMatch(/it is mounted without acl, ro$/);
+    await followRemedy(mortar, at, lines);
+    await mortar.until('its end', async () => (await found()) === null);
+    expect((await second.run(['mkdir', `${at}/new`])).stderr).toContain('Read-only');
+    expect(await second.sh('systemctl is-active app')).toBe('active\n');
   });
 
   test('a client that boots while the first server is down asks the second', async () => {

@@ -1,5 +1,6 @@
 // Reads mounted Gluster volumes from the mount table. PURE.
 import type { Mount } from '../../../shared/lib/parse-mountinfo.ts';
+import { namesDirectory } from '../../../shared/model/mount-rules.ts';
 
 /** The type that the kernel shows for a FUSE mount of Gluster. */
 const glusterType = 'fuse.glusterfs';
@@ -16,4 +17,19 @@ export function isGlusterMount({ type, mountPoint }: Mount): boolean {
 /** Returns `films` for `alpha:/films` and `alpha:films/sub`; null if `source` is not a Gluster volume. */
 export function volumeOfSource(source: string): string | null {
   return /:\/?([A-Za-z0-9_-]+)(\/.*)?$/.exec(source)?.[1] ?? null;
+}
+
+/** Whether `mount` shows a whole volume, and not one of its directories. */
+export function isWholeVolume({ source, root }: Mount): boolean {
+  return root === '/' && !namesDirectory(source);
+}
+
+/** The options of a mount that the kernel shows. */
+export const mountFlags = ['acl', 'noatime', 'nodev', 'noexec', 'nosuid', 'ro'];
+
+/** With `acl`, the client checks permissions instead of the kernel. */
+export function flagsOf({ options, superOptions }: Mount): string[] {
+  return mountFlags.filter((flag) =>
+    flag === 'acl' ? !superOptions.includes('default_permissions') : options.includes(flag),
+  );
 }

@@ -7,7 +7,7 @@ import type { MountState } from '../../../shared/model/configuration-state.ts';
 import { describeDifference } from '../configuration/describe-difference.ts';
 import type { UnitState } from '../systemctl.ts';
 import type { FoundUnit } from './find-units.ts';
-import { isGlusterMount, volumeOfSource } from './gluster-source.ts';
+import { flagsOf, isGlusterMount, isWholeVolume, mountFlags, volumeOfSource } from './gluster-source.ts';
 import { renderMountUnit } from './mount-unit-text.ts';
 
 export interface MountFacts {
@@ -45,7 +45,8 @@ export function judgeMount(mount: BundleMount, facts: MountFacts): Judgement {
   const isStopped = state === 'stopped' && difference.length === 0;
   return {
     state,
-    reason,
+    // A restart brings the new options only after the unit is written.
+    reason: state === 'mounted' && difference.length > 0 ? null : reason,
     difference: isStopped ? [`- ${volume} on ${at}`, `+ nothing on ${at}`] : difference,
   };
 }
@@ -56,6 +57,7 @@ function whyRefused({ at, volume, waits }: BundleMount, facts: MountFacts): stri
   if (placeProblem !== null && !(unit.kind === 'none' && waits !== null)) return placeProblem;
   if (mounted === null) return null;
   if (!isGlusterMount(mounted)) return `${mounted.source} (${mounted.type}) is mounted on ${at}`;
+  if (!isWholeVolume(mounted)) return `only a directory of a volume is mounted on ${at}, and not by Mortar`;
   const there = volumeOfSource(mounted.source);
   const isOwn = unit.kind === 'own' && unit.volume === there;
   return there === volume || isOwn ? null : `${mounted.source} is mounted on ${at}, and not by Mortar`;
@@ -68,10 +70,10 @@ function differenceOf(unit: FoundUnit, wanted: string): string[] {
 }
 
 function judgeRunning(
-  { at, volume, waits }: BundleMount,
+  { at, volume, options, waits }: BundleMount,
   { mounted, unit, unitState }: MountFacts,
 ): Pick<Judgement, 'state' | 'reason'> {
-  if (mounted !== null) return { state: 'mounted', reason: null };
+  if (mounted !== null) return { state: 'mounted', reason: whyOptionsDiffer(options, mounted) };
   if (waits !== null) return { state: 'waiting', reason: waits };
   if (unit.kind !== 'own' || unitState === null) return { state: 'starting', reason: null };
   const { active, hasJob, result } = unitState;
@@ -82,4 +84,12 @@ function judgeRunning(
     return { state: 'failing', reason: `mounting ${volume} failed with ${result}; see ${log}` };
   }
   return { state: 'stopped', reason: `${at} was unmounted manually` };
+}
+
+/** Other flags than `ro` may come without being asked for, as in containers. */
+function whyOptionsDiffer(declared: readonly string[], mounted: Mount): string | null {
+  const flags = flagsOf(mounted);
+  const missing = mountFlags.filter((flag) => declared.includes(flag) && !flags.includes(flag));
+  if (missing.length > 0) return `it is mounted without ${missing.join(', ')}`;
+  return flags.includes('ro') && !declared.includes('ro') ? 'it is mounted read-only' : null;
 }

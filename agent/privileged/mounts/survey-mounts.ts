@@ -9,7 +9,7 @@ import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
 import type { HostEdges } from '../host-edges.ts';
 import { parseFstab } from '../parse-fstab.ts';
 import { type FoundUnit, findOwnUnits, findUnit, type OwnUnit, type UnitEdges } from './find-units.ts';
-import { isGlusterMount, volumeOfSource } from './gluster-source.ts';
+import { isGlusterMount, isWholeVolume, volumeOfSource } from './gluster-source.ts';
 import { type Judgement, judgeMount, type MountFacts } from './judge-mount.ts';
 
 const maxFstabBytes = 1024 * 1024;
@@ -81,7 +81,9 @@ async function placeProblemOf(
 function whoseMountAt({ at, volume }: OwnUnit, table: MountTable): LeavingMount['mounted'] {
   const mounted = table.mountAt(at);
   if (mounted === null) return 'nothing';
-  return isGlusterMount(mounted) && volumeOfSource(mounted.source) === volume ? 'own' : 'foreign';
+  return isGlusterMount(mounted) && isWholeVolume(mounted) && volumeOfSource(mounted.source) === volume
+    ? 'own'
+    : 'foreign';
 }
 
 /** Returns one sentence about the line for `at` in fstab; null if there is none. */

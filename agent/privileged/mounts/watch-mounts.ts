@@ -7,7 +7,7 @@ import type { Mount } from '../../../shared/lib/parse-mountinfo.ts';
 import { type GlusterMount, mostGlusterMounts } from '../../../shared/model/gluster-mount.ts';
 import { createOneAtATime } from '../../../shared/runtime/one-at-a-time.ts';
 import type { HostEdges } from '../host-edges.ts';
-import { isGlusterMount, volumeOfSource } from './gluster-source.ts';
+import { flagsOf, isGlusterMount, volumeOfSource } from './gluster-source.ts';
 import type { FindConnections } from './mount-connections.ts';
 import type { ProbeMount } from './probe-mount.ts';
 
@@ -65,6 +65,8 @@ export function createMountWatch({ clock, readMounts, probeMount, findConnection
       source: source.slice(0, 1024),
       volume: volumeOfSource(source) as WatchedMount['volume'],
       isReadOnly: isReadOnly(mount),
+      flags: flagsOf(mount),
+      ...(mount.root !== '/' && { isBoundPart: true }),
       ...found,
       since: isSame ? before.since : beganAt,
     };

@@ -21,7 +21,7 @@ export const MountView = Type.Object({
   answer: Nullable(OneOf(mountAnswers)),
   /** Start of this state, in ms since 1970 by the host's own clock. */
   since: Nullable(Type.Integer()),
-  /** Why it is not mounted or does not respond. Otherwise null. */
+  /** Why it is not mounted as declared, or does not respond. Otherwise null. */
   reason: Nullable(Type.String()),
   source: Nullable(Type.String()),
   isReadOnly: Nullable(Type.Boolean()),

@@ -1,10 +1,11 @@
 // Exports existing mounts as declarations: those already declared, and every other volume that a machine has mounted where a declaration
-// allows it. Mount options are not reported, so they are left out.
+// allows it. Of their options, only those that the kernel shows are known.
 import { compareText, sortedByText } from '../../../shared/lib/compare-text.ts';
 import { isWithin } from '../../../shared/lib/mount-table.ts';
 import { type DeclaredCluster, machinesOf } from '../../../shared/model/declared-cluster.ts';
 import type { DeclaredMount } from '../../../shared/model/declared-mounts.ts';
-import { whyNotMountPoint } from '../../../shared/model/mount-rules.ts';
+import { type GlusterMount, knownOptions } from '../../../shared/model/gluster-mount.ts';
+import { namesDirectory, whyNotMountPoint } from '../../../shared/model/mount-rules.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import { mountPointForS3 } from '../../../shared/model/s3-content.ts';
 import { seen } from '../../../shared/model/section.ts';
@@ -27,7 +28,8 @@ export function exportMounts(
   const note = (machine: string, at: string) => known.set(machine, [...placesOn(machine), at]);
   for (const { on, at } of declared) for (const machine of on) note(machine, at);
   const found = cluster.servers.flatMap((server) =>
-    (seen(server.state.report.sections.mounts) ?? []).flatMap(({ mountPoint, source, volume }) => {
+    (seen(server.state.report.sections.mounts) ?? []).flatMap((mounted) => {
+      const { mountPoint, source, volume } = mounted;
       const { name } = server;
       // The S3 gateway has its mounts without a declaration.
       const isForS3 = volume !== null && mountPoint === mountPointForS3(volume);
@@ -35,24 +37,24 @@ export function exportMounts(
       const mount = { volume: volume as DeclaredMount['volume'], on: [name], at: mountPoint, options: [] };
       const inTheWay = placesOn(name).find((at) => isWithin(at, mountPoint) || isWithin(mountPoint, at));
       const why =
-        whyLeftOut(name, mountPoint, source, volume, exported) ??
+        whyLeftOut(name, mounted, exported) ??
         (inTheWay === undefined ? null : `it and ${inTheWay} are nested`) ??
         mountObstacles({ ...exported, mounts: [mount] }, { ...cluster, servers: [server] })[0]?.sentence ??
         null;
       if (why === null) {
         note(name, mountPoint);
-        return [{ machine: name, at: mountPoint, volume: mount.volume }];
+        return [{ machine: name, at: mountPoint, volume: mount.volume, options: knownOptions(mounted) }];
       }
       omissions.push(`the mount of ${source} on ${name}:${mountPoint} is left out: ${why}`);
       return [];
     }),
   );
-  const alike = Map.groupBy(found, ({ volume, at }) => `${volume} ${at}`);
+  const alike = Map.groupBy(found, ({ volume, at, options }) => `${volume} ${at} ${options}`);
   const others = [...alike.values()].flatMap((all): DeclaredMount[] => {
     const [first] = all;
     if (first === undefined) return [];
     const on: ServerName[] = all.map(({ machine }) => machine).sort(compareText);
-    return [{ volume: first.volume, on, at: first.at, options: [] }];
+    return [{ volume: first.volume, on, at: first.at, options: first.options }];
   });
   const mounts = sortedByText(
     [...declared, ...others],
@@ -63,15 +65,11 @@ export function exportMounts(
 
 function whyLeftOut(
   machine: string,
-  at: string,
-  source: string,
-  volume: string | null,
+  { mountPoint: at, source, volume, isBoundPart }: GlusterMount,
   exported: DeclaredCluster,
 ): string | null {
   if (!machinesOf(exported).some(({ name }) => name === machine)) return `${machine} is not declared`;
-  // The last colon is the separator, because the server may be an IPv6 address.
-  if (volume === null || source.replace(/^.+:\/?/, '') !== volume)
-    return `only a whole volume can be declared`;
+  if (volume === null || isBoundPart || namesDirectory(source)) return `only a whole volume can be declared`;
   if (!plainPath.test(at) || at.length > longestPath)
     return 'its path has other letters than A-Z a-z 0-9 . _ : + @ -';
   return whyNotMountPoint(at);

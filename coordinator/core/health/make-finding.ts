@@ -18,6 +18,7 @@ type Placeholder =
   | 'IDENTITY'
   | 'MOUNT'
   | 'SOURCE'
+  | 'OPTIONS'
   | 'DEVICE'
   | 'PLAN'
   | 'NAME'

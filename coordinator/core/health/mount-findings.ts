@@ -3,7 +3,7 @@
 import { atTime } from '../../../shared/lib/time.ts';
 import type { MountsState } from '../../../shared/model/configuration-state.ts';
 import type { Finding } from '../../../shared/model/finding.ts';
-import type { GlusterMount } from '../../../shared/model/gluster-mount.ts';
+import { type GlusterMount, knownOptions } from '../../../shared/model/gluster-mount.ts';
 import type { Report } from '../../../shared/model/report.ts';
 import { seen } from '../../../shared/model/section.ts';
 import { brickSpec, type Cluster, type ClusterVolume } from '../cluster/cluster.ts';
@@ -67,8 +67,15 @@ function findSilent(name: string, mount: GlusterMount): Finding[] {
     const whose = isOwn ? '' : ' (not mounted by Mortar)';
     const why = answer === 'silent' || error === null ? '' : `: ${error}`;
     const sentence = `${what} ${answerWords[answer]} since ${atTime(since)}${whose}${why}`;
-    if (isOwn) return [makeFinding('mount-not-answering', subject, sentence)];
-    const details = { as: 'by-hand', SERVER: name, MOUNT: mountPoint, SOURCE: source };
+    const foreignCase = mount.isBoundPart ? 'bound' : 'by-hand';
+    const OPTIONS = knownOptions(mount).join(',') || 'defaults';
+    const details = {
+      as: isOwn ? undefined : foreignCase,
+      SERVER: name,
+      MOUNT: mountPoint,
+      SOURCE: source,
+      OPTIONS,
+    };
     return [makeFinding('mount-not-answering', subject, sentence, details)];
   }
   if (mended === null) return [];
@@ -91,7 +98,12 @@ function findMissing(name: string, { at, volume, state, reason }: MountsState['m
     makeFinding('mount-missing', subject, `${sentence}${because}`, { SERVER: name }),
   ];
   switch (state) {
-    case 'mounted':
+    case 'mounted': {
+      const sentence = `${what} does not have its declared options${because}`;
+      return reason === null
+        ? []
+        : [makeFinding('mount-outdated', subject, sentence, { SERVER: name, MOUNT: at })];
+    }
     case 'starting':
       return [];
     case 'waiting':

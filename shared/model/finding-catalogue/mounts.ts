@@ -6,12 +6,18 @@ export const aboutMounts = {
     severity: 'critical',
     cause: 'The client process of the mount crashed, or waits for bricks that it cannot reach.',
     remedy:
-      'Check its log under /var/log/glusterfs on that host (named after the mount point), and whether the bricks of the volume are up. If the mount is declared in cluster.toml, Mortar mounts it again automatically, after some minutes if it hangs. If not, mount it again yourself: umount -l, then mount.',
+      'Check its log under /var/log/glusterfs on that host (named after the mount point), and whether the bricks of the volume are up. Mortar replaces a client process that has crashed, or hangs for some minutes. If the volume was deleted and created again, run systemctl restart MOUNT on that host.',
     cases: {
       'by-hand': {
         cause: 'The client process of the mount crashed, or waits for bricks that it cannot reach.',
         remedy:
-          'Check its log under /var/log/glusterfs (named after the mount point), then mount it again. Programs that use it have to open their files again. On SERVER: umount -l MOUNT && mount -t glusterfs SOURCE MOUNT',
+          'Check its log under /var/log/glusterfs (named after the mount point), then mount it again. Programs that use it have to open their files again. If the mount has a line in fstab or a unit, use that: this command lacks options such as the backup servers. On SERVER: umount -l MOUNT && mount -t glusterfs -o OPTIONS SOURCE MOUNT',
+      },
+      bound: {
+        cause:
+          'This is a bind mount of a part of another mount, whose client process crashed or cannot reach the bricks.',
+        remedy:
+          'Repair the original mount first. If it was mounted again, unmount MOUNT with umount -l and repeat the bind mount, or restart its container.',
       },
     },
   },
@@ -42,6 +48,11 @@ export const aboutMounts = {
     cause: 'A program wrote to the mount point while the volume was not mounted.',
     remedy: `This command moves the files to a new directory beside the mount point, and the volume stays mounted. Copy what you need from there, and restart the programs that wrote them. The finding ends within five minutes. On SERVER: unshare -m sh -c 'umount -nl "$0" && mkdir -m 700 "$0.hidden" && { chattr -fi "$0"; find "$0" -mindepth 1 -maxdepth 1 -exec mv -vt "$0.hidden" {} +; }' MOUNT`,
   },
+  'mount-outdated': {
+    severity: 'warning',
+    cause: 'Options apply only when a volume is mounted, and Mortar does not interrupt a working mount.',
+    remedy: 'Stop the programs that use the mount, then mount it again. On SERVER: systemctl restart MOUNT',
+  },
   'mount-waiting': {
     severity: 'info',
     cause: 'The declared volume is stopped or does not exist yet.',
@@ -51,7 +62,7 @@ export const aboutMounts = {
     severity: 'info',
     cause: 'The client process of the mount had ended or hung, and Mortar mounted the volume again.',
     remedy:
-      'The mount works again. Programs that had open files on it may need a restart. The log under /var/log/glusterfs on that host shows why the client process ended.',
+      'The mount works again. Restart the containers, bind mounts and programs that used it: they keep the old one. The log under /var/log/glusterfs on that host shows why the client process ended.',
   },
   'user-ids-differ': {
     severity: 'warning',

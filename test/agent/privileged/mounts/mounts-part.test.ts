@@ -83,6 +83,7 @@ describe('what is not Mortar’s is left alone', () => {
       () => systemd.mount(films, 'alpha:/music'),
       /alpha:\/music is mounted .* not by Mortar/,
     ],
+    ['a directory of the volume there', () => systemd.mount(films, 'alpha:/films/a'), /only a directory/],
     [
       'files there',
       () => {

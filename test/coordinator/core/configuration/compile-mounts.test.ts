@@ -171,3 +171,20 @@ test('what is mounted already is exported, where it can be declared', () => {
   ]);
   expect(declarationProblems(exported.cluster)).toEqual([]);
 });
+
+test('an export keeps the options of each host, and leaves out bind mounts of a directory', () => {
+  const byHost: Record<string, Parameters<typeof sampleMount>[0]> = {
+    gluster1: { flags: ['acl', 'ro'] },
+    gluster2: { isReadOnly: true },
+    gluster3: { isBoundPart: true },
+  };
+  const cluster = pool('started', (report) =>
+    onServer(report.server, () => ({
+      mounts: { kind: 'seen', seenAt: 1, value: [sampleMount(byHost[report.server])] },
+    }))(report),
+  );
+  expect(exportCluster(withMounts(), cluster).cluster.mounts).toEqual([
+    mount('films', ['gluster1'], '/mnt/films', ['acl', 'ro']),
+    mount('films', ['gluster2'], '/mnt/films', ['ro']),
+  ]);
+});

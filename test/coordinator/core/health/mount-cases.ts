@@ -63,6 +63,17 @@ export const mountCases: [string, () => [string, string, string][], [string, str
     ],
   ],
   [
+    'a mount with older options',
+    () => found(declared('mounted', 'it is mounted without ro')),
+    [
+      [
+        'mount-outdated',
+        subject,
+        `films on ${subject} does not have its declared options: it is mounted without ro`,
+      ],
+    ],
+  ],
+  [
     'a mount that hangs',
     () => found(mounted({ answer: 'silent', error: 'it does not answer', isOwn: true })),
     [
