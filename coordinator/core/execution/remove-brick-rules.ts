@@ -194,7 +194,7 @@ function observeMove(
   const withFailures = shares.filter(({ volume: { rebalance } }) => rebalance.failures > 0);
   if (withFailures.length > 0)
     return failed(
-      `some files of ${step.volume} could not be moved from ${listServers(withFailures)}: their names are in /var/log/glusterfs/${step.volume}-rebalance.log there`,
+      `some files of ${step.volume} could not be moved from ${listServers(withFailures)}: their names are in /var/log/glusterfs/${step.volume}-rebalance.log there; if it says "busy", stop the programs that use them`,
     );
   // Its process was killed, or a busy glusterd has missed its successful end. A new task moves what is left.
   const endedTask = halted[0]?.volume.rebalance.taskId;

@@ -87,7 +87,7 @@ test('files that another server could not move end the plan', () => {
   const pool = killed();
   const { message } = run(pool, 60, 1000, onSecond({ status: 'completed', failures: 7 }));
   expect([message, starts(pool)]).toEqual([
-    'some files of vol1 could not be moved from gluster2: their names are in /var/log/glusterfs/vol1-rebalance.log there',
+    'some files of vol1 could not be moved from gluster2: their names are in /var/log/glusterfs/vol1-rebalance.log there; if it says "busy", stop the programs that use them',
     1,
   ]);
 });

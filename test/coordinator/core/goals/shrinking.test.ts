@@ -56,7 +56,7 @@ describe('a plan', () => {
     expect(run(pool, 5)).toMatchObject({
       status: 'failed',
       message:
-        'some files of vol1 could not be moved from gluster1 and gluster2: their names are in /var/log/glusterfs/vol1-rebalance.log there',
+        'some files of vol1 could not be moved from gluster1 and gluster2: their names are in /var/log/glusterfs/vol1-rebalance.log there; if it says "busy", stop the programs that use them',
     });
     expect(ordered(pool)).toEqual(['remove-brick-start', 'remove-brick-stop']);
   });
