@@ -184,3 +184,20 @@ test('the remedy for a read-only ext4 names its device and its brick', () => {
   const finding = reconcile(readOnly('ext4'), morning).findings.find(({ code }) => code === 'disk-read-only');
   expect(finding?.remedy).toMatch(/fsck \/dev\/.*replace-brick vol1 gluster2:\/bricks\/b1\/vol1-1/);
 });
+
+test('the commands for a brick and for auth.allow are held back while bricks are half-added', () => {
+  const withList = glusterOn('gluster1', ({ volumes }) => ({
+    volumes: volumes.map((volume) => ({
+      ...volume,
+      options: { 'auth.allow': 'web1,gluster2', 'old.auth.allow': 'web1' },
+    })),
+  }));
+  const { servers, volumes } = clusterWith();
+  const vol1 = { ...volumes.vol1!, options: { 'auth.allow': 'web1' } };
+  const change = all(withList, listsBricks('gluster2', 6), bricks('gluster3', { isUp: false }));
+  const { findings } = reconcile(buildState({ servers, volumes: { vol1 } }, { change }), morning);
+  for (const code of ['brick-down', 'allow-lists-differ'])
+    expect(findings.find((each) => each.code === code)?.causedBy).toEqual([
+      { code: 'bricks-half-added', subject: 'vol1' },
+    ]);
+});
