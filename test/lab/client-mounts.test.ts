@@ -7,7 +7,6 @@ import { type Ended, runMortar } from '../coordinator/cli/run-mortar.ts';
 import { describeLab } from './describe-lab.ts';
 import { followRemedy, readHealth } from './follow-remedy.ts';
 import { type MortarLab, startMortarLab } from './mortar.ts';
-import { codeUnder } from './read-guide.ts';
 import type { Server } from './server.ts';
 import { unmount } from './unmount.ts';
 
@@ -165,14 +164,14 @@ describeLab('declared mounts', () => {
     const code = `mount-hides-files ${second.name}:${at}`;
     const found = async () => (await readHealth(mortar)).findings.get(code) ?? null;
     await followRemedy(mortar, at, await mortar.until(code, found));
-    expect(await second.sh(`cd ${at}.hidden; cat day/upload .state ${at}/hello`)).toBe('one\ntwo\nhello\n');
+    expect(await second.sh(`cd ${at}.hidden.*; cat day/upload .state ${at}/hello`)).toBe('one\ntwo\nhello\n');
     await mortar.until('its end', async () => (await found()) === null);
     await expectLocked();
   });
 
   test('new options are missed until the remedy, which also starts a service that the mount wants', async () => {
     await second.sh(`printf '[Unit]\\nRequiresMountsFor=${at}\\n[Service]\\nExecStart=sleep 600\\n' >/etc/systemd/system/app.service
-      ${codeUnder('declared-cluster.md', 'Services that use a mount').replace('/mnt/films', at)}`);
+      systemctl add-wants '${unit}' app.service`);
     expect(await apply(declared().replace('"noatime"', '"ro", "acl"'))).toMatchObject({ code: 0 });
     const found = async () =>
       (await readHealth(mortar)).findings.get(`mount-outdated ${second.name}:${at}`) ?? null;

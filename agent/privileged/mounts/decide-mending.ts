@@ -1,5 +1,5 @@
 // Decides whether to remount one of Mortar's mounts. PURE. A running client process reconnects automatically when its bricks return, and an
-// unmounted mount point would let programs write below it. A mount is therefore only replaced if its process has ended, or has hung for
+// unmounted mount point would look like an empty volume. A mount is therefore only replaced if its process has ended, or has hung for
 // longer than Gluster itself waits for an offline server.
 
 /** network.ping-timeout is 42 s, and another server may fail during that wait. */

@@ -1,9 +1,15 @@
 // Makes the local directory under each of Mortar's mounts immutable. Otherwise programs write to it while the volume is not mounted, and the
 // next mount hides their files.
+
+import { hourMs } from '../../../shared/lib/time.ts';
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';
 import type { HostEdges } from '../host-edges.ts';
 import { runInUnit, type UnitResult } from '../run-in-unit.ts';
 import { delayBefore } from './decide-mending.ts';
+import type { SurveyedMount } from './survey-mounts.ts';
+
+/** systemd may not have created the directory yet. */
+const quickRetries = 6;
 
 /** A bind mount of the parent shows the directory without the volume. The owner of the parent may have replaced it by a link. */
 const prelude = `
@@ -21,10 +27,10 @@ enter "$1" && { [ -n "$(list)" ] || chattr +i .; } && list`;
 const unlockScript = `if enter "$1" && lsattr -d . | grep -q i; then chattr -i .; fi`;
 
 export interface MountPointLocks {
-  /** Whether `at` is not known to be locked, and the delay after the last attempt is over. */
+  /** Whether the delay after the last attempt is over. A lock is renewed every hour. */
   isDue(at: string): boolean;
-  /** A failure is only logged, because not every filesystem and container has immutable directories. */
-  lock(at: string): Promise<void>;
+  /** Locks those that are due. A failure is only logged, because not every filesystem and container has immutable directories. */
+  lock(mounts: readonly SurveyedMount[]): Promise<void>;
   /** Whether the local directory had files at the last attempt. */
   hasFiles(at: string): boolean;
   /** Makes `at` due, because its directory may be a new one. */
@@ -37,15 +43,24 @@ export function createMountPointLocks(
   const { clock, log, runCommand } = edges;
   /** `nextAt` is a time of `clock.elapsed`. */
   const attempts = new Map<string, { count: number; nextAt: number; hasFiles: boolean }>();
+  const isDue = (at: string) => clock.elapsed() >= (attempts.get(at)?.nextAt ?? 0);
+
+  async function lockOne({ mount: { at }, facts }: SurveyedMount): Promise<void> {
+    const count = (attempts.get(at)?.count ?? 0) + 1;
+    const repeatAfter = (ms: number, hasFiles = false) =>
+      void attempts.set(at, { count, nextAt: clock.elapsed() + ms, hasFiles });
+    // Without a unit, nothing would remove the lock.
+    if (facts.unit.kind !== 'own') return repeatAfter(hourMs);
+    const { ok, stdout, said } = await runBelow(at, lockScript, runCommand);
+    if (!ok && count === 1) log.warn({ at, problem: said }, 'cannot make the mount point immutable');
+    const hasFiles = stdout !== '';
+    repeatAfter(hasFiles || (!ok && count <= quickRetries) ? delayBefore(count) : hourMs, hasFiles);
+  }
+
   return {
-    isDue: (at) => clock.elapsed() >= (attempts.get(at)?.nextAt ?? 0),
-    async lock(at) {
-      const { ok, stdout, said } = await runBelow(at, lockScript, runCommand);
-      const count = (attempts.get(at)?.count ?? 0) + 1;
-      const hasFiles = stdout !== '';
-      const delayMs = ok && !hasFiles ? Number.POSITIVE_INFINITY : delayBefore(count);
-      attempts.set(at, { count, nextAt: clock.elapsed() + delayMs, hasFiles });
-      if (!ok && count === 1) log.warn({ at, problem: said }, 'cannot make the mount point immutable');
+    isDue,
+    async lock(mounts) {
+      for (const each of mounts) if (isDue(each.mount.at)) await lockOne(each);
     },
     hasFiles: (at) => attempts.get(at)?.hasFiles ?? false,
     forget: (at) => attempts.delete(at),

@@ -60,9 +60,7 @@ export function createMountsPart(edges: MountsEdges): MountsPart {
       return;
     const { declared } = await surveyMounts(wantedNow.mounts, edges);
     await mender.mend(declared, watched);
-    // Without a unit, nothing would remove the lock.
-    for (const { mount, facts } of declared)
-      if (facts.unit.kind === 'own' && locks.isDue(mount.at)) await locks.lock(mount.at);
+    await locks.lock(declared);
   }
 
   function note({ content, generation }: Wanted<'mounts'>): readonly BundleMount[] {
@@ -81,7 +79,7 @@ export function createMountsPart(edges: MountsEdges): MountsPart {
     const problems: (string | null)[] = [];
     for (const each of leaving) problems.push(await remove(each).catch(describeFailure));
     for (const each of declared) {
-      if (each.facts.mounted === null) locks.forget(each.mount.at);
+      if (each.judgement.difference.length > 0) locks.forget(each.mount.at);
       problems.push(
         each.judgement.state === 'refused'
           ? each.judgement.reason

@@ -18,7 +18,7 @@ export function mountFindings({ server, sections }: Report): Finding[] {
   const declared = seen(sections.configuration)?.parts.mounts?.mounts ?? [];
   return [
     ...mounts.flatMap((mount) => findSilent(server, mount)),
-    ...mounts.flatMap((mount) => findHiddenFiles(server, mount)),
+    ...mounts.flatMap((mount) => findLocalFiles(server, mount)),
     ...declared.flatMap((mount) => findMissing(server, mount)),
   ];
 }
@@ -83,7 +83,7 @@ function findSilent(name: string, mount: GlusterMount): Finding[] {
   return [makeFinding('mount-mended', subject, sentence)];
 }
 
-function findHiddenFiles(name: string, { mountPoint, hidesFiles }: GlusterMount): Finding[] {
+function findLocalFiles(name: string, { mountPoint, hidesFiles }: GlusterMount): Finding[] {
   if (!hidesFiles) return [];
   const subject = `${name}:${mountPoint}`;
   const sentence = `the mount on ${subject} hides local files, which are not in the volume`;
