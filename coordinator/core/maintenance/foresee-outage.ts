@@ -21,7 +21,7 @@ import { neededBricks } from '../health/volume-condition.ts';
 import { toleratedLosses } from '../membership/brick-in-set.ts';
 import { knownNames } from '../membership/known-names.ts';
 import { whyReachUnknown } from '../membership/mesh/unreachable-pairs.ts';
-import { warnBeforeUpgrade, whyBrickVersionsDiffer } from '../membership/mixed-versions.ts';
+import { upgradeWarning, whyBrickVersionsDiffer } from '../membership/mixed-versions.ts';
 import { describeUnfilled, unfilledBricks } from '../membership/unfilled-bricks.ts';
 import { runningPlans } from '../plans/stored-plans.ts';
 import {
@@ -48,7 +48,7 @@ export function foreseeOutage(state: State, cluster: Cluster, server: ClusterSer
     effects: [
       ...volumesOf(sets).flatMap((volume) => describeDegraded(volume, sets, server.name)),
       ...volumesOf(sets).flatMap(
-        (volume) => whyBrickVersionsDiffer(volume) ?? warnBeforeUpgrade(volume, server) ?? [],
+        (volume) => whyBrickVersionsDiffer(volume) ?? upgradeWarning(volume, server) ?? [],
       ),
       ...mountsFrom(cluster, server),
       ...gatewayClients(state, cluster, server),

@@ -30,10 +30,7 @@ const mixedSubvolumes = searchSubvolumes(({ index, bricks }) => {
 });
 
 /** A warning for a maintenance of `server`, which may be the first of an upgrade; null if an upgrade would not harm `volume`. */
-export function warnBeforeUpgrade(
-  { volume }: ClusterVolume,
-  { name, gluster }: ClusterServer,
-): string | null {
+export function upgradeWarning({ volume }: ClusterVolume, { name, gluster }: ClusterServer): string | null {
   return volume.kind === 'disperse' && gluster !== null && !isAtLeast11(gluster.version)
     ? `if you upgrade ${name} to GlusterFS 11 (Debian 13), the dispersed volume ${volume.name} must be stopped first: ${followUpgradeGuide}`
     : null;
