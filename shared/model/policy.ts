@@ -165,7 +165,7 @@ export const Policy = Strict({
   }),
   rebalance: OneOf(rebalanceKinds, {
     description:
-      'Last step of an expansion. `layout`: a fix-layout, without which existing directories do not use the new bricks; files move only if `balance.mode` allows it and a subvolume needs space. `data`: a full rebalance, which loads the disks for hours and can repeat appends to the files that it moves. `none`: nothing. Files are never moved in sharded volumes or on GlusterFS 11.0, because a rebalance can damage them there. Before files move, cluster.lookup-optimize is turned off, and it stays off: while it is on, clients do not find some of the files written during the rebalance',
+      'Last step of an expansion. `layout`: a fix-layout, without which existing directories do not use the new bricks; files move only if `balance.mode` allows it and a subvolume needs space. `data`: a full rebalance, which loads the disks for hours and can repeat appends to the files that it moves. `none`: nothing. Files are never moved in sharded volumes or on GlusterFS 11.0, because a rebalance can damage them there. Before files move, and usually before a fix-layout, cluster.lookup-optimize is turned off. It stays off, because clients would not find some files',
   }),
 });
 export type Policy = Static<typeof Policy>;

@@ -12,7 +12,8 @@ import { describeFill, spreadEvenly } from '../gates/spread-evenly.ts';
 import { expectedMoveMs } from '../growth/past-rebalances.ts';
 import { isLimitReached, noteOnLimit, withLowerLimit } from '../plans/free-disk-limit.ts';
 import type { PlanFor } from '../plans/goal-rule.ts';
-import { layoutNote, moveSteps, optionNote, stepsBeforeLayout } from '../plans/move-steps.ts';
+import { layoutNote, stepsBeforeLayout } from '../plans/layout-steps.ts';
+import { moveSteps, optionNote } from '../plans/move-steps.ts';
 import type { VolumeContext } from '../plans/policy-of.ts';
 import { layoutStep, serverFor, spaceNow, writePlan } from '../plans/write-plan.ts';
 
@@ -27,7 +28,7 @@ export function planRebalance(
   const steps = stepsFor(context, goal, balance);
   const own =
     balance === null
-      ? [whyLayout, ...layoutNote(steps)]
+      ? [whyLayout, ...layoutNote(steps, context)]
       : [...describeBalance(balance), ...optionNote(volume.volume), ...noteOnLimit(steps)];
   const notes = { reasons: [...reasons, ...own], before: spaceNow(volume) };
   const plan = writePlan(state, cluster, goal, steps, notes);

@@ -67,13 +67,13 @@ export function resumeSuccession(input: ReplacementInput, fresh: Replacement): M
   if (rest.length === 0 || whyNoRoom(volume.name, [old], rest, level) !== null) return null;
   const removal = removalSteps(old, rest, input, volume.bricks.length, server);
   // The earlier fix-layout may be incomplete, and a removal then leaves files behind.
-  const steps = removal && afterLayout(removal, volume, server);
+  const steps = removal && withLayoutFirst(removal, volume, server);
   const why = `subvolume ${old.index + 1} of ${volume.name} is emptied and removed: ${earlier} has already added a subvolume for its files`;
   return steps && { steps, reasons: reasonsFor(input, why, steps), missing: null };
 }
 
-/** A fix-layout, and then `removal`. Clients that mount a directory need cluster.lookup-optimize off before both. */
-function afterLayout(removal: readonly Step[], volume: Volume, server: ServerName): Step[] {
+/** A removal always turns cluster.lookup-optimize off. Clients that mount a directory need that before the fix-layout. */
+function withLayoutFirst(removal: readonly Step[], volume: Volume, server: ServerName): Step[] {
   return [...stepsToFindFiles(volume, server), layoutStep(volume, server), ...withoutOptionOff(removal)];
 }
 
@@ -124,5 +124,5 @@ function stepsFor(input: ReplacementInput, old: Subvolume, set: BrickSet, rest: 
   const count = volume.volume.bricks.length + set.bricks.length;
   const removal = removalSteps(old, rest, input, count, server);
   if (removal === null) return [];
-  return [...addSteps(input, set.bricks, server), ...afterLayout(removal, volume.volume, server)];
+  return [...addSteps(input, set.bricks, server), ...withLayoutFirst(removal, volume.volume, server)];
 }

@@ -19,6 +19,7 @@ import {
 import { checkSpace } from '../plans/check-space.ts';
 import { checkSteps } from '../plans/check-steps.ts';
 import type { GoalRule, PlanFor } from '../plans/goal-rule.ts';
+import { whyLayoutHidesFiles } from '../plans/layout-steps.ts';
 import type { VolumeContext, VolumeInCluster } from '../plans/policy-of.ts';
 import { proposedBefore } from '../plans/stored-plans.ts';
 import { brokenIf, type Violation } from '../plans/violation.ts';
@@ -53,7 +54,7 @@ export const rebalanceGoal: GoalRule<'rebalance'> = {
 
   whyNotNow: obstacleOfVolume((context, { plan }) => {
     const { never, notYet } = gatesNow(context, plan.goal);
-    return never[0] ?? notYet[0];
+    return never[0] ?? notYet[0] ?? whyLayoutHidesFiles(plan.steps, context) ?? undefined;
   }),
 
   check: checkOfVolume(checkRebalance),

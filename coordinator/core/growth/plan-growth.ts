@@ -21,7 +21,7 @@ import { type PlacementInput, rulesOf } from '../placement/placement-request.ts'
 import { reservationsFor } from '../placement/reservations.ts';
 import { checkGrowth } from '../plans/check-growth.ts';
 import type { PlanFor } from '../plans/goal-rule.ts';
-import { layoutNote } from '../plans/move-steps.ts';
+import { layoutNote, whyLayoutHidesFiles } from '../plans/layout-steps.ts';
 import { whyNoLongerHolds } from '../plans/plan-validity.ts';
 import type { VolumeContext } from '../plans/policy-of.ts';
 import { mostNotChosen } from '../plans/propose-plan.ts';
@@ -84,7 +84,9 @@ export function planGrowth(wanted: Growth): GrowthPlan {
   // A proposal that still holds already lists its slots.
   const input = { ...inputOf(growth), isExplained: () => false };
   const { placement, limits } = sizeGrowth(growth, input);
-  const changed = whyNoLongerHolds(proposal, input, policy, placement.sets.length);
+  const changed =
+    whyNoLongerHolds(proposal, input, policy, placement.sets.length) ??
+    (proposal.status === 'cancelled' ? null : whyLayoutHidesFiles(proposal.plan.steps, growth));
   if (changed === null && placement.sets.length > 0)
     return { kind: 'planned', plan: proposal.plan, limits, changed };
   // A cancelled plan has no precedence over other proposals, and nothing replaces it.
@@ -134,7 +136,7 @@ function planBricks(growth: Growth, changed: string | null): GrowthPlan {
     ...limits,
     missing && `no more than that is possible: ${missing}`,
     ending.note,
-    ...layoutNote(steps),
+    ...layoutNote(steps, growth),
     ...(growth.others ?? []),
     ...servers.map((server) => brickHost(cluster, volume, server).note),
     whatIsNotTold(volume),

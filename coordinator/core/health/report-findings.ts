@@ -58,7 +58,7 @@ function findOverdueRenewal({ server, sentAt, renewal }: Report): Finding[] {
 /** The message of agents of an earlier version, which use only get-state. glusterd is up in this case. */
 const failingGetState = /^get-state: Failed to get daemon state/;
 const wayOut =
-  'update its mortar-agent, or run gluster volume rebalance VOLUME fix-layout start for the volume whose brick was replaced';
+  'update its mortar-agent, or turn cluster.lookup-optimize off and run gluster volume rebalance VOLUME fix-layout start for the volume whose brick was replaced';
 
 const sectionWords: { readonly [K in SectionName]: string } = {
   filesystems: 'its filesystems',

@@ -10,7 +10,7 @@ import { allowOption, readAllowList } from './allow-list.ts';
 
 /** Mounts of hosts without an agent are unknown, unless auth.allow names their directory. */
 export function hasDirectoryMounts({ servers }: Cluster, volume: Volume): boolean {
-  return allowsDirectory(volume) || mountedInPart(servers).includes(volume.name);
+  return allowsDirectory(volume) || withMountedDirectory(servers).includes(volume.name);
 }
 
 const allowsDirectory = memoize(({ options }: Volume) =>
@@ -19,7 +19,7 @@ const allowsDirectory = memoize(({ options }: Volume) =>
     .some((directory) => directory !== '/'),
 );
 
-const mountedInPart = searchReported(({ report }) =>
+const withMountedDirectory = searchReported(({ report }) =>
   (seen(report.sections.mounts) ?? [])
     .filter(({ source }) => namesDirectory(source))
     .map(({ volume }) => volume),

@@ -3,7 +3,7 @@
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { Step, StepOf } from '../../../shared/model/step.ts';
 import type { Throttle } from '../../../shared/model/throttles.ts';
-import { isOptionOn, type Volume } from '../../../shared/model/volume.ts';
+import type { Volume } from '../../../shared/model/volume.ts';
 import {
   bricksOf,
   type Cluster,
@@ -11,27 +11,18 @@ import {
   type Subvolume,
   volumeById,
 } from '../cluster/cluster.ts';
-import { asDeclared } from '../cluster/declared-options.ts';
 import { listed } from '../cluster/wording.ts';
 import { areFilesHidden, lookupOption } from '../gates/rebalance-gates.ts';
 import { type Room, spreadOver } from '../gates/shrink-gates.ts';
-import { hasDirectoryMounts } from '../membership/directory-mounts.ts';
-import { movesFiles, turnsLookupOptimizeOff } from './check-move.ts';
+import { movesFiles } from './check-move.ts';
 import { isLimitInTheWay, withLowerLimit } from './free-disk-limit.ts';
-import type { VolumeContext, VolumeInCluster } from './policy-of.ts';
+import type { VolumeInCluster } from './policy-of.ts';
 
 /** The plan's note about the option that is turned off before files of `volume` move. */
 export function optionNote(volume: Volume): string[] {
   const note =
     'cluster.lookup-optimize is turned off first and stays off: while it is on, clients do not find some of the files that have moved';
   return areFilesHidden(volume) ? [note] : [];
-}
-
-/** The same if `steps` turn it off only for a fix-layout. */
-export function layoutNote(steps: readonly Step[]): string[] {
-  const note =
-    'cluster.lookup-optimize is turned off and stays off: clients that mount a directory would otherwise miss older files';
-  return steps.some(turnsLookupOptimizeOff) && !steps.some(movesFiles) ? [note] : [];
 }
 
 /** The plan's warnings if `steps` move files. No option of GlusterFS prevents these faults. */
@@ -61,20 +52,6 @@ function aclWarning(volumes: readonly ClusterVolume[]): string[] {
 export function stepsToFindFiles(volume: Volume, server: ServerName): Step[] {
   const of = { server, volume: volume.name, volumeId: volume.id };
   return areFilesHidden(volume) ? [{ kind: 'set-option', ...of, option: lookupOption, value: 'off' }] : [];
-}
-
-/**
- * The steps before a fix-layout, for clients that mount a directory (directory-mounts.ts). A declared value would be set again. Writes to a
- * nearly full sharded volume fail more often without the option, so it stays on unless such a client is known.
- */
-export function stepsBeforeLayout(
-  { state, cluster, volume: { volume } }: VolumeContext,
-  server: ServerName,
-): Step[] {
-  const staysOn =
-    isOptionOn(asDeclared(state.declaration?.cluster ?? null, volume.name), lookupOption, false) ||
-    (isOptionOn(volume, 'features.shard', false) && !hasDirectoryMounts(cluster, volume));
-  return staysOn ? [] : stepsToFindFiles(volume, server);
 }
 
 /** The steps before any move of files of `volume`: clients must find the moved files. */

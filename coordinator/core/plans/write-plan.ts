@@ -20,7 +20,8 @@ import { serversOf } from '../view/view-volumes.ts';
 import { brickWarnings } from './brick-warnings.ts';
 import type { PlanWith } from './goal-rule.ts';
 import { hashPlan } from './hash-plan.ts';
-import { moveSteps, moveWarnings, stepsBeforeLayout } from './move-steps.ts';
+import { stepsBeforeLayout } from './layout-steps.ts';
+import { moveSteps, moveWarnings } from './move-steps.ts';
 import type { VolumeContext, VolumeInCluster } from './policy-of.ts';
 import { stepsForNewServers } from './session-steps.ts';
 

@@ -175,7 +175,7 @@ export const aboutVolumes = {
     cause:
       'GlusterFS 10 and 11 cannot print the state of a volume that was rebalanced before one of its bricks was replaced or reset.',
     remedy:
-      'Run a fix-layout. The volume must be started and have at least two subvolumes. Until the fix-layout has run, Mortar cannot show the progress of a rebalance, and other programs that use gluster get-state fail. Run: gluster volume rebalance VOLUME fix-layout start',
+      'Run a fix-layout. The volume must be started and have at least two subvolumes. Until the fix-layout has run, Mortar cannot show the progress of a rebalance, and other programs that use gluster get-state fail. If clients mount directories of the volume, turn cluster.lookup-optimize off first. Run: gluster volume rebalance VOLUME fix-layout start',
     cases: {
       'no-reset': {
         cause:

@@ -3,10 +3,11 @@ import { expect, test } from 'vitest';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
-import { alikeServers, buildState, morning, onServer } from '../../../support/cluster-builder.ts';
+import { alikeServers, autoPolicy, buildState, morning, onServer } from '../../../support/cluster-builder.ts';
 import { declare } from '../../../support/declare.ts';
 import { declaring } from '../../../support/declaring.ts';
 import { sampleMount } from '../../../support/sample-mount.ts';
+import { activate, createPool } from '../../../support/simulated-pool.ts';
 import { seen } from '../health/finding-cases.ts';
 
 const name = 'films' as VolumeName;
@@ -46,4 +47,21 @@ test.each([
   expect(reconcile(state, morning).findings.some(({ code }) => code === 'files-hidden')).toBe(
     expected.isReported,
   );
+});
+
+test('the proposal for a sharded volume is replaced once, when a client mounts a directory', () => {
+  const films = { kind: 'distribute' as const, bricks: ['gluster1:b1/films'], options: sharded };
+  const pool = createPool({
+    servers: alikeServers(1, { b1: { freePercent: 8 }, b2: {} }),
+    volumes: { films },
+  });
+  for (const source of ['alpha:/films', 'alpha:/films/a', 'alpha:/films/a', 'alpha:/films']) {
+    const change = onServer('gluster1', () => ({ mounts: seen([sampleMount({ source })]) }));
+    activate(pool, { policies: { films: { ...autoPolicy, mode: 'plan' } }, change });
+    pool.now += 1000;
+  }
+  expect([...pool.memory.plans.values()].map(({ plan }) => plan.reasons.join())).toEqual([
+    expect.stringContaining('lookup-optimize stays on'),
+    expect.stringContaining('more writes to new shards can then fail'),
+  ]);
 });

@@ -1,0 +1,56 @@
+// Turns cluster.lookup-optimize off before a fix-layout, for clients that mount a directory (membership/directory-mounts.ts).
+import type { ServerName } from '../../../shared/model/names.ts';
+import type { Step } from '../../../shared/model/step.ts';
+import { isOptionOn, type Volume } from '../../../shared/model/volume.ts';
+import { asDeclared } from '../cluster/declared-options.ts';
+import { areFilesHidden, lookupOption } from '../gates/rebalance-gates.ts';
+import { hasDirectoryMounts } from '../membership/directory-mounts.ts';
+import { turnsLookupOptimizeOff } from './check-move.ts';
+import { stepsToFindFiles } from './move-steps.ts';
+import type { VolumeContext, VolumeInCluster } from './policy-of.ts';
+
+/**
+ * The option stays on if it is declared so.
+ * Writes to a nearly full sharded volume fail more often without it, so there it also stays on unless such a client is known.
+ */
+export function stepsBeforeLayout(
+  { state, cluster, volume: { volume } }: VolumeContext,
+  server: ServerName,
+): Step[] {
+  const staysOn =
+    isOptionOn(asDeclared(state.declaration?.cluster ?? null, volume.name), lookupOption, false) ||
+    (isSharded(volume) && !hasDirectoryMounts(cluster, volume));
+  return staysOn ? [] : stepsToFindFiles(volume, server);
+}
+
+/** The plan's note about the option if `steps` fix the layout. */
+export function layoutNote(
+  steps: readonly Step[],
+  { cluster, volume: { volume } }: VolumeInCluster,
+): string[] {
+  if (!steps.some(({ kind }) => kind === 'fix-layout') || !areFilesHidden(volume)) return [];
+  if (!steps.some(turnsLookupOptimizeOff)) {
+    const will = hasDirectoryMounts(cluster, volume) ? 'will' : 'would';
+    return [`${lookupOption} stays on, so clients that mount a directory ${will} miss older files`];
+  }
+  const price = isSharded(volume)
+    ? '; more writes to new shards can then fail below cluster.min-free-disk'
+    : '';
+  return [
+    `${lookupOption} is turned off and stays off: clients that mount a directory would otherwise miss older files${price}`,
+  ];
+}
+
+/** Why a proposal with `steps` is outdated: it would hide files from known clients, and a new one would not. Null if it is not. */
+export function whyLayoutHidesFiles(steps: readonly Step[], context: VolumeContext): string | null {
+  const layout = steps.find((step) => step.kind === 'fix-layout');
+  if (layout === undefined || steps.some(turnsLookupOptimizeOff)) return null;
+  return hasDirectoryMounts(context.cluster, context.volume.volume) &&
+    stepsBeforeLayout(context, layout.server).length > 0
+    ? `clients mount a directory of ${layout.volume}, so ${lookupOption} must be turned off first`
+    : null;
+}
+
+function isSharded(volume: Volume): boolean {
+  return isOptionOn(volume, 'features.shard', false);
+}
