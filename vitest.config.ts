@@ -63,7 +63,7 @@ const labTest = (name: string): string => `test/lab/${name}.test.ts`;
 const labAlone = ['lab', 'leftovers', 'unrecorded', 'storm', 'format-disk'].map(labTest);
 
 /** These mostly wait for timers of Mortar and GlusterFS, so they can run in addition to the other labs. */
-const labWaiting = ['remedies', 'maintenance'].map(labTest);
+const labWaiting = ['remedies', 'maintenance', 'busy-dispersed'].map(labTest);
 
 /** These use the pool of test/lab/shared-pool.ts. */
 const labShared = ['agent', 'recovery', 'space'].map(labTest);

@@ -52,10 +52,15 @@ export const Brick = Type.Object({
   /** Entries in .glusterfs/indices/xattrop: the pending heals from this brick. Null if unknown. */
   pendingHeals: Nullable(Type.Integer({ minimum: 0 })),
   /**
-   * The part of them that is at least a minute old (`lingeringMs`), which excludes files that are just being written. Null if unknown.
+   * The part of them that is at least a minute old (`lingeringMs`), which excludes files that are written briefly. Null if unknown.
    * Missing in reports of older agents.
    */
   lingeringHeals: Type.Optional(Nullable(Type.Integer({ minimum: 0 }))),
+  /**
+   * Whether all lingering entries belong to files that are written continuously or were deleted, and need no heal. Only meaningful on a
+   * dispersed volume. Null if unknown. Missing without lingering entries, and in reports of older agents.
+   */
+  isOnlyBusy: Type.Optional(Nullable(Type.Boolean())),
   /**
    * The number of files and directories whose GFID begins with one of the first 1, 4, 16, 64 and 256 byte values. The list ends at the
    * first number that is large enough for a comparison. All bricks of a set have equal numbers, so a brick that is not healed yet has lower

@@ -35,6 +35,8 @@ export interface FileStats {
   ino?: number;
   /** Changes with each change of the file, in ms since 1970. Missing in simulations. */
   ctimeMs?: number;
+  /** The last change of the content. Missing in simulations. */
+  mtimeMs?: number;
   /** The number of hard links. Missing in simulations. */
   nlink?: number;
 }

@@ -11,12 +11,17 @@ const mostBricks = 1_000;
  * Stores the entries of a look and returns the number of lingering ones. Takes the brick's path, its PID, its index, and the time (ms
  * since 1970).
  */
-export type HealMarks = (
+type CountMarks = (
   path: string,
   pid: number | null,
   index: Pick<HealIndex, 'count' | 'marks'>,
   now: number,
 ) => number | null;
+
+export interface HealMarks extends CountMarks {
+  /** The part of `marks` that was lingering at the last look at the brick. */
+  lingering(path: string, marks: readonly string[]): string[];
+}
 
 interface Watched {
   readonly pid: number | null;
@@ -34,7 +39,7 @@ interface Watched {
  */
 export function createHealMarks(): HealMarks {
   const bricks = new Map<string, Watched>();
-  return (path, pid, { count, marks }, now) => {
+  const countMarks: CountMarks = (path, pid, { count, marks }, now) => {
     if (marks === null) {
       bricks.delete(path);
       return count;
@@ -50,6 +55,14 @@ export function createHealMarks(): HealMarks {
     if (pid === null || now - since < lingeringMs) return null;
     return firstSeen.filter((at) => now - at >= lingeringMs).length;
   };
+  const lingering: HealMarks['lingering'] = (path, marks) => {
+    const last = bricks.get(path);
+    const old = new Set(
+      last?.ids.filter((_, at) => last.lookedAt - (last.firstSeen[at] ?? 0) >= lingeringMs),
+    );
+    return marks.filter((gfid) => old.has(idOf(gfid)));
+  };
+  return Object.assign(countMarks, { lingering });
 }
 
 /** The last 48 bits of a gfid are random, which is enough to tell the entries of an index apart. */

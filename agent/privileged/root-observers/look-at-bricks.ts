@@ -18,6 +18,7 @@ import {
   type StoredVolume,
 } from '../read-store.ts';
 import { type ReplicaEdges, readReplicas } from '../replication/read-worker.ts';
+import { areOnlyBusy } from './busy-files.ts';
 import { findBrickProcess, isHealDaemonUp } from './gluster-processes.ts';
 import type { HealMarks } from './heal-marks.ts';
 import {
@@ -111,7 +112,7 @@ async function lookAtBrick(
     quota,
     ...(shares !== undefined && { shares: shares?.value ?? null }),
     ...(replicas !== undefined && { replicas: replicas?.value ?? null }),
-    ...healsOf(path, process?.value?.pid ?? null, disk?.value.healIndex ?? null, edges),
+    ...(await healsOf(path, process?.value?.pid ?? null, disk?.value.healIndex ?? null, edges)),
     held: disk?.value.held ?? null,
     ...(disk?.value.isBlank === true && { isBlank: true }),
     ...(disk?.value.isRootEmpty != null && { isRootEmpty: disk.value.isRootEmpty }),
@@ -138,12 +139,18 @@ async function answered<T>(
   }
 }
 
-function healsOf(
+async function healsOf(
   path: string,
   pid: number | null,
   index: HealIndex | null,
-  { healMarks, clock }: BrickEdges,
-): Pick<Brick, 'pendingHeals'> & { lingeringHeals: number | null } {
+  edges: BrickEdges,
+): Promise<Pick<Brick, 'pendingHeals' | 'lingeringHeals' | 'isOnlyBusy'>> {
   if (index === null) return { pendingHeals: null, lingeringHeals: null };
-  return { pendingHeals: index.count, lingeringHeals: healMarks(path, pid, index, clock.now()) };
+  const { healMarks, clock } = edges;
+  const counts = { pendingHeals: index.count, lingeringHeals: healMarks(path, pid, index, clock.now()) };
+  if (!counts.lingeringHeals) return counts;
+  if (index.marks === null) return { ...counts, isOnlyBusy: false };
+  const marks = healMarks.lingering(path, index.marks);
+  const answer = await answered(edges, `the marked files of ${path}`, () => areOnlyBusy(path, marks, edges));
+  return { ...counts, isOnlyBusy: answer?.value ?? null };
 }

@@ -19,12 +19,29 @@ export const marksApart = 0.1;
  * The bricks of one set that have a backlog. `isSharing` is true if all of them have marks for a dead member. `apart` is the share of the marks
  * that may differ.
  *
+ * A file of a dispersed set that is written during an outage or a heal has a mark on all members, so the agents inspect these files. With a
+ * dead member, all of them need a heal, and only the numbers can be compared.
+ */
+export function healBacklog(
+  kind: VolumeKind,
+  bricks: readonly ClusterBrick[],
+  isSharing = false,
+  apart = 0,
+): ClusterBrick[] {
+  const sources = healSources(kind, bricks, isSharing, apart);
+  if (sources.length > 0 || kind !== 'disperse' || isSharing) return sources;
+  return bricks.filter(({ seen }) => seen?.isOnlyBusy === false);
+}
+
+/**
+ * The bricks whose number of marks shows that they have data for another member.
+ *
  * If all members of a replica set are up, only pending heals have marks; files in flight are in another index. A dispersed set marks every
  * file that is being written, equally on all members. So does a replica set with a dead member. After an outage, only the members that were
  * up have marks. In these sets a backlog therefore shows as a difference between members: a large one for marks that are seconds old, any
  * difference for marks that are older than a minute.
  */
-export function healBacklog(
+export function healSources(
   kind: VolumeKind,
   bricks: readonly ClusterBrick[],
   isSharing = false,
@@ -36,7 +53,8 @@ export function healBacklog(
 }
 
 /**
- * The bricks whose backlog is unknown: their marks could not be counted, or are less than a minute old and may belong to files in flight.
+ * The bricks whose backlog is unknown: their marks could not be counted or inspected, or are less than a minute old and may belong to files
+ * in flight.
  */
 export function unknownBacklog(
   kind: VolumeKind,
@@ -46,19 +64,37 @@ export function unknownBacklog(
   const isTold = kind !== 'disperse' && !isSharing;
   return bricks.filter(({ seen }) => {
     if (seen?.pendingHeals == null) return true;
+    if (kind === 'disperse' && !isSharing && seen.isOnlyBusy === null) return true;
     return !isTold && seen.pendingHeals > 0 && seen.lingeringHeals === null;
   });
 }
 
 /**
  * The bricks of a set with a new member that may still have pending heals. Equal numbers of marks are not enough here, because a file that
- * is being healed is marked on the new brick too. The heal is over only if no member has lingering marks.
+ * is being healed is marked on the new brick too. The heal is over only if no member has lingering marks, except those of busy files,
+ * which all members have.
  */
 export function unhealed(kind: VolumeKind, bricks: readonly ClusterBrick[]): ClusterBrick[] {
-  return bricks.filter((member) => {
-    if (member.seen?.pendingHeals === 0) return false;
-    return kind !== 'disperse' || member.seen?.lingeringHeals !== 0 || exceeds(member, bricks);
-  });
+  const sources = healSources(kind, bricks);
+  return bricks.filter((member) => !isSettled(kind, member) || sources.includes(member));
+}
+
+/** Whether the brick has no marks, except for files of a dispersed volume that are being written. */
+export function isSettled(kind: VolumeKind, { seen }: ClusterBrick): boolean {
+  if (seen?.pendingHeals === 0) return true;
+  return kind === 'disperse' && (seen?.lingeringHeals === 0 || seen?.isOnlyBusy === true);
+}
+
+/** Whether the volume is dispersed, and the numbers of marks and files show no brick that is behind its set. */
+export function isEvenlyMarked({ volume: { kind }, subvolumes }: ClusterVolume): boolean {
+  return (
+    kind === 'disperse' &&
+    subvolumes.every(
+      ({ bricks }) =>
+        [...healSources(kind, bricks), ...unknownBacklog(kind, bricks), ...unfilledBricks(bricks)].length ===
+        0,
+    )
+  );
 }
 
 /**

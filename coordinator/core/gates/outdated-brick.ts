@@ -4,7 +4,7 @@ import type { ServerName } from '../../../shared/model/names.ts';
 import { brickSpec, bricksOf, type ClusterBrick, type ClusterVolume } from '../cluster/cluster.ts';
 import { unfilledBricks } from '../membership/unfilled-bricks.ts';
 import { serversOf } from '../view/view-volumes.ts';
-import { healBacklog } from './heal-backlog.ts';
+import { healSources } from './heal-backlog.ts';
 
 /** Why `server` must not add bricks to the volume now, in one sentence; null if its brick is not known to be outdated. */
 export function whyBrickOutdated(volume: ClusterVolume, server: ServerName): string | null {
@@ -12,7 +12,7 @@ export function whyBrickOutdated(volume: ClusterVolume, server: ServerName): str
   if (own === undefined) return null;
   const set = volume.subvolumes.find(({ bricks }) => bricks.includes(own))?.bricks ?? [];
   // After an outage, all other bricks have marks. Fewer do at the end of a heal, because servers report at different times.
-  const sources = healBacklog(volume.volume.kind, set);
+  const sources = healSources(volume.volume.kind, set);
   const isBehind = set.length > 1 && set.every((member) => sources.includes(member) === (member !== own));
   const isOutdated = isBehind || unfilledBricks(set).includes(own);
   return isOutdated ? `${server} cannot add bricks until ${brickSpec(own.brick)} is healed` : null;

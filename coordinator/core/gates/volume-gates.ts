@@ -28,7 +28,7 @@ import { canRepairTls, whyTlsFails } from '../membership/tls.ts';
 import { serversOf } from '../view/view-volumes.ts';
 import { closedOf, type GateName, type Gates, gateTable } from './gate-table.ts';
 import { whyHalfMoved } from './half-moved.ts';
-import { whyHealsPending } from './heal-backlog.ts';
+import { isEvenlyMarked, isSettled, whyHealsPending } from './heal-backlog.ts';
 import { closedPoolGates, type PoolQuestion } from './pool-gates.ts';
 import { whyUnsupported } from './unsupported-volume.ts';
 
@@ -250,17 +250,18 @@ export function closedGrowthGates(input: GateInput, { isInPlace = false } = {}):
   const isTried = serversOf(volume).every(({ gluster }) =>
     versions.includes(gluster?.version.split('.')[0] ?? ''),
   );
-  return findClosed(input, isTried && !mayBeInSplitBrain(volume) ? ['heals-done'] : [], !isInPlace);
+  // A full volume must not wait for single files that are marked on all bricks: their heal may need the new space.
+  const ignoresHeals = isEvenlyMarked(volume) || (isTried && !mayBeInSplitBrain(volume));
+  return findClosed(input, ignoresHeals ? ['heals-done'] : [], !isInPlace);
 }
 
 /**
  * In a split-brain, each brick of the set is outdated for another one. With client quorum, all of them then have marks for others, and after
- * an outage only those that were up. On a dispersed set, files that are being written have marks on all bricks, so only older marks count.
+ * an outage only those that were up. On a dispersed set, files that are being written have marks on all bricks, and do not count.
  */
 function mayBeInSplitBrain({ volume, subvolumes }: ClusterVolume): boolean {
   const hasQuorum = (volume.options['cluster.quorum-type'] ?? 'auto') === 'auto';
-  const isUnmarked = ({ seen }: ClusterBrick) =>
-    seen?.pendingHeals === 0 || (volume.kind === 'disperse' && seen?.lingeringHeals === 0);
+  const isUnmarked = (member: ClusterBrick) => isSettled(volume.kind, member);
   return !hasQuorum || !subvolumes.every(({ bricks }) => bricks.some(isUnmarked));
 }
 

@@ -125,3 +125,10 @@ test('the age of entries is unknown for a minute after the index was too large t
   const later = [90, 120, 150].map((seconds) => heals(brick, 1, { count: 1, marks: ['a'] }, seconds * 1000));
   expect(later).toEqual([null, null, 1]);
 });
+
+test('names the lingering marks', () => {
+  const heals = createHealMarks();
+  heals(brick, 1, { count: 1, marks: ['b'] }, 0);
+  for (const now of [30_000, 60_000]) heals(brick, 1, { count: 2, marks: ['b', 'a'] }, now);
+  expect(heals.lingering(brick, ['b', 'a'])).toEqual(['b']);
+});
