@@ -110,7 +110,7 @@ export const glusterCases: typeof findingCases = [
       [
         'section-failed',
         'gluster2/gluster',
-        'gluster2 cannot read the state of its glusterd (never read): get-state: Failed to get daemon state. Check glusterd log file for more details; update its mortar-agent, or run gluster volume rebalance VOLUME fix-layout start for the volume whose brick was replaced',
+        'gluster2 cannot read the state of its glusterd (never read): get-state: Failed to get daemon state. Check glusterd log file for more details; update its mortar-agent, or turn cluster.lookup-optimize off and run gluster volume rebalance VOLUME fix-layout start for the volume whose brick was replaced',
       ],
     ],
   ],
