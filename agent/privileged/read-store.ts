@@ -65,6 +65,7 @@ export interface StoredVolume {
   checksum: number | null;
   /** Whether Gluster stores the times of its files itself. */
   hasTimes: boolean;
+  isDispersed: boolean;
   unsupported: UnsupportedPart[];
   /** Its geo-replication sessions. */
   sessions: Session[];
@@ -197,6 +198,7 @@ async function readVolume(edges: StoreEdges, directory: string, uuid: string): P
     version: isUnchanged ? version : null,
     checksum: isUnchanged && cksum !== null ? parseCksum(cksum) : null,
     hasTimes,
+    isDispersed: Number(valueIn('disperse_count', info)) > 0,
     unsupported: unsupportedParts(info),
     sessions: parseSessions(info),
     bricks,

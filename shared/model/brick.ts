@@ -57,7 +57,7 @@ export const Brick = Type.Object({
    */
   lingeringHeals: Type.Optional(Nullable(Type.Integer({ minimum: 0 }))),
   /**
-   * Whether all lingering entries belong to files that are written continuously or were deleted, and need no heal. Only meaningful on a
+   * Whether all lingering entries belong to files that are written continuously or were deleted, and need no heal. Only reported for a
    * dispersed volume. Null if unknown. Missing without lingering entries, and in reports of older agents.
    */
   isOnlyBusy: Type.Optional(Nullable(Type.Boolean())),

@@ -112,7 +112,7 @@ async function lookAtBrick(
     quota,
     ...(shares !== undefined && { shares: shares?.value ?? null }),
     ...(replicas !== undefined && { replicas: replicas?.value ?? null }),
-    ...(await healsOf(path, process?.value?.pid ?? null, disk?.value.healIndex ?? null, edges)),
+    ...(await healsOf(volume, path, process?.value?.pid ?? null, disk?.value.healIndex ?? null, edges)),
     held: disk?.value.held ?? null,
     ...(disk?.value.isBlank === true && { isBlank: true }),
     ...(disk?.value.isRootEmpty != null && { isRootEmpty: disk.value.isRootEmpty }),
@@ -140,6 +140,7 @@ async function answered<T>(
 }
 
 async function healsOf(
+  { isDispersed }: StoredVolume,
   path: string,
   pid: number | null,
   index: HealIndex | null,
@@ -148,7 +149,7 @@ async function healsOf(
   if (index === null) return { pendingHeals: null, lingeringHeals: null };
   const { healMarks, clock } = edges;
   const counts = { pendingHeals: index.count, lingeringHeals: healMarks(path, pid, index, clock.now()) };
-  if (!counts.lingeringHeals) return counts;
+  if (!isDispersed || !counts.lingeringHeals) return counts;
   if (index.marks === null) return { ...counts, isOnlyBusy: false };
   const marks = healMarks.lingering(path, index.marks);
   const answer = await answered(edges, `the marked files of ${path}`, () => areOnlyBusy(path, marks, edges));

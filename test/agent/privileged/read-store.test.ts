@@ -25,6 +25,7 @@ test('the volumes, whose bricks they are, and their generation are read', async 
         version: 4,
         checksum: 865628872,
         hasTimes: true,
+        isDispersed: false,
         unsupported: [],
         sessions: [],
         served: [],
