@@ -97,10 +97,6 @@ export const suspectsOf: Partial<Record<FindingCode, FindSuspects>> = {
   'slot-unmounted': (subject) => [onTheWayTo(subject, ['disk-not-answering'])],
   'slot-refused': (subject) => [onTheWayTo(subject, ['disk-not-answering', 'disk-read-only'])],
 
-  // Setting the option would split the configuration.
-  'allow-lists-differ': (subject) => [named('bricks-half-added', subject)],
-  'allow-list-incomplete': (subject) => [named('bricks-half-added', subject)],
-
   'peer-disconnected': suspectsOfDisconnect,
 
   'volume-diverged': (subject, cluster, _isFound, hasCode) => {

@@ -14,6 +14,7 @@ import type { GrowthConclusion } from '../cluster/conclusion.ts';
 import { type Member, membersAmong } from '../cluster/members.ts';
 import { shareUseOf } from '../cluster/share-use.ts';
 import type { State } from '../cluster/state.ts';
+import { whyHalfAdded } from '../cluster/unread.ts';
 import { memoizeVolume } from '../cluster/volume-cache.ts';
 import { freshReportsOf } from '../cluster/volume-reports.ts';
 import { freeInodesPercentOf, knownPartOf } from '../cluster/volume-space.ts';
@@ -77,7 +78,9 @@ function findUnsupported({ volume }: ClusterVolume): Finding[] {
 }
 
 function findAllowLists(cluster: Cluster, clusterVolume: ClusterVolume): Finding[] {
-  const { name } = clusterVolume.volume;
+  const { name, id, options } = clusterVolume.volume;
+  // With half-added bricks, setting the option would split the configuration.
+  if (options[allowOption] === undefined || whyHalfAdded(cluster.servers, id) !== null) return [];
   const value = allowListToSet(cluster, clusterVolume);
   if (value === null) {
     const why = whyAddCrashes(cluster, clusterVolume);

@@ -149,7 +149,7 @@ export const aboutVolumes = {
       },
       'on-some': {
         cause: 'An add-brick failed half-way, and only some servers have the new bricks in memory.',
-        remedy: `Do not change or start the volume: that would split its configuration. Fix the cause of the failed add-brick, which is in glusterd.log. Make sure that all other servers and their bricks are online and no heals are pending, then restart glusterd on SERVER: it forgets the new bricks. Its other bricks stop for a moment. On SERVER: ${restartGlusterd}`,
+        remedy: `Do not change or start the volume: that would split its configuration. Fix the cause of the failed add-brick, which is in glusterd.log; if it is an option, set it only after the restart. Make sure that all other servers are online, that their bricks run unless the add-brick has crashed them, and that no heals are pending. Then restart glusterd on SERVER: it forgets the new bricks. Its other bricks stop for a moment. On SERVER: ${restartGlusterd}`,
       },
     },
   },

@@ -196,8 +196,7 @@ test('the commands for a brick and for auth.allow are held back while bricks are
   const vol1 = { ...volumes.vol1!, options: { 'auth.allow': 'web1' } };
   const change = all(withList, listsBricks('gluster2', 6), bricks('gluster3', { isUp: false }));
   const { findings } = reconcile(buildState({ servers, volumes: { vol1 } }, { change }), morning);
-  for (const code of ['brick-down', 'allow-lists-differ'])
-    expect(findings.find((each) => each.code === code)?.causedBy).toEqual([
-      { code: 'bricks-half-added', subject: 'vol1' },
-    ]);
+  const byCode = new Map(findings.map((finding) => [finding.code, finding]));
+  expect(byCode.get('brick-down')?.causedBy).toEqual([{ code: 'bricks-half-added', subject: 'vol1' }]);
+  expect(byCode.has('allow-lists-differ')).toBe(false);
 });
