@@ -21,7 +21,7 @@ import { type PlacementInput, rulesOf } from '../placement/placement-request.ts'
 import { reservationsFor } from '../placement/reservations.ts';
 import { checkGrowth } from '../plans/check-growth.ts';
 import type { PlanFor } from '../plans/goal-rule.ts';
-import { layoutNote, whyLayoutHidesFiles } from '../plans/layout-steps.ts';
+import { layoutNote, missingLayoutNote, whyLayoutHidesFiles } from '../plans/layout-steps.ts';
 import { whyNoLongerHolds } from '../plans/plan-validity.ts';
 import type { VolumeContext } from '../plans/policy-of.ts';
 import { mostNotChosen } from '../plans/propose-plan.ts';
@@ -189,7 +189,8 @@ interface Ending {
  * the new bricks certainly take files. Files do not move while some need a repair.
  */
 function endingOf({ state, cluster, volume, policy }: Growth, added: Space, after: Space): Ending {
-  if (policy.rebalance === 'none') return { kind: null, note: null };
+  if (policy.rebalance === 'none')
+    return { kind: null, note: missingLayoutNote({ state, cluster, volume, policy }) };
   const isAsked = policy.rebalance === 'data';
   const crossed = policy.balance.mode === 'auto' ? crossedLevels(volume, policy) : [];
   // Promises to shares concern the volume as a whole.
