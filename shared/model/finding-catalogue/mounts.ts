@@ -46,7 +46,7 @@ export const aboutMounts = {
   'mount-hides-files': {
     severity: 'warning',
     cause: 'A program wrote to the mount point while the volume was not mounted.',
-    remedy: `This command moves the files to a new directory beside the mount point, and the volume stays mounted. Copy what you need from there, and restart the programs that wrote them. The finding ends within five minutes. On SERVER: unshare -m sh -c 'umount -nl "$0" && to=$(mktemp -d "$0.hidden.XXX") && { chattr -fi "$0"; find "$0" -mindepth 1 -maxdepth 1 -exec mv -vt "$to" {} +; }' MOUNT`,
+    remedy: `This command moves the files to a new directory beside the mount point, and the volume stays mounted. Copy what you need from there, and restart the programs that wrote them. The finding ends within five minutes. On SERVER: unshare -m sh -c 'umount -nl "$0" && to=$(mktemp -d "$0.hidden.XXXXXX") && { chattr -fi "$0"; find "$0" -mindepth 1 -maxdepth 1 -exec mv -vt "$to" {} +; }' MOUNT`,
   },
   'mount-outdated': {
     severity: 'warning',
