@@ -21,6 +21,7 @@ const steadyParts: { [K in SectionName]: (value: SectionValue<K>) => unknown } =
       ({
         pendingHeals,
         lingeringHeals,
+        busyHash,
         held,
         walk,
         isRootDirty,

@@ -57,10 +57,12 @@ export const Brick = Type.Object({
    */
   lingeringHeals: Type.Optional(Nullable(Type.Integer({ minimum: 0 }))),
   /**
-   * Whether all lingering entries belong to files that are written continuously or were deleted, and need no heal. Only reported for a
+   * Whether all lingering entries belong to files that are in use or were deleted, and show no missed write. Only reported for a
    * dispersed volume. Null if unknown. Missing without lingering entries, and in reports of older agents.
    */
   isOnlyBusy: Type.Optional(Nullable(Type.Boolean())),
+  /** If so, a hash of these files and their state. They need no heal if it is the same on all bricks of the set. */
+  busyHash: Type.Optional(Type.String({ maxLength: 64 })),
   /**
    * The number of files and directories whose GFID begins with one of the first 1, 4, 16, 64 and 256 byte values. The list ends at the
    * first number that is large enough for a comparison. All bricks of a set have equal numbers, so a brick that is not healed yet has lower

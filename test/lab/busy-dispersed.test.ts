@@ -5,6 +5,12 @@ import { describeLab } from './describe-lab.ts';
 import { carryOut, type MortarLab, startMortarLab } from './mortar.ts';
 import { makeVolume } from './volume.ts';
 
+const writeOnceThenRead = `
+import mmap, os, sys, time
+file, block = os.open(sys.argv[1], os.O_RDWR | os.O_CREAT | os.O_DIRECT), mmap.mmap(-1, 4096)
+os.write(file, block)
+while os.preadv(file, [block], 0): time.sleep(0.2)`;
+
 describeLab('a busy file on a dispersed volume', () => {
   let mortar: MortarLab;
   const sh = (script: string, server = 1) => mortar.lab.server(server).sh(script);
@@ -25,6 +31,8 @@ describeLab('a busy file on a dispersed volume', () => {
   beforeAll(async () => {
     mortar = await startMortarLab({ name: 'busy-dispersed', servers: 4 });
     await startWriting('moved', '/bricks/b1');
+    // Reads keep the mark of a single write.
+    await sh(`systemd-run -u read-moved python3 -c '${writeOnceThenRead}' /mnt/moved/table`);
     await startWriting('stale', '/bricks/b2');
     await sh('gluster volume heal stale disable; gluster volume set stale disperse.background-heals 0');
     await sh(
@@ -35,9 +43,14 @@ describeLab('a busy file on a dispersed volume', () => {
   afterAll(() => mortar?.stop());
 
   test('prevents a shutdown only until it is healed', async () => {
-    await mortar.until('one lingering mark on each brick', async () => {
+    await mortar.until('a lingering mark for each file on each brick', async () => {
       const { items } = await mortar.get('/v1/bricks');
-      return items.filter((brick: { lingeringHeals: number }) => brick.lingeringHeals === 1).length === 6;
+      return (
+        items
+          .map((brick: { lingeringHeals: number }) => brick.lingeringHeals)
+          .sort()
+          .join('') === '111222'
+      );
     });
     expect(await obstacles()).toContainEqual(expect.stringContaining('of stale has pending heals'));
     await sh('gluster volume heal stale enable');
@@ -46,7 +59,7 @@ describeLab('a busy file on a dispersed volume', () => {
       return info.match(/entries: 0$/gm)?.length === 3;
     });
     await expect.poll(obstacles, { timeout: 150_000, interval: 500 }).toEqual([]);
-    await sh('systemctl is-active write-stale');
+    await sh('systemctl is-active write-stale; systemctl is-active read-moved; systemctl stop read-moved');
   });
 
   test('does not keep a replacement from ending', async () => {

@@ -18,7 +18,7 @@ import {
   type StoredVolume,
 } from '../read-store.ts';
 import { type ReplicaEdges, readReplicas } from '../replication/read-worker.ts';
-import { areOnlyBusy } from './busy-files.ts';
+import { inspectMarks } from './busy-files.ts';
 import { findBrickProcess, isHealDaemonUp } from './gluster-processes.ts';
 import type { HealMarks } from './heal-marks.ts';
 import {
@@ -145,13 +145,13 @@ async function healsOf(
   pid: number | null,
   index: HealIndex | null,
   edges: BrickEdges,
-): Promise<Pick<Brick, 'pendingHeals' | 'lingeringHeals' | 'isOnlyBusy'>> {
+): Promise<Pick<Brick, 'pendingHeals' | 'lingeringHeals' | 'isOnlyBusy' | 'busyHash'>> {
   if (index === null) return { pendingHeals: null, lingeringHeals: null };
   const { healMarks, clock } = edges;
   const counts = { pendingHeals: index.count, lingeringHeals: healMarks(path, pid, index, clock.now()) };
   if (!isDispersed || !counts.lingeringHeals) return counts;
   if (index.marks === null) return { ...counts, isOnlyBusy: false };
   const marks = healMarks.lingering(path, index.marks);
-  const answer = await answered(edges, `the marked files of ${path}`, () => areOnlyBusy(path, marks, edges));
-  return { ...counts, isOnlyBusy: answer?.value ?? null };
+  const answer = await answered(edges, `the marked files of ${path}`, () => inspectMarks(path, marks, edges));
+  return { ...counts, isOnlyBusy: null, ...answer?.value };
 }

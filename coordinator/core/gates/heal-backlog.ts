@@ -30,7 +30,8 @@ export function healBacklog(
 ): ClusterBrick[] {
   const sources = healSources(kind, bricks, isSharing, apart);
   if (sources.length > 0 || kind !== 'disperse' || isSharing) return sources;
-  return bricks.filter(({ seen }) => seen?.isOnlyBusy === false);
+  const hashes = new Set(bricks.flatMap(({ seen }) => seen?.busyHash ?? []));
+  return bricks.filter(({ seen }) => hashes.size > 1 || seen?.isOnlyBusy === false);
 }
 
 /**
@@ -75,8 +76,8 @@ export function unknownBacklog(
  * which all members have.
  */
 export function unhealed(kind: VolumeKind, bricks: readonly ClusterBrick[]): ClusterBrick[] {
-  const sources = healSources(kind, bricks);
-  return bricks.filter((member) => !isSettled(kind, member) || sources.includes(member));
+  const backlog = healBacklog(kind, bricks);
+  return bricks.filter((member) => !isSettled(kind, member) || backlog.includes(member));
 }
 
 /** Whether the brick has no marks, except for files of a dispersed volume that are being written. */

@@ -10,7 +10,7 @@ import type { Report } from '../../../../shared/model/report.ts';
 import { alikeServers, buildState, morning } from '../../../support/cluster-builder.ts';
 import { bricks } from '../../../support/section-changes.ts';
 
-function viewWith(third: Partial<Brick>, others: Partial<Brick> = { isOnlyBusy: true }) {
+function viewWith(third: Partial<Brick>, others: Partial<Brick> = { isOnlyBusy: true, busyHash: 'a' }) {
   const change = (report: Report): Report => {
     const marks = { pendingHeals: 3, lingeringHeals: 3, ...(report.server === 'gluster3' ? third : others) };
     return { ...report, sections: { ...report.sections, ...bricks(marks)(report.sections) } };
@@ -23,7 +23,13 @@ function viewWith(third: Partial<Brick>, others: Partial<Brick> = { isOnlyBusy: 
 }
 
 test.each<[string, Partial<Brick>, unknown, boolean]>([
-  ['only busy files', { isOnlyBusy: true }, null, true],
+  ['only busy files', { isOnlyBusy: true, busyHash: 'a' }, null, true],
+  [
+    'other busy files',
+    { isOnlyBusy: true, busyHash: 'b' },
+    expect.stringContaining('have pending heals'),
+    false,
+  ],
   ['an outdated file', { isOnlyBusy: false }, expect.stringContaining('has pending heals'), false],
   ['unreadable files', { isOnlyBusy: null }, expect.stringContaining('may have pending heals'), false],
   ['no writes', { pendingHeals: 0, lingeringHeals: 0 }, expect.stringContaining('have pending heals'), false],
