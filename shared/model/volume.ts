@@ -121,3 +121,7 @@ export function isOptionOn(
 export function hasQuota(volume: Pick<Volume, 'options'>): boolean {
   return isOptionOn(volume, 'features.quota', false);
 }
+
+export function isSharded(volume: Volume): boolean {
+  return isOptionOn(volume, 'features.shard', false);
+}

@@ -4,7 +4,7 @@
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import type { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
 import { losesDataInRebalance } from '../../../shared/model/gluster.ts';
-import { isOptionOn, type Volume } from '../../../shared/model/volume.ts';
+import { isOptionOn, isSharded, type Volume } from '../../../shared/model/volume.ts';
 import type { ClusterVolume } from '../cluster/cluster.ts';
 import { asDeclared } from '../cluster/declared-options.ts';
 import { searchSubvolumes } from '../cluster/search-subvolumes.ts';
@@ -47,7 +47,7 @@ export function whyFilesStay(volume: ClusterVolume, declared: DeclaredCluster | 
   return (
     whyVersionUnsafe(volume) ??
     whyOptionBreaksMoves(volume.volume, declared) ??
-    whyOptionStays(volume, declared)
+    whyOptionStays(volume.volume, declared)
   );
 }
 
@@ -62,7 +62,7 @@ export function whyUnmovable(volume: ClusterVolume, declared: DeclaredCluster | 
 }
 
 /** A plan first turns the option off. If it is declared as on, it would be turned on again. */
-function whyOptionStays({ volume }: ClusterVolume, declared: DeclaredCluster | null): string | null {
+export function whyOptionStays(volume: Volume, declared: DeclaredCluster | null): string | null {
   return isOptionOn(asDeclared(declared, volume.name), lookupOption, false)
     ? `cluster.lookup-optimize of ${volume.name} is declared as on, so clients would not find some of the moved files; declare it as off first`
     : null;
@@ -70,7 +70,7 @@ function whyOptionStays({ volume }: ClusterVolume, declared: DeclaredCluster | n
 
 /** Moving files of sharded volumes was seen to corrupt them if a removal of bricks had been stopped before, which cannot be detected. */
 export function whySharded(volume: Volume): string | null {
-  return isOptionOn(volume, 'features.shard', false)
+  return isSharded(volume)
     ? `${volume.name} is sharded, and moving its files can corrupt them if a removal of bricks was ever stopped`
     : null;
 }

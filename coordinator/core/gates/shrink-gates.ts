@@ -4,7 +4,7 @@ import { formatBytes } from '../../../shared/lib/bytes.ts';
 import type { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
 import type { BrickName } from '../../../shared/model/goal.ts';
 import type { Policy } from '../../../shared/model/policy.ts';
-import { isOptionOn } from '../../../shared/model/volume.ts';
+import { isSharded } from '../../../shared/model/volume.ts';
 import { brickSpec, type Subvolume } from '../cluster/cluster.ts';
 import { missingAcl, missingQuota } from '../cluster/root-attributes.ts';
 import { inPercent } from '../cluster/wording.ts';
@@ -37,9 +37,7 @@ const shrinkGates: Gates<GateName<'shrink'>, Question> = {
 
   /** A removal may have to be stopped, and a later rebalance was seen to corrupt sharded files after that. */
   'not-sharded': ({ volume: { volume } }) =>
-    isOptionOn(volume, 'features.shard', false)
-      ? `${volume.name} is sharded, and stopping a removal can corrupt its files`
-      : null,
+    isSharded(volume) ? `${volume.name} is sharded, and stopping a removal can corrupt its files` : null,
 
   /** A step does not wait for the scan, because its plan may have just added bricks. */
   'links-listed': ({ volume, running }) =>

@@ -1,6 +1,6 @@
 // Findings about volume options that make clients fail while all bricks are healthy.
 import type { Finding } from '../../../shared/model/finding.ts';
-import { isOptionOn, subvolumeSize, type Volume } from '../../../shared/model/volume.ts';
+import { isOptionOn, isSharded, subvolumeSize, type Volume } from '../../../shared/model/volume.ts';
 import { hasNoReserve, parseSpaceLimit } from '../cluster/brick-space.ts';
 import type { ClusterVolume, Subvolume } from '../cluster/cluster.ts';
 import { forcedMode } from '../gates/unsafe-options.ts';
@@ -38,7 +38,7 @@ function findUnweighted({ volume, subvolumes }: ClusterVolume): Finding[] {
 
 export function findDivertedShards(volume: Volume, { index, sizeBytes, freeBytes }: Subvolume): Finding[] {
   const isDistributed = volume.bricks.length > subvolumeSize(volume);
-  if (!isDistributed || !isOptionOn(volume, 'features.shard', false)) return [];
+  if (!isDistributed || !isSharded(volume)) return [];
   if (volume.status !== 'started' || sizeBytes === null || freeBytes === null) return [];
   const limit = freeDiskLimit(volume);
   if (freeBytes >= (parseSpaceLimit(limit)?.(sizeBytes) ?? 0)) return [];

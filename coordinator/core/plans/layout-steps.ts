@@ -1,10 +1,9 @@
 // Turns cluster.lookup-optimize off before a fix-layout, for clients that mount a directory (membership/directory-mounts.ts).
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { Step } from '../../../shared/model/step.ts';
-import { isOptionOn, type Volume } from '../../../shared/model/volume.ts';
-import { asDeclared } from '../cluster/declared-options.ts';
+import { isSharded } from '../../../shared/model/volume.ts';
 import { sharesIn } from '../cluster/share-use.ts';
-import { areFilesHidden, lookupOption } from '../gates/rebalance-gates.ts';
+import { areFilesHidden, lookupOption, whyOptionStays } from '../gates/rebalance-gates.ts';
 import { hasDirectoryMounts } from '../membership/directory-mounts.ts';
 import { turnsLookupOptimizeOff } from './check-move.ts';
 import { stepsToFindFiles } from './move-steps.ts';
@@ -19,7 +18,7 @@ export function stepsBeforeLayout(
   server: ServerName,
 ): Step[] {
   const staysOn =
-    isOptionOn(asDeclared(state.declaration?.cluster ?? null, volume.name), lookupOption, false) ||
+    whyOptionStays(volume, state.declaration?.cluster ?? null) !== null ||
     (isSharded(volume) && !hasDirectoryMounts(cluster, volume));
   return staysOn ? [] : stepsToFindFiles(volume, server);
 }
@@ -57,8 +56,4 @@ export function whyLayoutHidesFiles(steps: readonly Step[], context: VolumeConte
     stepsBeforeLayout(context, layout.server).length > 0
     ? `clients mount a directory of ${layout.volume}, so ${lookupOption} must be turned off first`
     : null;
-}
-
-function isSharded(volume: Volume): boolean {
-  return isOptionOn(volume, 'features.shard', false);
 }
