@@ -50,7 +50,7 @@ describe('a volume', () => {
     expect(decision.reasons).toEqual([
       crossing,
       '1 more subvolume raises the free space of the whole volume from 12.3% to 53.6%; the target is 40%',
-      expect.stringContaining('cluster.lookup-optimize is turned off'),
+      'cluster.lookup-optimize is turned off and stays off: clients that mount a directory would otherwise miss older files',
     ]);
   });
 
@@ -139,7 +139,7 @@ describe('a limit', () => {
     const policy = { target: { freePercent: 70 }, limits: { ...limits, maxBricks: 5 } };
     const { decision, plan } = decide(cluster(12.35, disks), policy);
     expect(plan?.after.bricks).toBe(4);
-    expect(decision.reasons).toContain(
+    expect(decision.reasons.at(-2)).toBe(
       'vol1 has 2 bricks and is expanded by 2 at a time, but limits.maxBricks is 5',
     );
     expect(decide(cluster(12.35, disks), { target: { freePercent: 70 }, limits }).plan?.after.bricks).toBe(8);
