@@ -9,6 +9,9 @@ type Watched = Beat['bricks'][number];
 /** Returns the result of `call` if it is ready in time for this beat, else null. */
 type Answered = <T>(key: string, call: () => Promise<T>) => Promise<T | null>;
 
+/** The beats in between only check that a known process exists. They miss a reused PID, and a zombie whose threads hang on a disk. */
+const beatsPerRead = 5;
+
 /** Returns whether each of `bricks` is up, based on the last look of the privileged process. Bricks with an unknown state are omitted. */
 export function createBrickWatch(
   files: Files,
@@ -16,14 +19,22 @@ export function createBrickWatch(
 ): (bricks: readonly Brick[]) => Promise<Watched[]> {
   /** Results by brick path; `identity` is the PID and start time of the process. */
   const known = new Map<string, { identity: string; isUp: true | null }>();
+  /** Start times by PID. With multiplexing, hundreds of bricks have one process, and the kernel visits all its threads for each read. */
+  const starts = new Map<number, string | null>();
+  let beats = 0;
 
-  async function isUp(
-    { path, pid, isUp }: Brick,
-    starts: Map<number, string | null>,
-  ): Promise<boolean | null> {
-    if (pid === null || isUp !== true) return isUp;
-    const start = starts.get(pid) ?? startOfProcess(files.readKernelText(`/proc/${pid}/stat`) ?? '');
+  function startOf(pid: number): string | null {
+    const path = `/proc/${pid}/stat`;
+    const before = starts.get(pid);
+    if (before != null && files.hasKernelFile(path)) return before;
+    const start = startOfProcess(files.readKernelText(path) ?? '');
     starts.set(pid, start);
+    return start;
+  }
+
+  async function isUp({ path, pid, isUp }: Brick): Promise<boolean | null> {
+    if (pid === null || isUp !== true) return isUp;
+    const start = startOf(pid);
     if (start === null) return false;
     const identity = `${pid} ${start}`;
     const before = known.get(path);
@@ -41,9 +52,8 @@ export function createBrickWatch(
   return async (bricks) => {
     // Most entries belong to removed bricks; the others are restored at the cost of one read each.
     if (known.size > 2 * bricks.length + 100) known.clear();
-    // With multiplexing, hundreds of bricks have one process, and the kernel visits all its threads for each read.
-    const starts = new Map<number, string | null>();
-    const states = await Promise.all(bricks.map((brick) => isUp(brick, starts)));
+    if (beats++ % beatsPerRead === 0) starts.clear();
+    const states = await Promise.all(bricks.map(isUp));
     return bricks.flatMap(({ path }, index) => {
       const state = states[index] ?? null;
       return state === null ? [] : { path, isUp: state };

@@ -1,6 +1,6 @@
 // Reads local files for the observers. Reads that a failed disk can block use Node's thread pool, so they block one thread and not the
 // agent. Nothing here writes.
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { opendir, readFile } from 'node:fs/promises';
 import { systemCodeOf } from '../../shared/lib/errors.ts';
 import { stat, statfs } from '../../shared/runtime/file-calls.ts';
@@ -30,6 +30,8 @@ export interface Files {
    * three times as much. Null if the file does not exist.
    */
   readKernelText(path: string): string | null;
+  /** Whether such a file exists, which costs a fifth of reading it. */
+  hasKernelFile(path: string): boolean;
   readText(path: string): Promise<string>;
   statfs(path: string): Promise<Space>;
   /** Follows symbolic links. Null if the file does not exist. */
@@ -48,6 +50,7 @@ export const systemFiles: Files = {
       throw error;
     }
   },
+  hasKernelFile: existsSync,
   readText: (path) => readFile(path, 'utf8'),
   async statfs(path) {
     const { bsize, blocks, bfree, bavail, files, ffree } = await statfs(path);

@@ -99,6 +99,7 @@ export function createFakeServer(): FakeServer {
       if (code) throw systemError(code, path);
       return path === '/proc/1/mountinfo' ? mountinfo() : (texts.get(path) ?? null);
     },
+    hasKernelFile: (path) => texts.has(path),
     async readText(path) {
       await read(path);
       const text = texts.get(path);

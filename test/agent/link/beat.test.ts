@@ -139,13 +139,22 @@ test.each<[string, Partial<Brick>, (server: FakeServer) => void, boolean | null]
   expect((await beat()).bricks).toEqual(isUp === null ? [] : [{ path, isUp }]);
 });
 
-test('a brick’s process is identified once, and after its number was given to another at the next beat', async () => {
-  const { server, beat } = await beating([sampleBrick()]);
-  for (let second = 0; second < 5; second += 1) expect((await beat()).bricks).toEqual([{ path, isUp: true }]);
-  expect(server.reads.get('/proc/500/cmdline')).toBe(1);
-  server.process(500, words(path, '/usr/bin/vim'), 2);
-  expect((await beat()).bricks).toEqual([{ path, isUp: false }]);
-});
+test.each<[string, number, (server: FakeServer) => void]>([
+  ['has ended', 1, ended],
+  ['is a zombie', 5, (server) => server.file('/proc/500/stat', '500 (glusterfsd) Z 1 1\n')],
+  ['has left its number to another', 5, (server) => server.process(500, words(path, '/usr/bin/vim'), 2)],
+])(
+  'a process is identified once, and if it %s, its brick is down within %i s',
+  async (_, seconds, change) => {
+    const { server, beat } = await beating([sampleBrick()]);
+    for (let second = 0; second < 6; second += 1)
+      expect((await beat()).bricks).toEqual([{ path, isUp: true }]);
+    expect(server.reads.get('/proc/500/cmdline')).toBe(1);
+    change(server);
+    for (let second = 1; second < seconds; second += 1) await beat();
+    expect((await beat()).bricks).toEqual([{ path, isUp: false }]);
+  },
+);
 
 test('a process that may serve a brick is asked once, and the brick is down when it has ended', async () => {
   const { server, beat } = await beating([sampleBrick()]);

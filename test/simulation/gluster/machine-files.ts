@@ -16,6 +16,7 @@ export function createMachineFiles(machine: Machine): Files {
       : new Promise<never>(() => undefined);
   return {
     readKernelText: (path) => (machine.isOn ? readKernelText(machine, path) : null),
+    hasKernelFile: (path) => machine.isOn && readKernelText(machine, path) !== null,
     readText: (path) =>
       act(path, () => {
         const text = readKernelText(machine, path);
