@@ -61,16 +61,31 @@ export async function lookAtBricks(edges: BrickEdges): Promise<Brick[]> {
     .slice(0, mostBricks);
   const paths = bricks.map(({ brick }) => brick.path);
   const attributes = await readAllBrickAttributes(paths, edges.runCommand);
-  const seen = await mapAtMost(maxAtOnce, bricks, ({ volume, brick }) =>
-    lookAtBrick(volume, brick, { isMultiplexed, mounts, attributes: attributes.get(brick.path) }, edges),
-  );
+  const healDaemons = new Map<string, Known['healDaemon']>();
+  const seen = await mapAtMost(maxAtOnce, bricks, ({ volume, brick }) => {
+    const { name } = volume;
+    const healDaemon =
+      healDaemons.get(name) ??
+      answered(edges, `the self-heal daemon of ${name}`, () => isHealDaemonUp(name, edges));
+    healDaemons.set(name, healDaemon);
+    const known = { isMultiplexed, mounts, healDaemon, attributes: attributes.get(brick.path) };
+    return lookAtBrick(volume, brick, known, edges);
+  });
   return seen.filter((brick) => validBrick.Check(brick));
+}
+
+/** What is read once for several bricks. */
+interface Known {
+  readonly isMultiplexed: boolean;
+  readonly mounts: MountTable;
+  readonly healDaemon: Promise<{ value: boolean | null } | null>;
+  readonly attributes: BrickAttributes | undefined;
 }
 
 async function lookAtBrick(
   volume: StoredVolume,
   brick: StoredBrick,
-  known: { isMultiplexed: boolean; mounts: MountTable; attributes: BrickAttributes | undefined },
+  known: Known,
   edges: BrickEdges,
 ): Promise<Brick> {
   const { isMultiplexed, mounts } = known;
@@ -79,7 +94,7 @@ async function lookAtBrick(
     answered(edges, `the process of ${path}`, () =>
       findBrickProcess({ ...brick, volume: volume.name }, isMultiplexed, edges),
     ),
-    answered(edges, `the self-heal daemon of ${path}`, () => isHealDaemonUp(volume.name, edges)),
+    known.healDaemon,
     known.attributes ?? readBrickAttributes(path, edges.runCommand),
   ]);
   const isHanging = attributes.kind === 'hanging';
