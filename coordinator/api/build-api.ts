@@ -6,6 +6,7 @@ import { type TypeBoxTypeProvider, TypeBoxValidatorCompiler } from '@fastify/typ
 import { type FastifyError, type FastifyServerOptions, fastify } from 'fastify';
 import { decodeText } from '../../shared/lib/decode-text.ts';
 import { describeError, MortarError } from '../../shared/lib/errors.ts';
+import { keepLast } from '../../shared/lib/memoize.ts';
 import { parseJson } from '../../shared/lib/parse-json.ts';
 import { readValue } from '../../shared/lib/read-value.ts';
 import { keepPortFree } from '../../shared/runtime/keep-port-free.ts';
@@ -132,7 +133,11 @@ export function buildApi({ hostNames = [hostname()], ...options }: ApiOptions): 
       : { ...httpOptions, https: { ...timeLimits, handshakeTimeout: timeLimits.headersTimeout, cert, key } };
   const api: Api = fastify(all as typeof httpOptions).withTypeProvider<TypeBoxTypeProvider>();
 
-  api.setValidatorCompiler(TypeBoxValidatorCompiler);
+  // Compiled at the first request: most operations are never called on both the socket and the port.
+  api.setValidatorCompiler((route) => {
+    const validator = keepLast(() => TypeBoxValidatorCompiler(route));
+    return (value) => validator()(value);
+  });
   api.setSerializerCompiler(() => JSON.stringify);
   api.removeContentTypeParser(['text/plain', 'application/json']);
   parseBodies(api);

@@ -1,19 +1,21 @@
 // The API reference: OpenAPI for programs and a page for users. It needs no token, because it is the same in every installation.
-import { memoize } from '../../../shared/lib/memoize.ts';
 import type { OpenApi } from '../document.ts';
 import type { Api } from '../typed-instance.ts';
 import { renderDocs } from '../views/docs-page.ts';
 
+/** Shared by the socket and the port, which have the same routes. */
+let reference: { readonly document: Buffer; readonly page: Buffer } | undefined;
+
+function read(api: Api): NonNullable<typeof reference> {
+  reference ??= {
+    document: Buffer.from(JSON.stringify(api.swagger())),
+    page: Buffer.from(renderDocs(api.swagger() as unknown as OpenApi)),
+  };
+  return reference;
+}
+
 export function addDocumentRoutes(api: Api): void {
-  // The routes are complete once the API listens. The document is created then and cached, because creating it takes longer than a request
-  // may.
-  const read = memoize((ready: Api) => {
-    const document = ready.swagger();
-    return {
-      document: Buffer.from(JSON.stringify(document)),
-      page: Buffer.from(renderDocs(document as unknown as OpenApi)),
-    };
-  });
+  // The routes are complete once the API listens. The reference is created then, because that takes longer than a request may.
   api.addHook('onListen', (done) => {
     read(api);
     done();
