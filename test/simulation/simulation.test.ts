@@ -1,5 +1,6 @@
 // Runs a few seeds to check that runs are reproducible and contain activity. proof/ runs hundreds more.
 import { expect, test } from 'vitest';
+import { randomCases } from '../support/random-cases.ts';
 import { describeFailure } from './describe-failure.ts';
 import { createRandom } from './random.ts';
 import { writeScenario } from './scenario.ts';
@@ -8,24 +9,20 @@ import { runSimulation } from './simulation.ts';
 const isCalm = (seed: number) => writeScenario(createRandom(seed).stream('scenario')).faults.length === 0;
 const seeds = Array.from({ length: 100 }, (_, index) => index + 1);
 
-test('a seed is the same run each time, event for event, and another seed is another run', async () => {
+test('a seed is the same run each time, watched or not, and another seed is another run', async () => {
   const seed = seeds.find((each) => !isCalm(each)) ?? 1;
-  const [one, other] = [await runSimulation(seed), await runSimulation(seed)];
+  const lines: string[] = [];
+  const one = await runSimulation(seed, { onLine: (line) => lines.push(line) });
+  const other = await runSimulation(seed);
+  expect(lines.length).toBeGreaterThan(20);
   expect(one.fingerprint).toBe(other.fingerprint);
   expect(one.events).toBe(other.events);
   expect((await runSimulation(seed + 1)).fingerprint).not.toBe(one.fingerprint);
 });
 
-test('what is watched is what is not watched', async () => {
-  const lines: string[] = [];
-  const watched = await runSimulation(2, { onLine: (line) => lines.push(line) });
-  expect(watched.fingerprint).toBe((await runSimulation(2)).fingerprint);
-  expect(lines.length).toBeGreaterThan(20);
-});
-
 test('without any trouble, plans are carried out and all laws are kept', async () => {
   let done = 0;
-  for (const seed of seeds.filter(isCalm).slice(0, 3)) {
+  for (const seed of seeds.filter(isCalm).slice(0, randomCases(3))) {
     const run = await runSimulation(seed);
     expect(run.failure, describeFailure(run)).toBeNull();
     done += run.plans.done;

@@ -73,9 +73,18 @@ export function volumeOf(cluster: ClusterSpec, name: string): Volume {
   };
 }
 
+const uuidAt = (position: number) =>
+  `00000000-0000-4000-8000-${position.toString(16).padStart(12, '0')}` as PeerUuid;
+
+/** Each state needs the ID of each server for each brick in each report. */
+const numberedUuids = new Map<string, PeerUuid>();
+
 export function uuidOf({ servers }: ClusterSpec, server: string): PeerUuid {
+  const known = numberedUuids.get(server);
+  if (known !== undefined) return known;
   // Derived from the number in the name, so the IDs of the other servers do not change when one leaves.
   const own = /^gluster(\d+)$/.exec(server)?.[1];
-  const position = own === undefined ? 1000 + Object.keys(servers).sort().indexOf(server) : Number(own);
-  return `00000000-0000-4000-8000-${position.toString(16).padStart(12, '0')}` as PeerUuid;
+  if (own === undefined) return uuidAt(1000 + Object.keys(servers).sort().indexOf(server));
+  numberedUuids.set(server, uuidAt(Number(own)));
+  return uuidAt(Number(own));
 }

@@ -155,6 +155,7 @@ export function seenValue<T>(section: { kind: 'seen'; value: T } | { kind: 'fail
 
 function reportOf(cluster: ClusterSpec, server: string, at: number): Report {
   const seen = seenAt(at);
+  const bricks = bricksOn(cluster, server);
   return {
     server: server as ServerName,
     run: `run-of-${server}`,
@@ -167,7 +168,7 @@ function reportOf(cluster: ClusterSpec, server: string, at: number): Report {
     epoch: 0,
     sections: {
       filesystems: seen(filesystemsOf(cluster, server)),
-      slots: seen(slotsOf(cluster, server)),
+      slots: seen(slotsOf(cluster, server, bricks)),
       gluster:
         cluster.withoutGlusterd?.includes(server) === true
           ? {
@@ -178,9 +179,9 @@ function reportOf(cluster: ClusterSpec, server: string, at: number): Report {
               lastSeenAt: null,
             }
           : seen(glusterOf(cluster, server)),
-      bricks: seen(bricksOn(cluster, server)),
+      bricks: seen(bricks),
       ports: seen(
-        bricksOn(cluster, server).map(({ port, pid }) => ({
+        bricks.map(({ port, pid }) => ({
           protocol: 'tcp' as const,
           address: '0.0.0.0',
           port: port ?? 1,
@@ -237,10 +238,10 @@ export const rootFilesystem: Filesystem = {
   ...{ inodes: 1_000_000, inodesFree: 900_000 },
 };
 
-function slotsOf(cluster: ClusterSpec, server: string): Slot[] {
+function slotsOf(cluster: ClusterSpec, server: string, bricks: readonly Brick[]): Slot[] {
   return disksOf(cluster, server).map(([name, disk]) => {
     const path = `/bricks/${name}` as AbsolutePath;
-    const here = bricksOn(cluster, server).filter((brick) => brick.path.startsWith(`${path}/`));
+    const here = bricks.filter((brick) => brick.path.startsWith(`${path}/`));
     const directories = here.map((brick) => brick.path.slice(path.length + 1));
     const unmounted = { code: 'unmounted' as const, sentence: `nothing is mounted at ${path}` };
     return {

@@ -89,9 +89,12 @@ function parseSource(path: string, text: string): Source {
 
 function visit(node: Node, source: Source): void {
   note(node, source);
-  for (const [key, value] of Object.entries(node)) {
-    if (isName(node, key)) continue;
-    for (const child of Array.isArray(value) ? value : [value]) if (isNode(child)) visit(child, source);
+  // The tree has a million nodes, so no list of entries is made for each.
+  for (const key in node) {
+    const value = node[key];
+    if (typeof value !== 'object' || isName(node, key)) continue;
+    if (isNode(value)) visit(value, source);
+    else if (Array.isArray(value)) for (const child of value) if (isNode(child)) visit(child, source);
   }
 }
 

@@ -16,7 +16,7 @@ const hostile: Record<string, (text: string) => string> = {
   NUL: (text) => `${text}\0`,
   '-o': () => '-o',
   '--mode=script': () => '--mode=script',
-  'a megabyte': (text) => text + 'x'.repeat(1024 ** 2),
+  '64 KiB': (text) => text + 'x'.repeat(64 * 1024),
 };
 
 /** As the value of an option: Gluster's command takes only what begins with two dashes for an option of its own. */

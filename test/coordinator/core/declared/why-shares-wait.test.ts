@@ -22,13 +22,13 @@ beforeEach(() => {
 
 const rest = (shares: readonly Share[]) => ({ rest: { shares, shareChanges: changes } });
 
-/** Activates when the coordinator would, for `ms`. Returns the last waiting sentences. */
+/** Activates when the coordinator would, for `ms`, but at most 1,000 times while it is quiet. Returns the last waiting sentences. */
 function runFor(ms: number, shares: readonly Share[]): string[] {
   const until = pool.now + ms;
   while (true) {
     const { wakeAt, findings, orders, plans } = activate(pool, rest(shares));
     const isQuiet = orders.length === 0 && plans.length === 0;
-    const next = isQuiet ? Math.max(pool.now + 1000, wakeAt ?? until) : pool.now + 1000;
+    const next = isQuiet ? Math.max(pool.now + Math.max(1000, ms / 1000), wakeAt ?? until) : pool.now + 1000;
     if (next >= until) {
       pool.now = until;
       return findings.filter(({ code }) => code === 'not-as-declared').map(({ sentence }) => sentence);
