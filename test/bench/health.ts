@@ -11,8 +11,9 @@ import { makeVolume } from '../lab/volume.ts';
 import type { Bench, BenchRow } from './bench.ts';
 import { spreadOf } from './bench.ts';
 
-const runs = 10;
-const changes = 20;
+const full = { runs: 10, changes: 20 };
+/** A few changes would say nothing about the share that is refused. */
+const short = { runs: 5, changes: 0 };
 const volumes = ['films', 'music'];
 const byHand = `gluster volume status all detail; ${volumes.map((name) => `gluster volume heal ${name} info`).join('; ')}`;
 
@@ -30,7 +31,8 @@ interface Cost {
 export const health: Bench = {
   name: 'health',
   question: 'What does mortar health cost beside gluster volume status all detail and heal info?',
-  async run(say) {
+  async run(say, isShort) {
+    const amounts = isShort ? short : full;
     const mortar = await startMortarLab({ name: 'bench-health', say });
     try {
       const { servers } = mortar.lab;
@@ -40,9 +42,11 @@ export const health: Bench = {
       for (const name of volumes)
         await mortar.until(`${name} to be known`, () => mortar.has(`/v1/volumes/${name}`));
       say('  mortar health');
-      const mine = await costOf(mortar, await askMortar(mortar));
+      const mine = await costOf(mortar, await askMortar(mortar), amounts);
       say('  gluster volume status all detail; gluster volume heal VOLUME info');
-      return rowsOf(mine, await costOf(mortar, (server) => server.run(['sh', '-c', byHand])));
+      const gluster = await costOf(mortar, (server) => server.run(['sh', '-c', byHand]), amounts);
+      const { ofCheck, ofChanges } = rowsOf(mine, gluster);
+      return isShort ? ofCheck : [...ofCheck, ...ofChanges];
     } finally {
       await mortar.stop();
     }
@@ -75,7 +79,7 @@ async function askMortar(mortar: MortarLab): Promise<Ask> {
     );
 }
 
-async function costOf({ lab }: MortarLab, ask: Ask): Promise<Cost> {
+async function costOf({ lab }: MortarLab, ask: Ask, { runs, changes }: typeof full): Promise<Cost> {
   const cost: Cost = { ms: [], locks: [], changeMs: [], refusedPercent: 0 };
   const watcher = lab.server(2);
   await ask(watcher);
@@ -124,7 +128,7 @@ async function countLocks(servers: readonly Server[]): Promise<number> {
   return (await Promise.all(counts)).reduce((sum, count) => sum + Number(count), 0);
 }
 
-function rowsOf(mine: Cost, gluster: Cost): BenchRow[] {
+function rowsOf(mine: Cost, gluster: Cost): Record<'ofCheck' | 'ofChanges', BenchRow[]> {
   const row = (what: string, unit: string, pick: (cost: Cost) => number[]): BenchRow => ({
     ...{ group: 'one health check', what, samples: { unit, values: pick(mine) }, goal: null },
     besides: { what: 'status and heal info', samples: { unit, values: pick(gluster) } },
@@ -132,10 +136,11 @@ function rowsOf(mine: Cost, gluster: Cost): BenchRow[] {
   const locks = row('cluster-wide locks, on all servers', '', ({ locks }) => locks);
   const isMet = spreadOf(locks.samples).most === 0;
   const group = 'gluster volume set, while each server checks continuously';
-  return [
-    row('time', 'ms', ({ ms }) => ms),
-    { ...locks, goal: { sentence: 'none', isMet } },
-    { ...row('refused', '%', ({ refusedPercent }) => [refusedPercent]), group },
-    { ...row('time if accepted', 'ms', ({ changeMs }) => changeMs), group },
-  ];
+  return {
+    ofCheck: [row('time', 'ms', ({ ms }) => ms), { ...locks, goal: { sentence: 'none', isMet } }],
+    ofChanges: [
+      { ...row('refused', '%', ({ refusedPercent }) => [refusedPercent]), group },
+      { ...row('time if accepted', 'ms', ({ changeMs }) => changeMs), group },
+    ],
+  };
 }

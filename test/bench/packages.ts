@@ -10,7 +10,8 @@ import { waitFor } from '../lab/wait.ts';
 import type { Bench, BenchRow, Samples } from './bench.ts';
 import { costOf } from './footprint.ts';
 
-const starts = 5;
+const fullStarts = 5;
+const shortStarts = 2;
 /** Only ends a wait that hangs. */
 const joinLimitMs = 60_000;
 const mostJoinSeconds = 5;
@@ -29,16 +30,22 @@ const neighbours = {
 export const packages: Bench = {
   name: 'packages',
   question: 'What does an installed Mortar cost beside glusterd and prometheus-node-exporter?',
-  async run(say) {
+  async run(say, isShort) {
     const directory = await mkdtemp(join(tmpdir(), 'mortar-bench-packages-'));
     const binds = [{ host: directory, server: '/packages', readOnly: true }];
     const lab = createLab({ name: 'bench-packages', servers: 1, disks: 0, binds, say });
     try {
       say('  building the packages');
-      const built = [...(await buildPrograms(directory)), ...(await buildRuntime(directory))];
+      const options = isShort ? ({ compression: 'none' } as const) : {};
+      const built = [
+        ...(await buildPrograms(directory, options)),
+        ...(await buildRuntime(directory, options)),
+      ];
       await lab.start();
       const joining = await installAndJoin(lab.server(1));
-      return [joining, ...(await sizes(built)), ...(await measure(lab.server(1), say))];
+      const installed = await measure(lab.server(1), isShort ? shortStarts : fullStarts, say);
+      // Without compression, the downloads and the time to install them differ from the guide.
+      return isShort ? installed : [joining, ...(await sizes(built)), ...installed];
     } finally {
       await lab.stop();
       await rm(directory, { recursive: true, force: true });
@@ -89,13 +96,13 @@ async function sizes(paths: readonly string[]): Promise<BenchRow[]> {
   );
 }
 
-async function measure(server: Server, say: (line: string) => void): Promise<BenchRow[]> {
+async function measure(server: Server, starts: number, say: (line: string) => void): Promise<BenchRow[]> {
   const figures = new Map<string, Record<string, Samples>>();
   for (const [unit, needed] of Object.entries({ ...services, ...neighbours })) {
     say(`  ${unit}`);
     figures.set(unit, {
       'installed size': { unit: 'MiB', values: [await installedMebibytes(server, needed)] },
-      'start until ready': { unit: 's', values: await startSeconds(server, unit) },
+      'start until ready': { unit: 's', values: await startSeconds(server, unit, starts) },
       'memory after the start': { unit: 'MiB PSS', values: [(await costOf(server, unit)).mebibytes] },
       'exposure, of 10': { unit: '', values: [await exposure(server, unit)] },
     });
@@ -125,7 +132,7 @@ async function installedMebibytes(server: Server, names: readonly string[]): Pro
   );
 }
 
-async function startSeconds(server: Server, unit: string): Promise<number[]> {
+async function startSeconds(server: Server, unit: string, starts: number): Promise<number[]> {
   const seconds: number[] = [];
   for (let start = 0; start < starts; start += 1) {
     await server.sh(`systemctl stop ${unit}`);
