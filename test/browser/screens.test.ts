@@ -38,13 +38,20 @@ const screens: Record<string, { address: string; heading: string | RegExp }> = {
 /** A picture of a longer page is not useful, and Chromium does not always have the memory for it. */
 const mostHigh = 4_000;
 
-const byDay: Record<string, Visitor> = { light: {} };
-const otherwise: Record<string, Visitor> = {
+const visitors: Record<string, Visitor> = {
+  light: {},
   dark: { scheme: 'dark' },
   phone: { width: 390 },
   wide: { width: 1920 },
 };
-const visitors = { main: byDay, rest: otherwise, all: { ...byDay, ...otherwise } }[testPart()];
+
+/** `npm test` shows these by day, and the rest all others. */
+const mainScreens = ['overview', 'findings', 'volumes', 'volume', 'servers', 'plan'];
+
+function screensFor(look: string) {
+  const isMain = (name: string) => look === 'light' && mainScreens.includes(name);
+  return Object.entries(screens).filter(([name]) => testPart() !== (isMain(name) ? 'rest' : 'main'));
+}
 
 describe.skipIf(missingForBrowser() !== null)('the page', () => {
   let served: ServedPage;
@@ -58,33 +65,38 @@ describe.skipIf(missingForBrowser() !== null)('the page', () => {
     await served?.close();
   });
 
-  describe.each(Object.entries(visitors))('%s', (look, visitor) => {
-    let tab: Visit;
-    beforeAll(async () => {
-      tab = await visit(browser, served, '', visitor);
-    });
-    afterEach(async () => {
-      tab.complaints.length = 0;
-      await tab.page.mouse.move(0, 0);
-    });
-    afterAll(() => tab?.page.context().close());
+  describe.each(Object.entries(visitors).filter(([look]) => screensFor(look).length > 0))(
+    '%s',
+    (look, visitor) => {
+      let tab: Visit;
+      beforeAll(async () => {
+        tab = await visit(browser, served, '', visitor);
+      });
+      afterEach(async () => {
+        tab.complaints.length = 0;
+        await tab.page.mouse.move(0, 0);
+      });
+      afterAll(() => tab?.page.context().close());
 
-    test.each(Object.entries(screens))('shows %s', async (name, { address, heading }) => {
-      const { page, complaints } = tab;
-      await page.goto(`${served.url}/${address}`);
-      // Only the light look reloads each screen, because axe-core must then be loaded again.
-      if (look in byDay) await page.reload();
-      await page.getByRole('heading', { level: 1, name: heading }).waitFor();
-      await page.locator('main:not(:has(.loading))').waitFor();
-      const picture = { x: 0, y: 0, width: visitor.width ?? 1280, height: mostHigh };
-      await page.screenshot({ path: join(pictures, `${name}-${look}.png`), fullPage: true, clip: picture });
-      expect(complaints).toEqual([]);
-      expect(await page.evaluate('document.documentElement.scrollWidth - innerWidth')).toBeLessThanOrEqual(0);
-      expect(await findBarriers(page)).toEqual([]);
-      // The colours of a button do not depend on the width of the window.
-      if (visitor.width === undefined) expect(await findUnreadable(page)).toEqual([]);
-    });
-  });
+      test.each(screensFor(look))('shows %s', async (name, { address, heading }) => {
+        const { page, complaints } = tab;
+        await page.goto(`${served.url}/${address}`);
+        // Only the light look reloads each screen, because axe-core must then be loaded again.
+        if (look === 'light') await page.reload();
+        await page.getByRole('heading', { level: 1, name: heading }).waitFor();
+        await page.locator('main:not(:has(.loading))').waitFor();
+        const picture = { x: 0, y: 0, width: visitor.width ?? 1280, height: mostHigh };
+        await page.screenshot({ path: join(pictures, `${name}-${look}.png`), fullPage: true, clip: picture });
+        expect(complaints).toEqual([]);
+        expect(await page.evaluate('document.documentElement.scrollWidth - innerWidth')).toBeLessThanOrEqual(
+          0,
+        );
+        expect(await findBarriers(page)).toEqual([]);
+        // The colours of a button do not depend on the width of the window.
+        if (visitor.width === undefined) expect(await findUnreadable(page)).toEqual([]);
+      });
+    },
+  );
 });
 
 const buttons = 'main button:enabled, main a.button';

@@ -1,6 +1,5 @@
 // Runs a few seeds to check that runs are reproducible and contain activity. proof/ runs hundreds more.
 import { expect, test } from 'vitest';
-import { randomCases } from '../support/random-cases.ts';
 import { describeFailure } from './describe-failure.ts';
 import { createRandom } from './random.ts';
 import { writeScenario } from './scenario.ts';
@@ -22,7 +21,7 @@ test('a seed is the same run each time, watched or not, and another seed is anot
 
 test('without any trouble, plans are carried out and all laws are kept', async () => {
   let done = 0;
-  for (const seed of seeds.filter(isCalm).slice(0, randomCases(3))) {
+  for (const seed of seeds.filter(isCalm).slice(0, 3)) {
     const run = await runSimulation(seed);
     expect(run.failure, describeFailure(run)).toBeNull();
     done += run.plans.done;

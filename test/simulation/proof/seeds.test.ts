@@ -8,8 +8,8 @@ import { runSeeds } from '../run-seeds.ts';
 import type { Run } from '../simulation.ts';
 
 const { from, count } = {
-  main: { from: 1, count: 30 },
-  rest: { from: 31, count: 370 },
+  main: { from: 389, count: 12 },
+  rest: { from: 1, count: 388 },
   all: { from: 1, count: 400 },
 }[testPart()];
 

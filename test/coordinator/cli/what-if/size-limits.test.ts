@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { randomCases } from '../../../support/random-cases.ts';
 import { runScript } from '../../../support/run-script.ts';
 
 let folder: string;
@@ -18,7 +19,8 @@ async function runCapped(args: readonly string[], file: string, mebibytes: numbe
   const script = `process.argv.push(...${JSON.stringify(['mortar', ...args, '-f', path])});
     process.on('exit', () => console.log('cpu', process.cpuUsage().user / 1e6));
     await import('./coordinator/cli/main.ts');`;
-  const ended = await runScript(script, { NODE_OPTIONS: `--max-old-space-size=${mebibytes}` }).ended;
+  const options = `${process.env.NODE_OPTIONS ?? ''} --max-old-space-size=${mebibytes}`;
+  const ended = await runScript(script, { NODE_OPTIONS: options }).ended;
   const [, output = ended.output, cpu] = /^(.*)cpu ([\d.]+)\n$/s.exec(ended.output) ?? [];
   return { code: ended.code, output, cpuSeconds: Number(cpu) };
 }
@@ -33,12 +35,14 @@ function whatIf(servers: number): string {
   return `days = 1\n[[servers]]\nnames = "s{1..${servers}}"\ndisks = [{ count = 10, size = "10TiB" }]\n${volumes.join('')}`;
 }
 
-test('what-if takes time in proportion to the size, up to 1,000 servers with 10,000 bricks', async () => {
-  const small = await runCapped(['what-if'], whatIf(200), 512);
-  const large = await runCapped(['what-if'], whatIf(1_000), 512);
+const most = 10 * Math.min(100, randomCases(100));
+
+test(`what-if takes time in proportion to the size, up to ${most} servers with ten bricks each`, async () => {
+  const small = await runCapped(['what-if'], whatIf(most / 5), 512);
+  const large = await runCapped(['what-if'], whatIf(most), 512);
   expect([small.code, large.code]).toEqual([0, 0]);
-  expect(large.output).toMatch(/^1000 servers with 10 volumes, 1 day: /);
-  expect(large.output.match(/^v\d +\d+ +0 /gm)).toHaveLength(10_000);
+  expect(large.output).toMatch(new RegExp(`^${most} servers with 10 volumes, 1 day: `));
+  expect(large.output.match(/^v\d +\d+ +0 /gm)).toHaveLength(10 * most);
   expect(large.cpuSeconds / small.cpuSeconds).toBeLessThan(8);
 });
 
