@@ -1,9 +1,16 @@
-// npm run check [-- FILTER …]: types, lint and the quick unit tests, which need neither root nor other machines. With a filter, which
-// goes to vitest as it is, all unit tests of the files that it names run.
+// npm run check [-- FILTER …]: types, lint, the quick unit tests, and those of the files that have changed since it last passed. With a
+// filter, which goes to vitest as it is, all unit tests of the files that it names run instead.
+import { join } from 'node:path';
+import { findChanges } from './support/changed-files.ts';
+import { quickTests } from './support/quick-tests.ts';
 import { runChecks } from './support/run-checks.ts';
 
-const args = process.argv.slice(2);
-const isQuick = args.length === 0;
+const root = join(import.meta.dirname, '..');
+const filters = process.argv.slice(2);
+const isQuick = filters.length === 0;
+const { files, accept } = await findChanges(root);
+const args = isQuick ? quickTests(root, files ?? []) : filters;
 process.exitCode = await runChecks([
-  { hasSources: true, tests: [{ part: 'main', projects: ['unit'], isQuick, args }] },
+  { sources: files ?? 'all', tests: [{ part: 'main', projects: ['unit'], isQuick, args }] },
 ]);
+if (isQuick && process.exitCode === 0) accept();

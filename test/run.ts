@@ -8,7 +8,7 @@ import { runChecks, type Stage } from './support/run-checks.ts';
 
 /** First what a new user waits for: everything without servers, the main screens of the page, and the main path on real servers. */
 const main: Stage = {
-  hasSources: true,
+  sources: 'all',
   tests: [
     { part: 'main', projects: ['unit', 'simulation'], isComputing: true, isRepeated: true },
     { part: 'main', projects: ['main-path', 'browser'], isRepeated: true },
@@ -24,7 +24,7 @@ function longStages(part: 'rest' | 'all'): Stage[] {
   const isBatch = missingForLab() === null;
   return [
     {
-      hasSources: hasMain,
+      ...(hasMain && { sources: 'all' }),
       tests: [
         { part, projects: ['unit', 'simulation'], isComputing: true, isRepeated: true },
         { part, projects: ['prometheus', 'npm', 'fleet'], isRepeated: true },
@@ -33,7 +33,6 @@ function longStages(part: 'rest' | 'all'): Stage[] {
       ],
     },
     {
-      hasSources: false,
       tests: [
         { part, projects: ['lab'], isBatch, isRepeated: true },
         { part, projects: ['lab-waiting', 'lab-shared'], isBatch, isRepeated: true },
@@ -59,7 +58,7 @@ const stages: Record<string, readonly Stage[]> = {
   rest: longStages('rest'),
   all: longStages('all'),
 };
-const chosen: Stage = { hasSources: true, tests: [{ part: 'all', projects: ['!openstack'], args }] };
+const chosen: Stage = { sources: 'all', tests: [{ part: 'all', projects: ['!openstack'], args }] };
 process.exitCode = await (args.length > 0
   ? runChecks([chosen], { prepare })
   : runChecks(stages[part] ?? [], { prepare, ...(part === 'all' && { warn: checkFigures }) }));

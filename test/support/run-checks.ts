@@ -20,8 +20,8 @@ import { runVitest, type VitestOptions } from './run-vitest.ts';
 const root = join(import.meta.dirname, '../..');
 
 export interface Stage {
-  /** Whether to check types and lint, each of which counts as one test. */
-  readonly hasSources: boolean;
+  /** The files to lint. If set, all types are checked too. Each of the two counts as one test. */
+  readonly sources?: 'all' | readonly string[];
   /** Runs of vitest that start together. */
   readonly tests: readonly VitestOptions[];
 }
@@ -41,20 +41,20 @@ const stopped: Counts = { passed: 0, skipped: 0, failures: ['a signal stopped th
  */
 export async function runChecks(stages: readonly Stage[], { prepare, warn }: Hooks = {}): Promise<number> {
   const end = endWithRun();
-  const sources: Counts[] = [];
+  const tools: Counts[] = [];
   const runs: VitestRun[] = [];
   const stopping = new AbortController();
   const { signal } = stopping;
   for (const name of ['SIGINT', 'SIGTERM']) process.on(name, () => stopping.abort());
   await prepare?.();
   if (!signal.aborted) await offerNatsServer();
-  for (const { hasSources, tests } of stages) {
+  for (const { sources, tests } of stages) {
     if (signal.aborted) break;
     const [checked, tested] = await Promise.all([
-      hasSources ? checkSources(signal) : [],
+      sources === undefined ? [] : checkSources(sources, signal),
       Promise.all(tests.map((options) => runVitest(options, signal))),
     ]);
-    sources.push(...checked);
+    tools.push(...checked);
     runs.push(...tested);
   }
   const warnings = signal.aborted || warn === undefined ? [] : await warn(signal);
@@ -63,7 +63,7 @@ export async function runChecks(stages: readonly Stage[], { prepare, warn }: Hoo
   for (const line of [...describeSlowest(runs), ...warnings]) say(line);
   const isStrict = process.env.MORTAR_REQUIRE_LAB === '1';
   const tests = runs.map((run) => countTests(run, isStrict));
-  const counts = addCounts([...sources, ...tests, ...(signal.aborted ? [stopped] : [])]);
+  const counts = addCounts([...tools, ...tests, ...(signal.aborted ? [stopped] : [])]);
   const all = await addEarlier(counts);
   for (const line of [...describeFailures(all), describeCounts(all)]) say(line);
   return counts.failures.length === 0 ? 0 : 1;
@@ -82,10 +82,12 @@ async function offerNatsServer(): Promise<void> {
 /** The next run checks only the types of what has changed, in an eighth of the time. */
 const knownTypes = ['--incremental', '--tsBuildInfoFile', '.cache/types'];
 
-async function checkSources(signal: AbortSignal): Promise<Counts[]> {
+async function checkSources(sources: 'all' | readonly string[], signal: AbortSignal): Promise<Counts[]> {
+  // Biome reads everything if it gets no path. None of its rules in use depends on other files.
+  const paths = sources === 'all' ? ['.'] : ['--files-ignore-unknown=true', 'biome.json', ...sources];
   return Promise.all([
     runTool('types', ['typescript/bin/tsc', '--noEmit', ...knownTypes, '--project', '.'], signal),
-    runTool('lint', ['@biomejs/biome/bin/biome', 'ci', '--colors=off', '.'], signal),
+    runTool('lint', ['@biomejs/biome/bin/biome', 'ci', '--colors=off', ...paths], signal),
   ]);
 }
 

@@ -20,7 +20,7 @@ export interface VitestOptions {
   readonly isComputing?: boolean;
   /** Lets no process interrupt another one when it wakes. Servers then switch less often, and need about a tenth less CPU time. Linux only. */
   readonly isBatch?: boolean;
-  /** Excludes the slow unit tests. */
+  /** For `npm run check`: shorter time limits, and one worker for each of two cores. */
   readonly isQuick?: boolean;
   /** Repeats failed files once, because tests with real programs may fail on a machine that stalls. Both results are shown. */
   readonly isRepeated?: boolean;
