@@ -9,7 +9,6 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { createJsonReporter } from './test/support/json-reporter.ts';
 import { createProgressReporter } from './test/support/progress-reporter.ts';
 import { strayErrorReporter } from './test/support/repeated-files.ts';
-import { slowTests } from './test/support/slow-tests.ts';
 import { testPart } from './test/support/test-part.ts';
 
 const part = testPart();
@@ -86,7 +85,14 @@ const longestLabs = [
     'adoption',
   ],
 ].map(labTest);
-const longestFiles = [seedsTest, 'test/simulation/proof/killed-programs.test.ts', ...longestLabs];
+/** These wait for timers of a real coordinator, and leave the CPU to the start of the other tests. */
+const waitingTests = ['remedies', 'full-disk'].map((name) => `test/coordinator/${name}.test.ts`);
+const longestFiles = [
+  seedsTest,
+  'test/simulation/proof/killed-programs.test.ts',
+  ...waitingTests,
+  ...longestLabs,
+];
 
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
@@ -110,6 +116,10 @@ const computingLimits = {
   expect: { poll: { timeout: 60_000 } },
 };
 
+/** Vitest leaves one core free by default, and the slow tests often wait for a child process. */
+const computingWorkers = isQuick ? 2 : 3;
+
+const typeboxLoader = 'test/support/load-typebox.ts';
 const labBundles = 'test/lab/bundles.ts';
 
 /** Longer than any wait in them, so that the wait says what did not come. */
@@ -139,20 +149,20 @@ export default defineConfig({
           isolate: false,
           // With few random cases, the optimising compiler costs more than it saves. A larger young heap is collected less often.
           execArgv: ['--min-semi-space-size=64', ...(part === 'main' ? ['--no-turbofan'] : [])],
-          env: { TMPDIR: scratchDirectory() },
-          // Vitest leaves one core free by default, and the slow tests often wait for a child process.
-          maxWorkers: isQuick ? 2 : 3,
+          env: {
+            TMPDIR: scratchDirectory(),
+            NODE_OPTIONS: `--import=${new URL(typeboxLoader, import.meta.url)}`,
+          },
+          globalSetup: 'test/support/bundle-typebox.ts',
+          maxWorkers: computingWorkers,
           include: part === 'rest' ? findRandomTests() : [everyTest],
           exclude: [
-            ...[
-              'test/lab/**',
-              'test/browser/**',
-              'test/simulation/proof/**',
-              prometheusTest,
-              npmTest,
-              ...fleetTests,
-            ],
-            ...(isQuick ? slowTests : []),
+            'test/lab/**',
+            'test/browser/**',
+            'test/simulation/proof/**',
+            prometheusTest,
+            npmTest,
+            ...fleetTests,
           ],
           ...computingLimits,
         },
@@ -162,9 +172,8 @@ export default defineConfig({
           name: 'simulation',
           include: [part === 'main' ? seedsTest : 'test/simulation/proof/**/*.test.ts'],
           ...computingLimits,
-          // Most of them only use one core.
-          maxWorkers: 3,
-          sequence: { groupOrder: 1 },
+          // In one group with the unit tests, which fill the gaps at the end.
+          maxWorkers: computingWorkers,
         },
       },
       {
