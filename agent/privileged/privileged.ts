@@ -31,7 +31,7 @@ import { watchHangingDisks } from './root-observers/hanging-disks.ts';
 import { createHealMarks } from './root-observers/heal-marks.ts';
 import { lookAtBricks } from './root-observers/look-at-bricks.ts';
 import { lookAtDisks } from './root-observers/look-at-disks.ts';
-import { watchFirewall } from './root-observers/look-at-firewall.ts';
+import { lookAtFirewall } from './root-observers/look-at-firewall.ts';
 import { lookAtGluster } from './root-observers/look-at-gluster.ts';
 import { createInventory } from './root-observers/look-at-inventory.ts';
 import { shareLook } from './root-observers/share-look.ts';
@@ -162,7 +162,7 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
       epoch: async () => epochs.highest(),
       mounts: shareLook('mounts', () => parts.mounts.watched(), clock),
       configuration: shareLook('configuration', () => reconciler.look(), clock),
-      firewall: shareLook('firewall', watchFirewall(runCommand), clock),
+      firewall: shareLook('firewall', () => lookAtFirewall(runCommand), clock),
     };
     const answers = {
       looks,

@@ -8,18 +8,8 @@ const timeoutMs = 10_000;
 /** Enough for some thousands of rules. JSON escaping doubles the size on the socket. */
 const maxOutputBytes = 1024 * 1024;
 
-type Rules = LookValue<'firewall'>;
-
-/** Returns the look, which gives all rules with their handles, or empty texts if no rule filters packets. It only throws for bugs. */
-export function watchFirewall(runCommand: RunCommand): () => Promise<Rules> {
-  let last: Rules | undefined;
-  return async () => {
-    last = await readRules(runCommand, last);
-    return last;
-  };
-}
-
-async function readRules(runCommand: RunCommand, before: Rules | undefined): Promise<Rules> {
+/** Returns all rules with their handles, or empty texts if no rule filters packets. Only throws for bugs. */
+export async function lookAtFirewall(runCommand: RunCommand): Promise<LookValue<'firewall'>> {
   const nothing = { json: '', listing: '', problem: null };
   try {
     const limits = { timeoutMs, maxOutputBytes };
@@ -27,7 +17,6 @@ async function readRules(runCommand: RunCommand, before: Rules | undefined): Pro
     if (json.code !== 0) return { ...nothing, problem: problemOf(json.stderr) };
     // Most servers have no firewall.
     if (!json.stdout.includes('"hook"')) return nothing;
-    if (json.stdout === before?.json) return before;
     const args = ['--stateless', '--handle', 'list', 'ruleset'];
     const listing = await runCommand({ file: 'nft', args, ...limits });
     if (listing.code !== 0) return { ...nothing, problem: problemOf(listing.stderr) };

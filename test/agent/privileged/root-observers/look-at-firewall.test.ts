@@ -1,6 +1,6 @@
 // The output of nft in both forms, or the reason why it is missing.
 import { expect, test } from 'vitest';
-import { watchFirewall } from '../../../../agent/privileged/root-observers/look-at-firewall.ts';
+import { lookAtFirewall } from '../../../../agent/privileged/root-observers/look-at-firewall.ts';
 import { MortarError } from '../../../../shared/lib/errors.ts';
 import type { RunCommand } from '../../../../shared/runtime/run-command.ts';
 
@@ -21,22 +21,12 @@ const json = '{"nftables": [{"chain": {"hook": "input"}}]}';
 
 test('rules are printed in both forms', async () => {
   const { runCommand } = nft({ '-j list ruleset': json, '--stateless --handle list ruleset': 'table' });
-  expect(await watchFirewall(runCommand)()).toEqual({ json, listing: 'table', problem: null });
-});
-
-test('the second form is printed again only after the first has changed', async () => {
-  const answers = { '-j list ruleset': json, '--stateless --handle list ruleset': 'table' };
-  const { runCommand, asked } = nft(answers);
-  const look = watchFirewall(runCommand);
-  expect(await look()).toEqual(await look());
-  expect(asked).toHaveLength(3);
-  Object.assign(answers, { '-j list ruleset': `${json} `, '--stateless --handle list ruleset': 'other' });
-  expect((await look()).listing).toBe('other');
+  expect(await lookAtFirewall(runCommand)).toEqual({ json, listing: 'table', problem: null });
 });
 
 test('where no chain is called by the kernel nothing more is asked', async () => {
   const { runCommand, asked } = nft({ '-j list ruleset': '{"nftables": []}' });
-  expect(await watchFirewall(runCommand)()).toEqual({ json: '', listing: '', problem: null });
+  expect(await lookAtFirewall(runCommand)).toEqual({ json: '', listing: '', problem: null });
   expect(asked).toEqual(['nft -j list ruleset']);
 });
 
@@ -50,7 +40,7 @@ test.each([
   ['is not there', nft({}, new MortarError('command-failed', 'cannot run nft')), /cannot run nft/],
   ['has too many', nft({}, new MortarError('output-too-large', 'wrote more than 1 byte')), /wrote more/],
 ])('an nft that %s says so', async (_, { runCommand }, problem) => {
-  expect(await watchFirewall(runCommand)()).toEqual({
+  expect(await lookAtFirewall(runCommand)).toEqual({
     json: '',
     listing: '',
     problem: expect.stringMatching(problem),
