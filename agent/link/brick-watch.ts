@@ -9,7 +9,7 @@ type Watched = Beat['bricks'][number];
 /** Returns the result of `call` if it is ready in time for this beat, else null. */
 type Answered = <T>(key: string, call: () => Promise<T>) => Promise<T | null>;
 
-/** The beats in between only check that a known process exists. They miss a reused PID, and a zombie whose threads hang on a disk. */
+/** Only every fifth beat reads /proc/PID/stat. The others check that it exists, so a zombie or a reused PID is noticed up to 4 s later. */
 const beatsPerRead = 5;
 
 /** Returns whether each of `bricks` is up, based on the last look of the privileged process. Bricks with an unknown state are omitted. */
@@ -19,16 +19,13 @@ export function createBrickWatch(
 ): (bricks: readonly Brick[]) => Promise<Watched[]> {
   /** Results by brick path; `identity` is the PID and start time of the process. */
   const known = new Map<string, { identity: string; isUp: true | null }>();
-  /** Start times by PID. With multiplexing, hundreds of bricks have one process, and the kernel visits all its threads for each read. */
-  const starts = new Map<number, string | null>();
+  /** Start times of the running processes, by PID. With multiplexing, hundreds of bricks have one process. */
+  const starts = new Map<number, string>();
   let beats = 0;
 
   function startOf(pid: number): string | null {
-    const path = `/proc/${pid}/stat`;
-    const before = starts.get(pid);
-    if (before != null && files.hasKernelFile(path)) return before;
-    const start = startOfProcess(files.readKernelText(path) ?? '');
-    starts.set(pid, start);
+    const start = starts.get(pid) ?? startOfProcess(files.readKernelText(`/proc/${pid}/stat`) ?? '');
+    if (start !== null) starts.set(pid, start);
     return start;
   }
 
@@ -53,6 +50,7 @@ export function createBrickWatch(
     // Most entries belong to removed bricks; the others are restored at the cost of one read each.
     if (known.size > 2 * bricks.length + 100) known.clear();
     if (beats++ % beatsPerRead === 0) starts.clear();
+    for (const pid of starts.keys()) if (!files.hasKernelFile(`/proc/${pid}/stat`)) starts.delete(pid);
     const states = await Promise.all(bricks.map(isUp));
     return bricks.flatMap(({ path }, index) => {
       const state = states[index] ?? null;

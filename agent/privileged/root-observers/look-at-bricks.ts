@@ -74,7 +74,7 @@ export async function lookAtBricks(edges: BrickEdges): Promise<Brick[]> {
   return seen.filter((brick) => validBrick.Check(brick));
 }
 
-/** What is read once for several bricks. */
+/** Data that one read gives for several bricks. */
 interface Known {
   readonly isMultiplexed: boolean;
   readonly mounts: MountTable;

@@ -1,5 +1,5 @@
 // What is in a beat, and what is left out because it is unknown.
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { createBeats } from '../../../agent/link/beat.ts';
 import { createOrigins } from '../../../agent/link/origin.ts';
 import { createMounts } from '../../../agent/observe/mounts.ts';
@@ -142,7 +142,11 @@ test.each<[string, Partial<Brick>, (server: FakeServer) => void, boolean | null]
 test.each<[string, number, (server: FakeServer) => void]>([
   ['has ended', 1, ended],
   ['is a zombie', 5, (server) => server.file('/proc/500/stat', '500 (glusterfsd) Z 1 1\n')],
-  ['has left its number to another', 5, (server) => server.process(500, words(path, '/usr/bin/vim'), 2)],
+  [
+    'was replaced by another with its PID',
+    5,
+    (server) => server.process(500, words(path, '/usr/bin/vim'), 2),
+  ],
 ])(
   'a process is identified once, and if it %s, its brick is down within %i s',
   async (_, seconds, change) => {
@@ -155,6 +159,14 @@ test.each<[string, number, (server: FakeServer) => void]>([
     expect((await beat()).bricks).toEqual([{ path, isUp: false }]);
   },
 );
+
+test('the process of several bricks is read in every fifth beat, and checked once in each other', async () => {
+  const { server, beat } = await beating([sampleBrick(), sampleBrick({ path: `${path}-2` as AbsolutePath })]);
+  const [read, has] = [vi.spyOn(server.files, 'readKernelText'), vi.spyOn(server.files, 'hasKernelFile')];
+  for (let second = 0; second < 10; second += 1) await beat();
+  expect(read.mock.calls.filter(([file]) => file === '/proc/500/stat')).toHaveLength(2);
+  expect(has).toHaveBeenCalledTimes(8);
+});
 
 test('a process that may serve a brick is asked once, and the brick is down when it has ended', async () => {
   const { server, beat } = await beating([sampleBrick()]);
