@@ -122,10 +122,15 @@ const taskProblems = [
   },
 ] as const;
 
+/** Cached: the servers of a pool share one list, which can have hundreds of volumes. */
+const withTaskProblems = memoize((volumes: readonly Volume[]) =>
+  volumes.filter(({ rebalance }) => taskProblems.some(({ flag }) => rebalance[flag])),
+);
+
 const findStuckTasks = memoize((members: readonly Member[]): readonly Finding[] =>
   taskProblems.flatMap(({ code, flag, describe }) => {
     const stuck = members.flatMap(({ name, gluster }) =>
-      gluster.volumes
+      withTaskProblems(gluster.volumes)
         .filter(({ rebalance }) => rebalance[flag])
         .map((volume) => ({ name, volume: volume.name })),
     );
