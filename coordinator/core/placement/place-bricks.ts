@@ -2,7 +2,7 @@
 // choose-set.ts, the expected bytes in placement-request.ts.
 
 import type { Candidate, Plan, Space } from '../../../shared/model/plan.ts';
-import type { ClusterBrick } from '../cluster/cluster.ts';
+import type { ClusterBrick, ClusterServer } from '../cluster/cluster.ts';
 import { slotsByServer } from '../cluster/cluster-index.ts';
 import { awaitedServers } from './awaited-servers.ts';
 import { type BrickSet, freeDirectory } from './brick-set.ts';
@@ -156,19 +156,22 @@ function explain(found: Found, ground: PlacementGround): Placement {
  */
 function partingLevelOf(tree: ZoneTree, ground: PlacementGround, request: PlacementRequest): number {
   const { members } = request.shape;
-  const slots = slotsByServer(ground.cluster);
-  const pool = request.pool.flatMap(({ server }) => server ?? []);
-  const offering = pool.filter(({ name }) =>
-    slots.get(name)?.some((slot) => whyNotAllowed(slot, ground) === null),
-  );
-  const nodes = nodesOf(tree.servers, [...offering, ...awaitedServers(request.pool, ground)]);
-  if (members > 1) {
-    for (let level = 1; level < tree.serverLevel; level += 1) {
-      const places = new Set<TreeNode>();
-      for (const node of nodes) if (places.add(placeOf(node, level)).size >= members) return level;
+  for (let level = 1; members > 1 && level < tree.serverLevel; level += 1) {
+    const places = new Set<TreeNode>();
+    for (const { name } of offeringServers(request.pool, ground)) {
+      const node = tree.servers.get(name);
+      if (node !== undefined && places.add(placeOf(node, level)).size >= members) return level;
     }
   }
   return tree.serverLevel;
+}
+
+/** A generator, because the first few of a thousand servers usually settle the level. */
+function* offeringServers(pool: PlacementRequest['pool'], ground: PlacementGround): Generator<ClusterServer> {
+  const slots = slotsByServer(ground.cluster);
+  for (const { server } of pool)
+    if (server && slots.get(server.name)?.some((slot) => whyNotAllowed(slot, ground) === null)) yield server;
+  yield* awaitedServers(pool, ground);
 }
 
 /** The number of disk sizes to try; a pool has only a few. */
