@@ -7,10 +7,11 @@ import { spreadOf, withoutGoals } from './bench.ts';
 import { markForHeal, startFullServer } from './footprint/full-server.ts';
 
 const windows = 5;
-const shortWindows = 2;
+const shortWindows = 1;
+const degradedWindows = 2;
 const windowSeconds = 30;
 /** The first reports and the first look at each brick are over by then. */
-const settleSeconds = 60;
+const settleSeconds = 40;
 const scrapeSeconds = 15;
 /** As some hours after another server has failed. */
 const pendingHeals = 20_000;
@@ -37,7 +38,7 @@ export const footprint: Bench = {
       if (isShort) return healthy;
       await markForHeal(server, pendingHeals);
       await sleep(windowSeconds * 1000);
-      const degraded = withoutGoals(await measure(server, shortWindows, say));
+      const degraded = withoutGoals(await measure(server, degradedWindows, say));
       return [
         ...healthy,
         ...degraded.map((each) => ({

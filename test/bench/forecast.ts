@@ -10,7 +10,7 @@ import { days, type Family, families, givesWarning, makeTrace } from './forecast
 
 /** Not those on which the rule was chosen (1 to 50): on these it was first run when it was finished. */
 const allSeeds = Array.from({ length: 30 }, (_, index) => 1001 + index);
-const shortSeeds = allSeeds.slice(0, 2);
+const shortSeeds = allSeeds.slice(0, 1);
 const delayMs = 24 * 3_600_000;
 const fullDespiteWarning = 'full disks despite a day of warning';
 
@@ -23,7 +23,7 @@ export const forecast: Bench = {
     const seeds = isShort ? shortSeeds : allSeeds;
     const mine = resultsOf(mortarRule, seeds, say);
     const rows = rivals.flatMap((rule) => rowsBeside(rule.name, mine, resultsOf(rule, seeds, say)));
-    // Two seeds are too few to compare rates.
+    // One seed is too little to compare rates.
     return isShort ? rows.filter(({ what }) => what === fullDespiteWarning) : rows;
   },
 };

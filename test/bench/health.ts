@@ -11,9 +11,8 @@ import { makeVolume } from '../lab/volume.ts';
 import type { Bench, BenchRow } from './bench.ts';
 import { spreadOf } from './bench.ts';
 
-const full = { runs: 10, changes: 20 };
-/** A few changes would say nothing about the share that is refused. */
-const short = { runs: 5, changes: 0 };
+const runs = 10;
+const changes = 20;
 const volumes = ['films', 'music'];
 const byHand = `gluster volume status all detail; ${volumes.map((name) => `gluster volume heal ${name} info`).join('; ')}`;
 
@@ -31,8 +30,7 @@ interface Cost {
 export const health: Bench = {
   name: 'health',
   question: 'What does mortar health cost beside gluster volume status all detail and heal info?',
-  async run(say, isShort) {
-    const amounts = isShort ? short : full;
+  async run(say) {
     const mortar = await startMortarLab({ name: 'bench-health', say });
     try {
       const { servers } = mortar.lab;
@@ -42,11 +40,9 @@ export const health: Bench = {
       for (const name of volumes)
         await mortar.until(`${name} to be known`, () => mortar.has(`/v1/volumes/${name}`));
       say('  mortar health');
-      const mine = await costOf(mortar, await askMortar(mortar), amounts);
+      const mine = await costOf(mortar, await askMortar(mortar));
       say('  gluster volume status all detail; gluster volume heal VOLUME info');
-      const gluster = await costOf(mortar, (server) => server.run(['sh', '-c', byHand]), amounts);
-      const { ofCheck, ofChanges } = rowsOf(mine, gluster);
-      return isShort ? ofCheck : [...ofCheck, ...ofChanges];
+      return rowsOf(mine, await costOf(mortar, (server) => server.run(['sh', '-c', byHand])));
     } finally {
       await mortar.stop();
     }
@@ -79,7 +75,7 @@ async function askMortar(mortar: MortarLab): Promise<Ask> {
     );
 }
 
-async function costOf({ lab }: MortarLab, ask: Ask, { runs, changes }: typeof full): Promise<Cost> {
+async function costOf({ lab }: MortarLab, ask: Ask): Promise<Cost> {
   const cost: Cost = { ms: [], locks: [], changeMs: [], refusedPercent: 0 };
   const watcher = lab.server(2);
   await ask(watcher);
@@ -128,7 +124,7 @@ async function countLocks(servers: readonly Server[]): Promise<number> {
   return (await Promise.all(counts)).reduce((sum, count) => sum + Number(count), 0);
 }
 
-function rowsOf(mine: Cost, gluster: Cost): Record<'ofCheck' | 'ofChanges', BenchRow[]> {
+function rowsOf(mine: Cost, gluster: Cost): BenchRow[] {
   const row = (what: string, unit: string, pick: (cost: Cost) => number[]): BenchRow => ({
     ...{ group: 'one health check', what, samples: { unit, values: pick(mine) }, goal: null },
     besides: { what: 'status and heal info', samples: { unit, values: pick(gluster) } },
@@ -136,11 +132,10 @@ function rowsOf(mine: Cost, gluster: Cost): Record<'ofCheck' | 'ofChanges', Benc
   const locks = row('cluster-wide locks, on all servers', '', ({ locks }) => locks);
   const isMet = spreadOf(locks.samples).most === 0;
   const group = 'gluster volume set, while each server checks continuously';
-  return {
-    ofCheck: [row('time', 'ms', ({ ms }) => ms), { ...locks, goal: { sentence: 'none', isMet } }],
-    ofChanges: [
-      { ...row('refused', '%', ({ refusedPercent }) => [refusedPercent]), group },
-      { ...row('time if accepted', 'ms', ({ changeMs }) => changeMs), group },
-    ],
-  };
+  return [
+    row('time', 'ms', ({ ms }) => ms),
+    { ...locks, goal: { sentence: 'none', isMet } },
+    { ...row('refused', '%', ({ refusedPercent }) => [refusedPercent]), group },
+    { ...row('time if accepted', 'ms', ({ changeMs }) => changeMs), group },
+  ];
 }

@@ -42,10 +42,9 @@ export const packages: Bench = {
         ...(await buildRuntime(directory, options)),
       ];
       await lab.start();
-      const joining = await installAndJoin(lab.server(1));
+      const joining = await installAndJoin(lab.server(1), isShort ? 'uncompressed packages' : 'packages');
       const installed = await measure(lab.server(1), isShort ? shortStarts : fullStarts, say);
-      // Without compression, the downloads and the time to install them differ from the guide.
-      return isShort ? installed : [joining, ...(await sizes(built)), ...installed];
+      return [joining, ...(isShort ? [] : await sizes(built)), ...installed];
     } finally {
       await lab.stop();
       await rm(directory, { recursive: true, force: true });
@@ -54,7 +53,7 @@ export const packages: Bench = {
 };
 
 /** How long a person waits who has pasted the line: until `mortar servers` has the first report. */
-async function installAndJoin(server: Server): Promise<BenchRow> {
+async function installAndJoin(server: Server, what: string): Promise<BenchRow> {
   const installing = await secondsOf(() => server.sh('dpkg --install /packages/*.deb'));
   await server.sh(`systemctl start ${Object.keys(neighbours).join(' ')}`);
   const line = (await server.sh('mortar join-token create')).trim();
@@ -67,7 +66,7 @@ async function installAndJoin(server: Server): Promise<BenchRow> {
   return {
     what: 'from joining to the first report',
     samples: { unit: 's', values: [joining] },
-    besides: { what: 'installing the packages', samples: { unit: 's', values: [installing] } },
+    besides: { what: `installing the ${what}`, samples: { unit: 's', values: [installing] } },
     goal: { sentence: `at most ${mostJoinSeconds} s`, isMet: joining <= mostJoinSeconds },
   };
 }
