@@ -8,25 +8,31 @@ const recordFile = '.cache/checked';
 const maxRecordBytes = 16 * 1024 ** 2;
 
 export interface Changes {
-  /** New and changed files, relative to the root. Null if all count: no check has passed yet, or a setting of the tools has changed. */
-  readonly files: readonly string[] | null;
+  /** New and changed files, relative to the root. Empty if no check has passed yet. */
+  readonly files: readonly string[];
+  /** Whether no check has passed with the current settings of the tools. */
+  readonly hasNewSettings: boolean;
   /** Records the files as they were when the changes were found, so an edit during the check counts for the next one. */
   accept(): void;
 }
 
 export async function findChanges(root: string): Promise<Changes> {
   const record = join(root, recordFile);
-  const settings = ['.gitignore', '*.{json,ts}'];
-  const paths = globSync([...settings, '{agent,coordinator,shared,packaging,test}/**/*.*'], { cwd: root });
-  // Unlike the time of the last write, that of the last change cannot be restored.
-  const signs = paths.map((path) => `${statSync(join(root, path)).ctimeMs} ${path}`);
-  const before = new Set((await readTextOrNull(systemFilesystem, record, maxRecordBytes))?.split('\n'));
-  const changed = paths.filter((_, at) => !before.has(signs[at] as string));
+  const settings = globSync(['.gitignore', '*.{json,ts}'], { cwd: root });
+  const others = globSync(['*.md', '{agent,coordinator,shared,packaging,test}/**/*.*'], { cwd: root });
+  // Unlike mtime, ctime cannot be restored.
+  const stamps = new Map(
+    [...settings, ...others].map((path) => [path, `${statSync(join(root, path)).ctimeMs} ${path}`]),
+  );
+  const text = await readTextOrNull(systemFilesystem, record, maxRecordBytes);
+  const before = new Set(text?.split('\n'));
+  const changed = [...stamps].filter(([, stamp]) => !before.has(stamp)).map(([path]) => path);
   return {
-    files: changed.some((path) => dirname(path) === '.') ? null : changed,
+    files: text === null ? [] : changed,
+    hasNewSettings: changed.some((path) => settings.includes(path)),
     accept() {
       mkdirSync(dirname(record), { recursive: true });
-      writeFileSync(record, signs.join('\n'));
+      writeFileSync(record, [...stamps.values()].join('\n'));
     },
   };
 }

@@ -1,4 +1,4 @@
-// What `npm run check` runs after a change.
+// The files and tests of `npm run check` after a change.
 import { mkdirSync, mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -8,6 +8,7 @@ import { findChanges } from './changed-files.ts';
 import { quickTests } from './quick-tests.ts';
 
 const [quick, slow] = ['test/shared/lib/time.test.ts', 'test/coordinator/store/journal.test.ts'];
+const inLargeFolder = 'test/coordinator/store/backups.test.ts';
 const source = 'coordinator/store/journal.ts';
 let root: string;
 
@@ -21,26 +22,28 @@ function write(path: string): void {
 
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'mortar-check-'));
-  for (const path of [quick, slow, source, 'biome.json']) write(path);
+  for (const path of [quick, slow, inLargeFolder, source, 'biome.json']) write(path);
 });
 afterEach(() => rmSync(root, { recursive: true }));
 
 test.each([
   [[], [quick]],
-  [['coordinator/store/history.ts'], [quick]],
-  [[source], [slow, quick]],
-  [[slow], [slow, quick]],
+  [['coordinator/api/errors.ts'], [quick]],
+  [['coordinator/store/history.ts'], [inLargeFolder, quick]],
+  [[source], [inLargeFolder, slow, quick]],
+  [[slow], [inLargeFolder, slow, quick]],
 ])('after a change of %j, it runs %j', (changed, tests) => {
   expect(quickTests(root, changed).sort()).toEqual(tests);
 });
 
-test('all files count until a check has passed, and after a change of the settings', async () => {
-  expect((await findChanges(root)).files).toBeNull();
+test('the settings are new until a check has passed with them, and hide no changed source', async () => {
+  expect(await findChanges(root)).toMatchObject({ files: [], hasNewSettings: true });
   (await findChanges(root)).accept();
-  expect((await findChanges(root)).files).toEqual([]);
+  expect(await findChanges(root)).toMatchObject({ files: [], hasNewSettings: false });
   await nextTick();
   write('biome.json');
-  expect((await findChanges(root)).files).toBeNull();
+  write(source);
+  expect(await findChanges(root)).toMatchObject({ files: ['biome.json', source], hasNewSettings: true });
 });
 
 test('a file counts if it is new or was edited during the last check, whatever its date', async () => {
@@ -50,5 +53,5 @@ test('a file counts if it is new or was edited during the last check, whatever i
   utimesSync(join(root, source), 0, 0);
   running.accept();
   write('agent/new.ts');
-  expect((await findChanges(root)).files?.toSorted()).toEqual(['agent/new.ts', source]);
+  expect((await findChanges(root)).files.toSorted()).toEqual(['agent/new.ts', source]);
 });
