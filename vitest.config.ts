@@ -6,6 +6,7 @@ import { globSync, readFileSync, statfsSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
+import { typeboxBundle } from './test/support/bundle-typebox.ts';
 import { createJsonReporter } from './test/support/json-reporter.ts';
 import { createProgressReporter } from './test/support/progress-reporter.ts';
 import { strayErrorReporter } from './test/support/repeated-files.ts';
@@ -108,7 +109,7 @@ class LongestFirst extends BaseSequencer {
 
 /**
  * These limits only end a test that hangs. Tests that compute have a low priority: on a busy machine, one of 50 seconds took eight minutes.
- * The quick check has the normal priority, and no such tests.
+ * The quick check has the normal priority.
  */
 const computingLimits = {
   testTimeout: isQuick ? 120_000 : 1_800_000,
@@ -119,7 +120,7 @@ const computingLimits = {
 /** Vitest leaves one core free by default, and the slow tests often wait for a child process. */
 const computingWorkers = isQuick ? 2 : 3;
 
-const typeboxLoader = 'test/support/load-typebox.ts';
+const typeboxLoader = new URL('test/support/load-typebox.ts', import.meta.url);
 const labBundles = 'test/lab/bundles.ts';
 
 /** Longer than any wait in them, so that the wait says what did not come. */
@@ -151,7 +152,8 @@ export default defineConfig({
           execArgv: ['--min-semi-space-size=64', ...(part === 'main' ? ['--no-turbofan'] : [])],
           env: {
             TMPDIR: scratchDirectory(),
-            NODE_OPTIONS: `--import=${new URL(typeboxLoader, import.meta.url)}`,
+            NODE_OPTIONS: `${process.env.NODE_OPTIONS ?? ''} --import=${typeboxLoader}`,
+            MORTAR_TYPEBOX: typeboxBundle,
           },
           globalSetup: 'test/support/bundle-typebox.ts',
           maxWorkers: computingWorkers,

@@ -1,10 +1,13 @@
 // For `node --import`: lets unit tests and the programs that they start load typebox from a bundle, as the packaged programs do. Its 700
-// modules would take half of the time of each start.
+// modules would take half of the time of each start. Programs outside of this source tree are not affected.
 import { registerHooks } from 'node:module';
 
-const directory = process.env.MORTAR_TYPEBOX;
+const root = new URL('../..', import.meta.url).href;
+const bundle = process.env.MORTAR_TYPEBOX;
 
 registerHooks({
-  resolve: (specifier, context, next) =>
-    next(/^typebox(\/|$)/.test(specifier) ? `${directory}/${specifier}.mjs` : specifier, context),
+  resolve(specifier, context, next) {
+    const isBundled = /^typebox(\/|$)/.test(specifier) && context.parentURL?.startsWith(root);
+    return next(isBundled ? `${bundle}/${specifier}.mjs` : specifier, context);
+  },
 });
