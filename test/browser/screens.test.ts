@@ -45,12 +45,13 @@ const visitors: Record<string, Visitor> = {
   wide: { width: 1920 },
 };
 
-/** `npm test` shows these by day, and the rest all others. */
+/** `npm test` shows these in the light scheme; `test:rest` shows the others. */
 const mainScreens = ['overview', 'findings', 'volumes', 'volume', 'servers', 'plan'];
 
 function screensFor(look: string) {
   const isMain = (name: string) => look === 'light' && mainScreens.includes(name);
-  return Object.entries(screens).filter(([name]) => testPart() !== (isMain(name) ? 'rest' : 'main'));
+  const part = testPart();
+  return Object.entries(screens).filter(([name]) => part === 'all' || isMain(name) === (part === 'main'));
 }
 
 describe.skipIf(missingForBrowser() !== null)('the page', () => {

@@ -76,7 +76,7 @@ export function volumeOf(cluster: ClusterSpec, name: string): Volume {
 const uuidAt = (position: number) =>
   `00000000-0000-4000-8000-${position.toString(16).padStart(12, '0')}` as PeerUuid;
 
-/** Each state needs the ID of each server for each brick in each report. */
+/** Cached, because each report needs the ID for each brick. */
 const numberedUuids = new Map<string, PeerUuid>();
 
 export function uuidOf({ servers }: ClusterSpec, server: string): PeerUuid {
@@ -85,6 +85,7 @@ export function uuidOf({ servers }: ClusterSpec, server: string): PeerUuid {
   // Derived from the number in the name, so the IDs of the other servers do not change when one leaves.
   const own = /^gluster(\d+)$/.exec(server)?.[1];
   if (own === undefined) return uuidAt(1000 + Object.keys(servers).sort().indexOf(server));
-  numberedUuids.set(server, uuidAt(Number(own)));
-  return uuidAt(Number(own));
+  const uuid = uuidAt(Number(own));
+  numberedUuids.set(server, uuid);
+  return uuid;
 }

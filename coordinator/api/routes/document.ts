@@ -3,13 +3,20 @@ import type { OpenApi } from '../document.ts';
 import type { Api } from '../typed-instance.ts';
 import { renderDocs } from '../views/docs-page.ts';
 
-/** Shared by the socket and the port, which have the same routes. */
-let reference: { readonly document: Buffer; readonly page: Buffer } | undefined;
+interface Reference {
+  readonly document: Buffer;
+  readonly page: Buffer;
+}
 
-function read(api: Api): NonNullable<typeof reference> {
-  reference ??= {
-    document: Buffer.from(JSON.stringify(api.swagger())),
-    page: Buffer.from(renderDocs(api.swagger() as unknown as OpenApi)),
+/** Shared by the socket and the port, which have the same routes. */
+let reference: Reference | undefined;
+
+function referenceOf(api: Api): Reference {
+  if (reference !== undefined) return reference;
+  const document = api.swagger();
+  reference = {
+    document: Buffer.from(JSON.stringify(document)),
+    page: Buffer.from(renderDocs(document as unknown as OpenApi)),
   };
   return reference;
 }
@@ -17,13 +24,13 @@ function read(api: Api): NonNullable<typeof reference> {
 export function addDocumentRoutes(api: Api): void {
   // The routes are complete once the API listens. The reference is created then, because that takes longer than a request may.
   api.addHook('onListen', (done) => {
-    read(api);
+    referenceOf(api);
     done();
   });
   api.get('/openapi.json', { schema: { hide: true, operationId: 'getDocument' } }, (_, reply) =>
-    reply.type('application/json; charset=utf-8').send(read(api).document),
+    reply.type('application/json; charset=utf-8').send(referenceOf(api).document),
   );
   api.get('/docs', { schema: { hide: true, operationId: 'readDocumentation' } }, (_, reply) =>
-    reply.type('text/html; charset=utf-8').send(read(api).page),
+    reply.type('text/html; charset=utf-8').send(referenceOf(api).page),
   );
 }

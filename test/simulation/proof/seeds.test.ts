@@ -8,6 +8,7 @@ import { runSeeds } from '../run-seeds.ts';
 import type { Run } from '../simulation.ts';
 
 const { from, count } = {
+  // None of the first twelve seeds carries a plan out, but five of these do.
   main: { from: 389, count: 12 },
   rest: { from: 1, count: 388 },
   all: { from: 1, count: 400 },

@@ -19,8 +19,7 @@ async function runCapped(args: readonly string[], file: string, mebibytes: numbe
   const script = `process.argv.push(...${JSON.stringify(['mortar', ...args, '-f', path])});
     process.on('exit', () => console.log('cpu', process.cpuUsage().user / 1e6));
     await import('./coordinator/cli/main.ts');`;
-  const options = `${process.env.NODE_OPTIONS ?? ''} --max-old-space-size=${mebibytes}`;
-  const ended = await runScript(script, { NODE_OPTIONS: options }).ended;
+  const ended = await runScript(script, { NODE_OPTIONS: `--max-old-space-size=${mebibytes}` }).ended;
   const [, output = ended.output, cpu] = /^(.*)cpu ([\d.]+)\n$/s.exec(ended.output) ?? [];
   return { code: ended.code, output, cpuSeconds: Number(cpu) };
 }
@@ -35,14 +34,15 @@ function whatIf(servers: number): string {
   return `days = 1\n[[servers]]\nnames = "s{1..${servers}}"\ndisks = [{ count = 10, size = "10TiB" }]\n${volumes.join('')}`;
 }
 
-const most = 10 * Math.min(100, randomCases(100));
+/** The full size takes ten seconds, so it shrinks in `npm test` as the random cases do. */
+const mostServers = 10 * Math.min(100, randomCases(100));
 
-test(`what-if takes time in proportion to the size, up to ${most} servers with ten bricks each`, async () => {
-  const small = await runCapped(['what-if'], whatIf(most / 5), 512);
-  const large = await runCapped(['what-if'], whatIf(most), 512);
+test(`what-if takes time in proportion to the size, up to ${mostServers} servers with ten bricks each`, async () => {
+  const small = await runCapped(['what-if'], whatIf(mostServers / 5), 512);
+  const large = await runCapped(['what-if'], whatIf(mostServers), 512);
   expect([small.code, large.code]).toEqual([0, 0]);
-  expect(large.output).toMatch(new RegExp(`^${most} servers with 10 volumes, 1 day: `));
-  expect(large.output.match(/^v\d +\d+ +0 /gm)).toHaveLength(10 * most);
+  expect(large.output).toMatch(new RegExp(`^${mostServers} servers with 10 volumes, 1 day: `));
+  expect(large.output.match(/^v\d +\d+ +0 /gm)).toHaveLength(10 * mostServers);
   expect(large.cpuSeconds / small.cpuSeconds).toBeLessThan(8);
 });
 
