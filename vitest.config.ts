@@ -6,11 +6,11 @@ import { globSync, readFileSync, statfsSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
-import { typeboxBundle } from './test/support/bundle-typebox.ts';
-import { createJsonReporter } from './test/support/json-reporter.ts';
-import { createProgressReporter } from './test/support/progress-reporter.ts';
-import { strayErrorReporter } from './test/support/repeated-files.ts';
-import { testPart } from './test/support/test-part.ts';
+import { typeboxBundle } from './test/support/runner/bundle-typebox.ts';
+import { createJsonReporter } from './test/support/runner/json-reporter.ts';
+import { createProgressReporter } from './test/support/runner/progress-reporter.ts';
+import { strayErrorReporter } from './test/support/runner/repeated-files.ts';
+import { testPart } from './test/support/runner/test-part.ts';
 
 const part = testPart();
 const isQuick = process.env.MORTAR_TEST_QUICK === '1';
@@ -29,9 +29,9 @@ const npmTest = 'test/packaging/npm/main.test.ts';
 /** They look on while a simulated fleet lives, which takes minutes, whatever the machine. */
 const fleetTests = ['test/packaging/demo/main.test.ts', 'test/fleet/**/*.test.ts'];
 /** The packages, a volume that is filled and grows, and the checksum of each file. */
-const mainPathTest = 'test/lab/installed-cluster.test.ts';
+const mainPathTest = 'test/lab/installation/installed-cluster.test.ts';
 /** Installs and starts a whole OpenStack, which takes half an hour the first time and ten minutes after that. Only `npm run test:openstack` runs it. */
-const openstackTest = 'test/lab/openstack.test.ts';
+const openstackTest = 'test/lab/disks/openstack.test.ts';
 const screensTest = 'test/browser/screens.test.ts';
 const seedsTest = 'test/simulation/proof/seeds.test.ts';
 
@@ -54,7 +54,7 @@ function scratchDirectory(): string {
   }
 }
 
-const labTest = (name: string): string => `test/lab/${name}.test.ts`;
+const labTest = (name: string): string => globSync(`test/lab/*/${name}.test.ts`)[0] ?? name;
 
 /**
  * These run without other labs. Some kill labs and look at the remains, which the start of another lab clears. The others print times, or
@@ -65,7 +65,7 @@ const labAlone = ['lab', 'leftovers', 'unrecorded', 'storm', 'format-disk'].map(
 /** These mostly wait for timers of Mortar and GlusterFS, so they can run in addition to the other labs. */
 const labWaiting = ['remedies', 'maintenance', 'busy-dispersed'].map(labTest);
 
-/** These use the pool of test/lab/shared-pool.ts. */
+/** These use the pool of test/lab/machinery/cluster/shared-pool.ts. */
 const labShared = ['agent', 'recovery', 'space'].map(labTest);
 
 /** Those that take longest begin first, so that at the end none of them runs alone. */
@@ -120,8 +120,8 @@ const computingLimits = {
 /** Vitest leaves one core free by default, and the slow tests often wait for a child process. */
 const computingWorkers = isQuick ? 2 : 3;
 
-const typeboxLoader = new URL('test/support/load-typebox.ts', import.meta.url);
-const labBundles = 'test/lab/bundles.ts';
+const typeboxLoader = new URL('test/support/runner/load-typebox.ts', import.meta.url);
+const labBundles = 'test/lab/machinery/cluster/bundles.ts';
 
 /** Longer than any wait in them, so that the wait says what did not come. */
 const labLimits = { testTimeout: 600_000, hookTimeout: 600_000 };
@@ -155,7 +155,7 @@ export default defineConfig({
             NODE_OPTIONS: `${process.env.NODE_OPTIONS ?? ''} --import=${typeboxLoader}`,
             MORTAR_TYPEBOX: typeboxBundle,
           },
-          globalSetup: 'test/support/bundle-typebox.ts',
+          globalSetup: 'test/support/runner/bundle-typebox.ts',
           maxWorkers: computingWorkers,
           include: part === 'rest' ? findRandomTests() : [everyTest],
           exclude: [

@@ -2,9 +2,9 @@
 // of the files that it names run, whichever part they belong to.
 import { describeError } from '../shared/lib/errors.ts';
 import { missingForBrowser } from './browser/open-browser.ts';
-import { installTools, missingForLab, testTools } from './lab/requirements.ts';
-import { checkFigures } from './support/check-figures.ts';
-import { runChecks, type Stage } from './support/run-checks.ts';
+import { installTools, missingForLab, testTools } from './lab/machinery/host/requirements.ts';
+import { checkFigures } from './support/runner/check-figures.ts';
+import { runChecks, type Stage } from './support/runner/run-checks.ts';
 
 /** First what a new user waits for: everything without servers, the main screens of the page, and the main path on real servers. */
 const main: Stage = {

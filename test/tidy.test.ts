@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { mutations } from './simulation/mutations.ts';
 import { mutate } from './simulation/plant-mutation.ts';
-import { rules } from './support/house-rules.ts';
-import { parseTree, readTexts } from './support/source-tree.ts';
+import { rules } from './support/tidy/house-rules.ts';
+import { parseTree, readTexts } from './support/tidy/source-tree.ts';
 
 const texts = await readTexts(join(import.meta.dirname, '..'));
 const tree = parseTree(texts);

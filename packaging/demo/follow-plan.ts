@@ -1,7 +1,7 @@
 // Prints the journal entries of a running plan as they appear, and a line now and then during a long step.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { formatDuration } from '../../shared/lib/duration.ts';
-import type { Api } from '../../test/support/coordinator-process.ts';
+import type { Api } from '../../test/support/runtime/coordinator-process.ts';
 import type { Say } from './show.ts';
 
 const longestSilenceMs = 10_000;

@@ -3,7 +3,7 @@
 import { parseArgs } from 'node:util';
 import { describeError } from '../../shared/lib/errors.ts';
 import { ReleaseStack } from '../../shared/runtime/release-stack.ts';
-import { missingForLab } from '../../test/lab/requirements.ts';
+import { missingForLab } from '../../test/lab/machinery/host/requirements.ts';
 import { bundleDashboard } from '../bundle-dashboard.ts';
 import { showRealServers } from './real-servers.ts';
 import { showSimulatedServers } from './simulated-servers.ts';

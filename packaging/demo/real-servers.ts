@@ -2,9 +2,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { formatBytes } from '../../shared/lib/bytes.ts';
 import { defaultPolicy, type Policy } from '../../shared/model/policy.ts';
-import { eagerPolicy } from '../../test/lab/eager-policy.ts';
+import { eagerPolicy } from '../../test/lab/machinery/cluster/eager-policy.ts';
+import { makeVolume, spaceOf } from '../../test/lab/machinery/cluster/volume.ts';
 import { type MortarLab, startMortarLab } from '../../test/lab/mortar.ts';
-import { makeVolume, spaceOf } from '../../test/lab/volume.ts';
 import { followPlan } from './follow-plan.ts';
 import { type Say, type Show, usualPort } from './show.ts';
 

@@ -11,12 +11,12 @@ import { decodeMessage, encodeMessage, type SignedBundle } from '../../shared/pr
 import type { LookName, LookValue } from '../../shared/protocol/privileged.ts';
 import { everyServer, subjects } from '../../shared/protocol/subjects.ts';
 import { createDroppedMessages } from '../../shared/runtime/dropped-messages.ts';
-import { agentConfig, staying } from '../support/agent-config.ts';
-import { createFakeServer } from '../support/fake-server.ts';
-import { recordLog } from '../support/log-recorder.ts';
-import { createManualClock } from '../support/manual-clock.ts';
-import { createMemoryBus } from '../support/memory-bus.ts';
-import { sampleBrick, sampleGluster, sampleVolume } from '../support/sample-sections.ts';
+import { agentConfig, staying } from '../support/agent/agent-config.ts';
+import { createFakeServer } from '../support/agent/fake-server.ts';
+import { createMemoryBus } from '../support/bus/memory-bus.ts';
+import { sampleBrick, sampleGluster, sampleVolume } from '../support/reports/sample-sections.ts';
+import { recordLog } from '../support/runtime/log-recorder.ts';
+import { createManualClock } from '../support/runtime/manual-clock.ts';
 
 let agent: Agent | null = null;
 afterEach(() => agent?.stop());

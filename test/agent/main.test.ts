@@ -7,9 +7,9 @@ import type { Beat, Report } from '../../shared/model/report.ts';
 import { decodeMessage } from '../../shared/protocol/messages.ts';
 import { everyServer } from '../../shared/protocol/subjects.ts';
 import { connectNatsBus } from '../../shared/runtime/nats-bus.ts';
-import { recordLog } from '../support/log-recorder.ts';
-import { type NatsServerProcess, natsServerProcess } from '../support/nats-server-process.ts';
-import { runScript, type ScriptProcess } from '../support/run-script.ts';
+import { type NatsServerProcess, natsServerProcess } from '../support/bus/nats-server-process.ts';
+import { recordLog } from '../support/runtime/log-recorder.ts';
+import { runScript, type ScriptProcess } from '../support/runtime/run-script.ts';
 
 let directory: string;
 let nats: NatsServerProcess;

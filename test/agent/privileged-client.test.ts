@@ -9,8 +9,8 @@ import { createPrivilegedClient, type PrivilegedClient } from '../../agent/privi
 import type { PlanId, ServerName } from '../../shared/model/names.ts';
 import type { Outcome } from '../../shared/model/order.ts';
 import type { PrivilegedRequest } from '../../shared/protocol/privileged.ts';
-import { createManualClock, type ManualClock } from '../support/manual-clock.ts';
-import { sampleGluster } from '../support/sample-sections.ts';
+import { sampleGluster } from '../support/reports/sample-sections.ts';
+import { createManualClock, type ManualClock } from '../support/runtime/manual-clock.ts';
 
 type Play = (request: PrivilegedRequest, socket: Socket) => void;
 

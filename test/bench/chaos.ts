@@ -1,8 +1,8 @@
 // Every fault in the middle of every change, while a client keeps writing: how long until the plan has ended and the cluster
 // is whole again, beside the same change that nothing disturbs. Three labs, one after the other; it takes half an hour.
-import { type ChaosLab, startChaosLab } from '../lab/chaos/chaos-lab.ts';
-import { type FaultName, faultNames } from '../lab/chaos/faults.ts';
-import { type ChangeName, changes, rowOf, type Suffering, suffer } from '../lab/chaos/suffer.ts';
+import { type ChaosLab, startChaosLab } from '../lab/machinery/chaos/chaos-lab.ts';
+import { type FaultName, faultNames } from '../lab/machinery/chaos/faults.ts';
+import { type ChangeName, changes, rowOf, type Suffering, suffer } from '../lab/machinery/chaos/suffer.ts';
 import type { Bench, BenchRow } from './bench.ts';
 
 interface Cases {

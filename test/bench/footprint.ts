@@ -1,7 +1,7 @@
 // Memory (PSS, which counts shared pages once) and CPU time of both agent processes with their children, on a server with 24 bricks in a
 // cluster of 30, compared with Debian's prometheus-node-exporter scraped every 15 s on the same server.
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Server } from '../lab/server.ts';
+import type { Server } from '../lab/machinery/servers/server.ts';
 import type { Bench } from './bench.ts';
 import { spreadOf, withoutGoals } from './bench.ts';
 import { markForHeal, startFullServer } from './footprint/full-server.ts';

@@ -7,12 +7,12 @@ import { decodeMessage } from '../../shared/protocol/messages.ts';
 import { subjects } from '../../shared/protocol/subjects.ts';
 import type { Bus } from '../../shared/runtime/bus.ts';
 import { connectNatsBus } from '../../shared/runtime/nats-bus.ts';
-import { busAccessOf } from '../lab/bus-access.ts';
-import { eagerPolicy } from '../lab/eager-policy.ts';
+import { busAccessOf } from '../lab/machinery/cluster/bus-access.ts';
+import { eagerPolicy } from '../lab/machinery/cluster/eager-policy.ts';
+import { makeVolume, spaceOf } from '../lab/machinery/cluster/volume.ts';
+import type { Server } from '../lab/machinery/servers/server.ts';
+import { unmount } from '../lab/machinery/servers/unmount.ts';
 import { type MortarLab, startMortarLab } from '../lab/mortar.ts';
-import type { Server } from '../lab/server.ts';
-import { unmount } from '../lab/unmount.ts';
-import { makeVolume, spaceOf } from '../lab/volume.ts';
 import type { Bench, BenchRow } from './bench.ts';
 import { spreadOf } from './bench.ts';
 

@@ -4,10 +4,10 @@ import { execFile } from 'node:child_process';
 import { symlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import { bundlePrograms } from '../../packaging/bundle.ts';
-import { waitUntilConnected } from '../lab/gluster-pool.ts';
+import { waitUntilConnected } from '../lab/machinery/cluster/gluster-pool.ts';
+import { makeVolume } from '../lab/machinery/cluster/volume.ts';
+import type { Server } from '../lab/machinery/servers/server.ts';
 import { type MortarLab, startMortarLab } from '../lab/mortar.ts';
-import type { Server } from '../lab/server.ts';
-import { makeVolume } from '../lab/volume.ts';
 import type { Bench, BenchRow } from './bench.ts';
 import { spreadOf } from './bench.ts';
 

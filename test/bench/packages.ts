@@ -4,9 +4,9 @@ import { mkdtemp, rm, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { buildPrograms, buildRuntime } from '../../packaging/packages/build-packages.ts';
-import { createLab } from '../lab/lab.ts';
-import type { Server } from '../lab/server.ts';
-import { waitFor } from '../lab/wait.ts';
+import { createLab } from '../lab/machinery/lab.ts';
+import type { Server } from '../lab/machinery/servers/server.ts';
+import { waitFor } from '../lab/machinery/wait.ts';
 import type { Bench, BenchRow, Samples } from './bench.ts';
 import { costOf } from './footprint.ts';
 

@@ -6,8 +6,8 @@ import type { State } from '../../coordinator/core/cluster/state.ts';
 import type { Beat, Report } from '../../shared/model/report.ts';
 import { openBrowser } from '../browser/open-browser.ts';
 import { buildPage, type ServedPage, servePage } from '../browser/serve-page.ts';
-import { beatOf } from '../support/beat-of.ts';
-import { largeState, tebibyte } from '../support/large-cluster.ts';
+import { largeState, tebibyte } from '../support/clusters/large-cluster.ts';
+import { beatOf } from '../support/reports/beat-of.ts';
 import type { Bench, BenchRow } from './bench.ts';
 import { medianOf } from './bench.ts';
 

@@ -9,8 +9,8 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { ReleaseStack } from '../../shared/runtime/release-stack.ts';
-import { createCoordinatorProcess } from '../support/coordinator-process.ts';
-import { freePort, natsServerProcess } from '../support/nats-server-process.ts';
+import { freePort, natsServerProcess } from '../support/bus/nats-server-process.ts';
+import { createCoordinatorProcess } from '../support/runtime/coordinator-process.ts';
 import type { Bench, BenchRow } from './bench.ts';
 
 const sizes = [1_000, 5_000, 10_000];

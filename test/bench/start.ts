@@ -5,8 +5,8 @@ import { mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { bundlePrograms } from '../../packaging/bundle.ts';
-import { createCoordinatorProcess } from '../support/coordinator-process.ts';
-import { freePort } from '../support/nats-server-process.ts';
+import { freePort } from '../support/bus/nats-server-process.ts';
+import { createCoordinatorProcess } from '../support/runtime/coordinator-process.ts';
 import type { Bench, BenchRow } from './bench.ts';
 import { medianOf } from './bench.ts';
 

@@ -1,8 +1,9 @@
 // The throughput that the agent costs a server under full load, over one hour. The agent is alternately run and stopped for ten seconds, so
 // the changing speed of the machine affects both sides alike. Stopping it distorts its work in both directions: the reads of every 30 seconds
 // all fall into the half in which it runs, and a brick walk that was interrupted rests longer.
+
+import type { Server } from '../lab/machinery/servers/server.ts';
 import type { MortarLab } from '../lab/mortar.ts';
-import type { Server } from '../lab/server.ts';
 import { type Bench, type BenchRow, withoutGoals } from './bench.ts';
 import { startFullServer } from './footprint/full-server.ts';
 

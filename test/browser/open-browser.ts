@@ -1,8 +1,8 @@
 // Debian's Chromium, without a window, and the visits that tests make with it.
 import { existsSync } from 'node:fs';
 import type { Browser, Page } from 'playwright-core';
-import { installPackages } from '../lab/install-packages.ts';
-import { hasTool } from '../lab/requirements.ts';
+import { installPackages } from '../lab/machinery/host/install-packages.ts';
+import { hasTool } from '../lab/machinery/host/requirements.ts';
 import type { ServedPage } from './serve-page.ts';
 
 /** The first needs less CPU time, and is installed if both are missing. */

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type axe from 'axe-core';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
-import { testPart } from '../support/test-part.ts';
+import { testPart } from '../support/runner/test-part.ts';
 import { findBarriers } from './find-barriers.ts';
 import { missingForBrowser, openBrowser, type Visit, type Visitor, visit } from './open-browser.ts';
 import { buildPage, type ServedPage, servePage } from './serve-page.ts';

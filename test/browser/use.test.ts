@@ -2,7 +2,7 @@
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import type { DashboardFile } from '../../coordinator/api/dashboard-files.ts';
-import { alikeServers, buildState } from '../support/cluster-builder.ts';
+import { alikeServers, buildState } from '../support/clusters/cluster-builder.ts';
 import { missingForBrowser, openBrowser, visit } from './open-browser.ts';
 import { buildPage, type ServedPage, servePage } from './serve-page.ts';
 import { shownState } from './shown-cluster.ts';

@@ -8,11 +8,11 @@ import { subjects } from '../../shared/protocol/subjects.ts';
 import { createDroppedMessages } from '../../shared/runtime/dropped-messages.ts';
 import { connectNatsBus } from '../../shared/runtime/nats-bus.ts';
 import { ReleaseStack } from '../../shared/runtime/release-stack.ts';
-import { recordLog } from '../support/log-recorder.ts';
-import { createManualClock } from '../support/manual-clock.ts';
-import { type NatsServerProcess, natsServerProcess } from '../support/nats-server-process.ts';
-import { openAuthority } from '../support/open-authority.ts';
-import { sampleBeat, sampleReport } from '../support/sample-report.ts';
+import { type NatsServerProcess, natsServerProcess } from '../support/bus/nats-server-process.ts';
+import { openAuthority } from '../support/bus/open-authority.ts';
+import { sampleBeat, sampleReport } from '../support/reports/sample-report.ts';
+import { recordLog } from '../support/runtime/log-recorder.ts';
+import { createManualClock } from '../support/runtime/manual-clock.ts';
 
 const aboutSilence = /silent|bus|dead|split/;
 const names = ['gluster1', 'gluster2', 'gluster3'] as ServerName[];

@@ -6,9 +6,9 @@ import { createFindingTracker } from '../../coordinator/loop/finding-tracker.ts'
 import { openStore } from '../../coordinator/store/open-store.ts';
 import { dayMs } from '../../shared/lib/time.ts';
 import type { ServerName } from '../../shared/model/names.ts';
-import { recordLog } from '../support/log-recorder.ts';
-import { joinRequest, makeMembership } from '../support/make-membership.ts';
-import { createManualClock } from '../support/manual-clock.ts';
+import { joinRequest, makeMembership } from '../support/bus/make-membership.ts';
+import { recordLog } from '../support/runtime/log-recorder.ts';
+import { createManualClock } from '../support/runtime/manual-clock.ts';
 
 const aheadMs = 400 * dayMs;
 const { log } = recordLog();

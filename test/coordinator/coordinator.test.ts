@@ -11,19 +11,19 @@ import { decodeMessage, encodeMessage } from '../../shared/protocol/messages.ts'
 import { subjects } from '../../shared/protocol/subjects.ts';
 import { createDroppedMessages } from '../../shared/runtime/dropped-messages.ts';
 import { ReleaseStack } from '../../shared/runtime/release-stack.ts';
+import { createMemoryBus } from '../support/bus/memory-bus.ts';
+import { openAuthority } from '../support/bus/open-authority.ts';
 import {
   alikeServers,
   autoPolicy,
   buildState,
   type ClusterSpec,
   morning,
-} from '../support/cluster-builder.ts';
-import { recordLog } from '../support/log-recorder.ts';
-import { createManualClock } from '../support/manual-clock.ts';
-import { createMemoryBus } from '../support/memory-bus.ts';
-import { openAuthority } from '../support/open-authority.ts';
-import { fillingCluster } from '../support/plan-in-flight.ts';
-import { viewOf } from '../support/view-message.ts';
+} from '../support/clusters/cluster-builder.ts';
+import { fillingCluster } from '../support/plans/plan-in-flight.ts';
+import { viewOf } from '../support/reports/view-message.ts';
+import { recordLog } from '../support/runtime/log-recorder.ts';
+import { createManualClock } from '../support/runtime/manual-clock.ts';
 
 /** A coordinator that has heard the servers of `cluster`. */
 async function start(cluster: ClusterSpec, ticket?: string) {

@@ -9,7 +9,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { exchange } from '../../coordinator/cli/exchange.ts';
 import { findNatsServer } from '../../packaging/nats-server.ts';
 import { defaultClusterIntent } from '../../shared/model/cluster-intent.ts';
-import { freePort } from '../support/nats-server-process.ts';
+import { freePort } from '../support/bus/nats-server-process.ts';
 
 const isRoot = process.geteuid?.() === 0;
 const unshare = ['unshare', ...(isRoot ? [] : ['--user', '--map-root-user']), '--mount', '--kill-child'];

@@ -8,8 +8,8 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { exchange } from '../../coordinator/cli/exchange.ts';
-import { freePort, type NatsServerProcess, natsServerProcess } from '../support/nats-server-process.ts';
-import { runScript, type ScriptProcess } from '../support/run-script.ts';
+import { freePort, type NatsServerProcess, natsServerProcess } from '../support/bus/nats-server-process.ts';
+import { runScript, type ScriptProcess } from '../support/runtime/run-script.ts';
 
 let directory: string;
 let config: string;

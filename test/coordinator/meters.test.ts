@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { createMeters } from '../../coordinator/meters.ts';
 import type { ServerName } from '../../shared/model/names.ts';
 import { everyServer, subjects } from '../../shared/protocol/subjects.ts';
-import { createMemoryBus } from '../support/memory-bus.ts';
+import { createMemoryBus } from '../support/bus/memory-bus.ts';
 
 test('messages are counted by kind, activations by how long they took', async () => {
   const memory = createMemoryBus();

@@ -8,10 +8,10 @@ import Database from 'better-sqlite3';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { mostAskedProposals } from '../../coordinator/core/plans/stored-plans.ts';
 import { openStore } from '../../coordinator/store/open-store.ts';
-import { readHealth } from '../lab/follow-remedy.ts';
-import { type CoordinatorProcess, createCoordinatorProcess } from '../support/coordinator-process.ts';
-import { recordLog } from '../support/log-recorder.ts';
-import { freePort } from '../support/nats-server-process.ts';
+import { readHealth } from '../lab/machinery/operator/follow-remedy.ts';
+import { freePort } from '../support/bus/nats-server-process.ts';
+import { type CoordinatorProcess, createCoordinatorProcess } from '../support/runtime/coordinator-process.ts';
+import { recordLog } from '../support/runtime/log-recorder.ts';
 import { runMortar } from './cli/run-mortar.ts';
 import { change, planId, samplePlan } from './store/samples.ts';
 

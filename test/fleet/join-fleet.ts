@@ -5,7 +5,7 @@ import type { ServerName } from '../../shared/model/names.ts';
 import { parseJoinToken } from '../../shared/protocol/joining.ts';
 import type { BusAccess } from '../../shared/runtime/bus-access.ts';
 import { createNkey } from '../../shared/runtime/nkey.ts';
-import type { Api } from '../support/coordinator-process.ts';
+import type { Api } from '../support/runtime/coordinator-process.ts';
 
 export interface Joined {
   /** How each server gets onto the bus. */

@@ -2,7 +2,7 @@
 // the agents is simulated.
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { runMortar } from '../coordinator/cli/run-mortar.ts';
-import { type Health, readHealth } from '../lab/follow-remedy.ts';
+import { type Health, readHealth } from '../lab/machinery/operator/follow-remedy.ts';
 import { type Fleet, startFleet } from './start-fleet.ts';
 
 let fleet: Fleet;

@@ -4,15 +4,21 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { Command, InvalidArgumentError, Option } from 'commander';
 import { describeError, MortarError } from '../../shared/lib/errors.ts';
-import { withFileLock } from './file-lock.ts';
-import { createLab } from './lab.ts';
-import { distributions, type LabRecord, labsLock, listLabs, readRecord } from './lab-record.ts';
-import { clearLeftovers } from './leftovers.ts';
-import { isAlive } from './process-identity.ts';
-import { missingForLab } from './requirements.ts';
-import { enterCommand } from './run-inside.ts';
-import { openServer, type Server } from './server.ts';
-import { waitFor } from './wait.ts';
+import { withFileLock } from './machinery/host/file-lock.ts';
+import {
+  distributions,
+  type LabRecord,
+  labsLock,
+  listLabs,
+  readRecord,
+} from './machinery/host/lab-record.ts';
+import { clearLeftovers } from './machinery/host/leftovers.ts';
+import { isAlive } from './machinery/host/process-identity.ts';
+import { missingForLab } from './machinery/host/requirements.ts';
+import { createLab } from './machinery/lab.ts';
+import { enterCommand } from './machinery/servers/run-inside.ts';
+import { openServer, type Server } from './machinery/servers/server.ts';
+import { waitFor } from './machinery/wait.ts';
 
 const say = (line: string) => process.stdout.write(`${line}\n`);
 const name = (): string => program.opts<{ lab: string }>().lab;

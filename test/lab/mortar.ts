@@ -4,14 +4,14 @@ import type { ChildProcess } from 'node:child_process';
 import { readFile, realpath } from 'node:fs/promises';
 import { join } from 'node:path';
 import { MortarError } from '../../shared/lib/errors.ts';
-import { type Answer, type Api, createCoordinatorProcess } from '../support/coordinator-process.ts';
-import { bundleAgent, bundledCoordinator } from './bundles.ts';
-import { diskPath } from './disks.ts';
-import { formPool, startGluster } from './gluster-pool.ts';
-import { createLab, type Lab, type LabOptions } from './lab.ts';
-import { labDirectory } from './lab-record.ts';
-import type { Server } from './server.ts';
-import { savesCpu } from './shortcuts.ts';
+import { type Answer, type Api, createCoordinatorProcess } from '../support/runtime/coordinator-process.ts';
+import { bundleAgent, bundledCoordinator } from './machinery/cluster/bundles.ts';
+import { formPool, startGluster } from './machinery/cluster/gluster-pool.ts';
+import { labDirectory } from './machinery/host/lab-record.ts';
+import { createLab, type Lab, type LabOptions } from './machinery/lab.ts';
+import { diskPath } from './machinery/servers/disks.ts';
+import type { Server } from './machinery/servers/server.ts';
+import { savesCpu } from './machinery/shortcuts.ts';
 
 const root = new URL('../..', import.meta.url).pathname;
 const natsPort = 4222;
@@ -70,7 +70,11 @@ export async function startMortarLab(options: MortarLabOptions): Promise<MortarL
     ...options,
     binds: [
       { host: node, server: '/usr/lib/mortar/bin/node', readOnly: true },
-      { host: join(root, 'test/lab/writer.ts'), server: '/usr/lib/mortar/test/writer.ts', readOnly: true },
+      {
+        host: join(root, 'test/lab/machinery/clients/writer.ts'),
+        server: '/usr/lib/mortar/test/writer.ts',
+        readOnly: true,
+      },
       ...(options.binds ?? []),
     ],
   });

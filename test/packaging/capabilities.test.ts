@@ -2,7 +2,7 @@
 // shows nowhere else: the kernel refuses one call of one program, on servers that have that kind of disk.
 import { basename, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { parseTree, readTexts } from '../support/source-tree.ts';
+import { parseTree, readTexts } from '../support/tidy/source-tree.ts';
 
 const texts = await readTexts(join(import.meta.dirname, '../..'));
 

@@ -15,8 +15,8 @@ import { everyServer, subjects } from '../../shared/protocol/subjects.ts';
 import { ReleaseStack } from '../../shared/runtime/release-stack.ts';
 import { shownState } from '../browser/shown-cluster.ts';
 import { serveGuarded } from '../coordinator/api/holders.ts';
-import { createMemoryBus } from '../support/memory-bus.ts';
-import { freePort } from '../support/nats-server-process.ts';
+import { createMemoryBus } from '../support/bus/memory-bus.ts';
+import { freePort } from '../support/bus/nats-server-process.ts';
 
 const shipped = join(import.meta.dirname, '../../packaging/prometheus');
 const cache = join(import.meta.dirname, '../../.cache/debian');

@@ -8,7 +8,7 @@ import type { AgentConfig } from '../../shared/protocol/agent-config.ts';
 import type { Bus } from '../../shared/runtime/bus.ts';
 import { createDroppedMessages } from '../../shared/runtime/dropped-messages.ts';
 import type { Log } from '../../shared/runtime/log.ts';
-import { staying } from '../support/agent-config.ts';
+import { staying } from '../support/agent/agent-config.ts';
 import { gateBus } from './gated-bus.ts';
 import type { PrivilegedSocket } from './privileged-socket.ts';
 import type { SimulatedProcess } from './process.ts';

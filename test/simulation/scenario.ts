@@ -4,7 +4,7 @@
 import { defaultPolicy, type Policy } from '../../shared/model/policy.ts';
 import type { VolumeKind } from '../../shared/model/volume.ts';
 import type { MaintenanceWindow } from '../../shared/model/window.ts';
-import { GiB, morning } from '../support/cluster-builder.ts';
+import { GiB, morning } from '../support/clusters/cluster-builder.ts';
 import { type FaultKind, faultKinds } from './fault-kinds.ts';
 import type { Random } from './random.ts';
 

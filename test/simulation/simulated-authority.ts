@@ -2,7 +2,7 @@
 // rejected.
 import type { Authority } from '../../coordinator/loop/membership.ts';
 import { MortarError } from '../../shared/lib/errors.ts';
-import { openAuthority } from '../support/open-authority.ts';
+import { openAuthority } from '../support/bus/open-authority.ts';
 import type { SimulatedBus } from './simulated-bus.ts';
 
 export interface SimulatedAuthority extends Authority {

@@ -1,6 +1,6 @@
 // Tests the simulated bus with the contract of the real one, and its message faults.
 import { afterAll, describe, expect, test } from 'vitest';
-import { describeBusContract } from '../support/bus-contract.ts';
+import { describeBusContract } from '../support/bus/bus-contract.ts';
 import { createScheduler, settle } from './scheduler.ts';
 import { createSimulatedBus, type Fate } from './simulated-bus.ts';
 

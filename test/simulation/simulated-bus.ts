@@ -1,10 +1,10 @@
-// The bus of a simulated world. By default it behaves like a healthy NATS (see test/support/bus-contract.ts). It can be made to lose,
+// The bus of a simulated world. By default it behaves like a healthy NATS (see test/support/bus/bus-contract.ts). It can be made to lose,
 // delay, duplicate and reorder messages. Messages in flight are lost when the nats-server dies.
 import { assert } from '../../shared/lib/assert.ts';
 import { MortarError } from '../../shared/lib/errors.ts';
 import { maxMessageBytes } from '../../shared/protocol/messages.ts';
 import type { Bus, BusMessage } from '../../shared/runtime/bus.ts';
-import { fitsSubject } from '../support/memory-bus.ts';
+import { fitsSubject } from '../support/bus/memory-bus.ts';
 import type { Scheduler } from './scheduler.ts';
 
 /** The delivery of one message to one client: a delay in ms for each copy; empty if the message is lost. */

@@ -5,7 +5,7 @@ import type { AbsolutePath, ServerName, Zone } from '../../shared/model/names.ts
 import type { AgentConfig } from '../../shared/protocol/agent-config.ts';
 import type { Bus } from '../../shared/runtime/bus.ts';
 import type { Log } from '../../shared/runtime/log.ts';
-import { noWalk } from '../support/agent-config.ts';
+import { noWalk } from '../support/agent/agent-config.ts';
 import { runAgent } from './agent-program.ts';
 import type { History } from './history.ts';
 import { runPrivileged } from './privileged-program.ts';

@@ -7,7 +7,7 @@ import type { Decision } from '../../shared/model/decision.ts';
 import { isUnderWay, type PlanRecord } from '../../shared/model/plan.ts';
 import { nextOpening } from '../../shared/model/window.ts';
 import type { Log } from '../../shared/runtime/log.ts';
-import { morning } from '../support/cluster-builder.ts';
+import { morning } from '../support/clusters/cluster-builder.ts';
 import { createWorld } from './create-world.ts';
 import { createFaults, longestFreezeMs } from './faults.ts';
 import { type FocusName, focuses } from './focuses.ts';

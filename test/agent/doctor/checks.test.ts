@@ -11,8 +11,8 @@ import type { NameResolution } from '../../../shared/model/network.ts';
 import type { Sections } from '../../../shared/model/report.ts';
 import type { FailedSection } from '../../../shared/model/section.ts';
 import type { UnitState } from '../../../shared/runtime/unit-state.ts';
-import { agentConfig } from '../../support/agent-config.ts';
-import { sampleGluster, sampleSections } from '../../support/sample-sections.ts';
+import { agentConfig } from '../../support/agent/agent-config.ts';
+import { sampleGluster, sampleSections } from '../../support/reports/sample-sections.ts';
 
 const now = 100 * dayMs;
 const identity: Identity = {

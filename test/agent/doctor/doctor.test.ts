@@ -6,8 +6,11 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { runDoctor } from '../../../agent/doctor/doctor.ts';
 import { joinCluster } from '../../../agent/link/join.ts';
 import { readAgentConfig } from '../../../shared/runtime/read-agent-config.ts';
-import { type CoordinatorProcess, createCoordinatorProcess } from '../../support/coordinator-process.ts';
-import { freePort } from '../../support/nats-server-process.ts';
+import { freePort } from '../../support/bus/nats-server-process.ts';
+import {
+  type CoordinatorProcess,
+  createCoordinatorProcess,
+} from '../../support/runtime/coordinator-process.ts';
 
 let directory: string;
 let coordinator: CoordinatorProcess;

@@ -7,10 +7,10 @@ import type { Brick } from '../../../shared/model/brick.ts';
 import { mostFilesystems } from '../../../shared/model/filesystem.ts';
 import type { AbsolutePath, ServerName } from '../../../shared/model/names.ts';
 import { createOneAtATime } from '../../../shared/runtime/one-at-a-time.ts';
-import { agentConfig } from '../../support/agent-config.ts';
-import { createFakeServer, type FakeServer } from '../../support/fake-server.ts';
-import { createManualClock } from '../../support/manual-clock.ts';
-import { sampleBrick, sampleSections } from '../../support/sample-sections.ts';
+import { agentConfig } from '../../support/agent/agent-config.ts';
+import { createFakeServer, type FakeServer } from '../../support/agent/fake-server.ts';
+import { sampleBrick, sampleSections } from '../../support/reports/sample-sections.ts';
+import { createManualClock } from '../../support/runtime/manual-clock.ts';
 
 const words = (path: string, program = '/usr/sbin/glusterfsd') => [
   program,

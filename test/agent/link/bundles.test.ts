@@ -6,9 +6,9 @@ import type { ServerName } from '../../../shared/model/names.ts';
 import { encodeMessage, type SignedBundle } from '../../../shared/protocol/messages.ts';
 import { subjects } from '../../../shared/protocol/subjects.ts';
 import { createDroppedMessages } from '../../../shared/runtime/dropped-messages.ts';
-import { recordLog } from '../../support/log-recorder.ts';
-import { createManualClock } from '../../support/manual-clock.ts';
-import { createMemoryBus } from '../../support/memory-bus.ts';
+import { createMemoryBus } from '../../support/bus/memory-bus.ts';
+import { recordLog } from '../../support/runtime/log-recorder.ts';
+import { createManualClock } from '../../support/runtime/manual-clock.ts';
 
 const server = 'gluster1' as ServerName;
 const subject = subjects.bundle(server);

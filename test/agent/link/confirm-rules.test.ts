@@ -5,8 +5,8 @@ import type { ServerName } from '../../../shared/model/names.ts';
 import type { ProbeResult } from '../../../shared/model/view.ts';
 import { decodeMessage, encodeMessage } from '../../../shared/protocol/messages.ts';
 import { everyServer, subjects } from '../../../shared/protocol/subjects.ts';
-import { createManualClock } from '../../support/manual-clock.ts';
-import { createMemoryBus } from '../../support/memory-bus.ts';
+import { createMemoryBus } from '../../support/bus/memory-bus.ts';
+import { createManualClock } from '../../support/runtime/manual-clock.ts';
 
 const self = 'gluster1' as ServerName;
 const others = ['gluster2', 'gluster3'] as ServerName[];

@@ -8,8 +8,8 @@ import { minuteMs } from '../../../shared/lib/time.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { JoinEndpoint } from '../../../shared/protocol/joining.ts';
 import { createNkey } from '../../../shared/runtime/nkey.ts';
-import { recordLog } from '../../support/log-recorder.ts';
-import { createManualClock } from '../../support/manual-clock.ts';
+import { recordLog } from '../../support/runtime/log-recorder.ts';
+import { createManualClock } from '../../support/runtime/manual-clock.ts';
 
 const old = 'tls://10.0.0.10:7482';
 const next = 'tls://10.0.0.20:7482';

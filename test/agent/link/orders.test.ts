@@ -7,9 +7,9 @@ import type { Order, Outcome } from '../../../shared/model/order.ts';
 import { decodeMessage, encodeMessage, type SignedOrder } from '../../../shared/protocol/messages.ts';
 import { everyServer, subjects } from '../../../shared/protocol/subjects.ts';
 import { createDroppedMessages } from '../../../shared/runtime/dropped-messages.ts';
-import { recordLog } from '../../support/log-recorder.ts';
-import { createManualClock } from '../../support/manual-clock.ts';
-import { createMemoryBus } from '../../support/memory-bus.ts';
+import { createMemoryBus } from '../../support/bus/memory-bus.ts';
+import { recordLog } from '../../support/runtime/log-recorder.ts';
+import { createManualClock } from '../../support/runtime/manual-clock.ts';
 
 const server = 'gluster1' as ServerName;
 const orderOf = (id = '1.grow-vol1-x.0.1'): Order => ({

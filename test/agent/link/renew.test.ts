@@ -6,8 +6,8 @@ import { createRenewal } from '../../../agent/link/renew.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { dayMs, hourMs } from '../../../shared/lib/time.ts';
 import { createNkey } from '../../../shared/runtime/nkey.ts';
-import { recordLog } from '../../support/log-recorder.ts';
-import { createManualClock } from '../../support/manual-clock.ts';
+import { recordLog } from '../../support/runtime/log-recorder.ts';
+import { createManualClock } from '../../support/runtime/manual-clock.ts';
 
 test('a server that reaches the bus and not the join port says so a week before it goes offline', async () => {
   const clock = createManualClock();

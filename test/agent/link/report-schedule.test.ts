@@ -1,7 +1,7 @@
 // When reports go out. The clock stands still unless a test moves it.
 import { expect, test } from 'vitest';
 import { createReportSchedule } from '../../../agent/link/report-schedule.ts';
-import { createManualClock } from '../../support/manual-clock.ts';
+import { createManualClock } from '../../support/runtime/manual-clock.ts';
 
 function report(options: { random?: number; lookAtAll?: () => Promise<void>; publish?: () => void } = {}) {
   const clock = createManualClock(0);

@@ -4,9 +4,9 @@ import { writeReport } from '../../../agent/link/report-writer.ts';
 import type { Zone } from '../../../shared/model/names.ts';
 import type { NameResolution } from '../../../shared/model/network.ts';
 import { decodeMessage, maxMessageBytes } from '../../../shared/protocol/messages.ts';
-import { noise } from '../../support/noise.ts';
-import { sampleReport } from '../../support/sample-report.ts';
-import { sampleGluster, sampleSections, sampleVolume } from '../../support/sample-sections.ts';
+import { noise } from '../../support/random/noise.ts';
+import { sampleReport } from '../../support/reports/sample-report.ts';
+import { sampleGluster, sampleSections, sampleVolume } from '../../support/reports/sample-sections.ts';
 
 function decoded(bytes: Uint8Array) {
   const result = decodeMessage('report', bytes);

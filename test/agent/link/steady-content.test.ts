@@ -4,7 +4,7 @@ import { steadyContent } from '../../../agent/link/steady-content.ts';
 import type { Brick } from '../../../shared/model/brick.ts';
 import type { Filesystem } from '../../../shared/model/filesystem.ts';
 import type { AbsolutePath } from '../../../shared/model/names.ts';
-import { sampleBrick } from '../../support/sample-sections.ts';
+import { sampleBrick } from '../../support/reports/sample-sections.ts';
 
 const filesystem: Filesystem = {
   mountPoint: '/bricks/b1' as AbsolutePath,

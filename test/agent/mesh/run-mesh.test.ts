@@ -7,9 +7,9 @@ import type { ProbeResult, View } from '../../../shared/model/view.ts';
 import { decodeMessage, encodeMessage } from '../../../shared/protocol/messages.ts';
 import { everyServer, subjects } from '../../../shared/protocol/subjects.ts';
 import { createDroppedMessages } from '../../../shared/runtime/dropped-messages.ts';
-import { recordLog } from '../../support/log-recorder.ts';
-import { createManualClock } from '../../support/manual-clock.ts';
-import { createMemoryBus } from '../../support/memory-bus.ts';
+import { createMemoryBus } from '../../support/bus/memory-bus.ts';
+import { recordLog } from '../../support/runtime/log-recorder.ts';
+import { createManualClock } from '../../support/runtime/manual-clock.ts';
 import { named, rosterOf } from './rosters.ts';
 
 function run(count: number) {

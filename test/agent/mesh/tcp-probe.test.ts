@@ -1,4 +1,4 @@
-// Real connections on the loopback, and a resolver that says what a test wants. Silence needs a firewall: that is in test/lab/mesh.test.ts.
+// Real connections on the loopback, and a resolver that says what a test wants. Silence needs a firewall: that is in test/lab/network/mesh.test.ts.
 import { once } from 'node:events';
 import { createServer, type Server, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';

@@ -1,8 +1,8 @@
 // Which user accounts an agent reports, and when it reads them.
 import { expect, test } from 'vitest';
 import { observeAccounts, parseAccounts } from '../../../agent/observe/accounts.ts';
-import { sampleMount } from '../../support/sample-mount.ts';
-import { sampleSections } from '../../support/sample-sections.ts';
+import { sampleMount } from '../../support/reports/sample-mount.ts';
+import { sampleSections } from '../../support/reports/sample-sections.ts';
 
 const passwd = `root:x:0:0:root:/root:/bin/bash
 www-data:x:33:33::/var/www:/usr/sbin/nologin

@@ -8,8 +8,8 @@ import { createMounts } from '../../../agent/observe/mounts.ts';
 import { createMountTable } from '../../../shared/lib/mount-table.ts';
 import { isSilent, mostFilesystems } from '../../../shared/model/filesystem.ts';
 import { createOneAtATime } from '../../../shared/runtime/one-at-a-time.ts';
-import { createFakeServer, type FakeServer } from '../../support/fake-server.ts';
-import { createManualClock } from '../../support/manual-clock.ts';
+import { createFakeServer, type FakeServer } from '../../support/agent/fake-server.ts';
+import { createManualClock } from '../../support/runtime/manual-clock.ts';
 
 function observe(server: FakeServer, holders: string[] = []) {
   const clock = createManualClock();

@@ -9,8 +9,8 @@ import {
 } from '../../../agent/observe/names.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import { createOneAtATime } from '../../../shared/runtime/one-at-a-time.ts';
-import { createManualClock } from '../../support/manual-clock.ts';
-import { sampleGluster } from '../../support/sample-sections.ts';
+import { sampleGluster } from '../../support/reports/sample-sections.ts';
+import { createManualClock } from '../../support/runtime/manual-clock.ts';
 
 const clock = createManualClock();
 

@@ -5,7 +5,7 @@ import type { Observer, Observers } from '../../../agent/observe/observer.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import type { NameResolution } from '../../../shared/model/network.ts';
 import type { SectionName } from '../../../shared/model/report.ts';
-import { createManualClock } from '../../support/manual-clock.ts';
+import { createManualClock } from '../../support/runtime/manual-clock.ts';
 
 const name = (text: string): NameResolution => ({
   name: text,

@@ -7,8 +7,8 @@ import type { SlotDisk } from '../../../shared/model/disk.ts';
 import type { AbsolutePath } from '../../../shared/model/names.ts';
 import type { LookValue } from '../../../shared/protocol/privileged.ts';
 import { createOneAtATime } from '../../../shared/runtime/one-at-a-time.ts';
-import { createFakeServer, type FakeServer } from '../../support/fake-server.ts';
-import { createManualClock } from '../../support/manual-clock.ts';
+import { createFakeServer, type FakeServer } from '../../support/agent/fake-server.ts';
+import { createManualClock } from '../../support/runtime/manual-clock.ts';
 
 const slot = (path: string, mountPoint = path) => ({
   path: path as AbsolutePath,

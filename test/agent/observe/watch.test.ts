@@ -6,11 +6,16 @@ import type { AbsolutePath } from '../../../shared/model/names.ts';
 import type { Sections } from '../../../shared/model/report.ts';
 import type { RebalanceStatus } from '../../../shared/model/volume.ts';
 import { createOneAtATime } from '../../../shared/runtime/one-at-a-time.ts';
-import { agentConfig } from '../../support/agent-config.ts';
-import { createFakeServer, type FakeServer } from '../../support/fake-server.ts';
-import { createManualClock } from '../../support/manual-clock.ts';
-import { sampleBeat } from '../../support/sample-report.ts';
-import { sampleBrick, sampleGluster, sampleSections, sampleVolume } from '../../support/sample-sections.ts';
+import { agentConfig } from '../../support/agent/agent-config.ts';
+import { createFakeServer, type FakeServer } from '../../support/agent/fake-server.ts';
+import { sampleBeat } from '../../support/reports/sample-report.ts';
+import {
+  sampleBrick,
+  sampleGluster,
+  sampleSections,
+  sampleVolume,
+} from '../../support/reports/sample-sections.ts';
+import { createManualClock } from '../../support/runtime/manual-clock.ts';
 
 const brick = (isUp: boolean) => ({ path: '/bricks/b1/vol1' as AbsolutePath, isUp });
 

@@ -21,7 +21,7 @@ import { systemClock } from '../../../shared/runtime/clock.ts';
 import { systemFilesystem } from '../../../shared/runtime/filesystem.ts';
 import { ReleaseStack } from '../../../shared/runtime/release-stack.ts';
 import { runCommand } from '../../../shared/runtime/run-command.ts';
-import { noWalk } from '../../support/agent-config.ts';
+import { noWalk } from '../../support/agent/agent-config.ts';
 import { makeBundle } from './configuration/make-bundle.ts';
 import { createGlusterStandIn, type GlusterStandIn, glusterFixture, withBricks } from './gluster-stand-in.ts';
 import { makeGlusterdStore } from './glusterd-store.ts';

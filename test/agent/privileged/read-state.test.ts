@@ -7,7 +7,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { parseGetState } from '../../../agent/privileged/gluster/parse-get-state.ts';
 import { readState, type StateEdges } from '../../../agent/privileged/read-state.ts';
 import { systemFilesystem } from '../../../shared/runtime/filesystem.ts';
-import { randomCases } from '../../support/random-cases.ts';
+import { randomCases } from '../../support/random/random-cases.ts';
 import { glusterFixture } from './gluster-stand-in.ts';
 
 const whole = glusterFixture('get-state-started.txt');

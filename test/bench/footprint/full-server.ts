@@ -6,12 +6,12 @@ import { encodeMessage } from '../../../shared/protocol/messages.ts';
 import { subjects } from '../../../shared/protocol/subjects.ts';
 import { connectNatsBus } from '../../../shared/runtime/nats-bus.ts';
 import { joinFleet } from '../../fleet/join-fleet.ts';
-import { diskPath } from '../../lab/disks.ts';
+import { makeVolume } from '../../lab/machinery/cluster/volume.ts';
+import { diskPath } from '../../lab/machinery/servers/disks.ts';
+import type { Server } from '../../lab/machinery/servers/server.ts';
 import { type MortarLab, startMortarLab } from '../../lab/mortar.ts';
-import type { Server } from '../../lab/server.ts';
-import { makeVolume } from '../../lab/volume.ts';
-import { sampleReport } from '../../support/sample-report.ts';
-import { whenConnected } from '../../support/when-connected.ts';
+import { whenConnected } from '../../support/bus/when-connected.ts';
+import { sampleReport } from '../../support/reports/sample-report.ts';
 import { quiet } from '../scale/quiet.ts';
 
 const bricks = 24;

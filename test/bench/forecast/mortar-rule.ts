@@ -14,7 +14,7 @@ import { defaultClusterIntent } from '../../../shared/model/cluster-intent.ts';
 import type { PlanId, VolumeName } from '../../../shared/model/names.ts';
 import type { PlanRecord } from '../../../shared/model/plan.ts';
 import { defaultPolicy } from '../../../shared/model/policy.ts';
-import { buildState } from '../../support/cluster-builder.ts';
+import { buildState } from '../../support/clusters/cluster-builder.ts';
 import type { NamedRule, Seen } from './rules.ts';
 
 const volumeName = 'vol1' as VolumeName;

@@ -9,8 +9,8 @@ import { placeVolumes } from '../../../coordinator/core/placement/place-bricks.t
 import { policyOf } from '../../../coordinator/core/plans/policy-of.ts';
 import { reconcile } from '../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../coordinator/core/view/view-cluster.ts';
-import { largeNow, largeState, tebibyte } from '../../support/large-cluster.ts';
-import { previewGrowthAt } from '../../support/preview-growth-at.ts';
+import { largeNow, largeState, tebibyte } from '../../support/clusters/large-cluster.ts';
+import { previewGrowthAt } from '../../support/plans/preview-growth-at.ts';
 import { type BenchRow, medianOf } from '../bench.ts';
 import { mapByCrush } from './crush.ts';
 import { newVolumes } from './place-by-mortar.ts';

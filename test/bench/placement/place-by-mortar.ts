@@ -4,8 +4,8 @@ import type { NewVolume } from '../../../coordinator/core/placement/placement-re
 import type { Reservation } from '../../../coordinator/core/placement/reservations.ts';
 import { viewCluster } from '../../../coordinator/core/view/view-cluster.ts';
 import type { VolumeName } from '../../../shared/model/names.ts';
-import { largeNow, largeState, serverName } from '../../support/large-cluster.ts';
-import { createPoolMembers } from '../../support/pool-members.ts';
+import { largeNow, largeState, serverName } from '../../support/clusters/large-cluster.ts';
+import { createPoolMembers } from '../../support/clusters/pool-members.ts';
 import type { Mapping, Place, Tree } from './crush.ts';
 
 const shape = { members: 3, data: 3, arbiters: 0, dataBricks: 1 };

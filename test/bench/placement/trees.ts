@@ -1,5 +1,5 @@
 // The trees on which placements are compared: equal disks, unequal disks, and racks.
-import { tebibyte } from '../../support/large-cluster.ts';
+import { tebibyte } from '../../support/clusters/large-cluster.ts';
 import type { Tree } from './crush.ts';
 
 /** `count` servers in turn in `racks` racks (0: in no zone), whose disks have these sizes in TiB. */

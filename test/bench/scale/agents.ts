@@ -5,9 +5,9 @@ import type { Beat } from '../../../shared/model/report.ts';
 import { encodeMessage } from '../../../shared/protocol/messages.ts';
 import { subjects } from '../../../shared/protocol/subjects.ts';
 import { connectNatsBus } from '../../../shared/runtime/nats-bus.ts';
-import { beatOf } from '../../support/beat-of.ts';
-import { fleetOf } from '../../support/fleet-of.ts';
-import { whenConnected } from '../../support/when-connected.ts';
+import { whenConnected } from '../../support/bus/when-connected.ts';
+import { fleetOf } from '../../support/clusters/fleet-of.ts';
+import { beatOf } from '../../support/reports/beat-of.ts';
 import { quiet } from './quiet.ts';
 
 const beatEveryMs = 1_000;

@@ -5,7 +5,7 @@ import { receiveFromServers } from '../../../coordinator/link/receive.ts';
 import { openReportCache } from '../../../coordinator/store/report-cache.ts';
 import type { Beat } from '../../../shared/model/report.ts';
 import { connectNatsBus } from '../../../shared/runtime/nats-bus.ts';
-import { whenConnected } from '../../support/when-connected.ts';
+import { whenConnected } from '../../support/bus/when-connected.ts';
 import { quiet } from './quiet.ts';
 
 const [address = '', file = ''] = process.argv.slice(2);

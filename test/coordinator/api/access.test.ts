@@ -7,7 +7,7 @@ import type { Problem } from '../../../coordinator/api/errors.ts';
 import { neededRoles } from '../../../coordinator/api/needed-roles.ts';
 import type { Api } from '../../../coordinator/api/typed-instance.ts';
 import { accessRoles } from '../../../shared/model/access-roles.ts';
-import { buildState } from '../../support/cluster-builder.ts';
+import { buildState } from '../../support/clusters/cluster-builder.ts';
 import { type Guarded, giveToken, serveGuarded } from './holders.ts';
 
 const state = buildState({ servers: {}, volumes: {} });

@@ -1,7 +1,7 @@
 // A declared server may have other names. Mortar uses only its own one, and says so instead of finding nothing.
 import { expect, test } from 'vitest';
-import { alikeServers, buildState } from '../../support/cluster-builder.ts';
-import { declare } from '../../support/declare.ts';
+import { alikeServers, buildState } from '../../support/clusters/cluster-builder.ts';
+import { declare } from '../../support/clusters/declare.ts';
 import { serveState } from './served-state.ts';
 
 const cluster = {

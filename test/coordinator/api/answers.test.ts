@@ -7,9 +7,9 @@ import { Value } from 'typebox/value';
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { AbsolutePath, PlanId } from '../../../shared/model/names.ts';
 import { newsEvents } from '../../../shared/model/notification.ts';
-import { alikeServers, buildState, onServer } from '../../support/cluster-builder.ts';
-import { meshViews } from '../../support/mesh-views.ts';
-import { sampleMount } from '../../support/sample-mount.ts';
+import { alikeServers, buildState, onServer } from '../../support/clusters/cluster-builder.ts';
+import { meshViews } from '../../support/reports/mesh-views.ts';
+import { sampleMount } from '../../support/reports/sample-mount.ts';
 import { type ServedState, serveState } from './served-state.ts';
 
 const cluster = {

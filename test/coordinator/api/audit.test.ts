@@ -1,7 +1,7 @@
 // What the audit log remembers, and what it does not.
 import { beforeEach, describe, expect, test } from 'vitest';
 import { defaultPolicy } from '../../../shared/model/policy.ts';
-import { alikeServers, buildState } from '../../support/cluster-builder.ts';
+import { alikeServers, buildState } from '../../support/clusters/cluster-builder.ts';
 import { type Guarded, serveGuarded } from './holders.ts';
 import { serveState } from './served-state.ts';
 

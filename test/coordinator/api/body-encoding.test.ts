@@ -1,6 +1,6 @@
 // Bodies from shells and editors that do not save UTF-8: letters are never replaced by others.
 import { expect, test } from 'vitest';
-import { buildState } from '../../support/cluster-builder.ts';
+import { buildState } from '../../support/clusters/cluster-builder.ts';
 import { serveState } from './served-state.ts';
 
 const served = await serveState(buildState({ servers: {}, volumes: {} }));

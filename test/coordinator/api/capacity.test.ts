@@ -3,9 +3,9 @@ import { expect, test } from 'vitest';
 import type { SubvolumeKey } from '../../../coordinator/core/cluster/subvolume-key.ts';
 import type { Sample } from '../../../coordinator/core/forecast/sample.ts';
 import { hourMs } from '../../../shared/lib/time.ts';
-import { volumeIdOf } from '../../support/build-gluster.ts';
-import { buildState, GiB, morning } from '../../support/cluster-builder.ts';
-import { historyOf } from '../../support/history-of.ts';
+import { volumeIdOf } from '../../support/clusters/build-gluster.ts';
+import { buildState, GiB, morning } from '../../support/clusters/cluster-builder.ts';
+import { historyOf } from '../../support/clusters/history-of.ts';
 import { serveState } from './served-state.ts';
 
 const keyOf = (disk: string) => `${volumeIdOf('vol1')} gluster1:/bricks/${disk}/vol1` as SubvolumeKey;

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { buildApi } from '../../../coordinator/api/build-api.ts';
 import { defaultPolicy } from '../../../shared/model/policy.ts';
-import { alikeServers, buildState, policyWith } from '../../support/cluster-builder.ts';
+import { alikeServers, buildState, policyWith } from '../../support/clusters/cluster-builder.ts';
 import { serveState } from './served-state.ts';
 
 const full = {

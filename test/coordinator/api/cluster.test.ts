@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { defaultClusterIntent } from '../../../shared/model/cluster-intent.ts';
 import { defaultPolicy } from '../../../shared/model/policy.ts';
-import { alikeServers, buildState, morning, policyWith } from '../../support/cluster-builder.ts';
+import { alikeServers, buildState, morning, policyWith } from '../../support/clusters/cluster-builder.ts';
 import { type ServedState, serveState } from './served-state.ts';
 
 const full = {

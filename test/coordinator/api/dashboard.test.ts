@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { buildApi } from '../../../coordinator/api/build-api.ts';
 import { type DashboardFile, readDashboard } from '../../../coordinator/api/dashboard-files.ts';
-import { buildState } from '../../support/cluster-builder.ts';
+import { buildState } from '../../support/clusters/cluster-builder.ts';
 import { serveGuarded } from './holders.ts';
 
 async function readFiles(files: Record<string, string>): Promise<DashboardFile[]> {

@@ -15,7 +15,7 @@ import { ownCertificate } from '../../../coordinator/certificate.ts';
 import type { ChangeListener } from '../../../coordinator/loop/change-feed.ts';
 import { changeTopics } from '../../../shared/model/change.ts';
 import { defaultClusterIntent } from '../../../shared/model/cluster-intent.ts';
-import { buildState } from '../../support/cluster-builder.ts';
+import { buildState } from '../../support/clusters/cluster-builder.ts';
 import { serveGuarded } from './holders.ts';
 import { serveState } from './served-state.ts';
 

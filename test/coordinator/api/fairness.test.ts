@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { type AddressInfo, connect, type Socket } from 'node:net';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { exchange } from '../../../coordinator/cli/exchange.ts';
-import { buildState } from '../../support/cluster-builder.ts';
+import { buildState } from '../../support/clusters/cluster-builder.ts';
 import { type Guarded, serveGuarded } from './holders.ts';
 
 const state = buildState({ servers: { gluster1: { b1: {} } }, volumes: {} });

@@ -13,8 +13,8 @@ import { present } from '../../../shared/lib/assert.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';
 import { parseConfig } from '../../../shared/runtime/config-file.ts';
 import { connectSecurely } from '../../../shared/runtime/connect-securely.ts';
-import { recordLog } from '../../support/log-recorder.ts';
-import { createManualClock } from '../../support/manual-clock.ts';
+import { recordLog } from '../../support/runtime/log-recorder.ts';
+import { createManualClock } from '../../support/runtime/manual-clock.ts';
 
 let directory: string;
 let [old, next]: Certificate[] = [];

@@ -2,9 +2,9 @@
 import { describe, expect, test } from 'vitest';
 import type { SubvolumeKey } from '../../../coordinator/core/cluster/subvolume-key.ts';
 import type { Sample } from '../../../coordinator/core/forecast/sample.ts';
-import { volumeIdOf } from '../../support/build-gluster.ts';
-import { buildState, GiB, morning, type StateSpec } from '../../support/cluster-builder.ts';
-import { historyOf } from '../../support/history-of.ts';
+import { volumeIdOf } from '../../support/clusters/build-gluster.ts';
+import { buildState, GiB, morning, type StateSpec } from '../../support/clusters/cluster-builder.ts';
+import { historyOf } from '../../support/clusters/history-of.ts';
 import { serveState } from './served-state.ts';
 
 const hourMs = 3_600_000;

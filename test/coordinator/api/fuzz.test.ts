@@ -5,9 +5,9 @@ import type { TSchema } from 'typebox';
 import { Compile, type Validator } from 'typebox/compile';
 import { beforeAll, expect, test } from 'vitest';
 import { Problem } from '../../../coordinator/api/errors.ts';
-import { arbitraryValue } from '../../support/arbitrary-value.ts';
-import { alikeServers, buildState } from '../../support/cluster-builder.ts';
-import { randomCases } from '../../support/random-cases.ts';
+import { alikeServers, buildState } from '../../support/clusters/cluster-builder.ts';
+import { arbitraryValue } from '../../support/random/arbitrary-value.ts';
+import { randomCases } from '../../support/random/random-cases.ts';
 import { serveState } from './served-state.ts';
 
 const state = buildState(

@@ -8,8 +8,8 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { buildApi } from '../../../coordinator/api/build-api.ts';
 import { recogniseByToken } from '../../../coordinator/api/callers.ts';
 import type { Api } from '../../../coordinator/api/typed-instance.ts';
-import { buildState } from '../../support/cluster-builder.ts';
-import { randomCases } from '../../support/random-cases.ts';
+import { buildState } from '../../support/clusters/cluster-builder.ts';
+import { randomCases } from '../../support/random/random-cases.ts';
 import { type ServedState, serveState, stored } from './served-state.ts';
 
 let served: ServedState;

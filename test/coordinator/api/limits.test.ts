@@ -4,7 +4,7 @@ import { beforeEach, describe, expect, test } from 'vitest';
 import { buildApi } from '../../../coordinator/api/build-api.ts';
 import { recogniseLocal } from '../../../coordinator/api/callers.ts';
 import type { Api } from '../../../coordinator/api/typed-instance.ts';
-import { buildState } from '../../support/cluster-builder.ts';
+import { buildState } from '../../support/clusters/cluster-builder.ts';
 import { type Guarded, serveGuarded } from './holders.ts';
 import { serveState } from './served-state.ts';
 

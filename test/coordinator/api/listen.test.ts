@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { listen, listenOnSocket } from '../../../coordinator/api/listen.ts';
-import { buildState } from '../../support/cluster-builder.ts';
+import { buildState } from '../../support/clusters/cluster-builder.ts';
 import { serveState } from './served-state.ts';
 
 const apiOf = async () => (await serveState(buildState({ servers: {}, volumes: {} }))).api;

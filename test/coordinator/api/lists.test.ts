@@ -9,7 +9,7 @@ import {
   morning,
   onServer,
   seenValue,
-} from '../../support/cluster-builder.ts';
+} from '../../support/clusters/cluster-builder.ts';
 import { serveState } from './served-state.ts';
 
 const replica3 = {

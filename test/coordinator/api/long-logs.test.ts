@@ -1,6 +1,6 @@
 // Filters find their entries anywhere in a long journal or audit log, including after the clock was set.
 import { beforeAll, expect, test } from 'vitest';
-import { buildState } from '../../support/cluster-builder.ts';
+import { buildState } from '../../support/clusters/cluster-builder.ts';
 import { type ServedState, serveState } from './served-state.ts';
 
 const rare = [100, 200, 300];

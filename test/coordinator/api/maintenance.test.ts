@@ -1,6 +1,6 @@
 // The maintenance of a server over the API and in the shell: started once, visible to every client, kept across a restart.
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { alikeServers, buildState } from '../../support/cluster-builder.ts';
+import { alikeServers, buildState } from '../../support/clusters/cluster-builder.ts';
 import { runMortar } from '../cli/run-mortar.ts';
 import { type ServedState, serveOnPort } from './served-state.ts';
 

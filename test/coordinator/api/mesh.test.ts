@@ -1,7 +1,7 @@
 // What /v1/mesh answers: rows, what they mean together, and less of both where less is asked for.
 import { expect, test } from 'vitest';
-import { alikeServers, buildState } from '../../support/cluster-builder.ts';
-import { meshViews, unreachable } from '../../support/mesh-views.ts';
+import { alikeServers, buildState } from '../../support/clusters/cluster-builder.ts';
+import { meshViews, unreachable } from '../../support/reports/mesh-views.ts';
 import { serveState } from './served-state.ts';
 
 const names = ['gluster1', 'gluster2', 'gluster3', 'gluster4'];

@@ -1,6 +1,6 @@
 // What Prometheus is told: every number of the cluster with its unit, nothing of what is gone or not known.
 import { beforeAll, expect, test } from 'vitest';
-import { alikeServers, buildState, policyWith } from '../../support/cluster-builder.ts';
+import { alikeServers, buildState, policyWith } from '../../support/clusters/cluster-builder.ts';
 import { serveState } from './served-state.ts';
 
 const notified = {

@@ -1,6 +1,6 @@
 // What is muted counts no more, until its time is over or an operator takes it back; and what a health answer costs.
 import { beforeEach, expect, test } from 'vitest';
-import { buildState } from '../../support/cluster-builder.ts';
+import { buildState } from '../../support/clusters/cluster-builder.ts';
 import { type ServedState, serveState } from './served-state.ts';
 
 const state = buildState({

@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { createNotifier } from '../../../coordinator/loop/notifier.ts';
 import { newsEvents } from '../../../shared/model/notification.ts';
-import { buildState } from '../../support/cluster-builder.ts';
+import { buildState } from '../../support/clusters/cluster-builder.ts';
 import { type ServedState, serveState } from './served-state.ts';
 
 const received: IncomingMessage[] = [];

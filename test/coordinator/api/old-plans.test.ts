@@ -1,6 +1,6 @@
 // Ended plans that are stored, but too old to be kept in memory.
 import { beforeEach, expect, test } from 'vitest';
-import { buildState } from '../../support/cluster-builder.ts';
+import { buildState } from '../../support/clusters/cluster-builder.ts';
 import { planId, samplePlan } from '../store/samples.ts';
 import { type ServedState, serveState } from './served-state.ts';
 

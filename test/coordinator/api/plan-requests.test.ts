@@ -1,9 +1,9 @@
 // What may be asked of a volume beside growth, over HTTP: previewed, proposed, approved, ordered.
 import { describe, expect, test } from 'vitest';
 import type { ServerName } from '../../../shared/model/names.ts';
-import { alikeServers, buildState } from '../../support/cluster-builder.ts';
-import { providedDisk } from '../../support/disk-supply.ts';
-import { healthy } from '../../support/replacement-cases.ts';
+import { alikeServers, buildState } from '../../support/clusters/cluster-builder.ts';
+import { providedDisk } from '../../support/clusters/disk-supply.ts';
+import { healthy } from '../../support/plans/replacement-cases.ts';
 import { type ServedState, serveState } from './served-state.ts';
 
 const post = (api: ServedState['api'], url: string, payload: object) =>

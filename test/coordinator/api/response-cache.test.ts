@@ -1,6 +1,6 @@
 // Answers that are given again: the same bytes while nothing is new, never an old one after a change, and never to whom they are not for.
 import { beforeEach, expect, test } from 'vitest';
-import { alikeServers, buildState } from '../../support/cluster-builder.ts';
+import { alikeServers, buildState } from '../../support/clusters/cluster-builder.ts';
 import { type Guarded, serveGuarded } from './holders.ts';
 
 let guarded: Guarded;

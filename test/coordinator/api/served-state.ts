@@ -16,11 +16,11 @@ import type { PlanId } from '../../../shared/model/names.ts';
 import type { Order } from '../../../shared/model/order.ts';
 import type { Beat } from '../../../shared/model/report.ts';
 import { noShares } from '../../../shared/model/share-intents.ts';
-import { morning } from '../../support/cluster-builder.ts';
-import { type LogRecord, recordLog } from '../../support/log-recorder.ts';
-import { createManualClock, type ManualClock } from '../../support/manual-clock.ts';
-import { viewMessage } from '../../support/mesh-views.ts';
-import { openAuthority } from '../../support/open-authority.ts';
+import { openAuthority } from '../../support/bus/open-authority.ts';
+import { morning } from '../../support/clusters/cluster-builder.ts';
+import { viewMessage } from '../../support/reports/mesh-views.ts';
+import { type LogRecord, recordLog } from '../../support/runtime/log-recorder.ts';
+import { createManualClock, type ManualClock } from '../../support/runtime/manual-clock.ts';
 
 export interface ServedState {
   readonly api: Api;

@@ -9,9 +9,9 @@ import { present } from '../../../shared/lib/assert.ts';
 import type { Declaration } from '../../../shared/model/declared-cluster.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { Share, ShareName } from '../../../shared/model/share.ts';
-import { morning } from '../../support/cluster-builder.ts';
-import { declare } from '../../support/declare.ts';
-import { photos, stateWith } from '../../support/shared-volume.ts';
+import { morning } from '../../support/clusters/cluster-builder.ts';
+import { declare } from '../../support/clusters/declare.ts';
+import { photos, stateWith } from '../../support/clusters/shared-volume.ts';
 import { type ServedState, serveState } from './served-state.ts';
 
 const backups: Share = { ...photos, name: 'backups' as ShareName, keys: [] };

@@ -1,7 +1,7 @@
 // The API of shares: creating, reading, changing and deleting one, with the commands for its clients.
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { GiB } from '../../support/cluster-builder.ts';
-import { stateWith } from '../../support/shared-volume.ts';
+import { GiB } from '../../support/clusters/cluster-builder.ts';
+import { stateWith } from '../../support/clusters/shared-volume.ts';
 import { type ServedState, serveState } from './served-state.ts';
 
 let served: ServedState;

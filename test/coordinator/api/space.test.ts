@@ -2,9 +2,9 @@
 import { beforeAll, expect, test } from 'vitest';
 import { quotaKey, type SubvolumeKey } from '../../../coordinator/core/cluster/subvolume-key.ts';
 import { dayMs, hourMs } from '../../../shared/lib/time.ts';
-import { volumeIdOf } from '../../support/build-gluster.ts';
-import { buildState, GiB, morning } from '../../support/cluster-builder.ts';
-import { historyOf } from '../../support/history-of.ts';
+import { volumeIdOf } from '../../support/clusters/build-gluster.ts';
+import { buildState, GiB, morning } from '../../support/clusters/cluster-builder.ts';
+import { historyOf } from '../../support/clusters/history-of.ts';
 import { runMortar } from '../cli/run-mortar.ts';
 import { type ServedState, serveOnPort } from './served-state.ts';
 

@@ -2,9 +2,9 @@
 // the list, the decision, the journal and the command.
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { journalEntries } from '../../../coordinator/loop/journal-entries.ts';
-import { removalApproved, run } from '../../support/removal-in-flight.ts';
-import { quiet } from '../../support/replacement-cases.ts';
-import { activate, stateOf } from '../../support/simulated-pool.ts';
+import { removalApproved, run } from '../../support/plans/removal-in-flight.ts';
+import { quiet } from '../../support/plans/replacement-cases.ts';
+import { activate, stateOf } from '../../support/plans/simulated-pool.ts';
 import { runMortar } from '../cli/run-mortar.ts';
 import { serveOnPort } from './served-state.ts';
 

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { VolumeName } from '../../../shared/model/names.ts';
-import { alikeServers, buildState } from '../../support/cluster-builder.ts';
+import { alikeServers, buildState } from '../../support/clusters/cluster-builder.ts';
 import { type ServedState, serveOnPort } from '../api/served-state.ts';
 import { type Ended, runMortar } from './run-mortar.ts';
 

@@ -4,8 +4,8 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { alikeServers, buildState, onServer, policyWith } from '../../support/cluster-builder.ts';
-import { sampleMount } from '../../support/sample-mount.ts';
+import { alikeServers, buildState, onServer, policyWith } from '../../support/clusters/cluster-builder.ts';
+import { sampleMount } from '../../support/reports/sample-mount.ts';
 import { type ServedState, serveOnPort } from '../api/served-state.ts';
 import { runMortar, spawnMortar } from './run-mortar.ts';
 

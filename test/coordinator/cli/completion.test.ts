@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { completeLine } from '../../../coordinator/cli/complete-line.ts';
 import { createProgram } from '../../../coordinator/cli/program.ts';
 import { ownTerminal } from '../../../coordinator/cli/terminal.ts';
-import { alikeServers, buildState } from '../../support/cluster-builder.ts';
+import { alikeServers, buildState } from '../../support/clusters/cluster-builder.ts';
 import { type ServedState, serveOnPort } from '../api/served-state.ts';
 import { runMortar } from './run-mortar.ts';
 

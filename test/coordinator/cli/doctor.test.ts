@@ -7,8 +7,11 @@ import { checks } from '../../../coordinator/cli/doctor/checks.ts';
 import type { Facts } from '../../../coordinator/cli/doctor/look-around.ts';
 import { examine } from '../../../shared/lib/diagnosis.ts';
 import { dayMs } from '../../../shared/lib/time.ts';
-import { type CoordinatorProcess, createCoordinatorProcess } from '../../support/coordinator-process.ts';
-import { freePort } from '../../support/nats-server-process.ts';
+import { freePort } from '../../support/bus/nats-server-process.ts';
+import {
+  type CoordinatorProcess,
+  createCoordinatorProcess,
+} from '../../support/runtime/coordinator-process.ts';
 import { runMortar } from './run-mortar.ts';
 
 const now = 100 * dayMs;

@@ -2,7 +2,7 @@
 import { PassThrough } from 'node:stream';
 import { expect, test } from 'vitest';
 import { runCommandLine } from '../../../coordinator/cli/run-command-line.ts';
-import { alikeServers, buildState } from '../../support/cluster-builder.ts';
+import { alikeServers, buildState } from '../../support/clusters/cluster-builder.ts';
 import { serveOnPort } from '../api/served-state.ts';
 import { runMortar } from './run-mortar.ts';
 

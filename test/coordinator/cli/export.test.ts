@@ -6,9 +6,9 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { AbsolutePath, VolumeName } from '../../../shared/model/names.ts';
 import { defaultPolicy, type Policy } from '../../../shared/model/policy.ts';
 import type { Share, ShareName } from '../../../shared/model/share.ts';
-import { alikeServers, buildState, GiB } from '../../support/cluster-builder.ts';
-import { sampleMount } from '../../support/sample-mount.ts';
-import { seenAt } from '../../support/seen-at.ts';
+import { alikeServers, buildState, GiB } from '../../support/clusters/cluster-builder.ts';
+import { sampleMount } from '../../support/reports/sample-mount.ts';
+import { seenAt } from '../../support/reports/seen-at.ts';
 import { type ServedState, serveOnPort } from '../api/served-state.ts';
 import { runMortar } from './run-mortar.ts';
 

@@ -1,6 +1,6 @@
 // `mortar findings`, `mute`, `unmute` and `mutes` as a person uses them: what is wrong, why, and a while without hearing of it.
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { buildState } from '../../support/cluster-builder.ts';
+import { buildState } from '../../support/clusters/cluster-builder.ts';
 import { type ServedState, serveOnPort } from '../api/served-state.ts';
 import { runMortar } from './run-mortar.ts';
 

@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { SubvolumeKey } from '../../../coordinator/core/cluster/subvolume-key.ts';
 import { policyFields } from '../../../shared/model/policy-fields.ts';
-import { volumeIdOf } from '../../support/build-gluster.ts';
+import { volumeIdOf } from '../../support/clusters/build-gluster.ts';
 import {
   alikeServers,
   autoPolicy,
@@ -12,8 +12,8 @@ import {
   GiB,
   morning,
   policyWith,
-} from '../../support/cluster-builder.ts';
-import { historyOf } from '../../support/history-of.ts';
+} from '../../support/clusters/cluster-builder.ts';
+import { historyOf } from '../../support/clusters/history-of.ts';
 import { type ServedState, serveState } from '../api/served-state.ts';
 import { runMortar } from './run-mortar.ts';
 

@@ -1,7 +1,7 @@
 // What people type to let servers in and to keep them out, against a real, listening API.
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { parseJoinToken } from '../../../shared/protocol/joining.ts';
-import { alikeServers, buildState } from '../../support/cluster-builder.ts';
+import { alikeServers, buildState } from '../../support/clusters/cluster-builder.ts';
 import { type ServedState, serveOnPort } from '../api/served-state.ts';
 import { runMortar } from './run-mortar.ts';
 

@@ -5,7 +5,7 @@ import type { PlanSummary } from '../../../coordinator/api/views/plan-view.ts';
 import { planList } from '../../../coordinator/cli/commands/plans.ts';
 import { chooseItems } from '../../../coordinator/cli/list/choose.ts';
 import type { Field } from '../../../coordinator/cli/list/list.ts';
-import { alikeServers, buildState, policyWith } from '../../support/cluster-builder.ts';
+import { alikeServers, buildState, policyWith } from '../../support/clusters/cluster-builder.ts';
 import { type ServedState, serveOnPort } from '../api/served-state.ts';
 import { runMortar } from './run-mortar.ts';
 

@@ -2,8 +2,8 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { withRecords } from '../../../coordinator/core/cluster/plan-index.ts';
 import { reconcile } from '../../../coordinator/core/reconcile.ts';
-import { alikeServers, buildState, morning, type StateSpec } from '../../support/cluster-builder.ts';
-import { bricksOn } from '../../support/replacement-cases.ts';
+import { alikeServers, buildState, morning, type StateSpec } from '../../support/clusters/cluster-builder.ts';
+import { bricksOn } from '../../support/plans/replacement-cases.ts';
 import { serveOnPort } from '../api/served-state.ts';
 import { runMortar } from './run-mortar.ts';
 

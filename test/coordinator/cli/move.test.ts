@@ -1,6 +1,6 @@
 // `mortar move` with the address at which the coordinator is, which takes back a move that was given up, and with texts that are no address.
 import { expect, onTestFinished, test } from 'vitest';
-import { buildState } from '../../support/cluster-builder.ts';
+import { buildState } from '../../support/clusters/cluster-builder.ts';
 import { serveOnPort } from '../api/served-state.ts';
 import { runMortar } from './run-mortar.ts';
 

@@ -2,8 +2,8 @@
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { defaultClusterIntent } from '../../../shared/model/cluster-intent.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
-import { alikeServers, buildState, onServer, seenValue } from '../../support/cluster-builder.ts';
-import { meshViews, unreachable } from '../../support/mesh-views.ts';
+import { alikeServers, buildState, onServer, seenValue } from '../../support/clusters/cluster-builder.ts';
+import { meshViews, unreachable } from '../../support/reports/mesh-views.ts';
 import { type ServedState, serveOnPort } from '../api/served-state.ts';
 import { runMortar } from './run-mortar.ts';
 

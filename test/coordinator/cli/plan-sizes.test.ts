@@ -1,7 +1,7 @@
 // Plans that concern no bricks, such as that for one disk, have no sizes to show.
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { buildState } from '../../support/cluster-builder.ts';
-import { diskSupply, providedDisk } from '../../support/disk-supply.ts';
+import { buildState } from '../../support/clusters/cluster-builder.ts';
+import { diskSupply, providedDisk } from '../../support/clusters/disk-supply.ts';
 import { type ServedState, serveOnPort } from '../api/served-state.ts';
 import { runMortar } from './run-mortar.ts';
 

@@ -5,7 +5,7 @@ import { fold } from '../../../coordinator/cli/fold.ts';
 import { defaultClusterIntent } from '../../../shared/model/cluster-intent.ts';
 import type { AbsolutePath, ServerName } from '../../../shared/model/names.ts';
 import type { Candidate } from '../../../shared/model/plan.ts';
-import { alikeServers, buildState } from '../../support/cluster-builder.ts';
+import { alikeServers, buildState } from '../../support/clusters/cluster-builder.ts';
 import { type ServedState, serveOnPort } from '../api/served-state.ts';
 import { runMortar } from './run-mortar.ts';
 

@@ -1,6 +1,6 @@
 // `mortar rebalance` against a real, listening API.
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { alikeServers, buildState } from '../../support/cluster-builder.ts';
+import { alikeServers, buildState } from '../../support/clusters/cluster-builder.ts';
 import { type ServedState, serveOnPort } from '../api/served-state.ts';
 import { runMortar } from './run-mortar.ts';
 

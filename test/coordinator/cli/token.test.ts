@@ -8,7 +8,7 @@ import { buildApi } from '../../../coordinator/api/build-api.ts';
 import { recogniseLocal } from '../../../coordinator/api/callers.ts';
 import { listenOnSocket } from '../../../coordinator/api/listen.ts';
 import type { Api } from '../../../coordinator/api/typed-instance.ts';
-import { buildState } from '../../support/cluster-builder.ts';
+import { buildState } from '../../support/clusters/cluster-builder.ts';
 import { serveGuarded } from '../api/holders.ts';
 import type { ServedState } from '../api/served-state.ts';
 import { runMortar } from './run-mortar.ts';

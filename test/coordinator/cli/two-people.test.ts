@@ -8,7 +8,7 @@ import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
 import { buildApi } from '../../../coordinator/api/build-api.ts';
 import type { VolumeName } from '../../../shared/model/names.ts';
 import { defaultPolicy } from '../../../shared/model/policy.ts';
-import { alikeServers, buildState } from '../../support/cluster-builder.ts';
+import { alikeServers, buildState } from '../../support/clusters/cluster-builder.ts';
 import { type ServedState, serveOnPort } from '../api/served-state.ts';
 import { runMortar } from './run-mortar.ts';
 

@@ -7,12 +7,12 @@ import { reconcile } from '../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../coordinator/core/view/view-cluster.ts';
 import type { Report } from '../../../shared/model/report.ts';
 import { seen } from '../../../shared/model/section.ts';
-import { beatOf } from '../../support/beat-of.ts';
-import { declareFleet } from '../../support/declare-fleet.ts';
-import { emptyLiveState } from '../../support/empty-live-state.ts';
-import { fleetOf } from '../../support/fleet-of.ts';
-import { largeNow } from '../../support/large-cluster.ts';
-import { poolConditions } from '../../support/pool-conditions.ts';
+import { declareFleet } from '../../support/clusters/declare-fleet.ts';
+import { emptyLiveState } from '../../support/clusters/empty-live-state.ts';
+import { fleetOf } from '../../support/clusters/fleet-of.ts';
+import { largeNow } from '../../support/clusters/large-cluster.ts';
+import { beatOf } from '../../support/reports/beat-of.ts';
+import { poolConditions } from '../../support/reports/pool-conditions.ts';
 
 /** A copy of `report` that calls `onRead` for each access to a peer, a resolved name or a brick of a volume. */
 function watched(report: Report, onRead: () => void): Report {

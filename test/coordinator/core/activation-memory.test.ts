@@ -11,11 +11,11 @@ import { viewCluster } from '../../../coordinator/core/view/view-cluster.ts';
 import type { PlanId } from '../../../shared/model/names.ts';
 import type { Report } from '../../../shared/model/report.ts';
 import { seen } from '../../../shared/model/section.ts';
-import { beatOf } from '../../support/beat-of.ts';
-import { alikeServers, buildState, morning, seenValue } from '../../support/cluster-builder.ts';
-import { declare } from '../../support/declare.ts';
-import { emptyLiveState } from '../../support/empty-live-state.ts';
-import { planFor, third, withDeadDisk } from '../../support/replacement-cases.ts';
+import { alikeServers, buildState, morning, seenValue } from '../../support/clusters/cluster-builder.ts';
+import { declare } from '../../support/clusters/declare.ts';
+import { emptyLiveState } from '../../support/clusters/empty-live-state.ts';
+import { planFor, third, withDeadDisk } from '../../support/plans/replacement-cases.ts';
+import { beatOf } from '../../support/reports/beat-of.ts';
 
 const volumeOn = (name: string) => ({
   kind: 'distribute' as const,

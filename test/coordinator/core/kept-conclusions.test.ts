@@ -11,7 +11,6 @@ import type { DeclaredMount } from '../../../shared/model/declared-mounts.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { Report } from '../../../shared/model/report.ts';
 import type { ServerConfiguration } from '../../../shared/model/server-configuration.ts';
-import { beatOf } from '../../support/beat-of.ts';
 import {
   alikeServers,
   buildState,
@@ -19,11 +18,12 @@ import {
   morning,
   onServer,
   seenValue,
-} from '../../support/cluster-builder.ts';
-import { declare } from '../../support/declare.ts';
-import { emptyLiveState } from '../../support/empty-live-state.ts';
-import { meshViews, unreachable, viewMessage } from '../../support/mesh-views.ts';
-import { randomCases } from '../../support/random-cases.ts';
+} from '../../support/clusters/cluster-builder.ts';
+import { declare } from '../../support/clusters/declare.ts';
+import { emptyLiveState } from '../../support/clusters/empty-live-state.ts';
+import { randomCases } from '../../support/random/random-cases.ts';
+import { beatOf } from '../../support/reports/beat-of.ts';
+import { meshViews, unreachable, viewMessage } from '../../support/reports/mesh-views.ts';
 
 /** `home` has two bricks on one filesystem. */
 const cluster: ClusterSpec = {

@@ -14,9 +14,9 @@ import {
   type ClusterSpec,
   morning,
   type VolumeSpec,
-} from '../../support/cluster-builder.ts';
-import { addBrick, advance, poolAt } from '../../support/plan-in-flight.ts';
-import { activate, apply, createPool, runToEnd, stateOf } from '../../support/simulated-pool.ts';
+} from '../../support/clusters/cluster-builder.ts';
+import { addBrick, advance, poolAt } from '../../support/plans/plan-in-flight.ts';
+import { activate, apply, createPool, runToEnd, stateOf } from '../../support/plans/simulated-pool.ts';
 
 const disks = { b1: { freePercent: 12 }, b2: {} };
 

@@ -6,7 +6,7 @@ import type { AbsolutePath, PlanId, ServerName } from '../../../shared/model/nam
 import type { Order, Outcome } from '../../../shared/model/order.ts';
 import type { ProvidedDisk } from '../../../shared/model/provided-disk.ts';
 import type { StepOf } from '../../../shared/model/step.ts';
-import { createManualClock } from '../../support/manual-clock.ts';
+import { createManualClock } from '../../support/runtime/manual-clock.ts';
 
 const limits = {
   sizeBytes: 1024 ** 3,

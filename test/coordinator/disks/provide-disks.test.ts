@@ -9,9 +9,9 @@ import type { PlanId } from '../../../shared/model/names.ts';
 import type { Outcome } from '../../../shared/model/order.ts';
 import type { ProvidedDisk } from '../../../shared/model/provided-disk.ts';
 import { ReleaseStack } from '../../../shared/runtime/release-stack.ts';
-import { GiB } from '../../support/cluster-builder.ts';
-import { diskSupply, providedDisk } from '../../support/disk-supply.ts';
-import { createManualClock } from '../../support/manual-clock.ts';
+import { GiB } from '../../support/clusters/cluster-builder.ts';
+import { diskSupply, providedDisk } from '../../support/clusters/disk-supply.ts';
+import { createManualClock } from '../../support/runtime/manual-clock.ts';
 
 const [name, attached] = providedDisk('gluster1', 1);
 const { server, mountPoint } = attached;

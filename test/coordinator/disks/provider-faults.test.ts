@@ -14,13 +14,13 @@ import { subjects } from '../../../shared/protocol/subjects.ts';
 import { type Clock, wait } from '../../../shared/runtime/clock.ts';
 import { createDroppedMessages } from '../../../shared/runtime/dropped-messages.ts';
 import { ReleaseStack } from '../../../shared/runtime/release-stack.ts';
-import { autoPolicy, buildState, GiB, morning } from '../../support/cluster-builder.ts';
-import { cluster } from '../../support/decided-growth.ts';
-import { recordLog } from '../../support/log-recorder.ts';
-import { createManualClock } from '../../support/manual-clock.ts';
-import { createMemoryBus } from '../../support/memory-bus.ts';
-import { openAuthority } from '../../support/open-authority.ts';
-import { viewOf } from '../../support/view-message.ts';
+import { createMemoryBus } from '../../support/bus/memory-bus.ts';
+import { openAuthority } from '../../support/bus/open-authority.ts';
+import { autoPolicy, buildState, GiB, morning } from '../../support/clusters/cluster-builder.ts';
+import { cluster } from '../../support/plans/decided-growth.ts';
+import { viewOf } from '../../support/reports/view-message.ts';
+import { recordLog } from '../../support/runtime/log-recorder.ts';
+import { createManualClock } from '../../support/runtime/manual-clock.ts';
 
 /** Servers count as offline after ten seconds without a beat. */
 const stepMs = 4_000;

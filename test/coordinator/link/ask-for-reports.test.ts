@@ -1,8 +1,8 @@
 // How often all agents are asked for a report because of one that is not known.
 import { expect, test } from 'vitest';
 import { createReportAsker } from '../../../coordinator/link/ask-for-reports.ts';
-import { createManualClock } from '../../support/manual-clock.ts';
-import { createMemoryBus } from '../../support/memory-bus.ts';
+import { createMemoryBus } from '../../support/bus/memory-bus.ts';
+import { createManualClock } from '../../support/runtime/manual-clock.ts';
 
 function setUp() {
   const clock = createManualClock();

@@ -14,9 +14,9 @@ import type { Bus } from '../../../shared/runtime/bus.ts';
 import type { BusAccess } from '../../../shared/runtime/bus-access.ts';
 import { connectNatsBus } from '../../../shared/runtime/nats-bus.ts';
 import { createNkey } from '../../../shared/runtime/nkey.ts';
-import { type LogRecord, recordLog } from '../../support/log-recorder.ts';
-import { freePort, natsServerProcess } from '../../support/nats-server-process.ts';
-import { whenConnected } from '../../support/when-connected.ts';
+import { freePort, natsServerProcess } from '../../support/bus/nats-server-process.ts';
+import { whenConnected } from '../../support/bus/when-connected.ts';
+import { type LogRecord, recordLog } from '../../support/runtime/log-recorder.ts';
 
 const [g1, g2] = ['g1', 'g2'] as ServerName[] as [ServerName, ServerName];
 const authority = createBusAuthority(createBusKeys());

@@ -11,11 +11,11 @@ import type { Bus } from '../../../shared/runtime/bus.ts';
 import type { BusAccess } from '../../../shared/runtime/bus-access.ts';
 import { connectNatsBus } from '../../../shared/runtime/nats-bus.ts';
 import { createNkey } from '../../../shared/runtime/nkey.ts';
-import { type LogRecord, recordLog } from '../../support/log-recorder.ts';
-import { makeMembership } from '../../support/make-membership.ts';
-import { type NatsServerProcess, natsServerProcess } from '../../support/nats-server-process.ts';
-import { openAuthority } from '../../support/open-authority.ts';
-import { whenConnected } from '../../support/when-connected.ts';
+import { makeMembership } from '../../support/bus/make-membership.ts';
+import { type NatsServerProcess, natsServerProcess } from '../../support/bus/nats-server-process.ts';
+import { openAuthority } from '../../support/bus/open-authority.ts';
+import { whenConnected } from '../../support/bus/when-connected.ts';
+import { type LogRecord, recordLog } from '../../support/runtime/log-recorder.ts';
 
 const authority = createBusAuthority(createBusKeys());
 let directory: string;

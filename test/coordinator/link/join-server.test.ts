@@ -15,10 +15,10 @@ import { type Certificate, ownCertificate } from '../../../coordinator/certifica
 import { serveJoins } from '../../../coordinator/link/join-server.ts';
 import type { AbsolutePath, ServerName } from '../../../shared/model/names.ts';
 import { formatJoinToken, type JoinEndpoint } from '../../../shared/protocol/joining.ts';
-import { agentConfig } from '../../support/agent-config.ts';
-import { type LogRecord, recordLog } from '../../support/log-recorder.ts';
-import { joinRequest, type MadeMembership, makeMembership } from '../../support/make-membership.ts';
-import { freePort } from '../../support/nats-server-process.ts';
+import { agentConfig } from '../../support/agent/agent-config.ts';
+import { joinRequest, type MadeMembership, makeMembership } from '../../support/bus/make-membership.ts';
+import { freePort } from '../../support/bus/nats-server-process.ts';
+import { type LogRecord, recordLog } from '../../support/runtime/log-recorder.ts';
 
 let directory: string;
 let certificate: Certificate;

@@ -9,9 +9,9 @@ import { readServerName } from '../../../coordinator/link/nats-leftovers.ts';
 import { findNatsBinary, type NatsServer, startNatsServer } from '../../../coordinator/link/nats-server.ts';
 import { findNatsServer } from '../../../packaging/nats-server.ts';
 import { connectNatsBus } from '../../../shared/runtime/nats-bus.ts';
-import { recordLog } from '../../support/log-recorder.ts';
-import { freePort } from '../../support/nats-server-process.ts';
-import { runScript } from '../../support/run-script.ts';
+import { freePort } from '../../support/bus/nats-server-process.ts';
+import { recordLog } from '../../support/runtime/log-recorder.ts';
+import { runScript } from '../../support/runtime/run-script.ts';
 
 let stateDirectory: string;
 let port: number;

@@ -6,8 +6,8 @@ import type { ServerName } from '../../../shared/model/names.ts';
 import { decodeMessage } from '../../../shared/protocol/messages.ts';
 import { generateSigningKeys, isSignedBy, signBundle } from '../../../shared/protocol/signing.ts';
 import { subjects } from '../../../shared/protocol/subjects.ts';
-import { createManualClock } from '../../support/manual-clock.ts';
-import { createMemoryBus } from '../../support/memory-bus.ts';
+import { createMemoryBus } from '../../support/bus/memory-bus.ts';
+import { createManualClock } from '../../support/runtime/manual-clock.ts';
 
 const keys = generateSigningKeys();
 

@@ -4,7 +4,7 @@ import { createReportReader } from '../../../coordinator/link/read-report.ts';
 import { seen } from '../../../shared/model/section.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
 import { type Decoded, encodeMessage, type Message } from '../../../shared/protocol/messages.ts';
-import { largeState, tebibyte } from '../../support/large-cluster.ts';
+import { largeState, tebibyte } from '../../support/clusters/large-cluster.ts';
 
 const { servers } = largeState({
   zones: Array.from({ length: 300 }, () => null),

@@ -5,8 +5,8 @@ import type { ServerName } from '../../../shared/model/names.ts';
 import type { Beat } from '../../../shared/model/report.ts';
 import { encodeMessage } from '../../../shared/protocol/messages.ts';
 import { subjects } from '../../../shared/protocol/subjects.ts';
-import { createMemoryBus } from '../../support/memory-bus.ts';
-import { sampleBeat } from '../../support/sample-report.ts';
+import { createMemoryBus } from '../../support/bus/memory-bus.ts';
+import { sampleBeat } from '../../support/reports/sample-report.ts';
 
 const server = 'gluster1' as ServerName;
 const text = (value: string) => new TextEncoder().encode(value);

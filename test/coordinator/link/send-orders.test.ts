@@ -6,10 +6,10 @@ import type { Order } from '../../../shared/model/order.ts';
 import { decodeMessage } from '../../../shared/protocol/messages.ts';
 import { generateSigningKeys, isSignedBy, signOrder } from '../../../shared/protocol/signing.ts';
 import { createDroppedMessages } from '../../../shared/runtime/dropped-messages.ts';
-import { recordLog } from '../../support/log-recorder.ts';
-import { createManualClock } from '../../support/manual-clock.ts';
-import { createMemoryBus } from '../../support/memory-bus.ts';
-import { noise } from '../../support/noise.ts';
+import { createMemoryBus } from '../../support/bus/memory-bus.ts';
+import { noise } from '../../support/random/noise.ts';
+import { recordLog } from '../../support/runtime/log-recorder.ts';
+import { createManualClock } from '../../support/runtime/manual-clock.ts';
 
 const order: Order = {
   id: '1.grow-vol1-x.0.1',

@@ -5,9 +5,9 @@ import type { ServerName } from '../../../shared/model/names.ts';
 import type { Roster } from '../../../shared/model/roster.ts';
 import type { View } from '../../../shared/model/view.ts';
 import { named, rosterOf } from '../../agent/mesh/rosters.ts';
-import { createManualClock } from '../../support/manual-clock.ts';
-import { createMemoryBus } from '../../support/memory-bus.ts';
-import { noise } from '../../support/noise.ts';
+import { createMemoryBus } from '../../support/bus/memory-bus.ts';
+import { noise } from '../../support/random/noise.ts';
+import { createManualClock } from '../../support/runtime/manual-clock.ts';
 
 function setUp() {
   const clock = createManualClock();

@@ -3,9 +3,9 @@ import { expect, test } from 'vitest';
 import { createActivation } from '../../../coordinator/loop/activate.ts';
 import { hourMs } from '../../../shared/lib/time.ts';
 import type { Clock } from '../../../shared/runtime/clock.ts';
-import { buildState } from '../../support/cluster-builder.ts';
-import { recordLog } from '../../support/log-recorder.ts';
-import { createManualClock } from '../../support/manual-clock.ts';
+import { buildState } from '../../support/clusters/cluster-builder.ts';
+import { recordLog } from '../../support/runtime/log-recorder.ts';
+import { createManualClock } from '../../support/runtime/manual-clock.ts';
 
 /** `follow` runs in the middle of each activation. */
 function loopWith(clock: Clock, follow: () => void) {

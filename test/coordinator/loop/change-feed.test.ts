@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { type ChangeListener, createChangeFeed } from '../../../coordinator/loop/change-feed.ts';
 import type { TopicParts } from '../../../coordinator/loop/topic-parts.ts';
 import { type Change, changeTopics } from '../../../shared/model/change.ts';
-import { createManualClock } from '../../support/manual-clock.ts';
+import { createManualClock } from '../../support/runtime/manual-clock.ts';
 
 const nothing = Object.fromEntries(changeTopics.map((topic) => [topic, []])) as unknown as TopicParts;
 

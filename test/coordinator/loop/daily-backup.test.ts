@@ -4,8 +4,8 @@ import { createDailyBackup } from '../../../coordinator/loop/daily-backup.ts';
 import type { Store } from '../../../coordinator/store/open-store.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { dayMs, hourMs } from '../../../shared/lib/time.ts';
-import { recordLog } from '../../support/log-recorder.ts';
-import { createManualClock } from '../../support/manual-clock.ts';
+import { recordLog } from '../../support/runtime/log-recorder.ts';
+import { createManualClock } from '../../support/runtime/manual-clock.ts';
 
 /** A store that only has backups, of these ages in hours; `isFull` while its disk takes none. */
 function setUp(ages: readonly number[]) {

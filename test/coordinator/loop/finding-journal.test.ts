@@ -9,9 +9,9 @@ import { createFindingJournal } from '../../../coordinator/loop/finding-journal.
 import type { JournalEntry } from '../../../coordinator/store/store.ts';
 import { endOfFinding } from '../../../shared/model/end-of-finding.ts';
 import type { Finding } from '../../../shared/model/finding.ts';
-import { buildState, morning } from '../../support/cluster-builder.ts';
-import { cluster } from '../../support/decided-growth.ts';
-import { createManualClock } from '../../support/manual-clock.ts';
+import { buildState, morning } from '../../support/clusters/cluster-builder.ts';
+import { cluster } from '../../support/plans/decided-growth.ts';
+import { createManualClock } from '../../support/runtime/manual-clock.ts';
 
 const full = makeFinding('volume-full', 'vol1', 'vol1 is full');
 const down = makeFinding('brick-down', 'gluster1:/bricks/b1/vol1-1', 'a brick is down');

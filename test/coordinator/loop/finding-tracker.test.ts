@@ -4,7 +4,7 @@ import { makeFinding } from '../../../coordinator/core/health/make-finding.ts';
 import { createFindingTracker } from '../../../coordinator/loop/finding-tracker.ts';
 import { openStore } from '../../../coordinator/store/open-store.ts';
 import type { Mute } from '../../../shared/model/mute.ts';
-import { createManualClock } from '../../support/manual-clock.ts';
+import { createManualClock } from '../../support/runtime/manual-clock.ts';
 import { inNewStateDirectory, recordingLog } from '../store/samples.ts';
 
 const down = makeFinding('brick-down', 'gluster1:/b', 'it is down');

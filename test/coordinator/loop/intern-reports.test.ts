@@ -6,8 +6,8 @@ import type { Gluster } from '../../../shared/model/gluster.ts';
 import type { AbsolutePath } from '../../../shared/model/names.ts';
 import type { NameResolution } from '../../../shared/model/network.ts';
 import type { Beat, Report } from '../../../shared/model/report.ts';
-import { alikeServers, buildState, seenValue } from '../../support/cluster-builder.ts';
-import { sampleBeat } from '../../support/sample-report.ts';
+import { alikeServers, buildState, seenValue } from '../../support/clusters/cluster-builder.ts';
+import { sampleBeat } from '../../support/reports/sample-report.ts';
 
 /** The reports of a healthy cluster, each made from bytes of its own, as they come over the bus. */
 function reports(): Report[] {

@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { returnWindowMs } from '../../../coordinator/core/cluster/state.ts';
 import { reconcile } from '../../../coordinator/core/reconcile.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
-import { emptyLiveState } from '../../support/empty-live-state.ts';
-import { sampleBeat, sampleReport } from '../../support/sample-report.ts';
+import { emptyLiveState } from '../../support/clusters/empty-live-state.ts';
+import { sampleBeat, sampleReport } from '../../support/reports/sample-report.ts';
 
 const one = 'gluster1' as ServerName;
 

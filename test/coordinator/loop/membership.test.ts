@@ -9,9 +9,9 @@ import { dayMs, hourMs } from '../../../shared/lib/time.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import { wait } from '../../../shared/runtime/clock.ts';
 import { createNkey } from '../../../shared/runtime/nkey.ts';
-import { recordLog } from '../../support/log-recorder.ts';
-import { joinRequest, type MadeMembership, makeMembership } from '../../support/make-membership.ts';
-import { openAuthority } from '../../support/open-authority.ts';
+import { joinRequest, type MadeMembership, makeMembership } from '../../support/bus/make-membership.ts';
+import { openAuthority } from '../../support/bus/open-authority.ts';
+import { recordLog } from '../../support/runtime/log-recorder.ts';
 
 const gluster1 = 'gluster1' as ServerName;
 

@@ -5,9 +5,9 @@ import { createLiveState } from '../../../coordinator/loop/live-state.ts';
 import { createMessageHandlers } from '../../../coordinator/loop/message-handlers.ts';
 import { openStore } from '../../../coordinator/store/open-store.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
-import { recordLog } from '../../support/log-recorder.ts';
-import { createManualClock } from '../../support/manual-clock.ts';
-import { sampleReport } from '../../support/sample-report.ts';
+import { sampleReport } from '../../support/reports/sample-report.ts';
+import { recordLog } from '../../support/runtime/log-recorder.ts';
+import { createManualClock } from '../../support/runtime/manual-clock.ts';
 import { change, planId, sampleOrder, sampleOutcome, samplePlan } from '../store/samples.ts';
 
 function setUp() {

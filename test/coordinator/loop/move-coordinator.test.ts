@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { createMoving } from '../../../coordinator/loop/move-coordinator.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
-import { alikeServers, buildState } from '../../support/cluster-builder.ts';
-import { createManualClock } from '../../support/manual-clock.ts';
+import { alikeServers, buildState } from '../../support/clusters/cluster-builder.ts';
+import { createManualClock } from '../../support/runtime/manual-clock.ts';
 
 const place = { host: '10.0.0.1', joinPort: 7481, natsPort: 7482 };
 const authority = { place, isMoved: false, isHere: (host: string) => host === place.host };

@@ -9,8 +9,8 @@ import { dayMs, hourMs, minuteMs } from '../../../shared/lib/time.ts';
 import type { Finding } from '../../../shared/model/finding.ts';
 import { type Notification, newsEvents } from '../../../shared/model/notification.ts';
 import { ReleaseStack } from '../../../shared/runtime/release-stack.ts';
-import { type LogRecord, recordLog } from '../../support/log-recorder.ts';
-import { createManualClock, type ManualClock } from '../../support/manual-clock.ts';
+import { type LogRecord, recordLog } from '../../support/runtime/log-recorder.ts';
+import { createManualClock, type ManualClock } from '../../support/runtime/manual-clock.ts';
 import { inNewStateDirectory } from '../store/samples.ts';
 
 const full = makeFinding('volume-full', 'vol1', 'vol1 is full');

@@ -4,8 +4,8 @@ import type { LiveState } from '../../../coordinator/loop/live-state.ts';
 import { createReportSaver, type ReportSaver } from '../../../coordinator/loop/report-saver.ts';
 import type { StoredReport } from '../../../coordinator/store/store.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
-import { emptyLiveState } from '../../support/empty-live-state.ts';
-import { sampleReport } from '../../support/sample-report.ts';
+import { emptyLiveState } from '../../support/clusters/empty-live-state.ts';
+import { sampleReport } from '../../support/reports/sample-report.ts';
 
 let written: string[];
 let live: LiveState;

@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { viewCluster } from '../../../coordinator/core/view/view-cluster.ts';
 import { present } from '../../../shared/lib/assert.ts';
-import { buildState, GiB, morning } from '../../support/cluster-builder.ts';
-import { emptyLiveState } from '../../support/empty-live-state.ts';
+import { buildState, GiB, morning } from '../../support/clusters/cluster-builder.ts';
+import { emptyLiveState } from '../../support/clusters/empty-live-state.ts';
 
 /** The messages of a server whose disk b1 has `sizeGiB`, of which `freeGiB` are free. */
 function messagesOf(sizeGiB: number, freeGiB: number) {

@@ -1,7 +1,7 @@
 // The decisions that the journal records while the agents reconnect to a coordinator that has just started.
 import { expect, test } from 'vitest';
 import { freshReportMs } from '../../../coordinator/core/cluster/state.ts';
-import { buildState, morning } from '../../support/cluster-builder.ts';
+import { buildState, morning } from '../../support/clusters/cluster-builder.ts';
 import { serveState } from '../api/served-state.ts';
 
 async function restart(freePercent: number) {

@@ -2,10 +2,10 @@
 import { expect, test } from 'vitest';
 import { createSampleHistory } from '../../../coordinator/loop/sample-history.ts';
 import { openStore } from '../../../coordinator/store/open-store.ts';
-import { alikeServers, buildState, GiB, morning } from '../../support/cluster-builder.ts';
-import { recordLog } from '../../support/log-recorder.ts';
-import { createManualClock } from '../../support/manual-clock.ts';
-import { photos, stateWith } from '../../support/shared-volume.ts';
+import { alikeServers, buildState, GiB, morning } from '../../support/clusters/cluster-builder.ts';
+import { photos, stateWith } from '../../support/clusters/shared-volume.ts';
+import { recordLog } from '../../support/runtime/log-recorder.ts';
+import { createManualClock } from '../../support/runtime/manual-clock.ts';
 
 const volumes = { vol1: { kind: 'distribute' as const, bricks: ['gluster1:b1/vol1'] } };
 const minuteMs = 60_000;

@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { createSelfMonitor } from '../../../coordinator/loop/self-monitor.ts';
 import { ReleaseStack } from '../../../shared/runtime/release-stack.ts';
-import { recordLog } from '../../support/log-recorder.ts';
-import { createManualClock } from '../../support/manual-clock.ts';
+import { recordLog } from '../../support/runtime/log-recorder.ts';
+import { createManualClock } from '../../support/runtime/manual-clock.ts';
 
 test('it says since when nothing can be saved, for as long as that is tried in vain', async () => {
   const clock = createManualClock();

@@ -5,9 +5,9 @@ import { viewCluster } from '../../../coordinator/core/view/view-cluster.ts';
 import type { Snapshot } from '../../../coordinator/loop/coordination.ts';
 import { changedTopics, topicParts } from '../../../coordinator/loop/topic-parts.ts';
 import type { ServerName, VolumeName } from '../../../shared/model/names.ts';
-import { alikeServers, buildState, morning, policyWith } from '../../support/cluster-builder.ts';
-import { fixLayout, poolAt } from '../../support/plan-in-flight.ts';
-import { stateOf } from '../../support/simulated-pool.ts';
+import { alikeServers, buildState, morning, policyWith } from '../../support/clusters/cluster-builder.ts';
+import { fixLayout, poolAt } from '../../support/plans/plan-in-flight.ts';
+import { stateOf } from '../../support/plans/simulated-pool.ts';
 
 const state = buildState({ servers: alikeServers(3, { b1: {} }), volumes: {} });
 const gluster1 = state.servers.get('gluster1' as ServerName)!;

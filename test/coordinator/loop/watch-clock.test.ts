@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { watchClock } from '../../../coordinator/loop/watch-clock.ts';
 import { dayMs } from '../../../shared/lib/time.ts';
-import { createManualClock } from '../../support/manual-clock.ts';
+import { createManualClock } from '../../support/runtime/manual-clock.ts';
 
 test.each([
   ['a month back', -30 * dayMs],

@@ -5,7 +5,7 @@ import Database from 'better-sqlite3';
 import { expect, test } from 'vitest';
 import { openStore } from '../../../coordinator/store/open-store.ts';
 import { hourMs } from '../../../shared/lib/time.ts';
-import { runScript } from '../../support/run-script.ts';
+import { runScript } from '../../support/runtime/run-script.ts';
 import { inNewStateDirectory, recordingLog } from './samples.ts';
 
 const { log } = recordingLog();

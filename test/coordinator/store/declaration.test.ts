@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { openStore } from '../../../coordinator/store/open-store.ts';
 import { restoreBackup } from '../../../coordinator/store/restore-backup.ts';
 import { generateSigningKeys } from '../../../shared/protocol/signing.ts';
-import { declare } from '../../support/declare.ts';
+import { declare } from '../../support/clusters/declare.ts';
 import { change, inNewStateDirectory, inStateDirectory, recordingLog, server } from './samples.ts';
 
 const { log } = recordingLog();

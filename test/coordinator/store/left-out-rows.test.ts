@@ -9,7 +9,7 @@ import { viewCluster } from '../../../coordinator/core/view/view-cluster.ts';
 import { openStore } from '../../../coordinator/store/open-store.ts';
 import type { StoredIntents } from '../../../coordinator/store/store.ts';
 import { defaultPolicy, type Policy } from '../../../shared/model/policy.ts';
-import { buildState, morning } from '../../support/cluster-builder.ts';
+import { buildState, morning } from '../../support/clusters/cluster-builder.ts';
 import {
   change,
   inStateDirectory,

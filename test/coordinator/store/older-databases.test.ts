@@ -10,7 +10,7 @@ import { version } from '../../../shared/lib/version.ts';
 import { exportIdOf } from '../../../shared/model/export-ids.ts';
 import type { Share, ShareName } from '../../../shared/model/share.ts';
 import { generateSigningKeys } from '../../../shared/protocol/signing.ts';
-import { photos } from '../../support/shared-volume.ts';
+import { photos } from '../../support/clusters/shared-volume.ts';
 import { inStateDirectory, planId, policy, recordingLog, sampleOrder, volume } from './samples.ts';
 
 test('an intents.db from before policies said where bricks may go opens with all that it has', () => {

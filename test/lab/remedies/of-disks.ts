@@ -1,5 +1,5 @@
 // Problems with disks.
-import { stopMountUnit, unmount } from '../unmount.ts';
+import { stopMountUnit, unmount } from '../machinery/servers/unmount.ts';
 import { killBrick, store, type Trouble } from './trouble.ts';
 
 export const ofDisks: readonly Trouble[] = [

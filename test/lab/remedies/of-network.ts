@@ -1,5 +1,5 @@
 // Problems between servers.
-import { withRetries } from '../wait.ts';
+import { withRetries } from '../machinery/wait.ts';
 import { onEach, type Trouble } from './trouble.ts';
 
 export const ofNetwork: readonly Trouble[] = [

@@ -2,7 +2,7 @@
 
 import { version } from '../../../shared/lib/version.ts';
 import { runMortar } from '../../coordinator/cli/run-mortar.ts';
-import type { Server } from '../server.ts';
+import type { Server } from '../machinery/servers/server.ts';
 import { onEach, store, type Trouble } from './trouble.ts';
 
 const agentProgram = '/usr/lib/mortar/agent.mjs';

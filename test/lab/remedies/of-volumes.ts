@@ -3,11 +3,11 @@
 import { setTimeout } from 'node:timers/promises';
 import { expect } from 'vitest';
 import { unfilledLimitMs } from '../../../coordinator/core/membership/unfilled-bricks.ts';
-import { followCommand } from '../follow-remedy.ts';
+import { makeVolume } from '../machinery/cluster/volume.ts';
+import { followCommand } from '../machinery/operator/follow-remedy.ts';
+import type { Server } from '../machinery/servers/server.ts';
+import { unmount } from '../machinery/servers/unmount.ts';
 import type { MortarLab } from '../mortar.ts';
-import type { Server } from '../server.ts';
-import { unmount } from '../unmount.ts';
-import { makeVolume } from '../volume.ts';
 import { hasNoRunningPlan, killBrick, onEach, store, type Trouble } from './trouble.ts';
 
 const oldBrick = '/bricks/b2/old-1';

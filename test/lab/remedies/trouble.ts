@@ -1,6 +1,7 @@
 // Describes a problem that remedies.test.ts creates on its servers, its finding, and its repair.
+
+import type { Server } from '../machinery/servers/server.ts';
 import type { MortarLab } from '../mortar.ts';
-import type { Server } from '../server.ts';
 
 export const mebibyte = 1024 ** 2;
 /** Directory of glusterd's store. */

@@ -7,8 +7,8 @@ import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { createCoordinatorProcess } from '../../support/coordinator-process.ts';
-import { freePort } from '../../support/nats-server-process.ts';
+import { freePort } from '../../support/bus/nats-server-process.ts';
+import { createCoordinatorProcess } from '../../support/runtime/coordinator-process.ts';
 
 const run = promisify(execFile);
 const root = join(import.meta.dirname, '../../..');

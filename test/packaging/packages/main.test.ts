@@ -1,4 +1,4 @@
-// What does not need a package to be built; test/lab/packages.test.ts builds, installs and removes them.
+// What does not need a package to be built; test/lab/installation/packages.test.ts builds, installs and removes them.
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { declarationProblems } from '../../../shared/model/declaration-problems.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
-import { declare } from '../../support/declare.ts';
+import { declare } from '../../support/clusters/declare.ts';
 
 const cases: [string, Record<string, string>, [string, RegExp][]][] = [
   ['machines that keep apart', { alpha: '10.0.0.1 g1', beta: '10.0.0.2 g2', 'client:web': '10.0.0.9' }, []],

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { type DeclaredNfs, nfsMount, nfsProblems } from '../../../shared/model/declared-nfs.ts';
 import type { ShareName } from '../../../shared/model/share.ts';
-import { declare } from '../../support/declare.ts';
+import { declare } from '../../support/clusters/declare.ts';
 
 const machines = declare({
   ...{ alpha: '10.0.0.1 g1', beta: '10.0.0.2', gamma: 'fd00::3', 'client:web': '10.0.5.9' },

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
 import { type DeclaredS3, s3Commands, s3Endpoint, s3Problems } from '../../../shared/model/declared-s3.ts';
-import { declare } from '../../support/declare.ts';
+import { declare } from '../../support/clusters/declare.ts';
 
 const machines = declare({ alpha: '10.0.0.1 g1', gamma: 'fd00::3', 'client:web': '10.0.5.9' });
 const withS3 = (s3: object) => ({ ...machines, s3: { port: 7483, ...s3 } as unknown as DeclaredS3 });

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { seen } from '../../../shared/model/section.ts';
 import { decodeMessage } from '../../../shared/protocol/messages.ts';
-import { makeReport } from '../../support/make-report.ts';
+import { makeReport } from '../../support/reports/make-report.ts';
 
 /** `report` with `value` at `path`. */
 function withAt(report: object, path: string, value: unknown): object {

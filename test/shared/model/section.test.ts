@@ -4,7 +4,7 @@ import { Value } from 'typebox/value';
 import { describe, expect, test } from 'vitest';
 import { Report } from '../../../shared/model/report.ts';
 import { Section, seen } from '../../../shared/model/section.ts';
-import { makeReport } from '../../support/make-report.ts';
+import { makeReport } from '../../support/reports/make-report.ts';
 
 const failed = {
   kind: 'failed',

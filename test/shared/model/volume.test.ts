@@ -8,7 +8,7 @@ import {
   Volume,
   type VolumeKind,
 } from '../../../shared/model/volume.ts';
-import { makeVolume } from '../../support/make-volume.ts';
+import { makeVolume } from '../../support/reports/make-volume.ts';
 
 interface Shape {
   kind: VolumeKind;

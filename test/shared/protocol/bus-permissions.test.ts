@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { ServerName } from '../../../shared/model/names.ts';
 import { permissionsOfAgent } from '../../../shared/protocol/bus-permissions.ts';
 import { subjects } from '../../../shared/protocol/subjects.ts';
-import { fitsSubject } from '../../support/memory-bus.ts';
+import { fitsSubject } from '../../support/bus/memory-bus.ts';
 
 const [own, other] = ['g1.example.com', 'g2'] as ServerName[] as [ServerName, ServerName];
 const { publish, subscribe } = permissionsOfAgent(own);

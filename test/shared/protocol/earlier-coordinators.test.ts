@@ -5,9 +5,9 @@ import { createReportReader } from '../../../coordinator/link/read-report.ts';
 import type { HostName, VolumeName } from '../../../shared/model/names.ts';
 import type { Report } from '../../../shared/model/report.ts';
 import { decodeMessage } from '../../../shared/protocol/messages.ts';
-import { sampleReport } from '../../support/sample-report.ts';
-import { sampleBrick, sampleGluster, sampleVolume } from '../../support/sample-sections.ts';
-import { seenAt } from '../../support/seen-at.ts';
+import { sampleReport } from '../../support/reports/sample-report.ts';
+import { sampleBrick, sampleGluster, sampleVolume } from '../../support/reports/sample-sections.ts';
+import { seenAt } from '../../support/reports/seen-at.ts';
 
 const long = 'x'.repeat(64) as VolumeName;
 const seen = seenAt(7);

@@ -10,9 +10,9 @@ import {
   maxMessageBytes,
   messageSchemas,
 } from '../../../shared/protocol/messages.ts';
-import { largeState, tebibyte } from '../../support/large-cluster.ts';
-import { makeReport } from '../../support/make-report.ts';
-import { noise } from '../../support/noise.ts';
+import { largeState, tebibyte } from '../../support/clusters/large-cluster.ts';
+import { noise } from '../../support/random/noise.ts';
+import { makeReport } from '../../support/reports/make-report.ts';
 
 const kinds = Object.keys(messageSchemas) as MessageKind[];
 const bytes = (text: string) => new TextEncoder().encode(text);

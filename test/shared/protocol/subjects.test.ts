@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { ServerName } from '../../../shared/model/names.ts';
 import { everyServer, subjects } from '../../../shared/protocol/subjects.ts';
-import { createMemoryBus } from '../../support/memory-bus.ts';
+import { createMemoryBus } from '../../support/bus/memory-bus.ts';
 
 const servers = ['g1', 'g1.example.com', '10.0.0.1', 'g1-example-com'] as ServerName[];
 

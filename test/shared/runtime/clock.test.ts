@@ -1,7 +1,7 @@
 // Work with a time limit leaves no timer behind, however it ends.
 import { expect, test } from 'vitest';
 import { withinLimit } from '../../../shared/runtime/clock.ts';
-import { createManualClock } from '../../support/manual-clock.ts';
+import { createManualClock } from '../../support/runtime/manual-clock.ts';
 
 const tooLate = () => new Error('too late');
 

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { version } from '../../../shared/lib/version.ts';
 import { readDaemonArguments } from '../../../shared/runtime/daemon-arguments.ts';
-import { runScript } from '../../support/run-script.ts';
+import { runScript } from '../../support/runtime/run-script.ts';
 
 const read = (...args: string[]) =>
   readDaemonArguments({ name: 'mortar-x', usage: 'usage: mortar-x\n', configPath: '/etc/x.toml' }, args);

@@ -1,7 +1,7 @@
 // Counted for each sender, logged once for each, within limits.
 import { expect, test } from 'vitest';
 import { createDroppedMessages } from '../../../shared/runtime/dropped-messages.ts';
-import { recordLog } from '../../support/log-recorder.ts';
+import { recordLog } from '../../support/runtime/log-recorder.ts';
 
 test('each sender is logged once and counted, with its newest problem', () => {
   const { log, records } = recordLog();

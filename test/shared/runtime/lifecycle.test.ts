@@ -1,6 +1,6 @@
 // Each daemon here is a process of its own: signals and exit codes cannot be shown in another way.
 import { describe, expect, test } from 'vitest';
-import { runScript } from '../../support/run-script.ts';
+import { runScript } from '../../support/runtime/run-script.ts';
 
 /** A daemon with `start` as the body of its start, in a process of its own. */
 function daemon(start: string, options = '', env: Record<string, string> = {}) {

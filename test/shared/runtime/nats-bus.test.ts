@@ -5,10 +5,14 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { present } from '../../../shared/lib/assert.ts';
 import { delay } from '../../../shared/runtime/delay.ts';
 import { connectNatsBus } from '../../../shared/runtime/nats-bus.ts';
-import { describeBusContract } from '../../support/bus-contract.ts';
-import { recordLog } from '../../support/log-recorder.ts';
-import { freePort, type NatsServerProcess, natsServerProcess } from '../../support/nats-server-process.ts';
-import { whenConnected } from '../../support/when-connected.ts';
+import { describeBusContract } from '../../support/bus/bus-contract.ts';
+import {
+  freePort,
+  type NatsServerProcess,
+  natsServerProcess,
+} from '../../support/bus/nats-server-process.ts';
+import { whenConnected } from '../../support/bus/when-connected.ts';
+import { recordLog } from '../../support/runtime/log-recorder.ts';
 
 const quiet = () => recordLog().log;
 

@@ -1,7 +1,7 @@
 // Calls that may hang: given up in time, and not made again before they have ended.
 import { expect, test } from 'vitest';
 import { createOneAtATime } from '../../../shared/runtime/one-at-a-time.ts';
-import { createManualClock } from '../../support/manual-clock.ts';
+import { createManualClock } from '../../support/runtime/manual-clock.ts';
 
 const timedOut = (message: string) => ({ code: 'command-timed-out', message });
 

@@ -1,7 +1,7 @@
 // With a clock that the test moves: when runs begin, and that there are never two.
 import { describe, expect, test } from 'vitest';
 import { createPeriodic } from '../../../shared/runtime/periodic.ts';
-import { createManualClock } from '../../support/manual-clock.ts';
+import { createManualClock } from '../../support/runtime/manual-clock.ts';
 
 const startMs = 1_000_000;
 

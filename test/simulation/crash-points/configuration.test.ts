@@ -6,7 +6,7 @@ import { type Bundle, hashOfContent } from '../../../shared/model/bundle.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import { signBundle } from '../../../shared/protocol/signing.ts';
 import { readTextFile } from '../../../shared/runtime/files.ts';
-import { spreadCases } from '../../support/random-cases.ts';
+import { spreadCases } from '../../support/random/random-cases.ts';
 import {
   type CrashWorld,
   createCrashWorld,

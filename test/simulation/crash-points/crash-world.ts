@@ -6,7 +6,7 @@ import type { AbsolutePath, ServerName } from '../../../shared/model/names.ts';
 import type { AgentConfig } from '../../../shared/protocol/agent-config.ts';
 import { generateSigningKeys } from '../../../shared/protocol/signing.ts';
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';
-import { noWalk } from '../../support/agent-config.ts';
+import { noWalk } from '../../support/agent/agent-config.ts';
 import { createSimulatedPool, type SimulatedPool } from '../gluster/pool.ts';
 import { createHistory } from '../history.ts';
 import { runPrivileged } from '../privileged-program.ts';

@@ -7,8 +7,8 @@ import { parseGlusterdPorts } from '../../../agent/privileged/glusterd-ports.ts'
 import type { Bundle, FirewallContent } from '../../../shared/model/bundle.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import { signBundle } from '../../../shared/protocol/signing.ts';
-import { createFakeNft } from '../../support/fake-nft.ts';
-import { spreadCases } from '../../support/random-cases.ts';
+import { createFakeNft } from '../../support/agent/fake-nft.ts';
+import { spreadCases } from '../../support/random/random-cases.ts';
 import { nftOf } from '../gluster/nft-program.ts';
 import {
   type CrashWorld,

@@ -5,7 +5,7 @@ import type { PlanId } from '../../../shared/model/names.ts';
 import type { Order, Outcome } from '../../../shared/model/order.ts';
 import type { Step } from '../../../shared/model/step.ts';
 import { signOrder } from '../../../shared/protocol/signing.ts';
-import { spreadCases } from '../../support/random-cases.ts';
+import { spreadCases } from '../../support/random/random-cases.ts';
 import { settle } from '../scheduler.ts';
 import {
   type CrashWorld,

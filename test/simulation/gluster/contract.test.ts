@@ -1,6 +1,6 @@
 // Runs the contract against the simulated Gluster, and advances its clock while a test waits.
 import { test } from 'vitest';
-import { createManualClock } from '../../support/manual-clock.ts';
+import { createManualClock } from '../../support/runtime/manual-clock.ts';
 import type { ContractPool } from './contract/contract-pool.ts';
 import { contract } from './contract.ts';
 import { createRandom } from './create-random.ts';

@@ -8,7 +8,7 @@ import { createSystemctl } from '../../../agent/privileged/systemctl.ts';
 import type { BundleMount } from '../../../shared/model/bundle.ts';
 import type { AbsolutePath } from '../../../shared/model/names.ts';
 import { writeFileDurably } from '../../../shared/runtime/files.ts';
-import { createManualClock } from '../../support/manual-clock.ts';
+import { createManualClock } from '../../support/runtime/manual-clock.ts';
 import { createRandom } from './create-random.ts';
 import { createSimulatedPool } from './pool.ts';
 

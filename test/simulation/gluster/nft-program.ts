@@ -1,5 +1,5 @@
 // nft on a simulated machine. The rules are in the kernel, so there are none after a boot.
-import { createFakeNft, type FakeNft } from '../../support/fake-nft.ts';
+import { createFakeNft, type FakeNft } from '../../support/agent/fake-nft.ts';
 import type { Machine } from './machine.ts';
 
 const kernels = new WeakMap<Machine, { bootedAt: number; nft: FakeNft }>();

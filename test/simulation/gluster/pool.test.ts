@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { parseOutcome } from '../../../agent/privileged/gluster/parse-outcome.ts';
 import { readBrickShares } from '../../../agent/privileged/root-observers/read-brick-attributes.ts';
 import { readTextFile, writeFileDurably } from '../../../shared/runtime/files.ts';
-import { createManualClock } from '../../support/manual-clock.ts';
+import { createManualClock } from '../../support/runtime/manual-clock.ts';
 import { isBrickUp } from './bricks.ts';
 import { createRandom } from './create-random.ts';
 import { createSimulatedPool } from './pool.ts';

@@ -14,7 +14,12 @@ import { viewCluster } from '../../../coordinator/core/view/view-cluster.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { Roster } from '../../../shared/model/roster.ts';
 import { encodeMessage, type Message, type MessageKind } from '../../../shared/protocol/messages.ts';
-import { alikeServers, buildState, type ClusterSpec, morning } from '../../support/cluster-builder.ts';
+import {
+  alikeServers,
+  buildState,
+  type ClusterSpec,
+  morning,
+} from '../../support/clusters/cluster-builder.ts';
 import { createRandom } from '../random.ts';
 import { connectMs, createNetwork, type Network } from './network.ts';
 import { createTimeline } from './timeline.ts';

@@ -8,8 +8,8 @@ import type { DeclaredCluster } from '../../../shared/model/declared-cluster.ts'
 import type { ServerName } from '../../../shared/model/names.ts';
 import { seen } from '../../../shared/model/section.ts';
 import { readTextFile, writeFileDurably } from '../../../shared/runtime/files.ts';
-import { morning } from '../../support/cluster-builder.ts';
-import { declare } from '../../support/declare.ts';
+import { morning } from '../../support/clusters/cluster-builder.ts';
+import { declare } from '../../support/clusters/declare.ts';
 import { createWorld } from '../create-world.ts';
 import { disksAtTheEnd, takeDisk, withDisks } from '../declared-disks.ts';
 import { createHistory, type Happening } from '../history.ts';

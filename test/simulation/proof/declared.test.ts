@@ -5,8 +5,8 @@ import type { DeclaredCluster } from '../../../shared/model/declared-cluster.ts'
 import type { DeclaredVolume } from '../../../shared/model/declared-volumes.ts';
 import type { VolumeName } from '../../../shared/model/names.ts';
 import { writeFileDurably } from '../../../shared/runtime/files.ts';
-import { morning } from '../../support/cluster-builder.ts';
-import { declare } from '../../support/declare.ts';
+import { morning } from '../../support/clusters/cluster-builder.ts';
+import { declare } from '../../support/clusters/declare.ts';
 import { createWorld } from '../create-world.ts';
 import { createHistory, type Happening } from '../history.ts';
 import { createRandom } from '../random.ts';

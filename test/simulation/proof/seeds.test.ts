@@ -1,7 +1,7 @@
 // Runs the real Mortar in hundreds of worlds with different faults; it must satisfy all laws.
 import { availableParallelism } from 'node:os';
 import { expect, test } from 'vitest';
-import { testPart } from '../../support/test-part.ts';
+import { testPart } from '../../support/runner/test-part.ts';
 import { describeFailure } from '../describe-failure.ts';
 import { type FocusName, focusNames } from '../focuses.ts';
 import { runSeeds } from '../run-seeds.ts';

@@ -4,7 +4,7 @@ import { observeFirewall } from '../../../../agent/observe/firewall/firewall.ts'
 import type { Look } from '../../../../agent/observe/observer.ts';
 import type { NameResolution } from '../../../../shared/model/network.ts';
 import type { Sections } from '../../../../shared/model/report.ts';
-import { sampleGluster, sampleSections } from '../../../support/sample-sections.ts';
+import { sampleGluster, sampleSections } from '../../../support/reports/sample-sections.ts';
 
 const resolution = (name: string, address: string, isLocal: boolean): NameResolution => ({
   ...{ name, addresses: [address], error: null, isLocal, isLoopback: address.startsWith('127.') },

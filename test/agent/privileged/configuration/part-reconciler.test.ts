@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { Part } from '../../../../agent/privileged/configuration/part.ts';
 import { createPartReconciler } from '../../../../agent/privileged/configuration/part-reconciler.ts';
 import { AssertionError } from '../../../../shared/lib/assert.ts';
-import { createManualClock } from '../../../support/manual-clock.ts';
+import { createManualClock } from '../../../support/runtime/manual-clock.ts';
 
 const log = { debug() {}, info() {}, warn() {}, error() {} };
 const wanted = { content: [], generation: 1 };

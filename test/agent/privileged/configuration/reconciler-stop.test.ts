@@ -6,8 +6,8 @@ import { expect, onTestFinished, test } from 'vitest';
 import { startConfigurationReconciler } from '../../../../agent/privileged/configuration/reconciler.ts';
 import { openEpochStore } from '../../../../agent/privileged/orders/epoch-store.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
-import { createFakeNft } from '../../../support/fake-nft.ts';
-import { createManualClock } from '../../../support/manual-clock.ts';
+import { createFakeNft } from '../../../support/agent/fake-nft.ts';
+import { createManualClock } from '../../../support/runtime/manual-clock.ts';
 import { createParts, idle } from './create-parts.ts';
 import { keys, makeBundle, self, signed } from './make-bundle.ts';
 

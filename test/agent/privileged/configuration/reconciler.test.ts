@@ -12,8 +12,8 @@ import { openEpochStore } from '../../../../agent/privileged/orders/epoch-store.
 import { type Bundle, hashOfContent } from '../../../../shared/model/bundle.ts';
 import type { AbsolutePath } from '../../../../shared/model/names.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
-import { createFakeNft, type FakeNft } from '../../../support/fake-nft.ts';
-import { createManualClock } from '../../../support/manual-clock.ts';
+import { createFakeNft, type FakeNft } from '../../../support/agent/fake-nft.ts';
+import { createManualClock } from '../../../support/runtime/manual-clock.ts';
 import { createParts } from './create-parts.ts';
 import { keys, makeBundle, self, signed, two } from './make-bundle.ts';
 

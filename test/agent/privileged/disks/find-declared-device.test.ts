@@ -14,7 +14,7 @@ import type { AbsolutePath } from '../../../../shared/model/names.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { createRandom } from '../../../simulation/gluster/create-random.ts';
 import { createSimulatedPool } from '../../../simulation/gluster/pool.ts';
-import { createManualClock } from '../../../support/manual-clock.ts';
+import { createManualClock } from '../../../support/runtime/manual-clock.ts';
 
 const GiB = 1024 ** 3;
 const blank = (device: string, sizeGiB: number) => ({

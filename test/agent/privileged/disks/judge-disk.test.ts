@@ -19,7 +19,7 @@ import type { AbsolutePath } from '../../../../shared/model/names.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { createOneAtATime } from '../../../../shared/runtime/one-at-a-time.ts';
 import { runCommand } from '../../../../shared/runtime/run-command.ts';
-import { createManualClock } from '../../../support/manual-clock.ts';
+import { createManualClock } from '../../../support/runtime/manual-clock.ts';
 import { canMakeLoopDisks, type LoopDisk, makeLoopDisk, run } from './loop-disk.ts';
 
 const readHere = () => readMounts(systemFilesystem);

@@ -10,7 +10,7 @@ import { parseCksum, parseVolumeStore } from '../../../../agent/privileged/glust
 import { parseVolumeInfo } from '../../../../agent/privileged/gluster/parse-volume-info.ts';
 import { parseVersion } from '../../../../agent/privileged/gluster-cli.ts';
 import { MortarError } from '../../../../shared/lib/errors.ts';
-import { randomCases } from '../../../support/random-cases.ts';
+import { randomCases } from '../../../support/random/random-cases.ts';
 import { fixtureNames, readFixture, versions } from './fixtures.ts';
 
 type Parse = (text: string) => unknown;

@@ -6,7 +6,7 @@ import { parseGetState } from '../../../../agent/privileged/gluster/parse-get-st
 import { parsePeerStatus } from '../../../../agent/privileged/gluster/parse-peer-status.ts';
 import { parseVolumeInfo } from '../../../../agent/privileged/gluster/parse-volume-info.ts';
 import type { Unread } from '../../../../shared/model/gluster.ts';
-import { randomCases } from '../../../support/random-cases.ts';
+import { randomCases } from '../../../support/random/random-cases.ts';
 import { fixtureNames, readFixture, versions } from './fixtures.ts';
 
 interface Entries {

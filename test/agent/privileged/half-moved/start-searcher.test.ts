@@ -9,9 +9,9 @@ import type { Gluster } from '../../../../shared/model/gluster.ts';
 import type { Volume } from '../../../../shared/model/volume.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import type { Command, CommandResult } from '../../../../shared/runtime/run-command.ts';
-import { recordLog } from '../../../support/log-recorder.ts';
-import { createManualClock } from '../../../support/manual-clock.ts';
-import { sampleGluster, sampleVolume } from '../../../support/sample-sections.ts';
+import { sampleGluster, sampleVolume } from '../../../support/reports/sample-sections.ts';
+import { recordLog } from '../../../support/runtime/log-recorder.ts';
+import { createManualClock } from '../../../support/runtime/manual-clock.ts';
 
 function withTask(task: Partial<Volume['rebalance']>): Gluster {
   const rebalance = { taskId: 'a', status: 'started', failures: 0, skipped: 0, ...task } as const;

@@ -7,7 +7,7 @@ import type { BundleMount } from '../../../../shared/model/bundle.ts';
 import { type Filesystem, systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { createOneAtATime } from '../../../../shared/runtime/one-at-a-time.ts';
 import type { RunCommand } from '../../../../shared/runtime/run-command.ts';
-import { createManualClock } from '../../../support/manual-clock.ts';
+import { createManualClock } from '../../../support/runtime/manual-clock.ts';
 import { createSystemd } from './systemd-stand-in.ts';
 
 const log = { debug() {}, info() {}, warn() {}, error() {} };

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { type ProbeAnswer, probeMount } from '../../../../agent/privileged/mounts/probe-mount.ts';
 import { createMountWatch } from '../../../../agent/privileged/mounts/watch-mounts.ts';
 import { createMountTable } from '../../../../shared/lib/mount-table.ts';
-import { createManualClock } from '../../../support/manual-clock.ts';
+import { createManualClock } from '../../../support/runtime/manual-clock.ts';
 
 const root = '1 0 8:1 / / rw - ext4 /dev/sda1 rw\n';
 const line = (id: number, at: string, type = 'fuse.glusterfs', source = 'alpha:/films') =>

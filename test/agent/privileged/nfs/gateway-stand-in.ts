@@ -9,8 +9,8 @@ import type { VolumeName } from '../../../../shared/model/names.ts';
 import type { NfsContent, NfsExport } from '../../../../shared/model/nfs-content.ts';
 import type { ShareName } from '../../../../shared/model/share.ts';
 import type { Command, CommandResult, RunCommand } from '../../../../shared/runtime/run-command.ts';
-import { createManualClock } from '../../../support/manual-clock.ts';
-import { createRootedFilesystem } from '../../../support/rooted-filesystem.ts';
+import { createRootedFilesystem } from '../../../support/agent/rooted-filesystem.ts';
+import { createManualClock } from '../../../support/runtime/manual-clock.ts';
 
 const log = { debug() {}, info() {}, warn() {}, error() {} };
 export const ownPath = '/own';

@@ -4,8 +4,8 @@ import { createLayoutReconciler } from '../../../../agent/privileged/nfs/layout-
 import { createSystemctl } from '../../../../agent/privileged/systemctl.ts';
 import { type FileStats, systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import type { RunCommand } from '../../../../shared/runtime/run-command.ts';
-import { recordLog } from '../../../support/log-recorder.ts';
-import { createManualClock } from '../../../support/manual-clock.ts';
+import { recordLog } from '../../../support/runtime/log-recorder.ts';
+import { createManualClock } from '../../../support/runtime/manual-clock.ts';
 import { exportOf } from './gateway-stand-in.ts';
 
 const missed = (time: string, volume = 'films') =>

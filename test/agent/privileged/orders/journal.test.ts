@@ -8,7 +8,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { openJournal } from '../../../../agent/privileged/orders/journal.ts';
 import { sha256Hex } from '../../../../shared/lib/hash.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
-import { spreadCases } from '../../../support/random-cases.ts';
+import { spreadCases } from '../../../support/random/random-cases.ts';
 import { makeOutcome } from './make-outcome.ts';
 
 const hash = sha256Hex('an order');

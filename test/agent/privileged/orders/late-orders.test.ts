@@ -1,7 +1,7 @@
 // Orders that come too late: what may begin goes by the tickets of this server and by what was withdrawn.
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { ticketLifeMs } from '../../../../shared/model/order.ts';
-import { createManualClock } from '../../../support/manual-clock.ts';
+import { createManualClock } from '../../../support/runtime/manual-clock.ts';
 import { createObeyerWorld, type ObeyerWorld, order, sign } from './obeyer-world.ts';
 
 let world: ObeyerWorld;

@@ -13,7 +13,7 @@ import { generateSigningKeys, signOrder } from '../../../../shared/protocol/sign
 import { systemClock } from '../../../../shared/runtime/clock.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { runCommand } from '../../../../shared/runtime/run-command.ts';
-import { type LogRecord, recordLog } from '../../../support/log-recorder.ts';
+import { type LogRecord, recordLog } from '../../../support/runtime/log-recorder.ts';
 import { noDisks } from '../disks/no-disks.ts';
 import {
   createGlusterStandIn,

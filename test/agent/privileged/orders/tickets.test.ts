@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { createTickets } from '../../../../agent/privileged/orders/tickets.ts';
 import { ticketLifeMs } from '../../../../shared/model/order.ts';
-import { createManualClock } from '../../../support/manual-clock.ts';
+import { createManualClock } from '../../../support/runtime/manual-clock.ts';
 
 function setUp() {
   const clock = createManualClock();

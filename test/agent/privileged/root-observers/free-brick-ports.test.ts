@@ -6,7 +6,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { createPortCounter } from '../../../../agent/privileged/root-observers/free-brick-ports.ts';
 import type { ListeningPort } from '../../../../shared/model/network.ts';
 import { systemFilesystem as filesystem } from '../../../../shared/runtime/filesystem.ts';
-import { recordLog } from '../../../support/log-recorder.ts';
+import { recordLog } from '../../../support/runtime/log-recorder.ts';
 
 const socket = (port: number, process: string, pid = port): ListeningPort => ({
   protocol: 'tcp',

@@ -6,7 +6,7 @@ import { watchHangingDisks } from '../../../../agent/privileged/root-observers/h
 import type { Brick } from '../../../../shared/model/brick.ts';
 import { type FileStats, systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { createOneAtATime } from '../../../../shared/runtime/one-at-a-time.ts';
-import { createManualClock } from '../../../support/manual-clock.ts';
+import { createManualClock } from '../../../support/runtime/manual-clock.ts';
 import { makeGlusterdStore } from '../glusterd-store.ts';
 
 function watch({ thread = '(glfs_posixhc) D', interval = '' } = {}) {

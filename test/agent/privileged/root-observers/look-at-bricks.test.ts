@@ -13,7 +13,7 @@ import { type Brick, mostBricks } from '../../../../shared/model/brick.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { createOneAtATime } from '../../../../shared/runtime/one-at-a-time.ts';
 import { type CommandResult, runCommand } from '../../../../shared/runtime/run-command.ts';
-import { createManualClock } from '../../../support/manual-clock.ts';
+import { createManualClock } from '../../../support/runtime/manual-clock.ts';
 import { makeGlusterdStore } from '../glusterd-store.ts';
 
 let root: string;

@@ -13,7 +13,7 @@ import type { SeenDisk } from '../../../../shared/model/disk.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { createOneAtATime } from '../../../../shared/runtime/one-at-a-time.ts';
 import { runCommand } from '../../../../shared/runtime/run-command.ts';
-import { createManualClock } from '../../../support/manual-clock.ts';
+import { createManualClock } from '../../../support/runtime/manual-clock.ts';
 import { canMakeLoopDisks, type LoopDisk, makeLoopDisk, run } from '../disks/loop-disk.ts';
 
 const sizeBytes = 64 * 1024 ** 2;

@@ -1,7 +1,7 @@
 // One look for all who ask, and none beside one that hangs.
 import { expect, test } from 'vitest';
 import { shareLook } from '../../../../agent/privileged/root-observers/share-look.ts';
-import { createManualClock } from '../../../support/manual-clock.ts';
+import { createManualClock } from '../../../support/runtime/manual-clock.ts';
 
 function hangable() {
   const clock = createManualClock();

@@ -5,7 +5,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { watchTaskProcesses } from '../../../../agent/privileged/root-observers/task-processes.ts';
 import type { Gluster } from '../../../../shared/model/gluster.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
-import { createManualClock } from '../../../support/manual-clock.ts';
+import { createManualClock } from '../../../support/runtime/manual-clock.ts';
 import { makeGlusterdStore } from '../glusterd-store.ts';
 
 const ownLine = 'glusterfs --volfile-id rebalance/rep';

@@ -7,8 +7,8 @@ import { createS3Part, type S3Part } from '../../../../agent/privileged/s3/s3-pa
 import { settingsPath } from '../../../../agent/privileged/s3/s3-settings.ts';
 import type { Systemctl } from '../../../../agent/privileged/systemctl.ts';
 import type { S3Content } from '../../../../shared/model/s3-content.ts';
-import { createManualClock } from '../../../support/manual-clock.ts';
-import { createRootedFilesystem } from '../../../support/rooted-filesystem.ts';
+import { createRootedFilesystem } from '../../../support/agent/rooted-filesystem.ts';
+import { createManualClock } from '../../../support/runtime/manual-clock.ts';
 
 const log = { debug() {}, info() {}, warn() {}, error() {} };
 const secret = 'a'.repeat(40);

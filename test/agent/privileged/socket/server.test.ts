@@ -11,7 +11,7 @@ import { serveSocket } from '../../../../agent/privileged/socket/server.ts';
 import { MortarError } from '../../../../shared/lib/errors.ts';
 import type { PrivilegedResponse } from '../../../../shared/protocol/privileged.ts';
 import type { Log } from '../../../../shared/runtime/log.ts';
-import { type LogRecord, recordLog } from '../../../support/log-recorder.ts';
+import { type LogRecord, recordLog } from '../../../support/runtime/log-recorder.ts';
 import { makeOutcome } from '../orders/make-outcome.ts';
 
 const signed = { payload: '{}', signature: 'x' };

@@ -6,7 +6,7 @@ import { beforeEach, expect, test } from 'vitest';
 import { readWindowsBelow } from '../../../../agent/privileged/walk/read-window.ts';
 import { createOneAtATime } from '../../../../shared/runtime/one-at-a-time.ts';
 import { runCommand } from '../../../../shared/runtime/run-command.ts';
-import { createManualClock } from '../../../support/manual-clock.ts';
+import { createManualClock } from '../../../support/runtime/manual-clock.ts';
 
 const files = ['0', '-n', 'two\nlines', 'größe', '$(x) "y"', '.hidden', 'd'];
 let root: string;

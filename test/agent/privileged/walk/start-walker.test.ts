@@ -21,8 +21,8 @@ import type { BrickWalkConfig } from '../../../../shared/protocol/agent-config.t
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { createOneAtATime } from '../../../../shared/runtime/one-at-a-time.ts';
 import { type RunCommand, runCommand } from '../../../../shared/runtime/run-command.ts';
-import { recordLog } from '../../../support/log-recorder.ts';
-import { createManualClock, type ManualClock } from '../../../support/manual-clock.ts';
+import { recordLog } from '../../../support/runtime/log-recorder.ts';
+import { createManualClock, type ManualClock } from '../../../support/runtime/manual-clock.ts';
 import { makeGlusterdStore } from '../glusterd-store.ts';
 
 const volumeId = '748d9401-d47a-491c-9951-64c83628e3cf';

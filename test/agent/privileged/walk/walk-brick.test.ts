@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { Entry } from '../../../../agent/privileged/walk/judge-entry.ts';
 import { walkBrick } from '../../../../agent/privileged/walk/walk-brick.ts';
 import type { WalkState, WalkStore } from '../../../../agent/privileged/walk/walk-store.ts';
-import { createManualClock } from '../../../support/manual-clock.ts';
+import { createManualClock } from '../../../support/runtime/manual-clock.ts';
 
 const brick = { volumeId: 'v', path: '/bricks/b1/vol1' };
 

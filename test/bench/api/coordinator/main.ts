@@ -18,10 +18,10 @@ import { systemClock } from '../../../../shared/runtime/clock.ts';
 import { createDroppedMessages } from '../../../../shared/runtime/dropped-messages.ts';
 import { createLogger } from '../../../../shared/runtime/logger.ts';
 import { ReleaseStack } from '../../../../shared/runtime/release-stack.ts';
-import { beatOf } from '../../../support/beat-of.ts';
-import { largeState, serverName, tebibyte } from '../../../support/large-cluster.ts';
-import { createMemoryBus } from '../../../support/memory-bus.ts';
-import { openAuthority } from '../../../support/open-authority.ts';
+import { createMemoryBus } from '../../../support/bus/memory-bus.ts';
+import { openAuthority } from '../../../support/bus/open-authority.ts';
+import { largeState, serverName, tebibyte } from '../../../support/clusters/large-cluster.ts';
+import { beatOf } from '../../../support/reports/beat-of.ts';
 import { hearParent, tellParent } from '../tell-parent.ts';
 
 const { servers } = await hearParent<{ servers: number }>();

@@ -7,11 +7,17 @@ import type { Example } from '../../../../coordinator/api/document.ts';
 import type { SubvolumeKey } from '../../../../coordinator/core/cluster/subvolume-key.ts';
 import { dayMs, hourMs } from '../../../../shared/lib/time.ts';
 import { newsEvents } from '../../../../shared/model/notification.ts';
-import { volumeIdOf } from '../../../support/build-gluster.ts';
-import { alikeServers, buildState, GiB, morning, onServer } from '../../../support/cluster-builder.ts';
-import { historyOf } from '../../../support/history-of.ts';
-import { meshViews } from '../../../support/mesh-views.ts';
-import { sampleMount } from '../../../support/sample-mount.ts';
+import { volumeIdOf } from '../../../support/clusters/build-gluster.ts';
+import {
+  alikeServers,
+  buildState,
+  GiB,
+  morning,
+  onServer,
+} from '../../../support/clusters/cluster-builder.ts';
+import { historyOf } from '../../../support/clusters/history-of.ts';
+import { meshViews } from '../../../support/reports/mesh-views.ts';
+import { sampleMount } from '../../../support/reports/sample-mount.ts';
 import { serveState } from '../served-state.ts';
 
 const names = ['gluster1', 'gluster2', 'gluster3', 'gluster4'];

@@ -1,7 +1,7 @@
 // The page of the API has what the document has, and nothing that a browser would run.
 import { expect, test } from 'vitest';
 import type { OpenApi } from '../../../../coordinator/api/document.ts';
-import { buildState } from '../../../support/cluster-builder.ts';
+import { buildState } from '../../../support/clusters/cluster-builder.ts';
 import { serveState } from '../served-state.ts';
 
 test('each operation has a place of its own, with whom it is for and how it is asked', async () => {

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { previewPolicy } from '../../../../coordinator/api/views/policy-preview-view.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
-import { alikeServers, buildState, morning } from '../../../support/cluster-builder.ts';
+import { alikeServers, buildState, morning } from '../../../support/clusters/cluster-builder.ts';
 
 const state = buildState({
   servers: alikeServers(2, { b1: { freePercent: 50 }, b2: {} }),

@@ -4,8 +4,8 @@ import { viewShares } from '../../../../coordinator/api/views/share-view.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { Snapshot } from '../../../../coordinator/loop/coordination.ts';
 import type { Share } from '../../../../shared/model/share.ts';
-import { alikeServers, buildState, morning } from '../../../support/cluster-builder.ts';
-import { declare } from '../../../support/declare.ts';
+import { alikeServers, buildState, morning } from '../../../support/clusters/cluster-builder.ts';
+import { declare } from '../../../support/clusters/declare.ts';
 
 test('a share has a command for each protocol that it can be mounted with', () => {
   const volumes = {

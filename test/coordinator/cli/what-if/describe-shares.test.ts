@@ -5,7 +5,7 @@ import { describeCluster } from '../../../../coordinator/cli/what-if/describe-cl
 import { renderOutlook } from '../../../../coordinator/cli/what-if/render-outlook.ts';
 import { simulate } from '../../../../coordinator/core/what-if/simulate.ts';
 import { parseConfig } from '../../../../shared/runtime/config-file.ts';
-import { GiB } from '../../../support/cluster-builder.ts';
+import { GiB } from '../../../support/clusters/cluster-builder.ts';
 
 const cluster = `days = 10
 [[servers]]

@@ -3,8 +3,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { randomCases } from '../../../support/random-cases.ts';
-import { runScript } from '../../../support/run-script.ts';
+import { randomCases } from '../../../support/random/random-cases.ts';
+import { runScript } from '../../../support/runtime/run-script.ts';
 
 let folder: string;
 beforeAll(() => {

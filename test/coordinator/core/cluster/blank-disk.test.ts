@@ -12,9 +12,9 @@ import {
   type ClusterSpec,
   GiB,
   morning,
-} from '../../../support/cluster-builder.ts';
-import { type DiskSpec, slotDiskOf } from '../../../support/disk-spec.ts';
-import { previewGrowthAt } from '../../../support/preview-growth-at.ts';
+} from '../../../support/clusters/cluster-builder.ts';
+import { type DiskSpec, slotDiskOf } from '../../../support/clusters/disk-spec.ts';
+import { previewGrowthAt } from '../../../support/plans/preview-growth-at.ts';
 
 const full: DiskSpec = { freePercent: 12 };
 const blank: DiskSpec = { isBlank: true };

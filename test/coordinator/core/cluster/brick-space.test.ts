@@ -1,7 +1,7 @@
 // What a brick tells clients of its filesystem, case by case as posix_statfs of GlusterFS computes it.
 import { expect, test } from 'vitest';
 import { brickSpace } from '../../../../coordinator/core/cluster/brick-space.ts';
-import { GiB } from '../../../support/cluster-builder.ts';
+import { GiB } from '../../../support/clusters/cluster-builder.ts';
 
 const filesystem = (freeGiB: number, rootFreeGiB?: number) => ({
   sizeBytes: 100 * GiB,

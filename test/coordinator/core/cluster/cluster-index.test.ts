@@ -4,8 +4,8 @@ import { expect, test } from 'vitest';
 import { slotsOfServer } from '../../../../coordinator/core/cluster/cluster-index.ts';
 import { withDisks } from '../../../../coordinator/core/growth/disks-to-be.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
-import { buildState, GiB, morning } from '../../../support/cluster-builder.ts';
-import { providedDisk } from '../../../support/disk-supply.ts';
+import { buildState, GiB, morning } from '../../../support/clusters/cluster-builder.ts';
+import { providedDisk } from '../../../support/clusters/disk-supply.ts';
 
 const names = ['a', 'a-1', 'a.example', 'a10', 'a2', 'b'];
 const disks = fc.dictionary(fc.constantFrom('b1', 'b2', 'b10'), fc.constant({}));

@@ -6,7 +6,13 @@ import { subvolumeKey } from '../../../../coordinator/core/cluster/subvolume-key
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { Snapshot } from '../../../../coordinator/loop/coordination.ts';
 import { hourMs } from '../../../../shared/lib/time.ts';
-import { alikeServers, buildState, GiB, morning, type VolumeSpec } from '../../../support/cluster-builder.ts';
+import {
+  alikeServers,
+  buildState,
+  GiB,
+  morning,
+  type VolumeSpec,
+} from '../../../support/clusters/cluster-builder.ts';
 
 const limited = (gibibytes: number) => ({
   options: { 'features.quota': 'on', 'features.quota-deem-statfs': 'on' },

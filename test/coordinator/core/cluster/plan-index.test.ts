@@ -1,7 +1,7 @@
 // The index of plans is never out of date.
 import { expect, test } from 'vitest';
 import { openPlans, plansNaming, withRecords } from '../../../../coordinator/core/cluster/plan-index.ts';
-import { addBrick, poolAt, recordOf } from '../../../support/plan-in-flight.ts';
+import { addBrick, poolAt, recordOf } from '../../../support/plans/plan-in-flight.ts';
 
 const running = recordOf(poolAt(addBrick).pool);
 const done = { ...running, status: 'done' as const };

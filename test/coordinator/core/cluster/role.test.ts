@@ -9,9 +9,9 @@ import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
 import type { ReportedSections } from '../../../../shared/model/report.ts';
-import { withClient } from '../../../support/client-machine.ts';
-import { alikeServers, buildState, morning } from '../../../support/cluster-builder.ts';
-import { declare } from '../../../support/declare.ts';
+import { alikeServers, buildState, morning } from '../../../support/clusters/cluster-builder.ts';
+import { declare } from '../../../support/clusters/declare.ts';
+import { withClient } from '../../../support/reports/client-machine.ts';
 
 const pool = buildState({
   servers: alikeServers(2, { b1: {} }),

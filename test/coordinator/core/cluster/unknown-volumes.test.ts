@@ -24,10 +24,10 @@ import {
   morning,
   onServer,
   type StateSpec,
-} from '../../../support/cluster-builder.ts';
-import { declare } from '../../../support/declare.ts';
-import { declaring } from '../../../support/declaring.ts';
-import { failed, gluster } from '../../../support/section-changes.ts';
+} from '../../../support/clusters/cluster-builder.ts';
+import { declare } from '../../../support/clusters/declare.ts';
+import { declaring } from '../../../support/clusters/declaring.ts';
+import { failed, gluster } from '../../../support/reports/section-changes.ts';
 
 /** gluster2 responds, but is in another pool. */
 const apart: ClusterSpec = {

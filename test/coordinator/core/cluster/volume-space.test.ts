@@ -1,5 +1,5 @@
 // What a volume has for clients: volumes of each kind, with storage.reserve, bricks that share a filesystem, and a quota. What a
-// real mount shows of the same is held against it in test/lab/space.test.ts.
+// real mount shows of the same is held against it in test/lab/health/space.test.ts.
 import { describe, expect, test } from 'vitest';
 import type { ClusterVolume } from '../../../../coordinator/core/cluster/cluster.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
@@ -13,7 +13,7 @@ import {
   onServer,
   seenValue,
   type VolumeSpec,
-} from '../../../support/cluster-builder.ts';
+} from '../../../support/clusters/cluster-builder.ts';
 
 const servers = alikeServers(3, { b1: { freePercent: 50 }, b2: { freePercent: 90 } });
 const threeBricks = ['gluster1:b1/vol1-1', 'gluster2:b1/vol1-1', 'gluster3:b1/vol1-1'];

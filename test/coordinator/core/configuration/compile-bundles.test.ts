@@ -6,8 +6,13 @@ import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { hashOfContent } from '../../../../shared/model/bundle.ts';
 import type { DeclaredCluster } from '../../../../shared/model/declared-cluster.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
-import { alikeServers, buildState, type ClusterSpec, morning } from '../../../support/cluster-builder.ts';
-import { declare } from '../../../support/declare.ts';
+import {
+  alikeServers,
+  buildState,
+  type ClusterSpec,
+  morning,
+} from '../../../support/clusters/cluster-builder.ts';
+import { declare } from '../../../support/clusters/declare.ts';
 
 const spec: ClusterSpec = { servers: alikeServers(2, { b1: {} }), volumes: {} };
 const both = declare({ gluster2: '10.0.0.2 g2', gluster1: '10.0.0.1', 'client:web': '10.0.0.9' });

@@ -17,9 +17,15 @@ import type { DeclaredCluster } from '../../../../shared/model/declared-cluster.
 import type { DeclaredMount } from '../../../../shared/model/declared-mounts.ts';
 import type { HostName } from '../../../../shared/model/names.ts';
 import type { Report } from '../../../../shared/model/report.ts';
-import { alikeServers, buildState, morning, onServer, seenValue } from '../../../support/cluster-builder.ts';
-import { declare } from '../../../support/declare.ts';
-import { sampleMount } from '../../../support/sample-mount.ts';
+import {
+  alikeServers,
+  buildState,
+  morning,
+  onServer,
+  seenValue,
+} from '../../../support/clusters/cluster-builder.ts';
+import { declare } from '../../../support/clusters/declare.ts';
+import { sampleMount } from '../../../support/reports/sample-mount.ts';
 
 const machines = declare({
   gluster1: '10.0.0.1',

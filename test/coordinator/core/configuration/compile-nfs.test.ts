@@ -10,7 +10,7 @@ import {
 import { compareNfs, leftOutNfs } from '../../../../coordinator/core/declared/compare-nfs.ts';
 import type { DeclaredCluster } from '../../../../shared/model/declared-cluster.ts';
 import type { Share } from '../../../../shared/model/share.ts';
-import { declare } from '../../../support/declare.ts';
+import { declare } from '../../../support/clusters/declare.ts';
 
 const machines = declare({ alpha: '10.0.0.1', beta: '10.0.0.2', gamma: '10.0.0.3' });
 const nfs = { gateways: ['alpha', 'beta'], address: '10.0.5.100/24' } as unknown as NonNullable<

@@ -12,9 +12,9 @@ import type { DeclaredCluster } from '../../../../shared/model/declared-cluster.
 import type { VolumeName } from '../../../../shared/model/names.ts';
 import { withoutSecrets } from '../../../../shared/model/s3-content.ts';
 import type { Share } from '../../../../shared/model/share.ts';
-import { morning } from '../../../support/cluster-builder.ts';
-import { declare } from '../../../support/declare.ts';
-import { stateWith } from '../../../support/shared-volume.ts';
+import { morning } from '../../../support/clusters/cluster-builder.ts';
+import { declare } from '../../../support/clusters/declare.ts';
+import { stateWith } from '../../../support/clusters/shared-volume.ts';
 
 const machines = declare({ alpha: '10.0.0.1', beta: '10.0.0.2' });
 const s3 = { gateway: 'alpha', port: 7483 } as NonNullable<DeclaredCluster['s3']>;

@@ -11,7 +11,7 @@ import {
 } from '../../../../shared/lib/ip-network.ts';
 import type { DeclaredFirewall } from '../../../../shared/model/declared-firewall.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
-import { declare } from '../../../support/declare.ts';
+import { declare } from '../../../support/clusters/declare.ts';
 
 const three = declare({ alpha: '10.0.0.1', beta: 'fd00:0::2', 'client:web': '10.0.1.9' });
 const withFirewall = (firewall: Partial<DeclaredFirewall>) => ({

@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { undeclaredAddresses } from '../../../../coordinator/core/configuration/undeclared-addresses.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
-import { alikeServers, buildState, morning } from '../../../support/cluster-builder.ts';
-import { declare } from '../../../support/declare.ts';
+import { alikeServers, buildState, morning } from '../../../support/clusters/cluster-builder.ts';
+import { declare } from '../../../support/clusters/declare.ts';
 
 const own: Record<string, string[]> = {
   gluster1: ['10.0.0.1', '192.168.1.1'],

@@ -12,7 +12,7 @@ import type { PlanId } from '../../../../shared/model/names.ts';
 import type { PlanRecord } from '../../../../shared/model/plan.ts';
 import type { Policy } from '../../../../shared/model/policy.ts';
 import type { Step } from '../../../../shared/model/step.ts';
-import { volumeIdOf } from '../../../support/build-gluster.ts';
+import { volumeIdOf } from '../../../support/clusters/build-gluster.ts';
 import {
   alikeServers,
   autoPolicy,
@@ -20,10 +20,10 @@ import {
   GiB,
   morning,
   type StateSpec,
-} from '../../../support/cluster-builder.ts';
-import { historyOf } from '../../../support/history-of.ts';
-import { fillingCluster } from '../../../support/plan-in-flight.ts';
-import { activate, createPool, type SimulatedPool, stateOf } from '../../../support/simulated-pool.ts';
+} from '../../../support/clusters/cluster-builder.ts';
+import { historyOf } from '../../../support/clusters/history-of.ts';
+import { fillingCluster } from '../../../support/plans/plan-in-flight.ts';
+import { activate, createPool, type SimulatedPool, stateOf } from '../../../support/plans/simulated-pool.ts';
 
 const cluster: ClusterSpec = {
   servers: alikeServers(2, { b1: { freePercent: 12 }, b2: {}, b3: {} }),

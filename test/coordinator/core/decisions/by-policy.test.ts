@@ -17,9 +17,9 @@ import {
   type PolicyChange,
   policyWith,
   type StateSpec,
-} from '../../../support/cluster-builder.ts';
-import type { DiskSpec } from '../../../support/disk-spec.ts';
-import { historyOf } from '../../../support/history-of.ts';
+} from '../../../support/clusters/cluster-builder.ts';
+import type { DiskSpec } from '../../../support/clusters/disk-spec.ts';
+import { historyOf } from '../../../support/clusters/history-of.ts';
 
 const minuteMs = 60_000;
 const sizeBytes = 100 * GiB;

@@ -5,9 +5,14 @@ import { cancelPlan, endPlan } from '../../../../coordinator/core/execution/canc
 import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
 import { defaultPolicy, type Policy } from '../../../../shared/model/policy.ts';
-import { alikeServers, buildState, type ClusterSpec, morning } from '../../../support/cluster-builder.ts';
-import { cluster, crossing, decide, uneven } from '../../../support/decided-growth.ts';
-import { healing } from '../../../support/section-changes.ts';
+import {
+  alikeServers,
+  buildState,
+  type ClusterSpec,
+  morning,
+} from '../../../support/clusters/cluster-builder.ts';
+import { cluster, crossing, decide, uneven } from '../../../support/plans/decided-growth.ts';
+import { healing } from '../../../support/reports/section-changes.ts';
 
 describe('a growth that was cancelled', () => {
   const weekMs = 7 * 86_400_000;

@@ -17,9 +17,9 @@ import {
   morning,
   policyWith,
   type StateSpec,
-} from '../../../support/cluster-builder.ts';
-import type { DiskSpec } from '../../../support/disk-spec.ts';
-import { previewGrowthAt } from '../../../support/preview-growth-at.ts';
+} from '../../../support/clusters/cluster-builder.ts';
+import type { DiskSpec } from '../../../support/clusters/disk-spec.ts';
+import { previewGrowthAt } from '../../../support/plans/preview-growth-at.ts';
 
 const disks: Record<string, DiskSpec> = { b1: { freePercent: 12 }, b2: {}, b3: {}, b4: { sameAs: 'b1' } };
 

@@ -8,10 +8,10 @@ import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { describeStep } from '../../../../shared/model/describe-step.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
 import type { PlanRecord } from '../../../../shared/model/plan.ts';
-import { autoPolicy, buildState, GiB, morning } from '../../../support/cluster-builder.ts';
-import { cluster, crossing, decide, decideIn } from '../../../support/decided-growth.ts';
-import { diskSupply, providedDisk } from '../../../support/disk-supply.ts';
-import { previewGrowthAt } from '../../../support/preview-growth-at.ts';
+import { autoPolicy, buildState, GiB, morning } from '../../../support/clusters/cluster-builder.ts';
+import { diskSupply, providedDisk } from '../../../support/clusters/disk-supply.ts';
+import { cluster, crossing, decide, decideIn } from '../../../support/plans/decided-growth.ts';
+import { previewGrowthAt } from '../../../support/plans/preview-growth-at.ts';
 
 const full = cluster(12.35, {});
 

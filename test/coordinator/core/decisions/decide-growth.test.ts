@@ -5,8 +5,8 @@ import { startPlan } from '../../../../coordinator/core/decisions/approve-plan.t
 import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts';
 import type { PlanRecord } from '../../../../shared/model/plan.ts';
 import type { Policy } from '../../../../shared/model/policy.ts';
-import { alikeServers, type ClusterSpec, morning } from '../../../support/cluster-builder.ts';
-import { cluster, crossing, decide } from '../../../support/decided-growth.ts';
+import { alikeServers, type ClusterSpec, morning } from '../../../support/clusters/cluster-builder.ts';
+import { cluster, crossing, decide } from '../../../support/plans/decided-growth.ts';
 
 const GiB = 1024 ** 3;
 

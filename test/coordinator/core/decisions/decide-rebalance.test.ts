@@ -14,15 +14,15 @@ import {
   type ClusterSpec,
   morning,
   policyWith,
-} from '../../../support/cluster-builder.ts';
-import { decide, noSpare, uneven } from '../../../support/decided-growth.ts';
-import { recordOf } from '../../../support/plan-in-flight.ts';
+} from '../../../support/clusters/cluster-builder.ts';
+import { decide, noSpare, uneven } from '../../../support/plans/decided-growth.ts';
+import { recordOf } from '../../../support/plans/plan-in-flight.ts';
 import {
   activate,
   createPool,
   finishRebalances,
   type SimulatedPool,
-} from '../../../support/simulated-pool.ts';
+} from '../../../support/plans/simulated-pool.ts';
 
 const dayMs = 86_400_000;
 const { balance } = defaultPolicy;

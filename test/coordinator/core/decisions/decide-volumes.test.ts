@@ -5,11 +5,16 @@ import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { describeGoal } from '../../../../shared/model/goal.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
-import { autoPolicy, buildState, morning, type StateSpec } from '../../../support/cluster-builder.ts';
-import { declare } from '../../../support/declare.ts';
-import { declaring } from '../../../support/declaring.ts';
-import type { DiskSpec } from '../../../support/disk-spec.ts';
-import { bricksOn } from '../../../support/replacement-cases.ts';
+import {
+  autoPolicy,
+  buildState,
+  morning,
+  type StateSpec,
+} from '../../../support/clusters/cluster-builder.ts';
+import { declare } from '../../../support/clusters/declare.ts';
+import { declaring } from '../../../support/clusters/declaring.ts';
+import type { DiskSpec } from '../../../support/clusters/disk-spec.ts';
+import { bricksOn } from '../../../support/plans/replacement-cases.ts';
 
 const bricksDown = bricksOn('gluster1', { isUp: false });
 

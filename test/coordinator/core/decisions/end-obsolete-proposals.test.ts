@@ -2,9 +2,9 @@
 import { describe, expect, test } from 'vitest';
 import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts';
 import type { PlanId, VolumeName } from '../../../../shared/model/names.ts';
-import { alikeServers, autoPolicy, type ClusterSpec } from '../../../support/cluster-builder.ts';
-import { previewGrowthAt } from '../../../support/preview-growth-at.ts';
-import { activate, createPool, stateOf } from '../../../support/simulated-pool.ts';
+import { alikeServers, autoPolicy, type ClusterSpec } from '../../../support/clusters/cluster-builder.ts';
+import { previewGrowthAt } from '../../../support/plans/preview-growth-at.ts';
+import { activate, createPool, stateOf } from '../../../support/plans/simulated-pool.ts';
 
 const disks = { b1: { freePercent: 12 }, b2: {} };
 const cluster: ClusterSpec = {

@@ -10,10 +10,10 @@ import {
   type ClusterSpec,
   morning,
   type PolicyChange,
-} from '../../../support/cluster-builder.ts';
-import { noSpare, uneven } from '../../../support/decided-growth.ts';
-import { recordOf } from '../../../support/plan-in-flight.ts';
-import { activate, createPool, type SimulatedPool } from '../../../support/simulated-pool.ts';
+} from '../../../support/clusters/cluster-builder.ts';
+import { noSpare, uneven } from '../../../support/plans/decided-growth.ts';
+import { recordOf } from '../../../support/plans/plan-in-flight.ts';
+import { activate, createPool, type SimulatedPool } from '../../../support/plans/simulated-pool.ts';
 
 const { balance } = defaultPolicy;
 const window = { days: ['sun' as const], from: '02:00', to: '04:00' };

@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { hourMs } from '../../../../shared/lib/time.ts';
 import { defaultPolicy } from '../../../../shared/model/policy.ts';
-import { alikeServers, autoPolicy } from '../../../support/cluster-builder.ts';
-import { activate, createPool, finishRebalances } from '../../../support/simulated-pool.ts';
+import { alikeServers, autoPolicy } from '../../../support/clusters/cluster-builder.ts';
+import { activate, createPool, finishRebalances } from '../../../support/plans/simulated-pool.ts';
 
 test('a subvolume that stays short of inodes is rebalanced once', () => {
   const pool = createPool({

@@ -16,8 +16,8 @@ import {
   onServer,
   type StateSpec,
   seenValue,
-} from '../../../support/cluster-builder.ts';
-import { historyOf } from '../../../support/history-of.ts';
+} from '../../../support/clusters/cluster-builder.ts';
+import { historyOf } from '../../../support/clusters/history-of.ts';
 
 const servers = ['gluster1', 'gluster2', 'gluster3'] as const;
 

@@ -11,10 +11,10 @@ import {
   type ClusterSpec,
   GiB,
   morning,
-} from '../../../support/cluster-builder.ts';
-import { decide, uneven } from '../../../support/decided-growth.ts';
-import { historyOf } from '../../../support/history-of.ts';
-import { activate, createPool, stateOf } from '../../../support/simulated-pool.ts';
+} from '../../../support/clusters/cluster-builder.ts';
+import { historyOf } from '../../../support/clusters/history-of.ts';
+import { decide, uneven } from '../../../support/plans/decided-growth.ts';
+import { activate, createPool, stateOf } from '../../../support/plans/simulated-pool.ts';
 
 const small = { b1: { freePercent: 3 }, b2: { freePercent: 90 }, b3: {} };
 const larger = { ...small, b1: { ...small.b1, deviceGiB: 200 } };

@@ -10,8 +10,8 @@ import {
   morning,
   policyWith,
   type StateSpec,
-} from '../../../support/cluster-builder.ts';
-import { bricksOn } from '../../../support/replacement-cases.ts';
+} from '../../../support/clusters/cluster-builder.ts';
+import { bricksOn } from '../../../support/plans/replacement-cases.ts';
 
 const vol1 = 'vol1' as VolumeName;
 const brickDown = bricksOn('gluster1', { isUp: false });

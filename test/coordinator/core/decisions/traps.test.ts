@@ -13,14 +13,14 @@ import {
   GiB,
   morning,
   policyWith,
-} from '../../../support/cluster-builder.ts';
-import { historyOf } from '../../../support/history-of.ts';
+} from '../../../support/clusters/cluster-builder.ts';
+import { historyOf } from '../../../support/clusters/history-of.ts';
 import {
   activate,
   createPool,
   finishRebalances,
   type SimulatedPool,
-} from '../../../support/simulated-pool.ts';
+} from '../../../support/plans/simulated-pool.ts';
 
 const minuteMs = 60_000;
 const hourMs = 60 * minuteMs;

@@ -10,9 +10,9 @@ import { exportIdOf } from '../../../../shared/model/export-ids.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
 import type { Share, ShareName } from '../../../../shared/model/share.ts';
 import type { ShareChanges } from '../../../../shared/model/share-intents.ts';
-import { GiB, morning } from '../../../support/cluster-builder.ts';
-import { declare } from '../../../support/declare.ts';
-import { photos, stateWith } from '../../../support/shared-volume.ts';
+import { GiB, morning } from '../../../support/clusters/cluster-builder.ts';
+import { declare } from '../../../support/clusters/declare.ts';
+import { photos, stateWith } from '../../../support/clusters/shared-volume.ts';
 
 const music = { ...photos, name: 'music' as ShareName };
 

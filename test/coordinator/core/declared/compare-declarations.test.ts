@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { compareDeclarations, leftOut } from '../../../../coordinator/core/declared/compare-declarations.ts';
 import type { ServerName, VolumeName, Zone } from '../../../../shared/model/names.ts';
-import { declare } from '../../../support/declare.ts';
+import { declare } from '../../../support/clusters/declare.ts';
 
 const two = declare({ alpha: '10.0.0.1 g1 old', beta: '10.0.0.2' });
 const inRack = (rack: string | null) => ({

@@ -10,8 +10,8 @@ import type { DeclaredCluster, DeclaredServer } from '../../../../shared/model/d
 import type { SlotDisk } from '../../../../shared/model/disk.ts';
 import type { AbsolutePath } from '../../../../shared/model/names.ts';
 import type { Slot } from '../../../../shared/model/slot.ts';
-import { buildState, morning, seenValue } from '../../../support/cluster-builder.ts';
-import { declare } from '../../../support/declare.ts';
+import { buildState, morning, seenValue } from '../../../support/clusters/cluster-builder.ts';
+import { declare } from '../../../support/clusters/declare.ts';
 
 type WithSlots = Pick<DeclaredServer, 'slots' | 'disks'>;
 

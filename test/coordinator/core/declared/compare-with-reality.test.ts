@@ -4,8 +4,8 @@ import { compareWithReality } from '../../../../coordinator/core/declared/compar
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { MountsState } from '../../../../shared/model/configuration-state.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
-import { alikeServers, buildState, morning, onServer } from '../../../support/cluster-builder.ts';
-import { declare } from '../../../support/declare.ts';
+import { alikeServers, buildState, morning, onServer } from '../../../support/clusters/cluster-builder.ts';
+import { declare } from '../../../support/clusters/declare.ts';
 
 function differences(machines: Record<string, string>, silentMs = {}): string[] {
   const rest = { declaration: { cluster: declare(machines), changedAt: 0 } };

@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { declaredPolicies } from '../../../../coordinator/core/declared/declared-policies.ts';
 import type { ServerName, VolumeName } from '../../../../shared/model/names.ts';
-import { buildState, type PolicyChange, policyWith } from '../../../support/cluster-builder.ts';
-import { declare } from '../../../support/declare.ts';
+import { buildState, type PolicyChange, policyWith } from '../../../support/clusters/cluster-builder.ts';
+import { declare } from '../../../support/clusters/declare.ts';
 
 const found = (policy: Record<string, unknown>, before?: PolicyChange) => {
   const volume = { name: 'vol1' as VolumeName, type: 'distribute', subvolumes: 1, tags: [], options: {} };

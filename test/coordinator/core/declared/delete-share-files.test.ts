@@ -13,8 +13,8 @@ import {
   GiB,
   morning,
   onServer,
-} from '../../../support/cluster-builder.ts';
-import { failed } from '../../../support/section-changes.ts';
+} from '../../../support/clusters/cluster-builder.ts';
+import { failed } from '../../../support/reports/section-changes.ts';
 
 const twoPools: ClusterSpec = {
   servers: alikeServers(2, { b1: {} }),

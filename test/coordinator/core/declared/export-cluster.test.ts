@@ -8,8 +8,14 @@ import type { DeclaredCluster } from '../../../../shared/model/declared-cluster.
 import type { AbsolutePath, VolumeName } from '../../../../shared/model/names.ts';
 import type { NameResolution } from '../../../../shared/model/network.ts';
 import type { Report } from '../../../../shared/model/report.ts';
-import { alikeServers, buildState, morning, onServer, seenValue } from '../../../support/cluster-builder.ts';
-import { declare } from '../../../support/declare.ts';
+import {
+  alikeServers,
+  buildState,
+  morning,
+  onServer,
+  seenValue,
+} from '../../../support/clusters/cluster-builder.ts';
+import { declare } from '../../../support/clusters/declare.ts';
 
 const spec = {
   servers: alikeServers(3, { b1: {} }),

@@ -6,8 +6,8 @@ import type { DeclaredCluster } from '../../../../shared/model/declared-cluster.
 import type { DeclaredDisk } from '../../../../shared/model/declared-disks.ts';
 import type { SeenDisk } from '../../../../shared/model/disk.ts';
 import type { AbsolutePath } from '../../../../shared/model/names.ts';
-import { buildState, morning } from '../../../support/cluster-builder.ts';
-import { declare } from '../../../support/declare.ts';
+import { buildState, morning } from '../../../support/clusters/cluster-builder.ts';
+import { declare } from '../../../support/clusters/declare.ts';
 
 const path = (text: string) => text as AbsolutePath;
 const seenDisk = (device: string, over: Partial<SeenDisk>): SeenDisk => ({

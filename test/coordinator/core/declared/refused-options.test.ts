@@ -4,10 +4,15 @@ import { previewDeclared } from '../../../../coordinator/core/declared/preview-d
 import type { DeclaredCluster } from '../../../../shared/model/declared-cluster.ts';
 import { describeStep } from '../../../../shared/model/describe-step.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
-import { alikeServers, buildState, type ClusterSpec, morning } from '../../../support/cluster-builder.ts';
-import { declare } from '../../../support/declare.ts';
-import { declaring } from '../../../support/declaring.ts';
-import { activate, createPool } from '../../../support/simulated-pool.ts';
+import {
+  alikeServers,
+  buildState,
+  type ClusterSpec,
+  morning,
+} from '../../../support/clusters/cluster-builder.ts';
+import { declare } from '../../../support/clusters/declare.ts';
+import { declaring } from '../../../support/clusters/declaring.ts';
+import { activate, createPool } from '../../../support/plans/simulated-pool.ts';
 
 const whole: ClusterSpec = { servers: alikeServers(3, { b1: {}, b2: {} }), volumes: {} };
 

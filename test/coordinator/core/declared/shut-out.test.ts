@@ -10,10 +10,10 @@ import {
   onServer,
   type StateSpec,
   seenValue,
-} from '../../../support/cluster-builder.ts';
-import { cluster as withVolume } from '../../../support/decided-growth.ts';
-import { declare } from '../../../support/declare.ts';
-import { failed } from '../../../support/section-changes.ts';
+} from '../../../support/clusters/cluster-builder.ts';
+import { declare } from '../../../support/clusters/declare.ts';
+import { cluster as withVolume } from '../../../support/plans/decided-growth.ts';
+import { failed } from '../../../support/reports/section-changes.ts';
 
 /** Three servers in one pool, to the first of which a machine beside them is connected. */
 const cluster = viewCluster(

@@ -2,10 +2,10 @@
 import { expect, test } from 'vitest';
 import { dayMs } from '../../../../shared/lib/time.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
-import { alikeServers, morning } from '../../../support/cluster-builder.ts';
-import { declare } from '../../../support/declare.ts';
-import { declaring } from '../../../support/declaring.ts';
-import { activate, createPool } from '../../../support/simulated-pool.ts';
+import { alikeServers, morning } from '../../../support/clusters/cluster-builder.ts';
+import { declare } from '../../../support/clusters/declare.ts';
+import { declaring } from '../../../support/clusters/declaring.ts';
+import { activate, createPool } from '../../../support/plans/simulated-pool.ts';
 
 test('a plan that fails is tried again only when the declaration is applied again, also after the clock was ahead', () => {
   const vol1 = { name: 'vol1' as VolumeName, type: 'replica 3', subvolumes: 1, tags: [], options: {} };

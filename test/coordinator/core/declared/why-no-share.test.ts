@@ -4,10 +4,10 @@ import { changeShares } from '../../../../coordinator/core/declared/change-share
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { Share } from '../../../../shared/model/share.ts';
-import { morning } from '../../../support/cluster-builder.ts';
-import { declare } from '../../../support/declare.ts';
-import { declaring } from '../../../support/declaring.ts';
-import { photos, withQuotas } from '../../../support/shared-volume.ts';
+import { morning } from '../../../support/clusters/cluster-builder.ts';
+import { declare } from '../../../support/clusters/declare.ts';
+import { declaring } from '../../../support/clusters/declaring.ts';
+import { photos, withQuotas } from '../../../support/clusters/shared-volume.ts';
 
 const songs = { ...photos, name: 'songs', volume: 'music' } as Share;
 const refused = {

@@ -6,9 +6,9 @@ import { hourMs, minuteMs } from '../../../../shared/lib/time.ts';
 import type { Order } from '../../../../shared/model/order.ts';
 import type { Share, ShareName } from '../../../../shared/model/share.ts';
 import type { ShareChanges } from '../../../../shared/model/share-intents.ts';
-import { alikeServers, morning } from '../../../support/cluster-builder.ts';
-import { photos } from '../../../support/shared-volume.ts';
-import { activate, createPool, type SimulatedPool, stateOf } from '../../../support/simulated-pool.ts';
+import { alikeServers, morning } from '../../../support/clusters/cluster-builder.ts';
+import { photos } from '../../../support/clusters/shared-volume.ts';
+import { activate, createPool, type SimulatedPool, stateOf } from '../../../support/plans/simulated-pool.ts';
 
 const archive = { ...photos, name: 'archive' as ShareName };
 let pool: SimulatedPool;

@@ -7,7 +7,7 @@ import {
   onServer,
   type StateSpec,
   seenValue,
-} from '../../../support/cluster-builder.ts';
+} from '../../../support/clusters/cluster-builder.ts';
 import {
   addBrick,
   advance,
@@ -16,8 +16,8 @@ import {
   fixLayout,
   poolAt,
   recordOf,
-} from '../../../support/plan-in-flight.ts';
-import { activate, apply, createPool } from '../../../support/simulated-pool.ts';
+} from '../../../support/plans/plan-in-flight.ts';
+import { activate, apply, createPool } from '../../../support/plans/simulated-pool.ts';
 
 describe('an order in flight', () => {
   test.each<[string, number]>([

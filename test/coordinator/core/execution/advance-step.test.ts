@@ -6,11 +6,11 @@ import type { Dropped } from '../../../../shared/model/dropped.ts';
 import type { ServerName, VolumeName } from '../../../../shared/model/names.ts';
 import { defaultPolicy } from '../../../../shared/model/policy.ts';
 import type { MaintenanceWindow } from '../../../../shared/model/window.ts';
-import { autoPolicy, morning, type StateSpec } from '../../../support/cluster-builder.ts';
-import { addBrick, advance, fixLayout, poolAt } from '../../../support/plan-in-flight.ts';
-import { cancel, ordered, removalApproved, run } from '../../../support/removal-in-flight.ts';
-import { photos, stateWith } from '../../../support/shared-volume.ts';
-import { apply } from '../../../support/simulated-pool.ts';
+import { autoPolicy, morning, type StateSpec } from '../../../support/clusters/cluster-builder.ts';
+import { photos, stateWith } from '../../../support/clusters/shared-volume.ts';
+import { addBrick, advance, fixLayout, poolAt } from '../../../support/plans/plan-in-flight.ts';
+import { cancel, ordered, removalApproved, run } from '../../../support/plans/removal-in-flight.ts';
+import { apply } from '../../../support/plans/simulated-pool.ts';
 
 /** It is a Saturday morning, 10:00. */
 const night: MaintenanceWindow = { days: ['sat'], from: '22:00', to: '04:00' };

@@ -13,7 +13,7 @@ import { ruleOf } from '../../../../coordinator/core/execution/step-rules.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { OutcomeKind } from '../../../../shared/model/order.ts';
 import type { PlanRecord } from '../../../../shared/model/plan.ts';
-import { morning, onServer } from '../../../support/cluster-builder.ts';
+import { morning, onServer } from '../../../support/clusters/cluster-builder.ts';
 import {
   addBrick,
   advance,
@@ -21,9 +21,9 @@ import {
   fixLayout,
   poolAt,
   recordOf,
-} from '../../../support/plan-in-flight.ts';
-import { ordered, removalApproved, run } from '../../../support/removal-in-flight.ts';
-import { answer, finishRebalances, stateOf } from '../../../support/simulated-pool.ts';
+} from '../../../support/plans/plan-in-flight.ts';
+import { ordered, removalApproved, run } from '../../../support/plans/removal-in-flight.ts';
+import { answer, finishRebalances, stateOf } from '../../../support/plans/simulated-pool.ts';
 
 /** An order with that result: the step that it is for, what was answered, and how long ago it was given. */
 const results: { readonly [R in Result]: readonly [step: number, OutcomeKind | null, afterMs: number] } = {

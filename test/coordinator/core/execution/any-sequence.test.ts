@@ -8,10 +8,10 @@ import { pausePlan, resumePlan } from '../../../../coordinator/core/execution/pa
 import { defaultClusterIntent } from '../../../../shared/model/cluster-intent.ts';
 import type { Order } from '../../../../shared/model/order.ts';
 import { isUnderWay, type PlanRecord, stepsOf } from '../../../../shared/model/plan.ts';
-import type { StateSpec } from '../../../support/cluster-builder.ts';
-import { countChanges, orderedSteps } from '../../../support/count-changes.ts';
-import { fillingCluster, recordOf } from '../../../support/plan-in-flight.ts';
-import { removalApproved } from '../../../support/removal-in-flight.ts';
+import type { StateSpec } from '../../../support/clusters/cluster-builder.ts';
+import { countChanges, orderedSteps } from '../../../support/plans/count-changes.ts';
+import { fillingCluster, recordOf } from '../../../support/plans/plan-in-flight.ts';
+import { removalApproved } from '../../../support/plans/removal-in-flight.ts';
 import {
   activate,
   apply,
@@ -19,7 +19,7 @@ import {
   finishRebalances,
   type SimulatedPool,
   stateOf,
-} from '../../../support/simulated-pool.ts';
+} from '../../../support/plans/simulated-pool.ts';
 
 const planned: StateSpec = {
   policies: {

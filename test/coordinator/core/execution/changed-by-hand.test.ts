@@ -4,11 +4,11 @@ import { progressOf } from '../../../../coordinator/core/execution/job-progress.
 import { closedGrowthGates } from '../../../../coordinator/core/gates/volume-gates.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { NewBrick } from '../../../../shared/model/goal.ts';
-import { alikeServers, type StateSpec } from '../../../support/cluster-builder.ts';
-import { fillingCluster, fixLayout, policies, poolAt } from '../../../support/plan-in-flight.ts';
-import { cancel, ordered, removalApproved, wide } from '../../../support/removal-in-flight.ts';
-import { bricksOn, quiet } from '../../../support/replacement-cases.ts';
-import { half, holding, run, started } from '../../../support/running-replacement.ts';
+import { alikeServers, type StateSpec } from '../../../support/clusters/cluster-builder.ts';
+import { fillingCluster, fixLayout, policies, poolAt } from '../../../support/plans/plan-in-flight.ts';
+import { cancel, ordered, removalApproved, wide } from '../../../support/plans/removal-in-flight.ts';
+import { bricksOn, quiet } from '../../../support/plans/replacement-cases.ts';
+import { half, holding, run, started } from '../../../support/plans/running-replacement.ts';
 import {
   activate,
   answer,
@@ -16,7 +16,7 @@ import {
   finishRebalances,
   type SimulatedPool,
   stateOf,
-} from '../../../support/simulated-pool.ts';
+} from '../../../support/plans/simulated-pool.ts';
 
 const remedyOf = (pool: SimulatedPool, code: string, spec: StateSpec = {}) =>
   activate(pool, { ...quiet, ...spec }).findings.find((finding) => finding.code === code)?.remedy;

@@ -6,15 +6,15 @@ import type { PlanRequest } from '../../../../coordinator/core/plans/plan-reques
 import type { ServerName, VolumeName } from '../../../../shared/model/names.ts';
 import type { PlanRecord } from '../../../../shared/model/plan.ts';
 import { defaultPolicy, type Policy } from '../../../../shared/model/policy.ts';
-import { alikeServers, autoPolicy, type ClusterSpec } from '../../../support/cluster-builder.ts';
-import { countChanges } from '../../../support/count-changes.ts';
+import { alikeServers, autoPolicy, type ClusterSpec } from '../../../support/clusters/cluster-builder.ts';
+import { countChanges } from '../../../support/plans/count-changes.ts';
 import {
   activate,
   createPool,
   finishRebalances,
   type SimulatedPool,
   stateOf,
-} from '../../../support/simulated-pool.ts';
+} from '../../../support/plans/simulated-pool.ts';
 
 const { balance } = defaultPolicy;
 const auto: Policy = { ...autoPolicy, balance };

@@ -11,8 +11,7 @@ import {
   onServer,
   type StateSpec,
   type VolumeSpec,
-} from '../../../support/cluster-builder.ts';
-import { bricks, gluster, healing, interruptedOn } from '../../../support/section-changes.ts';
+} from '../../../support/clusters/cluster-builder.ts';
 import {
   activate,
   createPool,
@@ -20,7 +19,8 @@ import {
   runToEnd,
   type SimulatedPool,
   stateOf,
-} from '../../../support/simulated-pool.ts';
+} from '../../../support/plans/simulated-pool.ts';
+import { bricks, gluster, healing, interruptedOn } from '../../../support/reports/section-changes.ts';
 
 const { balance } = defaultPolicy;
 const auto: Policy = { ...autoPolicy, balance };

@@ -12,16 +12,16 @@ import {
   autoPolicy,
   type ClusterSpec,
   type StateSpec,
-} from '../../../support/cluster-builder.ts';
-import { countChanges } from '../../../support/count-changes.ts';
-import { healing } from '../../../support/section-changes.ts';
+} from '../../../support/clusters/cluster-builder.ts';
+import { countChanges } from '../../../support/plans/count-changes.ts';
 import {
   activate,
   createPool,
   finishRebalances,
   type SimulatedPool,
   stateOf,
-} from '../../../support/simulated-pool.ts';
+} from '../../../support/plans/simulated-pool.ts';
+import { healing } from '../../../support/reports/section-changes.ts';
 
 const policies = { vol1: autoPolicy, vol2: autoPolicy };
 const healingVol1: StateSpec = { policies, change: healing('vol1') };

@@ -5,9 +5,9 @@ import { isChangingPool } from '../../../../coordinator/core/execution/concurren
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { minuteMs } from '../../../../shared/lib/time.ts';
 import type { Outcome } from '../../../../shared/model/order.ts';
-import { addBrick, advance, poolAt } from '../../../support/plan-in-flight.ts';
-import { listsBricks } from '../../../support/section-changes.ts';
-import { stateOf } from '../../../support/simulated-pool.ts';
+import { addBrick, advance, poolAt } from '../../../support/plans/plan-in-flight.ts';
+import { stateOf } from '../../../support/plans/simulated-pool.ts';
+import { listsBricks } from '../../../support/reports/section-changes.ts';
 
 test('it gives up its turn after a minute, until the bricks are repaired', () => {
   const flight = poolAt(addBrick);

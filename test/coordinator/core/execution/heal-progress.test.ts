@@ -3,11 +3,11 @@ import { expect, test } from 'vitest';
 import { progressOf } from '../../../../coordinator/core/execution/job-progress.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { minuteMs } from '../../../../shared/lib/time.ts';
-import { onServer, type StateSpec } from '../../../support/cluster-builder.ts';
-import { quiet } from '../../../support/replacement-cases.ts';
-import { recordIn, run, started } from '../../../support/running-replacement.ts';
-import { bricks } from '../../../support/section-changes.ts';
-import { activate, type SimulatedPool, stateOf } from '../../../support/simulated-pool.ts';
+import { onServer, type StateSpec } from '../../../support/clusters/cluster-builder.ts';
+import { quiet } from '../../../support/plans/replacement-cases.ts';
+import { recordIn, run, started } from '../../../support/plans/running-replacement.ts';
+import { activate, type SimulatedPool, stateOf } from '../../../support/plans/simulated-pool.ts';
+import { bricks } from '../../../support/reports/section-changes.ts';
 
 interface Heal {
   pending?: number;

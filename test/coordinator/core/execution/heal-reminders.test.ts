@@ -1,9 +1,9 @@
 // When the heal of a replaced brick is requested again, and when it is restarted.
 import { describe, expect, test } from 'vitest';
-import type { ClusterSpec, StateSpec } from '../../../support/cluster-builder.ts';
-import { bricksOn, preview, third, withDeadDisk } from '../../../support/replacement-cases.ts';
-import { dispersed, half, recordIn, run, started } from '../../../support/running-replacement.ts';
-import type { SimulatedPool } from '../../../support/simulated-pool.ts';
+import type { ClusterSpec, StateSpec } from '../../../support/clusters/cluster-builder.ts';
+import { bricksOn, preview, third, withDeadDisk } from '../../../support/plans/replacement-cases.ts';
+import { dispersed, half, recordIn, run, started } from '../../../support/plans/running-replacement.ts';
+import type { SimulatedPool } from '../../../support/plans/simulated-pool.ts';
 
 const roots = (own: object, others: object): StateSpec => ({
   change: (report) => {

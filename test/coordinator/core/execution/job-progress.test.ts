@@ -12,11 +12,11 @@ import {
   GiB,
   morning,
   type StateSpec,
-} from '../../../support/cluster-builder.ts';
-import { removalApproved, run } from '../../../support/removal-in-flight.ts';
-import { brick, bricksOn, planFor, third, withDeadDisk } from '../../../support/replacement-cases.ts';
-import { taskOn } from '../../../support/section-changes.ts';
-import { stateOf } from '../../../support/simulated-pool.ts';
+} from '../../../support/clusters/cluster-builder.ts';
+import { removalApproved, run } from '../../../support/plans/removal-in-flight.ts';
+import { brick, bricksOn, planFor, third, withDeadDisk } from '../../../support/plans/replacement-cases.ts';
+import { stateOf } from '../../../support/plans/simulated-pool.ts';
+import { taskOn } from '../../../support/reports/section-changes.ts';
 
 const record = proposePlan(planFor(withDeadDisk, third));
 const of = {

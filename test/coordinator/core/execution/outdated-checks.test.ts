@@ -1,15 +1,15 @@
 // A removal is committed only right after its bricks were found empty, and they are searched again afterwards.
 import { expect, test } from 'vitest';
-import type { StateSpec } from '../../../support/cluster-builder.ts';
-import { cancel, ordered, removalApproved, run } from '../../../support/removal-in-flight.ts';
-import { bricksOn } from '../../../support/replacement-cases.ts';
+import type { StateSpec } from '../../../support/clusters/cluster-builder.ts';
+import { cancel, ordered, removalApproved, run } from '../../../support/plans/removal-in-flight.ts';
+import { bricksOn } from '../../../support/plans/replacement-cases.ts';
 import {
   activate,
   answer,
   finishRebalances,
   type SimulatedPool,
   stateOf,
-} from '../../../support/simulated-pool.ts';
+} from '../../../support/plans/simulated-pool.ts';
 
 const checks = ['check-emptied', 'check-emptied'];
 const checked = ['remove-brick-start', ...checks];

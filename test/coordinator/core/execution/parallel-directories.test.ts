@@ -4,8 +4,8 @@ import { cancelPlan } from '../../../../coordinator/core/execution/cancel-plan.t
 import { ordersToSend } from '../../../../coordinator/core/execution/orders-to-send.ts';
 import { assert } from '../../../../shared/lib/assert.ts';
 import { defaultClusterIntent } from '../../../../shared/model/cluster-intent.ts';
-import { alikeServers, autoPolicy, type StateSpec } from '../../../support/cluster-builder.ts';
-import { fillingCluster, policies, recordOf } from '../../../support/plan-in-flight.ts';
+import { alikeServers, autoPolicy, type StateSpec } from '../../../support/clusters/cluster-builder.ts';
+import { fillingCluster, policies, recordOf } from '../../../support/plans/plan-in-flight.ts';
 import {
   activate,
   answer,
@@ -13,7 +13,7 @@ import {
   runToEnd,
   type SimulatedPool,
   stateOf,
-} from '../../../support/simulated-pool.ts';
+} from '../../../support/plans/simulated-pool.ts';
 
 /** An expansion whose two directories were ordered, with these results. Later orders succeed. */
 function ordered(...results: ReturnType<SimulatedPool['interfere']>[]): SimulatedPool {

@@ -5,7 +5,13 @@ import { pausePlan, resumePlan } from '../../../../coordinator/core/execution/pa
 import { defaultClusterIntent } from '../../../../shared/model/cluster-intent.ts';
 import type { PlanId } from '../../../../shared/model/names.ts';
 import type { PlanRecord } from '../../../../shared/model/plan.ts';
-import { addBrick, fillingCluster, policies, poolAt, recordOf } from '../../../support/plan-in-flight.ts';
+import {
+  addBrick,
+  fillingCluster,
+  policies,
+  poolAt,
+  recordOf,
+} from '../../../support/plans/plan-in-flight.ts';
 import {
   activate,
   answer,
@@ -13,7 +19,7 @@ import {
   runToEnd,
   type SimulatedPool,
   stateOf,
-} from '../../../support/simulated-pool.ts';
+} from '../../../support/plans/simulated-pool.ts';
 
 const hourMs = 3_600_000;
 const frozen = { ...defaultClusterIntent, isFrozen: true, freezeReason: 'the rack is moved' };

@@ -9,7 +9,7 @@ import {
   onServer,
   type StateSpec,
   seenValue,
-} from '../../../support/cluster-builder.ts';
+} from '../../../support/clusters/cluster-builder.ts';
 import {
   addBrick,
   advance,
@@ -18,9 +18,16 @@ import {
   policies,
   poolAt,
   recordOf,
-} from '../../../support/plan-in-flight.ts';
-import { gluster, taskOn } from '../../../support/section-changes.ts';
-import { activate, answer, apply, createPool, runToEnd, stateOf } from '../../../support/simulated-pool.ts';
+} from '../../../support/plans/plan-in-flight.ts';
+import {
+  activate,
+  answer,
+  apply,
+  createPool,
+  runToEnd,
+  stateOf,
+} from '../../../support/plans/simulated-pool.ts';
+import { gluster, taskOn } from '../../../support/reports/section-changes.ts';
 
 test('it is not over when Gluster has started it, but when every server with a brick has completed it', () => {
   const at = poolAt(fixLayout);

@@ -2,10 +2,10 @@
 import { expect, test } from 'vitest';
 import { seen } from '../../../../shared/model/section.ts';
 import type { Volume } from '../../../../shared/model/volume.ts';
-import type { StateSpec } from '../../../support/cluster-builder.ts';
-import { ordered, removalApproved, run } from '../../../support/removal-in-flight.ts';
-import { interruptedOn } from '../../../support/section-changes.ts';
-import { answer, finishRebalances, type SimulatedPool } from '../../../support/simulated-pool.ts';
+import type { StateSpec } from '../../../support/clusters/cluster-builder.ts';
+import { ordered, removalApproved, run } from '../../../support/plans/removal-in-flight.ts';
+import { answer, finishRebalances, type SimulatedPool } from '../../../support/plans/simulated-pool.ts';
+import { interruptedOn } from '../../../support/reports/section-changes.ts';
 
 const starts = (pool: SimulatedPool) => ordered(pool).filter((kind) => kind === 'remove-brick-start').length;
 const setTask = (pool: SimulatedPool, rebalance: object, more = {}) =>

@@ -13,15 +13,15 @@ import {
   type ClusterSpec,
   policyWith,
   type StateSpec,
-} from '../../../support/cluster-builder.ts';
-import { healing } from '../../../support/section-changes.ts';
+} from '../../../support/clusters/cluster-builder.ts';
 import {
   activate,
   createPool,
   finishRebalances,
   type SimulatedPool,
   stateOf,
-} from '../../../support/simulated-pool.ts';
+} from '../../../support/plans/simulated-pool.ts';
+import { healing } from '../../../support/reports/section-changes.ts';
 
 const cluster: ClusterSpec = {
   servers: alikeServers(5, { b1: { freePercent: 7 }, b2: { freePercent: 95 }, b3: { freePercent: 95 } }),

@@ -1,8 +1,8 @@
 // Orders that Gluster refuses and orders that get lost have separate limits.
 import { describe, expect, test } from 'vitest';
 import { hourMs } from '../../../../shared/lib/time.ts';
-import { directory, fixLayout, policies, poolAt, recordOf } from '../../../support/plan-in-flight.ts';
-import { activate, answer } from '../../../support/simulated-pool.ts';
+import { directory, fixLayout, policies, poolAt, recordOf } from '../../../support/plans/plan-in-flight.ts';
+import { activate, answer } from '../../../support/plans/simulated-pool.ts';
 
 describe.each([
   ['a directory', directory],

@@ -8,19 +8,24 @@ import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
 import { type BrickReplica, parseTarget } from '../../../../shared/model/replication.ts';
 import type { Step } from '../../../../shared/model/step.ts';
-import { uuidOf } from '../../../support/build-gluster.ts';
-import { alikeServers, buildState, type ClusterSpec, morning } from '../../../support/cluster-builder.ts';
-import { target, withWorkers } from '../../../support/geo-replicated.ts';
-import { policies, recordOf } from '../../../support/plan-in-flight.ts';
-import { ordered, removalApproved, run, wide } from '../../../support/removal-in-flight.ts';
-import { quiet } from '../../../support/replacement-cases.ts';
+import { uuidOf } from '../../../support/clusters/build-gluster.ts';
+import {
+  alikeServers,
+  buildState,
+  type ClusterSpec,
+  morning,
+} from '../../../support/clusters/cluster-builder.ts';
+import { policies, recordOf } from '../../../support/plans/plan-in-flight.ts';
+import { ordered, removalApproved, run, wide } from '../../../support/plans/removal-in-flight.ts';
+import { quiet } from '../../../support/plans/replacement-cases.ts';
 import {
   activate,
   createPool,
   finishRebalances,
   runToEnd,
   stateOf,
-} from '../../../support/simulated-pool.ts';
+} from '../../../support/plans/simulated-pool.ts';
+import { target, withWorkers } from '../../../support/reports/geo-replicated.ts';
 
 type Workers = Readonly<Record<string, Partial<BrickReplica> | null>>;
 

@@ -8,10 +8,10 @@ import type { VolumeName } from '../../../../shared/model/names.ts';
 import type { Plan } from '../../../../shared/model/plan.ts';
 import type { Policy } from '../../../../shared/model/policy.ts';
 import type { StepOf } from '../../../../shared/model/step.ts';
-import { autoPolicy, buildState, morning } from '../../../support/cluster-builder.ts';
-import { fillingCluster, recordOf } from '../../../support/plan-in-flight.ts';
-import { wide } from '../../../support/removal-in-flight.ts';
-import { activate, createPool, runToEnd, type SimulatedPool } from '../../../support/simulated-pool.ts';
+import { autoPolicy, buildState, morning } from '../../../support/clusters/cluster-builder.ts';
+import { fillingCluster, recordOf } from '../../../support/plans/plan-in-flight.ts';
+import { wide } from '../../../support/plans/removal-in-flight.ts';
+import { activate, createPool, runToEnd, type SimulatedPool } from '../../../support/plans/simulated-pool.ts';
 
 type Throttle = Policy['longWork']['throttle'];
 

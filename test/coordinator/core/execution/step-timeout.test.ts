@@ -3,9 +3,9 @@ import { describe, expect, test } from 'vitest';
 import { beginMaintenance } from '../../../../coordinator/core/maintenance/follow-maintenance.ts';
 import { defaultClusterIntent } from '../../../../shared/model/cluster-intent.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
-import type { StateSpec } from '../../../support/cluster-builder.ts';
-import { addBrick, advance, fixLayout, poolAt, recordOf } from '../../../support/plan-in-flight.ts';
-import { apply } from '../../../support/simulated-pool.ts';
+import type { StateSpec } from '../../../support/clusters/cluster-builder.ts';
+import { addBrick, advance, fixLayout, poolAt, recordOf } from '../../../support/plans/plan-in-flight.ts';
+import { apply } from '../../../support/plans/simulated-pool.ts';
 
 const minuteMs = 60_000;
 const silent: StateSpec = { silentMs: { gluster2: 100_000 } };

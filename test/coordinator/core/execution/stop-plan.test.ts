@@ -4,10 +4,16 @@ import { stepsToStop } from '../../../../coordinator/core/execution/stop-plan.ts
 import { untouchedStep } from '../../../../coordinator/core/plans/propose-plan.ts';
 import type { VolumeId } from '../../../../shared/model/names.ts';
 import type { Step, StepOf } from '../../../../shared/model/step.ts';
-import { onServer, seenValue } from '../../../support/cluster-builder.ts';
-import { recordOf } from '../../../support/plan-in-flight.ts';
-import { cancel, commitOrdered, ordered, removalApproved, run } from '../../../support/removal-in-flight.ts';
-import { answer, apply } from '../../../support/simulated-pool.ts';
+import { onServer, seenValue } from '../../../support/clusters/cluster-builder.ts';
+import { recordOf } from '../../../support/plans/plan-in-flight.ts';
+import {
+  cancel,
+  commitOrdered,
+  ordered,
+  removalApproved,
+  run,
+} from '../../../support/plans/removal-in-flight.ts';
+import { answer, apply } from '../../../support/plans/simulated-pool.ts';
 
 describe('a removal whose commit', () => {
   test('failed is stopped, so that its bricks take files again', () => {

@@ -4,11 +4,16 @@ import { daemonsToStart } from '../../../../coordinator/core/execution/stopped-d
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { Report } from '../../../../shared/model/report.ts';
 import type { StepOf } from '../../../../shared/model/step.ts';
-import { alikeServers, onServer, type StateSpec, type VolumeSpec } from '../../../support/cluster-builder.ts';
-import { bricksOn, quiet, withDeadDisk } from '../../../support/replacement-cases.ts';
-import { half, run, started } from '../../../support/running-replacement.ts';
-import { gluster, listsBricks } from '../../../support/section-changes.ts';
-import { type SimulatedPool, stateOf } from '../../../support/simulated-pool.ts';
+import {
+  alikeServers,
+  onServer,
+  type StateSpec,
+  type VolumeSpec,
+} from '../../../support/clusters/cluster-builder.ts';
+import { bricksOn, quiet, withDeadDisk } from '../../../support/plans/replacement-cases.ts';
+import { half, run, started } from '../../../support/plans/running-replacement.ts';
+import { type SimulatedPool, stateOf } from '../../../support/plans/simulated-pool.ts';
+import { gluster, listsBricks } from '../../../support/reports/section-changes.ts';
 import { all } from '../health/cause-states.ts';
 
 function replacingBeside(spec: Partial<VolumeSpec> = {}): SimulatedPool {

@@ -1,8 +1,8 @@
 // A rebalance that an operator stops has no ID any more, like one that was never started.
 import { expect, test } from 'vitest';
-import { fixLayout, policies, poolAt, recordOf } from '../../../support/plan-in-flight.ts';
-import { taskOn } from '../../../support/section-changes.ts';
-import { activate, answer, runToEnd } from '../../../support/simulated-pool.ts';
+import { fixLayout, policies, poolAt, recordOf } from '../../../support/plans/plan-in-flight.ts';
+import { activate, answer, runToEnd } from '../../../support/plans/simulated-pool.ts';
+import { taskOn } from '../../../support/reports/section-changes.ts';
 
 test('it is not started again when an operator has stopped the first task of the volume', () => {
   const { pool } = poolAt(fixLayout);

@@ -1,8 +1,8 @@
 // A slot that becomes unusable after its expansion has started.
 import { expect, test } from 'vitest';
-import type { DiskSpec } from '../../../support/disk-spec.ts';
-import { directory, policies, poolAt, recordOf } from '../../../support/plan-in-flight.ts';
-import { activate, answer } from '../../../support/simulated-pool.ts';
+import type { DiskSpec } from '../../../support/clusters/disk-spec.ts';
+import { directory, policies, poolAt, recordOf } from '../../../support/plans/plan-in-flight.ts';
+import { activate, answer } from '../../../support/plans/simulated-pool.ts';
 
 /** The plan and the remedies, `seconds` after the agent has refused the directory. */
 function afterRefusal(b2: DiskSpec, seconds: number) {

@@ -7,7 +7,7 @@ import {
 } from '../../../../coordinator/core/forecast/forecast-full.ts';
 import type { Sample } from '../../../../coordinator/core/forecast/sample.ts';
 import { hourMs } from '../../../../shared/lib/time.ts';
-import { historyOf } from '../../../support/history-of.ts';
+import { historyOf } from '../../../support/clusters/history-of.ts';
 
 const dayMs = 24 * hourMs;
 const start = Date.UTC(2026, 8, 1);

@@ -7,8 +7,8 @@ import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { present } from '../../../../shared/lib/assert.ts';
 import type { Brick } from '../../../../shared/model/brick.ts';
 import type { Report } from '../../../../shared/model/report.ts';
-import { alikeServers, buildState, morning } from '../../../support/cluster-builder.ts';
-import { bricks } from '../../../support/section-changes.ts';
+import { alikeServers, buildState, morning } from '../../../support/clusters/cluster-builder.ts';
+import { bricks } from '../../../support/reports/section-changes.ts';
 
 function viewWith(third: Partial<Brick>, others: Partial<Brick> = { isOnlyBusy: true, busyHash: 'a' }) {
   const change = (report: Report): Report => {

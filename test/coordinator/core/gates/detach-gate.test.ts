@@ -6,7 +6,7 @@ import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts'
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
 import type { Report } from '../../../../shared/model/report.ts';
-import { uuidOf } from '../../../support/build-gluster.ts';
+import { uuidOf } from '../../../support/clusters/build-gluster.ts';
 import {
   alikeServers,
   buildState,
@@ -14,8 +14,8 @@ import {
   morning,
   onServer,
   type StateSpec,
-} from '../../../support/cluster-builder.ts';
-import { gluster } from '../../../support/section-changes.ts';
+} from '../../../support/clusters/cluster-builder.ts';
+import { gluster } from '../../../support/reports/section-changes.ts';
 
 /** Only the first two servers have bricks. */
 const pool: ClusterSpec = {

@@ -32,9 +32,9 @@ import {
   morning,
   onServer,
   seenValue,
-} from '../../../support/cluster-builder.ts';
-import { meshViews } from '../../../support/mesh-views.ts';
-import { bricks, failed, names } from '../../../support/section-changes.ts';
+} from '../../../support/clusters/cluster-builder.ts';
+import { meshViews } from '../../../support/reports/mesh-views.ts';
+import { bricks, failed, names } from '../../../support/reports/section-changes.ts';
 
 const spec = {
   servers: alikeServers(3, { b1: {}, b2: {} }),

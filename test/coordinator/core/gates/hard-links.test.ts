@@ -2,9 +2,9 @@
 import { expect, test } from 'vitest';
 import { closedShrinkGates, closedSuccessionGates } from '../../../../coordinator/core/gates/shrink-gates.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
-import { buildState, morning, onServer } from '../../../support/cluster-builder.ts';
-import { wide } from '../../../support/removal-in-flight.ts';
-import { bricks, gluster } from '../../../support/section-changes.ts';
+import { buildState, morning, onServer } from '../../../support/clusters/cluster-builder.ts';
+import { wide } from '../../../support/plans/removal-in-flight.ts';
+import { bricks, gluster } from '../../../support/reports/section-changes.ts';
 
 const off = { 'user.mortar-check-links': 'off' };
 const begun = { passedFrom: null, entries: 1, tampered: [], hasMore: false };

@@ -11,9 +11,9 @@ import {
   morning,
   onServer,
   seenValue,
-} from '../../../support/cluster-builder.ts';
-import { wide } from '../../../support/removal-in-flight.ts';
-import { activate, createPool } from '../../../support/simulated-pool.ts';
+} from '../../../support/clusters/cluster-builder.ts';
+import { wide } from '../../../support/plans/removal-in-flight.ts';
+import { activate, createPool } from '../../../support/plans/simulated-pool.ts';
 import { seen } from '../health/finding-cases.ts';
 
 /** Subvolume 2 holds 768,000 files, and subvolume 1 none. */

@@ -3,9 +3,15 @@ import { expect, test } from 'vitest';
 import { whyBrickOutdated } from '../../../../coordinator/core/gates/outdated-brick.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
-import { alikeServers, autoPolicy, buildState, morning, onServer } from '../../../support/cluster-builder.ts';
-import { bricks, healing } from '../../../support/section-changes.ts';
-import { activate, createPool, runToEnd, type SimulatedPool } from '../../../support/simulated-pool.ts';
+import {
+  alikeServers,
+  autoPolicy,
+  buildState,
+  morning,
+  onServer,
+} from '../../../support/clusters/cluster-builder.ts';
+import { activate, createPool, runToEnd, type SimulatedPool } from '../../../support/plans/simulated-pool.ts';
+import { bricks, healing } from '../../../support/reports/section-changes.ts';
 import { all } from '../health/cause-states.ts';
 
 const policies = { vol1: autoPolicy };

@@ -12,7 +12,7 @@ import {
   morning,
   onServer,
   seenValue,
-} from '../../../support/cluster-builder.ts';
+} from '../../../support/clusters/cluster-builder.ts';
 
 type Place = Partial<Omit<Filesystem, 'mountPoint'>>;
 

@@ -8,8 +8,8 @@ import {
   type ClusterSpec,
   type StateSpec,
   seenValue,
-} from '../../../support/cluster-builder.ts';
-import type { DiskSpec } from '../../../support/disk-spec.ts';
+} from '../../../support/clusters/cluster-builder.ts';
+import type { DiskSpec } from '../../../support/clusters/disk-spec.ts';
 import {
   brick,
   bricksOn,
@@ -19,9 +19,9 @@ import {
   quiet,
   third,
   withDeadDisk,
-} from '../../../support/replacement-cases.ts';
-import { withUnfilled } from '../../../support/section-changes.ts';
-import { activate, createPool, stateOf } from '../../../support/simulated-pool.ts';
+} from '../../../support/plans/replacement-cases.ts';
+import { activate, createPool, stateOf } from '../../../support/plans/simulated-pool.ts';
+import { withUnfilled } from '../../../support/reports/section-changes.ts';
 import { all } from '../health/cause-states.ts';
 
 const disks: Record<string, DiskSpec> = { b1: { freePercent: 60 }, b2: {} };

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { closedShrinkGates, closedSuccessionGates } from '../../../../coordinator/core/gates/shrink-gates.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
-import { morning } from '../../../support/cluster-builder.ts';
+import { morning } from '../../../support/clusters/cluster-builder.ts';
 import { limited, unlimited, withRoots } from '../health/root-cases.ts';
 
 test.each([

@@ -5,9 +5,9 @@ import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { present } from '../../../../shared/lib/assert.ts';
 import { mostPendingHeals } from '../../../../shared/model/brick.ts';
 import type { Report } from '../../../../shared/model/report.ts';
-import { alikeServers, buildState, morning } from '../../../support/cluster-builder.ts';
-import { dead, preview, third, withDeadDisk } from '../../../support/replacement-cases.ts';
-import { bricks } from '../../../support/section-changes.ts';
+import { alikeServers, buildState, morning } from '../../../support/clusters/cluster-builder.ts';
+import { dead, preview, third, withDeadDisk } from '../../../support/plans/replacement-cases.ts';
+import { bricks } from '../../../support/reports/section-changes.ts';
 
 const tooMany = expect.stringContaining('have too many pending heals to count');
 

@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { closedGates } from '../../../../coordinator/core/gates/volume-gates.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { Gluster, Unread } from '../../../../shared/model/gluster.ts';
-import { alikeServers, buildState, morning, onServer } from '../../../support/cluster-builder.ts';
-import { gluster } from '../../../support/section-changes.ts';
+import { alikeServers, buildState, morning, onServer } from '../../../support/clusters/cluster-builder.ts';
+import { gluster } from '../../../support/reports/section-changes.ts';
 
 const volume = (name: string) => ({
   kind: 'replicate' as const,

@@ -4,11 +4,11 @@ import { ruleOf } from '../../../../coordinator/core/execution/step-rules.ts';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
-import { buildState, morning } from '../../../support/cluster-builder.ts';
-import { declare } from '../../../support/declare.ts';
-import { declaring } from '../../../support/declaring.ts';
-import { addBrick, fillingCluster, fixLayout, poolAt } from '../../../support/plan-in-flight.ts';
-import { wide } from '../../../support/removal-in-flight.ts';
+import { buildState, morning } from '../../../support/clusters/cluster-builder.ts';
+import { declare } from '../../../support/clusters/declare.ts';
+import { declaring } from '../../../support/clusters/declaring.ts';
+import { addBrick, fillingCluster, fixLayout, poolAt } from '../../../support/plans/plan-in-flight.ts';
+import { wide } from '../../../support/plans/removal-in-flight.ts';
 
 const volume = 'vol1' as VolumeName;
 const forcedMode = 'storage.force-create-mode';

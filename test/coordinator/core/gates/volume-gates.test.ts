@@ -15,9 +15,9 @@ import {
   onServer,
   type StateSpec,
   type VolumeSpec,
-} from '../../../support/cluster-builder.ts';
-import { meshViews, unreachable } from '../../../support/mesh-views.ts';
-import { bricks, failed, gluster, names, ports } from '../../../support/section-changes.ts';
+} from '../../../support/clusters/cluster-builder.ts';
+import { meshViews, unreachable } from '../../../support/reports/mesh-views.ts';
+import { bricks, failed, gluster, names, ports } from '../../../support/reports/section-changes.ts';
 
 function clusterWith(volume: Partial<VolumeSpec> = {}): ClusterSpec {
   return {

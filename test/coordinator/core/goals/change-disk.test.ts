@@ -6,10 +6,10 @@ import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { describeStep } from '../../../../shared/model/describe-step.ts';
 import type { AbsolutePath, ServerName } from '../../../../shared/model/names.ts';
-import { buildState, GiB, morning, onServer, seenValue } from '../../../support/cluster-builder.ts';
-import { cluster } from '../../../support/decided-growth.ts';
-import type { DiskSpec } from '../../../support/disk-spec.ts';
-import { diskSupply, providedDisk } from '../../../support/disk-supply.ts';
+import { buildState, GiB, morning, onServer, seenValue } from '../../../support/clusters/cluster-builder.ts';
+import type { DiskSpec } from '../../../support/clusters/disk-spec.ts';
+import { diskSupply, providedDisk } from '../../../support/clusters/disk-supply.ts';
+import { cluster } from '../../../support/plans/decided-growth.ts';
 
 /** The preview for the disk on gluster1:/bricks/mortar-1, which its server reports like this. */
 function previewChange(sizeBytes: number | null, disk: DiskSpec, rest: Partial<State> = {}) {

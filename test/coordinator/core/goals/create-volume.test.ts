@@ -19,10 +19,10 @@ import {
   type ClusterSpec,
   GiB,
   morning,
-} from '../../../support/cluster-builder.ts';
-import { declare } from '../../../support/declare.ts';
-import { declaring } from '../../../support/declaring.ts';
-import { activate, createPool, type SimulatedPool } from '../../../support/simulated-pool.ts';
+} from '../../../support/clusters/cluster-builder.ts';
+import { declare } from '../../../support/clusters/declare.ts';
+import { declaring } from '../../../support/clusters/declaring.ts';
+import { activate, createPool, type SimulatedPool } from '../../../support/plans/simulated-pool.ts';
 
 const machines = declare({
   gluster1: '10.0.0.1',

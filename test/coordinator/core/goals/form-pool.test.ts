@@ -18,11 +18,11 @@ import {
   onServer,
   type StateSpec,
   seenValue,
-} from '../../../support/cluster-builder.ts';
-import { declare } from '../../../support/declare.ts';
-import { declaring } from '../../../support/declaring.ts';
-import { gluster } from '../../../support/section-changes.ts';
-import { activate, createPool, runToEnd, stateOf } from '../../../support/simulated-pool.ts';
+} from '../../../support/clusters/cluster-builder.ts';
+import { declare } from '../../../support/clusters/declare.ts';
+import { declaring } from '../../../support/clusters/declaring.ts';
+import { activate, createPool, runToEnd, stateOf } from '../../../support/plans/simulated-pool.ts';
+import { gluster } from '../../../support/reports/section-changes.ts';
 
 const declared: DeclaredCluster = declare({
   gluster1: '10.0.0.1',

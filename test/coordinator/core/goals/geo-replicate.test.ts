@@ -5,9 +5,14 @@ import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts
 import { describeStep } from '../../../../shared/model/describe-step.ts';
 import type { HostName, ServerName, VolumeName } from '../../../../shared/model/names.ts';
 import type { WorkerState } from '../../../../shared/model/replication.ts';
-import { uuidOf } from '../../../support/build-gluster.ts';
-import { alikeServers, buildState, type ClusterSpec, morning } from '../../../support/cluster-builder.ts';
-import { withWorkers } from '../../../support/geo-replicated.ts';
+import { uuidOf } from '../../../support/clusters/build-gluster.ts';
+import {
+  alikeServers,
+  buildState,
+  type ClusterSpec,
+  morning,
+} from '../../../support/clusters/cluster-builder.ts';
+import { withWorkers } from '../../../support/reports/geo-replicated.ts';
 
 const target = { user: 'root', host: 'backup1' as HostName, volume: 'copy' as VolumeName };
 const films = 'films' as VolumeName;

@@ -10,7 +10,7 @@ import type { AbsolutePath, HostName, ServerName, VolumeName } from '../../../..
 import { Plan } from '../../../../shared/model/plan.ts';
 import { defaultPolicy } from '../../../../shared/model/policy.ts';
 import type { Report } from '../../../../shared/model/report.ts';
-import { alikeServers, buildState, morning, seenValue } from '../../../support/cluster-builder.ts';
+import { alikeServers, buildState, morning, seenValue } from '../../../support/clusters/cluster-builder.ts';
 
 const long = 'x'.repeat(255) as VolumeName;
 const wide = `${'y'.repeat(218)}-${'z'.repeat(36)}` as VolumeName;

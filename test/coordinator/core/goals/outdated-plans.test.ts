@@ -14,9 +14,9 @@ import {
   type ClusterSpec,
   morning,
   type StateSpec,
-} from '../../../support/cluster-builder.ts';
-import { declare } from '../../../support/declare.ts';
-import { declaring } from '../../../support/declaring.ts';
+} from '../../../support/clusters/cluster-builder.ts';
+import { declare } from '../../../support/clusters/declare.ts';
+import { declaring } from '../../../support/clusters/declaring.ts';
 
 const vol1 = 'vol1' as VolumeName;
 const bare: ClusterSpec = { servers: alikeServers(3, { b1: {} }), volumes: {} };

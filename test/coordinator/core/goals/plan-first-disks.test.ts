@@ -14,11 +14,11 @@ import {
   GiB,
   morning,
   type StateSpec,
-} from '../../../support/cluster-builder.ts';
-import { declare } from '../../../support/declare.ts';
-import { declaring } from '../../../support/declaring.ts';
-import { diskSupply, providedDisk } from '../../../support/disk-supply.ts';
-import { activate, createPool } from '../../../support/simulated-pool.ts';
+} from '../../../support/clusters/cluster-builder.ts';
+import { declare } from '../../../support/clusters/declare.ts';
+import { declaring } from '../../../support/clusters/declaring.ts';
+import { diskSupply, providedDisk } from '../../../support/clusters/disk-supply.ts';
+import { activate, createPool } from '../../../support/plans/simulated-pool.ts';
 
 const machines = declare({ gluster1: '10.0.0.1', gluster2: '10.0.0.2' });
 const whole: ClusterSpec = { servers: alikeServers(2, {}), volumes: {}, pools: [['gluster1', 'gluster2']] };

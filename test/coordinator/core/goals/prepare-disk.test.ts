@@ -20,10 +20,10 @@ import {
   onServer,
   type StateSpec,
   seenValue,
-} from '../../../support/cluster-builder.ts';
-import { declare } from '../../../support/declare.ts';
-import { declaring } from '../../../support/declaring.ts';
-import { activate, createPool, runToEnd } from '../../../support/simulated-pool.ts';
+} from '../../../support/clusters/cluster-builder.ts';
+import { declare } from '../../../support/clusters/declare.ts';
+import { declaring } from '../../../support/clusters/declaring.ts';
+import { activate, createPool, runToEnd } from '../../../support/plans/simulated-pool.ts';
 
 const path = (text: string) => text as AbsolutePath;
 const spec: ClusterSpec = {

@@ -10,18 +10,18 @@ import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { Order } from '../../../../shared/model/order.ts';
 import type { Plan } from '../../../../shared/model/plan.ts';
 import { dataBricksPerSubvolume } from '../../../../shared/model/volume.ts';
-import { brokenSets, shuffled } from '../../../support/arbitrary-cluster.ts';
-import { arbitraryRequest, type WishCase } from '../../../support/arbitrary-request.ts';
-import { buildState, morning, type StateSpec } from '../../../support/cluster-builder.ts';
-import { expectPlans, randomCases } from '../../../support/random-cases.ts';
-import { quiet } from '../../../support/replacement-cases.ts';
+import { buildState, morning, type StateSpec } from '../../../support/clusters/cluster-builder.ts';
+import { quiet } from '../../../support/plans/replacement-cases.ts';
 import {
   activate,
   createPool,
   finishRebalances,
   type SimulatedPool,
   stateOf,
-} from '../../../support/simulated-pool.ts';
+} from '../../../support/plans/simulated-pool.ts';
+import { brokenSets, shuffled } from '../../../support/random/arbitrary-cluster.ts';
+import { arbitraryRequest, type WishCase } from '../../../support/random/arbitrary-request.ts';
+import { expectPlans, randomCases } from '../../../support/random/random-cases.ts';
 
 /** Most disks are nearly full: without a level more requests come true. */
 const spec: StateSpec = { policies: { vol1: { ...quiet.policies?.vol1, level: { freePercent: 1 } } } };

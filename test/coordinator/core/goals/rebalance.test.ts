@@ -16,12 +16,12 @@ import {
   onServer,
   type StateSpec,
   seenValue,
-} from '../../../support/cluster-builder.ts';
-import { recordOf } from '../../../support/plan-in-flight.ts';
-import { approved, nearlyFull, preview, uneven, vol1 } from '../../../support/rebalance-in-flight.ts';
-import { run } from '../../../support/removal-in-flight.ts';
-import { quiet } from '../../../support/replacement-cases.ts';
-import { finishRebalances } from '../../../support/simulated-pool.ts';
+} from '../../../support/clusters/cluster-builder.ts';
+import { recordOf } from '../../../support/plans/plan-in-flight.ts';
+import { approved, nearlyFull, preview, uneven, vol1 } from '../../../support/plans/rebalance-in-flight.ts';
+import { run } from '../../../support/plans/removal-in-flight.ts';
+import { quiet } from '../../../support/plans/replacement-cases.ts';
+import { finishRebalances } from '../../../support/plans/simulated-pool.ts';
 
 const words = ({ steps }: Plan) =>
   steps.map((step) =>

@@ -1,6 +1,6 @@
 // How much room the successor of a brick needs, and which of several slots it gets.
 import { expect, test } from 'vitest';
-import { alikeServers } from '../../../support/cluster-builder.ts';
+import { alikeServers } from '../../../support/clusters/cluster-builder.ts';
 import {
   brick,
   data,
@@ -9,7 +9,7 @@ import {
   preview,
   replica,
   third,
-} from '../../../support/replacement-cases.ts';
+} from '../../../support/plans/replacement-cases.ts';
 
 test('a brick of a full subvolume needs room for its data, not the growth threshold', () => {
   const full = { b1: { freePercent: 5, freeInodesPercent: 4 }, b2: { freePercent: 2 } };

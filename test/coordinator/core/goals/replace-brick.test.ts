@@ -15,7 +15,7 @@ import {
   type ClusterSpec,
   morning,
   type StateSpec,
-} from '../../../support/cluster-builder.ts';
+} from '../../../support/clusters/cluster-builder.ts';
 import {
   brick,
   bricksOn,
@@ -30,7 +30,7 @@ import {
   third,
   withDeadDisk,
   withoutPeer,
-} from '../../../support/replacement-cases.ts';
+} from '../../../support/plans/replacement-cases.ts';
 
 describe('a preview', () => {
   test('of a brick on a dead disk puts it on another disk, also of the same server', () => {

@@ -5,7 +5,12 @@ import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
 import { defaultPolicy } from '../../../../shared/model/policy.ts';
-import { alikeServers, buildState, type ClusterSpec, morning } from '../../../support/cluster-builder.ts';
+import {
+  alikeServers,
+  buildState,
+  type ClusterSpec,
+  morning,
+} from '../../../support/clusters/cluster-builder.ts';
 import {
   bricksOn,
   data,
@@ -14,8 +19,8 @@ import {
   preview,
   replica,
   third,
-} from '../../../support/replacement-cases.ts';
-import { dispersed, half, run, started } from '../../../support/running-replacement.ts';
+} from '../../../support/plans/replacement-cases.ts';
+import { dispersed, half, run, started } from '../../../support/plans/running-replacement.ts';
 
 const { servers, volumes } = replica(alikeServers(6, data), 6);
 /** Each brick holds 40 GiB, and the spare disks have 100 GiB. */

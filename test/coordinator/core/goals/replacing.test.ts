@@ -4,10 +4,24 @@ import { approvePlan } from '../../../../coordinator/core/decisions/approve-plan
 import { cancelPlan } from '../../../../coordinator/core/execution/cancel-plan.ts';
 import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts';
 import type { Step } from '../../../../shared/model/step.ts';
-import { morning, type StateSpec } from '../../../support/cluster-builder.ts';
-import { bricksOn, dead, planFor, quiet, third, withDeadDisk } from '../../../support/replacement-cases.ts';
-import { dispersed, half, holding, recordIn, run, started } from '../../../support/running-replacement.ts';
-import { answer, createPool, stateOf } from '../../../support/simulated-pool.ts';
+import { morning, type StateSpec } from '../../../support/clusters/cluster-builder.ts';
+import {
+  bricksOn,
+  dead,
+  planFor,
+  quiet,
+  third,
+  withDeadDisk,
+} from '../../../support/plans/replacement-cases.ts';
+import {
+  dispersed,
+  half,
+  holding,
+  recordIn,
+  run,
+  started,
+} from '../../../support/plans/running-replacement.ts';
+import { answer, createPool, stateOf } from '../../../support/plans/simulated-pool.ts';
 
 describe('a plan', () => {
   test('is carried out in three steps, the heal last', () => {

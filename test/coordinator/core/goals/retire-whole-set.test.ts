@@ -16,9 +16,9 @@ import {
   morning,
   type StateSpec,
   type VolumeSpec,
-} from '../../../support/cluster-builder.ts';
-import { cancel, run } from '../../../support/removal-in-flight.ts';
-import { activate, createPool, finishRebalances, stateOf } from '../../../support/simulated-pool.ts';
+} from '../../../support/clusters/cluster-builder.ts';
+import { cancel, run } from '../../../support/plans/removal-in-flight.ts';
+import { activate, createPool, finishRebalances, stateOf } from '../../../support/plans/simulated-pool.ts';
 
 const off: StateSpec = { policies: { vol1: { mode: 'off' } } };
 const options = { 'cluster.lookup-optimize': 'off' };

@@ -11,7 +11,7 @@ import type { Plan } from '../../../../shared/model/plan.ts';
 import { defaultPolicy } from '../../../../shared/model/policy.ts';
 import type { Report } from '../../../../shared/model/report.ts';
 import type { Step } from '../../../../shared/model/step.ts';
-import { uuidOf } from '../../../support/build-gluster.ts';
+import { uuidOf } from '../../../support/clusters/build-gluster.ts';
 import {
   alikeServers,
   buildState,
@@ -19,9 +19,9 @@ import {
   morning,
   onServer,
   type StateSpec,
-} from '../../../support/cluster-builder.ts';
-import { gluster } from '../../../support/section-changes.ts';
-import { activate, createPool, stateOf } from '../../../support/simulated-pool.ts';
+} from '../../../support/clusters/cluster-builder.ts';
+import { activate, createPool, stateOf } from '../../../support/plans/simulated-pool.ts';
+import { gluster } from '../../../support/reports/section-changes.ts';
 
 const off: StateSpec = { policies: { vol1: { mode: 'off' }, vol2: { mode: 'off' } } };
 

@@ -13,9 +13,9 @@ import type { Declaration } from '../../../../shared/model/declared-cluster.ts';
 import { describeStep } from '../../../../shared/model/describe-step.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
 import type { ShareName } from '../../../../shared/model/share.ts';
-import { alikeServers, buildState, GiB, morning } from '../../../support/cluster-builder.ts';
-import { declare } from '../../../support/declare.ts';
-import { photos, stateWith } from '../../../support/shared-volume.ts';
+import { alikeServers, buildState, GiB, morning } from '../../../support/clusters/cluster-builder.ts';
+import { declare } from '../../../support/clusters/declare.ts';
+import { photos, stateWith } from '../../../support/clusters/shared-volume.ts';
 
 const own = { name: 'photos', limitBytes: 10 * GiB, usedBytes: 1 };
 const servers = 'gluster1|gluster2|gluster3';

@@ -18,12 +18,12 @@ import {
   onServer,
   type StateSpec,
   seenValue,
-} from '../../../support/cluster-builder.ts';
-import { declare } from '../../../support/declare.ts';
-import { declaring } from '../../../support/declaring.ts';
-import { wide } from '../../../support/removal-in-flight.ts';
-import { quiet } from '../../../support/replacement-cases.ts';
-import { gluster } from '../../../support/section-changes.ts';
+} from '../../../support/clusters/cluster-builder.ts';
+import { declare } from '../../../support/clusters/declare.ts';
+import { declaring } from '../../../support/clusters/declaring.ts';
+import { wide } from '../../../support/plans/removal-in-flight.ts';
+import { quiet } from '../../../support/plans/replacement-cases.ts';
+import { gluster } from '../../../support/reports/section-changes.ts';
 
 function preview(cluster: ClusterSpec = wide, subvolume: number | null = null, spec: StateSpec = {}) {
   const request = { kind: 'shrink', volume: 'vol1' as VolumeName, subvolume } as const;

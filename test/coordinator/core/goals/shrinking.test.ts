@@ -2,10 +2,10 @@
 // moved.
 import { describe, expect, test } from 'vitest';
 import { cancelPlan } from '../../../../coordinator/core/execution/cancel-plan.ts';
-import { recordOf } from '../../../support/plan-in-flight.ts';
-import { ordered, removalApproved, run } from '../../../support/removal-in-flight.ts';
-import { taskOn } from '../../../support/section-changes.ts';
-import { apply, finishRebalances, stateOf } from '../../../support/simulated-pool.ts';
+import { recordOf } from '../../../support/plans/plan-in-flight.ts';
+import { ordered, removalApproved, run } from '../../../support/plans/removal-in-flight.ts';
+import { apply, finishRebalances, stateOf } from '../../../support/plans/simulated-pool.ts';
+import { taskOn } from '../../../support/reports/section-changes.ts';
 
 describe('a plan', () => {
   test('begins, waits for as long as files move, looks through the bricks, and takes them out', () => {

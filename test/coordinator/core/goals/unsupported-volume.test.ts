@@ -13,8 +13,8 @@ import {
   type ClusterSpec,
   morning,
   type StateSpec,
-} from '../../../support/cluster-builder.ts';
-import { gluster } from '../../../support/section-changes.ts';
+} from '../../../support/clusters/cluster-builder.ts';
+import { gluster } from '../../../support/reports/section-changes.ts';
 
 const cluster: ClusterSpec = {
   servers: alikeServers(4, { b1: { freePercent: 3 }, b2: { sizeGiB: 1000 } }),

@@ -2,7 +2,7 @@
 // and what a rebalance moved does not move back.
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { randomCases } from '../../../support/random-cases.ts';
+import { randomCases } from '../../../support/random/random-cases.ts';
 import { anyWeeks, autoPolicy, liveAYear, type Week, type Year } from '../balance/live-a-year.ts';
 
 function expectSteady({ moves, refusedBytes }: Year): void {

@@ -4,8 +4,13 @@ import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts';
 import { present } from '../../../../shared/lib/assert.ts';
 import { dayMs, minuteMs } from '../../../../shared/lib/time.ts';
-import { alikeServers, autoPolicy, type ClusterSpec, morning } from '../../../support/cluster-builder.ts';
-import { cluster, decide } from '../../../support/decided-growth.ts';
+import {
+  alikeServers,
+  autoPolicy,
+  type ClusterSpec,
+  morning,
+} from '../../../support/clusters/cluster-builder.ts';
+import { cluster, decide } from '../../../support/plans/decided-growth.ts';
 
 /** The filesystems of the bricks have `sizeGiB` on devices of 150 GiB, and each server has a free slot. */
 function onLargerDevices(sizeGiB: number): ClusterSpec {

@@ -1,9 +1,9 @@
 // What follows add-brick: a fix of the layout, or a rebalance where it is needed and safe.
 import { describe, expect, test } from 'vitest';
 import { defaultPolicy, type Policy } from '../../../../shared/model/policy.ts';
-import { autoPolicy, onServer, seenValue } from '../../../support/cluster-builder.ts';
-import { fillingCluster } from '../../../support/plan-in-flight.ts';
-import { createPool, runToEnd } from '../../../support/simulated-pool.ts';
+import { autoPolicy, onServer, seenValue } from '../../../support/clusters/cluster-builder.ts';
+import { fillingCluster } from '../../../support/plans/plan-in-flight.ts';
+import { createPool, runToEnd } from '../../../support/plans/simulated-pool.ts';
 
 const onVersion = (version: string) =>
   onServer('gluster2', (sections) => ({

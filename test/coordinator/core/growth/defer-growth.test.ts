@@ -6,8 +6,14 @@ import { noHistory } from '../../../../coordinator/core/forecast/fold-history.ts
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { hourMs } from '../../../../shared/lib/time.ts';
 import type { Decision } from '../../../../shared/model/decision.ts';
-import { buildState, GiB, morning, type PolicyChange, policyWith } from '../../../support/cluster-builder.ts';
-import { historyOf } from '../../../support/history-of.ts';
+import {
+  buildState,
+  GiB,
+  morning,
+  type PolicyChange,
+  policyWith,
+} from '../../../support/clusters/cluster-builder.ts';
+import { historyOf } from '../../../support/clusters/history-of.ts';
 
 const sizeBytes = 100 * GiB;
 

@@ -1,9 +1,9 @@
 // The limit of the monthly cost is compared as it is shown.
 import { expect, test } from 'vitest';
 import { costOf } from '../../../../coordinator/core/growth/disk-cost.ts';
-import { buildState, GiB } from '../../../support/cluster-builder.ts';
-import { cluster } from '../../../support/decided-growth.ts';
-import { diskSupply } from '../../../support/disk-supply.ts';
+import { buildState, GiB } from '../../../support/clusters/cluster-builder.ts';
+import { diskSupply } from '../../../support/clusters/disk-supply.ts';
+import { cluster } from '../../../support/plans/decided-growth.ts';
 
 test.each([
   [14, null],

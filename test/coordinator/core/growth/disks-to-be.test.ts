@@ -4,9 +4,9 @@ import type { DiskSupply } from '../../../../coordinator/core/cluster/disk-suppl
 import { disksFor } from '../../../../coordinator/core/growth/disks-to-be.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { ProvidedDisk } from '../../../../shared/model/provided-disk.ts';
-import { buildState, GiB, morning } from '../../../support/cluster-builder.ts';
-import { cluster as clusterSpec } from '../../../support/decided-growth.ts';
-import { diskSupply, providedDisk } from '../../../support/disk-supply.ts';
+import { buildState, GiB, morning } from '../../../support/clusters/cluster-builder.ts';
+import { diskSupply, providedDisk } from '../../../support/clusters/disk-supply.ts';
+import { cluster as clusterSpec } from '../../../support/plans/decided-growth.ts';
 
 const [name, disk] = providedDisk('gluster1', 1, { state: 'requested', sizeBytes: 500 * GiB });
 const listing = (sizeBytes: number) => ({

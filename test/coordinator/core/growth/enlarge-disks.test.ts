@@ -17,11 +17,11 @@ import { describeGoal } from '../../../../shared/model/goal.ts';
 import type { AbsolutePath, VolumeName } from '../../../../shared/model/names.ts';
 import { defaultPolicy, type Policy } from '../../../../shared/model/policy.ts';
 import type { ProvidedDisk } from '../../../../shared/model/provided-disk.ts';
-import { autoPolicy, buildState, GiB, morning } from '../../../support/cluster-builder.ts';
-import { crossing, decideIn } from '../../../support/decided-growth.ts';
-import type { DiskSpec } from '../../../support/disk-spec.ts';
-import { diskSupply, providedDisk } from '../../../support/disk-supply.ts';
-import { previewGrowthAt } from '../../../support/preview-growth-at.ts';
+import { autoPolicy, buildState, GiB, morning } from '../../../support/clusters/cluster-builder.ts';
+import type { DiskSpec } from '../../../support/clusters/disk-spec.ts';
+import { diskSupply, providedDisk } from '../../../support/clusters/disk-supply.ts';
+import { crossing, decideIn } from '../../../support/plans/decided-growth.ts';
+import { previewGrowthAt } from '../../../support/plans/preview-growth-at.ts';
 
 interface Case {
   /** What the servers report about the disks; `second` is for gluster2 alone. */

@@ -6,10 +6,10 @@ import type { Forecast } from '../../../../coordinator/core/forecast/forecast-fu
 import { forecastPromise, forecastShare } from '../../../../coordinator/core/growth/forecast-shares.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { defaultPolicy } from '../../../../shared/model/policy.ts';
-import { volumeIdOf } from '../../../support/build-gluster.ts';
-import { GiB, morning } from '../../../support/cluster-builder.ts';
-import { historyOf } from '../../../support/history-of.ts';
-import { photos, stateWith } from '../../../support/shared-volume.ts';
+import { volumeIdOf } from '../../../support/clusters/build-gluster.ts';
+import { GiB, morning } from '../../../support/clusters/cluster-builder.ts';
+import { historyOf } from '../../../support/clusters/history-of.ts';
+import { photos, stateWith } from '../../../support/clusters/shared-volume.ts';
 
 const hourMs = 3_600_000;
 const dayMs = 24 * hourMs;

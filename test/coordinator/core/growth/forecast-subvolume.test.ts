@@ -5,8 +5,8 @@ import type { Sample } from '../../../../coordinator/core/forecast/sample.ts';
 import { forecastSubvolume } from '../../../../coordinator/core/growth/fill-rate.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { hourMs } from '../../../../shared/lib/time.ts';
-import { buildState, GiB, morning } from '../../../support/cluster-builder.ts';
-import { historyOf } from '../../../support/history-of.ts';
+import { buildState, GiB, morning } from '../../../support/clusters/cluster-builder.ts';
+import { historyOf } from '../../../support/clusters/history-of.ts';
 
 const dayMs = 24 * hourMs;
 

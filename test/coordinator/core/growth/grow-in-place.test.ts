@@ -11,12 +11,12 @@ import {
   onServer,
   policyWith,
   seenValue,
-} from '../../../support/cluster-builder.ts';
-import type { DiskSpec } from '../../../support/disk-spec.ts';
-import { withClients } from '../../../support/pool-clients.ts';
-import { previewGrowthAt } from '../../../support/preview-growth-at.ts';
-import { failed } from '../../../support/section-changes.ts';
-import { activate, createPool, runToEnd } from '../../../support/simulated-pool.ts';
+} from '../../../support/clusters/cluster-builder.ts';
+import type { DiskSpec } from '../../../support/clusters/disk-spec.ts';
+import { previewGrowthAt } from '../../../support/plans/preview-growth-at.ts';
+import { activate, createPool, runToEnd } from '../../../support/plans/simulated-pool.ts';
+import { withClients } from '../../../support/reports/pool-clients.ts';
+import { failed } from '../../../support/reports/section-changes.ts';
 
 const vol1 = 'vol1' as VolumeName;
 

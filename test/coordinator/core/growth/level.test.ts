@@ -9,7 +9,7 @@ import {
   policyWith,
   type StateSpec,
   seenValue,
-} from '../../../support/cluster-builder.ts';
+} from '../../../support/clusters/cluster-builder.ts';
 
 function levelWith(free: [number, number], spec: StateSpec = {}): Level {
   const state = buildState(

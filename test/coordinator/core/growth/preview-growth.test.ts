@@ -13,9 +13,9 @@ import {
   onServer,
   type StateSpec,
   seenValue,
-} from '../../../support/cluster-builder.ts';
-import { previewGrowthAt } from '../../../support/preview-growth-at.ts';
-import { activate, createPool, stateOf } from '../../../support/simulated-pool.ts';
+} from '../../../support/clusters/cluster-builder.ts';
+import { previewGrowthAt } from '../../../support/plans/preview-growth-at.ts';
+import { activate, createPool, stateOf } from '../../../support/plans/simulated-pool.ts';
 
 const vol1 = 'vol1' as VolumeName;
 const GiB = 1024 ** 3;

@@ -4,8 +4,8 @@ import { changeShares } from '../../../../coordinator/core/declared/change-share
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
 import type { Share, ShareName } from '../../../../shared/model/share.ts';
-import { alikeServers, buildState, GiB, morning } from '../../../support/cluster-builder.ts';
-import { photos } from '../../../support/shared-volume.ts';
+import { alikeServers, buildState, GiB, morning } from '../../../support/clusters/cluster-builder.ts';
+import { photos } from '../../../support/clusters/shared-volume.ts';
 
 const songs: Share = { ...photos, name: 'songs' as ShareName, volume: 'music' as VolumeName };
 

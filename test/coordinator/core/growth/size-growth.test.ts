@@ -2,9 +2,15 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { VolumeName } from '../../../../shared/model/names.ts';
-import { buildState, GiB, morning, policyWith, type VolumeSpec } from '../../../support/cluster-builder.ts';
-import { previewGrowthAt } from '../../../support/preview-growth-at.ts';
-import { randomCases } from '../../../support/random-cases.ts';
+import {
+  buildState,
+  GiB,
+  morning,
+  policyWith,
+  type VolumeSpec,
+} from '../../../support/clusters/cluster-builder.ts';
+import { previewGrowthAt } from '../../../support/plans/preview-growth-at.ts';
+import { randomCases } from '../../../support/random/random-cases.ts';
 
 const servers = ['gluster1', 'gluster2', 'gluster3'];
 

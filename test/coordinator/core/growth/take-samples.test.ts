@@ -2,8 +2,14 @@
 import { describe, expect, test } from 'vitest';
 import { takeSamples } from '../../../../coordinator/core/growth/take-samples.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
-import { alikeServers, buildState, GiB, morning, type StateSpec } from '../../../support/cluster-builder.ts';
-import { photos, stateWith } from '../../../support/shared-volume.ts';
+import {
+  alikeServers,
+  buildState,
+  GiB,
+  morning,
+  type StateSpec,
+} from '../../../support/clusters/cluster-builder.ts';
+import { photos, stateWith } from '../../../support/clusters/shared-volume.ts';
 
 const replica3 = {
   servers: { ...alikeServers(3, { b1: { freePercent: 75 } }), gluster2: { b1: { freePercent: 60 } } },

@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { previewGrowth } from '../../../../coordinator/core/growth/preview-growth.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
-import { buildState, type ClusterSpec, GiB, morning } from '../../../support/cluster-builder.ts';
-import { cluster, crossing, decide } from '../../../support/decided-growth.ts';
+import { buildState, type ClusterSpec, GiB, morning } from '../../../support/clusters/cluster-builder.ts';
+import { cluster, crossing, decide } from '../../../support/plans/decided-growth.ts';
 
 /** `vol1` on disks of 100 GiB with a quota. */
 function withQuota(freePercent: number, limitGiB: number, usedGiB: number, inodes = 90): ClusterSpec {

@@ -7,9 +7,9 @@ import type { DeclaredNfs } from '../../../../shared/model/declared-nfs.ts';
 import type { AbsolutePath, ServerName } from '../../../../shared/model/names.ts';
 import type { NfsMount } from '../../../../shared/model/nfs-mount.ts';
 import type { Share } from '../../../../shared/model/share.ts';
-import { buildState, morning } from '../../../support/cluster-builder.ts';
-import { declare } from '../../../support/declare.ts';
-import { sampleMount } from '../../../support/sample-mount.ts';
+import { buildState, morning } from '../../../support/clusters/cluster-builder.ts';
+import { declare } from '../../../support/clusters/declare.ts';
+import { sampleMount } from '../../../support/reports/sample-mount.ts';
 import { clusterWith, seen } from './finding-cases.ts';
 
 type Machine = {

@@ -11,8 +11,8 @@ import {
   morning,
   onServer,
   seenValue,
-} from '../../../support/cluster-builder.ts';
-import { meshViews, unreachable } from '../../../support/mesh-views.ts';
+} from '../../../support/clusters/cluster-builder.ts';
+import { meshViews, unreachable } from '../../../support/reports/mesh-views.ts';
 import { seen } from './finding-cases.ts';
 
 export type Change = (report: Report) => Report;

@@ -8,8 +8,14 @@ import { type Finding, findingCatalogue, findingCodes } from '../../../../shared
 import type { PlanId, VolumeName } from '../../../../shared/model/names.ts';
 import type { PlanRecord } from '../../../../shared/model/plan.ts';
 import type { Report } from '../../../../shared/model/report.ts';
-import { autoPolicy, buildState, morning, onServer, seenValue } from '../../../support/cluster-builder.ts';
-import { activate, createPool, stateOf } from '../../../support/simulated-pool.ts';
+import {
+  autoPolicy,
+  buildState,
+  morning,
+  onServer,
+  seenValue,
+} from '../../../support/clusters/cluster-builder.ts';
+import { activate, createPool, stateOf } from '../../../support/plans/simulated-pool.ts';
 import { emptied } from './cause-states.ts';
 import { configurationCases } from './configuration-cases.ts';
 import { declaredCases } from './declared-cases.ts';

@@ -11,8 +11,8 @@ import type {
 import type { DeclaredCluster } from '../../../../shared/model/declared-cluster.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
 import type { Report } from '../../../../shared/model/report.ts';
-import { buildState, morning, seenValue } from '../../../support/cluster-builder.ts';
-import { declare } from '../../../support/declare.ts';
+import { buildState, morning, seenValue } from '../../../support/clusters/cluster-builder.ts';
+import { declare } from '../../../support/clusters/declare.ts';
 import { clusterWith, found, seen } from './finding-cases.ts';
 
 const declared = declare({ gluster1: '10.0.0.1 alpha', gluster2: '10.0.0.2', gluster3: '10.0.0.3' });

@@ -1,7 +1,13 @@
 // Cases of collect-findings.test.ts about what is declared of Gluster and cannot be made so, and about clones.
-import { alikeServers, buildState, morning, onServer, seenValue } from '../../../support/cluster-builder.ts';
-import { declare } from '../../../support/declare.ts';
-import { declaring } from '../../../support/declaring.ts';
+import {
+  alikeServers,
+  buildState,
+  morning,
+  onServer,
+  seenValue,
+} from '../../../support/clusters/cluster-builder.ts';
+import { declare } from '../../../support/clusters/declare.ts';
+import { declaring } from '../../../support/clusters/declaring.ts';
 import { found, seen } from './finding-cases.ts';
 
 const bare = { servers: alikeServers(2, { b1: {} }), volumes: {}, pools: [] };

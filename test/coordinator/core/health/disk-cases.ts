@@ -1,7 +1,7 @@
 // What each finding about the filesystems under bricks and under glusterd's own files follows from.
 import type { AbsolutePath } from '../../../../shared/model/names.ts';
-import { buildState, seenValue } from '../../../support/cluster-builder.ts';
-import type { DiskSpec } from '../../../support/disk-spec.ts';
+import { buildState, seenValue } from '../../../support/clusters/cluster-builder.ts';
+import type { DiskSpec } from '../../../support/clusters/disk-spec.ts';
 import { clusterWith, type findingCases, found, seen, withChange } from './finding-cases.ts';
 
 /** What is found where the first disk of gluster2 is like this. */

@@ -1,8 +1,8 @@
 // What each finding about the disk provider and its disks follows from.
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { dayMs } from '../../../../shared/lib/time.ts';
-import { buildState, GiB, morning } from '../../../support/cluster-builder.ts';
-import { diskSupply, providedDisk } from '../../../support/disk-supply.ts';
+import { buildState, GiB, morning } from '../../../support/clusters/cluster-builder.ts';
+import { diskSupply, providedDisk } from '../../../support/clusters/disk-supply.ts';
 import { clusterWith, type findingCases, found } from './finding-cases.ts';
 
 const foundWith = (rest: Partial<State>, blank = {}) => {

@@ -6,7 +6,6 @@ import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { defaultClusterIntent } from '../../../../shared/model/cluster-intent.ts';
 import type { NameResolution } from '../../../../shared/model/network.ts';
 import type { Report } from '../../../../shared/model/report.ts';
-import { withClient } from '../../../support/client-machine.ts';
 import {
   alikeServers,
   autoPolicy,
@@ -15,9 +14,10 @@ import {
   morning,
   onServer,
   seenValue,
-} from '../../../support/cluster-builder.ts';
-import { seenAt } from '../../../support/seen-at.ts';
-import { activate, createPool, stateOf } from '../../../support/simulated-pool.ts';
+} from '../../../support/clusters/cluster-builder.ts';
+import { activate, createPool, stateOf } from '../../../support/plans/simulated-pool.ts';
+import { withClient } from '../../../support/reports/client-machine.ts';
+import { seenAt } from '../../../support/reports/seen-at.ts';
 
 export function clusterWith(
   freePercent = 50,

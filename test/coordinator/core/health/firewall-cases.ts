@@ -2,8 +2,8 @@
 // that only may, which are named where the mesh finds a way blocked and nowhere else.
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import type { FirewallBlock } from '../../../../shared/model/firewall.ts';
-import { buildState, onServer } from '../../../support/cluster-builder.ts';
-import { type ChangeReading, meshViews, unreachable } from '../../../support/mesh-views.ts';
+import { buildState, onServer } from '../../../support/clusters/cluster-builder.ts';
+import { type ChangeReading, meshViews, unreachable } from '../../../support/reports/mesh-views.ts';
 import { clusterWith, found, seen } from './finding-cases.ts';
 
 const names = ['gluster1', 'gluster2', 'gluster3'];

@@ -12,7 +12,7 @@ import {
   type StateSpec,
   seenValue,
   type VolumeSpec,
-} from '../../../support/cluster-builder.ts';
+} from '../../../support/clusters/cluster-builder.ts';
 import { clusterWith, found, seen } from './finding-cases.ts';
 
 const emptyDisk = onServer('gluster2', ({ bricks }) => ({

@@ -17,8 +17,8 @@ import {
   type StateSpec,
   seenValue,
   type VolumeSpec,
-} from '../../../support/cluster-builder.ts';
-import { uneven } from '../../../support/decided-growth.ts';
+} from '../../../support/clusters/cluster-builder.ts';
+import { uneven } from '../../../support/plans/decided-growth.ts';
 
 const { balance } = defaultPolicy;
 const full = uneven(3, 90);

@@ -1,11 +1,11 @@
 // A plan hides the findings that it causes, but only while it makes progress.
 import { describe, expect, test } from 'vitest';
 import { minuteMs } from '../../../../shared/lib/time.ts';
-import { onServer, type StateSpec } from '../../../support/cluster-builder.ts';
-import { bricksOn, quiet } from '../../../support/replacement-cases.ts';
-import { dispersed, half, run, started } from '../../../support/running-replacement.ts';
-import { gluster, withUnfilled } from '../../../support/section-changes.ts';
-import { activate, type SimulatedPool } from '../../../support/simulated-pool.ts';
+import { onServer, type StateSpec } from '../../../support/clusters/cluster-builder.ts';
+import { bricksOn, quiet } from '../../../support/plans/replacement-cases.ts';
+import { dispersed, half, run, started } from '../../../support/plans/running-replacement.ts';
+import { activate, type SimulatedPool } from '../../../support/plans/simulated-pool.ts';
+import { gluster, withUnfilled } from '../../../support/reports/section-changes.ts';
 import { all } from './cause-states.ts';
 
 const codesIn = (pool: SimulatedPool, spec: StateSpec) =>

@@ -11,7 +11,7 @@ import {
   morning,
   onServer,
   seenValue,
-} from '../../../support/cluster-builder.ts';
+} from '../../../support/clusters/cluster-builder.ts';
 import { later } from './cause-states.ts';
 import { clusterWith, type findingCases, found, seen, withChange } from './finding-cases.ts';
 

@@ -1,7 +1,7 @@
 // One case for each trouble that the mesh tells from others: what all views say, and every finding that follows from it.
 import type { ServerName } from '../../../../shared/model/names.ts';
-import { buildState, type StateSpec } from '../../../support/cluster-builder.ts';
-import { type ChangeReading, meshViews, unreachable } from '../../../support/mesh-views.ts';
+import { buildState, type StateSpec } from '../../../support/clusters/cluster-builder.ts';
+import { type ChangeReading, meshViews, unreachable } from '../../../support/reports/mesh-views.ts';
 import { clusterWith, found, named, withChange } from './finding-cases.ts';
 
 const names = ['gluster1', 'gluster2', 'gluster3'];

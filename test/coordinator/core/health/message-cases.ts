@@ -1,6 +1,6 @@
 // What each finding about agents of other releases, and about what came over the bus and did not fit, follows from.
 import { version } from '../../../../shared/lib/version.ts';
-import { buildState, morning } from '../../../support/cluster-builder.ts';
+import { buildState, morning } from '../../../support/clusters/cluster-builder.ts';
 import { clusterWith, type findingCases, found } from './finding-cases.ts';
 
 export const messageCases: typeof findingCases = [

@@ -4,10 +4,10 @@ import { cutOffLimitMs } from '../../../../coordinator/core/membership/cut-off-c
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import type { MountsState } from '../../../../shared/model/configuration-state.ts';
 import type { GlusterMount } from '../../../../shared/model/gluster-mount.ts';
-import { buildState, morning } from '../../../support/cluster-builder.ts';
-import { withClients } from '../../../support/pool-clients.ts';
-import { sampleMount } from '../../../support/sample-mount.ts';
-import { connectedTo } from '../../../support/section-changes.ts';
+import { buildState, morning } from '../../../support/clusters/cluster-builder.ts';
+import { withClients } from '../../../support/reports/pool-clients.ts';
+import { sampleMount } from '../../../support/reports/sample-mount.ts';
+import { connectedTo } from '../../../support/reports/section-changes.ts';
 import { clusterWith, found, seen, withChange } from './finding-cases.ts';
 
 const mounted = (over: Partial<GlusterMount>): State =>

@@ -1,6 +1,6 @@
 // What is found about the options of a volume.
-import { alikeServers, buildState } from '../../../support/cluster-builder.ts';
-import type { DiskSpec } from '../../../support/disk-spec.ts';
+import { alikeServers, buildState } from '../../../support/clusters/cluster-builder.ts';
+import type { DiskSpec } from '../../../support/clusters/disk-spec.ts';
 import { type findingCases, found } from './finding-cases.ts';
 
 /** The volume has two subvolumes. The first has 100 GiB, half of them free. */

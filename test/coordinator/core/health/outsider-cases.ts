@@ -2,7 +2,13 @@
 // without an agent.
 import type { PeerUuid, ServerName } from '../../../../shared/model/names.ts';
 import type { Report } from '../../../../shared/model/report.ts';
-import { alikeServers, buildState, morning, onServer, seenValue } from '../../../support/cluster-builder.ts';
+import {
+  alikeServers,
+  buildState,
+  morning,
+  onServer,
+  seenValue,
+} from '../../../support/clusters/cluster-builder.ts';
 import { found, seen } from './finding-cases.ts';
 
 type Peers = 'alone' | 'without gluster3' | 'cut off';

@@ -1,7 +1,7 @@
 // What each finding about the coordinator itself follows from.
 import { type OwnCondition, soundCondition } from '../../../../coordinator/core/cluster/own-condition.ts';
 import { dayMs } from '../../../../shared/lib/time.ts';
-import { buildState, morning } from '../../../support/cluster-builder.ts';
+import { buildState, morning } from '../../../support/clusters/cluster-builder.ts';
 import { clusterWith, type findingCases, found } from './finding-cases.ts';
 
 const gibibyte = 1024 ** 3;

@@ -1,8 +1,8 @@
 // Where the finding of a failed plan is listed, and when it ends.
 import { expect, test } from 'vitest';
 import { makeFinding, sortFindings } from '../../../../coordinator/core/health/make-finding.ts';
-import { fillingCluster, policies, recordOf } from '../../../support/plan-in-flight.ts';
-import { activate, createPool } from '../../../support/simulated-pool.ts';
+import { fillingCluster, policies, recordOf } from '../../../support/plans/plan-in-flight.ts';
+import { activate, createPool } from '../../../support/plans/simulated-pool.ts';
 
 test.each([
   ['make-brick-directory', false],

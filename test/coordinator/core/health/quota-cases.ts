@@ -1,7 +1,7 @@
 // What is found of a volume or a share whose quota stops clients before its disks do.
 import type { Report } from '../../../../shared/model/report.ts';
-import { buildState, GiB } from '../../../support/cluster-builder.ts';
-import { photos, stateWith, withQuotas } from '../../../support/shared-volume.ts';
+import { buildState, GiB } from '../../../support/clusters/cluster-builder.ts';
+import { photos, stateWith, withQuotas } from '../../../support/clusters/shared-volume.ts';
 import { clusterWith, type findingCases, found } from './finding-cases.ts';
 
 /** `vol1` on disks of 100 GiB, half of them free, with a quota of 50 GiB. */

@@ -7,9 +7,14 @@ import {
   onServer,
   seenValue,
   type VolumeSpec,
-} from '../../../support/cluster-builder.ts';
-import { meshViews, unreachable } from '../../../support/mesh-views.ts';
-import { gluster, ports, bricks as withBricks, withUnfilled } from '../../../support/section-changes.ts';
+} from '../../../support/clusters/cluster-builder.ts';
+import { meshViews, unreachable } from '../../../support/reports/mesh-views.ts';
+import {
+  gluster,
+  ports,
+  bricks as withBricks,
+  withUnfilled,
+} from '../../../support/reports/section-changes.ts';
 import { clusterWith, type findingCases, found, seen, withChange } from './finding-cases.ts';
 
 /** The codes and subjects that are found of a volume like this on so many healthy servers. */

@@ -1,7 +1,7 @@
 // A removal of bricks that no plan carries out: begun by hand, or by a plan that could not be stopped.
-import { buildState, morning } from '../../../support/cluster-builder.ts';
-import { removalApproved, run, wide } from '../../../support/removal-in-flight.ts';
-import { stateOf } from '../../../support/simulated-pool.ts';
+import { buildState, morning } from '../../../support/clusters/cluster-builder.ts';
+import { removalApproved, run, wide } from '../../../support/plans/removal-in-flight.ts';
+import { stateOf } from '../../../support/plans/simulated-pool.ts';
 import { found as foundIn } from './finding-cases.ts';
 
 const volume = wide.volumes.vol1!;

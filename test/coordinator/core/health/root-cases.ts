@@ -1,8 +1,8 @@
 // What is found about the root directory of a volume.
 import type { Brick } from '../../../../shared/model/brick.ts';
 import type { Report } from '../../../../shared/model/report.ts';
-import { buildState, GiB, seenValue } from '../../../support/cluster-builder.ts';
-import { wide } from '../../../support/removal-in-flight.ts';
+import { buildState, GiB, seenValue } from '../../../support/clusters/cluster-builder.ts';
+import { wide } from '../../../support/plans/removal-in-flight.ts';
 import { type findingCases, found, seen } from './finding-cases.ts';
 
 /** `vol1` with two subvolumes. `last` is the brick of the second one on gluster2. */

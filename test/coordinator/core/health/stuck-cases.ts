@@ -1,8 +1,8 @@
 // Plans that cannot continue.
 import { minuteMs } from '../../../../shared/lib/time.ts';
-import { directory, poolAt } from '../../../support/plan-in-flight.ts';
-import { half, run, started } from '../../../support/running-replacement.ts';
-import { stateOf } from '../../../support/simulated-pool.ts';
+import { directory, poolAt } from '../../../support/plans/plan-in-flight.ts';
+import { half, run, started } from '../../../support/plans/running-replacement.ts';
+import { stateOf } from '../../../support/plans/simulated-pool.ts';
 import { found } from './finding-cases.ts';
 
 const isStuck = ([code]: string[]) => code === 'plan-stuck';

@@ -2,8 +2,8 @@
 import type { Brick } from '../../../../shared/model/brick.ts';
 import type { BrickWalk } from '../../../../shared/model/brick-walk.ts';
 import type { RebalanceStatus } from '../../../../shared/model/volume.ts';
-import { buildState, onServer } from '../../../support/cluster-builder.ts';
-import { bricks, interruptedOn, taskOn } from '../../../support/section-changes.ts';
+import { buildState, onServer } from '../../../support/clusters/cluster-builder.ts';
+import { bricks, interruptedOn, taskOn } from '../../../support/reports/section-changes.ts';
 import { clusterWith, found, withChange } from './finding-cases.ts';
 
 const spec = 'gluster2:/bricks/b1/vol1-1';

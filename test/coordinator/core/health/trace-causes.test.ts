@@ -2,8 +2,8 @@
 // findings that there are, and behind an arrow those that each follows from.
 import { expect, test } from 'vitest';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
-import { buildState, onServer, seenValue } from '../../../support/cluster-builder.ts';
-import { meshViews, unreachable } from '../../../support/mesh-views.ts';
+import { buildState, onServer, seenValue } from '../../../support/clusters/cluster-builder.ts';
+import { meshViews, unreachable } from '../../../support/reports/mesh-views.ts';
 import {
   all,
   big,

@@ -3,10 +3,10 @@ import { expect, test } from 'vitest';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import type { AbsolutePath, VolumeName } from '../../../../shared/model/names.ts';
 import type { Report } from '../../../../shared/model/report.ts';
-import { buildState, morning, onServer, seenValue } from '../../../support/cluster-builder.ts';
-import { meshViews, unreachable } from '../../../support/mesh-views.ts';
-import { sampleMount } from '../../../support/sample-mount.ts';
-import { gluster, taskOn } from '../../../support/section-changes.ts';
+import { buildState, morning, onServer, seenValue } from '../../../support/clusters/cluster-builder.ts';
+import { meshViews, unreachable } from '../../../support/reports/mesh-views.ts';
+import { sampleMount } from '../../../support/reports/sample-mount.ts';
+import { gluster, taskOn } from '../../../support/reports/section-changes.ts';
 import { all, big, bricks, entries, films, later, servers, traced } from './cause-states.ts';
 import { seen } from './finding-cases.ts';
 

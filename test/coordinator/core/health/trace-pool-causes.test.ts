@@ -10,9 +10,9 @@ import {
   type ClusterSpec,
   morning,
   onServer,
-} from '../../../support/cluster-builder.ts';
-import { type ChangeReading, meshViews, unreachable } from '../../../support/mesh-views.ts';
-import { sampleMount } from '../../../support/sample-mount.ts';
+} from '../../../support/clusters/cluster-builder.ts';
+import { type ChangeReading, meshViews, unreachable } from '../../../support/reports/mesh-views.ts';
+import { sampleMount } from '../../../support/reports/sample-mount.ts';
 import { all, bricks, type Change, films, quorumRatio, rejected, sees, traced } from './cause-states.ts';
 import { seen } from './finding-cases.ts';
 

@@ -1,6 +1,6 @@
 // What is found where a glusterd has something that cannot be read there, or not where it is read first.
 import type { Gluster, Unread } from '../../../../shared/model/gluster.ts';
-import { buildState, seenValue } from '../../../support/cluster-builder.ts';
+import { buildState, seenValue } from '../../../support/clusters/cluster-builder.ts';
 import { clusterWith, type findingCases, found, seen, withChange } from './finding-cases.ts';
 
 const foundWhere = (change: (gluster: Gluster) => Partial<Gluster>) =>

@@ -8,7 +8,7 @@ import {
   morning,
   type StateSpec,
   type VolumeSpec,
-} from '../../../support/cluster-builder.ts';
+} from '../../../support/clusters/cluster-builder.ts';
 
 const bricks = ['gluster1:b1/v', 'gluster2:b1/v', 'gluster3:b1/v'];
 const copies: VolumeSpec = { kind: 'replicate', members: 3, bricks };

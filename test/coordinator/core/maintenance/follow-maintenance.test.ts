@@ -16,9 +16,9 @@ import {
   onServer,
   type StateSpec,
   seenValue,
-} from '../../../support/cluster-builder.ts';
-import { type ChangeReading, meshViews, unreachable } from '../../../support/mesh-views.ts';
-import { withUnfilled } from '../../../support/section-changes.ts';
+} from '../../../support/clusters/cluster-builder.ts';
+import { type ChangeReading, meshViews, unreachable } from '../../../support/reports/mesh-views.ts';
+import { withUnfilled } from '../../../support/reports/section-changes.ts';
 
 const servers = alikeServers(4, { b1: { freePercent: 50 }, b2: {} });
 const films = {

@@ -16,10 +16,10 @@ import {
   type StateSpec,
   seenValue,
   type VolumeSpec,
-} from '../../../support/cluster-builder.ts';
-import { declare } from '../../../support/declare.ts';
-import { declaring } from '../../../support/declaring.ts';
-import { sampleMount } from '../../../support/sample-mount.ts';
+} from '../../../support/clusters/cluster-builder.ts';
+import { declare } from '../../../support/clusters/declare.ts';
+import { declaring } from '../../../support/clusters/declaring.ts';
+import { sampleMount } from '../../../support/reports/sample-mount.ts';
 
 const on = (...servers: number[]) => servers.map((n) => `gluster${n}:b1/films`);
 const replica3: VolumeSpec = { kind: 'replicate', members: 3, bricks: on(1, 2, 3) };

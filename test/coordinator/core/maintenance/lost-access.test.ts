@@ -10,9 +10,9 @@ import {
   onServer,
   type StateSpec,
   type VolumeSpec,
-} from '../../../support/cluster-builder.ts';
-import { type ChangeReading, meshViews, unreachable } from '../../../support/mesh-views.ts';
-import { ports } from '../../../support/section-changes.ts';
+} from '../../../support/clusters/cluster-builder.ts';
+import { type ChangeReading, meshViews, unreachable } from '../../../support/reports/mesh-views.ts';
+import { ports } from '../../../support/reports/section-changes.ts';
 import { all, bricks, type Change, quorumRatio, sees } from '../health/cause-states.ts';
 
 const servers = alikeServers(4, { b1: {} });

@@ -25,11 +25,11 @@ import {
   morning,
   onServer,
   type StateSpec,
-} from '../../../support/cluster-builder.ts';
-import { declare } from '../../../support/declare.ts';
-import { declaring } from '../../../support/declaring.ts';
-import { gluster } from '../../../support/section-changes.ts';
-import { activate, createPool } from '../../../support/simulated-pool.ts';
+} from '../../../support/clusters/cluster-builder.ts';
+import { declare } from '../../../support/clusters/declare.ts';
+import { declaring } from '../../../support/clusters/declaring.ts';
+import { activate, createPool } from '../../../support/plans/simulated-pool.ts';
+import { gluster } from '../../../support/reports/section-changes.ts';
 
 const addresses = '10.0.0.1,10.0.0.2,10.0.0.3';
 const whole = `${addresses},gluster1,gluster2,gluster3`;

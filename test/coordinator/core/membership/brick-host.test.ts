@@ -15,9 +15,9 @@ import {
   type ClusterSpec,
   morning,
   type StateSpec,
-} from '../../../support/cluster-builder.ts';
-import { gluster } from '../../../support/section-changes.ts';
-import { createPool, runToEnd } from '../../../support/simulated-pool.ts';
+} from '../../../support/clusters/cluster-builder.ts';
+import { createPool, runToEnd } from '../../../support/plans/simulated-pool.ts';
+import { gluster } from '../../../support/reports/section-changes.ts';
 
 const volume = 'vol1' as VolumeName;
 const byAddress = { gluster1: '10.0.0.1', gluster2: '10.0.0.2', gluster3: '10.0.0.3' };

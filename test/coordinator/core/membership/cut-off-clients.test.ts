@@ -5,11 +5,16 @@ import { cutOffLimitMs, missedBricks } from '../../../../coordinator/core/member
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { mostConnected } from '../../../../shared/model/network.ts';
-import { beatOf } from '../../../support/beat-of.ts';
-import { buildState, type ClusterSpec, morning, onServer } from '../../../support/cluster-builder.ts';
-import { emptyLiveState } from '../../../support/empty-live-state.ts';
-import { healthy } from '../../../support/replacement-cases.ts';
-import { connectedTo, ports } from '../../../support/section-changes.ts';
+import {
+  buildState,
+  type ClusterSpec,
+  morning,
+  onServer,
+} from '../../../support/clusters/cluster-builder.ts';
+import { emptyLiveState } from '../../../support/clusters/empty-live-state.ts';
+import { healthy } from '../../../support/plans/replacement-cases.ts';
+import { beatOf } from '../../../support/reports/beat-of.ts';
+import { connectedTo, ports } from '../../../support/reports/section-changes.ts';
 import { all, bricks, type Change } from '../health/cause-states.ts';
 import { seen } from '../health/finding-cases.ts';
 

@@ -3,11 +3,17 @@ import { expect, test } from 'vitest';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
-import { alikeServers, autoPolicy, buildState, morning, onServer } from '../../../support/cluster-builder.ts';
-import { declare } from '../../../support/declare.ts';
-import { declaring } from '../../../support/declaring.ts';
-import { sampleMount } from '../../../support/sample-mount.ts';
-import { activate, createPool } from '../../../support/simulated-pool.ts';
+import {
+  alikeServers,
+  autoPolicy,
+  buildState,
+  morning,
+  onServer,
+} from '../../../support/clusters/cluster-builder.ts';
+import { declare } from '../../../support/clusters/declare.ts';
+import { declaring } from '../../../support/clusters/declaring.ts';
+import { activate, createPool } from '../../../support/plans/simulated-pool.ts';
+import { sampleMount } from '../../../support/reports/sample-mount.ts';
 import { seen } from '../health/finding-cases.ts';
 
 const name = 'films' as VolumeName;

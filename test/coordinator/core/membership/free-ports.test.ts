@@ -9,9 +9,9 @@ import {
   type ClusterSpec,
   morning,
   onServer,
-} from '../../../support/cluster-builder.ts';
-import { decide } from '../../../support/decided-growth.ts';
-import { freePorts } from '../../../support/section-changes.ts';
+} from '../../../support/clusters/cluster-builder.ts';
+import { decide } from '../../../support/plans/decided-growth.ts';
+import { freePorts } from '../../../support/reports/section-changes.ts';
 
 const spec: ClusterSpec = {
   servers: alikeServers(4, { b1: { freePercent: 12 }, b2: {} }),

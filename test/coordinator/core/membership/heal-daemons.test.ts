@@ -9,8 +9,13 @@ import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { hourMs } from '../../../../shared/lib/time.ts';
 import type { Mute } from '../../../../shared/model/mute.ts';
-import { alikeServers, buildState, morning, type VolumeSpec } from '../../../support/cluster-builder.ts';
-import { bricksOn } from '../../../support/replacement-cases.ts';
+import {
+  alikeServers,
+  buildState,
+  morning,
+  type VolumeSpec,
+} from '../../../support/clusters/cluster-builder.ts';
+import { bricksOn } from '../../../support/plans/replacement-cases.ts';
 
 const replicated = (name: string, rest: Partial<VolumeSpec> = {}): VolumeSpec => ({
   ...{ kind: 'replicate', members: 3, ...rest },

@@ -10,10 +10,10 @@ import { inMixedPools } from '../../../../coordinator/core/membership/mixed-vers
 import { brickWarnings } from '../../../../coordinator/core/plans/brick-warnings.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { ServerName, VolumeName } from '../../../../shared/model/names.ts';
-import { alikeServers, buildState, morning, onServer } from '../../../support/cluster-builder.ts';
-import { declare } from '../../../support/declare.ts';
-import { declaring } from '../../../support/declaring.ts';
-import { gluster } from '../../../support/section-changes.ts';
+import { alikeServers, buildState, morning, onServer } from '../../../support/clusters/cluster-builder.ts';
+import { declare } from '../../../support/clusters/declare.ts';
+import { declaring } from '../../../support/clusters/declaring.ts';
+import { gluster } from '../../../support/reports/section-changes.ts';
 import { all } from '../health/cause-states.ts';
 
 const servers = alikeServers(2, { b1: {} });

@@ -6,12 +6,18 @@ import { whyStranded } from '../../../../coordinator/core/membership/stranded-cl
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { mostConnected } from '../../../../shared/model/network.ts';
-import { buildState, morning, onServer } from '../../../support/cluster-builder.ts';
-import { addBrick, fillingCluster, fixLayout, policies, poolAt } from '../../../support/plan-in-flight.ts';
-import { withClients, withMount } from '../../../support/pool-clients.ts';
-import { wide } from '../../../support/removal-in-flight.ts';
-import { healthy } from '../../../support/replacement-cases.ts';
-import { failed, ports } from '../../../support/section-changes.ts';
+import { buildState, morning, onServer } from '../../../support/clusters/cluster-builder.ts';
+import {
+  addBrick,
+  fillingCluster,
+  fixLayout,
+  policies,
+  poolAt,
+} from '../../../support/plans/plan-in-flight.ts';
+import { wide } from '../../../support/plans/removal-in-flight.ts';
+import { healthy } from '../../../support/plans/replacement-cases.ts';
+import { withClients, withMount } from '../../../support/reports/pool-clients.ts';
+import { failed, ports } from '../../../support/reports/section-changes.ts';
 import { all, type Change } from '../health/cause-states.ts';
 import { seen } from '../health/finding-cases.ts';
 

@@ -14,11 +14,11 @@ import {
   type ClusterSpec,
   morning,
   onServer,
-} from '../../../support/cluster-builder.ts';
-import { decide } from '../../../support/decided-growth.ts';
-import { declare } from '../../../support/declare.ts';
-import { declaring } from '../../../support/declaring.ts';
-import { gluster, tlsProblem } from '../../../support/section-changes.ts';
+} from '../../../support/clusters/cluster-builder.ts';
+import { declare } from '../../../support/clusters/declare.ts';
+import { declaring } from '../../../support/clusters/declaring.ts';
+import { decide } from '../../../support/plans/decided-growth.ts';
+import { gluster, tlsProblem } from '../../../support/reports/section-changes.ts';
 
 const spec: ClusterSpec = {
   servers: alikeServers(4, { b1: { freePercent: 12 }, b2: {} }),

@@ -9,9 +9,16 @@ import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { Brick } from '../../../../shared/model/brick.ts';
 import type { AbsolutePath } from '../../../../shared/model/names.ts';
-import { alikeServers, buildState, morning } from '../../../support/cluster-builder.ts';
-import { brick, data, healthy, preview, replica, withDeadDisk } from '../../../support/replacement-cases.ts';
-import { withUnfilled } from '../../../support/section-changes.ts';
+import { alikeServers, buildState, morning } from '../../../support/clusters/cluster-builder.ts';
+import {
+  brick,
+  data,
+  healthy,
+  preview,
+  replica,
+  withDeadDisk,
+} from '../../../support/plans/replacement-cases.ts';
+import { withUnfilled } from '../../../support/reports/section-changes.ts';
 import { all, bricks, type Change } from '../health/cause-states.ts';
 
 const unfilled = 'most files are missing on gluster1:/bricks/b1/vol1-1 (to see why: mortar health)';

@@ -12,7 +12,7 @@ import type { FindingCode, ListedFinding } from '../../../../shared/model/findin
 import type { ServerName } from '../../../../shared/model/names.ts';
 import type { News } from '../../../../shared/model/notification.ts';
 import type { PlanRecord } from '../../../../shared/model/plan.ts';
-import { randomCases } from '../../../support/random-cases.ts';
+import { randomCases } from '../../../support/random/random-cases.ts';
 import { samplePlan } from '../../store/samples.ts';
 
 const start = 1_000_000;

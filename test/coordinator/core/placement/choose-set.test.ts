@@ -4,8 +4,8 @@ import { expect, test } from 'vitest';
 import type { Wanted } from '../../../../coordinator/core/placement/choose-sets.ts';
 import { placeSubvolumes } from '../../../../coordinator/core/placement/place-bricks.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
-import { buildState, GiB, morning } from '../../../support/cluster-builder.ts';
-import type { DiskSpec } from '../../../support/disk-spec.ts';
+import { buildState, GiB, morning } from '../../../support/clusters/cluster-builder.ts';
+import type { DiskSpec } from '../../../support/clusters/disk-spec.ts';
 
 /**
  * Expands a volume with bricks of 100 GiB on the first of the servers s1, s2, …, which have these free `slots` (a number is an empty one of

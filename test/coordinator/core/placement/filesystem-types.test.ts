@@ -3,12 +3,12 @@ import { expect, test } from 'vitest';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
 import type { Plan } from '../../../../shared/model/plan.ts';
-import { alikeServers, buildState, morning } from '../../../support/cluster-builder.ts';
-import type { DiskSpec } from '../../../support/disk-spec.ts';
-import { policies } from '../../../support/plan-in-flight.ts';
-import { wide } from '../../../support/removal-in-flight.ts';
-import { newBrickOf, planFor, quiet, replica, third } from '../../../support/replacement-cases.ts';
-import { activate, createPool } from '../../../support/simulated-pool.ts';
+import { alikeServers, buildState, morning } from '../../../support/clusters/cluster-builder.ts';
+import type { DiskSpec } from '../../../support/clusters/disk-spec.ts';
+import { policies } from '../../../support/plans/plan-in-flight.ts';
+import { wide } from '../../../support/plans/removal-in-flight.ts';
+import { newBrickOf, planFor, quiet, replica, third } from '../../../support/plans/replacement-cases.ts';
+import { activate, createPool } from '../../../support/plans/simulated-pool.ts';
 
 const warning = 'vol1 uses ext4 and xfs during this plan';
 const isMixed = ({ reasons }: Plan) => reasons.join().includes(warning);

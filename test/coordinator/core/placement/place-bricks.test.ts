@@ -11,8 +11,8 @@ import {
   type StateSpec,
   seenValue,
   type VolumeSpec,
-} from '../../../support/cluster-builder.ts';
-import type { DiskSpec } from '../../../support/disk-spec.ts';
+} from '../../../support/clusters/cluster-builder.ts';
+import type { DiskSpec } from '../../../support/clusters/disk-spec.ts';
 
 const replica2: VolumeSpec = {
   kind: 'replicate',

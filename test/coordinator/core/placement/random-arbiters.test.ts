@@ -4,10 +4,10 @@ import { expect, test } from 'vitest';
 import { placeSubvolumes, placeVolume } from '../../../../coordinator/core/placement/place-bricks.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
-import { buildState, GiB, morning } from '../../../support/cluster-builder.ts';
-import { type LargeSpec, largeNow, largeState, serverName } from '../../../support/large-cluster.ts';
-import { createPoolMembers } from '../../../support/pool-members.ts';
-import { randomCases } from '../../../support/random-cases.ts';
+import { buildState, GiB, morning } from '../../../support/clusters/cluster-builder.ts';
+import { type LargeSpec, largeNow, largeState, serverName } from '../../../support/clusters/large-cluster.ts';
+import { createPoolMembers } from '../../../support/clusters/pool-members.ts';
+import { randomCases } from '../../../support/random/random-cases.ts';
 
 const runs = randomCases(500);
 

@@ -8,11 +8,11 @@ import type { Reservation } from '../../../../coordinator/core/placement/reserva
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { canonicalJson } from '../../../../shared/lib/canonical-json.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
-import { shuffled } from '../../../support/arbitrary-cluster.ts';
-import { GiB } from '../../../support/cluster-builder.ts';
-import { type LargeSpec, largeNow, largeState, serverName } from '../../../support/large-cluster.ts';
-import { createPoolMembers } from '../../../support/pool-members.ts';
-import { randomCases } from '../../../support/random-cases.ts';
+import { GiB } from '../../../support/clusters/cluster-builder.ts';
+import { type LargeSpec, largeNow, largeState, serverName } from '../../../support/clusters/large-cluster.ts';
+import { createPoolMembers } from '../../../support/clusters/pool-members.ts';
+import { shuffled } from '../../../support/random/arbitrary-cluster.ts';
+import { randomCases } from '../../../support/random/random-cases.ts';
 
 const runs = randomCases(1500);
 

@@ -14,11 +14,11 @@ import type { VolumeName } from '../../../../shared/model/names.ts';
 import type { Plan, PlanRecord } from '../../../../shared/model/plan.ts';
 import { defaultPolicy, type Policy } from '../../../../shared/model/policy.ts';
 import type { StepOf } from '../../../../shared/model/step.ts';
-import { shuffled } from '../../../support/arbitrary-cluster.ts';
-import { GiB } from '../../../support/cluster-builder.ts';
-import { type LargeSpec, largeNow, largeState, serverName } from '../../../support/large-cluster.ts';
-import { createPoolMembers } from '../../../support/pool-members.ts';
-import { expectPlans, randomCases } from '../../../support/random-cases.ts';
+import { GiB } from '../../../support/clusters/cluster-builder.ts';
+import { type LargeSpec, largeNow, largeState, serverName } from '../../../support/clusters/large-cluster.ts';
+import { createPoolMembers } from '../../../support/clusters/pool-members.ts';
+import { shuffled } from '../../../support/random/arbitrary-cluster.ts';
+import { expectPlans, randomCases } from '../../../support/random/random-cases.ts';
 
 const runs = randomCases(500);
 

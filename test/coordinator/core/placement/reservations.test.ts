@@ -22,8 +22,8 @@ import {
   GiB,
   morning,
   type VolumeSpec,
-} from '../../../support/cluster-builder.ts';
-import { makeVolume } from '../../../support/make-volume.ts';
+} from '../../../support/clusters/cluster-builder.ts';
+import { makeVolume } from '../../../support/reports/make-volume.ts';
 import { samplePlan } from '../../store/samples.ts';
 
 function recordOf(volume: string, status: PlanStatus, writtenAt: number): PlanRecord {

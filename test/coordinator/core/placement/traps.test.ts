@@ -17,8 +17,8 @@ import {
   GiB,
   morning,
   type VolumeSpec,
-} from '../../../support/cluster-builder.ts';
-import { createPoolMembers } from '../../../support/pool-members.ts';
+} from '../../../support/clusters/cluster-builder.ts';
+import { createPoolMembers } from '../../../support/clusters/pool-members.ts';
 
 const replica = (members: number, ...bricks: string[]): VolumeSpec => ({
   kind: 'replicate',

@@ -11,19 +11,19 @@ import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
 import type { Plan } from '../../../../shared/model/plan.ts';
 import { defaultPolicy } from '../../../../shared/model/policy.ts';
-import { arbitraryRequest } from '../../../support/arbitrary-request.ts';
 import {
   autoPolicy,
   buildState,
   morning,
   onServer,
   type StateSpec,
-} from '../../../support/cluster-builder.ts';
-import { declare } from '../../../support/declare.ts';
-import { declaring } from '../../../support/declaring.ts';
-import { diskSupply } from '../../../support/disk-supply.ts';
-import { expectPlans, randomCases } from '../../../support/random-cases.ts';
-import { failed } from '../../../support/section-changes.ts';
+} from '../../../support/clusters/cluster-builder.ts';
+import { declare } from '../../../support/clusters/declare.ts';
+import { declaring } from '../../../support/clusters/declaring.ts';
+import { diskSupply } from '../../../support/clusters/disk-supply.ts';
+import { arbitraryRequest } from '../../../support/random/arbitrary-request.ts';
+import { expectPlans, randomCases } from '../../../support/random/random-cases.ts';
+import { failed } from '../../../support/reports/section-changes.ts';
 
 const cases = randomCases(100);
 const sections = ['filesystems', 'slots', 'gluster', 'bricks', 'ports', 'names'];

@@ -18,12 +18,12 @@ import {
   type ClusterSpec,
   morning,
   onServer,
-} from '../../../support/cluster-builder.ts';
-import { cluster, decide } from '../../../support/decided-growth.ts';
-import { declare } from '../../../support/declare.ts';
-import { declaring } from '../../../support/declaring.ts';
-import { diskSupply, providedDisk } from '../../../support/disk-supply.ts';
-import { failed } from '../../../support/section-changes.ts';
+} from '../../../support/clusters/cluster-builder.ts';
+import { declare } from '../../../support/clusters/declare.ts';
+import { declaring } from '../../../support/clusters/declaring.ts';
+import { diskSupply, providedDisk } from '../../../support/clusters/disk-supply.ts';
+import { cluster, decide } from '../../../support/plans/decided-growth.ts';
+import { failed } from '../../../support/reports/section-changes.ts';
 
 const twoServers = cluster(12.35);
 /** Without gluster2, all slots are in one rack. */

@@ -17,9 +17,9 @@ import {
   onServer,
   type StateSpec,
   seenValue,
-} from '../../../support/cluster-builder.ts';
-import type { DiskSpec } from '../../../support/disk-spec.ts';
-import { previewGrowthAt } from '../../../support/preview-growth-at.ts';
+} from '../../../support/clusters/cluster-builder.ts';
+import type { DiskSpec } from '../../../support/clusters/disk-spec.ts';
+import { previewGrowthAt } from '../../../support/plans/preview-growth-at.ts';
 
 const cluster = (disk: DiskSpec = { isBlank: true }): ClusterSpec => ({
   servers: alikeServers(2, { b1: { freePercent: 12 }, b2: disk }),

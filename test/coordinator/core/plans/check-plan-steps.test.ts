@@ -16,9 +16,9 @@ import {
   policyWith,
   type StateSpec,
   seenValue,
-} from '../../../support/cluster-builder.ts';
-import type { DiskSpec } from '../../../support/disk-spec.ts';
-import { previewGrowthAt } from '../../../support/preview-growth-at.ts';
+} from '../../../support/clusters/cluster-builder.ts';
+import type { DiskSpec } from '../../../support/clusters/disk-spec.ts';
+import { previewGrowthAt } from '../../../support/plans/preview-growth-at.ts';
 
 const options = { 'cluster.lookup-optimize': 'off' };
 const three = ['gluster1', 'gluster2', 'gluster3'].map((name) => `${name}:b1/vol1-1`);

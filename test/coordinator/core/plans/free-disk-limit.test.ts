@@ -1,9 +1,9 @@
 // A rebalance of a nearly full volume lowers cluster.min-free-disk for as long as files move, and the limit is restored whatever happens.
 import { expect, test } from 'vitest';
 import type { MaintenanceWindow } from '../../../../shared/model/window.ts';
-import { approved, nearlyFull } from '../../../support/rebalance-in-flight.ts';
-import { cancel, run } from '../../../support/removal-in-flight.ts';
-import { finishRebalances, type SimulatedPool } from '../../../support/simulated-pool.ts';
+import { approved, nearlyFull } from '../../../support/plans/rebalance-in-flight.ts';
+import { cancel, run } from '../../../support/plans/removal-in-flight.ts';
+import { finishRebalances, type SimulatedPool } from '../../../support/plans/simulated-pool.ts';
 
 const limitOf = ({ cluster }: SimulatedPool) => cluster.volumes.vol1?.options?.['cluster.min-free-disk'];
 

@@ -9,8 +9,8 @@ import {
   GiB,
   morning,
   type PolicyChange,
-} from '../../../support/cluster-builder.ts';
-import { cluster, noSpare } from '../../../support/decided-growth.ts';
+} from '../../../support/clusters/cluster-builder.ts';
+import { cluster, noSpare } from '../../../support/plans/decided-growth.ts';
 
 const inPlace = { ...cluster(12), servers: alikeServers(2, { b1: { freePercent: 12, deviceGiB: 200 } }) };
 const limited = (limits: Partial<Policy['limits']>): PolicyChange => ({

@@ -6,8 +6,8 @@ import { mostAskedProposals, whyTooManyProposals } from '../../../../coordinator
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { PlanId } from '../../../../shared/model/names.ts';
 import type { Plan, PlanRecord } from '../../../../shared/model/plan.ts';
-import { buildState, morning } from '../../../support/cluster-builder.ts';
-import { brick, healthy, preview, third } from '../../../support/replacement-cases.ts';
+import { buildState, morning } from '../../../support/clusters/cluster-builder.ts';
+import { brick, healthy, preview, third } from '../../../support/plans/replacement-cases.ts';
 import { serveState } from '../../api/served-state.ts';
 
 const good = preview(healthy, third).plan!;

@@ -1,7 +1,7 @@
 // Whether a beat or a report knows better how full a disk is: not what came last, but what was seen last.
 import { expect, test } from 'vitest';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
-import { buildState, GiB, morning, onServer, seenValue } from '../../../support/cluster-builder.ts';
+import { buildState, GiB, morning, onServer, seenValue } from '../../../support/clusters/cluster-builder.ts';
 
 const cluster = {
   servers: { gluster1: { b1: { freePercent: 50 } } },

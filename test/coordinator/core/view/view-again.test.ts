@@ -3,9 +3,9 @@ import { expect, test } from 'vitest';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { Zone } from '../../../../shared/model/names.ts';
-import { alikeServers, buildState, morning } from '../../../support/cluster-builder.ts';
-import { declare } from '../../../support/declare.ts';
-import { meshViews } from '../../../support/mesh-views.ts';
+import { alikeServers, buildState, morning } from '../../../support/clusters/cluster-builder.ts';
+import { declare } from '../../../support/clusters/declare.ts';
+import { meshViews } from '../../../support/reports/mesh-views.ts';
 
 const state = buildState({ servers: alikeServers(3, { b1: {} }), volumes: {} });
 const servers = [...state.servers];

@@ -13,7 +13,7 @@ import {
   morning,
   onServer,
   seenValue,
-} from '../../../support/cluster-builder.ts';
+} from '../../../support/clusters/cluster-builder.ts';
 import { seen } from '../health/finding-cases.ts';
 
 const replica3: ClusterSpec = {

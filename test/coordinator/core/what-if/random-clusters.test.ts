@@ -8,7 +8,7 @@ import type {
 } from '../../../../coordinator/core/what-if/described-cluster.ts';
 import { simulate } from '../../../../coordinator/core/what-if/simulate.ts';
 import { defaultPolicy } from '../../../../shared/model/policy.ts';
-import { randomCases } from '../../../support/random-cases.ts';
+import { randomCases } from '../../../support/random/random-cases.ts';
 import { cluster, servers, TiB, volume } from './describe.ts';
 
 const runs = randomCases(20);

@@ -10,7 +10,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { ownCertificate } from '../../../../coordinator/certificate.ts';
 import { type Call, connectCloud } from '../../../../coordinator/disks/openstack/cloud-client.ts';
 import type { Cloud } from '../../../../coordinator/disks/openstack/clouds-file.ts';
-import { createHurriedClock } from '../../../support/hurried-clock.ts';
+import { createHurriedClock } from '../../../support/runtime/hurried-clock.ts';
 
 const get: Call = { method: 'GET', path: '/volumes?limit=1' };
 const post: Call = { method: 'POST', path: '/volumes', body: {} };

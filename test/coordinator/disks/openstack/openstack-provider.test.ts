@@ -1,11 +1,11 @@
 // The disk provider for OpenStack, with recorded answers of real services. After a change of its requests, MORTAR_RECORD=1 npm run
 // test:openstack records them again.
 import { expect, onTestFinished, test } from 'vitest';
-import { type Services, startCloudServer } from '../../../support/cloud-server.ts';
-import { GiB } from '../../../support/cluster-builder.ts';
-import { createHurriedClock } from '../../../support/hurried-clock.ts';
-import { openCloudWorld, scenarios } from '../../../support/openstack-contract.ts';
-import { readRecording, replay } from '../../../support/recorded-cloud.ts';
+import { type Services, startCloudServer } from '../../../support/cloud/cloud-server.ts';
+import { openCloudWorld, scenarios } from '../../../support/cloud/openstack-contract.ts';
+import { readRecording, replay } from '../../../support/cloud/recorded-cloud.ts';
+import { GiB } from '../../../support/clusters/cluster-builder.ts';
+import { createHurriedClock } from '../../../support/runtime/hurried-clock.ts';
 
 test.each(Object.entries(scenarios))('%s', async (name, run) => {
   const recording = await readRecording(name);

@@ -10,8 +10,8 @@ import {
 } from '../../../../../agent/privileged/configuration/firewall/firewall-part.ts';
 import type { FirewallContent } from '../../../../../shared/model/bundle.ts';
 import { systemFilesystem } from '../../../../../shared/runtime/filesystem.ts';
-import { createFakeNft, type FakeNft } from '../../../../support/fake-nft.ts';
-import { createManualClock } from '../../../../support/manual-clock.ts';
+import { createFakeNft, type FakeNft } from '../../../../support/agent/fake-nft.ts';
+import { createManualClock } from '../../../../support/runtime/manual-clock.ts';
 
 const log = { debug() {}, info() {}, warn() {}, error() {} };
 const rules = (...allow: string[]): FirewallContent => ({ allow, gluster: true, natsPort: null });

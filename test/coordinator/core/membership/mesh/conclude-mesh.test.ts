@@ -5,8 +5,13 @@ import { concludeMesh } from '../../../../../coordinator/core/membership/mesh/co
 import { unreachablePairs } from '../../../../../coordinator/core/membership/mesh/unreachable-pairs.ts';
 import { viewCluster } from '../../../../../coordinator/core/view/view-cluster.ts';
 import type { ServerName } from '../../../../../shared/model/names.ts';
-import { alikeServers, buildState, morning, type StateSpec } from '../../../../support/cluster-builder.ts';
-import { type ChangeReading, meshViews, unreachable } from '../../../../support/mesh-views.ts';
+import {
+  alikeServers,
+  buildState,
+  morning,
+  type StateSpec,
+} from '../../../../support/clusters/cluster-builder.ts';
+import { type ChangeReading, meshViews, unreachable } from '../../../../support/reports/mesh-views.ts';
 
 const names = Array.from({ length: 12 }, (_, index) => `gluster${index + 1}`);
 const isOdd = (name: string) => Number(name.slice(7)) % 2 === 1;

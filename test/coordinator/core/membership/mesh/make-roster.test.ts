@@ -9,7 +9,7 @@ import {
   type ClusterSpec,
   morning,
   type StateSpec,
-} from '../../../../support/cluster-builder.ts';
+} from '../../../../support/clusters/cluster-builder.ts';
 
 const cluster: ClusterSpec = {
   servers: alikeServers(5, { b1: {} }),

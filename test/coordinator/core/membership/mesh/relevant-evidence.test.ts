@@ -7,8 +7,8 @@ import { gatherEvidence } from '../../../../../coordinator/core/membership/mesh/
 import { relevantEvidence } from '../../../../../coordinator/core/membership/mesh/relevant-evidence.ts';
 import { viewCluster } from '../../../../../coordinator/core/view/view-cluster.ts';
 import type { ServerName } from '../../../../../shared/model/names.ts';
-import { alikeServers, buildState, morning } from '../../../../support/cluster-builder.ts';
-import { type ChangeReading, meshViews, unreachable } from '../../../../support/mesh-views.ts';
+import { alikeServers, buildState, morning } from '../../../../support/clusters/cluster-builder.ts';
+import { type ChangeReading, meshViews, unreachable } from '../../../../support/reports/mesh-views.ts';
 
 const count = 8;
 const names = Array.from({ length: count }, (_, index) => `gluster${index + 1}`);

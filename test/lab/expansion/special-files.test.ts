@@ -1,0 +1,75 @@
+// An expansion of replicas can remove the setgid bit of directories, and a removal loops on sparse files whose copies have different holes.
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { skipLinkCheck } from '../machinery/cluster/volume.ts';
+import { describeLab } from '../machinery/describe-lab.ts';
+import { codeUnder } from '../machinery/operator/read-guide.ts';
+import { triedDistributions } from '../machinery/tried-distributions.ts';
+import {
+  carryOut,
+  type MortarLab,
+  planLimitMs,
+  startMortarLab,
+  startPlan,
+  untilReported,
+} from '../mortar.ts';
+
+const mounted = (volume: string, script: string) =>
+  `mount -t glusterfs gluster1:${volume} /mnt; (cd /mnt; ${script}); umount /mnt`;
+
+for (const distribution of triedDistributions()) {
+  describeLab(`special files on ${distribution}`, () => {
+    let mortar: MortarLab;
+    const sh = (script: string) => mortar.lab.server(1).sh(script);
+    beforeAll(async () => {
+      mortar = await startMortarLab({ name: `special-${distribution}`, distribution, servers: 3 });
+    });
+    afterAll(() => mortar?.stop());
+
+    async function fillAndExpand(volume: string, script: string): Promise<void> {
+      const bricks = mortar.lab.servers.map(({ name }) => `${name}:/bricks/b1/${volume}`).join(' ');
+      await sh(`gluster volume create ${volume} replica 3 ${bricks}
+        gluster volume set ${volume} diagnostics.client-log-flush-timeout 30; ${skipLinkCheck(volume)}; gluster volume start ${volume}
+        ${mounted(volume, script)}`);
+      await untilReported(mortar, volume, 3);
+      await carryOut(mortar, `/v1/volumes/${volume}/plans`, { goal: 'grow' });
+    }
+
+    test('directories keep their setgid bit', async () => {
+      // The race is rare, so a hook does the same damage to all of them.
+      for (const server of mortar.lab.servers)
+        await server.sh(`printf '#!/bin/sh\\nchmod g-s /bricks/b1/teams/a/b/*\\n' |
+          install -D /dev/stdin /var/lib/glusterd/hooks/1/add-brick/pre/S00-lose-setgid.sh`);
+      const modes = "find . -type d -printf '%m %p\\n' | sort";
+      await fillAndExpand(
+        'teams',
+        `mkdir -p plain a/b; cd a/b; mkdir -- $(seq 10) '-x $y' "$(printf '\\377\\nz')"; chmod 2770 ./*
+        mkdir 1/sub; cd /mnt; ${modes} >~/modes`,
+      );
+      expect(await sh(mounted('teams', modes))).toBe(await sh('cat ~/modes'));
+    });
+
+    test('the loop of a removal is reported, and the command in the guide ends it', async () => {
+      await fillAndExpand(
+        'images',
+        'for i in $(seq 12); do seq $i 999 >$i; truncate -s 2M $i; done; md5sum * >~/sums',
+      );
+      // A heal writes blocks of 128 KiB.
+      await sh('for file in /bricks/b1/images/*; do dd if=$file of=$file bs=128K count=1 conv=notrunc; done');
+      const id = await startPlan(mortar, '/v1/volumes/images/plans', { goal: 'shrink', subvolume: 0 });
+      const findings = async () => (await mortar.get('/v1/findings?code=rebalance-looping')).items;
+      await mortar.until('the finding', async () => (await findings()).length > 0, planLimitMs);
+
+      for (const server of mortar.lab.servers)
+        await server.sh(
+          `cat >~/repair <<'END'\n${codeUnder('hanging-volumes.md', 'A rebalance that loops')}\nEND\nsystemd-run sh ~/repair`,
+        );
+      await mortar.until(
+        'the removal',
+        async () => (await mortar.get(`/v1/plans/${id}`)).status === 'done',
+        planLimitMs,
+      );
+      await sh(mounted('images', 'md5sum -c ~/sums'));
+      expect(await findings()).toEqual([]);
+    });
+  });
+}

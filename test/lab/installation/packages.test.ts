@@ -1,0 +1,148 @@
+// Tests the packages on a server with only Debian: install, use, upgrade, downgrade, remove, install again and purge.
+import { globSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { basename, join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { buildPrograms, buildRuntime } from '../../../packaging/packages/build-packages.ts';
+import { describeLab } from '../machinery/describe-lab.ts';
+import { installPackages } from '../machinery/host/install-packages.ts';
+import { distributions } from '../machinery/host/lab-record.ts';
+import { hasTool } from '../machinery/host/requirements.ts';
+import { runCommand } from '../machinery/host/run-command.ts';
+import { createLab, type Lab } from '../machinery/lab.ts';
+import type { Server } from '../machinery/servers/server.ts';
+import { waitFor } from '../machinery/wait.ts';
+
+/** Operations that take a second on an idle machine may take tens of seconds on a busy one. */
+const limitMs = 60_000;
+const programs = ['mortar-agent', 'mortar-coordinator', 'mortar-cli'];
+const units = ['mortar-coordinator', 'mortar-agent', 'mortar-privileged'];
+/** Maximum scores of systemd-analyze per unit, in tenths: 0 is completely isolated, 100 is unrestricted root. */
+const mostExposed = { 'mortar-coordinator': 15, 'mortar-agent': 15, 'mortar-privileged': 41 };
+
+describeLab('the packages', () => {
+  let packages: string;
+  beforeAll(async () => {
+    packages = mkdtempSync(join(tmpdir(), 'mortar-packages-'));
+    const compression = 'none';
+    await buildPrograms(join(packages, 'old'), { compression });
+    await buildPrograms(join(packages, 'new'), { compression, suffix: '+next' });
+    await buildRuntime(packages, { compression });
+  });
+  afterAll(() => rmSync(packages, { recursive: true, force: true }));
+
+  test('built again they are the same bytes', async () => {
+    for (const path of await buildPrograms(join(packages, 'again'), { compression: 'none' })) {
+      const twin = readFileSync(join(packages, 'old', basename(path)));
+      expect(twin.equals(readFileSync(path)), basename(path)).toBe(true);
+    }
+  });
+
+  test('lintian has nothing against them but what is asked for here', async () => {
+    if (!hasTool('lintian')) await installPackages(['lintian']);
+    const files = ['old', '.'].flatMap((directory) => globSync(join(packages, directory, '*.deb')));
+    expect(files).toHaveLength(programs.length + 1);
+    // They are built without compression above, which takes a fifth of the time.
+    const uncompressed = ['control', 'data'].map((part) => `uses-no-compression-for-${part}-tarball`);
+    const options = ['--allow-root', '--fail-on=error,warning', `--suppress-tags=${uncompressed.join()}`];
+    expect(await runCommand(['lintian', ...options, ...files])).toEqual({ code: 0, stdout: '', stderr: '' });
+  });
+
+  describe.each(distributions)('on %s', (distribution) => {
+    let lab: Lab;
+    let server: Server;
+    let filesBefore: string;
+    beforeAll(async () => {
+      const binds = [{ host: packages, server: '/packages', readOnly: true }];
+      lab = createLab({ name: `packages-${distribution}`, distribution, servers: 1, disks: 0, binds });
+      await lab.start();
+      server = lab.server(1);
+      // The lab has a user for agents that are installed without their package.
+      await server.sh('userdel mortar; rm -rf /var/lib/mortar');
+      filesBefore = await files();
+    });
+    afterAll(() => lab?.stop());
+
+    /** Lists all files except those of the package manager, logs, temporary files, and files written by any gluster command. */
+    const files = () =>
+      server.sh(`find / -xdev -path /proc -prune -o -path /sys -prune -o -path /dev -prune -o -path /run -prune -o -path /tmp -prune \\
+      -o -path /var/tmp -prune -o -path /var/log -prune -o -path /packages -prune -o -path '/var/lib/dpkg*' -prune -o -path '/var/cache/*' -prune \\
+      -o -path '/var/lib/systemd/*' -prune -o -path /var/lib/glusterd -prune -o -name __pycache__ -prune -o -name '*-' -prune -o -print | sort`);
+    const install = (version: string) =>
+      server.sh(`dpkg --install /packages/*.deb /packages/${version}/*.deb`);
+    const state = async (unit: string) =>
+      (await server.sh(`systemctl show --property=ActiveState --value ${unit}`)).trim();
+    /** A unit notifies systemd that it is ready shortly after its first message. */
+    const areUp = () =>
+      waitFor('all units to be active', limitMs, async () =>
+        (await Promise.all(units.map(state))).every((each) => each === 'active'),
+      );
+    const isHeard = (when: string) =>
+      waitFor(`the server to be online ${when}`, limitMs, async () => {
+        const { stdout } = await server.run(['mortar', 'servers', '--json']);
+        return stdout.includes('"isFresh": true');
+      });
+
+    test('the coordinator runs once it is installed, and the agent waits for the server to join', async () => {
+      await install('old');
+      expect(await Promise.all(units.map(state))).toEqual(['active', 'inactive', 'inactive']);
+      expect(await server.sh('systemctl --failed --no-legend')).toBe('');
+      expect(await server.sh('mortar servers --json')).toContain('"items": []');
+    });
+
+    test('a server that joins is online', async () => {
+      await server.sh('$(mortar join-token create)');
+      await isHeard('a first time');
+      await areUp();
+    });
+
+    test('a reload takes the log level over, and says so', async () => {
+      await server.sh(
+        `sed -i '1i log_level = "debug"' /etc/mortar/agent.toml; systemctl reload mortar-agent mortar-privileged`,
+      );
+      for (const unit of ['mortar-agent', 'mortar-privileged']) {
+        await waitFor(`${unit} to say so`, limitMs, async () =>
+          (await server.sh(`journalctl -u ${unit}`)).includes('logLevel taken over'),
+        );
+      }
+    });
+
+    test('the services are exposed no more than necessary', async () => {
+      for (const [unit, most] of Object.entries(mostExposed)) {
+        const { code, stdout } = await server.run([
+          'systemd-analyze',
+          'security',
+          `--threshold=${most}`,
+          unit,
+        ]);
+        expect(code, stdout.split('\n').at(-2)).toBe(0);
+      }
+    });
+
+    test('after an upgrade and a downgrade everything runs again, with the configuration as it was', async () => {
+      for (const version of ['new', 'old']) {
+        const before = await server.sh(`systemctl show --property=MainPID ${units.join(' ')}`);
+        await install(version);
+        await areUp();
+        expect(await server.sh(`systemctl show --property=MainPID ${units.join(' ')}`)).not.toBe(before);
+        await isHeard(`with the ${version} version`);
+      }
+      expect(await server.readFile('/etc/mortar/agent.toml')).toContain('log_level = "debug"');
+    });
+
+    test('what was removed and comes back goes on where it was', async () => {
+      await server.sh(`dpkg --remove ${programs.join(' ')}`);
+      expect(await server.sh('pgrep --full ^/usr/lib/mortar || true')).toBe('');
+      await install('old');
+      await areUp();
+      await isHeard('again');
+    });
+
+    test('a purge leaves no file and no firewall rule behind', async () => {
+      await server.sh('nft add table inet mortar');
+      await server.sh(`dpkg --purge ${programs.join(' ')} mortar-runtime`);
+      expect(await files()).toBe(filesBefore);
+      expect(await server.sh('nft list tables')).not.toContain('inet mortar');
+    });
+  });
+});

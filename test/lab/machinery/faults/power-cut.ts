@@ -1,0 +1,26 @@
+// Simulates a power failure for disks. The kernel is shared with this machine and keeps running, so its page cache would preserve data that
+// a real server loses. Every XFS of the server is therefore told to discard unsynced data. Files outside of the server's disks (its root,
+// including /var/lib) are on this machine's filesystem and are kept.
+
+import type { ProcessIdentity } from '../host/process-identity.ts';
+import { mustRun } from '../host/run-command.ts';
+import { killServers } from '../servers/running-servers.ts';
+
+/**
+ * Stops every process first, so that none can react to failing filesystems. Then shuts the filesystems down without writing their logs
+ * (XFS_IOC_GOINGDOWN, ioctl_xfs_goingdown(2), as filesystem tests simulate crashes).
+ */
+const loseUnsynced = `
+kill -STOP -1
+while read -r device path type options; do
+  [ "$type" != xfs ] || xfs_io -x -c shutdown "$path"
+done </proc/mounts`;
+
+/** A script that syncs the disks of a server. A plain `sync` would also sync those of all other servers and labs, which share the kernel. */
+export const syncDisks = 'findmnt -ln -t xfs -o TARGET | xargs -r sync --file-system';
+
+/** Kills the server in `directory` with this init process at once, without any shutdown. */
+export async function cutPower(directory: string, init: ProcessIdentity): Promise<void> {
+  await mustRun(['nsenter', '--all', '--target', `${init.pid}`, 'sh', '-euc', loseUnsynced]);
+  killServers(directory);
+}

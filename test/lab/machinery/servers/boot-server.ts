@@ -1,0 +1,94 @@
+// Boots one server: a complete Debian system under systemd-nspawn with its own root (an overlay on the base image), disks, network and
+// PIDs. The overlay is mounted in the mount namespace of nspawn, so the mount disappears with the server, however it ends.
+import { type ChildProcess, spawn } from 'node:child_process';
+import { closeSync, openSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { MortarError } from '../../../../shared/lib/errors.ts';
+import { createCgroups, isRunBySystemd } from '../host/cgroups.ts';
+import { type LabRecord, serverDirectory, serverName } from '../host/lab-record.ts';
+import { bridgeName, machineName } from '../host/network.ts';
+import type { ProcessIdentity } from '../host/process-identity.ts';
+import { toolPath } from '../host/run-command.ts';
+import { waitFor } from '../wait.ts';
+import { attachDisks, diskPath } from './disks.ts';
+import { prepareRoot } from './prepare-root.ts';
+import { runInside } from './run-inside.ts';
+import { findInit, findNspawns } from './running-servers.ts';
+
+/** A server boots in about a second, and takes longer on a machine with far more servers than cores. */
+const bootTimeoutMs = 90_000;
+
+/** The $LAB_… variables are set below. nspawn replaces the shell, so it has the PID of the spawned process. */
+const startScript = `
+for group in $LAB_CGROUPS; do echo 0 >"$group/cgroup.procs" || exit; done
+mount -t overlay mortar-lab -o "$LAB_OVERLAY" "$LAB_ROOT" || exit
+exec systemd-nspawn "$@"`;
+
+/** Boots server `index` of the lab. Resolves with its init process when its systemd has finished booting. */
+export async function bootServer(record: LabRecord, index: number): Promise<ProcessIdentity> {
+  const directory = serverDirectory(record.name, index);
+  if (findNspawns(directory).length > 0) {
+    throw new MortarError('conflict', `${serverName(index)} of lab ${record.name} is running already`);
+  }
+  prepareRoot(record, index);
+  const nspawn = startNspawn(record, index, directory);
+  const init = await waitFor(`${serverName(index)} to start`, bootTimeoutMs, () => {
+    mustStillRun(nspawn, directory);
+    return findInit(directory);
+  });
+  await waitFor(`${serverName(index)} to boot`, bootTimeoutMs, async () => {
+    mustStillRun(nspawn, directory);
+    const { stdout } = await runInside(init, ['systemctl', 'is-system-running', '--wait']);
+    return /^(running|degraded)$/m.test(stdout);
+  });
+  return init;
+}
+
+function startNspawn(record: LabRecord, index: number, directory: string): ChildProcess {
+  const machine = machineName(record.subnet, index);
+  const root = join(directory, 'root');
+  const devices = attachDisks(directory, record.disks, record.diskSizeBytes);
+  const args = [
+    '--quiet',
+    `--directory=${root}`,
+    '--boot',
+    `--machine=${machine}`,
+    `--hostname=${serverName(index)}`,
+    `--network-bridge=${bridgeName(record.subnet)}`,
+    '--register=no',
+    // Without systemd on the machine no scope can be created; the cgroup created below replaces it.
+    ...(isRunBySystemd() ? ['--property=DevicePolicy=auto'] : ['--keep-unit']),
+    '--capability=all',
+    ...['--resolv-conf=off', '--timezone=off', '--link-journal=no', '--console=read-only'],
+    '--bind=/dev/fuse',
+    ...devices.map((device, disk) => `--bind=${device}:${diskPath(disk + 1)}`),
+    ...record.binds.map(({ host, server, readOnly }) => `--bind${readOnly ? '-ro' : ''}=${host}:${server}`),
+  ];
+  const console = openSync(join(directory, 'console.log'), 'a');
+  const child = spawn(
+    'unshare',
+    ['--mount', '--propagation', 'slave', 'sh', '-c', startScript, 'sh', ...args],
+    {
+      // A separate session, so that Ctrl-C only reaches the lab's owner.
+      detached: true,
+      stdio: ['ignore', console, console],
+      env: {
+        PATH: toolPath,
+        LAB_CGROUPS: isRunBySystemd() ? '' : createCgroups(machine).join(' '),
+        LAB_OVERLAY: `lowerdir=${record.image},upperdir=${join(directory, 'upper')},workdir=${join(directory, 'work')}`,
+        LAB_ROOT: root,
+        // nspawn's lock files would remain in the machine's /run if it is killed.
+        SYSTEMD_NSPAWN_LOCK: '0',
+      },
+    },
+  );
+  closeSync(console);
+  child.unref();
+  return child;
+}
+
+function mustStillRun(nspawn: ChildProcess, directory: string): void {
+  if (nspawn.exitCode === null && nspawn.signalCode === null) return;
+  const said = readFileSync(join(directory, 'console.log'), 'utf8').trim().split('\n').slice(-8).join('\n');
+  throw new MortarError('command-failed', `systemd-nspawn of ${directory} ended: ${said}`);
+}

@@ -1,0 +1,97 @@
+// A killed move leaves a file on two subvolumes. Mortar must name it and wait, and the commands of the guide must repair it.
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { runMortar } from '../../coordinator/cli/run-mortar.ts';
+import { skipLinkCheck } from '../machinery/cluster/volume.ts';
+import { describeLab } from '../machinery/describe-lab.ts';
+import { killDuring, slowMoves } from '../machinery/faults/kill-move.ts';
+import { codeUnder } from '../machinery/operator/read-guide.ts';
+import { triedDistributions } from '../machinery/tried-distributions.ts';
+import { type MortarLab, planLimitMs, startMortarLab, startPlan, untilReported } from '../mortar.ts';
+
+/** The rebalance is first, because it moves no files to a fuller disk. */
+const cases = [
+  { volume: 'films', request: { goal: 'rebalance' }, newName: null },
+  { volume: 'songs', request: { goal: 'shrink', subvolume: 0 }, newName: 'renamed' },
+];
+
+for (const distribution of triedDistributions()) {
+  describeLab(`half-moved files on ${distribution}`, () => {
+    let mortar: MortarLab;
+    const sh = (script: string) => mortar.lab.server(1).sh(script);
+    const findings = async () => (await mortar.get('/v1/findings?code=files-half-moved')).items;
+    const run = async (word: string) =>
+      expect(await runMortar([word], { url: mortar.url })).toMatchObject({ code: 0 });
+
+    beforeAll(async () => {
+      mortar = await startMortarLab({ name: `half-${distribution}`, distribution, servers: 1 });
+    });
+    afterAll(() => mortar?.stop());
+
+    /** Follows the guide for each marked file, which must include those that a mount has listed `twice`. */
+    async function repair(volume: string, twice: readonly string[]): Promise<void> {
+      const guide = (heading: string) =>
+        codeUnder('half-moved-files.md', heading).replaceAll('films', volume);
+      const search = guide('Find the files');
+      const marked = (await sh(search)).trim().split('\n');
+      expect(marked).toEqual(expect.arrayContaining(twice.map((name) => `d/${name}`)));
+      for (const path of marked) {
+        const check = search + guide('Check a file').replace('2026/harbour.mkv', path);
+        const [gfid = ''] = (await sh(check)).match(/0x\w{32}/) ?? [];
+        const others = await sh(search + guide('Find a new name').replace(/0x\w{32}/, gfid));
+        await sh(check + guide(others.includes('/bricks/') ? 'Delete the old copy' : 'Keep the only copy'));
+      }
+    }
+
+    test.each(cases)(
+      'a killed $request.goal continues after their repair',
+      async ({ volume, request, newName }) => {
+        const [from, to] = [`/bricks/b1/${volume}`, `/bricks/b2/${volume}-1`];
+        const mount = `mkdir -p /mnt/${volume}; mount -t glusterfs localhost:/${volume} /mnt/${volume}`;
+        const inVolume = (script: string) =>
+          sh(`${mount}; (cd /mnt/${volume}; ${script}); umount -l /mnt/${volume}`);
+        await sh(`gluster volume create ${volume} gluster1:${from}; gluster volume set ${volume} ${slowMoves}
+        ${skipLinkCheck(volume)}; gluster volume start ${volume}`);
+        await inVolume(`mkdir /run/${volume}; for n in $(seq 40); do head -c 1M /dev/urandom > "/run/${volume}/file $n"; done
+        cp -r /run/${volume} d`);
+        await sh(`gluster volume add-brick ${volume} gluster1:${to}`);
+        await untilReported(mortar, volume, 2);
+        const id = await killDuring(mortar.lab.server(1), { volume, from, to }, () =>
+          startPlan(mortar, `/v1/volumes/${volume}/plans`, request),
+        );
+        const untilPlan = (pattern: RegExp) =>
+          mortar.until(
+            `the plan to match ${pattern}`,
+            async () => {
+              const { status, steps } = await mortar.get(`/v1/plans/${id}`);
+              return pattern.test(status + JSON.stringify(steps));
+            },
+            planLimitMs,
+          );
+        const twice = (await inVolume('ls d | uniq -d | grep .')).trim().split('\n');
+        if (newName !== null)
+          await inVolume(
+            `for at in d /run/${volume}; do mv "$at/${twice[0]}" $at/${newName}; echo changed > $at/${newName}; done`,
+          );
+
+        await untilPlan(/^running.*another move can restore old content/);
+        await inVolume(`for file in /run/${volume}/*; do cmp "$file" "d/\${file##*/}" >&2; done`);
+        expect(await findings()).toMatchObject([
+          { subject: `gluster1:${from}`, sentence: expect.stringContaining('such as d/file ') },
+        ]);
+        const shrink = await mortar.send('POST', `/v1/volumes/${volume}/plans`, {
+          goal: 'shrink',
+          subvolume: 1,
+        });
+        expect(JSON.stringify(shrink.body)).toContain('half-moved file');
+
+        await run('freeze');
+        await repair(volume, twice);
+        expect(await sh(`find ${from} -name '${twice[0]}' -o -type f -perm 1000 -links 1`)).toBe('');
+        await mortar.until('the finding to end', async () => (await findings()).length === 0);
+        await run('thaw');
+        await untilPlan(/^done.*an earlier attempt failed/);
+        expect(await inVolume(`diff -r /run/${volume} d >&2; find d -perm /3000; ls d | wc -l`)).toBe('40\n');
+      },
+    );
+  });
+}

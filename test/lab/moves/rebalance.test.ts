@@ -1,0 +1,148 @@
+// Rebalances volumes with one full and one empty brick on real servers: once on request while a client keeps writing, and once
+// automatically. Afterwards both bricks must be equally full, and every file must be unchanged. A third volume has no brick with enough
+// space for a plain rebalance.
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { defaultPolicy } from '../../../shared/model/policy.ts';
+import { makeVolume } from '../machinery/cluster/volume.ts';
+import { describeLab } from '../machinery/describe-lab.ts';
+import { distributions } from '../machinery/host/lab-record.ts';
+import { triedDistributions } from '../machinery/tried-distributions.ts';
+import { carryOut, type MortarLab, planLimitMs, startMortarLab, writerProgram } from '../mortar.ts';
+
+const mebibyte = 1024 ** 2;
+
+for (const distribution of distributions) {
+  describeLab(`an uneven volume on ${distribution}`, () => {
+    let mortar: MortarLab;
+    beforeAll(async () => {
+      mortar = await startMortarLab({
+        name: `rebalance-${distribution}`,
+        distribution,
+        servers: 2,
+        diskSizeBytes: 400 * mebibyte,
+        slots: ['/bricks/b1', '/bricks/b2', '/bricks/b3'],
+      });
+    });
+    afterAll(() => mortar?.stop());
+
+    const freePercents = async (name: string): Promise<number[]> => {
+      const { subvolumes } = await mortar.get(`/v1/volumes/${name}`);
+      return subvolumes.map(({ freePercent }: { freePercent: number }) => freePercent);
+    };
+
+    /** Creates a volume whose files are all on the first brick, which they nearly fill by default, and adds a second brick by hand. */
+    async function makeUneven(name: string, slot: string, filesBytes = 300 * mebibyte) {
+      const first = mortar.lab.server(1);
+      const { mountPoint } = await makeVolume([first], { name, shape: 'distribute', slot });
+      const list = `/root/${name}.jsonl`;
+      const write = async (bytes: number, bytesPerSecond: number) =>
+        JSON.parse(await first.sh(`${writerProgram} write ${mountPoint} ${list} ${bytes} ${bytesPerSecond}`));
+      expect(await write(filesBytes, 1e9)).toMatchObject({ error: null });
+      const brick = `${mortar.lab.server(2).name}:${slot}/${name}-2`;
+      await first.sh(`gluster --mode=script volume add-brick ${name} ${brick}`);
+      await mortar.until('both bricks to be known', async () => {
+        const known = await freePercents(name).catch(() => []);
+        return known.length === 2 && known.every((percent) => percent !== null);
+      });
+      return {
+        write,
+        async verify() {
+          await mortar.until('both bricks to be equally full', async () => {
+            const [least = 0, most = 100] = (await freePercents(name)).sort((a, b) => a - b);
+            return most - least < 20;
+          });
+          await first.sh(`umount -l ${mountPoint}; mount -t glusterfs ${first.name}:/${name} ${mountPoint}`);
+          const verified = JSON.parse(await first.sh(`${writerProgram} verify ${mountPoint} ${list}`));
+          expect(verified).toMatchObject({ wrong: 0, examples: [] });
+          await first.sh(`for n in $(seq 20); do mkdir ${mountPoint}/directory-$n; done`);
+        },
+      };
+    }
+
+    test('is balanced by an operator while a client writes', async () => {
+      const volume = await makeUneven('asked', '/bricks/b1');
+      const path = '/v1/volumes/asked/plans';
+      // The first reports after the add-brick may still show the space of before.
+      const preview = await mortar.until('a preview', async () => {
+        const { body } = await mortar.send('POST', path, { goal: 'rebalance' });
+        return (body.plan?.balance.movingBytes ?? 0) > 100 * mebibyte && body.plan;
+      });
+      expect(preview.balance.subvolumes).toHaveLength(2);
+      const during = volume.write(16 * mebibyte, 2 * mebibyte);
+      const plan = await carryOut(mortar, path, { goal: 'rebalance', throttle: 'aggressive' });
+      expect(plan).toMatchObject({ status: 'done', goal: 'rebalance' });
+      expect(plan.steps.at(-1).progress.movedBytes).toBeGreaterThan(0);
+      expect(await during).toMatchObject({ error: null });
+      await volume.verify();
+    });
+
+    test('is relieved although its other brick is nearly full too', async () => {
+      const slot = '/bricks/b3';
+      const volume = await makeUneven('crowded', slot, 80 * mebibyte);
+      const servers = [mortar.lab.server(1), mortar.lab.server(2)] as const;
+      await servers[0].fillFilesystem(slot, 2 * mebibyte);
+      await servers[1].fillFilesystem(slot, 30 * mebibyte);
+      await mortar.until('both bricks to be nearly full', async () =>
+        (await freePercents('crowded')).every((percent) => percent < 10),
+      );
+      const plan = await carryOut(mortar, '/v1/volumes/crowded/plans', { goal: 'rebalance' });
+      expect(plan).toMatchObject({ status: 'done', goal: 'rebalance' });
+      const limit = await servers[0].sh('gluster volume get crowded cluster.min-free-disk');
+      expect(limit).toMatch(/min-free-disk +10%/);
+      await mortar.until('the full brick to have space', async () => {
+        const [free = 0] = await freePercents('crowded');
+        return free > 1;
+      });
+      await volume.verify();
+    });
+
+    // The remaining cases are about when Mortar starts a plan, so one GlusterFS version is enough.
+    if (!triedDistributions().includes(distribution)) return;
+
+    test('is balanced without a request in mode auto', async () => {
+      const volume = await makeUneven('auto', '/bricks/b2');
+      const limits = { ...defaultPolicy.limits, maxBricks: 2 };
+      const policy = { ...defaultPolicy, mode: 'auto', holdSeconds: 0, forecast: null, limits };
+      expect(await mortar.send('PUT', '/v1/volumes/auto/policy', policy)).toMatchObject({ status: 200 });
+      const find = async () => {
+        const { items } = await mortar.get('/v1/plans?volume=auto&open=false');
+        return items[0] ?? null;
+      };
+      expect(await mortar.until('the rebalance to end', find, planLimitMs)).toMatchObject({
+        ...{ goal: 'rebalance', status: 'done', approvedBy: 'policy' },
+      });
+      await volume.verify();
+    });
+
+    test('does not hold back the expansion of another volume', async () => {
+      const [first, second] = [mortar.lab.server(1), mortar.lab.server(2)] as const;
+      const { mountPoint } = await makeVolume([first], {
+        name: 'long',
+        shape: 'distribute',
+        slot: '/bricks/b1',
+      });
+      await makeVolume([first], { name: 'other', shape: 'distribute', slot: '/bricks/b2' });
+      // Small files take long to move, whatever the speed of the disks.
+      await first.sh(
+        `for n in $(seq 40); do mkdir ${mountPoint}/$n; (cd ${mountPoint}/$n && seq 60 | xargs touch); done`,
+      );
+      await first.sh(`gluster --mode=script volume add-brick long ${second.name}:/bricks/b1/long-2`);
+      await first.fillFilesystem('/bricks/b1', 60 * mebibyte);
+      await mortar.until('the volume to be uneven', async () => {
+        const [full = 100, empty = 0] = await freePercents('long').catch(() => []);
+        return empty - full > 20;
+      });
+
+      const long = carryOut(mortar, '/v1/volumes/long/plans', { goal: 'rebalance', throttle: 'lazy' });
+      await mortar.until('files to be moved', async () => {
+        const { items } = await mortar.get('/v1/plans?volume=long&status=running');
+        return items[0]?.job?.kind === 'rebalance';
+      });
+      const other = await carryOut(mortar, '/v1/volumes/other/plans', { goal: 'grow' });
+      const rebalance = await long;
+      expect([other.status, rebalance.status]).toEqual(['done', 'done']);
+      expect(other.startedAt).toBeLessThan(rebalance.endedAt);
+      expect(await first.sh(`find ${mountPoint} -type f | wc -l`)).toBe('2400\n');
+    });
+  });
+}

@@ -1,8 +1,0 @@
-// Selects the Debian versions, and thus the GlusterFS versions, for expensive tests: bookworm has 10.3, trixie 11.1.
-import { type Distribution, distributions } from './lab-record.ts';
-import { wantsAllCases } from './shortcuts.ts';
-
-/** Returns all of them with MORTAR_LAB_ALL=1 in the environment, otherwise only the first, to keep `npm run test:all` within half an hour. */
-export function triedDistributions(): readonly Distribution[] {
-  return wantsAllCases() ? distributions : distributions.slice(0, 1);
-}

@@ -1,0 +1,165 @@
+// Defines which modules may import which, in three tables that follow the design, and checks a tree against them. Tests may import
+// everything except a main.ts.
+import { type Import, isPackage, type Source, type SourceTree } from './source-tree.ts';
+
+/**
+ * The files under `folder` (without those under `except`) may import each other and the names in `only`, but never those in `never`. A name
+ * is a folder, a file, a built-in, a package, `node:` (all built-ins), `npm:` (packages, within the limits of `packageHomes`), or `types of
+ * FOLDER` (only with `import type`).
+ */
+type Law = { folder: string; except?: string[]; only?: string[]; never?: string[] };
+
+/** The folders of the core from the bottom to the top. Each may import those before it, and no other folder of the core. */
+const coreFolders = [
+  ...['forecast', 'cluster', 'membership', 'view', 'gates', 'placement', 'plans', 'execution', 'growth'],
+  ...['configuration', 'goals', 'decisions', 'declared', 'health', 'maintenance', 'notifications'],
+  ...['reconcile.ts', 'what-if'],
+].map((name) => `coordinator/core/${name}`);
+
+const laws: Law[] = [
+  ...coreFolders.map((folder, at) => ({ folder, only: [...coreFolders.slice(0, at), 'shared'] })),
+  { folder: 'shared/lib', only: ['node:crypto'] },
+  { folder: 'shared/model', only: ['shared/lib', 'typebox'] },
+  { folder: 'shared/protocol', only: ['shared/model', 'shared/lib', 'typebox', 'node:crypto', 'node:zlib'] },
+  { folder: 'shared/runtime', only: ['shared', 'node:', 'npm:'] },
+  { folder: 'agent', only: ['shared', 'node:', 'npm:'] },
+  { folder: 'agent', except: ['agent/privileged'], never: ['agent/privileged'] },
+  { folder: 'agent/privileged', only: ['shared', 'node:', 'npm:'] },
+  { folder: 'coordinator', only: ['shared', 'node:', 'npm:'] },
+  { folder: 'coordinator/core', only: ['shared/model', 'shared/lib'] },
+  {
+    folder: 'coordinator/store',
+    only: ['types of coordinator/core', 'shared/model', 'shared/lib', 'shared/runtime', 'node:', 'npm:'],
+  },
+  { folder: 'coordinator/loop', never: ['coordinator/api', 'coordinator/link'] },
+  { folder: 'coordinator/api', never: ['coordinator/link'] },
+  { folder: 'coordinator/link', never: ['coordinator/api'] },
+  // The command line is a client of the API. Three of its commands work without a coordinator: one restores a backup before it starts, one
+  // finds out why it does not start, and one simulates a cluster that does not exist.
+  {
+    folder: 'coordinator/cli',
+    only: [
+      ...[
+        'shared',
+        'coordinator/config.ts',
+        'coordinator/store/restore-backup.ts',
+        'coordinator/core/what-if',
+        'types of coordinator/api',
+      ],
+      ...['node:', 'npm:'],
+    ],
+  },
+  // The page runs in a browser. From the rest of the code it only uses types and pure modules.
+  {
+    folder: 'coordinator/dashboard',
+    only: [
+      ...['types of coordinator/api', 'types of shared/model', 'shared/lib', 'preact', 'uplot'],
+      ...[
+        'access-roles',
+        'root-causes',
+        'describe-part',
+        'end-of-finding',
+        'part-kinds',
+        'plan-statuses',
+        'policy-settings',
+        'replica-words',
+        'split-remedy',
+        'volume-words',
+      ].map((name) => `shared/model/${name}.ts`),
+    ],
+  },
+  // The manual page and the shell completion are generated from the program itself.
+  {
+    folder: 'packaging',
+    except: ['packaging/demo', 'packaging/documentation/pictures'],
+    only: ['shared', 'coordinator/cli/program.ts', 'node:', 'npm:'],
+  },
+  // The demo starts the same things as the tests.
+  {
+    folder: 'packaging/demo',
+    only: [
+      'packaging',
+      'shared',
+      'test/lab',
+      'test/fleet',
+      'test/support/runtime/coordinator-process.ts',
+      'node:',
+    ],
+  },
+  // The pictures of the README show the same servers as the tests.
+  {
+    folder: 'packaging/documentation/pictures',
+    only: ['coordinator/cli', 'test/browser', 'test/fleet', 'node:'],
+  },
+];
+
+/** Packages that only one module may import; all others use that module. */
+const packageHomes: Record<string, string[]> = {
+  '@fastify/swagger': ['coordinator/api'],
+  '@fastify/type-provider-typebox': ['coordinator/api'],
+  '@nats-io/jwt': ['coordinator/link'],
+  'better-sqlite3': ['coordinator/store'],
+  commander: ['coordinator/cli'],
+  esbuild: ['packaging'],
+  fastify: ['coordinator/api'],
+  helmet: ['coordinator/api'],
+  nats: ['shared/runtime'],
+  nodemailer: ['coordinator/notify'],
+  pino: ['shared/runtime'],
+  preact: ['coordinator/dashboard'],
+  'prom-client': ['coordinator/meters.ts'],
+  'smol-toml': ['shared/runtime'],
+  'systemd-notify': ['shared/runtime'],
+  uplot: ['coordinator/dashboard'],
+  yaml: ['coordinator/cli', 'coordinator/disks/openstack'],
+};
+
+/** Packages for tests and builds, which no program of Mortar may use. */
+const toolPackages = [
+  'vitest',
+  'fast-check',
+  '@biomejs/biome',
+  'typescript',
+  'playwright-core',
+  'axe-core',
+  'smtp-server',
+];
+
+/** Returns every forbidden import as `FILE imports TARGET`, with the law that it violates. */
+export function findForbiddenImports(tree: SourceTree): string[] {
+  const found: string[] = [];
+  for (const source of tree.sources.values()) {
+    for (const target of source.imports) {
+      const reason = reasonAgainst(source, target);
+      if (reason !== null) found.push(`${source.path} imports ${target.to}: ${reason}`);
+    }
+  }
+  return found;
+}
+
+function reasonAgainst({ path }: Source, target: Import): string | null {
+  if (/(^|\/)main\.tsx?$/.test(target.to)) return 'no file may import a main.ts';
+  if (isIn(path, 'test') || !path.includes('/')) return null;
+  if (toolPackages.includes(target.to)) return 'that is for tests';
+  const homes = packageHomes[target.to];
+  if (homes !== undefined && !homes.some((home) => isIn(path, home))) return `only ${homes.join(', ')} may`;
+  for (const { folder, except, only, never } of laws) {
+    if (!isIn(path, folder) || except?.some((name) => isIn(path, name))) continue;
+    if (never?.some((name) => isNamed(target, name))) return `${folder} never does`;
+    if (only !== undefined && ![folder, ...only].some((name) => isNamed(target, name))) {
+      return `${folder} imports only itself and ${only.join(', ')}`;
+    }
+  }
+  return null;
+}
+
+function isNamed({ to, isType }: Import, name: string): boolean {
+  if (name === 'node:') return to.startsWith('node:');
+  if (name === 'npm:') return isPackage(to);
+  if (name.startsWith('types of ')) return isType && isIn(to, name.slice('types of '.length));
+  return isIn(to, name);
+}
+
+function isIn(path: string, folder: string): boolean {
+  return path === folder || path.startsWith(`${folder}/`);
+}
