@@ -4,6 +4,7 @@ import { type Static, Type } from 'typebox';
 import { Goal } from './goal.ts';
 import { AbsolutePath, PlanId, ServerName } from './names.ts';
 import { planStatuses } from './plan-statuses.ts';
+import { Risk } from './risk.ts';
 import { Nullable, OneOf } from './schema.ts';
 import { Step } from './step.ts';
 
@@ -63,6 +64,8 @@ export const Plan = Type.Object({
   steps: Type.Array(Step, { minItems: 1, maxItems: mostSteps }),
   /** The trigger, the size and the choice, one sentence each. */
   reasons: Type.Array(Type.String()),
+  /** The harm that the plan can do. Not part of the hash. Missing in plans of older versions. */
+  risks: Type.Optional(Type.Array(Risk)),
   /** All slots in a preview. A stored plan has the chosen ones and the first hundred others. */
   candidates: Type.Array(Candidate),
   before: Space,

@@ -89,7 +89,7 @@ export function addPlanRoutes(api: Api, coordination: Coordination): void {
           (query.open === undefined || isOpen(status) === query.open),
       );
       const { items, next } = paginate(foundBy(request, snapshot, wanted), newestFirst, query);
-      return { items: items.map((record) => listPlan(record, snapshot.cluster)), next };
+      return { items: items.map((record) => listPlan(record, snapshot)), next };
     },
   });
 
@@ -117,7 +117,8 @@ export function addPlanRoutes(api: Api, coordination: Coordination): void {
     response: { 200: PlanSummary },
     handler(request) {
       const { plan } = findPlanToChange(coordination, request.params.id);
-      return summarizePlan(recordOf(coordination.approve(plan.id, request.body.hash, askerOf(request))));
+      const record = recordOf(coordination.approve(plan.id, request.body.hash, askerOf(request)));
+      return summarizePlan(record, coordination.snapshot());
     },
   });
 
@@ -135,7 +136,8 @@ export function addPlanRoutes(api: Api, coordination: Coordination): void {
       response: { 200: PlanSummary },
       handler(request) {
         const { plan } = findPlanToChange(coordination, request.params.id);
-        return summarizePlan(recordOf(coordination[verb](plan.id, askerOf(request))));
+        const record = recordOf(coordination[verb](plan.id, askerOf(request)));
+        return summarizePlan(record, coordination.snapshot());
       },
     });
   }
@@ -150,10 +152,10 @@ function answerRequest(
 ): PreviewView {
   request.isQuestion = request.body.propose !== true;
   const preview = coordination.preview(wanted);
-  if (request.isQuestion) return viewPreview(preview, null);
+  if (request.isQuestion) return viewPreview(preview, null, coordination.snapshot());
   const record = recordOf(coordination.propose(preview, askerOf(request)));
   void reply.code(201).header('location', `/v1/plans/${record.plan.id}`);
-  return viewPreview(preview, record);
+  return viewPreview(preview, record, coordination.snapshot());
 }
 
 function findPlan(coordination: Coordination, id: PlanId): PlanRecord {

@@ -7,16 +7,17 @@ import { VolumeName } from '../../../shared/model/names.ts';
 import { Balance, Plan, PlanRecord, StepProgress, stepsOf } from '../../../shared/model/plan.ts';
 import { Nullable, OneOf } from '../../../shared/model/schema.ts';
 import { Step } from '../../../shared/model/step.ts';
-import type { Cluster } from '../../core/cluster/cluster.ts';
 import { whyNotStarted } from '../../core/decisions/approve-plan.ts';
 import { progressOf } from '../../core/execution/job-progress.ts';
+import { findRisks, withCurrentRisks } from '../../core/plans/find-risks.ts';
 import type { Preview } from '../../core/plans/goal-rule.ts';
 import type { Snapshot } from '../../loop/coordination.ts';
 import type { JournalPage } from '../../store/store.ts';
 import { JournalView, viewJournal } from './journal-view.ts';
 import { Amount, Count } from './page.ts';
 
-const { id, hash, writtenAt, reasons, candidates, before, after, copysets, scatterWidth } = Plan.properties;
+const { id, hash, writtenAt, reasons, risks, candidates, before, after, copysets, scatterWidth } =
+  Plan.properties;
 const { status, approvedBy, startedAt, endedAt, message } = PlanRecord.properties;
 
 const summary = {
@@ -37,6 +38,8 @@ const summary = {
   stoppingSince: Amount,
   message,
   reasons,
+  /** The harm that the plan can do: as of now for a proposal, else as of its approval. Older coordinators do not send it. */
+  risks,
   before,
   after,
   copysets,
@@ -101,13 +104,15 @@ export const PreviewView = Type.Object({
 });
 export type PreviewView = Static<typeof PreviewView>;
 
+type Seen = Pick<Snapshot, 'state' | 'cluster'>;
+
 /** Returns one entry of the list of plans. */
-export function listPlan(record: PlanRecord, cluster: Cluster): ListedPlan {
-  return { ...summarizePlan(record), job: progressOf(record, cluster) };
+export function listPlan(record: PlanRecord, seen: Seen): ListedPlan {
+  return { ...summarizePlan(record, seen), job: progressOf(record, seen.cluster) };
 }
 
 /** Returns a plan without its steps. */
-export function summarizePlan({ plan, steps, ...record }: PlanRecord): PlanSummary {
+export function summarizePlan({ plan, steps, ...record }: PlanRecord, { state, cluster }: Seen): PlanSummary {
   const count = (wanted: StepProgress['status']) => steps.filter((step) => step.status === wanted).length;
   return {
     id: plan.id,
@@ -117,6 +122,7 @@ export function summarizePlan({ plan, steps, ...record }: PlanRecord): PlanSumma
     hash: plan.hash,
     writtenAt: plan.writtenAt,
     reasons: plan.reasons,
+    risks: record.status === 'proposed' ? findRisks(plan.steps, cluster, state) : (plan.risks ?? []),
     before: plan.before,
     after: plan.after,
     copysets: plan.copysets,
@@ -137,25 +143,25 @@ export function summarizePlan({ plan, steps, ...record }: PlanRecord): PlanSumma
 }
 
 /** Returns a preview, with the record of the plan if it was stored. */
-export function viewPreview({ decision, plan, timeToFull }: Preview, stored: PlanRecord | null): PreviewView {
+export function viewPreview(
+  { decision, plan, timeToFull }: Preview,
+  stored: PlanRecord | null,
+  seen: Seen,
+): PreviewView {
   const shown = stored?.plan ?? plan;
   return {
     decision,
-    plan: shown,
+    plan: shown && withCurrentRisks(shown, seen.cluster, seen.state),
     timeToFull: { ...timeToFull },
     descriptions: shown === null ? [] : shown.steps.map(describeStep),
-    proposed: stored && summarizePlan(stored),
+    proposed: stored && summarizePlan(stored, seen),
   };
 }
 
 /** Returns a plan with its steps and one page of its journal. */
-export function viewPlan(
-  record: PlanRecord,
-  { state, cluster }: Pick<Snapshot, 'state' | 'cluster'>,
-  journal: JournalPage,
-): PlanView {
+export function viewPlan(record: PlanRecord, { state, cluster }: Seen, journal: JournalPage): PlanView {
   return {
-    ...summarizePlan(record),
+    ...summarizePlan(record, { state, cluster }),
     steps: stepsOf(record).flatMap((step, index) => {
       const progress = record.steps[index];
       return progress === undefined ? [] : [{ index, description: describeStep(step), step, progress }];

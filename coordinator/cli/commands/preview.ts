@@ -7,6 +7,7 @@ import type { PreviewView } from '../../api/views/plan-view.ts';
 import { renderCandidates } from '../candidates.ts';
 import { followPlan } from '../follow-plan.ts';
 import type { MortarCommand } from '../mortar-command.ts';
+import { renderRisks } from '../render-risks.ts';
 import { printable } from '../table.ts';
 import { describeSharing, ordinal } from '../wording.ts';
 import { renderBalance } from './balance.ts';
@@ -67,6 +68,7 @@ function renderPreview(preview: PreviewView, width: number | null, isWide: boole
       ? [`${printable(decision.sentence)}\n`, effect, `Reasons:\n${renderReasons(decision)}`]
       : [renderDecision(decision), effect]),
     renderCandidates(decision.candidates, isWide),
+    renderRisks(plan?.risks),
   ];
   if (proposed !== null) {
     const command = `mortar plan approve ${proposed.id} --hash ${proposed.hash}`;

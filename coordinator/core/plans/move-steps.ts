@@ -4,17 +4,9 @@ import type { ServerName } from '../../../shared/model/names.ts';
 import type { Step, StepOf } from '../../../shared/model/step.ts';
 import type { Throttle } from '../../../shared/model/throttles.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
-import {
-  bricksOf,
-  type Cluster,
-  type ClusterVolume,
-  type Subvolume,
-  volumeById,
-} from '../cluster/cluster.ts';
-import { listed } from '../cluster/wording.ts';
+import type { Subvolume } from '../cluster/cluster.ts';
 import { areFilesHidden, lookupOption } from '../gates/rebalance-gates.ts';
 import { type Room, spreadOver } from '../gates/shrink-gates.ts';
-import { movesFiles } from './check-move.ts';
 import { isLimitInTheWay, withLowerLimit } from './free-disk-limit.ts';
 import type { VolumeInCluster } from './policy-of.ts';
 
@@ -23,29 +15,6 @@ export function optionNote(volume: Volume): string[] {
   const note =
     'cluster.lookup-optimize is turned off first and stays off: while it is on, clients do not find some of the files that have moved';
   return areFilesHidden(volume) ? [note] : [];
-}
-
-/** The plan's warnings if `steps` move files. No option of GlusterFS prevents these faults. */
-export function moveWarnings(steps: readonly Step[], cluster: Cluster): string[] {
-  const moves = steps.filter(movesFiles);
-  if (moves.length === 0) return [];
-  const volumes = new Set(moves.flatMap(({ volumeId }) => volumeById(cluster, volumeId) ?? []));
-  return [
-    // While a file moves, a client sends each write to both copies. With O_APPEND, the new copy appends it even if it was already copied.
-    'if a program appends to a file that is being moved, GlusterFS can store that write twice: pause such programs, for example loggers',
-    // The new copy is synced while it is still marked as a link. If the removal of that mark is lost, a lookup deletes it as a stale link.
-    'if a server crashes or loses power, GlusterFS can lose the last files that it moved, even with replicas: have a backup, or mount the bricks with the XFS option wsync',
-    ...aclWarning([...volumes]),
-  ];
-}
-
-/** Agents only report the ACLs of the root. */
-function aclWarning(volumes: readonly ClusterVolume[]): string[] {
-  const names = volumes
-    .filter((whole) => bricksOf(whole).some(({ seen }) => (seen?.rootAclCount ?? 0) > 0))
-    .map(({ volume }) => volume.name);
-  const warning = `on ${listed(names)}, a moved file without an ACL gets the default ACL of its directory, which can give more users access: to list such files first, follow /usr/share/doc/mortar-cli/guide/permissions.md`;
-  return names.length === 0 ? [] : [warning];
 }
 
 /** The step that turns off cluster.lookup-optimize of `volume`; empty if it is off. */

@@ -17,11 +17,11 @@ import { brickHost } from '../membership/brick-host.ts';
 import { type ChosenBrick, noSpace } from '../placement/brick-set.ts';
 import { copysetsOf, scatterWidthOf } from '../placement/copysets.ts';
 import { serversOf } from '../view/view-volumes.ts';
-import { brickWarnings } from './brick-warnings.ts';
+import { findRisks } from './find-risks.ts';
 import type { PlanWith } from './goal-rule.ts';
 import { hashPlan } from './hash-plan.ts';
 import { stepsBeforeLayout } from './layout-steps.ts';
-import { moveSteps, moveWarnings } from './move-steps.ts';
+import { moveSteps } from './move-steps.ts';
 import type { VolumeContext, VolumeInCluster } from './policy-of.ts';
 import { stepsForNewServers } from './session-steps.ts';
 
@@ -55,7 +55,7 @@ const prefixes: { readonly [K in GoalKind]: string } = {
 
 /** The plan that reaches `goal` by `steps`, dated `cluster.now`. */
 export function writePlan<G extends Goal>(
-  { plans }: Pick<State, 'plans'>,
+  state: State,
   cluster: Cluster,
   goal: G,
   steps: readonly Step[],
@@ -63,17 +63,13 @@ export function writePlan<G extends Goal>(
 ): PlanWith<G> {
   const unchanged = (value: number) => ({ before: value, after: value });
   return {
-    id: freeId(goal, cluster.now, plans),
+    id: freeId(goal, cluster.now, state.plans),
     goal,
     writtenAt: cluster.now,
     hash: hashPlan({ goal, steps: [...steps] }),
     steps: [...steps],
-    reasons: [
-      ...reasons,
-      ...brickWarnings(steps, cluster),
-      ...moveWarnings(steps, cluster),
-      ...quotaNote(cluster, goal, Math.max(before.sizeBytes, after.sizeBytes)),
-    ],
+    reasons: [...reasons, ...quotaNote(cluster, goal, Math.max(before.sizeBytes, after.sizeBytes))],
+    risks: findRisks(steps, cluster, state),
     candidates: placement?.candidates ?? [],
     before,
     after,

@@ -1,9 +1,10 @@
-// The actions for a plan, depending on its status.
+// The actions for a plan, depending on its status. Its risks are right above the approval.
 import type { PlanSummary, PlanView } from '../../api/views/plan-view.ts';
 import { questions } from '../client/questions.ts';
 import { linkTo } from '../client/route.ts';
 import { useAnswer } from '../client/use-answer.ts';
 import { Action } from './action.tsx';
+import { Risks } from './risks.tsx';
 import { Linked } from './text.tsx';
 
 interface PlanActionsProps {
@@ -16,26 +17,29 @@ export function PlanActions({ plan, obstacle }: PlanActionsProps) {
   const { id, status, purpose } = plan;
   const path = `/v1/plans/${encodeURIComponent(id)}`;
   return (
-    <p class="actions">
-      {status === 'proposed' &&
-        (obstacle === undefined ? (
-          <ApproveListed plan={plan} path={path} />
-        ) : (
-          <Approve plan={plan} path={path} obstacle={obstacle} />
-        ))}
-      {status === 'running' && <Action path={`${path}/pause`}>Pause</Action>}
-      {status === 'paused' && (
-        <Action path={`${path}/resume`} weight="main">
-          Resume
-        </Action>
-      )}
-      {['proposed', 'running', 'paused'].includes(status) && (
-        <Action path={`${path}/cancel`} question={`Cancel “${purpose}”?`}>
-          Cancel plan
-        </Action>
-      )}
-      {!isShown(plan) && <a href={linkTo('plans', id)}>View plan</a>}
-    </p>
+    <>
+      {(status === 'proposed' || isShown(plan)) && <Risks of={plan.risks} />}
+      <p class="actions">
+        {status === 'proposed' &&
+          (obstacle === undefined ? (
+            <ApproveListed plan={plan} path={path} />
+          ) : (
+            <Approve plan={plan} path={path} obstacle={obstacle} />
+          ))}
+        {status === 'running' && <Action path={`${path}/pause`}>Pause</Action>}
+        {status === 'paused' && (
+          <Action path={`${path}/resume`} weight="main">
+            Resume
+          </Action>
+        )}
+        {['proposed', 'running', 'paused'].includes(status) && (
+          <Action path={`${path}/cancel`} question={`Cancel “${purpose}”?`}>
+            Cancel plan
+          </Action>
+        )}
+        {!isShown(plan) && <a href={linkTo('plans', id)}>View plan</a>}
+      </p>
+    </>
   );
 }
 

@@ -10,6 +10,7 @@ import { Action } from './action.tsx';
 import { BalanceTable } from './balance-table.tsx';
 import { Candidates } from './candidates.tsx';
 import { PlanEffect } from './plan-effect.tsx';
+import { Risks } from './risks.tsx';
 import { Reasons, Sentence, StepList } from './text.tsx';
 
 interface Shown {
@@ -80,6 +81,7 @@ function PreviewCard({ choice: { path, wanted }, preview, onClose }: CardProps) 
       )}
       {/* If something else blocks the change, the slots do not matter. */}
       {decision.kind !== 'blocked' && <Candidates candidates={plan?.candidates ?? decision.candidates} />}
+      <Risks of={plan?.risks} />
       <p class="actions">
         {plan !== null && (
           <Action<PreviewView>

@@ -9,6 +9,7 @@ import { Title } from '../components/headings.tsx';
 import { Listing } from '../components/listing.tsx';
 import { Progress } from '../components/progress.tsx';
 import { Ago, Duration } from '../components/quantities.tsx';
+import { Risks } from '../components/risks.tsx';
 import { PlanBadge } from '../components/state-badges.tsx';
 import { Table } from '../components/table.tsx';
 import { Linked } from '../components/text.tsx';
@@ -76,11 +77,14 @@ function PlanTable({ plans }: { plans: readonly ListedPlan[] }) {
         },
         {
           title: 'Action',
-          cell: ({ id, hash, status }) =>
+          cell: ({ id, hash, status, risks }) =>
             status === 'proposed' && (
-              <Action path={`/v1/plans/${encodeURIComponent(id)}/approve`} body={{ hash }} weight="main">
-                Approve
-              </Action>
+              <>
+                <Risks of={risks} />
+                <Action path={`/v1/plans/${encodeURIComponent(id)}/approve`} body={{ hash }} weight="main">
+                  Approve
+                </Action>
+              </>
             ),
         },
         { title: 'Created', isNumber: true, isExtra: true, cell: ({ writtenAt }) => <Ago at={writtenAt} /> },

@@ -7,7 +7,7 @@ import { compareVolume } from '../../../../coordinator/core/goals/compare-volume
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
 import { foreseeOutage } from '../../../../coordinator/core/maintenance/foresee-outage.ts';
 import { inMixedPools } from '../../../../coordinator/core/membership/mixed-versions.ts';
-import { brickWarnings } from '../../../../coordinator/core/plans/brick-warnings.ts';
+import { brickRisks } from '../../../../coordinator/core/plans/brick-risks.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { ServerName, VolumeName } from '../../../../shared/model/names.ts';
 import { alikeServers, buildState, morning, onServer } from '../../../support/clusters/cluster-builder.ts';
@@ -80,7 +80,7 @@ test.each([
     const replacement = { kind: 'replace-brick', volumeId: volume.volume.id, old: brick, new: brick };
     const warns = (sentences: readonly string[]) => sentences.join().includes('both GlusterFS 10 and 11');
     expect(warns(closedLayoutGates({ cluster, volume }))).toBe(isHeld);
-    expect(warns(brickWarnings([replacement as never], cluster))).toBe(isHeld);
+    expect(warns(brickRisks([replacement as never], cluster))).toBe(isHeld);
     const { effects } = foreseeOutage(state, cluster, cluster.servers[0]!);
     expect(warns(effects)).toBe(failsNow);
     expect(effects.join().includes('must be stopped first')).toBe(kind === 'disperse' && !failsNow);

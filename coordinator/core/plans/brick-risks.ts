@@ -1,6 +1,7 @@
-// The warnings of plans that change the bricks of a volume or its pool.
+// The risks of plans that change the bricks of a volume or its pool.
 import { compareText } from '../../../shared/lib/compare-text.ts';
 import { includesBrick, placeOf, slotPathOf } from '../../../shared/model/goal.ts';
+import { type Risk, riskOf } from '../../../shared/model/risk.ts';
 import { seen } from '../../../shared/model/section.ts';
 import type { Step, StepOf } from '../../../shared/model/step.ts';
 import { bricksOf, type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
@@ -15,36 +16,41 @@ type BrickStep = StepOf<'add-brick' | 'replace-brick' | 'remove-brick-start'>;
 const lockWarning =
   'a new brick does not get the locks that clients hold: restart programs that keep files locked before the next brick of the same subvolume is replaced';
 
-export function brickWarnings(steps: readonly Step[], cluster: Cluster): string[] {
-  const changes = steps.filter(isBrickStep);
-  return [
-    ...new Set(changes.flatMap((step) => warnOfMixedTypes(step, cluster) ?? [])),
-    ...(changes.some(({ kind }) => kind === 'replace-brick') ? [lockWarning] : []),
-    ...(changes.some((step) => needsLinkWarning(step, cluster)) ? [linkWarning] : []),
-    ...new Set(changes.flatMap((step) => warnOfSkippedGates(step, cluster))),
-    ...steps.flatMap((step) => (step.kind === 'detach-peer' ? warnOfDetached(step, cluster) : [])),
-  ];
+export function brickRisks(steps: readonly Step[], cluster: Cluster): Risk[] {
+  return steps.flatMap((step) => {
+    if (step.kind === 'detach-peer') return detachRisks(step, cluster);
+    if (!isBrickStep(step)) return [];
+    return [
+      ...riskOf('mixed-filesystems', warnOfMixedTypes(step, cluster)),
+      ...riskOf('locks-lost', step.kind === 'replace-brick' ? lockWarning : null),
+      ...riskOf('hard-links-lost', needsLinkWarning(step, cluster) ? linkWarning : null),
+      ...risksOfSkippedGates(step, cluster),
+    ];
+  });
 }
 
 /** Other changes wait for these, but a missing copy must not. */
-function warnOfSkippedGates({ kind, volumeId }: BrickStep, cluster: Cluster): string[] {
+function risksOfSkippedGates({ kind, volumeId }: BrickStep, cluster: Cluster): Risk[] {
   const volume = volumeById(cluster, volumeId);
   if (kind !== 'replace-brick' || volume === undefined) return [];
-  return [whyPoolVersionsDiffer, whyStranded].flatMap((why) => why(cluster, volume) ?? []);
+  return [
+    ...riskOf('mixed-versions', whyPoolVersionsDiffer(cluster, volume)),
+    ...riskOf('clients-stranded', whyStranded(cluster, volume)),
+  ];
 }
 
 function isBrickStep(step: Step): step is BrickStep {
   return step.kind === 'add-brick' || step.kind === 'replace-brick' || step.kind === 'remove-brick-start';
 }
 
-function warnOfDetached({ name }: StepOf<'detach-peer'>, cluster: Cluster): string[] {
+function detachRisks({ name }: StepOf<'detach-peer'>, cluster: Cluster): Risk[] {
   const ofClients = `clients that stay connected to the glusterd of ${name} miss later changes of their volumes: after this plan, keep ${name} turned off, or run systemctl disable --now glusterd on it`;
   const mounts = seen(serverNamed(cluster, name)?.state.report.sections.mounts) ?? [];
-  if (mounts.length === 0) return [ofClients];
   const places = listed(mounts.map(({ mountPoint }) => mountPoint));
+  const ofMounts = `mounts on a retired server are not watched, and can lose writes: after this plan, unmount ${places} on ${name}`;
   return [
-    ofClients,
-    `mounts on a retired server are not watched, and can lose writes: after this plan, unmount ${places} on ${name}`,
+    ...riskOf('clients-stranded', ofClients),
+    ...riskOf('mounts-unwatched', mounts.length === 0 ? null : ofMounts),
   ];
 }
 
