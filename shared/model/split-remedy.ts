@@ -9,7 +9,7 @@ export interface RemedyParts {
 
 /** Splits `remedy` into its parts. */
 export function splitRemedy(remedy: string): RemedyParts {
-  const [, words = '', where, text] = /^(.*?)\b(Run:|On [^:]+:) (\S.*[^.])$/s.exec(remedy) ?? [];
+  const [, words = '', where, text] = /^(.*?)\b(Run:|On (?:(?!\. )[^:'])+:) (\S.*[^.])$/s.exec(remedy) ?? [];
   if (where === undefined || text === undefined) return { words: remedy, command: null };
   return { words: words.trim(), command: { where, text } };
 }

@@ -81,7 +81,7 @@ function findHangingWrites({ server, sections }: Report): Finding[] {
       return makeFinding('disk-not-answering', subject, sentence, { ...place, as: 'stopped' });
     const volumes = listed([...new Set(running.map(({ volume }) => volume))].sort(compareText));
     const pids = [...new Set(running.map(({ pid }) => `${pid ?? 'unknown'}`))].sort(compareText);
-    const details = { ...place, as: 'writes', NUMBER: pids.join(' ') };
+    const details = { ...place, as: 'writes', NUMBER: pids };
     return makeFinding(
       'disk-not-answering',
       subject,

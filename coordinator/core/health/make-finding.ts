@@ -2,6 +2,7 @@
 
 import { assert } from '../../../shared/lib/assert.ts';
 import { compareText } from '../../../shared/lib/compare-text.ts';
+import { shellWord } from '../../../shared/lib/shell-word.ts';
 import { type Finding, type FindingCode, findingCatalogue } from '../../../shared/model/finding.ts';
 import type { FindingKind } from '../../../shared/model/finding-catalogue/finding-kind.ts';
 import { aboutVolumes } from '../../../shared/model/finding-catalogue/volumes.ts';
@@ -25,21 +26,31 @@ type Placeholder =
   | 'NUMBER'
   | 'TARGET';
 
-/** `as` is the case of the code in the catalogue. The other values fill its remedy, so that commands can be pasted. */
-type Details = { readonly [K in 'as' | Placeholder]?: string | undefined };
+/** One word of a command, or a list of several. */
+type Value = string | readonly string[] | undefined;
+
+/** The values fill the remedy, quoted for a shell so that its commands can be pasted. */
+type Details = { readonly [K in Placeholder]?: Value } & {
+  /** The case of the code in the catalogue. */
+  readonly as?: string | undefined;
+  /** Names of servers as prose, which is never part of a command. */
+  readonly PEERS?: string;
+};
 
 /** A finding about `subject` (one word, for searching) in one sentence. A subject that names a volume is the default of VOLUME. */
 export function makeFinding(
   code: FindingCode,
   subject: string,
   sentence: string,
-  { as, VOLUME = volumeIn(code, subject), ...others }: Details = {},
+  { as, PEERS, VOLUME = volumeIn(code, subject), ...others }: Details = {},
 ): Finding {
   const kind: FindingKind = findingCatalogue[code];
   const advice = as === undefined ? kind : kind.cases?.[as];
   assert(advice !== undefined, `${code} has no case ${as}`);
-  const values: Readonly<Record<string, string | undefined>> = { ...others, VOLUME };
-  const remedy = advice.remedy.replace(/\b[A-Z]{4,}\b/g, (word) => values[word] ?? word);
+  const values: Readonly<Record<string, Value>> = { ...others, VOLUME };
+  const remedy = advice.remedy.replace(/\b[A-Z]{4,}\b/g, (word) =>
+    word === 'PEERS' ? (PEERS ?? word) : [values[word] ?? word].flat().map(shellWord).join(' '),
+  );
   return { code, severity: kind.severity, subject, sentence, cause: advice.cause, remedy };
 }
 

@@ -81,7 +81,7 @@ const findDisconnectedPeers = memoizeLast(
       const sentence = describePeerState(observers, name, listed(states));
       if (kind === 'disconnected') return makeFinding('peer-disconnected', name, sentence);
       const as = kind === 'rejected' && mixed.has(name) ? 'mixed-pool' : kind;
-      const details = { as, SERVER: name, PEER: listed(observers) };
+      const details = { as, SERVER: name, PEERS: listed(observers) };
       return makeFinding('peer-disconnected', name, `${sentence}, although they are connected`, details);
     }),
 );

@@ -115,7 +115,7 @@ function findDaemonsDown(whole: ClusterVolume): Finding[] {
   if (bricks.length === 0 || !needsHealDaemon(volume)) return [];
   const [first, ...others] = volumesWithoutDaemon(bricks);
   const details =
-    first === volume.name && others.length > 0 ? { as: 'several', VOLUME: [first, ...others].join(' ') } : {};
+    first === volume.name && others.length > 0 ? { as: 'several', VOLUME: [first, ...others] } : {};
   return [makeFinding('heal-daemon-down', volume.name, describeDaemonsDown(volume, bricks), details)];
 }
 

@@ -4,7 +4,7 @@ import type { Severity } from '../severity.ts';
 /**
  * Explains a finding. In a remedy, the placeholders VOLUME, BRICK, SERVER, PEER, MOUNT, NAME, NUMBER, TARGET, IDENTITY and OTHER (UUIDs of the server
  * and of the peer) are replaced if the finding has these values. A command is at the end without a full stop, after "Run:" (mortar, or gluster on any
- * server) or "On SERVER:".
+ * server) or "On SERVER:". Values are quoted for the shell, so a placeholder must not be within quotes.
  */
 export interface Advice {
   /** The usual cause. */

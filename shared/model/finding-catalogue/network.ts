@@ -99,7 +99,7 @@ export const aboutNetwork = {
       joining: {
         cause:
           'The two servers can reach each other, but the handshake between their glusterd was interrupted.',
-        remedy: `Mark the peer as accepted and restart glusterd, on one server after the other. The bricks on it stop for a moment. On SERVER and on PEER: ${stopGlusterd} && ${acceptPeers}`,
+        remedy: `Mark the peer as accepted and restart glusterd, on one server after the other. The bricks on it stop for a moment. On SERVER and on PEERS: ${stopGlusterd} && ${acceptPeers}`,
       },
     },
   },
