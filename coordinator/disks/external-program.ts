@@ -51,7 +51,15 @@ export function createExternalProvider({
   async function call(request: { action: string } & Partial<WantedDisk>): Promise<string> {
     const input = `${JSON.stringify(request)}\n`;
     const what = `${command} (${request.action})`;
-    const result = await runCommand({ file: command, args: [], timeoutMs, maxOutputBytes, input, signal });
+    const result = await runCommand({
+      file: command,
+      args: [],
+      timeoutMs,
+      maxOutputBytes,
+      input,
+      signal,
+      leavesChildren: true,
+    });
     if (result.isTimedOut) {
       const limit = formatDuration(timeoutMs);
       throw new MortarError('command-timed-out', `${what} did not end within ${limit} and was stopped`);

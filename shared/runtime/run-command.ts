@@ -2,6 +2,7 @@
 // `gluster` has child processes, and a remaining one would keep its lock.
 import { type ChildProcess, spawn } from 'node:child_process';
 import type { Writable } from 'node:stream';
+import { setImmediate } from 'node:timers/promises';
 import { MortarError, systemCodeOf } from '../lib/errors.ts';
 import { delay, settlesWithin } from './delay.ts';
 
@@ -15,6 +16,8 @@ export interface Command {
   input?: string;
   /** Discards standard error. For a program that prints many expected errors, each of which would wake this process. */
   ignoresStderr?: boolean;
+  /** Does not wait for child processes that keep the output open. Only for output that shows its own end, as JSON does. */
+  leavesChildren?: boolean;
   /** Added to PATH and LC_ALL. The environment of this process is not inherited. */
   env?: Readonly<Record<string, string>>;
   /** Stops the command when it aborts. */
@@ -22,7 +25,7 @@ export interface Command {
 }
 
 export interface CommandResult {
-  /** Null if a signal ended the program. */
+  /** Null if a signal or the time limit ended the program. With any number, the output is complete. */
   code: number | null;
   signal: NodeJS.Signals | null;
   stdout: string;
@@ -40,12 +43,10 @@ const commandPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bi
 const graceMs = 2_000;
 /** How often a stopping group is checked. Most programs exit within a few ms of SIGTERM. */
 const lookEveryMs = 20;
-/** After the exit of the program, all its output is already in the pipes. Only a daemon that it started keeps them open longer. */
-const drainMs = 250;
 
 /**
  * Runs `command` and returns its result, whatever the exit code is. Throws MortarError: `command-failed` if it cannot be started or
- * `signal` aborted, `output-too-large` if it wrote too much and was stopped.
+ * read or `signal` aborted, `output-too-large` if it wrote too much and was stopped.
  */
 export async function runCommand(command: Command): Promise<CommandResult> {
   if (command.signal?.aborted) throw aborted(command);
@@ -65,7 +66,9 @@ export async function runCommand(command: Command): Promise<CommandResult> {
   if (child.stdin) feed(child.stdin, command.input);
 
   const end = Promise.race([
-    Promise.allSettled([exit]).then(() => 'ended' as const),
+    Promise.allSettled([exit])
+      .then(() => (command.leavesChildren ? undefined : output.written()))
+      .then(() => 'ended' as const),
     output.tooLarge.then(() => 'too-large' as const),
   ]);
   const cause =
@@ -76,14 +79,20 @@ export async function runCommand(command: Command): Promise<CommandResult> {
   const { code, signal } = cause === 'ended' ? await exit : await exitAfterStop(exit);
   await output.drained();
   if (cause === 'aborted') throw aborted(command);
-  if (cause === 'too-large') {
+  if (output.error())
+    throw new MortarError('command-failed', `cannot read the output of ${describe(command)}`, {
+      cause: output.error(),
+    });
+  // The last bytes can arrive after the exit.
+  if (output.isTooLarge()) {
     throw new MortarError(
       'output-too-large',
       `${describe(command)} wrote more than ${command.maxOutputBytes} bytes and was stopped`,
     );
   }
   return {
-    code,
+    // A program may answer SIGTERM with exit code 0.
+    code: cause === 'timed-out' ? null : code,
     signal,
     stdout: output.stdout(),
     stderr: output.stderr(),
@@ -124,8 +133,13 @@ function collectOutput(child: ChildProcess, maxBytes: number) {
   const chunks = { stdout: [] as Buffer[], stderr: [] as Buffer[] };
   const tooLarge = Promise.withResolvers<void>();
   const closed = new Promise<void>((resolve) => child.once('close', () => resolve()));
+  const isOpen = (): boolean => child.stdout?.readable === true || child.stderr?.readable === true;
   let bytes = 0;
+  let error: Error | undefined;
   for (const name of ['stdout', 'stderr'] as const) {
+    child[name]?.on('error', (cause) => {
+      error = cause;
+    });
     child[name]?.on('data', (chunk: Buffer) => {
       bytes += chunk.byteLength;
       if (bytes > maxBytes) tooLarge.resolve();
@@ -134,8 +148,22 @@ function collectOutput(child: ChildProcess, maxBytes: number) {
   }
   return {
     tooLarge: tooLarge.promise,
+    isTooLarge: () => bytes > maxBytes,
+    error: () => error,
+    /** Waits for the processes of the group that can still write. A daemon has left the group, and may keep the pipes open for ever. */
+    async written(): Promise<void> {
+      while (isOpen() && child.pid !== undefined && signalGroup(child.pid, 0))
+        await settlesWithin(closed, lookEveryMs);
+    },
+    /** Reads until the pipes are closed or empty. A timer cannot show that: after a stall of this process, it fires before they are read. */
     async drained(): Promise<void> {
-      await settlesWithin(closed, drainMs);
+      let before = -1;
+      while (isOpen() && before < bytes && bytes <= maxBytes) {
+        before = bytes;
+        // The event loop polls the pipes between these two.
+        await setImmediate();
+        await setImmediate();
+      }
       child.stdout?.destroy();
       child.stderr?.destroy();
     },

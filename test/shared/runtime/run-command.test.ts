@@ -1,4 +1,5 @@
 // With real programs: how they end, and that no process is left behind.
+import { spawn } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
 import { describe, expect, test } from 'vitest';
 import { type Command, runCommand } from '../../../shared/runtime/run-command.ts';
@@ -11,6 +12,42 @@ async function isRunning(pid: string): Promise<boolean> {
   const stat = await readFile(`/proc/${pid}/stat`, 'utf8').catch(() => '');
   return stat !== '' && !/\) [ZX]/.test(stat);
 }
+
+const stall = (ms: number) => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms);
+
+/** Makes this process see the exit of `script` before its output, and stall in between. */
+function runStalled(script: string, options: Partial<Command> = {}) {
+  spawn('echo', ['x']).stdout.on('data', () => {
+    stall(600);
+    setImmediate(() => stall(300));
+  });
+  const result = run(`sleep 0.4; ${script}`, options);
+  stall(200);
+  return result;
+}
+
+describe('incomplete output is no success', () => {
+  test('output that is read long after the exit is complete', async () => {
+    expect(await runStalled('echo hello')).toMatchObject({ code: 0, stdout: 'hello\n' });
+  });
+
+  test('the limit of the output also holds after the exit', async () => {
+    await expect(runStalled('echo hello', { maxOutputBytes: 3 })).rejects.toMatchObject({
+      code: 'output-too-large',
+    });
+  });
+
+  test('a child that writes after the exit is waited for', async () => {
+    expect(await run('(sleep 0.5; echo late) &')).toMatchObject({ code: 0, stdout: 'late\n' });
+  });
+
+  test.each(['trap "exit 0" TERM; sleep 1000 & wait', 'sleep 1000 &'])(
+    'there is no exit code at the time limit: %s',
+    async (script) => {
+      expect(await run(script, { timeoutMs: 300 })).toMatchObject({ code: null, isTimedOut: true });
+    },
+  );
+});
 
 describe('runCommand', () => {
   const endings = [
@@ -86,6 +123,12 @@ describe('runCommand', () => {
     expect(result.code).toBe(0);
     expect(await isRunning(pid)).toBe(true);
     process.kill(Number(pid));
+  });
+
+  test('a child may stay if the caller allows it', async () => {
+    const { code, stdout } = await run('sleep 1000 & echo $!', { leavesChildren: true });
+    expect([code, await isRunning(stdout.trim())]).toEqual([0, true]);
+    process.kill(Number(stdout));
   });
 
   test('an abort stops it, before the start and during it', async () => {
