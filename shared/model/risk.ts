@@ -24,9 +24,12 @@ export const riskCodes = [
   'copies-not-compared',
   'clients-stranded',
   'clients-cut-off',
+  'clients-unknown',
   'mounts-unwatched',
   'disk-formatted',
   'disk-deleted',
+  'files-deleted',
+  'unattended-moves',
 ] as const;
 export type RiskCode = (typeof riskCodes)[number];
 

@@ -80,7 +80,7 @@ test.each([
     const replacement = { kind: 'replace-brick', volumeId: volume.volume.id, old: brick, new: brick };
     const warns = (sentences: readonly string[]) => sentences.join().includes('both GlusterFS 10 and 11');
     expect(warns(closedLayoutGates({ cluster, volume }))).toBe(isHeld);
-    expect(warns(brickRisks([replacement as never], cluster))).toBe(isHeld);
+    expect(warns(brickRisks([replacement as never], cluster).map((risk) => risk.sentence))).toBe(isHeld);
     const { effects } = foreseeOutage(state, cluster, cluster.servers[0]!);
     expect(warns(effects)).toBe(failsNow);
     expect(effects.join().includes('must be stopped first')).toBe(kind === 'disperse' && !failsNow);
