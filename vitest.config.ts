@@ -124,7 +124,11 @@ const typeboxLoader = new URL('test/support/runner/load-typebox.ts', import.meta
 const labBundles = 'test/lab/machinery/cluster/bundles.ts';
 
 /** Longer than any wait in them, so that the wait says what did not come. */
-const labLimits = { testTimeout: 600_000, hookTimeout: 600_000 };
+const labLimits = {
+  testTimeout: 600_000,
+  hookTimeout: 600_000,
+  setupFiles: 'test/support/runner/guard-data.ts',
+};
 
 export default defineConfig({
   test: {

@@ -93,14 +93,18 @@ test('failures are listed with their file, their test and the first line of the 
   ]);
 });
 
-test('a test that passed at its second attempt is listed with its first error', () => {
+test('a test that passed at its second attempt is listed with its first error, and fails if it is a unit test', () => {
   const title = { fullName: 'a disk grows', status: 'passed', failureMessages: ['Error: too small'] };
-  const retried = { ...file('test/c.test.ts', []), assertionResults: [title] } as unknown as typeof good;
+  const retried = { ...file('test/lab/c.test.ts', []), assertionResults: [title] } as unknown as typeof good;
   const counts = countTests({ exitCode: 0, report: { testResults: [retried] } }, false);
   expect(describeFailures(counts)).toEqual([
-    'repeated after: test/c.test.ts: a disk grows: Error: too small',
+    'repeated after: test/lab/c.test.ts: a disk grows: Error: too small',
   ]);
   expect(describeCounts(counts)).toBe('1 passed, 0 failed');
+  const testResults = [{ ...retried, name: 'test/c.test.ts' }];
+  expect(describeCounts(countTests({ exitCode: 0, report: { testResults } }, false))).toBe(
+    '0 passed, 1 failed',
+  );
 });
 
 test('counts add up', () => {

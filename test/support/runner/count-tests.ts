@@ -5,7 +5,7 @@ import type { JsonTestResults } from 'vitest/node';
 
 /**
  * How many tests passed and were skipped, and a line for each that failed: where, and the first line of its error. `repeated` has the
- * failures after which a file or a test ran once more.
+ * failures after which a file or a test ran once more, each as `FILE: …`.
  */
 export type Counts = {
   passed: number;
@@ -19,15 +19,21 @@ export type VitestRun = {
   exitCode: number | null;
   report: Pick<JsonTestResults, 'testResults'> | null;
   repeated?: readonly string[];
+  /** A line for each file that has found damaged data. */
+  damage?: readonly string[];
 };
 
 type TestFile = JsonTestResults['testResults'][number];
 
 /** Returns the counts of one vitest run. With `isStrict`, a skipped lab test counts as failed. */
-export function countTests({ exitCode, report, repeated = [] }: VitestRun, isStrict: boolean): Counts {
+export function countTests(
+  { exitCode, report, repeated = [], damage = [] }: VitestRun,
+  isStrict: boolean,
+): Counts {
   const files = (report?.testResults ?? []).map((file) => countFile(file, isStrict));
   const sum = addCounts(files);
-  const counts = { ...sum, repeated: [...repeated, ...sum.repeated] };
+  const failures = [...sum.failures, ...damage.map((line) => `damaged data: ${line}`)];
+  const counts = { ...sum, failures, repeated: [...repeated, ...sum.repeated] };
   const isEmpty = counts.passed + counts.failures.length + counts.skipped === 0;
   if (counts.failures.length > 0 || (exitCode === 0 && !isEmpty)) return counts;
   const reason = isEmpty ? 'no test has run' : 'an error outside of the tests';
@@ -50,6 +56,17 @@ export function describeFailures({ failures, repeated }: Counts): string[] {
   return [...repeated.map((line) => `repeated after: ${line}`), ...failures.map((line) => `failed: ${line}`)];
 }
 
+/** Returns one line with the files that needed a repeat. */
+export function describeRepeated({ repeated }: Counts): string {
+  const files = new Set(repeated.map((line) => line.split(': ')[0]));
+  return `repeated: ${[...files].sort().join(', ') || 'none'}`;
+}
+
+/** Only real servers and Chromium can fail because the machine stalls. */
+export function isRepeatable(path: string): boolean {
+  return /(^|\/)test\/(lab|browser)\//.test(relative('.', path));
+}
+
 /** Returns "3 passed, 1 failed", and ", 2 skipped" if there are any. */
 export function describeCounts({ passed, failures, skipped }: Counts): string {
   return `${passed} passed, ${failures.length} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`;
@@ -58,15 +75,15 @@ export function describeCounts({ passed, failures, skipped }: Counts): string {
 function countFile(file: TestFile, isStrict: boolean): Counts {
   const name = relative('.', file.name);
   const tests = file.assertionResults;
-  const passed = tests.filter(({ status }) => status === 'passed').length;
-  const failed = tests.filter(({ status }) => status === 'failed');
+  // A test with `retry` keeps the errors of its failed attempts.
+  const retried = tests.filter((one) => one.status === 'passed' && one.failureMessages?.length);
+  const refused = isRepeatable(name) ? [] : retried;
+  const passed = tests.filter(({ status }) => status === 'passed').length - refused.length;
+  const failed = [...tests.filter(({ status }) => status === 'failed'), ...refused];
   const describe = ({ fullName, failureMessages }: (typeof tests)[number]): string =>
     `${name}: ${fullName}: ${firstLine(failureMessages?.[0])}`;
   const failures = failed.map(describe);
-  // A test with `retry` keeps the errors of its failed attempts.
-  const repeated = tests
-    .filter((one) => one.status === 'passed' && one.failureMessages?.length)
-    .map(describe);
+  const repeated = retried.map(describe);
   if (file.status === 'failed' && failures.length === 0) failures.push(`${name}: ${firstLine(file.message)}`);
 
   const skipped = tests.length - passed - failed.length;

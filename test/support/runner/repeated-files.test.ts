@@ -5,7 +5,7 @@ import { failedFiles, replaceFailed, strayErrorCode } from './repeated-files.ts'
 
 function runOf(exitCode: number, files: Record<string, string>): VitestRun {
   const testResults = Object.entries(files).map(([name, status]) => ({
-    ...{ name: `${process.cwd()}/${name}`, status },
+    ...{ name: `${process.cwd()}/test/lab/${name}`, status },
     assertionResults: [{ status }],
   }));
   return { exitCode, report: { testResults } as VitestRun['report'] };
@@ -14,7 +14,7 @@ function runOf(exitCode: number, files: Record<string, string>): VitestRun {
 const first = runOf(1, { 'a.test.ts': 'passed', 'b.test.ts': 'failed', 'c.test.ts': 'failed' });
 
 test('only files that failed run once more', () => {
-  expect(failedFiles(first)).toEqual(['b.test.ts', 'c.test.ts']);
+  expect(failedFiles(first)).toEqual(['test/lab/b.test.ts', 'test/lab/c.test.ts']);
   expect(failedFiles({ exitCode: null, report: null })).toEqual([]);
 });
 

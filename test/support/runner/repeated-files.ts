@@ -1,7 +1,7 @@
 // Selects the failed test files for a second run, and merges the results of both runs.
 import { relative } from 'node:path';
 import type { Reporter } from 'vitest/node';
-import { countTests, type VitestRun } from './count-tests.ts';
+import { countTests, isRepeatable, type VitestRun } from './count-tests.ts';
 
 type TestFile = NonNullable<VitestRun['report']>['testResults'][number];
 
@@ -19,21 +19,27 @@ export const strayErrorReporter: Reporter = {
 };
 
 /** A counterexample of a random test is a fault, even if the next random cases pass. */
-function mayRepeat({ status, assertionResults }: TestFile): boolean {
+function mayRepeat({ name, status, assertionResults }: TestFile): boolean {
   const messages = assertionResults.flatMap(({ failureMessages }) => failureMessages ?? []);
-  return status === 'failed' && !messages.some((message) => message.includes('Property failed after'));
+  return (
+    status === 'failed' &&
+    isRepeatable(name) &&
+    !messages.some((message) => message.includes('Property failed after'))
+  );
 }
 
-/** The failed files to run once more, relative to the project root. */
-export function failedFiles({ report }: VitestRun): string[] {
+/** The failed files to run once more, relative to the project root. After damaged data, the run has failed, and nothing is repeated. */
+export function failedFiles({ report, damage = [] }: VitestRun): string[] {
+  if (damage.length > 0) return [];
   return (report?.testResults ?? []).filter(mayRepeat).map(({ name }) => relative('.', name));
 }
 
 /** Returns `first` with the results of its repeated files replaced by those in `second`. */
 export function replaceFailed(first: VitestRun, second: VitestRun): VitestRun {
-  const kept = (first.report?.testResults ?? []).filter((file) => !mayRepeat(file));
+  const files = first.report?.testResults ?? [];
+  const kept = files.filter((file) => !mayRepeat(file));
   const testResults = [...kept, ...(second.report?.testResults ?? [])];
-  const repeated = countTests(first, false).failures;
+  const repeated = countTests({ ...first, report: { testResults: files.filter(mayRepeat) } }, false).failures;
   const { exitCode } = first.exitCode === strayErrorCode ? first : second;
-  return { exitCode, report: second.report && { testResults }, repeated };
+  return { ...second, exitCode, report: second.report && { testResults }, repeated };
 }

@@ -11,6 +11,7 @@ import {
   countTests,
   describeCounts,
   describeFailures,
+  describeRepeated,
   type VitestRun,
 } from './count-tests.ts';
 import { describeSlowest } from './describe-slowest.ts';
@@ -65,7 +66,7 @@ export async function runChecks(stages: readonly Stage[], { prepare, warn }: Hoo
   const tests = runs.map((run) => countTests(run, isStrict));
   const counts = addCounts([...tools, ...tests, ...(signal.aborted ? [stopped] : [])]);
   const all = await addEarlier(counts);
-  for (const line of [...describeFailures(all), describeCounts(all)]) say(line);
+  for (const line of [...describeFailures(all), describeRepeated(all), describeCounts(all)]) say(line);
   return counts.failures.length === 0 ? 0 : 1;
 }
 

@@ -1,7 +1,7 @@
 // Runs vitest for some projects of vitest.config.ts and reads its report.
 import { type ChildProcess, spawn } from 'node:child_process';
 import { addAbortListener, once } from 'node:events';
-import { mkdtemp, readFile, rm } from 'node:fs/promises';
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { setPriority, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { VitestRun } from './count-tests.ts';
@@ -22,9 +22,11 @@ export interface VitestOptions {
   readonly isBatch?: boolean;
   /** For `npm run check`: shorter time limits, and one worker for each of two cores. */
   readonly isQuick?: boolean;
-  /** Repeats failed files once, because tests with real programs may fail on a machine that stalls. Both results are shown. */
+  /** Repeats failed lab and browser files once. Both results are shown. */
   readonly isRepeated?: boolean;
-  /** Additional arguments for vitest, for example a single file. */
+  /** Only these files of the projects run. */
+  readonly files?: readonly string[];
+  /** Additional arguments for vitest. */
   readonly args?: readonly string[];
 }
 
@@ -40,29 +42,48 @@ export async function runVitest(options: VitestOptions, signal: AbortSignal): Pr
   process.stdout.write(`run once more, because they failed: ${failed.join(', ')}\n`);
   return replaceFailed(
     run,
-    await runOnce({ ...options, args: ['--no-file-parallelism', ...failed] }, signal),
+    await runOnce(
+      { ...options, files: failed, args: [...(options.args ?? []), '--no-file-parallelism'] },
+      signal,
+    ),
   );
 }
 
 async function runOnce(
-  { projects, part, isComputing = false, isBatch = false, isQuick = false, args = [] }: VitestOptions,
+  {
+    projects,
+    part,
+    isComputing = false,
+    isBatch = false,
+    isQuick = false,
+    files = [],
+    args = [],
+  }: VitestOptions,
   signal: AbortSignal,
 ): Promise<VitestRun> {
   const scratch = await mkdtemp(join(tmpdir(), 'mortar-tests-'));
   const file = join(scratch, 'report.json');
-  const chosen = projects.map((project) => `--project=${project}`);
+  const damageFile = join(scratch, 'damage');
+  const chosen = [
+    ...projects.map((project) => `--project=${project}`),
+    ...files.map((path) => join(root, path)),
+  ];
   const command = [join(root, 'node_modules/vitest/vitest.mjs'), 'run', ...chosen, ...args];
   const [program = '', ...words] = [...(isBatch ? ['chrt', '--batch', '0'] : []), process.execPath];
   const env = {
     ...process.env,
     MORTAR_TEST_PART: part,
     MORTAR_TEST_REPORT: file,
+    MORTAR_TEST_DAMAGE: damageFile,
     MORTAR_TEST_QUICK: isQuick ? '1' : '',
   };
   try {
+    await writeFile(damageFile, '');
     const child = spawn(program, [...words, ...command], { cwd: root, stdio: 'inherit', env });
     if (isComputing && child.pid !== undefined) setPriority(child.pid, computingPriority);
-    return { exitCode: await waitFor(child, signal), report: await readReport(file) };
+    const exitCode = await waitFor(child, signal);
+    const damage = (await readFile(damageFile, 'utf8')).split('\n').slice(0, -1);
+    return { exitCode, report: await readReport(file), damage };
   } finally {
     await rm(scratch, { recursive: true });
   }
