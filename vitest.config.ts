@@ -1,13 +1,14 @@
-// `unit` needs nothing but Node; `browser` looks at the page with Chromium; `prometheus` has one query a coordinator; `fleet` runs
-// simulated fleets on the real clock; `simulation` runs hundreds of simulated clusters; `lab` boots real servers and needs root, and so
-// do `lab-waiting`, `lab-shared` and `lab-alone`, one file at a time; `main-path` is the way of a new user on real servers. Which files are
-// in them depends on the part of the tests that runs.
-import { globSync, readFileSync, statfsSync } from 'node:fs';
+// How each project runs. test/slow-tests.ts assigns the files to them, and test/run.ts chooses those of a run.
+import { statfsSync } from 'node:fs';
 import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
+import type { Project } from './test/slow-tests.ts';
 import { typeboxBundle } from './test/support/runner/bundle-typebox.ts';
 import { createJsonReporter } from './test/support/runner/json-reporter.ts';
+import { listTests } from './test/support/runner/list-tests.ts';
+import { createSecondsReporter } from './test/support/runner/measured-seconds.ts';
 import { createProgressReporter } from './test/support/runner/progress-reporter.ts';
 import { strayErrorReporter } from './test/support/runner/repeated-files.ts';
 import { testPart } from './test/support/runner/test-part.ts';
@@ -21,25 +22,9 @@ const reportFile = process.env.MORTAR_TEST_REPORT;
 /** The programs that tests start find themselves compiled: without it that is half of what most of them do. */
 const env = { NODE_COMPILE_CACHE: new URL('.cache/compiled', import.meta.url).pathname };
 
-const everyTest = 'test/**/*.test.ts';
-/** Fetches Prometheus first, which are 20 MB. */
-const prometheusTest = 'test/packaging/prometheus.test.ts';
-/** Installs the development tools from the npm registry, as npm does for each package from git. */
-const npmTest = 'test/packaging/npm/main.test.ts';
-/** They look on while a simulated fleet lives, which takes minutes, whatever the machine. */
-const fleetTests = ['test/packaging/demo/main.test.ts', 'test/fleet/**/*.test.ts'];
-/** The packages, a volume that is filled and grows, and the checksum of each file. */
-const mainPathTest = 'test/lab/installation/installed-cluster.test.ts';
-/** Installs and starts a whole OpenStack, which takes half an hour the first time and ten minutes after that. Only `npm run test:openstack` runs it. */
-const openstackTest = 'test/lab/disks/openstack.test.ts';
-const screensTest = 'test/browser/screens.test.ts';
-const seedsTest = 'test/simulation/proof/seeds.test.ts';
-
-/** Unit tests that go through more cases in the rest than in the main part, where all of them have run. */
-function findRandomTests(): string[] {
-  const counts = /\b(randomCases|spreadCases|killEverywhere)\(/;
-  return globSync(everyTest).filter((file) => counts.test(readFileSync(file, 'utf8')));
-}
+const tests = listTests();
+const filesOf = (name: Project): string[] =>
+  tests.filter(({ project }) => project === name).map(({ path }) => path);
 
 /**
  * Where unit tests keep their files: in memory where there is 1 GiB of it for that. They kill programs and never the machine, so what
@@ -54,56 +39,14 @@ function scratchDirectory(): string {
   }
 }
 
-const labTest = (name: string): string => globSync(`test/lab/*/${name}.test.ts`)[0] ?? name;
-
-/**
- * These run without other labs. Some kill labs and look at the remains, which the start of another lab clears. The others print times, or
- * wait for mounts, which systemd gives up when the disks of many servers keep it waiting.
- */
-const labAlone = ['lab', 'leftovers', 'unrecorded', 'storm', 'format-disk'].map(labTest);
-
-/** These mostly wait for timers of Mortar and GlusterFS, so they can run in addition to the other labs. */
-const labWaiting = ['remedies', 'maintenance', 'busy-dispersed'].map(labTest);
-
-/** These use the pool of test/lab/machinery/cluster/shared-pool.ts. */
-const labShared = ['agent', 'recovery', 'space'].map(labTest);
-
-/** Those that take longest begin first, so that at the end none of them runs alone. */
-const longestLabs = [
-  ...['replace-brick', 'growth', 's3', 'rebalance', 'nfs', 'packages'],
-  ...['disk-provider', 'geo-replication', 'retire', 'gluster-contract', 'client-mounts', 'busy-clients'],
-  ...['chaos', 'configuration', 'mesh', 'histories', 'zones', 'shrink', 'half-moved', 'blank-disk-growth'],
-  ...[
-    'web-servers',
-    'gluster-tls',
-    'special-files',
-    'stranded-clients',
-    'hanging-volumes',
-    'firewall',
-    'tampering',
-    'hand-made-volumes',
-    'bare-servers',
-    'adoption',
-  ],
-].map(labTest);
-/** These wait for timers of a real coordinator, and leave the CPU to the start of the other tests. */
-const waitingTests = ['remedies', 'full-disk'].map((name) => `test/coordinator/${name}.test.ts`);
-const longestFiles = [
-  seedsTest,
-  'test/simulation/proof/killed-programs.test.ts',
-  ...waitingTests,
-  ...longestLabs,
-];
-
+/** At the end, no long file runs alone. */
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const rank = ({ moduleId }: TestSpecification): number => {
-      const place = longestFiles.findIndex((file) => moduleId.endsWith(file));
-      return place < 0 ? longestFiles.length : place;
-    };
+    const seconds = new Map(tests.map((file) => [join(this.ctx.config.root, file.path), file.seconds]));
+    const secondsOf = ({ moduleId }: TestSpecification): number => seconds.get(moduleId) ?? 0;
     const groupOf = ({ project }: TestSpecification): number => project.config.sequence.groupOrder;
     const usual = await super.sort(files);
-    return usual.sort((a, b) => groupOf(a) - groupOf(b) || rank(a) - rank(b));
+    return usual.sort((a, b) => groupOf(a) - groupOf(b) || secondsOf(b) - secondsOf(a));
   }
 }
 
@@ -123,8 +66,8 @@ const computingWorkers = isQuick ? 2 : 3;
 const typeboxLoader = new URL('test/support/runner/load-typebox.ts', import.meta.url);
 const labBundles = 'test/lab/machinery/cluster/bundles.ts';
 
-/** Longer than any wait in them, so that the wait says what did not come. */
-const labLimits = {
+/** The limits are longer than any wait in a lab, so that the wait says what did not come. */
+const labSettings = {
   testTimeout: 600_000,
   hookTimeout: 600_000,
   setupFiles: 'test/support/runner/guard-data.ts',
@@ -143,6 +86,7 @@ export default defineConfig({
             'minimal',
             createProgressReporter((line) => process.stdout.write(`${line}\n`)),
             strayErrorReporter,
+            ...(isQuick ? [] : [createSecondsReporter(part)]),
             createJsonReporter(reportFile),
           ],
     // Projects of one group need the same number of workers. Each sets its own, because the default depends on the cores.
@@ -161,22 +105,15 @@ export default defineConfig({
           },
           globalSetup: 'test/support/runner/bundle-typebox.ts',
           maxWorkers: computingWorkers,
-          include: part === 'rest' ? findRandomTests() : [everyTest],
-          exclude: [
-            'test/lab/**',
-            'test/browser/**',
-            'test/simulation/proof/**',
-            prometheusTest,
-            npmTest,
-            ...fleetTests,
-          ],
+          include: ['test/**/*.test.ts'],
+          exclude: tests.filter(({ project }) => project !== 'unit').map(({ path }) => path),
           ...computingLimits,
         },
       },
       {
         test: {
           name: 'simulation',
-          include: [part === 'main' ? seedsTest : 'test/simulation/proof/**/*.test.ts'],
+          include: filesOf('simulation'),
           ...computingLimits,
           // In one group with the unit tests, which fill the gaps at the end.
           maxWorkers: computingWorkers,
@@ -185,7 +122,7 @@ export default defineConfig({
       {
         test: {
           name: 'browser',
-          include: [part === 'main' ? screensTest : 'test/browser/**/*.test.ts'],
+          include: filesOf('browser'),
           // One browser, and pages in it that are looked at one after the other.
           fileParallelism: false,
           testTimeout: 60_000,
@@ -196,7 +133,7 @@ export default defineConfig({
       {
         test: {
           name: 'prometheus',
-          include: [prometheusTest],
+          include: filesOf('prometheus'),
           fileParallelism: false,
           testTimeout: 60_000,
           hookTimeout: 300_000,
@@ -206,7 +143,7 @@ export default defineConfig({
       {
         test: {
           name: 'npm',
-          include: [npmTest],
+          include: filesOf('npm'),
           fileParallelism: false,
           testTimeout: 600_000,
           hookTimeout: 1_800_000,
@@ -216,7 +153,7 @@ export default defineConfig({
       {
         test: {
           name: 'fleet',
-          include: fleetTests,
+          include: filesOf('fleet'),
           fileParallelism: false,
           testTimeout: 600_000,
           hookTimeout: 300_000,
@@ -226,8 +163,8 @@ export default defineConfig({
       {
         test: {
           name: 'main-path',
-          include: [mainPathTest],
-          ...labLimits,
+          include: filesOf('main-path'),
+          ...labSettings,
           fileParallelism: false,
           sequence: { groupOrder: 2 },
         },
@@ -235,30 +172,29 @@ export default defineConfig({
       {
         test: {
           name: 'openstack',
-          include: [openstackTest],
+          include: filesOf('openstack'),
           fileParallelism: false,
-          ...labLimits,
+          ...labSettings,
           sequence: { groupOrder: 2 },
         },
       },
       {
         test: {
           name: 'lab',
-          include: ['test/lab/**/*.test.ts'],
-          exclude: [mainPathTest, openstackTest, ...labWaiting, ...labShared, ...labAlone],
+          include: filesOf('lab'),
           // Each has a lab of its own, and often waits for its servers. On two cores, five are no faster than four.
           maxWorkers: 4,
           globalSetup: labBundles,
-          ...labLimits,
+          ...labSettings,
           sequence: { groupOrder: 3 },
         },
       },
       {
         test: {
           name: 'lab-waiting',
-          include: labWaiting,
+          include: filesOf('lab-waiting'),
           globalSetup: labBundles,
-          ...labLimits,
+          ...labSettings,
           fileParallelism: false,
           sequence: { groupOrder: 4 },
         },
@@ -266,9 +202,9 @@ export default defineConfig({
       {
         test: {
           name: 'lab-shared',
-          include: labShared,
+          include: filesOf('lab-shared'),
           globalSetup: labBundles,
-          ...labLimits,
+          ...labSettings,
           // To keep their pool, the files run in one process, and in a group without other files.
           isolate: false,
           fileParallelism: false,
@@ -278,8 +214,8 @@ export default defineConfig({
       {
         test: {
           name: 'lab-alone',
-          include: labAlone,
-          ...labLimits,
+          include: filesOf('lab-alone'),
+          ...labSettings,
           fileParallelism: false,
           sequence: { groupOrder: 4 },
         },

@@ -1,45 +1,13 @@
-// npm test, npm run test:rest, npm run test:all: run.ts main|rest|all [FILTER …]. With a filter, which goes to vitest as it is, all tests
-// of the files that it names run, whichever part they belong to.
+// npm test, test:gate, test:rest and test:all: run.ts main|gate|rest|all [--shard N | FILTER …]. With a filter, which goes to vitest as it
+// is, all tests of the files that it names run, whatever their tier. Exits with 2 if the arguments are invalid.
 import { describeError } from '../shared/lib/errors.ts';
 import { missingForBrowser } from './browser/open-browser.ts';
 import { installTools, missingForLab, testTools } from './lab/machinery/host/requirements.ts';
 import { checkFigures } from './support/runner/check-figures.ts';
-import { runChecks, type Stage } from './support/runner/run-checks.ts';
-
-/** First what a new user waits for: everything without servers, the main screens of the page, and the main path on real servers. */
-const main: Stage = {
-  sources: 'all',
-  tests: [
-    { part: 'main', projects: ['unit', 'simulation'], isComputing: true, isRepeated: true },
-    { part: 'main', projects: ['main-path', 'browser'], isRepeated: true },
-  ],
-};
-
-/**
- * The slow tests, and many more of the random cases. With `all`, also the main part, so that no file runs twice. Labs that run side by side
- * need the whole machine, so they come last. Running the simulation beside them saves no time, even at a low priority.
- */
-function longStages(part: 'rest' | 'all'): Stage[] {
-  const hasMain = part === 'all';
-  const isBatch = missingForLab() === null;
-  return [
-    {
-      ...(hasMain && { sources: 'all' }),
-      tests: [
-        { part, projects: ['unit', 'simulation'], isComputing: true, isRepeated: true },
-        { part, projects: ['prometheus', 'npm', 'fleet'], isRepeated: true },
-        // In sequence: a lab adds an address to the machine, and Chromium then aborts its requests with ERR_NETWORK_CHANGED.
-        { part, projects: ['browser', ...(hasMain ? ['main-path'] : []), 'lab-alone'], isRepeated: true },
-      ],
-    },
-    {
-      tests: [
-        { part, projects: ['lab'], isBatch, isRepeated: true },
-        { part, projects: ['lab-waiting', 'lab-shared'], isBatch, isRepeated: true },
-      ],
-    },
-  ];
-}
+import { type ChosenRun, chooseRun, readCommit } from './support/runner/choose-run.ts';
+import { listTests } from './support/runner/list-tests.ts';
+import { planRun } from './support/runner/plan-run.ts';
+import { runChecks } from './support/runner/run-checks.ts';
 
 const say = (line: string): void => void process.stdout.write(`${line}\n`);
 
@@ -52,13 +20,19 @@ async function prepare(): Promise<void> {
   else say(`tests on real servers cannot run: ${noLab}`);
 }
 
-const [part = '', ...args] = process.argv.slice(2);
-const stages: Record<string, readonly Stage[]> = {
-  main: [main],
-  rest: longStages('rest'),
-  all: longStages('all'),
-};
-const chosen: Stage = { sources: 'all', tests: [{ part: 'all', projects: ['!openstack'], args }] };
-process.exitCode = await (args.length > 0
-  ? runChecks([chosen], { prepare })
-  : runChecks(stages[part] ?? [], { prepare, ...(part === 'all' && { warn: checkFigures }) }));
+function readArguments(): ChosenRun {
+  try {
+    return chooseRun(process.argv.slice(2), process.env.MORTAR_SHARD, readCommit());
+  } catch (error) {
+    process.stderr.write(`${describeError(error)}\n`);
+    process.exit(2);
+  }
+}
+
+const { stages, hasBenches, opening, closing } = planRun(
+  listTests(),
+  readArguments(),
+  missingForLab() === null,
+);
+for (const line of opening) say(line);
+process.exitCode = await runChecks(stages, { prepare, closing, ...(hasBenches && { warn: checkFigures }) });

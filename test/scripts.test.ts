@@ -17,12 +17,12 @@ test.each(Object.entries(manifest.scripts).filter(([name]) => !hooks.includes(na
 );
 
 /** Starts `.ci/run` with `script` instead of npm, which would run this test again. */
-async function startCi(script: string) {
+async function startCi(script: string, args: readonly string[] = []) {
   const directory = await mkdtemp(join(tmpdir(), 'mortar-ci-'));
   onTestFinished(() => rm(directory, { recursive: true }));
   await writeFile(join(directory, 'npm'), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
   const env = { PATH: `${directory}:${process.env.PATH}` };
-  return spawn('sh', [join(import.meta.dirname, '../.ci/run')], {
+  return spawn('sh', [join(import.meta.dirname, '../.ci/run'), ...args], {
     env,
     stdio: ['ignore', 'pipe', 'inherit'],
   });
@@ -31,11 +31,16 @@ async function startCi(script: string) {
 test.each([
   ['nothing', 0],
   ['test', 1],
-  ['run test:rest', 1],
+  ['run test:gate', 1],
 ])('CI runs both parts if "%s" fails, and exits with %i', async (failing, code) => {
   const run = await startCi(`echo "$*"; [ "$*" != '${failing}' ]`);
   const [output, [exitCode]] = await Promise.all([text(run.stdout), once(run, 'exit')]);
-  expect([output, exitCode]).toEqual(['test\nrun test:rest\n', code]);
+  expect([output, exitCode]).toEqual(['test\nrun test:gate\n', code]);
+});
+
+test.each([[['--shard', '3']], [['--shard=3']]])('CI passes %j on', async (args) => {
+  const run = await startCi('echo "$* $MORTAR_SHARD"', args);
+  expect(await text(run.stdout)).toBe('test 3\nrun test:gate 3\n');
 });
 
 test('after SIGTERM, CI ends the running part, waits for it and starts no other', async () => {

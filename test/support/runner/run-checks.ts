@@ -32,15 +32,20 @@ interface Hooks {
   readonly prepare?: () => Promise<void>;
   /** Runs last, and returns warnings. */
   readonly warn?: (signal: AbortSignal) => Promise<readonly string[]>;
+  /** Lines to print before the failures. */
+  readonly closing?: readonly string[];
 }
 
 const stopped: Counts = { passed: 0, skipped: 0, failures: ['a signal stopped the run'], repeated: [] };
 
 /**
- * Runs the stages in sequence. Prints the slowest files, what `warn` returns, the failures, and a last line with the counts. Returns the exit
+ * Runs the stages in sequence. Prints the slowest files, what `warn` returns, the failures, the repeated files and the counts. Returns the exit
  * code: 0, or 1 if anything failed. After Ctrl-C or SIGTERM, no further tests start, and the run has failed.
  */
-export async function runChecks(stages: readonly Stage[], { prepare, warn }: Hooks = {}): Promise<number> {
+export async function runChecks(
+  stages: readonly Stage[],
+  { prepare, warn, closing = [] }: Hooks = {},
+): Promise<number> {
   const end = endWithRun();
   const tools: Counts[] = [];
   const runs: VitestRun[] = [];
@@ -61,7 +66,7 @@ export async function runChecks(stages: readonly Stage[], { prepare, warn }: Hoo
   const warnings = signal.aborted || warn === undefined ? [] : await warn(signal);
   await end();
 
-  for (const line of [...describeSlowest(runs), ...warnings]) say(line);
+  for (const line of [...describeSlowest(runs), ...warnings, ...closing]) say(line);
   const isStrict = process.env.MORTAR_REQUIRE_LAB === '1';
   const tests = runs.map((run) => countTests(run, isStrict));
   const counts = addCounts([...tools, ...tests, ...(signal.aborted ? [stopped] : [])]);

@@ -1,5 +1,5 @@
-// Selects the part of the tests to run: `npm test` runs `main`, `npm run test:rest` the remaining ones, and a run of selected files all of
-// them.
+// Selects the part of the tests to run: `npm test` runs `main`, `test:gate` and `test:rest` the remaining ones, and a run of selected
+// files all of them.
 
 export type TestPart = 'main' | 'rest' | 'all';
 
