@@ -1,18 +1,27 @@
-// When the loop turns; what it concludes is shown by the tests of the core, of the API and of the simulation.
+// When the loop turns, and that it saves before it acts. What it concludes is shown by the tests of the core, of the API and of the simulation.
 import { expect, test } from 'vitest';
 import { createActivation } from '../../../coordinator/loop/activate.ts';
+import { MortarError } from '../../../shared/lib/errors.ts';
 import { hourMs } from '../../../shared/lib/time.ts';
+import type { Order } from '../../../shared/model/order.ts';
 import type { Clock } from '../../../shared/runtime/clock.ts';
 import { buildState } from '../../support/clusters/cluster-builder.ts';
+import { removalApproved } from '../../support/plans/removal-in-flight.ts';
+import { stateOf } from '../../support/plans/simulated-pool.ts';
 import { recordLog } from '../../support/runtime/log-recorder.ts';
 import { createManualClock } from '../../support/runtime/manual-clock.ts';
 
 /** `follow` runs in the middle of each activation. */
-function loopWith(clock: Clock, follow: () => void) {
+function loopWith(
+  clock: Clock,
+  follow: () => void,
+  edges: Partial<Parameters<typeof createActivation>[0]> = {},
+) {
   const state = buildState({ servers: {}, volumes: {} });
   return createActivation({
     ...{ clock, log: recordLog().log, live: { view: () => state, adopt() {} }, store: { save() {} } },
     ...{ takeCharge() {}, send() {}, push() {}, onActivated() {}, follow },
+    ...edges,
     onFailure(error) {
       throw error;
     },
@@ -57,3 +66,45 @@ test.each([
   expect(times).toBeGreaterThan(1);
   activation.stop();
 });
+
+test.each(['takeCharge', 'save'])(
+  'while %s fails, no order is adopted or sent, and nothing is pushed',
+  async (failing) => {
+    const pool = removalApproved();
+    const clock = createManualClock();
+    clock.set(pool.now);
+    const effects: string[] = [];
+    let isFull = true;
+    const write = (what: string): void => {
+      if (isFull && what === failing) throw new MortarError('store-unavailable', 'its filesystem is full');
+    };
+    const note = (what: string, orders: readonly Order[] = []): void => {
+      effects.push(...orders.map(({ step }) => `${what} ${step.kind}`));
+    };
+    const activation = loopWith(clock, () => {}, {
+      live: { view: () => stateOf(pool), adopt: ({ orders }) => note('adopt', orders) },
+      takeCharge: () => write('takeCharge'),
+      store: {
+        save({ orders }) {
+          write('save');
+          note('save', orders);
+        },
+      },
+      send: (orders) => note('send', orders),
+      push: () => effects.push('push'),
+    });
+    activation.activate();
+    await clock.advance(0);
+    expect(activation.latest()?.ordersToSend).toHaveLength(1);
+    expect(effects).toEqual([]);
+
+    isFull = false;
+    activation.activate();
+    await clock.advance(5);
+    expect(effects).toEqual([
+      ...['save', 'adopt', 'send'].map((what) => `${what} remove-brick-start`),
+      'push',
+    ]);
+    activation.stop();
+  },
+);

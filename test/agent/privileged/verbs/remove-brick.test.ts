@@ -50,6 +50,13 @@ const commit: StepOf<'remove-brick-commit'> = { kind: 'remove-brick-commit', ...
 const stop: StepOf<'remove-brick-stop'> = { kind: 'remove-brick-stop', ...of };
 const command = (word: string) => `--mode=script --xml volume remove-brick dist fx2:/b/b/dist ${word}`;
 
+const node = /<node>.*?<\/node>/s;
+/** The status of a completed removal, with one server for each count. */
+const withFailures = (...counts: number[]): string =>
+  done.replace(node, (one) =>
+    counts.map((count) => one.replace('<failures>0', `<failures>${count}`)).join(''),
+  );
+
 describe('a removal', () => {
   test('is begun once', async () => {
     gluster.set({
@@ -138,6 +145,14 @@ describe('a removal', () => {
     ['files still move', running, 'busy', /not all files have been moved: started/],
     ['it was never begun', none, 'failed', /no removal of these bricks/],
     ['files failed', done.replaceAll('<failures>0', '<failures>3'), 'failed', /3 files could not be moved/],
+    ['files failed on one of three servers', withFailures(0, 2, 0), 'failed', /^2 files could not be moved/],
+    ['files failed on several servers', withFailures(1, 0, 4), 'failed', /^5 files could not be moved/],
+    [
+      'files still move on the second server',
+      done.replace(node, `$&${node.exec(running)?.[0]}`),
+      'busy',
+      /moved: started$/,
+    ],
   ])('is not committed where %s', async (_, task, kind, message) => {
     gluster.set({ info, task, answer: glusterFixture('remove-brick-commit.xml') });
     expect(await runStep(commit, edges)).toMatchObject({
