@@ -3,7 +3,9 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import type { DashboardFile } from '../../coordinator/api/dashboard-files.ts';
 import type { State } from '../../coordinator/core/cluster/state.ts';
+import { defaultPolicy } from '../../shared/model/policy.ts';
 import { alikeServers, buildState } from '../support/clusters/cluster-builder.ts';
+import { cluster } from '../support/plans/decided-growth.ts';
 import { missingForBrowser, openBrowser, visit } from './open-browser.ts';
 import { buildPage, type ServedPage, servePage } from './serve-page.ts';
 import { shownState } from './shown-cluster.ts';
@@ -98,6 +100,15 @@ describe.skipIf(missingForBrowser() !== null).each(looks)('an operator %s', (_, 
     await passTime();
     await page.getByRole('link', { name: 'Audit' }).click();
     await page.getByText('mode: off → plan').waitFor();
+  });
+
+  test('is warned before saving a policy that moves files without approval', async () => {
+    const limits = { ...defaultPolicy.limits, maxBricks: 12 };
+    await serveInstead(buildState(cluster(50), { policies: { vol1: { limits, rebalance: 'data' } } }));
+    const page = await open('#/policy/vol1');
+    await page.getByLabel('Mode', { exact: true }).selectOption('auto');
+    const warning = await page.getByText('can be moved without approval').textContent();
+    expect(warning).toMatch(/lose the file.*mortar policy vol1 --set rebalance=layout$/);
   });
 
   test('replaces a dead brick from the overview', async () => {

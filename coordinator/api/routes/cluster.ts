@@ -11,8 +11,9 @@ import type { Coordination } from '../../loop/coordination.ts';
 import { refuseUnknownPlaces } from '../known-names.ts';
 import { type Api, askerOf, routesOf } from '../typed-instance.ts';
 import { requireVersion, versionHeaders, withVersion } from '../versions.ts';
+import { PolicyWarning, viewWarning } from '../views/policy-warning.ts';
 
-/** Accepts a response of GET unchanged. `changedAt` and `maintenance` are ignored. */
+/** Accepts a response unchanged. `changedAt`, `maintenance` and `warning` are ignored. */
 const ClusterBody = Strict({
   defaults: PolicyChange,
   /** Required, because a missing value would lift a freeze by accident. */
@@ -20,6 +21,7 @@ const ClusterBody = Strict({
   freezeReason: Type.Optional(ClusterRequest.properties.freezeReason),
   changedAt: Type.Optional(ClusterIntent.properties.changedAt),
   maintenance: Type.Optional(ClusterIntent.properties.maintenance),
+  ...PolicyWarning,
 });
 
 const ClusterChange = Strict({
@@ -27,6 +29,8 @@ const ClusterChange = Strict({
   isFrozen: Type.Optional(ClusterRequest.properties.isFrozen),
   freezeReason: Type.Optional(ClusterRequest.properties.freezeReason),
 });
+
+const ChangedCluster = Type.Object({ ...ClusterIntent.properties, ...PolicyWarning });
 
 export function addClusterRoutes(api: Api, coordination: Coordination): void {
   const routes = routesOf(api, 'cluster');
@@ -43,7 +47,7 @@ export function addClusterRoutes(api: Api, coordination: Coordination): void {
     const { defaults, isFrozen, freezeReason } = present();
     const after = coordination.setCluster(wanted, askerOf(request));
     request.changes = changedSettings({ defaults, isFrozen, freezeReason }, wanted);
-    return withVersion(reply, after);
+    return { ...withVersion(reply, after), ...viewWarning(after.defaults, null) };
   }
 
   routes.get('/v1/cluster', {
@@ -59,7 +63,7 @@ export function addClusterRoutes(api: Api, coordination: Coordination): void {
       'Change only the given settings, for example the freeze. When this returns, a freeze applies to all orders that are not sent yet',
     headers: versionHeaders,
     body: ClusterChange,
-    response: { 200: ClusterIntent },
+    response: { 200: ChangedCluster },
     handler(request, reply) {
       const { defaults = {}, isFrozen, freezeReason } = request.body;
       const before = present();
@@ -83,7 +87,7 @@ export function addClusterRoutes(api: Api, coordination: Coordination): void {
       'Replace all settings. Missing policy settings get their defaults. To change single settings, use PATCH',
     headers: versionHeaders,
     body: ClusterBody,
-    response: { 200: ClusterIntent },
+    response: { 200: ChangedCluster },
     handler(request, reply) {
       const { defaults, isFrozen, freezeReason = null } = request.body;
       return set(request, reply, {

@@ -17,6 +17,7 @@ import { type Api, askerOf, routesOf } from '../typed-instance.ts';
 import { requireVersion, versionHeaders, withVersion } from '../versions.ts';
 import { firstFullAt } from '../views/forecast-view.ts';
 import { isLike, keyOfParts, nameKey, Page, pageQuery, paginate, passes, searchText } from '../views/page.ts';
+import { PolicyWarning, viewWarning } from '../views/policy-warning.ts';
 import {
   decisionOn,
   PolicyView,
@@ -28,6 +29,8 @@ import {
 } from '../views/volume-view.ts';
 
 const params = Strict({ name: VolumeName });
+
+const ChangedPolicy = Type.Object({ ...PolicyView.properties, ...PolicyWarning });
 
 export function addVolumeRoutes(api: Api, coordination: Coordination): void {
   const routes = routesOf(api, 'volumes');
@@ -91,7 +94,7 @@ export function addVolumeRoutes(api: Api, coordination: Coordination): void {
     params,
     headers: versionHeaders,
     body: PolicyChange,
-    response: { 200: PolicyView },
+    response: { 200: ChangedPolicy },
     handler(request, reply) {
       const { policy } = present(request.params.name);
       return setPolicy(request, reply, changedPolicy(policy, request.body));
@@ -105,7 +108,7 @@ export function addVolumeRoutes(api: Api, coordination: Coordination): void {
     params,
     headers: versionHeaders,
     body: PolicyChange,
-    response: { 200: PolicyView },
+    response: { 200: ChangedPolicy },
     handler: (request, reply) => setPolicy(request, reply, changedPolicy(defaultPolicy, request.body)),
   });
 
@@ -126,7 +129,8 @@ export function addVolumeRoutes(api: Api, coordination: Coordination): void {
     if (problems.length > 0) throw new MortarError('bad-input', problems.join('; '));
     coordination.setPolicy(before.volume, policy, askerOf(request));
     request.changes = changedSettings(before.policy, policy);
-    return withVersion(reply, { volume: before.volume, policy, isDefault: false });
+    const after = withVersion(reply, { volume: before.volume, policy, isDefault: false });
+    return { ...after, ...viewWarning(policy, before.volume) };
   }
 }
 

@@ -12,6 +12,7 @@ import { decideGrowth } from '../../core/decisions/decide-growth.ts';
 import { policyOf } from '../../core/plans/policy-of.ts';
 import type { Snapshot } from '../../loop/coordination.ts';
 import { Count } from './page.ts';
+import { PolicyWarning, viewWarning } from './policy-warning.ts';
 import { decisionOn } from './volume-view.ts';
 
 /** A change of the default policy may concern hundreds of volumes. Each decision looks at all slots. */
@@ -43,6 +44,7 @@ export const PolicyPreviewView = Type.Object({
   ),
   /** The number of volumes with this policy. */
   volumes: Count,
+  ...PolicyWarning,
 });
 export type PolicyPreviewView = Static<typeof PolicyPreviewView>;
 
@@ -94,5 +96,6 @@ export async function previewPolicy(
     problems,
     effects,
     volumes: affected.length,
+    ...(problems.length === 0 && viewWarning(policy, volume)),
   };
 }

@@ -11,6 +11,7 @@ import type { PolicyView } from '../../api/views/volume-view.ts';
 import type { MortarCommand } from '../mortar-command.ts';
 import type { Run } from '../run.ts';
 import { renderTable } from '../table.ts';
+import { warn } from '../terminal.ts';
 import { tagsIn, warnOfUnknownTags } from '../unknown-tags.ts';
 
 export function addPolicyCommand(program: MortarCommand): void {
@@ -25,10 +26,12 @@ export function addPolicyCommand(program: MortarCommand): void {
       if (volume === undefined) {
         const answer = await workOnDefaults(run, options);
         const whole = { policy: answer.defaults, isDefault: false };
-        return run.show(answer, () => renderPolicy(whole, program.terminal.width, reasons));
+        run.show(answer, () => renderPolicy(whole, program.terminal.width, reasons));
+        return showWarning(run, answer);
       }
       const answer = await workOnVolume(run, volume, options);
       run.show(answer, (shown) => renderPolicy(shown, program.terminal.width, reasons));
+      showWarning(run, answer);
     });
 }
 
@@ -38,7 +41,17 @@ interface Options {
   explain?: boolean;
 }
 
-async function workOnVolume(run: Run, volume: string, options: Options): Promise<PolicyView> {
+/** The response to a change can have a warning. */
+interface Warned {
+  readonly warning?: string;
+}
+
+/** Call this after the table, which is longer than a screen. */
+function showWarning({ terminal }: Run, { warning }: Warned): void {
+  if (warning !== undefined) warn(terminal, warning);
+}
+
+async function workOnVolume(run: Run, volume: string, options: Options): Promise<PolicyView & Warned> {
   const path = `/v1/volumes/${encodeURIComponent(volume)}/policy`;
   const present = await run.client.get<PolicyView>(path);
   const change = await wantedChange(present.policy, options);
@@ -48,7 +61,7 @@ async function workOnVolume(run: Run, volume: string, options: Options): Promise
   return changed;
 }
 
-async function workOnDefaults(run: Run, options: Options): Promise<ClusterIntent> {
+async function workOnDefaults(run: Run, options: Options): Promise<ClusterIntent & Warned> {
   const path = '/v1/cluster';
   const present = await run.client.get<ClusterIntent>(path);
   const defaults = await wantedChange(present.defaults, options);

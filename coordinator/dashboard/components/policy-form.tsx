@@ -76,6 +76,7 @@ export function PolicyForm({ volume, policy, settings }: Props) {
       {preview !== null && (
         <div class="policy-end">
           <PolicyEffect preview={preview} />
+          {'warning' in preview && <p class="notice warning">Warning: {preview.warning}</p>}
           <p class="actions">
             {wanted !== null && (
               <Action
