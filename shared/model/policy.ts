@@ -1,7 +1,7 @@
 // What Mortar may do for a volume. Unknown fields are refused, because a misspelt limit would have no effect. The description of each field
 // explains its effect and the reason for its default. A test compares them with the guide (packaging/documentation/guide/policy.md).
 import { type Static, Type } from 'typebox';
-import { isRecord, mergePatch } from '../lib/merge-patch.ts';
+import { mergePatch } from '../lib/merge-patch.ts';
 import { ServerName } from './names.ts';
 import { emptyIfNull, Nullable, OneOf, Strict } from './schema.ts';
 import { Tag } from './slot.ts';
@@ -27,14 +27,14 @@ export const Policy = Strict({
   }),
   level: Strict({
     freePercent: percent(
-      'Threshold: expand when the fullest subvolume has less free space than this. If the volume as a whole has enough free space, it is rebalanced instead. The expansion is postponed if at least 10% will still be free in four weeks. This forecast needs at least a week of history. Reason for the default: it leaves time to expand. Below 10% free, GlusterFS places files on other subvolumes (cluster.min-free-disk). One full brick makes mkdir fail on the whole volume',
+      'Threshold: expand when the fullest subvolume has less free space than this. If the volume as a whole has enough free space, no bricks are added (see `balance.mode`). The expansion is postponed if at least 10% will still be free in four weeks. This forecast needs at least a week of history. Reason for the default: it leaves time to expand. Below 10% free, GlusterFS places files on other subvolumes (cluster.min-free-disk). One full brick makes mkdir fail on the whole volume',
     ),
     freeBytes: Nullable(
       Type.Integer({
         minimum: 1,
         'x-kind': 'byte-count',
         description:
-          'The same threshold in bytes. Mortar acts when either threshold is crossed. If the average free space of the subvolumes is still above the threshold, the volume is rebalanced. Otherwise, it is expanded until the average reaches the threshold. The disk of a new brick must have at least `level.freeBytes` free. In a dispersed volume, the disk needs only that value divided by the number of data bricks. There is no default, because the right number depends on the size of the disks',
+          'The same threshold in bytes. Mortar acts when either threshold is crossed. If the average free space of the subvolumes is still above the threshold, no bricks are added. Otherwise, the volume is expanded until the average reaches the threshold. The disk of a new brick must have at least `level.freeBytes` free. In a dispersed volume, the disk needs only that value divided by the number of data bricks. There is no default, because the right number depends on the size of the disks',
       }),
     ),
     freeInodesPercent: percent(
@@ -138,7 +138,7 @@ export const Policy = Strict({
   balance: Strict({
     mode: OneOf(balanceModes, {
       description:
-        'Whether Mortar moves files from a full subvolume to emptier ones. `off`: Mortar plans no rebalance. `plan`: a rebalance always needs approval, and is never added to an expansion. `auto`: like an expansion, a rebalance is planned and approved according to the main setting `mode`. It is also added to an expansion if a subvolume would still have too little free space. Reason for the default: one full subvolume makes writes and mkdir fail although the volume has space. If programs append to files, use `plan` and pause them during each rebalance: GlusterFS can repeat an append while it moves the file. After a power failure, it can also lose the last files that it moved. If a policy with `mode=auto` was saved before this setting existed, it gets `balance.mode=plan`',
+        'Whether Mortar moves files from a full subvolume to emptier ones. `off`: Mortar plans no rebalance. `plan`: a rebalance is proposed if the files of a subvolume are about to outgrow it. It always needs approval, and is never added to an expansion. `auto`: a rebalance is planned for each subvolume below the threshold, also at the end of an expansion. With `mode=auto`, it starts without approval, and the volume has the warning `moves-unattended`. Reason for the default: GlusterFS can damage or lose files while it moves them',
     }),
     minDifferencePercent: percent(
       'Rebalance only if the fullest subvolume gains at least this many percentage points of free space. If it has less free than `emergency.freePercent`, one point is enough. Reason for the default: a rebalance reads every directory, and a smaller gain is used up soon',
@@ -165,7 +165,7 @@ export const Policy = Strict({
   }),
   rebalance: OneOf(rebalanceKinds, {
     description:
-      'Last step of an expansion. `layout`: a fix-layout, without which existing directories do not use the new bricks; files move only if `balance.mode` allows it and a subvolume needs space. `data`: a full rebalance, which loads the disks for hours and can repeat appends to the files that it moves. `none`: nothing. Files are never moved in sharded volumes or on GlusterFS 11.0, because a rebalance can damage them there. Before files move, and usually before a fix-layout, cluster.lookup-optimize is turned off. It stays off, because clients would not find some files',
+      'Last step of an expansion. `layout`: a fix-layout, without which existing directories do not use the new bricks; files move only if `balance.mode` allows it and a subvolume needs space. `data`: a full rebalance, which loads the disks for hours and can damage the files that it moves. With `mode=auto`, it starts without approval, whatever `balance.mode` is. `none`: nothing. Files are never moved in sharded volumes or on GlusterFS 11.0, because a rebalance can damage them there. Before files move, and usually before a fix-layout, cluster.lookup-optimize is turned off. It stays off, because clients would not find some files',
   }),
 });
 export type Policy = Static<typeof Policy>;
@@ -183,7 +183,7 @@ export const defaultPolicy: Policy = {
   window: null,
   longWork: { outsideWindow: 'wait', throttle: null },
   placement: { allowTags: [], excludeTags: [], excludeServers: [] },
-  balance: { mode: 'auto', minDifferencePercent: 10, intervalSeconds: 604_800, window: null },
+  balance: { mode: 'plan', minDifferencePercent: 10, intervalSeconds: 604_800, window: null },
   shares: { maxPercent: 100 },
   rebalance: 'layout',
 };
@@ -244,10 +244,7 @@ export function policyObstacles(policy: Policy): string[] {
 
 /** Returns a stored policy with defaults for missing fields. Invalid values stay unchanged, and are refused by the schema. */
 export function completePolicy(stored: unknown): unknown {
-  // Such a policy allowed growth without approval when growths never moved files. A rebalance therefore still needs approval.
-  const isOlder = isRecord(stored) && stored.mode === 'auto' && stored.balance === undefined;
-  const balance = { ...defaultPolicy.balance, ...(isOlder && { mode: 'plan' }) };
-  return mergePatch({ ...defaultPolicy, balance }, stored);
+  return mergePatch(defaultPolicy, stored);
 }
 
 /** Returns the window in which a rebalance of the volume may start. Null if it may start at any time. */

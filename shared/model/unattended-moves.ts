@@ -1,5 +1,4 @@
-// The warning about a policy that moves files without approval. The finding, the API, the command and the page all show these words. In a
-// file without schemas, so the command can load it quickly.
+// The warning about a policy that moves files without approval. The finding, the API, the command and the page all show these words.
 import type { Policy } from './policy.ts';
 
 type MoveSettings = Pick<Policy, 'mode' | 'balance' | 'rebalance'>;
@@ -7,42 +6,39 @@ type MoveSettings = Pick<Policy, 'mode' | 'balance' | 'rebalance'>;
 export const riskOfMoves =
   'While GlusterFS moves a file, it can repeat an append, lose writes after a chmod, or lose the file in a power failure.';
 
-/** The settings that move files, each with the one that ends it. */
-const ways = [
-  {
-    setting: 'balance.mode=auto',
-    safe: 'balance.mode=plan',
-    isSet: ({ balance }: MoveSettings) => balance.mode === 'auto',
+/** The settings that move files, and the options of `mortar policy` that end it. */
+export const waysToMove = {
+  balance: { settings: 'balance.mode=auto', options: '--set balance.mode=plan' },
+  expansion: { settings: 'rebalance=data', options: '--set rebalance=layout' },
+  both: {
+    settings: 'balance.mode=auto and rebalance=data',
+    options: '--set balance.mode=plan --set rebalance=layout',
   },
-  {
-    setting: 'rebalance=data',
-    safe: 'rebalance=layout',
-    isSet: ({ rebalance }: MoveSettings) => rebalance === 'data',
-  },
-] as const;
+} as const;
 
-export interface UnattendedMoves {
+interface UnattendedMoves {
+  readonly way: keyof typeof waysToMove;
   readonly sentence: string;
-  /** The settings that end it, as `key=value`. */
-  readonly safeSettings: readonly string[];
 }
 
 /** How `policy` moves files of `volume` without approval; null if it does not. A `volume` of null stands for the default policy. */
 export function unattendedMoves(policy: MoveSettings, volume: string | null): UnattendedMoves | null {
-  const found = policy.mode === 'auto' ? ways.filter(({ isSet }) => isSet(policy)) : [];
-  if (found.length === 0) return null;
-  const settings = found.map(({ setting }) => setting).join(' and ');
-  return {
-    sentence: `files of ${volume ?? 'volumes with the default policy'} can be moved without approval (${settings})`,
-    safeSettings: found.map(({ safe }) => safe),
-  };
+  const way = wayOf(policy);
+  if (way === null) return null;
+  const subject = volume ?? 'volumes with the default policy';
+  return { way, sentence: `files of ${subject} can be moved without approval (${waysToMove[way].settings})` };
+}
+
+function wayOf({ mode, balance, rebalance }: MoveSettings): UnattendedMoves['way'] | null {
+  if (mode !== 'auto') return null;
+  if (balance.mode === 'auto') return rebalance === 'data' ? 'both' : 'balance';
+  return rebalance === 'data' ? 'expansion' : null;
 }
 
 /** The same as one text, with the risk and the command that ends it. */
 export function warningOfMoves(policy: MoveSettings, volume: string | null): string | null {
   const moves = unattendedMoves(policy, volume);
   if (moves === null) return null;
-  const options = moves.safeSettings.map((setting) => `--set ${setting}`);
-  const command = ['mortar policy', ...(volume === null ? [] : [volume]), ...options].join(' ');
-  return `${moves.sentence}. ${riskOfMoves} To require approval: ${command}`;
+  const command = volume === null ? 'mortar policy' : `mortar policy ${volume}`;
+  return `${moves.sentence}. ${riskOfMoves} To require approval: ${command} ${waysToMove[moves.way].options}`;
 }

@@ -21,6 +21,7 @@ const policy: Policy = {
   ...eagerPolicy(2),
   level: { ...defaultPolicy.level, freePercent: thresholdPercent },
   target: { freePercent: thresholdPercent + 10 },
+  balance: { ...defaultPolicy.balance, mode: 'auto' },
 };
 
 interface Relief {

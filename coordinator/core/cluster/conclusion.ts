@@ -20,6 +20,15 @@ export interface GrowthConclusion extends Crossings {
   readonly limits: readonly string[];
   /** Whether a rebalance that an operator requests would free space, although the decision plans none. */
   readonly isRebalanceUseful: boolean;
+  /** The room for existing files to grow (growth/judge-headroom.ts); missing if the threshold decides alone. */
+  readonly headroom?: {
+    /** Whether the crossed threshold needs no action. */
+    readonly isAtRest: boolean;
+    /** Whether a subvolume needs larger disks or a rebalance. */
+    readonly isShort: boolean;
+    /** When the first appends fail, as a clause; null if no files are seen to grow. */
+    readonly appends: string | null;
+  };
   /** When the decision may change without a new report; null if it cannot. */
   readonly wakeAt: number | null;
 }

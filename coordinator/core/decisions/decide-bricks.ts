@@ -11,7 +11,7 @@ import { awaitedServers, describeAwaited, isSlotAwaited } from '../placement/awa
 import type { RecordFor } from '../plans/goal-rule.ts';
 import { bricksToAdd } from '../plans/plan-validity.ts';
 import { newestOpen } from '../plans/stored-plans.ts';
-import { decideDisks } from './decide-disks.ts';
+import { decideDisks, decideEnlargement } from './decide-disks.ts';
 import { noDeviceGrown, withRelief } from './decide-rebalance.ts';
 import {
   type Answer,
@@ -30,6 +30,16 @@ export function decideInPlace(question: Question, before: Space): Answer | null 
   const refused = whetherRefused(question, growth, proposal);
   if (refused !== null) return withRelief(question, refused);
   return waiting(question, waitForGrowth(question)) ?? answerGrowth(question, growth);
+}
+
+/** The decision to relieve a subvolume without moving files: by larger filesystems, or first by larger disks. Null if neither is possible. */
+export function decideLarger(question: Question, before: Space): Answer | null {
+  const inPlace = decideInPlace(question, before);
+  if (inPlace !== null) return inPlace;
+  const answer = decideEnlargement({ ...question, before, trigger: describeCrossing(question) });
+  if (answer === null) return null;
+  const wait = waiting(question, waitForGrowth(question));
+  return wait === null ? answer : withRelief(question, wait);
 }
 
 /** The decision to expand the volume, in place if possible and else by new bricks, or why it is not expanded now. */

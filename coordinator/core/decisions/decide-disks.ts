@@ -2,7 +2,7 @@
 // policy applies as for bricks: `auto` runs the plan, `plan` proposes it.
 import { atTime, hourMs } from '../../../shared/lib/time.ts';
 import { lastDiskFailure, plansOfKind, refusalsAmong } from '../growth/past-growths.ts';
-import { planDisks } from '../growth/plan-disks.ts';
+import { planDisks, planEnlargement } from '../growth/plan-disks.ts';
 import type { Growth } from '../growth/size-growth.ts';
 import { type Answer, waitAfterCancel } from './question.ts';
 
@@ -46,4 +46,20 @@ export function decideDisks(growth: Growth, noRoom: Answer): Answer {
   const deed = isAuto ? `${verb}s ${what}` : `would ${verb} ${what} and is pending approval`;
   const sentence = `${noSlot}: ${plan.id} ${deed}`;
   return { ...noRoom, kind: isAuto ? 'growing' : 'proposed', sentence, reasons: plan.reasons, plan };
+}
+
+/** The decision to enlarge the disks of a subvolume whose files outgrow it; null if that is impossible, or an operator has refused it. */
+export function decideEnlargement(growth: Growth): Answer | null {
+  const { state, cluster, volume, policy, trigger } = growth;
+  const found = planEnlargement(growth);
+  if (found === null || found.kind === 'refused') return null;
+  if (found.kind !== 'planned') return { kind: 'waiting', sentence: `${trigger}; ${found.sentence}` };
+  const { plan } = found;
+  const [refusal] = refusalsAmong(plansOfKind(state, volume.volume, 'add-disks'), cluster.now);
+  if (refusal?.plan.hash === plan.hash && state.plans.get(plan.id)?.status !== 'proposed') return null;
+  const isAuto = policy.mode === 'auto';
+  const sentence = isAuto
+    ? `${trigger}: ${plan.id} enlarges the disks of that subvolume`
+    : `${trigger}; the plan to enlarge the disks of that subvolume is pending approval: ${plan.id}`;
+  return { kind: isAuto ? 'growing' : 'proposed', sentence, reasons: plan.reasons, plan };
 }

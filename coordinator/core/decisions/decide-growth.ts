@@ -8,10 +8,11 @@ import type { GrowthConclusion } from '../cluster/conclusion.ts';
 import type { State } from '../cluster/state.ts';
 import { growsInPlace } from '../growth/grow-in-place.ts';
 import { waitForFreedSpace, waitForNewSizes } from '../growth/hold-and-cooldown.ts';
+import { describeAppends } from '../growth/judge-headroom.ts';
 import { openProposal } from '../growth/past-growths.ts';
 import { gatesOfGrowth } from '../growth/plan-growth.ts';
-import { whyNoSpaceWanted } from '../growth/weigh-levels.ts';
-import { decideBricks, decideInPlace } from './decide-bricks.ts';
+import { isAtRest, whyNoSpaceWanted } from '../growth/weigh-levels.ts';
+import { decideBricks, decideInPlace, decideLarger } from './decide-bricks.ts';
 import { whetherLayoutFixed } from './decide-layout.ts';
 import { decideRebalance, withoutBricks } from './decide-rebalance.ts';
 import { type Answer, blocked, type Question, type VolumeQuestion, waiting } from './question.ts';
@@ -54,7 +55,9 @@ export function decideAlone(state: State, volume: ClusterVolume, now: number): G
   return answer && conclude(question, answer);
 }
 
-function conclude({ state, volume, policy, crossings }: VolumeQuestion, answer: Answer): GrowthConclusion {
+function conclude(question: VolumeQuestion, answer: Answer): GrowthConclusion {
+  const { state, volume, policy, crossings } = question;
+  const [first] = question.headrooms;
   return {
     decision: {
       volume: volume.volume.name,
@@ -69,6 +72,9 @@ function conclude({ state, volume, policy, crossings }: VolumeQuestion, answer: 
     changed: answer.changed ?? null,
     limits: answer.limits ?? [],
     isRebalanceUseful: answer.isRebalanceUseful ?? false,
+    ...(first && {
+      headroom: { isAtRest: isAtRest(question), isShort: first.isShort, appends: describeAppends(first) },
+    }),
     ...crossings,
     wakeAt: answer.wakeAt ?? null,
   };
@@ -109,17 +115,20 @@ function whetherAllowed(question: Question, { isInPlace = false } = {}): Answer 
 function whetherOnlyInPlace(question: Question): Answer | null {
   const { space } = question.volume;
   const noRelief = whetherNoRelief(question);
-  return noRelief === null || space === null ? noRelief : (decideInPlace(question, space) ?? noRelief);
+  return noRelief === null || space === null ? noRelief : (decideLarger(question, space) ?? noRelief);
 }
 
 /** The cheapest first: growing a filesystem in place, then a rebalance if that is enough. */
 function whetherRebalanced(question: Question): Answer | null {
-  const { volume, level, whyNot, balancing } = question;
+  const { volume, policy, level, whyNot, balancing } = question;
   const { space } = volume;
   if (space === null || level.kind !== 'below' || balancing.whyNot !== null) return null;
   // The volume may need bricks soon, unless its quota or its history says otherwise.
   const isGrowthWanted = whyNot === null || whyNoSpaceWanted(question, level) === null;
-  if (balancing.whyNotEnough !== null && isGrowthWanted) return null;
+  // Bricks that no rebalance follows do not replace one, and a rebalance that waits for approval must not replace them.
+  const isExpanded =
+    policy.balance.mode === 'auto' ? balancing.whyNotEnough !== null && isGrowthWanted : whyNot === null;
+  if (isExpanded) return null;
   const alternatives = withoutBricks(whyNot ?? 'a rebalance is sufficient');
-  return decideInPlace(question, space) ?? decideRebalance(question, alternatives);
+  return decideLarger(question, space) ?? decideRebalance(question, alternatives);
 }

@@ -3,12 +3,13 @@
 import { planRebalance } from '../goals/plan-rebalance.ts';
 import { checkRebalance } from '../goals/rebalance-goal.ts';
 import { growthWithoutLayout } from '../growth/past-rebalances.ts';
+import type { VolumeFacts } from '../plans/policy-of.ts';
 import { proposedBefore } from '../plans/stored-plans.ts';
 import { describeViolation } from '../plans/violation.ts';
-import { type Answer, blocked, describeCrossing, type Question, type VolumeQuestion } from './question.ts';
+import { type Answer, blocked, describeCrossing, type Question } from './question.ts';
 
 /** Why a new layout would give the volume space, in one sentence; null if it would not. */
-export function whyLayoutIncomplete({ state, volume, policy }: VolumeQuestion): string | null {
+export function whyLayoutIncomplete({ state, volume, policy }: VolumeFacts): string | null {
   // If the newest bricks are full too, the volume needs a growth, which fixes the layout as well.
   if ((volume.subvolumes.at(-1)?.freePercent ?? 0) <= policy.level.freePercent) return null;
   const growth = growthWithoutLayout(state, volume.volume);

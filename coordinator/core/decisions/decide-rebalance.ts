@@ -82,7 +82,12 @@ export function withRelief(question: Question, growth: Answer): Answer {
   const relief = isHeldBack ? reliefOf(question) : null;
   if (relief === null) return growth;
   const rebalance = decideRebalance(relief, whyNotGrown(question, growth));
-  if (rebalance.plan !== undefined) return { ...growth, ...rebalance };
+  if (rebalance.plan !== undefined) {
+    if (question.policy.balance.mode === 'auto') return { ...growth, ...rebalance };
+    // The proposal may never be approved, so it must not hide what prevents the expansion.
+    const reasons = [...(growth.reasons ?? []), rebalance.sentence];
+    return { ...growth, ...rebalance, kind: growth.kind, sentence: growth.sentence, reasons };
+  }
   const wakeAt = growth.wakeAt ?? rebalance.wakeAt ?? null;
   // What prevents both is said once.
   if (rebalance.isRebalanceUseful !== true) return { ...growth, wakeAt };
@@ -101,12 +106,12 @@ function whyNotGrown(question: Question, { kind, sentence, reasons }: Answer): s
  * shares, while space is low, too.
  */
 function reliefOf(question: Question): Question | null {
-  const { state, volume, policy, balancing } = question;
+  const { state, volume, policy, balancing, headrooms } = question;
   if (balancing.whyNot === null) return question;
   const level = crossedLevels(volume, policy).find(({ by }) => by === 'percent' || by === 'bytes');
   if (level === undefined) return null;
   // An operator may request what the policy does not plan.
   const allowing: Policy = { ...policy, balance: { ...policy.balance, mode: 'plan' } };
-  const relief = judgeBalance({ state, volume, policy: allowing }, level);
+  const relief = judgeBalance({ state, volume, policy: allowing }, level, headrooms);
   return relief.whyNot === null ? { ...question, level, balancing: relief } : null;
 }

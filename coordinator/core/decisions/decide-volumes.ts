@@ -16,6 +16,7 @@ import { decideGrowth } from './decide-growth.ts';
 import type { VolumeQuestion } from './question.ts';
 import { decideUnlessStanding, stillStanding } from './standing-decision.ts';
 import { askAbout } from './volume-questions.ts';
+import { withdrawProposals } from './withdraw-proposals.ts';
 
 interface DecidedVolumes {
   /** The plans of the state, with those that start, are proposed or are replaced. */
@@ -76,11 +77,9 @@ function startsPlan({ plan, isAuto }: GrowthConclusion): boolean {
 }
 
 /** The records that a conclusion changes: the plan that it starts or proposes, and the proposals that it replaces. */
-function adoptPlan(
-  { state, volume, now }: VolumeQuestion,
-  { plan, changed, isAuto }: GrowthConclusion,
-): PlanRecord[] {
-  if (plan === null && changed === null) return [];
+function adoptPlan(question: VolumeQuestion, { plan, changed, isAuto }: GrowthConclusion): PlanRecord[] {
+  const { state, volume, now } = question;
+  if (plan === null && changed === null) return withdrawProposals(question);
   const others = openPlansFor(state, volume.volume).filter(
     (record) => record.status === 'proposed' && isReplaced(record, plan) && record.plan.id !== plan?.id,
   );

@@ -8,18 +8,15 @@ import type { Volume } from '../../../shared/model/volume.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import type { CrossedVolume, Wait } from '../growth/hold-and-cooldown.ts';
 import type { Balancing } from '../growth/judge-balance.ts';
-import type { Level } from '../growth/level.ts';
 import { refusalMs } from '../growth/past-growths.ts';
+import type { Weighed } from '../growth/weigh-levels.ts';
 
 /** What is known of the volume itself. */
-export interface VolumeQuestion extends CrossedVolume {
+export interface VolumeQuestion extends CrossedVolume, Weighed {
   /** The volume by its reporting bricks, if these show its level while others are missing. Only `volume` shows whether it may change. */
   readonly judged: ClusterVolume;
-  readonly level: Level;
   /** Why the level is known from only some of the bricks, or not at all, so that nothing may be changed; null if all of them report. */
   readonly whyIncomplete: string | null;
-  /** Why no growth is needed although the threshold is crossed. */
-  readonly whyNot: string | null;
   /** The effect of a rebalance on the crossed threshold. */
   readonly balancing: Balancing;
 }

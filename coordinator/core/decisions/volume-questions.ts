@@ -13,9 +13,16 @@ import { canGrowInPlace } from '../growth/grow-in-place.ts';
 import { waitForHold } from '../growth/hold-and-cooldown.ts';
 import { judgeBalance } from '../growth/judge-balance.ts';
 import { describeFullest, isEmergency, judgeLevel, reportingPartOf, trackCrossing } from '../growth/level.ts';
-import { isOnlyPartLow, weighLevels } from '../growth/weigh-levels.ts';
+import { freePercentOf } from '../growth/size-growth.ts';
+import {
+  isAtRest,
+  isOnlyPartLow,
+  outgrownSubvolume,
+  type Weighed,
+  weighLevels,
+} from '../growth/weigh-levels.ts';
 import { describeLowQuota, whyBricksAddNothing } from '../growth/weigh-quota.ts';
-import { policyOf } from '../plans/policy-of.ts';
+import { policyOf, type VolumeFacts } from '../plans/policy-of.ts';
 import { whyLayoutIncomplete } from './decide-layout.ts';
 import { type Answer, type VolumeQuestion, waiting } from './question.ts';
 
@@ -27,21 +34,47 @@ export function askAbout(state: State, volume: ClusterVolume, now: number): Volu
   const isWhole = whole.kind !== 'unknown';
   const judged = isWhole ? volume : reportingPartOf(volume, policy);
   const facts = { state, volume: judged, policy };
-  const { level, ...weighed } = weighLevels(facts, now);
-  const isUrgent = isEmergency(judged, level, policy);
+  const weighed = weighLevels(facts, now);
+  const { level, headrooms } = weighed;
+  // An old subvolume stays below its thresholds. If that counted, later expansions would skip their hold time, or all be emergencies.
+  const isLow =
+    level.kind === 'below' &&
+    (!isAtRest(weighed) ||
+      canGrowInPlace(state, volume, level.fullest) ||
+      whyLayoutIncomplete(facts) !== null);
+  const isUrgent = isEmergency(judged, level, policy) && !isEmergencyHarmless(facts, weighed);
   const track = (since: number | undefined, isCrossed: boolean | null) =>
     trackCrossing(since ?? null, isWhole ? isCrossed : null, now);
   const crossings = {
-    crossedSince: track(state.crossedSince.get(name), level.kind === 'below'),
+    crossedSince: track(state.crossedSince.get(name), isLow),
     emergencySince: track(state.emergencySince.get(name), isUrgent),
   };
-  const balancing = judgeBalance(facts, level);
+  const balancing = judgeBalance(facts, level, headrooms);
   // Writes fail, and new bricks are all that still moves files off the full subvolume. This does not apply to inodes: directories
   // stay on every brick, so each expansion would justify the next.
   const isStuck = balancing.isUseless && (judged.fullest?.freePercent ?? 100) < policy.emergency.freePercent;
   const whyNot = isStuck ? null : weighed.whyNot;
   const whyIncomplete = isWhole ? null : whole.sentence;
-  return { state, now, volume, judged, policy, level, whyIncomplete, whyNot, balancing, crossings };
+  return {
+    state,
+    now,
+    volume,
+    judged,
+    policy,
+    level,
+    whyIncomplete,
+    whyNot,
+    headrooms,
+    balancing,
+    crossings,
+  };
+}
+
+/** Whether only subvolumes whose files have room to grow are below the emergency threshold, and not the volume as a whole. */
+function isEmergencyHarmless({ volume: { space }, policy }: VolumeFacts, { headrooms }: Weighed): boolean {
+  const least = policy.emergency.freePercent;
+  if (space === null || headrooms.length === 0 || freePercentOf(space) < least) return false;
+  return headrooms.every(({ isShort, subvolume }) => !isShort || (subvolume.freePercent ?? 0) >= least);
 }
 
 /** The answer of the first question that has one; null if the rest of the cluster decides. */
@@ -82,6 +115,7 @@ function whetherWanted(question: VolumeQuestion): Answer | null {
   }
   const noRelief = whetherNoRelief(question);
   if (noRelief === null || whyLayoutIncomplete(question) !== null) return null;
+  if (state.diskSupply !== undefined && outgrownSubvolume(question, question) !== null) return null;
   return canGrowInPlace(state, question.volume, level.fullest) && isOnlyPartLow(question, level)
     ? null
     : noRelief;

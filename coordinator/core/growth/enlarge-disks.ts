@@ -7,7 +7,13 @@ import { dayMs, minuteMs } from '../../../shared/lib/time.ts';
 import type { Filesystem } from '../../../shared/model/filesystem.ts';
 import { aimPercentOf, type Policy } from '../../../shared/model/policy.ts';
 import type { ProvidedDisk } from '../../../shared/model/provided-disk.ts';
-import { brickSpec, bricksOf, type ClusterVolume } from '../cluster/cluster.ts';
+import {
+  brickSpec,
+  bricksOf,
+  type ClusterBrick,
+  type ClusterVolume,
+  type Subvolume,
+} from '../cluster/cluster.ts';
 import { type DiskSupply, offeredDisks } from '../cluster/disk-supply.ts';
 import type { State } from '../cluster/state.ts';
 import type { ChosenDisks, NoDisks } from './choose-disks.ts';
@@ -33,10 +39,14 @@ interface DiskInUse {
   readonly filesystem: Filesystem;
 }
 
-/** The smallest enlargement with which `volume` reaches the target of its policy, within the limits. */
-export function chooseEnlargement(growth: Growth, supply: DiskSupply): ChosenDisks | NoDisks {
+/** The smallest enlargement with which `volume`, or only its subvolume `part`, reaches the target of its policy, within the limits. */
+export function chooseEnlargement(
+  growth: Growth,
+  supply: DiskSupply,
+  part?: Subvolume,
+): ChosenDisks | NoDisks {
   const { state, volume, policy } = growth;
-  const disks = disksUnder(state, volume, supply);
+  const disks = disksUnder(state, part?.bricks ?? bricksOf(volume), supply);
   if (typeof disks === 'string') return refused(disks);
   const smallest = Math.min(...disks.map(({ disk }) => disk.sizeBytes));
   const why = whyNotNow(growth, disks, smallest);
@@ -46,7 +56,12 @@ export function chooseEnlargement(growth: Growth, supply: DiskSupply): ChosenDis
   if (smallest + leastGainBytes > most) return refused(`the limit disks.max_size is ${formatBytes(most)}`);
   const sizes = factors.map((factor) => Math.min(most, Math.ceil((smallest * factor) / gibibyte) * gibibyte));
   const bytesPerDay = fillRateOf(growth);
-  const sizeBytes = sizes.find((size) => isEnough(enlarged(volume, disks, size), policy, bytesPerDay));
+  const sizeBytes = sizes.find((size) => {
+    const after = enlarged(volume, disks, size);
+    if (part === undefined) return isEnough(after, policy, bytesPerDay);
+    // The alternative is to move files, so the largest size is taken even if it misses the target.
+    return size === sizes.at(-1) || (after.subvolumes[part.index]?.freePercent ?? 0) >= aimPercentOf(policy);
+  });
   if (sizeBytes === undefined) {
     return refused(`disks of ${formatBytes(Math.max(...sizes))} would not be sufficient`);
   }
@@ -78,7 +93,7 @@ function refused(sentence: string): NoDisks {
 }
 
 /** The disks of all data bricks, sorted by name; or a sentence about a disk that cannot be changed. */
-function disksUnder(state: State, volume: ClusterVolume, supply: DiskSupply): DiskInUse[] | string {
+function disksUnder(state: State, bricks: readonly ClusterBrick[], supply: DiskSupply): DiskInUse[] | string {
   const names = new Set(supply.listed?.disks.map(({ name }) => name));
   // The others are those of a provider that was configured before.
   const own = offeredDisks(state).filter(({ name, volumeGroup }) =>
@@ -86,7 +101,7 @@ function disksUnder(state: State, volume: ClusterVolume, supply: DiskSupply): Di
   );
   const byPlace = new Map(own.map((disk) => [`${disk.server}:${disk.mountPoint}`, disk]));
   const found = new Map<string, DiskInUse>();
-  for (const { brick, server, filesystem } of bricksOf(volume)) {
+  for (const { brick, server, filesystem } of bricks) {
     if (brick.isArbiter) continue;
     const disk = byPlace.get(`${server?.name}:${filesystem?.mountPoint}`);
     if (disk === undefined || filesystem === null)

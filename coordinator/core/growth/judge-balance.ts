@@ -10,6 +10,7 @@ import { whyUnmovable } from '../gates/rebalance-gates.ts';
 import { areInodesEven, describeFill, isEven, spreadEvenly } from '../gates/spread-evenly.ts';
 import type { VolumeFacts } from '../plans/policy-of.ts';
 import { fillRateOf, lastsForLeadTime } from './fill-rate.ts';
+import type { Headroom } from './judge-headroom.ts';
 import type { Level } from './level.ts';
 import { whyUseless } from './past-rebalances.ts';
 import { freePercentOf, hasFreeBytes } from './size-growth.ts';
@@ -28,8 +29,9 @@ export interface Balancing {
 const leastGainPercent = 1;
 
 /** The effect of a rebalance on `level`, which the volume has crossed. */
-export function judgeBalance(facts: VolumeFacts, level: Level): Balancing {
-  const notCalledFor = whyNotCalledFor(facts, level);
+export function judgeBalance(facts: VolumeFacts, level: Level, [first]: readonly Headroom[]): Balancing {
+  const hasRoom = first?.isShort === false ? 'the files of each subvolume have room to grow' : null;
+  const notCalledFor = whyNotCalledFor(facts, level) ?? hasRoom;
   const isForInodes = level.kind === 'below' && level.by === 'inodes';
   const useless = notCalledFor === null ? whyUseless(facts.state, facts.volume, isForInodes) : null;
   const whyNot = notCalledFor ?? useless;

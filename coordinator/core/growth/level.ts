@@ -11,6 +11,9 @@ import { inPercent } from '../cluster/wording.ts';
 import { isFromClockAhead } from './past-growths.ts';
 import { coversShares, describePromised } from './promised-space.ts';
 
+/** Below this, some writes fail soon: a fast writer fills the rest within seconds. */
+export const fullPercent = 5;
+
 /** The kind of threshold. A forecast counts as crossed if the subvolume will be full within the policy's lead time. */
 export type Trigger = 'percent' | 'bytes' | 'inodes' | 'promised' | 'forecast';
 

@@ -9,7 +9,8 @@ import { writePlan } from '../plans/write-plan.ts';
 import { type ChosenDisks, chooseDisks, lateDisks, type NoDisks, whyNoSupply } from './choose-disks.ts';
 import { chooseEnlargement } from './enlarge-disks.ts';
 import { planGrowth } from './plan-growth.ts';
-import type { Growth } from './size-growth.ts';
+import { type Growth, judgeGrowthsPerDay } from './size-growth.ts';
+import { outgrownSubvolume, weighLevels } from './weigh-levels.ts';
 
 /** The plan is the open proposal for the same disks, if there is one. */
 export type DisksPlan = { readonly kind: 'planned'; readonly plan: PlanFor<'add-disks'> } | NoDisks;
@@ -21,6 +22,8 @@ export function planDisks(growth: Growth, noRoom: string): DisksPlan | null {
   if (supply === undefined) return null;
   const why = whyNoSupply(supply);
   if (why !== null) return why;
+  const forPart = planEnlargement(growth);
+  if (forPart?.kind === 'planned') return forPart;
   const pool = poolOf(cluster, growth.volume);
   const members = pool.flatMap(({ server }) => server ?? []);
   const names = members.map(({ name }) => name);
@@ -37,18 +40,12 @@ export function planDisks(growth: Growth, noRoom: string): DisksPlan | null {
     },
     deed: 'expanded',
   });
-  const write = ({ steps, reasons }: ChosenDisks, isEnlarging: boolean, comparison: string): DisksPlan => {
-    const { name, id } = growth.volume.volume;
-    const goal = {
-      kind: 'add-disks',
-      volume: name,
-      volumeId: id,
-      ...(isEnlarging && { isEnlarging }),
-    } as const;
-    const all = [growth.trigger, `no slot is free: ${noRoom}`, ...reasons, comparison];
-    const plan = writePlan(state, cluster, goal, steps, { reasons: all, before: growth.before });
-    return { kind: 'planned', plan: proposedBefore(state, plan) };
-  };
+  const write = ({ steps, reasons }: ChosenDisks, isEnlarging: boolean, comparison: string): DisksPlan =>
+    writeDisks(
+      growth,
+      { steps, reasons: [`no slot is free: ${noRoom}`, ...reasons, comparison] },
+      isEnlarging,
+    );
   if (larger.kind !== 'chosen') {
     const notLarger = `no disk is enlarged: ${larger.sentence}`;
     if (more.kind === 'chosen') return write(more, false, notLarger);
@@ -58,4 +55,31 @@ export function planDisks(growth: Growth, noRoom: string): DisksPlan | null {
   const comparison = `enlarging takes ${formatBytes(larger.addedBytes)} from the provider, and new disks take ${formatBytes(more.addedBytes)}`;
   const isEnlarging = larger.addedBytes <= more.addedBytes;
   return write(isEnlarging ? larger : more, isEnlarging, comparison);
+}
+
+/** Plans larger disks for the subvolume whose files outgrow it; null if there is none, or if its disks cannot be changed or used now. */
+export function planEnlargement(growth: Growth): DisksPlan | null {
+  const { diskSupply: supply } = growth.state;
+  if (supply === undefined || whyNoSupply(supply) !== null || judgeGrowthsPerDay(growth) !== null)
+    return null;
+  const part = outgrownSubvolume(growth, weighLevels(growth, growth.cluster.now));
+  if (part === null) return null;
+  const larger = chooseEnlargement(growth, supply, part);
+  return larger.kind === 'chosen' ? writeDisks(growth, larger, true) : larger;
+}
+
+function writeDisks(
+  { state, cluster, volume, trigger, before }: Growth,
+  { steps, reasons }: Pick<ChosenDisks, 'steps' | 'reasons'>,
+  isEnlarging: boolean,
+): DisksPlan {
+  const { name, id } = volume.volume;
+  const goal = {
+    kind: 'add-disks',
+    volume: name,
+    volumeId: id,
+    ...(isEnlarging && { isEnlarging }),
+  } as const;
+  const plan = writePlan(state, cluster, goal, steps, { reasons: [trigger, ...reasons], before });
+  return { kind: 'planned', plan: proposedBefore(state, plan) };
 }

@@ -4,13 +4,14 @@ import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { formatDuration } from '../../../shared/lib/duration.ts';
 import type { Space } from '../../../shared/model/plan.ts';
 import { aimPercentOf, type Policy } from '../../../shared/model/policy.ts';
-import type { ClusterVolume } from '../cluster/cluster.ts';
+import type { ClusterVolume, Subvolume } from '../cluster/cluster.ts';
 import { freeInodesPercentOf } from '../cluster/volume-space.ts';
 import { inPercent } from '../cluster/wording.ts';
 import type { VolumeFacts } from '../plans/policy-of.ts';
 import { whyTooEarly } from './defer-growth.ts';
 import { fillRateOf, forecastLevel, judgeTrigger, lasts, lastsForLeadTime } from './fill-rate.ts';
-import { type Crossed, crossedLevels, type Level } from './level.ts';
+import { describeAppends, type Headroom, judgeHeadroom } from './judge-headroom.ts';
+import { type Crossed, crossedLevels, describeFullest, type Level } from './level.ts';
 import { freePercentOf, hasFreeBytes } from './size-growth.ts';
 import { whyBricksAddNothing } from './weigh-quota.ts';
 
@@ -19,17 +20,42 @@ export interface Weighed {
   readonly level: Level;
   /** Why a growth is not needed although the threshold is crossed, as a clause after "but"; null if it is needed, or if none is crossed. */
   readonly whyNot: string | null;
+  /** Of each subvolume, the most urgent first; empty if the threshold decides alone. */
+  readonly headrooms: readonly Headroom[];
 }
 
 /** Evaluates the thresholds of the policy and its forecast at `now` (ms since 1970). */
 export function weighLevels(facts: VolumeFacts, now: number): Weighed {
   const first = judgeTrigger(facts, now);
-  if (first.kind !== 'below') return { level: first, whyNot: null };
+  if (first.kind !== 'below') return { level: first, whyNot: null, headrooms: [] };
+  const headrooms = judgeHeadroom(facts, first, now);
   const forecast = forecastLevel(facts, now);
   const crossed = [...crossedLevels(facts.volume, facts.policy), ...(forecast === null ? [] : [forecast])];
   const wanted = crossed.find((level) => whyNotWanted(facts, level) === null);
-  if (wanted !== undefined) return { level: wanted, whyNot: null };
-  return { level: first, whyNot: whyNotWanted(facts, first) };
+  if (wanted !== undefined) return { level: wanted, whyNot: null, headrooms };
+  return { level: levelToRelieve(first, headrooms), whyNot: whyNotWanted(facts, first), headrooms };
+}
+
+/** `level` for the subvolume whose files run out of room first, which need not be the fullest. */
+function levelToRelieve(level: Crossed, [first]: readonly Headroom[]): Crossed {
+  const appends = first?.isShort ? describeAppends(first) : null;
+  if (first === undefined || appends === null) return level;
+  return { ...level, fullest: first.subvolume, words: `${describeFullest(first.subvolume)} (${appends})` };
+}
+
+/** Whether a threshold is crossed, but neither the volume nor the files of a subvolume need more space. */
+export function isAtRest({ whyNot, headrooms }: Weighed): boolean {
+  return whyNot !== null && headrooms[0]?.isShort === false;
+}
+
+/** The subvolume whose files need more space while the volume has enough; null if there is none. */
+export function outgrownSubvolume(
+  facts: VolumeFacts,
+  { level, whyNot, headrooms }: Weighed,
+): Subvolume | null {
+  const [first] = headrooms;
+  if (level.kind !== 'below' || whyNot === null || !first?.isShort) return null;
+  return isOnlyPartLow(facts, level) ? first.subvolume : null;
 }
 
 /** New bricks do not empty old ones. Without this check, the volume would grow again after each cooldown. */

@@ -2,9 +2,31 @@
 
 import { minuteMs } from '../../lib/time.ts';
 import { restartGlusterd } from '../glusterd-commands.ts';
-import type { FindingKind } from './finding-kind.ts';
+import { riskOfMoves, waysToMove } from '../unattended-moves.ts';
+import type { Advice, FindingKind } from './finding-kind.ts';
+
+function requireApproval({ options }: { readonly options: string }): Advice {
+  return {
+    cause: `The policy starts rebalances automatically. ${riskOfMoves}`,
+    remedy: `Require approval before files move. The volume is still expanded automatically. Run: mortar policy VOLUME ${options}`,
+  };
+}
 
 export const aboutMoves = {
+  'moves-unattended': {
+    severity: 'warning',
+    ...requireApproval(waysToMove.both),
+    cases: {
+      balance: requireApproval(waysToMove.balance),
+      expansion: requireApproval(waysToMove.expansion),
+      both: requireApproval(waysToMove.both),
+      started: {
+        cause: `A change of the policy does not stop a plan in progress. ${riskOfMoves}`,
+        remedy:
+          'Let the plan finish, or cancel it. If it has added bricks, fix the layout afterwards: mortar rebalance VOLUME --layout-only. Run: mortar plan cancel PLAN',
+      },
+    },
+  },
   'rebalance-stuck': {
     severity: 'warning',
     // glusterd shows a task as running some seconds before it starts the process.

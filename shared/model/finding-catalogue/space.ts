@@ -1,4 +1,6 @@
 // Findings about volumes that need space.
+
+import { riskOfMoves } from '../unattended-moves.ts';
 import type { Advice, FindingKind } from './finding-kind.ts';
 import { aboutQuotas } from './quotas.ts';
 
@@ -39,6 +41,11 @@ const planned = {
   proposed: {
     cause: 'Clients have filled the volume. A plan that gives it space is pending approval.',
     remedy: 'Approve the plan. To check it first: mortar plan show PLAN. Run: mortar plan approve PLAN',
+  },
+  'move-proposed': {
+    cause: `One subvolume needs space, and a rebalance is pending approval. ${riskOfMoves}`,
+    remedy:
+      'Delete files, or enlarge the disks of that subvolume. Otherwise pause the programs that write, and approve the plan. To check it first: mortar plan show PLAN. Run: mortar plan approve PLAN',
   },
   running: {
     cause: 'Clients have filled the volume. A plan that gives it space is in progress.',
@@ -116,6 +123,13 @@ export const aboutSpace = {
     remedy:
       'Create a plan to expand the volume, then approve it. If no expansion is possible, the reasons are shown. Run: mortar grow VOLUME',
     cases: casesOfLowSpace,
+  },
+  'subvolume-filled': {
+    severity: 'info',
+    cause:
+      'An expansion leaves existing files where they are. Below cluster.min-free-disk (10% by default), GlusterFS places new files on the other subvolumes.',
+    remedy:
+      'No action required. If the files of the subvolume are about to fill it, the finding volume-low-on-space follows. To see all subvolumes: mortar volumes VOLUME.',
   },
   ...aboutQuotas,
   'no-room-to-grow': {

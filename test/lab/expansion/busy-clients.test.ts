@@ -140,9 +140,12 @@ for (const distribution of triedDistributions()) {
 
     describe.each(tried)('of type %s', { timeout: 4 * planLimitMs }, (shape) => {
       const type = shape.replaceAll(/[^a-z0-9]+/g, '-');
-      const policy = { ...eagerPolicy(3 * shapes[shape].bricks), balance: defaultPolicy.balance };
+      const policy = {
+        ...eagerPolicy(3 * shapes[shape].bricks),
+        balance: { ...defaultPolicy.balance, mode: 'auto' } as const,
+      };
 
-      test('get no error with policy auto', async () => {
+      test('get no error with balance.mode=auto', async () => {
         const name = `${type}-auto`;
         const clients = await startClients(name, shape, policy);
         // Marks of files in flight look like pending heals in the first minute of a brick, and those prevent any change.

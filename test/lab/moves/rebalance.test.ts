@@ -99,10 +99,11 @@ for (const distribution of distributions) {
     // The remaining cases are about when Mortar starts a plan, so one GlusterFS version is enough.
     if (!triedDistributions().includes(distribution)) return;
 
-    test('is balanced without a request in mode auto', async () => {
+    test('is balanced without a request with balance.mode=auto', async () => {
       const volume = await makeUneven('auto', '/bricks/b2');
       const limits = { ...defaultPolicy.limits, maxBricks: 2 };
-      const policy = { ...defaultPolicy, mode: 'auto', holdSeconds: 0, forecast: null, limits };
+      const balance = { mode: 'auto' };
+      const policy = { ...defaultPolicy, mode: 'auto', holdSeconds: 0, forecast: null, limits, balance };
       expect(await mortar.send('PUT', '/v1/volumes/auto/policy', policy)).toMatchObject({ status: 200 });
       const find = async () => {
         const { items } = await mortar.get('/v1/plans?volume=auto&open=false');

@@ -112,7 +112,9 @@ describe('a policy that was stored before a field was known', () => {
 
   test.each([
     ['auto', undefined, 'plan'],
-    ['plan', undefined, 'auto'],
+    ['plan', undefined, 'plan'],
+    ['plan', { mode: 'auto' }, 'auto'],
+    ['auto', { mode: 'off' }, 'off'],
     ['auto', { mode: 'auto' }, 'auto'],
   ])(
     'moves no files without approval if it did not say so: mode %s, balance %j',

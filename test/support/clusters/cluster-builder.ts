@@ -125,6 +125,9 @@ export function policyWith(change: PolicyChange): Policy {
 /** A short form of a policy; missing fields of `level` have their defaults. */
 export type PolicyChange = Omit<Partial<Policy>, 'level'> & { readonly level?: Partial<Policy['level']> };
 
+/** Plans a rebalance for each subvolume below the threshold. In mode auto, it needs no approval. */
+export const autoBalance: Policy['balance'] = { ...defaultPolicy.balance, mode: 'auto' };
+
 /** A policy with mode auto and high limits. */
 export const autoPolicy: Policy = policyWith({
   mode: 'auto',

@@ -5,10 +5,11 @@ import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts'
 import { present } from '../../../../shared/lib/assert.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
 import type { PlanRecord } from '../../../../shared/model/plan.ts';
-import { defaultPolicy, type Policy } from '../../../../shared/model/policy.ts';
+import type { Policy } from '../../../../shared/model/policy.ts';
 import type { Step } from '../../../../shared/model/step.ts';
 import {
   alikeServers,
+  autoBalance,
   autoPolicy,
   buildState,
   type ClusterSpec,
@@ -25,7 +26,7 @@ import {
 } from '../../../support/plans/simulated-pool.ts';
 
 const dayMs = 86_400_000;
-const { balance } = defaultPolicy;
+const balance = autoBalance;
 const plan = policyWith({ balance });
 const auto: Policy = { ...autoPolicy, balance };
 
@@ -34,7 +35,7 @@ test.each<[string, ClusterSpec, Policy, string, string | undefined]>([
   ['is carried out in mode auto', uneven(12, 90), auto, 'changing', 'rebalance'],
   [
     'is proposed in mode auto if moves need approval',
-    uneven(12, 90),
+    uneven(3, 90),
     { ...auto, balance: { ...balance, mode: 'plan' } },
     'proposed',
     'rebalance',

@@ -3,8 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { cancelPlan } from '../../../../coordinator/core/execution/cancel-plan.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import type { PlanRecord } from '../../../../shared/model/plan.ts';
-import { defaultPolicy } from '../../../../shared/model/policy.ts';
 import {
+  autoBalance,
   autoPolicy,
   buildState,
   type ClusterSpec,
@@ -15,7 +15,7 @@ import { noSpare, uneven } from '../../../support/plans/decided-growth.ts';
 import { recordOf } from '../../../support/plans/plan-in-flight.ts';
 import { activate, createPool, type SimulatedPool } from '../../../support/plans/simulated-pool.ts';
 
-const { balance } = defaultPolicy;
+const balance = autoBalance;
 const window = { days: ['sun' as const], from: '02:00', to: '04:00' };
 const limits = { maxBricks: 4, maxSizeBytes: null, maxGrowthsPerDay: 4 };
 const command = 'mortar rebalance vol1';
@@ -43,12 +43,12 @@ test.each<[string, object, PolicyChange, string, string]>([
     'waiting for its maintenance window',
   ],
 ])('%s', (_, spare, policy, code, why) => {
-  const state = buildState(uneven(5, 30, spare), { policies: { vol1: policy } });
+  const state = buildState(uneven(4, 30, spare), { policies: { vol1: policy } });
   const { decisions, findings } = reconcile(state, morning);
   expect(decisions[0]?.reasons).toEqual(
     expect.arrayContaining([expect.stringContaining(command), expect.stringContaining(why)]),
   );
-  const remedies = findings.filter((finding) => [code, 'volume-low-on-space'].includes(finding.code));
+  const remedies = findings.filter((finding) => [code, 'volume-full'].includes(finding.code));
   expect(remedies.map(({ remedy }) => remedy)).toEqual([
     expect.stringContaining(command),
     expect.stringContaining(command),

@@ -5,8 +5,13 @@ import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts
 import type { PlanRequest } from '../../../../coordinator/core/plans/plan-request.ts';
 import type { ServerName, VolumeName } from '../../../../shared/model/names.ts';
 import type { PlanRecord } from '../../../../shared/model/plan.ts';
-import { defaultPolicy, type Policy } from '../../../../shared/model/policy.ts';
-import { alikeServers, autoPolicy, type ClusterSpec } from '../../../support/clusters/cluster-builder.ts';
+import type { Policy } from '../../../../shared/model/policy.ts';
+import {
+  alikeServers,
+  autoBalance,
+  autoPolicy,
+  type ClusterSpec,
+} from '../../../support/clusters/cluster-builder.ts';
 import { countChanges } from '../../../support/plans/count-changes.ts';
 import {
   activate,
@@ -16,7 +21,7 @@ import {
   stateOf,
 } from '../../../support/plans/simulated-pool.ts';
 
-const { balance } = defaultPolicy;
+const balance = autoBalance;
 const auto: Policy = { ...autoPolicy, balance };
 const policies = { vol1: auto, vol2: auto };
 

@@ -2,10 +2,11 @@
 import { expect, test } from 'vitest';
 import { approvePlan } from '../../../../coordinator/core/decisions/approve-plan.ts';
 import { present } from '../../../../shared/lib/assert.ts';
-import { defaultPolicy, type Policy } from '../../../../shared/model/policy.ts';
+import type { Policy } from '../../../../shared/model/policy.ts';
 import type { Report } from '../../../../shared/model/report.ts';
 import {
   alikeServers,
+  autoBalance,
   autoPolicy,
   type ClusterSpec,
   onServer,
@@ -22,7 +23,7 @@ import {
 } from '../../../support/plans/simulated-pool.ts';
 import { bricks, gluster, healing, interruptedOn } from '../../../support/reports/section-changes.ts';
 
-const { balance } = defaultPolicy;
+const balance = autoBalance;
 const auto: Policy = { ...autoPolicy, balance };
 const policies = { vol1: auto };
 

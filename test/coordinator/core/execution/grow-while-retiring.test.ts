@@ -6,9 +6,9 @@ import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts
 import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts';
 import type { ServerName, VolumeName } from '../../../../shared/model/names.ts';
 import type { PlanRecord } from '../../../../shared/model/plan.ts';
-import { defaultPolicy } from '../../../../shared/model/policy.ts';
 import {
   alikeServers,
+  autoBalance,
   autoPolicy,
   type ClusterSpec,
   type StateSpec,
@@ -129,7 +129,7 @@ test('a full subvolume is relieved without waiting for the retirement', () => {
   const pool = whileHealing();
   pool.cluster.volumes.vol2?.bricks.push(...[1, 2, 3].map((n) => `gluster${n}:b3/vol2-2`));
   for (const disks of Object.values(pool.cluster.servers)) disks.b2 = { ...disks.b2, freePercent: 12 };
-  const vol2 = { ...autoPolicy, balance: defaultPolicy.balance };
+  const vol2 = { ...autoPolicy, balance: autoBalance };
   const { decisions } = activate(pool, { ...healingVol1, policies: { vol1: autoPolicy, vol2 } });
   expect(decisions.find(({ volume }) => volume === 'vol2')).toMatchObject({ kind: 'changing' });
   expect(planFor(pool, 'rebalance')?.status).toBe('running');

@@ -1,7 +1,7 @@
 // What follows add-brick: a fix of the layout, or a rebalance where it is needed and safe.
 import { describe, expect, test } from 'vitest';
-import { defaultPolicy, type Policy } from '../../../../shared/model/policy.ts';
-import { autoPolicy, onServer, seenValue } from '../../../support/clusters/cluster-builder.ts';
+import type { Policy } from '../../../../shared/model/policy.ts';
+import { autoBalance, autoPolicy, onServer, seenValue } from '../../../support/clusters/cluster-builder.ts';
 import { fillingCluster } from '../../../support/plans/plan-in-flight.ts';
 import { createPool, runToEnd } from '../../../support/plans/simulated-pool.ts';
 
@@ -47,7 +47,7 @@ test.each([
 });
 
 describe('a growth that would leave a subvolume below its threshold', () => {
-  const balance = defaultPolicy.balance;
+  const balance = autoBalance;
   const grown = (change: Partial<Policy>, options = fillingCluster.volumes.vol1!.options!) => {
     const cluster = structuredClone(fillingCluster);
     cluster.volumes.vol1!.options = options;

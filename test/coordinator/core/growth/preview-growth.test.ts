@@ -47,7 +47,7 @@ test('shows the steps, the space before and after, and every slot', () => {
     'create the brick directory /bricks/b2/vol1-2 on gluster2',
     'add gluster1:/bricks/b2/vol1-2, gluster2:/bricks/b2/vol1-2 to vol1',
     'set cluster.lookup-optimize of vol1 to off',
-    'rebalance vol1: fix its layout and move files to emptier subvolumes',
+    'fix the layout of vol1, so that existing directories use the new bricks',
   ]);
   expect(plan?.before).toEqual({ subvolumes: 1, bricks: 2, sizeBytes: 100 * GiB, freeBytes: 12 * GiB });
   expect(plan?.after).toEqual({ subvolumes: 2, bricks: 4, sizeBytes: 200 * GiB, freeBytes: 107 * GiB });

@@ -31,6 +31,7 @@ import { mountCases } from './mount-cases.ts';
 import { optionCases } from './option-cases.ts';
 import { outsiderCases } from './outsider-cases.ts';
 import { ownCases } from './own-cases.ts';
+import { policyCases } from './policy-cases.ts';
 import { quotaCases } from './quota-cases.ts';
 import { redundancyCases } from './redundancy-cases.ts';
 import { removalCases } from './removal-cases.ts';
@@ -57,6 +58,7 @@ const allCases = [
   ...tamperCases,
   ...mountCases,
   ...limitCases,
+  ...policyCases,
   ...diskCases,
   ...diskSupplyCases,
   ...glusterCases,

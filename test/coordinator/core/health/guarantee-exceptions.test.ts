@@ -6,9 +6,10 @@ import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { defaultClusterIntent } from '../../../../shared/model/cluster-intent.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
-import { defaultPolicy, type Policy } from '../../../../shared/model/policy.ts';
+import type { Policy } from '../../../../shared/model/policy.ts';
 import {
   alikeServers,
+  autoBalance,
   autoPolicy,
   buildState,
   type ClusterSpec,
@@ -20,7 +21,7 @@ import {
 } from '../../../support/clusters/cluster-builder.ts';
 import { uneven } from '../../../support/plans/decided-growth.ts';
 
-const { balance } = defaultPolicy;
+const balance = autoBalance;
 const full = uneven(3, 90);
 const name = 'vol1' as VolumeName;
 

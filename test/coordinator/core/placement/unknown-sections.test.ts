@@ -10,8 +10,8 @@ import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
 import type { Plan } from '../../../../shared/model/plan.ts';
-import { defaultPolicy } from '../../../../shared/model/policy.ts';
 import {
+  autoBalance,
   autoPolicy,
   buildState,
   morning,
@@ -79,7 +79,7 @@ test('a new volume', () => {
 
 test('automatic plans, with a disk provider', () => {
   const spec = {
-    policies: { vol1: { ...autoPolicy, balance: defaultPolicy.balance } },
+    policies: { vol1: { ...autoPolicy, balance: autoBalance } },
     rest: { diskSupply },
   };
   expectLawful(arbitraryRequest('retire'), spec, (state) =>

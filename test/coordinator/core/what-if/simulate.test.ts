@@ -75,6 +75,7 @@ test('of two volumes that want the same disks at once, the second sees what the 
         ...defaultPolicy,
         level: { ...defaultPolicy.level, freePercent: 55 },
         target: { freePercent: 56 },
+        balance: { ...defaultPolicy.balance, mode: 'auto' },
       },
     });
   const { growths } = simulate(

@@ -1,0 +1,70 @@
+// How fast the existing files of a subvolume grow. Its trend does not show that: after an expansion, an old subvolume gets its share of new
+// files until it reaches cluster.min-free-disk. Only the growth of its own files continues from there, and can fill it.
+import { dayMs } from '../../../shared/lib/time.ts';
+import { parseSpaceLimit } from '../cluster/brick-space.ts';
+import type { Subvolume } from '../cluster/cluster.ts';
+import { subvolumeKeyAt } from '../cluster/subvolume-key.ts';
+import { type History, noHistory } from '../forecast/fold-history.ts';
+import type { Sample } from '../forecast/sample.ts';
+import { freeDiskLimit } from '../plans/free-disk-limit.ts';
+import type { VolumeFacts } from '../plans/policy-of.ts';
+import { endedGrowths } from './past-growths.ts';
+
+/** A lower limit diverts new files too late to rely on. */
+const leastLimitShare = 0.02;
+
+export interface Rise {
+  readonly bytes: number;
+  /** The time in which it was observed; 0 without a history. */
+  readonly ms: number;
+}
+
+/** The growth of a subvolume in about the last `hours`, without the new files that GlusterFS will place elsewhere. */
+export type OwnGrowth = (subvolume: Subvolume, hours: number) => Rise;
+
+interface Use extends History {
+  readonly current: Sample;
+}
+
+/** Measures the subvolumes of a volume whose space is known at `now` (ms since 1970). */
+export function ownGrowthIn({ state, volume: { volume, subvolumes } }: VolumeFacts, now: number): OwnGrowth {
+  const useOf = ({ index, sizeBytes, freeBytes }: Subvolume): Use => ({
+    ...(state.histories.get(subvolumeKeyAt(volume, index)) ?? noHistory),
+    current: { at: now, sizeBytes: sizeBytes ?? 0, usedBytes: (sizeBytes ?? 0) - (freeBytes ?? 0) },
+  });
+  const limitOf = parseSpaceLimit(freeDiskLimit(volume)) ?? (() => 0);
+  const isAtLimit = ({ sizeBytes, usedBytes }: Sample): boolean =>
+    sizeBytes - usedBytes <= limitOf(sizeBytes);
+  const emptiest = useOf(subvolumes.reduce((a, b) => ((b.freePercent ?? 0) > (a.freePercent ?? 0) ? b : a)));
+  // Until the fix-layout of an expansion has ended, the old subvolumes get more than their share.
+  const sharedSince = Math.max(
+    emptiest.hours[0]?.at ?? now,
+    endedGrowths(state, volume).at(-1)?.endedAt ?? 0,
+  );
+
+  return (subvolume, hours) => {
+    const use = useOf(subvolume);
+    const { current } = use;
+    const first = use.hours.at(-hours) ?? use.hours[0] ?? use.recent[0] ?? current;
+    const isDiverting =
+      !isAtLimit(emptiest.current) && limitOf(current.sizeBytes) >= leastLimitShare * current.sizeBytes;
+    if (!isDiverting || isAtLimit(first)) return riseBetween(first, current);
+    const atLimit = firstSample(use, (sample) => sample.at > first.at && isAtLimit(sample));
+    const since = riseBetween(atLimit, current);
+    // Chance decides where the files of some hours go.
+    if (first.at < sharedSince || now - sharedSince < dayMs) return since;
+    const emptiestAt = ({ at }: Sample): Sample => firstSample(emptiest, (sample) => sample.at >= at);
+    // New files are spread by size, so the emptiest subvolume shows their share.
+    const share = riseBetween(emptiestAt(first), emptiestAt(atLimit)).bytes / emptiest.current.sizeBytes;
+    const before = Math.max(0, riseBetween(first, atLimit).bytes - share * current.sizeBytes);
+    return { bytes: before + since.bytes, ms: now - first.at };
+  };
+}
+
+function firstSample({ hours, recent, current }: Use, isWanted: (sample: Sample) => boolean): Sample {
+  return hours.find(isWanted) ?? recent.find(isWanted) ?? current;
+}
+
+function riseBetween(from: Sample, to: Sample): Rise {
+  return { bytes: Math.max(0, to.usedBytes - from.usedBytes), ms: Math.max(0, to.at - from.at) };
+}

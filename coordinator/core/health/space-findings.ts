@@ -1,0 +1,182 @@
+// Findings about low space in volumes, their quotas and their shares, and about expansions that are not possible.
+
+import { formatBytes } from '../../../shared/lib/bytes.ts';
+import type { Finding } from '../../../shared/model/finding.ts';
+import { isUnbalanced } from '../../../shared/model/is-unbalanced.ts';
+import type { PlanId } from '../../../shared/model/names.ts';
+import type { Share } from '../../../shared/model/share.ts';
+import { type Cluster, type ClusterVolume, volumeByName } from '../cluster/cluster.ts';
+import type { GrowthConclusion } from '../cluster/conclusion.ts';
+import { shareUseOf } from '../cluster/share-use.ts';
+import type { State } from '../cluster/state.ts';
+import { freeInodesPercentOf, knownPartOf } from '../cluster/volume-space.ts';
+import { inPercent } from '../cluster/wording.ts';
+import { whyNotStarted } from '../decisions/approve-plan.ts';
+import { isHeldUp } from '../execution/concurrent-plans.ts';
+import { whySharded, whyUnmovable } from '../gates/rebalance-gates.ts';
+import { areInodesEven } from '../gates/spread-evenly.ts';
+import { whyUnsupported } from '../gates/unsupported-volume.ts';
+import { crossedLevels, describeFullest, fullPercent, type Trigger } from '../growth/level.ts';
+import { lastRefusedRebalance, whyUseless } from '../growth/past-rebalances.ts';
+import { describeLowQuota } from '../growth/weigh-quota.ts';
+import { policyOf } from '../plans/policy-of.ts';
+import { makeFinding } from './make-finding.ts';
+
+export function spaceFindings(
+  state: State,
+  cluster: Cluster,
+  conclusions: readonly GrowthConclusion[],
+): Finding[] {
+  const byName = Map.groupBy(conclusions, ({ decision }) => decision.volume);
+  return [
+    ...cluster.volumes.flatMap((volume) => [
+      ...findFull(state, cluster, volume, byName.get(volume.volume.name)?.[0]),
+      ...findLowQuota(state, volume),
+    ]),
+    ...conclusions.flatMap(findObstacle),
+    ...state.shares.flatMap((share) => findFullShare(share, cluster)),
+  ];
+}
+
+function findFull(
+  state: State,
+  cluster: Cluster,
+  whole: ClusterVolume,
+  conclusion: GrowthConclusion | undefined,
+): Finding[] {
+  const { name } = whole.volume;
+  const policy = policyOf(state, name);
+  const volume = knownPartOf(whole);
+  const isSeen = volume.subvolumes.length === whole.subvolumes.length;
+  // An offline server still has its data, so its last report shows whether the space is balanced.
+  const lastKnown = whole.space === null ? volume : whole;
+  const hasEnough = isUnbalanced(lastKnown, policy.level);
+  const { fullest } = volume;
+  const decision = conclusion?.decision;
+  const headroom = conclusion?.headroom;
+  const appends = headroom?.appends == null ? '' : `; ${headroom.appends}`;
+  const planned = detailsOfPlan(state, cluster.now, decision?.plan);
+  const obstacle = conclusion && whyHeldBack(state, cluster, conclusion);
+  // The version of an offline server is unknown, which is no lasting obstacle.
+  const whyStaying = () => (isSeen ? whyUnmovable(whole, state.declaration?.cluster ?? null) : null);
+  const stayingAs = whySharded(whole.volume) === null ? 'unmovable' : 'sharded';
+  /** A rebalance adds no space for shares. */
+  const detailsFor = (by: Trigger) => {
+    // An obstacle also prevents the approval of a proposal.
+    if (planned !== null && (!planned.as.endsWith('proposed') || obstacle === undefined)) return planned;
+    if (whyUnsupported(whole.volume) !== null) return { as: 'unsupported' };
+    if (obstacle !== undefined) return { as: 'held-back' };
+    const isForInodes = by === 'inodes';
+    const isUnbalanced = isForInodes ? !areInodesEven(whole.subvolumes) : hasEnough && by !== 'promised';
+    const isUseful = isUnbalanced && whyUseless(state, whole, isForInodes) === null;
+    if (!isUseful && conclusion?.isRebalanceUseful !== true) {
+      const obstacle = conclusion && obstacleOf(conclusion);
+      return obstacle ? { as: obstacle } : {};
+    }
+    if (whyStaying() !== null) return { as: stayingAs };
+    const isRefused = lastRefusedRebalance(state, whole.volume, cluster.now) !== undefined;
+    return { as: isRefused ? 'cancelled' : 'unbalanced' };
+  };
+  const found = (code: 'volume-full' | 'volume-low-on-space', words: string, by: Trigger): Finding[] => {
+    if (headroom?.isAtRest === true) {
+      const sentence = `${name} has ${words}, but the volume has room for new files${appends}`;
+      return [makeFinding('subvolume-filled', name, sentence)];
+    }
+    const details = detailsFor(by);
+    const heldBack = obstacle === undefined ? '' : `, and cannot be changed now: ${obstacle}`;
+    const staying = details.as === stayingAs ? `, and its files cannot be moved: ${whyStaying()}` : '';
+    return [makeFinding(code, name, `${name} has ${words}${heldBack}${staying}${appends}`, details)];
+  };
+  if (fullest !== null && (fullest.freePercent ?? 0) < fullPercent)
+    return found('volume-full', describeFullest(fullest), 'percent');
+  // Promises to shares concern all subvolumes.
+  const levels = crossedLevels(volume, policy).filter(({ by }) => isSeen || by !== 'promised');
+  const inodes = levels.find((level) => level.by === 'inodes');
+  if (inodes !== undefined && (freeInodesPercentOf(inodes.fullest) ?? 100) < fullPercent)
+    return found('volume-full', inodes.words, 'inodes');
+  const [crossed] = levels;
+  if (fullest !== null && headroom?.isShort === true && appends !== '')
+    return found(
+      'volume-low-on-space',
+      crossed?.words ?? describeFullest(fullest),
+      crossed?.by ?? 'forecast',
+    );
+  // One subvolume may stay slightly below the threshold while the volume as a whole has enough space: no action is needed.
+  const needsNothing = isSeen ? decision?.kind === 'nothing-to-do' : hasEnough;
+  if (crossed === undefined || (needsNothing && !hasEmptierSubvolume(lastKnown))) return [];
+  return found('volume-low-on-space', crossed.words, crossed.by);
+}
+
+/** What prevents a change of the volume, unless it has a finding of its own, as a reached limit does. */
+function whyHeldBack(
+  state: State,
+  cluster: Cluster,
+  { decision, limits }: GrowthConclusion,
+): string | undefined {
+  if (decision.kind === 'blocked') return limits.length === 0 ? decision.reasons[0] : undefined;
+  // These decisions do not check an open proposal.
+  const isUnchecked = decision.kind === 'off' || decision.kind === 'waiting';
+  const record = isUnchecked && decision.plan !== null ? state.plans.get(decision.plan) : undefined;
+  return record?.status === 'proposed' ? (whyNotStarted(state, cluster, record) ?? undefined) : undefined;
+}
+
+/** The advice for a volume whose current plan `id` gives it space, or null. */
+function detailsOfPlan(
+  { plans }: State,
+  now: number,
+  id: PlanId | null = null,
+): { as: string; PLAN: PlanId } | null {
+  const record = id === null ? undefined : plans.get(id);
+  if (record === undefined) return null;
+  const { status, plan, steps } = record;
+  const isOpen = status === 'proposed' || status === 'running' || status === 'paused';
+  const givesSpace = ['grow', 'add-disks', 'rebalance'].includes(plan.goal.kind);
+  if (status === 'proposed' && plan.goal.kind === 'rebalance' && !plan.goal.isLayoutOnly)
+    return { as: 'move-proposed', PLAN: plan.id };
+  const isStalled = status === 'running' && steps.some((progress) => isHeldUp(progress, now));
+  return isOpen && givesSpace ? { as: isStalled ? 'stalled' : status, PLAN: plan.id } : null;
+}
+
+/** A subvolume with this many percentage points more free space could take files of the fullest one. */
+const unbalancedPercent = 20;
+
+function hasEmptierSubvolume({ subvolumes, fullest }: ClusterVolume): boolean {
+  const least = (fullest?.freePercent ?? 100) + unbalancedPercent;
+  return subvolumes.some(({ freePercent }) => freePercent !== null && freePercent >= least);
+}
+
+/** If the quota is used up, free space on the bricks does not help clients. */
+function findLowQuota(state: State, whole: ClusterVolume): Finding[] {
+  const volume = knownPartOf(whole);
+  const { name } = volume.volume;
+  const full = describeLowQuota(volume, fullPercent);
+  if (full !== null) return [makeFinding('quota-full', name, `${name} has ${full}`)];
+  const { freePercent } = policyOf(state, name).level;
+  const low = describeLowQuota(volume, freePercent);
+  return low === null ? [] : [makeFinding('quota-low', name, `${name} has ${low}, below ${freePercent}%`)];
+}
+
+function findObstacle(conclusion: GrowthConclusion): Finding[] {
+  const code = obstacleOf(conclusion);
+  if (code === null) return [];
+  const { volume, sentence } = conclusion.decision;
+  const details = conclusion.isRebalanceUseful ? { as: 'unbalanced' } : {};
+  return [makeFinding(code, volume, sentence, details)];
+}
+
+/** The code of the finding about what prevents an expansion; null if there is none. */
+function obstacleOf({ decision, limits }: GrowthConclusion): 'no-room-to-grow' | 'limit-reached' | null {
+  if (decision.kind === 'no-room') return 'no-room-to-grow';
+  return decision.kind === 'blocked' && limits.length > 0 ? 'limit-reached' : null;
+}
+
+/** The clients of a full share cannot write, however much space the volume has. */
+function findFullShare({ name, volume, size }: Share, cluster: Cluster): Finding[] {
+  const real = volumeByName(cluster, volume);
+  const used = real === undefined ? null : (shareUseOf(real, name)?.usedBytes ?? null);
+  if (used === null) return [];
+  const freePercent = (100 * Math.max(0, size - used)) / size;
+  if (freePercent >= fullPercent) return [];
+  const sentence = `the share ${name} of ${volume} has ${inPercent(freePercent)} free of ${formatBytes(size)}`;
+  return [makeFinding('share-full', name, sentence, { VOLUME: volume, NAME: name })];
+}

@@ -1,0 +1,23 @@
+// What each finding about moving files, or leaving them where they are, follows from.
+import { autoBalance, autoPolicy, buildState } from '../../../support/clusters/cluster-builder.ts';
+import { uneven } from '../../../support/plans/decided-growth.ts';
+import { clusterWith, type findingCases, found } from './finding-cases.ts';
+
+export const policyCases: typeof findingCases = [
+  [
+    'a policy that moves files without approval',
+    () => found(buildState(clusterWith(), { policies: { vol1: { ...autoPolicy, balance: autoBalance } } })),
+    [['moves-unattended', 'vol1', 'files of vol1 can be moved without approval (balance.mode=auto)']],
+  ],
+  [
+    'an old subvolume beside an empty one',
+    () => found(buildState(uneven(9, 90))).filter(([code]) => code !== 'two-copies'),
+    [
+      [
+        'subvolume-filled',
+        'vol1',
+        'vol1 has 9.0% free in subvolume 1, below 20%, but the volume has room for new files',
+      ],
+    ],
+  ],
+];
