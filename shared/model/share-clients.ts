@@ -56,6 +56,18 @@ function whyCovered(
   return text === other ? `${text} is listed twice` : `${text} is part of ${other}: leave one of the two out`;
 }
 
+/** Whether `client`, in canonical notation, is the address that no host has. */
+export function isUnspecified(client: string): boolean {
+  return client === '0.0.0.0' || client === '::';
+}
+
+/** Returns the clients in the notation of NFS-Ganesha. It takes `0.0.0.0` for all hosts, and drops an export with a prefix length of 0. */
+export function clientsForGanesha(allow: readonly string[]): string[] {
+  return allow
+    .filter((client) => !isUnspecified(client))
+    .flatMap((client) => (client === '0.0.0.0/0' ? ['0.0.0.0/1', '128.0.0.0/1'] : client));
+}
+
 /**
  * Returns the client in the notation of auth.allow. GlusterFS 10 accepts networks there but compares them incorrectly: 10.0.0.3/32 also lets
  * 10.0.0.4 in. Only whole addresses and `*` for whole numbers work, so other networks become up to 128 patterns.

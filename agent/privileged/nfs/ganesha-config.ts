@@ -2,6 +2,7 @@
 // replaced as a whole: Ganesha reads every file of a directory, including unfinished ones, and one syntax error ends all exports.
 import type { NfsContent, NfsExport } from '../../../shared/model/nfs-content.ts';
 import { pathOfShare } from '../../../shared/model/share.ts';
+import { clientsForGanesha } from '../../../shared/model/share-clients.ts';
 
 export const exportsPath = '/etc/ganesha/mortar.conf';
 const mark = '# Written by Mortar: the shares of this cluster. See: mortar config SERVER';
@@ -26,7 +27,8 @@ export function renderExports({ exports }: NfsContent): string {
 
 /** Returns one export. Its path only identifies it; clients use `Pseudo`. */
 export function renderExport(one: NfsExport): string {
-  const { id, share, volume, allow, directory = pathOfShare({ name: share }) } = one;
+  const { id, share, volume, directory = pathOfShare({ name: share }) } = one;
+  const allow = clientsForGanesha(one.allow);
   const clients = allow.length === 0 ? '' : `  CLIENT { Clients = ${allow.join(', ')}; Access_Type = RW; }\n`;
   return `EXPORT {
   Export_Id = ${id}; Path = "${pathOfExport(one)}"; Pseudo = "/${share}";
