@@ -4,6 +4,7 @@ import { didYouMean } from '../lib/did-you-mean.ts';
 import { hostInUrl, whyUnreachable } from '../lib/ip-address.ts';
 import { formatNetwork, networkAround, parseNetwork } from '../lib/ip-network.ts';
 import { type PlacedProblem, problemAt } from '../lib/json-pointer.ts';
+import { shellWord } from '../lib/shell-word.ts';
 import type { DeclaredCluster } from './declared-cluster.ts';
 import { ServerName } from './names.ts';
 import { Described, Strict } from './schema.ts';
@@ -100,7 +101,7 @@ export function nfsMount(
   const [source, place] = [`${hostInUrl(address)}:/${name}`, `/mnt/${name}`];
   return {
     protocol: 'nfs',
-    command: `mkdir -p ${place} && mount -t nfs4 ${source} ${place}`,
+    command: `mkdir -p ${place} && mount -t nfs4 ${shellWord(source)} ${place}`,
     fstab: `${source} ${place} nfs4 defaults,_netdev,X-mount.mkdir 0 0`,
   };
 }

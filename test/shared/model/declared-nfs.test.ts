@@ -83,7 +83,7 @@ describe('a client mounts', () => {
   });
 
   test('from the first gateway if there is none, and not at all without gateways', () => {
-    expect(nfsMount(withNfs(['gamma']), photos)?.command).toContain(' [fd00::3]:/photos ');
+    expect(nfsMount(withNfs(['gamma']), photos)?.command).toContain(" '[fd00::3]:/photos' ");
     expect(nfsMount(machines, photos)).toBeNull();
   });
 });
