@@ -14,6 +14,7 @@ import { type Cluster, type ClusterServer, serverNamed } from '../cluster/cluste
 import type { State } from '../cluster/state.ts';
 import { listed } from '../cluster/wording.ts';
 import { hasTaken } from '../configuration/pending-bundles.ts';
+import { describeUnknownSlots } from '../goals/disks-to-prepare.ts';
 import { placesIn } from './compare-declarations.ts';
 import { declaredWork } from './declared-work.ts';
 
@@ -110,7 +111,8 @@ function startingMounts({ name, state }: ClusterServer): RealDifference[] {
 function compareOffered(declared: DeclaredCluster, server: ClusterServer): RealDifference[] {
   const machine = declared.servers.find(({ name }) => name === server.name);
   const reported = seen(server.state.report.sections.slots);
-  if (machine === undefined || reported === null) return [];
+  if (machine === undefined || slotsOf(machine).length === 0) return [];
+  if (reported === null) return [{ subject: server.name, sentence: describeUnknownSlots(server.name) }];
   return slotsOf(machine).flatMap((slot) => {
     const subject = `${server.name}:${slot.path}`;
     const offered = reported.find(({ path }) => path === slot.path);

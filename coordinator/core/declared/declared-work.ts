@@ -6,13 +6,13 @@ import { pointerOf } from '../../../shared/lib/json-pointer.ts';
 import type { Declaration } from '../../../shared/model/declared-cluster.ts';
 import { type Cluster, volumesNamed } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
-import { describeUnread, unreadOn } from '../cluster/unread.ts';
 import { compareVolume } from '../goals/compare-volume.ts';
 import { disksToPrepare } from '../goals/disks-to-prepare.ts';
 import { creationOf, describeDeclared } from '../goals/plan-creation.ts';
 import { poolChanges } from '../goals/plan-pool.ts';
 import type { PlanRequest } from '../plans/plan-request.ts';
 import { shareWork } from './share-work.ts';
+import { whyMayExist } from './why-may-exist.ts';
 
 export interface DeclaredWork {
   /** The object of the piece as one word: `alpha:/bricks/b1`, `pool`, a volume's name, or `films/shares`. */
@@ -32,7 +32,7 @@ export function declaredWork(state: State, cluster: Cluster): DeclaredWork[] {
   return [
     ...disksToPrepare(state, cluster).map((disk) => ({ ...disk, obstacles: [] })),
     ...poolWork(state, cluster, declaration),
-    ...volumeWork(cluster, declaration),
+    ...volumeWork(state, cluster, declaration),
     ...shareWork(state, cluster),
   ];
 }
@@ -53,15 +53,15 @@ function poolWork(state: State, cluster: Cluster, { cluster: { servers } }: Decl
   ];
 }
 
-function volumeWork(cluster: Cluster, { cluster: whole }: Declaration): DeclaredWork[] {
+function volumeWork(state: State, cluster: Cluster, { cluster: whole }: Declaration): DeclaredWork[] {
   return whole.volumes.flatMap((declared, index): DeclaredWork[] => {
     const { name } = declared;
     const about = { subject: name, obstacles: [] };
     const piece = (sentence: string, request: PlanRequest | null = null) => ({ ...about, request, sentence });
     const [real, ...others] = volumesNamed(cluster, name);
     if (real === undefined) {
-      const unread = unreadOn(cluster.servers, 'volume').find(({ entry }) => entry.name === name);
-      if (unread !== undefined) return [piece(describeUnread(unread.server.name, unread.entry))];
+      const doubt = whyMayExist(state, cluster, name);
+      if (doubt !== null) return [piece(doubt)];
       const sentence = `there is no volume ${name} yet: ${describeDeclared(creationOf(declared))}`;
       return [piece(sentence, { kind: 'create-volume', volume: name })];
     }

@@ -4,11 +4,14 @@ import type { PlacedProblem } from '../../../shared/lib/json-pointer.ts';
 import type { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
 import { defaultPolicy } from '../../../shared/model/policy.ts';
 import { readPolicyTable } from '../../../shared/model/policy-table.ts';
+import { hasFailed } from '../../../shared/model/section.ts';
 import { noSuchTag } from '../../../shared/model/unknown-tag.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 
 /** The misspelt tags of the volumes in `declared`, for their first bricks and in their policies. */
-export function misspeltTags({ volumes }: DeclaredCluster, { slots }: Cluster): PlacedProblem[] {
+export function misspeltTags({ volumes }: DeclaredCluster, { slots, servers }: Cluster): PlacedProblem[] {
+  // Slots that could not be read may have the tag.
+  if (servers.some(({ state }) => hasFailed(state.report.sections.slots))) return [];
   const known = [...new Set(slots.flatMap(({ tags }) => tags))];
   return volumes.flatMap(({ tags = [], policy = {} }, index) => {
     const { allowTags, excludeTags } = readPolicyTable(defaultPolicy, policy).policy.placement;

@@ -1,4 +1,6 @@
 // What is left to do for shares, as pieces of work like those of the declaration, and what remains when it is done.
+
+import type { VolumeName } from '../../../shared/model/names.ts';
 import type { DeletedShare, ShareIntents } from '../../../shared/model/share-intents.ts';
 import type { Step } from '../../../shared/model/step.ts';
 import {
@@ -15,6 +17,7 @@ import { isDeclaredVolume } from '../cluster/unknown-names.ts';
 import { hadTimeToReport, isAnyGlusterdOnline, whyVolumesUnknown } from '../cluster/unknown-volumes.ts';
 import { shareSteps } from '../goals/set-shares-goal.ts';
 import type { DeclaredWork } from './declared-work.ts';
+import { whyMayExist } from './why-may-exist.ts';
 
 export function shareWork(state: State, cluster: Cluster): DeclaredWork[] {
   const volumes = new Set(state.shares.map(({ volume }) => volume));
@@ -25,11 +28,10 @@ export function shareWork(state: State, cluster: Cluster): DeclaredWork[] {
     const names = sharesIn(state.shares, volume).map(({ name }) => name);
     if (real === undefined || others.length > 0) {
       const what = `the shares of ${volume} (${names.join(', ')})`;
-      const missing = isDeclaredVolume(state, volume)
-        ? 'are created after the volume'
-        : `have no volume: there is no ${volume}`;
       const why =
-        real === undefined ? missing : 'cannot be created: there are several volumes with this name';
+        real === undefined
+          ? whyNoVolume(state, cluster, volume)
+          : 'cannot be created: there are several volumes with this name';
       return names.length === 0 ? [] : [{ ...about, request: null, sentence: `${what} ${why}` }];
     }
     const steps = shareSteps(state, cluster, real);
@@ -61,6 +63,14 @@ export function settleShares(state: State, cluster: Cluster): ShareIntents | und
   const names = new Set([...shares, ...deleted].map(({ name }) => name));
   const adopted = [...changes.adopted, ...seen.map(({ name }) => name)].filter((name) => names.has(name));
   return { shares: [...shares], changes: { ...changes, deleted, adopted } };
+}
+
+function whyNoVolume(state: State, cluster: Cluster, volume: VolumeName): string {
+  const doubt = whyMayExist(state, cluster, volume);
+  if (doubt !== null) return `cannot be checked: ${doubt}`;
+  return isDeclaredVolume(state, volume)
+    ? 'are created after the volume'
+    : `have no volume: there is no ${volume}`;
 }
 
 /** Whether a plan has removed the rest of the share, or its volume is gone. */
