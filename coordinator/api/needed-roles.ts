@@ -60,6 +60,7 @@ export const neededRoles: Readonly<Record<string, AccessRole | null>> = {
   setCluster: 'operator',
   changeCluster: 'operator',
   startMaintenance: 'operator',
+  previewShare: 'operator',
   createShare: 'operator',
   changeShare: 'operator',
   deleteShare: 'operator',

@@ -1,4 +1,6 @@
 // The output of the command. Colours are used only on a terminal, and not if NO_COLOR is set.
+
+import { isatty } from 'node:tty';
 import { printable } from './table.ts';
 
 export type Colour = 'red' | 'yellow' | 'green';
@@ -7,6 +9,8 @@ export interface Terminal {
   write(text: string): void;
   /** Writes to standard error. */
   complain(text: string): void;
+  /** Returns the line that the user types. Missing if input or output is not a terminal. */
+  readonly ask?: (question: string) => Promise<string>;
   /** Width in columns. Null if the output is not a terminal. */
   readonly width: number | null;
   /** Height in lines. Null if the output is not a terminal, or if the terminal cannot be repainted. */
@@ -30,6 +34,7 @@ export function ownTerminal(): Terminal {
   return {
     write: (text) => void process.stdout.write(text),
     complain: (text) => void process.stderr.write(text),
+    ...(isTty && isatty(0) && isatty(2) && { ask }),
     // Read at each use, because the window may change its size during `--watch`.
     get width() {
       return isTty ? process.stdout.columns || usualSize.columns : null;
@@ -42,6 +47,16 @@ export function ownTerminal(): Terminal {
       process.exitCode = code;
     },
   };
+}
+
+/** The end of the input is an empty answer. */
+async function ask(question: string): Promise<string> {
+  const { createInterface } = await import('node:readline');
+  process.stderr.write(question);
+  const lines = createInterface({ input: process.stdin });
+  const { value = '' } = await lines[Symbol.asyncIterator]().next();
+  lines.close();
+  return value;
 }
 
 /** Warnings go to standard error, so they change neither the output nor the exit code. */

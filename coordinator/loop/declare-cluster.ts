@@ -4,6 +4,7 @@ import { canonicalJson } from '../../shared/lib/canonical-json.ts';
 import { sha256Hex } from '../../shared/lib/hash.ts';
 import { type Declaration, type DeclaredCluster, machinesOf } from '../../shared/model/declared-cluster.ts';
 import type { PlanRecord } from '../../shared/model/plan.ts';
+import type { Risk } from '../../shared/model/risk.ts';
 import type { State } from '../core/cluster/state.ts';
 import { whyTooLarge } from '../core/configuration/compile-bundles.ts';
 import { undeclaredAddresses } from '../core/configuration/undeclared-addresses.ts';
@@ -18,6 +19,7 @@ import {
 } from '../core/declared/compare-declarations.ts';
 import { leftOutNfs } from '../core/declared/compare-nfs.ts';
 import { leftOutS3 } from '../core/declared/compare-s3.ts';
+import { declarationRisks, stepsOf } from '../core/declared/declaration-risks.ts';
 import {
   type DeclaredPolicies,
   declaredPolicies,
@@ -29,7 +31,9 @@ import { mountObstacles } from '../core/declared/mount-obstacles.ts';
 import { namesStillInUse } from '../core/declared/names-in-use.ts';
 import { consentsIn, type DeclaredPreview, previewDeclared } from '../core/declared/preview-declared.ts';
 import { refusedDisks } from '../core/declared/refuse-disks.ts';
+import { refusedMounts } from '../core/declared/refused-mounts.ts';
 import { findShutOut } from '../core/declared/shut-out.ts';
+import { cutOffBy } from '../core/plans/access-risks.ts';
 import { proposePlan } from '../core/plans/propose-plan.ts';
 import { viewCluster } from '../core/view/view-cluster.ts';
 import type { RequestEdges } from './coordination.ts';
@@ -53,6 +57,8 @@ export interface DeclarationPreview
     Pick<DeclaredSharing, 'sharing'> {
   readonly changes: readonly DeclarationChange[];
   readonly consents: NonNullable<Declaration['consents']>;
+  readonly risks: readonly Risk[];
+  readonly cutOff: string[];
   readonly refusals: readonly DeclarationRefusal[];
 }
 
@@ -96,19 +102,23 @@ export function createDeclaring({ live, clock, commit }: RequestEdges) {
         ({ machine, address }) => !isDeclared(before, machine, address),
       ),
       ...refusedDisks(before, cluster, view),
+      ...refusedMounts(cluster, view),
       ...misspeltTags(cluster, view),
       ...mountObstacles(cluster, viewCluster(after, now)),
       ...[...ofPolicies.problems, ...ofShares.problems, ...shutOut.problems],
       ...shown.problems,
     ];
+    const risks = declarationRisks(state, after, view, shown.pieces);
     return {
       changes,
+      risks,
+      cutOff: cutOffBy(stepsOf(shown.pieces), view, after),
       policies,
       ...(sharing !== undefined && { sharing }),
       pieces: shown.pieces,
       consents: consentsIn(shown),
       // The hash includes the changes. If another declaration was applied meanwhile, this one would revert it, so the hashes must differ.
-      hash: sha256Hex(canonicalJson([shown.hash, changes.map(({ sentence }) => sentence)])),
+      hash: sha256Hex(canonicalJson([shown.hash, [...changes, ...risks].map(({ sentence }) => sentence)])),
       refusals: [
         ...unsaidRemovals(before, cluster, remove),
         ...sentences.map((sentence) => ({ pointer: null, sentence })),
@@ -133,8 +143,13 @@ export function createDeclaring({ live, clock, commit }: RequestEdges) {
         preview.changes.length > 0 || preview.pieces.length > 0 || live.view().declaration === null;
       if (!isNew) return preview;
       const cluster = withoutShares(withoutPolicies(request.cluster));
-      const { sharing } = preview;
-      const declaration = { cluster, changedAt: now, consents: [...preview.consents] };
+      const { sharing, cutOff } = preview;
+      const declaration = {
+        cluster,
+        changedAt: now,
+        consents: [...preview.consents],
+        ...(cutOff.length > 0 && { cutOff }),
+      };
       const proposals = newProposals(preview, live.view(), who);
       const sentences = preview.changes.slice(0, mostNamed).map(({ sentence }) => sentence);
       const more = preview.changes.length - sentences.length;

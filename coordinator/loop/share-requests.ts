@@ -2,18 +2,28 @@
 
 import type { VolumeName } from '../../shared/model/names.ts';
 import type { Share } from '../../shared/model/share.ts';
-import { type ChangedShares, changeShares, type ShareChange } from '../core/declared/change-shares.ts';
+import type { Refusal, ShareChange } from '../core/declared/change-shares.ts';
+import { previewShare, type SharePreview } from '../core/declared/preview-share.ts';
 import { viewCluster } from '../core/view/view-cluster.ts';
 import type { RequestEdges } from './coordination.ts';
 
 export function createShareRequests({ live, clock, commit }: RequestEdges) {
   return {
-    /** Creates, changes or deletes a share, unless it is refused. */
-    changeShare(change: ShareChange, who: string): ChangedShares {
+    /** Previews `changeShare` without changing anything. */
+    previewShare(change: ShareChange): SharePreview | Refusal {
+      const state = live.view();
+      return previewShare(state, viewCluster(state, clock.now()), change);
+    },
+    /** Creates, changes or deletes a share, unless it is refused. `shown` is the hash of the preview that the operator has reviewed. */
+    changeShare(change: ShareChange, who: string, shown?: string): SharePreview | Refusal {
       const state = live.view();
       const now = clock.now();
-      const changed = changeShares(state, viewCluster(state, now), change);
+      const changed = previewShare(state, viewCluster(state, now), change);
       if (!changed.ok) return changed;
+      if (shown !== undefined && shown !== changed.hash) {
+        const sentence = 'the change or its risks are no longer those of the preview: check them again';
+        return { ok: false, code: 'conflict', sentence };
+      }
       const { sharing } = changed;
       const message = `the share ${describe(change)} by ${who}`;
       const volume = volumeOf(change, state.shares);

@@ -1,6 +1,7 @@
 // The schema of cluster.toml: the hosts with their names and addresses, and everything declared for them. Mortar does not touch what is
 // missing in it. The file and the API share this schema, so every key is one word.
 import { type Static, Type } from 'typebox';
+import { CutOff } from './cut-off.ts';
 import { declaredSlots } from './declared-disks.ts';
 import { DeclaredFirewall } from './declared-firewall.ts';
 import { DeclaredMount, mostMounts } from './declared-mounts.ts';
@@ -116,6 +117,8 @@ export const Declaration = Type.Object({
       { maxItems: mostPieces },
     ),
   ),
+  /** The connected clients that the preview showed as cut off. */
+  cutOff: Type.Optional(CutOff),
 });
 export type Declaration = Static<typeof Declaration>;
 

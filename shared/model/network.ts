@@ -12,7 +12,7 @@ export const ListeningPort = Type.Object({
   /** The process that owns the socket. Null if unknown. */
   pid: Nullable(Type.Integer({ minimum: 1 })),
   process: Nullable(Type.String({ maxLength: 64 })),
-  /** The addresses of connected hosts, sorted. Only for Gluster’s ports. */
+  /** The addresses of connected hosts, sorted. Only for the ports of Gluster and NFS-Ganesha. */
   connected: Type.Optional(Type.Array(Type.String({ maxLength: 64 }), { maxItems: mostConnected })),
   /** Whether a process of Gluster leaves new connections waiting, because it hangs. Missing if not, and in reports of older agents. */
   isStalled: Type.Optional(Type.Boolean()),

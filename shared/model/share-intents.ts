@@ -1,6 +1,7 @@
 // The shares as they are stored: those that exist, and what is left to do for deleted ones. They cannot be derived from the servers, because
 // a directory with a quota may have been created by hand.
 import { type Static, Type } from 'typebox';
+import { CutOff } from './cut-off.ts';
 import { VolumeId } from './names.ts';
 import { mostShares, Share, ShareName } from './share.ts';
 
@@ -24,6 +25,8 @@ export const ShareChanges = Type.Object({
   adopted: Type.Array(ShareName, { maxItems: 2 * mostShares }),
   /** When an operator last changed a share, in ms since 1970. */
   changedAt: Type.Integer({ minimum: 0 }),
+  /** The connected clients that the last change to the shares of each volume showed as cut off. */
+  cutOff: Type.Optional(CutOff),
 });
 export type ShareChanges = Static<typeof ShareChanges>;
 

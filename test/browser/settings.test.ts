@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import type { DashboardFile } from '../../coordinator/api/dashboard-files.ts';
+import { withConnected } from '../support/clusters/connected-clients.ts';
 import { findBarriers } from './find-barriers.ts';
 import { missingForBrowser, openBrowser, type Visitor, visit } from './open-browser.ts';
 import { buildPage, type ServedPage, servePage } from './serve-page.ts';
@@ -102,10 +103,39 @@ describe.skipIf(missingForBrowser() !== null)('an administrator', () => {
     expect(find()?.size).toBe(200 * 1024 ** 3);
 
     await press(page, 'Delete');
+    await page.getByText('Delete drafts?').waitFor();
     await press(page, 'Delete');
     await page.getByRole('heading', { level: 1, name: 'Shares' }).waitFor();
     expect(find()).toBeUndefined();
   });
+
+  test.each(Object.entries(visitors))(
+    'sees the clients that a change cuts off (%s)',
+    async (size, visitor) => {
+      await served.close();
+      served = await servePage(withConnected(shownState(), ['10.0.5.7']), files);
+      const { page } = await visit(browser, served, '#/configuration', visitor);
+      const risk = page.getByRole('note', { name: 'Risks' }).getByText('10.0.5.7 is connected');
+      const { text } = (await served.served.api.inject('/v1/cluster/file')).json();
+      await page
+        .getByRole('textbox', { name: 'cluster.toml' })
+        .fill(text.replace('name = "archive"', '$&\nallow = []'));
+      await press(page, 'Preview changes');
+      await risk.waitFor();
+
+      const clients = () => served.served.apiOptions.coordination.snapshot().state.shares[0]?.allow;
+      await page.goto(`${served.url}/#/shares/photos`);
+      await press(page, 'Change');
+      await page.getByLabel('Clients').fill('10.0.6.7');
+      await press(page, 'Save share');
+      await risk.waitFor();
+      await look(page, `share-risks-${size}`);
+      expect(clients()).toEqual(['10.0.5.0/24']);
+      await press(page, 'Save share anyway');
+      await page.getByLabel('Clients').waitFor({ state: 'detached' });
+      expect(clients()).toEqual(['10.0.6.7']);
+    },
+  );
 
   describe('with a chat', () => {
     let chat: Server;

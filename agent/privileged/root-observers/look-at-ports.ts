@@ -1,4 +1,4 @@
-// Lists the listening TCP ports of this server and the clients of Gluster's ports, from /proc alone. Sockets with an unknown owner are
+// Lists the listening TCP ports of this server and the clients of Gluster and NFS, from /proc alone. Sockets with an unknown owner are
 // included.
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -23,6 +23,7 @@ const leastQueued = 5;
 const acceptLimitMs = 1_000;
 
 const ofGluster: ReadonlySet<string | undefined> = new Set(['glusterd', 'glusterfsd']);
+const withClients: ReadonlySet<string | undefined> = new Set([...ofGluster, 'ganesha.nfsd']);
 
 /** Returns every listening TCP socket of this server, sorted by port; at most 2,000. Throws MortarError('bad-output'). */
 export async function lookAtPorts(
@@ -43,7 +44,7 @@ export async function lookAtPorts(
     .slice(0, maxPorts)
     .map(({ inode, ...socket }) => {
       const owner = owners.get(inode);
-      const connected = ofGluster.has(owner?.name) ? { connected: peersOn(socket.port) } : {};
+      const connected = withClients.has(owner?.name) ? { connected: peersOn(socket.port) } : {};
       return {
         ...socket,
         pid: owner?.pid ?? null,

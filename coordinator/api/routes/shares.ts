@@ -1,20 +1,27 @@
 // Shares: directories of volumes with a size and a list of clients, and their keys for S3 and Swift.
 
 import { randomBytes } from 'node:crypto';
-import { Type } from 'typebox';
+import { type Static, Type } from 'typebox';
 import { didYouMean } from '../../../shared/lib/did-you-mean.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { VolumeName } from '../../../shared/model/names.ts';
 import { Strict } from '../../../shared/model/schema.ts';
 import { mostShareClients, Share, ShareKey, ShareName } from '../../../shared/model/share.ts';
-import type { ShareChange } from '../../core/declared/change-shares.ts';
+import type { Refusal, ShareChange } from '../../core/declared/change-shares.ts';
+import type { SharePreview } from '../../core/declared/preview-share.ts';
 import type { Coordination } from '../../loop/coordination.ts';
 import { RefusedError } from '../errors.ts';
 import { foundBy } from '../known-names.ts';
 import { type Access, type Api, askerOf, routesOf } from '../typed-instance.ts';
 import { Page, pageQuery, paginate, passes } from '../views/page.ts';
 import { NewShareKeyView, viewNewKey } from '../views/s3-view.ts';
-import { ShareView, viewShares } from '../views/share-view.ts';
+import {
+  ChangedShareView,
+  SharePreviewView,
+  ShareView,
+  viewSharePreview,
+  viewShares,
+} from '../views/share-view.ts';
 
 const params = Strict({ name: ShareName });
 const sizeBytes = Type.Integer({
@@ -34,6 +41,51 @@ const s3 = Type.Boolean({
 
 const { name: KeyName } = ShareKey.properties;
 
+const shown = Type.Optional(
+  Type.String({
+    maxLength: 64,
+    'x-kind': 'hash',
+    description: 'The `hash` of a preview. The request is refused if its result would differ by now.',
+  }),
+);
+
+const Creation = Strict({
+  volume: Share.properties.volume,
+  sizeBytes,
+  allow: Type.Optional(allow),
+  nfs: Type.Optional(nfs),
+  s3: Type.Optional(s3),
+  useFiles: Type.Optional(
+    Type.Boolean({ description: 'Whether its directory may already have files, which it then contains.' }),
+  ),
+});
+const Change = Strict({
+  sizeBytes: Type.Optional(sizeBytes),
+  allow: Type.Optional(allow),
+  addedClients: Type.Optional(allow),
+  nfs: Type.Optional(nfs),
+});
+const Deletion = Strict({ deleteFiles: Type.Optional(Type.Boolean()) });
+
+function creationOf(name: ShareName, body: Static<typeof Creation>): ShareChange {
+  const { volume, sizeBytes, allow = [], nfs = false, s3 = false, useFiles = false } = body;
+  const share = { name, volume, size: sizeBytes, allow, nfs, ...(s3 && { keys: [] }) };
+  return { kind: 'create', share, mayHaveFiles: useFiles };
+}
+
+function changeOf(name: ShareName, { sizeBytes: size, ...settings }: Static<typeof Change>): ShareChange {
+  return { kind: 'change', name, ...settings, ...(size !== undefined && { size }) };
+}
+
+function deletionOf(name: ShareName, { deleteFiles = false }: Static<typeof Deletion>): ShareChange {
+  return { kind: 'delete', name, deletesFiles: deleteFiles };
+}
+
+function accepted(answer: SharePreview | Refusal): SharePreview {
+  if (!answer.ok) throw new RefusedError({ code: answer.code, reasons: [answer.sentence] });
+  return answer;
+}
+
 export function addShareRoutes(api: Api, coordination: Coordination, { now }: Access): void {
   const routes = routesOf(api, 'shares');
 
@@ -46,9 +98,9 @@ export function addShareRoutes(api: Api, coordination: Coordination, { now }: Ac
   }
 
   /** Changes a share, or throws why that is refused. */
-  function change(wanted: ShareChange, who: string): void {
-    const changed = coordination.changeShare(wanted, who);
-    if (!changed.ok) throw new RefusedError({ code: changed.code, reasons: [changed.sentence] });
+  function change(wanted: ShareChange, who: string, hash?: string): Pick<ChangedShareView, 'risks'> {
+    const { risks } = accepted(coordination.changeShare(wanted, who, hash));
+    return risks.length === 0 ? {} : { risks: [...risks] };
   }
 
   routes.get('/v1/shares', {
@@ -77,26 +129,38 @@ export function addShareRoutes(api: Api, coordination: Coordination, { now }: Ac
   routes.post('/v1/shares', {
     operationId: 'createShare',
     summary: 'Create a share. Its `state` is `ready` as soon as clients can mount it',
+    body: Strict({ name: ShareName, ...Creation.properties, shown }),
+    response: { 201: ChangedShareView },
+    handler(request, reply) {
+      const { name, shown, ...settings } = request.body;
+      const harm = change(creationOf(name, settings), askerOf(request), shown);
+      void reply.code(201).header('location', `/v1/shares/${name}`);
+      return { ...find(name), ...harm };
+    },
+  });
+
+  routes.post('/v1/share-previews', {
+    operationId: 'previewShare',
+    summary:
+      'Preview one of `create`, `change` and `delete` for a share, with the clients that it cuts off. Changes nothing',
     body: Strict({
       name: ShareName,
-      volume: Share.properties.volume,
-      sizeBytes,
-      allow: Type.Optional(allow),
-      nfs: Type.Optional(nfs),
-      s3: Type.Optional(s3),
-      useFiles: Type.Optional(
-        Type.Boolean({
-          description: 'Whether its directory may already have files, which it then contains.',
-        }),
-      ),
+      create: Type.Optional(Creation),
+      change: Type.Optional(Change),
+      delete: Type.Optional(Deletion),
     }),
-    response: { 201: ShareView },
-    handler(request, reply) {
-      const { name, volume, sizeBytes, allow = [], nfs = false, s3 = false, useFiles = false } = request.body;
-      const share = { name, volume, size: sizeBytes, allow, nfs, ...(s3 && { keys: [] }) };
-      change({ kind: 'create', share, mayHaveFiles: useFiles }, askerOf(request));
-      void reply.code(201).header('location', `/v1/shares/${share.name}`);
-      return find(share.name);
+    response: { 200: SharePreviewView },
+    handler(request) {
+      request.isQuestion = true;
+      const { name, ...body } = request.body;
+      const [wanted, ...others] = [
+        body.create && creationOf(name, body.create),
+        body.change && changeOf(name, body.change),
+        body.delete && deletionOf(name, body.delete),
+      ].filter((each) => each !== undefined);
+      if (wanted === undefined || others.length > 0)
+        throw new MortarError('bad-input', 'the body must have exactly one of create, change, delete');
+      return viewSharePreview(accepted(coordination.previewShare(wanted)));
     },
   });
 
@@ -105,18 +169,13 @@ export function addShareRoutes(api: Api, coordination: Coordination, { now }: Ac
     summary:
       'Change the size or the clients of a share. `allow` replaces all clients, `addedClients` are allowed in addition',
     params,
-    body: Strict({
-      sizeBytes: Type.Optional(sizeBytes),
-      allow: Type.Optional(allow),
-      addedClients: Type.Optional(allow),
-      nfs: Type.Optional(nfs),
-    }),
-    response: { 200: ShareView },
+    body: Strict({ ...Change.properties, shown }),
+    response: { 200: ChangedShareView },
     handler(request) {
       const { name } = request.params;
-      const { sizeBytes: size, ...settings } = request.body;
-      change({ kind: 'change', name, ...settings, ...(size !== undefined && { size }) }, askerOf(request));
-      return find(name);
+      const { shown, ...settings } = request.body;
+      const harm = change(changeOf(name, settings), askerOf(request), shown);
+      return { ...find(name), ...harm };
     },
   });
 
@@ -124,13 +183,14 @@ export function addShareRoutes(api: Api, coordination: Coordination, { now }: Ac
     operationId: 'deleteShare',
     summary: 'Delete a share. Its files are kept in its volume unless `deleteFiles` is true',
     params,
-    body: Strict({ deleteFiles: Type.Optional(Type.Boolean()) }),
-    response: { 200: ShareView },
+    body: Strict({ ...Deletion.properties, shown }),
+    response: { 200: ChangedShareView },
     handler(request) {
       const share = find(request.params.name);
-      const deletesFiles = request.body.deleteFiles === true;
-      change({ kind: 'delete', name: share.name, deletesFiles }, askerOf(request));
-      return share;
+      return {
+        ...share,
+        ...change(deletionOf(share.name, request.body), askerOf(request), request.body.shown),
+      };
     },
   });
 

@@ -2,6 +2,7 @@
 import { type Static, Type } from 'typebox';
 import { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
 import { describeStep } from '../../../shared/model/describe-step.ts';
+import { Risk } from '../../../shared/model/risk.ts';
 import { Nullable, OneOf } from '../../../shared/model/schema.ts';
 import { withPolicies } from '../../core/declared/declared-policies.ts';
 import { withShares } from '../../core/declared/declared-shares.ts';
@@ -37,6 +38,8 @@ export const DeclarationPreviewView = Type.Object({
       waitsFor: Type.Array(Type.String()),
     }),
   ),
+  /** The harm that applying it can do. Missing if there is none. */
+  risks: Type.Optional(Type.Array(Risk)),
   /** Identifies the result of this preview. A declaration with this value as `shown` is refused if its result would differ. */
   hash: Type.String(),
   /**
@@ -92,6 +95,7 @@ export function viewDeclarationPreview(preview: DeclarationPreview): Declaration
       waitsFor: [...waitsFor],
       steps: plan?.steps.map(describeStep) ?? [],
     })),
+    ...(preview.risks.length > 0 && { risks: [...preview.risks] }),
     hash: preview.hash,
     refusals: [...preview.refusals],
   };

@@ -3,6 +3,8 @@ import { type Static, Type } from 'typebox';
 import { memoize } from '../../../shared/lib/memoize.ts';
 import { mostMissingExports } from '../../../shared/model/configuration-state.ts';
 import { nfsMount } from '../../../shared/model/declared-nfs.ts';
+import { describeStep } from '../../../shared/model/describe-step.ts';
+import { Risk } from '../../../shared/model/risk.ts';
 import { Nullable, OneOf } from '../../../shared/model/schema.ts';
 import { seen } from '../../../shared/model/section.ts';
 import { filesOfShare, Share, type ShareName } from '../../../shared/model/share.ts';
@@ -12,6 +14,7 @@ import { listed } from '../../core/cluster/wording.ts';
 import { wantedContent } from '../../core/configuration/compile-bundles.ts';
 import { mountableVolumes } from '../../core/configuration/compile-mounts.ts';
 import { blockedClients } from '../../core/configuration/firewall-allow-list.ts';
+import type { SharePreview } from '../../core/declared/preview-share.ts';
 import { describeFailure, shareFailures } from '../../core/declared/why-shares-wait.ts';
 import { admits } from '../../core/membership/share-access.ts';
 import type { Snapshot } from '../../loop/coordination.ts';
@@ -52,6 +55,28 @@ export const ShareView = Type.Object({
   s3: Nullable(S3View),
 });
 export type ShareView = Static<typeof ShareView>;
+
+export const ChangedShareView = Type.Object({
+  ...ShareView.properties,
+  /** The harm that the change does. Missing if there is none. */
+  risks: Type.Optional(Type.Array(Risk)),
+});
+export type ChangedShareView = Static<typeof ChangedShareView>;
+
+export const SharePreviewView = Type.Object({
+  /** The clients of the share afterwards. */
+  allow,
+  /** What is changed in the volume, including its new access list. */
+  steps: Type.Array(Type.String()),
+  risks: Type.Array(Risk),
+  /** A change with this value as `shown` is refused if it would cut off other clients by now. */
+  hash: Type.String(),
+});
+export type SharePreviewView = Static<typeof SharePreviewView>;
+
+export function viewSharePreview({ allow, steps, risks, hash }: SharePreview): SharePreviewView {
+  return { allow: [...allow], steps: steps.map(describeStep), risks: [...risks], hash };
+}
 
 /** Servers that a client asks for the volume if the first one is offline. */
 const mostBackups = 3;

@@ -3,15 +3,18 @@ import { Option } from 'commander';
 import { counted } from '../../../shared/lib/counted.ts';
 import { formatDuration } from '../../../shared/lib/duration.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
+import { shellWord } from '../../../shared/lib/shell-word.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';
 import type { DifferencesView } from '../../api/views/configuration-view.ts';
 import type { DeclarationPreviewView, ExportView } from '../../api/views/declaration-view.ts';
 import type { PlanSummary, PlanView } from '../../api/views/plan-view.ts';
 import type { Page } from '../client.ts';
+import { confirmRisks, yesHelp } from '../confirm-risks.ts';
 import { unbroken } from '../fold.ts';
 import { follow } from '../follow.ts';
 import { describeProgress } from '../follow-plan.ts';
 import type { MortarCommand } from '../mortar-command.ts';
+import { renderRisks } from '../render-risks.ts';
 import type { Run } from '../run.ts';
 import { printable } from '../table.ts';
 import { warn } from '../terminal.ts';
@@ -22,7 +25,6 @@ interface ApplyOptions {
   file: string;
   dryRun?: boolean;
   remove: string[];
-  shown?: string;
   wait?: true;
 }
 
@@ -33,6 +35,7 @@ export function addApplyCommands(program: MortarCommand): void {
     .option('--dry-run', 'Show changes without applying them; exit with 2 if any')
     .option('--remove <name...>', 'Confirm removals, such as web1 or web1:/mnt/films', [])
     .option('--shown <hash>', 'Apply only if the result matches this dry-run hash')
+    .option('--yes', yesHelp)
     .addOption(
       new Option('--wait', 'Wait until the cluster is as declared, and show the progress').conflicts(
         'dryRun',
@@ -72,7 +75,7 @@ Exit codes: 0 OK, 1 error or refusal, 2 (with --dry-run) changes to apply.`;
 /** Longer than the longest delay between two attempts of an agent. */
 const mostIdleMs = 10 * minuteMs;
 
-async function apply(run: Run, { file, dryRun, remove, shown, wait }: ApplyOptions): Promise<void> {
+async function apply(run: Run, { file, dryRun, remove, wait }: ApplyOptions): Promise<void> {
   // Imported here because its schemas take longer to load than most commands to run.
   const { policyTagsOf, readClusterToml } = await import('../cluster-toml.ts');
   const { cluster, warning, refuse } = await readClusterToml(file);
@@ -91,8 +94,8 @@ async function apply(run: Run, { file, dryRun, remove, shown, wait }: ApplyOptio
     return policyTagsOf(existing.cluster);
   });
   if (dryRun !== true) {
-    // The preview above is not binding: the user has not seen it, and any running plan can outdate it. The API repeats its checks.
-    const wanted = { ...body, shown };
+    // The preview above binds only if the user has confirmed it, because any running plan can outdate it. The API repeats its checks.
+    const wanted = { ...body, shown: await confirmRisks(run, async () => preview) };
     const before = wait === true ? await newestFailures(run) : [];
     run.show(await run.client.send<DeclarationPreviewView>('PUT', '/v1/cluster/declared', wanted), render);
     if (wait === true) await followDeclaration(run, before);
@@ -153,17 +156,16 @@ async function followDeclaration(run: Run, before: readonly PlanSummary[]): Prom
 }
 
 function renderDry(preview: DeclarationPreviewView, file: string): string {
-  const path = /^[\w./-]+$/.test(file) ? file : `'${file.replaceAll("'", `'\\''`)}'`;
   const end =
-    preview.work.length === 0
+    preview.work.length === 0 && preview.risks === undefined
       ? ''
-      : `To apply exactly this: mortar apply --shown ${preview.hash} -f ${printable(path)}\n`;
+      : `To apply exactly this: mortar apply --shown ${preview.hash} -f ${shellWord(file)}\n`;
   return `${render(preview)}${end}`;
 }
 
 const signs = { add: '+', change: '~', remove: '-' } as const;
 
-function render({ changes, work }: DeclarationPreviewView): string {
+function render({ changes, work, risks }: DeclarationPreviewView): string {
   if (changes.length + work.length === 0) return 'No changes.\n';
   const lines = changes.map(({ kind, sentence }) => `${signs[kind]} ${sentence}`);
   for (const { sentence, steps, waitsFor } of work) {
@@ -171,5 +173,5 @@ function render({ changes, work }: DeclarationPreviewView): string {
     lines.push(...steps.map((step) => `    ${step}`));
     lines.push(...waitsFor.map((reason) => `    starts later: ${reason}`));
   }
-  return lines.map((line) => `${printable(line)}\n`).join('');
+  return lines.map((line) => `${printable(line)}\n`).join('') + renderRisks(risks);
 }

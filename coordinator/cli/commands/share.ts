@@ -2,12 +2,16 @@
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { readList } from '../../../shared/lib/read-value.ts';
 import type { PlanSummary } from '../../api/views/plan-view.ts';
-import type { ShareView } from '../../api/views/share-view.ts';
+import type { ChangedShareView, SharePreviewView, ShareView } from '../../api/views/share-view.ts';
+import { confirmRisks, yesHelp } from '../confirm-risks.ts';
 import { follow, waitByDefault } from '../follow.ts';
 import { followPlan } from '../follow-plan.ts';
 import type { MortarCommand } from '../mortar-command.ts';
 import { readSize } from '../read-option.ts';
+import { renderRisks } from '../render-risks.ts';
 import type { Run } from '../run.ts';
+import { printable } from '../table.ts';
+import { warn } from '../terminal.ts';
 import { addShareKeyCommands } from './share-key.ts';
 import { addShareList, renderShare, sharePath } from './shares.ts';
 
@@ -42,10 +46,11 @@ export function addShareCommand(program: MortarCommand): void {
     .apiAction(async (run, name: string, options: CreateOptions) => {
       const { volume, size, allow, nfs = false, s3 = false, useFiles = false, wait } = options;
       const sizeBytes = readSize(run.command, size);
-      const body = { name, volume, sizeBytes, allow: allow.flatMap(readList), nfs, s3, useFiles };
+      const body = { volume, sizeBytes, allow: allow.flatMap(readList), nfs, s3, useFiles };
       // Only with this option, the share may exist: a declared one whose directory has files.
       const before = useFiles ? await run.client.list<ShareView>('/v1/shares') : [];
-      const created = await run.client.send<ShareView>('POST', '/v1/shares', body);
+      const created = await request(run, 'create', name, body);
+      if (created === null) return;
       const share = wait ? await untilReady(run, created) : created;
       if (share.state !== 'failed' || before.some((each) => each.name === name)) return show(run, share);
       // Nothing is left half done. Files that were there before are kept.
@@ -71,15 +76,15 @@ export function addShareCommand(program: MortarCommand): void {
       });
     });
 
-  group
-    .apiCommand('delete <share>', 'Delete a share; its files are kept')
+  withPreview(group.apiCommand('delete <share>', 'Delete a share; its files are kept'))
     .option('--delete-files', 'Delete its files, too')
     .option('--wait', 'Wait until the volume is updated; exit with 2 unless the update succeeded')
     .action(async (name: string, { deleteFiles = false, wait }: DeleteOptions, command: MortarCommand) => {
       const run = await command.openRun(wait);
       const before = wait === true ? await run.client.get<ShareView>(sharePath(name)) : null;
       const earlier = before === null ? [] : await plansFor(run, before.volume);
-      const deleted = await run.client.send<ShareView>('DELETE', sharePath(name), { deleteFiles });
+      const deleted = await request(run, 'delete', name, { deleteFiles });
+      if (deleted === null) return;
       run.show(deleted, ({ volume }) =>
         deleteFiles
           ? `${name} is deleted. Its files are being deleted from ${volume}.\n`
@@ -106,11 +111,57 @@ async function followNextPlan(run: Run, volume: string, earlier: readonly string
 }
 
 function withWait(command: MortarCommand): MortarCommand {
-  return waitByDefault(command, 'clients can use it');
+  return waitByDefault(withPreview(command), 'clients can use it');
+}
+
+function withPreview(command: MortarCommand): MortarCommand {
+  return command
+    .option('--dry-run', 'Show the steps and risks without changing anything')
+    .option('--shown <hash>', 'Apply only if the result matches this dry-run hash')
+    .option('--yes', yesHelp);
+}
+
+/** Requests a change after its risks are confirmed, or warns of them. Returns null after a dry run. */
+async function request(
+  run: Run,
+  kind: 'create' | 'change' | 'delete',
+  name: string,
+  settings: object,
+): Promise<ShareView | null> {
+  const { client, command, terminal } = run;
+  const look = () => client.send<SharePreviewView>('POST', '/v1/share-previews', { name, [kind]: settings });
+  if (command.opts<{ dryRun?: true }>().dryRun === true) {
+    run.show(await look(), (preview) => renderPreview(name, preview));
+    return null;
+  }
+  const shown = await confirmRisks(run, () => look().catch(ignoreInvalid));
+  const body = { ...settings, shown };
+  const changed = await (kind === 'create'
+    ? client.send<ChangedShareView>('POST', '/v1/shares', { name, ...body })
+    : client.send<ChangedShareView>(kind === 'change' ? 'PATCH' : 'DELETE', sharePath(name), body));
+  const unseen = shown === undefined ? (changed.risks ?? []) : [];
+  // The result says that files are deleted.
+  for (const { code, sentence } of unseen) if (code !== 'files-deleted') warn(terminal, sentence);
+  return changed;
+}
+
+/** Older coordinators have no previews. If the request is invalid, its own error names the option. */
+function ignoreInvalid(error: unknown): null {
+  if (error instanceof MortarError && (error.code === 'not-found' || error.code === 'bad-input')) return null;
+  throw error;
+}
+
+function renderPreview(name: string, { allow, steps, risks, hash }: SharePreviewView): string {
+  const lines = [
+    `Clients of ${name} afterwards: ${allow.join(', ') || 'none'}`,
+    ...steps.map((step) => `    ${step}`),
+  ];
+  return `${lines.map(printable).join('\n')}\n${renderRisks(risks)}To apply exactly this, replace --dry-run with: --shown ${hash}\n`;
 }
 
 async function change(run: Run, name: string, body: object): Promise<void> {
-  const changed = await run.client.send<ShareView>('PATCH', sharePath(name), body);
+  const changed = await request(run, 'change', name, body);
+  if (changed === null) return;
   show(run, run.command.opts<{ wait: boolean }>().wait ? await untilReady(run, changed) : changed);
 }
 

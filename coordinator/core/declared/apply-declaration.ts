@@ -11,6 +11,7 @@ import { approvePlan, startPlan } from '../decisions/approve-plan.ts';
 import { ongoing } from '../execution/concurrent-plans.ts';
 import { previewIn } from '../goals/goal-rules.ts';
 import { bytesOf } from '../growth/disks-to-be.ts';
+import { whyNotConsented } from '../plans/access-risks.ts';
 import { proposePlan } from '../plans/propose-plan.ts';
 import { runningPlans } from '../plans/stored-plans.ts';
 import { type DeclaredWork, declaredWork } from './declared-work.ts';
@@ -68,6 +69,9 @@ function actionFor(state: State, cluster: Cluster, { request, subject }: Declare
       : actionForDisks(state, cluster, request.volume, consent.disks);
   }
   if (decision.kind !== 'proposed' || plan === null) return { kind: 'wait', sentence: decision.sentence };
+  const unconfirmed = whyNotConsented(plan.steps, cluster, state);
+  if (unconfirmed !== null)
+    return { kind: 'wait', sentence: `${unconfirmed}; to confirm it, apply the declaration again` };
   const record = state.plans.get(plan.id) ?? proposePlan(plan);
   return { kind: 'start', record: startPlan(record, 'declaration', cluster.now) };
 }

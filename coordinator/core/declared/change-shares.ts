@@ -16,7 +16,7 @@ import {
   type ShareKey,
   type ShareName,
 } from '../../../shared/model/share.ts';
-import { clientProblems, sortedClients } from '../../../shared/model/share-clients.ts';
+import { clientProblems, isUnspecified, sortedClients } from '../../../shared/model/share-clients.ts';
 import { noShares, type ShareIntents } from '../../../shared/model/share-intents.ts';
 import { longestOptionValue } from '../../../shared/model/volume-options.ts';
 import { type Cluster, type ClusterVolume, volumeByName } from '../cluster/cluster.ts';
@@ -54,7 +54,7 @@ type KeyChange =
   | { readonly kind: 'add-key'; readonly name: ShareName; readonly key: ShareKey }
   | { readonly kind: 'revoke-key'; readonly name: ShareName; readonly key: string };
 
-type Refusal = { readonly ok: false; readonly code: ErrorCode; readonly sentence: string };
+export type Refusal = { readonly ok: false; readonly code: ErrorCode; readonly sentence: string };
 
 export type ChangedShares = { readonly ok: true; readonly sharing: ShareIntents } | Refusal;
 
@@ -94,14 +94,17 @@ export function changeShares(state: State, cluster: Cluster, change: ShareChange
       deletesFiles: change.deletesFiles,
       deletedAt: cluster.now,
     };
-    const changes = { deleted: [...deleted, end], adopted, changedAt: cluster.now };
+    const changes = { ...state.shareChanges, deleted: [...deleted, end], adopted, changedAt: cluster.now };
     return { ok: true, sharing: { shares: others, changes } };
   }
   if (change.kind === 'add-key' || change.kind === 'revoke-key') {
     const keys = keysAfter(known, change);
     if (!Array.isArray(keys)) return keys;
     const shares = sortedByText([...others, { ...known, keys }], ({ name }) => name);
-    return { ok: true, sharing: { shares, changes: { deleted, adopted, changedAt: cluster.now } } };
+    return {
+      ok: true,
+      sharing: { shares, changes: { ...state.shareChanges, deleted, adopted, changedAt: cluster.now } },
+    };
   }
   const { kind: _, addedClients = [], ...settings } = change;
   const real = volumeByName(cluster, known.volume);
@@ -255,7 +258,13 @@ function replace(
   }
   const [problem] = clientProblems(share.allow);
   if (problem !== undefined) return refuse('bad-input', problem.sentence);
-  const shares = [...others, { ...share, allow: sortedClients(share.allow) }];
+  const allow = sortedClients(share.allow);
+  // A stored export may have such an address, and can still be changed.
+  const stored = state.shares.find(({ name, nfs }) => name === share.name && nfs)?.allow ?? [];
+  const noHost = allow.find((client) => share.nfs && isUnspecified(client) && !stored.includes(client));
+  if (noHost !== undefined)
+    return refuse('bad-input', `${noHost} is not the address of a client: to allow all hosts, use 0.0.0.0/0`);
+  const shares = [...others, { ...share, allow }];
   const tooMuch = share.size > promised ? whyTooMuch(state, cluster, share.volume, shares) : null;
   if (tooMuch !== null) {
     return refuse('conflict', `${share.name} cannot have ${formatBytes(share.size)}: ${tooMuch}`);
@@ -266,7 +275,10 @@ function replace(
     return refuse('conflict', sentence);
   }
   const inOrder = sortedByText(shares, ({ name }) => name);
-  return { ok: true, sharing: { shares: inOrder, changes: { ...changes, changedAt: cluster.now } } };
+  return {
+    ok: true,
+    sharing: { shares: inOrder, changes: { ...state.shareChanges, ...changes, changedAt: cluster.now } },
+  };
 }
 
 /** The length of auth.allow with the clients of `shares`; 0 if it does not change, or while the volume is unknown. */

@@ -3,7 +3,12 @@ import { present } from '../../../shared/lib/assert.ts';
 import { compareText, sortedByText } from '../../../shared/lib/compare-text.ts';
 import { isSameJson } from '../../../shared/lib/same-json.ts';
 import { type DeclaredCluster, type Machine, machinesOf } from '../../../shared/model/declared-cluster.ts';
-import { describeDisk, slotsOf, type WithSlots } from '../../../shared/model/declared-disks.ts';
+import {
+  type DeclaredDisk,
+  describeDisk,
+  slotsOf,
+  type WithSlots,
+} from '../../../shared/model/declared-disks.ts';
 import type { DeclaredFirewall } from '../../../shared/model/declared-firewall.ts';
 import { type DeclaredVolume, sizeOf } from '../../../shared/model/declared-volumes.ts';
 import { parseVolumeType } from '../../../shared/model/volume-type.ts';
@@ -98,7 +103,7 @@ function compareVolumes(
 }
 
 function partsOf(before: DeclaredVolume, after: DeclaredVolume): string[] {
-  const fields = ['type', 'size', 'subvolumes', 'tags', 'allow'] as const;
+  const fields = ['type', 'size', 'subvolumes', 'tags'] as const;
   const words = (value: DeclaredVolume[(typeof fields)[number]]): string =>
     value === undefined || `${value}` === '' ? 'none' : `${value}`;
   const settings = fields
@@ -114,7 +119,15 @@ function partsOf(before: DeclaredVolume, after: DeclaredVolume): string[] {
       ? `${option} is no longer declared and keeps its value`
       : `${option} ${old ?? 'undeclared'} becomes ${now}`;
   });
-  return [...settings, ...set];
+  return [...settings, ...compareAllow(before.allow, after.allow), ...set];
+}
+
+/** An empty list shuts out all clients, and a missing one changes nothing. */
+function compareAllow(old?: readonly string[], now?: readonly string[]): string[] {
+  if (old?.join() === now?.join()) return [];
+  if (now === undefined) return ['allow is no longer declared, and auth.allow keeps its value'];
+  const words = (allow: readonly string[]): string => allow.join() || 'only the servers';
+  return [`allow ${old === undefined ? 'undeclared' : words(old)} becomes ${words(now)}`];
 }
 
 /** Whether a type or a size is only written in another way: `Replica 3` or `1TiB` for `replica 3` or `1024 GiB`. */
@@ -235,15 +248,14 @@ function placedIn(cluster: DeclaredCluster | null): Map<string, Placed> {
  */
 export function differencesOfSlots(before: WithSlots, after: WithSlots): string[] {
   const byMount = ({ disks = [] }: WithSlots) => new Map(disks.map((disk) => [disk.mount, disk]));
+  const formatted = (disk: DeclaredDisk): string => {
+    const table = disk.partition === true ? 'gets a partition, ' : '';
+    return `${describeDisk(disk)} ${table}is formatted and mounted on ${disk.mount} if it is blank`;
+  };
   const parts = compareByKey(byMount(before), byMount(after), {
-    added(disk) {
-      const table = disk.partition === true ? 'gets a partition, ' : '';
-      return `${describeDisk(disk)} ${table}is formatted and mounted on ${disk.mount} if it is blank`;
-    },
+    added: formatted,
     kept: (old, now) =>
-      isSameJson(old, now)
-        ? []
-        : [`${now.mount} is ${describeDisk(now)}, declared in other words than before`],
+      isSameJson(old, now) ? [] : [`${formatted(now)} (declared before: ${describeDisk(old)})`],
     removed: (disk) => `${describeDisk(disk)} stays as it is, and ${disk.mount} is no longer offered`,
   });
   const { come, gone } = compareLists(before.slots, after.slots);

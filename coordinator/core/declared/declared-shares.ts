@@ -68,7 +68,7 @@ export function declaredShares(
     after = changed.sharing;
     const what =
       known === undefined
-        ? `the share ${name} of ${volume} is added`
+        ? `the share ${name} of ${volume} is added, for ${share.allow.join(', ') || 'no clients'}`
         : `the share ${name}: ${changedSettings(...shown(known, share)).join(', ')}`;
     changes.push({ kind: known === undefined ? 'add' : 'change', subject: name, sentence: what });
   }

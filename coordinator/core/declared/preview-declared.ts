@@ -7,7 +7,8 @@ import type { Declaration } from '../../../shared/model/declared-cluster.ts';
 import { slotsOf } from '../../../shared/model/declared-disks.ts';
 import type { Plan } from '../../../shared/model/plan.ts';
 import { hasFailed } from '../../../shared/model/section.ts';
-import { type Cluster, serverNamed } from '../cluster/cluster.ts';
+import type { Step, StepOf } from '../../../shared/model/step.ts';
+import { type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
 import type { State } from '../cluster/state.ts';
 import { declaredVolume } from '../goals/create-volume-goal.ts';
@@ -16,6 +17,9 @@ import { previewIn } from '../goals/goal-rules.ts';
 import { notOnePool, planFirstDisks } from '../goals/plan-first-disks.ts';
 import { poolToForm } from '../goals/plan-pool.ts';
 import { bytesOf, type NewDisk, withDisks, withProvided } from '../growth/disks-to-be.ts';
+import { allowOption } from '../membership/allow-list.ts';
+import { withPresentAccess } from '../membership/share-access.ts';
+import { hashPlan } from '../plans/hash-plan.ts';
 import { proposePlan } from '../plans/propose-plan.ts';
 import { viewCluster } from '../view/view-cluster.ts';
 import { type DeclaredWork, declaredWork } from './declared-work.ts';
@@ -64,7 +68,7 @@ export function previewDeclared(state: State, now: number): DeclaredPreview {
     const isLater = awaitsDisks !== null && work.request?.kind === 'create-volume';
     const piece = isLater
       ? { ...found, plan: null, waitsFor: [`the disks of ${awaitsDisks} come first`] }
-      : found;
+      : withEarlierAccess(found, pieces, cluster);
     pieces.push(piece);
     const { disks } = piece;
     outlook =
@@ -82,6 +86,25 @@ export function consentsIn({ pieces }: DeclaredPreview): NonNullable<Declaration
     if (disks === undefined) return { subject, hash };
     return { subject, hash: null, disks: { bytes: bytesOf(disks), hash } };
   });
+}
+
+/** A plan for shares is written after the options of its volume are set, and keeps their list for the whole volume. */
+function withEarlierAccess(
+  piece: DeclaredPiece,
+  earlier: readonly DeclaredPiece[],
+  cluster: Cluster,
+): DeclaredPiece {
+  const { plan } = piece;
+  const real = plan?.goal.kind === 'set-shares' ? volumeById(cluster, plan.goal.volumeId) : undefined;
+  if (plan === null || real === undefined) return piece;
+  const setsAllow = (step: Step): step is StepOf<'set-option'> =>
+    step.kind === 'set-option' && step.option === allowOption && step.volumeId === real.volume.id;
+  const first = earlier.flatMap((each) => each.plan?.steps ?? []).find(setsAllow);
+  if (first === undefined) return piece;
+  const steps = plan.steps.map((step) =>
+    setsAllow(step) ? { ...step, value: withPresentAccess(cluster, real, step.value, first.value) } : step,
+  );
+  return { ...piece, plan: { ...plan, steps, hash: hashPlan({ ...plan, steps }) } };
 }
 
 function withPlan(outlook: Outlook, plan: Plan | null): Outlook {

@@ -46,7 +46,8 @@ export function refusedDisks(
 
 const keyOf = (server: string) => (disk: DeclaredDisk) => `${server} ${canonicalJson(disk)}`;
 
-function fitting(disk: DeclaredDisk, inventory: readonly SeenDisk[]): SeenDisk[] {
+/** The disks of `inventory` that `disk` can mean. */
+export function fitting(disk: DeclaredDisk, inventory: readonly SeenDisk[]): SeenDisk[] {
   const [slot] = slotsOf({ disks: [disk] });
   const marks = slot?.disk;
   if (marks === undefined) return [];

@@ -122,5 +122,6 @@ function membersSeenBy({ gluster, state }: ClusterServer): { hostNames: string[]
 }
 
 function connectedTo({ state }: ClusterServer): Set<string> {
-  return new Set((seen(state.report.sections.ports) ?? []).flatMap(({ connected = [] }) => connected));
+  const ports = (seen(state.report.sections.ports) ?? []).filter((port) => port.process !== 'ganesha.nfsd');
+  return new Set(ports.flatMap(({ connected = [] }) => connected));
 }

@@ -11,6 +11,7 @@ import { dueShareSteps, shareSteps } from '../goals/set-shares-goal.ts';
 import { type Attempts, mostAttempts, shareAttempts, sharePlans } from '../goals/share-attempts.ts';
 import { aggregateOption } from '../goals/share-options.ts';
 import { allowOption } from '../membership/allow-list.ts';
+import { whyNotConsented } from '../plans/access-risks.ts';
 
 export type Held =
   /** `sentence` is null if the difference says it all. `until`: when this may change without a new report; missing if it cannot. */
@@ -79,11 +80,20 @@ export function describeFailure({ why, next }: ShareFailure): string {
 
 function whyRefused(state: State, cluster: Cluster, name: VolumeName): ShareFailure | null {
   const last = sharePlans(state, name, cluster.now).at(-1);
-  if (last?.status !== 'cancelled') return null;
+  if (last?.status !== 'cancelled') return whyUnconfirmed(state, cluster, name);
   return {
     why: `${last.plan.id} was cancelled: ${last.message ?? 'unknown reason'}`,
     next: 'To try again, create or change the share again',
   };
+}
+
+function whyUnconfirmed(state: State, cluster: Cluster, name: VolumeName): ShareFailure | null {
+  const volume = volumeByName(cluster, name);
+  const why =
+    volume === undefined ? null : whyNotConsented(shareSteps(state, cluster, volume), cluster, state);
+  if (why === null) return null;
+  const share = state.shares.find((each) => each.volume === name);
+  return { why, next: `To confirm it, run: mortar share allow ${share?.name ?? 'SHARE'}` };
 }
 
 function failureOf(step: Step, attempts: Attempts | undefined): ShareFailure | null {

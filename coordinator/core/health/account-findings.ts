@@ -13,7 +13,7 @@ import type { Cluster } from '../cluster/cluster.ts';
 import { collectReported, type ReportedServer } from '../cluster/collect-reported.ts';
 import type { State } from '../cluster/state.ts';
 import { listed } from '../cluster/wording.ts';
-import { directoriesBehind, type ExportedShares, exportedShares } from './exported-shares.ts';
+import { directoriesBehind, type ExportedShares, exportedShares } from '../membership/exported-shares.ts';
 import { makeFinding } from './make-finding.ts';
 
 interface Machine {

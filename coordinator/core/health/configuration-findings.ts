@@ -33,6 +33,8 @@ import { contentFor } from '../configuration/compile-bundles.ts';
 import { mountableVolumes } from '../configuration/compile-mounts.ts';
 import { unservedVolumes } from '../configuration/compile-s3.ts';
 import { undeclaredAddresses } from '../configuration/undeclared-addresses.ts';
+import { knownNames } from '../membership/volume-access.ts';
+import { findShutOutMounts, findUnspecifiedClients } from './access-findings.ts';
 import { makeFinding } from './make-finding.ts';
 
 /** A bundle is applied within seconds, and sent again after 2, 4, 8 and 16 s. */
@@ -51,14 +53,22 @@ export function configurationFindings(state: State, cluster: Cluster): Finding[]
       .flatMap((name) => serverNamed(cluster, name) ?? [])
       .filter(({ name, isFresh }) => isFresh && state.configurations.has(name));
   const gateways = new Set([declared.nfs?.gateways ?? [], declared.s3?.gateway ?? []].flat());
+  const reported = reportedAmong(cluster.servers, declared).filter(({ name }) =>
+    state.configurations.has(name),
+  );
+  const known = reported.some(({ missing }) => missing.length > 0)
+    ? knownNames(declared, cluster)
+    : new Map();
   return [
     ...strange,
+    ...findUnspecifiedClients(state.shares),
     ...configured(state.behindSince.keys()).flatMap((server) => findBehind(state, server, cluster.now)),
-    ...reportedAmong(cluster.servers, declared)
-      .filter(({ name }) => state.configurations.has(name))
-      .flatMap(({ name, ofParts, ofNames }) =>
-        state.behindSince.has(name) ? ofParts : [...ofParts, ...ofNames],
-      ),
+    ...reported.flatMap((host) => {
+      const shutOut = findShutOutMounts(host, declared, cluster, known);
+      // The agent takes a mount that the bricks have ended for a manual change.
+      const ofMounts = shutOut.length > 0 ? shutOut : host.ofMounts;
+      return [...host.ofParts, ...ofMounts, ...(state.behindSince.has(host.name) ? [] : host.ofNames)];
+    }),
     ...configured(gateways).flatMap(({ name }) =>
       describeLeftOutShares(declared, state.shares, cluster, name).map((sentence) =>
         makeFinding('configuration-refused', name, sentence),
@@ -76,16 +86,22 @@ const findInReport = memoizeLast((report: Report, declared: DeclaredCluster) => 
   const { server: name } = report;
   const said = seen(report.sections.configuration);
   if (said === null) return null;
-  const { hosts, firewall, nfs } = said.parts;
+  const { hosts, firewall, nfs, mounts } = said.parts;
   const owners = ownersIn(declared);
+  const kinds = partsToCheck(declared, name, said);
+  const ofMounts = kinds.includes('mounts') ? findDrift(report, said, 'mounts') : [];
+  const missing = (mounts?.mounts ?? []).filter(({ state }) =>
+    ['starting', 'failing', 'stopped'].includes(state),
+  );
   const ofParts = [
-    ...partsToCheck(declared, name, said).flatMap((kind) => findDrift(report, said, kind)),
+    ...kinds.filter((kind) => kind !== 'mounts').flatMap((kind) => findDrift(report, said, kind)),
     ...findReverted(name, firewall),
     ...findUnstableGateway(name, nfs?.version),
     ...(hosts === undefined ? [] : findConflicts(report, hosts, owners)),
   ];
   const ofNames = hosts?.state === 'applied' ? findMisled(report, hosts, owners) : [];
-  return ofParts.length + ofNames.length === 0 ? null : { name, ofParts, ofNames };
+  const isFine = [ofParts, ofMounts, ofNames, missing].every(({ length }) => length === 0);
+  return isFine ? null : { name, ofParts, ofMounts, ofNames, missing };
 });
 
 function partsToCheck(

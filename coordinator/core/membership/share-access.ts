@@ -33,8 +33,13 @@ export function accessToSet(
 }
 
 /** `planned` for the shares, and everything else as it is now, because it may have changed since the plan was written. */
-export function withPresentAccess(cluster: Cluster, volume: ClusterVolume, planned: string): string {
-  const others = [...readAllowList(presentIn(volume))].filter(([directory]) => !isOfShare(directory));
+export function withPresentAccess(
+  cluster: Cluster,
+  volume: ClusterVolume,
+  planned: string,
+  present: string = presentIn(volume),
+): string {
+  const others = [...readAllowList(present)].filter(([directory]) => !isOfShare(directory));
   const shares = [...readAllowList(planned)].filter(([directory]) => isOfShare(directory));
   return write(cluster, volume, new Map([...others, ...shares]));
 }

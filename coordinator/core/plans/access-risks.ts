@@ -1,8 +1,118 @@
-// The risks of steps that change which clients may mount a volume.
-import type { Risk } from '../../../shared/model/risk.ts';
-import type { Step } from '../../../shared/model/step.ts';
-import type { Cluster } from '../cluster/cluster.ts';
+// The risks of steps that change which clients may mount a volume, and whether an operator has consented to them.
+import { mostCutOff } from '../../../shared/model/cut-off.ts';
+import { type Risk, riskOf } from '../../../shared/model/risk.ts';
+import { filesOfShare, pathOfShare } from '../../../shared/model/share.ts';
+import type { Step, StepOf } from '../../../shared/model/step.ts';
+import { type Cluster, type ClusterVolume, volumeById } from '../cluster/cluster.ts';
+import type { State } from '../cluster/state.ts';
+import { listed, listNames } from '../cluster/wording.ts';
+import { allowOption } from '../membership/allow-list.ts';
+import { areClientsKnown, clientsOf, type LostClient, lostClients } from '../membership/lost-clients.ts';
+import { type Access, accessOf, entriesFor, knownNames, rejectOption } from '../membership/volume-access.ts';
 
-export function accessRisks(_steps: readonly Step[], _cluster: Cluster): Risk[] {
-  return [];
+interface AccessChange {
+  readonly volume: ClusterVolume;
+  /** The access after each step. */
+  readonly stages: readonly Access[];
+  readonly lost: readonly LostClient[];
+}
+
+export function accessRisks(steps: readonly Step[], cluster: Cluster, state: State): Risk[] {
+  return changesBy(steps, cluster, state).flatMap((change) => [
+    ...change.lost.flatMap((client) => riskOf('clients-cut-off', describeLoss(change.volume, client))),
+    ...riskOf('clients-unknown', warnOfUnknownClients(change)),
+    ...riskOf('clients-unknown', warnOfUnknownDirectories(change, cluster)),
+  ]);
+}
+
+/** The consent that a request for `steps` gives. */
+export function cutOffBy(steps: readonly Step[], cluster: Cluster, state: State): string[] {
+  return changesBy(steps, cluster, state)
+    .flatMap(({ volume, lost }) => lost.map((client) => keyOf(volume, client)))
+    .slice(0, mostCutOff);
+}
+
+/** Why `steps` need a new consent; null if they do not. The deletion of a share includes the consent for all its clients. */
+export function whyNotConsented(steps: readonly Step[], cluster: Cluster, state: State): string | null {
+  const { declaration, shareChanges } = state;
+  for (const { volume, lost } of changesBy(steps, cluster, state)) {
+    const consented = new Set([...(declaration?.cutOff ?? []), ...(shareChanges?.cutOff ?? [])]);
+    const deleted = (shareChanges?.deleted ?? [])
+      .filter((share) => share.volume === volume.volume.name)
+      .flatMap(({ name }) => [pathOfShare({ name }), filesOfShare({ name, keys: [] })]);
+    const others = lost.filter(
+      (client) =>
+        !consented.has(keyOf(volume, client)) && client.directories.some((each) => !deleted.includes(each)),
+    );
+    if (others.length > 0)
+      return `this change would cut off ${listNames(others)} from ${volume.volume.name}, which no preview has shown`;
+  }
+  return null;
+}
+
+function keyOf({ volume }: ClusterVolume, { name }: LostClient): string {
+  return `${volume.name} ${name}`;
+}
+
+function changesBy(steps: readonly Step[], cluster: Cluster, { declaration }: State): AccessChange[] {
+  const byVolume = Map.groupBy(steps.filter(setsAccess), ({ volumeId }) => volumeId);
+  return [...byVolume].flatMap(([id, own]) => {
+    const volume = id === null ? undefined : volumeById(cluster, id);
+    if (volume === undefined) return [];
+    const options = { ...volume.volume.options };
+    const stages = own.map(({ option, value }) => accessOf(Object.assign(options, { [option]: value })));
+    return {
+      volume,
+      stages,
+      lost: lostClients(cluster, volume, stages, knownNames(declaration?.cluster, cluster)),
+    };
+  });
+}
+
+function setsAccess(step: Step): step is StepOf<'set-option'> {
+  return step.kind === 'set-option' && (step.option === allowOption || step.option === rejectOption);
+}
+
+function describeLoss({ volume }: ClusterVolume, client: LostClient): string {
+  const { name, addresses, mounts, directories, isCertain } = client;
+  const who = addresses.includes(name) ? name : `${name} (${listed(addresses)})`;
+  const what = listed(
+    directories.map((each) => (each === '/' ? `the whole volume ${volume.name}` : `${volume.name}${each}`)),
+  );
+  if (mounts.length > 0)
+    return `${who} is cut off from ${what}: unmount ${listed(mounts.map(({ at }) => at))} there first`;
+  return isCertain
+    ? `${who} is connected, and is cut off from ${what}: unmount it there first`
+    : `${who} is connected, and is cut off if it has mounted ${what}: check its mounts first`;
+}
+
+function warnOfUnknownClients({ volume, stages }: AccessChange): string | null {
+  const before = accessOf(volume.volume.options);
+  return areClientsKnown(volume) || !stages.some((after) => isStricter(before, after))
+    ? null
+    : `no brick of ${volume.volume.name} reports all its clients: any client that is no longer allowed is cut off`;
+}
+
+function isStricter(before: Access, after: Access): boolean {
+  return (
+    [...before.allow.directories].some(([directory, entries]) => {
+      const kept = entriesFor(after.allow, directory);
+      return !kept.has('*') && !entries.isSubsetOf(kept);
+    }) ||
+    [...after.reject.directories].some(
+      ([directory, entries]) => !entries.isSubsetOf(entriesFor(before.reject, directory)),
+    )
+  );
+}
+
+/** The first share of a volume closes all directories that auth.allow does not list. */
+function warnOfUnknownDirectories({ volume, stages, lost }: AccessChange, cluster: Cluster): string | null {
+  if (!accessOf(volume.volume.options).allow.isPlain || stages.every(({ allow }) => allow.isPlain))
+    return null;
+  const names = clientsOf(cluster, volume)
+    .filter(({ name, mounts }) => mounts.length === 0 && !lost.some((client) => client.name === name))
+    .map(({ name }) => name);
+  return names.length === 0
+    ? null
+    : `mounts of single directories of ${volume.volume.name} end, except those of shares: check the mounts of ${listed(names, mostCutOff)} first`;
 }

@@ -116,7 +116,7 @@ export function CsvButton({ name, rows }: CsvProps) {
 }
 
 /** The state of a button whose work may be refused. `alert` shows the problem of the last attempt. */
-function useAttempt() {
+export function useAttempt() {
   const [problem, setProblem] = useState<string | null>(null);
   const [isBusy, setBusy] = useState(false);
 

@@ -7,6 +7,7 @@ import { ask, asRefusal, change, Refusal } from '../client/client.ts';
 import { Action } from './action.tsx';
 import { Badge } from './badge.tsx';
 import { Checkboxes } from './controls.tsx';
+import { Risks } from './risks.tsx';
 import { Refusals, StepList } from './text.tsx';
 
 /** The limit of the API. */
@@ -107,6 +108,7 @@ function Preview({ answer, remove, onRemove, onDone }: PreviewProps) {
     <article class="preview-card">
       {warning !== undefined && <p class="notice warning">{warning}</p>}
       <DeclaredChanges preview={preview} remove={remove} onRemove={onRemove} />
+      <Risks of={preview.risks} />
       {isPossible(preview) && (
         <p class="actions">
           <Action method="PUT" path="/v1/cluster/declared" body={body} weight="main" onDone={onDone}>

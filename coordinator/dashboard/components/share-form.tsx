@@ -4,8 +4,8 @@ import { formatBytes } from '../../../shared/lib/bytes.ts';
 import type { ShareView } from '../../api/views/share-view.ts';
 import { questions } from '../client/questions.ts';
 import { useAnswer } from '../client/use-answer.ts';
-import { Action } from './action.tsx';
 import { ChoiceField, TextField } from './field.tsx';
+import { ShareAction } from './share-action.tsx';
 
 const yesNo = { no: 'No', yes: 'Yes' } as const;
 
@@ -42,8 +42,12 @@ export function ShareForm({ existing, onClose }: Props) {
   };
   const request =
     existing === null
-      ? { path: '/v1/shares', body: { ...settings, name: name.trim(), volume, s3: objects === 'yes' } }
-      : { method: 'PATCH' as const, path: `/v1/shares/${existing.name}`, body: changes };
+      ? {
+          kind: 'create' as const,
+          name: name.trim(),
+          settings: { ...settings, volume, s3: objects === 'yes' },
+        }
+      : { kind: 'change' as const, name: existing.name, settings: changes };
   return (
     <form class="entries" onSubmit={(event) => event.preventDefault()}>
       <h2>{existing === null ? 'Create share' : `Change ${existing.name}`}</h2>
@@ -63,14 +67,14 @@ export function ShareForm({ existing, onClose }: Props) {
         onInput={setClients}
       />
       <ChoiceField label="NFS" value={nfs} choices={yesNo} onChange={setNfs} />
-      <p class="actions">
-        <Action {...request} weight="main" onDone={onClose}>
+      <div class="actions">
+        <ShareAction {...request} onDone={onClose}>
           {existing === null ? 'Create share' : 'Save share'}
-        </Action>
+        </ShareAction>
         <button type="button" onClick={onClose}>
           Close
         </button>
-      </p>
+      </div>
     </form>
   );
 }

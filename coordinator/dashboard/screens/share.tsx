@@ -5,10 +5,10 @@ import { useMay } from '../client/caller.ts';
 import { questions } from '../client/questions.ts';
 import { linkTo } from '../client/route.ts';
 import { useAnswer } from '../client/use-answer.ts';
-import { DeleteAction } from '../components/action.tsx';
 import { Answered } from '../components/answered.tsx';
 import { Section, Title } from '../components/headings.tsx';
 import { FullWhen, Size } from '../components/quantities.tsx';
+import { ShareAction } from '../components/share-action.tsx';
 import { ShareForm } from '../components/share-form.tsx';
 import { ShareKeys } from '../components/share-keys.tsx';
 import { ShareState, ShareUse } from '../components/state-badges.tsx';
@@ -60,16 +60,18 @@ function Changes({ share }: { share: ShareView }) {
   if (!useMay('operator')) return null;
   if (isOpen) return <ShareForm existing={share} onClose={() => setOpen(false)} />;
   return (
-    <p class="actions">
+    <div class="actions">
       <button type="button" onClick={() => setOpen(true)}>
         Change
       </button>
-      <DeleteAction
-        label="Delete"
-        path={`/v1/shares/${share.name}`}
+      <ShareAction
+        kind="delete"
+        name={share.name}
         question={`Delete ${share.name}? Its files are kept in ${share.volume}.`}
         onDone={() => location.assign(linkTo('shares'))}
-      />
-    </p>
+      >
+        Delete
+      </ShareAction>
+    </div>
   );
 }

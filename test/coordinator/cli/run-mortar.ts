@@ -15,7 +15,7 @@ export interface Ended {
 
 /**
  * Runs `mortar` with `args`; `url` becomes MORTAR_URL, and `token` MORTAR_TOKEN. `width` is that of the terminal, if there is one, and `env`
- * has further variables.
+ * has further variables. `answer` is what the user types at a question.
  */
 export async function runMortar(
   args: readonly string[],
@@ -24,7 +24,14 @@ export async function runMortar(
     token,
     width = null,
     env = {},
-  }: { url?: string; token?: string; width?: number | null; env?: Record<string, string> } = {},
+    answer,
+  }: {
+    url?: string;
+    token?: string;
+    width?: number | null;
+    env?: Record<string, string>;
+    answer?: string | undefined;
+  } = {},
 ): Promise<Ended> {
   const stdout: string[] = [];
   const stderr: string[] = [];
@@ -33,6 +40,7 @@ export async function runMortar(
     runCommandLine(args, {
       width,
       height: null,
+      ...(answer !== undefined && { ask: async () => answer }),
       write: (part) => void stdout.push(part),
       complain: (part) => void stderr.push(part),
       paint: (part) => part,

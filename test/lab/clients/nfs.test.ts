@@ -10,6 +10,7 @@ import { writeOverNfs, writeSteadily } from '../machinery/clients/write-over-nfs
 import { describeLab } from '../machinery/describe-lab.ts';
 import { healFilms } from '../machinery/operator/missing-copies.ts';
 import { printedMount } from '../machinery/operator/printed-mount.ts';
+import { storeClients } from '../machinery/operator/store-clients.ts';
 import { installOptional, provideOptional } from '../machinery/servers/optional-packages.ts';
 import type { Server } from '../machinery/servers/server.ts';
 import { unmount } from '../machinery/servers/unmount.ts';
@@ -130,6 +131,34 @@ for (const distribution of triedDistributions()) {
         if (stdout !== 'No differences.\n') throw new Error(stdout);
         return true;
       });
+    });
+
+    test('0.0.0.0/0 admits all clients, and a stored 0.0.0.0 or :: admits none', async () => {
+      const allow = (...words: string[]) =>
+        runMortar(['share', 'allow', 'mail', '--only', ...words], { url: mortar.url });
+      const refuses = (from: Server) =>
+        mortar.until(`${from.name} to be refused`, async () =>
+          /NFS4ERR_(NOENT|ACCESS)/.test((await copy(from, 'mail', `no-${Date.now()}`)).stderr),
+        );
+      for (const each of ['0.0.0.0', '0.0.0.0/32', '::', '::/0'])
+        expect((await allow(each)).code, each).toBe(1);
+      for (const stored of [['0.0.0.0'], ['0.0.0.0/8', other.address, '::']]) {
+        expect(await allow('0.0.0.0/0')).toMatchObject({ code: 0 });
+        await Promise.all([writes(client, 'mail'), writes(other, 'mail')]);
+        await storeClients(mortar, 'mail', stored);
+        await refuses(client);
+        await (stored.includes(other.address) ? writes(other, 'mail') : refuses(other));
+      }
+      expect(await allow(other.address)).toMatchObject({ code: 0 });
+    });
+
+    test('a preview names a client that is connected to a gateway', async () => {
+      await client.sh(`systemd-run --unit=connected bash -c 'exec sleep 300 3<>/dev/tcp/${address}/2049'`);
+      await mortar.until('the client to be named', async () => {
+        const { stdout } = await runMortar(['share', 'delete', 'photos', '--dry-run'], { url: mortar.url });
+        return stdout.includes(`${client.address} is connected with NFS`);
+      });
+      await client.sh('systemctl stop connected');
     });
 
     test.each(mountTypes)('the printed commands mount a share with %s, also after a reboot', async (type) => {

@@ -131,6 +131,25 @@ for (const distribution of triedDistributions()) {
       await other.sh(unmount('/mnt/photos'));
     });
 
+    test('the preview names exactly the client that then loses its mount', async () => {
+      expect(await isMounted(other, command)).toBe(true);
+      const words = ['share', 'allow', 'photos', web.address, '--only'];
+      const sentence = `${other.name} (${other.address}) is cut off from films/shares/photos: unmount /mnt/photos there first`;
+      const { risks, steps, hash } = await mortar.until('the mount to be named', async () => {
+        const { stdout } = await run(...words, '--dry-run', '--json');
+        return stdout.includes(sentence) && JSON.parse(stdout);
+      });
+      expect(risks).toEqual([{ code: 'clients-cut-off', sentence }]);
+      expect(await run(...words, '--shown', hash)).toMatchObject({ code: 0 });
+      const value = /^auth.allow: (.*)$/m.exec(await first.sh('gluster volume info films'))?.[1];
+      expect(steps).toEqual([`set auth.allow of films to ${value}`]);
+      await mortar.until(
+        'the mount to end',
+        async () => !(await other.sh('cat /proc/mounts')).includes('/mnt/photos'),
+      );
+      expect(await web.sh('cat /mnt/photos/hello')).toBe('hello\n');
+    });
+
     test('a deleted share keeps its files, which a new share does not take by accident', async () => {
       await web.sh(unmount('/mnt/photos'));
       expect(await run('share', 'delete', 'photos')).toMatchObject({ code: 0 });

@@ -179,7 +179,7 @@ describe('a declaration', () => {
       { name: photos.name, volume, size: '12GiB', allow, nfs, s3: false },
     ]);
     expect(found.changes.map(({ sentence }) => sentence)).toEqual([
-      'the share music of films is added',
+      'the share music of films is added, for 10.0.5.0/24',
       expect.stringMatching(/^the share photos: size: \d+ GiB → 12 GiB$/),
     ]);
     expect(found.sharing?.shares.map(({ size }) => size / GiB)).toEqual([5, 12]);

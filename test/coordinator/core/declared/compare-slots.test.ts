@@ -20,7 +20,7 @@ test.each<[string, WithSlots, WithSlots, string[]]>([
     'another disk',
     { disks: [s1] },
     { disks: [{ ...s1, serial: 'S2' }] },
-    ['/b/1 is the disk S2, declared in other words than before'],
+    ['the disk S2 is formatted and mounted on /b/1 if it is blank (declared before: the disk S1)'],
   ],
   ['no disk any more', { disks: [s1] }, {}, ['the disk S1 stays as it is, and /b/1 is no longer offered']],
   [

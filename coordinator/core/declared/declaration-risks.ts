@@ -1,0 +1,62 @@
+// All harm that applying a declaration can do: clients that are cut off, disks that are formatted, and files that move without approval.
+import { present } from '../../../shared/lib/assert.ts';
+import type { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
+import { type Risk, riskOf } from '../../../shared/model/risk.ts';
+import type { Step } from '../../../shared/model/step.ts';
+import { warningOfMoves } from '../../../shared/model/unattended-moves.ts';
+import { type Cluster, volumeByName } from '../cluster/cluster.ts';
+import type { State } from '../cluster/state.ts';
+import { findRisks } from '../plans/find-risks.ts';
+import { policyOf } from '../plans/policy-of.ts';
+import { placesIn } from './compare-declarations.ts';
+import { describeNewDisks, describeSpareDisks } from './disks-to-format.ts';
+import { gatewayRisks } from './gateway-risks.ts';
+import type { DeclaredPiece } from './preview-declared.ts';
+
+/** `after` has the new declaration with its policies and shares, and `pieces` are its work. `cluster` is the view of `before`. */
+export function declarationRisks(
+  before: State,
+  after: State,
+  cluster: Cluster,
+  pieces: readonly DeclaredPiece[],
+): Risk[] {
+  const declared = present(after.declaration, 'the declaration').cluster;
+  const steps = stepsOf(pieces);
+  const planned = new Set(
+    steps.flatMap((step) => (step.kind === 'format-disk' ? `${step.server}:${step.device}` : [])),
+  );
+  const placed = new Set(steps.flatMap((step) => (step.kind === 'create-volume' ? step.volume : [])));
+  const unplaced = declared.volumes
+    .map(({ name }) => name)
+    .filter((name) => !placed.has(name) && volumeByName(cluster, name) === undefined);
+  const disks = [
+    ...describeNewDisks(before.declaration?.cluster, declared, cluster, planned),
+    ...describeSpareDisks(declared, cluster, unplaced),
+  ];
+  return [
+    ...gatewayRisks(before, after, cluster),
+    ...findRisks(steps, cluster, after),
+    ...disks.flatMap((sentence) => riskOf('disk-formatted', sentence)),
+    ...policyRisks(before, after, declared, cluster),
+  ];
+}
+
+export function stepsOf(pieces: readonly DeclaredPiece[]): Step[] {
+  return pieces.flatMap(({ plan }) => plan?.steps ?? []);
+}
+
+/** No plan of a declaration moves files. But a policy can: one that the file changes, that a new volume gets, or that has waited for new slots. */
+function policyRisks(before: State, after: State, declared: DeclaredCluster, cluster: Cluster): Risk[] {
+  const roomIn = ({ servers }: Pick<DeclaredCluster, 'servers'>): Set<string> =>
+    new Set([...servers.map(({ name }) => name), ...placesIn({ servers })]);
+  const addsRoom = !roomIn(declared).isSubsetOf(roomIn(before.declaration?.cluster ?? { servers: [] }));
+  const volumes = [
+    ...declared.volumes.filter(
+      ({ name }) => before.policies.get(name) !== after.policies.get(name) || !volumeByName(cluster, name),
+    ),
+    ...(addsRoom ? cluster.volumes.map(({ volume }) => volume) : []),
+  ];
+  return [...new Set(volumes.map(({ name }) => name))].flatMap((name) =>
+    riskOf('unattended-moves', warningOfMoves(policyOf(after, name), name)),
+  );
+}

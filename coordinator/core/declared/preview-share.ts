@@ -1,0 +1,69 @@
+// Previews a change to a share: its steps, and the clients that it cuts off. Requesting the change is the consent for exactly these clients.
+import { present } from '../../../shared/lib/assert.ts';
+import { formatBytes } from '../../../shared/lib/bytes.ts';
+import { canonicalJson } from '../../../shared/lib/canonical-json.ts';
+import { sha256Hex } from '../../../shared/lib/hash.ts';
+import { mostCutOff } from '../../../shared/model/cut-off.ts';
+import { type Risk, riskOf } from '../../../shared/model/risk.ts';
+import type { Share } from '../../../shared/model/share.ts';
+import type { ShareIntents } from '../../../shared/model/share-intents.ts';
+import type { Step } from '../../../shared/model/step.ts';
+import { type Cluster, type ClusterVolume, volumeByName } from '../cluster/cluster.ts';
+import { shareUseOf } from '../cluster/share-use.ts';
+import type { State } from '../cluster/state.ts';
+import { shareSteps } from '../goals/set-shares-goal.ts';
+import { accessRisks, cutOffBy } from '../plans/access-risks.ts';
+import { changeShares, type Refusal, type ShareChange } from './change-shares.ts';
+import { gatewayRisks } from './gateway-risks.ts';
+import { whyMayExist } from './why-may-exist.ts';
+
+export interface SharePreview {
+  readonly ok: true;
+  /** What to store, including the consent. */
+  readonly sharing: ShareIntents;
+  /** The clients of the share afterwards. */
+  readonly allow: readonly string[];
+  /** For all shares of its volume. */
+  readonly steps: readonly Step[];
+  readonly risks: readonly Risk[];
+  /** SHA-256 over the request, the resulting clients and those that are cut off. */
+  readonly hash: string;
+}
+
+export function previewShare(state: State, cluster: Cluster, change: ShareChange): SharePreview | Refusal {
+  const changed = changeShares(state, cluster, change);
+  if (!changed.ok) return changed;
+  const { shares, changes } = changed.sharing;
+  const name = change.kind === 'create' ? change.share.name : change.name;
+  const [old, next] = [state.shares, shares].map((all) => all.find((share) => share.name === name));
+  const { volume } = present(next ?? old, 'the share');
+  const real = volumeByName(cluster, volume);
+  const after = { ...state, shares, shareChanges: changes };
+  // A key changes nothing in the volume, so it gives no consent.
+  const isOfKey = change.kind === 'add-key' || change.kind === 'revoke-key';
+  const steps = real === undefined || isOfKey ? [] : shareSteps(after, cluster, real);
+  const allow = next?.allow ?? [];
+  const isStricter = old?.allow.some((client) => !allow.includes(client)) === true;
+  const doubt = real === undefined && isStricter ? whyMayExist(state, cluster, volume) : null;
+  const ofClients = [
+    ...accessRisks(steps, cluster, after),
+    ...riskOf('clients-unknown', doubt && `the connected clients of ${name} are unknown: ${doubt}`),
+    ...gatewayRisks(state, after, cluster),
+  ];
+  const earlier = (changes.cutOff ?? []).filter((key) => isOfKey || !key.startsWith(`${volume} `));
+  const cutOff = [...cutOffBy(steps, cluster, after), ...earlier].slice(0, mostCutOff);
+  const deletesFiles = change.kind === 'delete' && change.deletesFiles;
+  return {
+    ok: true,
+    sharing: { shares, changes: { ...changes, cutOff } },
+    allow,
+    steps,
+    risks: [...ofClients, ...riskOf('files-deleted', deletesFiles ? describeDeletion(name, real) : null)],
+    hash: sha256Hex(canonicalJson([change, allow, ofClients])),
+  };
+}
+
+function describeDeletion(name: Share['name'], real: ClusterVolume | undefined): string {
+  const usedBytes = real && shareUseOf(real, name)?.usedBytes;
+  return `all files of ${name}${usedBytes == null ? '' : ` (${formatBytes(usedBytes)})`} are deleted, and cannot be restored`;
+}

@@ -1,0 +1,52 @@
+// Finds declared mounts that the access list of their volume does not admit. This is checked when a declaration is submitted, so a stored one
+// still opens. A client passes if any of its addresses, or a name that Mortar cannot resolve, may admit it.
+import { type PlacedProblem, pointerOf } from '../../../shared/lib/json-pointer.ts';
+import type { DeclaredCluster, Machine } from '../../../shared/model/declared-cluster.ts';
+import { seen } from '../../../shared/model/section.ts';
+import { type Cluster, serverNamed } from '../cluster/cluster.ts';
+import { asDeclared } from '../cluster/declared-options.ts';
+import { allowOption } from '../membership/allow-list.ts';
+import {
+  accessOf,
+  type KnownNames,
+  knownNames,
+  mayMount,
+  rejectOption,
+} from '../membership/volume-access.ts';
+
+/** The mounts that `declared` itself shuts out, each with the position of the list. */
+export function refusedMounts(declared: DeclaredCluster, cluster: Cluster): PlacedProblem[] {
+  const known = knownNames(declared, cluster);
+  const clients = new Map(declared.clients.map((client) => [client.name, client]));
+  return (declared.mounts ?? []).flatMap(({ volume, on, at }) => {
+    const index = declared.volumes.findIndex(({ name }) => name === volume);
+    const { options } = asDeclared(declared, volume);
+    return on.flatMap((name) => {
+      const client = clients.get(name);
+      const option = client === undefined ? null : refusingOption(options, client, cluster, known);
+      if (client === undefined || option === null) return [];
+      const isKey = option === allowOption && declared.volumes[index]?.allow !== undefined;
+      const fix = option === allowOption ? `add ${isKey ? name : client.address} to` : 'remove it from';
+      return {
+        pointer: `/volumes/${index}${pointerOf(isKey ? ['allow'] : ['options', option])}`,
+        sentence: `${name} (${client.address}) is shut out of ${volume}, but is declared to mount it on ${at}: ${fix} this list, or remove the mount`,
+      };
+    });
+  });
+}
+
+/** The one of `options` that keeps `client` from mounting the whole volume; null if none does. */
+export function refusingOption(
+  options: Readonly<Record<string, string>>,
+  { name, address }: Machine,
+  cluster: Cluster,
+  known: KnownNames,
+): string | null {
+  const others = seen(serverNamed(cluster, name)?.state.report.sections.addresses) ?? [];
+  const admits = (option: string, addresses: readonly string[]): boolean => {
+    const access = accessOf({ [option]: options[option] ?? '' });
+    return addresses.some((each) => mayMount(access, '/', each, known, () => true));
+  };
+  if (!admits(allowOption, [address, ...others])) return allowOption;
+  return admits(rejectOption, [address]) ? null : rejectOption;
+}
