@@ -1,6 +1,7 @@
 // The checks of `mortar-agent doctor`, PURE. Each check turns the collected facts into one sentence and the command to run. Checks that do
 // not apply before this server joins return null.
 import { ailing, type Diagnosis, fine } from '../../shared/lib/diagnosis.ts';
+import { shellWord } from '../../shared/lib/shell-word.ts';
 import { findingCatalogue } from '../../shared/model/finding.ts';
 import type { SectionName } from '../../shared/model/report.ts';
 import { type FailedSection, hasFailed, seen } from '../../shared/model/section.ts';
@@ -58,7 +59,11 @@ function checkGlusterd({ units, sections: { gluster: section } }: Facts): Diagno
   if ('problem' in unit) return ailing('unknown', unit.problem, null);
   if (!unit.value.isInstalled) return fine('not installed: this host can mount volumes, but not hold bricks');
   if (unit.value.active !== 'active')
-    return ailing('wrong', `glusterd is ${unit.value.active}`, findingCatalogue['glusterd-down'].remedy);
+    return ailing(
+      'wrong',
+      `glusterd is ${unit.value.active}`,
+      findingCatalogue['glusterd-down'].remedy.replace('SERVER', 'this host'),
+    );
   const gluster = seen(section);
   // Before this server joins, no privileged process runs that could query glusterd.
   if (gluster === null) return fine('runs');
@@ -87,7 +92,7 @@ function checkFirewall({ ownPorts, sections }: Facts): Diagnosis {
   return ailing(
     isCertain ? 'wrong' : 'warning',
     `"${rule}" in ${table} ${chain} ${does} traffic of Gluster (port ${ports.join(', ')})`,
-    `Change that rule: nft list chain ${table} ${chain}`,
+    `Change that rule: nft list chain ${[...table.split(' '), chain].map(shellWord).join(' ')}`,
   );
 }
 

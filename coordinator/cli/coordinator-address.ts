@@ -6,6 +6,7 @@ import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { didYouMean } from '../../shared/lib/did-you-mean.ts';
 import { MortarError } from '../../shared/lib/errors.ts';
+import { shellWord } from '../../shared/lib/shell-word.ts';
 
 /** The coordinator's socket on this host. It needs no token. */
 const ownSocket = 'unix:/run/mortar-coordinator/api.sock';
@@ -83,7 +84,7 @@ export function explainAbsence(
   const remedy =
     first === undefined
       ? 'set it to an address such as https://gluster1:7480'
-      : `to select one: mortar contexts use ${first}`;
+      : `to select one: mortar contexts use ${shellWord(first)}`;
   return `${causes.join(', ')}, and there is no coordinator on this host; ${remedy}`;
 }
 
@@ -117,7 +118,7 @@ export async function readContexts(): Promise<Contexts> {
   if (hasToken && (found.mode & 0o077) !== 0) {
     throw new MortarError(
       'bad-input',
-      `${path} has a token, but other users can read it; run: chmod 600 ${path}`,
+      `${path} has a token, but other users can read it; run: chmod 600 ${shellWord(path)}`,
     );
   }
   return { path, current: context, contexts: new Map(Object.entries(contexts)) };

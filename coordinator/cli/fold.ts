@@ -1,4 +1,5 @@
 // Wraps text for a terminal, PURE. Continuation lines are indented, so the start of the next sentence is easy to find.
+import { unbreakableParts } from '../../shared/lib/printed-commands.ts';
 
 /** Looks like a space, but does not allow a line break. */
 const unbreakable = '\u00a0';
@@ -8,17 +9,13 @@ export function unbroken(command: string): string {
   return command.replaceAll(' ', unbreakable);
 }
 
-/** A command at the start of a line or after a colon, up to the end of its sentence. */
-const commands =
-  /(?<=^ *|: )(?:export|gluster|mortar(?:-agent)?|systemctl) (?:[^\n;,.()]|\([^\n()]*\)|[,.](?! |$))*(?<! )/gm;
-
 /** Wraps `text` at spaces to lines of at most `width`, except within commands, so they can be copied. Null disables wrapping. */
 export function fold(text: string, width: number | null): string {
   const lines =
     width === null
       ? [text]
       : text
-          .replace(commands, unbroken)
+          .replace(unbreakableParts, unbroken)
           .split('\n')
           .flatMap((line) => foldLine(line, width));
   return lines.join('\n').replaceAll(unbreakable, ' ');

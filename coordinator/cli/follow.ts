@@ -1,7 +1,7 @@
 // `--wait`: shows the progress of something until it is over. On a terminal it is one line that changes; elsewhere there is a line for each
 // step, and one each minute.
 import { type Command, Option } from 'commander';
-import { lengthOf } from './fold.ts';
+import { shortenText } from '../../shared/lib/printed-commands.ts';
 import type { Run } from './run.ts';
 import { printable } from './table.ts';
 import { keepLooking } from './watch.ts';
@@ -30,7 +30,7 @@ export async function follow({ client, terminal }: Run, look: () => Promise<Prog
   const show = (words: string, step: string) => {
     const text = printable(words);
     if (height !== null && width !== null) {
-      const line = lengthOf(text) < width ? text : `${[...text].slice(0, width - 2).join('')}…`;
+      const line = shortenText(text, width - 1);
       return terminal.complain(`\r${line}\u001b[K`);
     }
     const now = Date.now();

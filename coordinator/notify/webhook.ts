@@ -4,7 +4,7 @@ import { createHmac } from 'node:crypto';
 import { describeError, MortarError } from '../../shared/lib/errors.ts';
 import { version } from '../../shared/lib/version.ts';
 import type { Notification } from '../../shared/model/notification.ts';
-import { textOf } from '../core/notifications/write-text.ts';
+import { chatText } from './chat-text.ts';
 import type { Target } from './delivery-queue.ts';
 import type { WebhookConfig } from './notify-config.ts';
 import { readSecret } from './read-secret.ts';
@@ -81,7 +81,7 @@ function dataOf(notification: Notification) {
 
 /** Only the text: some chats reject unknown fields. */
 function sentencesOf(notification: Notification, page: string | null) {
-  return { text: withoutMarkup(textOf(notification, page)) };
+  return { text: chatText(notification, page) };
 }
 
 function sign(content: string, key: Buffer): string {
@@ -115,25 +115,4 @@ async function wordsOf(response: Response, url: string): Promise<string> {
     .replace(/[^\x20-\x7e\u00a0-\uffff]+/g, ' ')
     .trim();
   return isTelling || words === '' ? '' : `: ${words}`;
-}
-
-/** Tags, links, and mentions that alert a whole channel. */
-const starts = /<(?=\S)|\](?=\()|@(?=(?:all|channel|everyone|here)\b)/gi;
-/** Signs around bold text, code and so on. Those within names, paths, links and lists such as `'10.0.0.*,10.0.1.*'` can be copied. */
-const signs = /`|\*(?=\w)|(?<![.'(|,])\*|~{2,}|(?<![\w/=])[_~]+(?!\/)/g;
-const lookAlikes: Readonly<Record<string, string>> = {
-  '`': '\u02cb',
-  '*': '\u2217',
-  '~': '\u223c',
-  _: '\u02cd',
-};
-
-/**
- * Keeps names and reasons that operators typed from being read as markup. Chats have no common way to escape it, so each start gets a
- * zero-width space, and signs are replaced by ones that look alike.
- */
-function withoutMarkup(text: string): string {
-  return text
-    .replace(starts, '$&\u200b')
-    .replace(signs, (found) => [...found].map((sign) => lookAlikes[sign] ?? sign).join(''));
 }

@@ -1,6 +1,7 @@
 // The audit log in intents.db: who requested which change, from where, and the result, including refused requests.
 import type { Database } from 'better-sqlite3';
 import { type Static, Type } from 'typebox';
+import { shortenText } from '../../shared/lib/printed-commands.ts';
 import { accessRoles } from '../../shared/model/access-roles.ts';
 import { Nullable, OneOf } from '../../shared/model/schema.ts';
 import { pruningOf } from './pruning.ts';
@@ -66,7 +67,7 @@ export function auditIn(database: Database) {
     const { lastInsertRowid } = insert.run({
       ...entry,
       path: shorten(entry.path),
-      problem: entry.problem && shorten(entry.problem),
+      problem: entry.problem && shortenText(entry.problem, maxTextLength),
       changes: entry.changes && JSON.stringify(entry.changes.slice(0, maxChanges).map(shorten)),
     });
     prune(Number(lastInsertRowid), entry.at);

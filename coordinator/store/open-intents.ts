@@ -4,6 +4,7 @@ import { existsSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Database } from 'better-sqlite3';
 import { MortarError } from '../../shared/lib/errors.ts';
+import { shellWord } from '../../shared/lib/shell-word.ts';
 import { version } from '../../shared/lib/version.ts';
 import { type Backup, listBackups, removeUnfinished, writeBackupNow } from './backups.ts';
 import { intentsMigrations } from './migrations.ts';
@@ -104,7 +105,7 @@ export function recoveryAdvice(path: string): string {
   const newest = newestBackup(join(directory, 'backups'));
   const file = newest?.file ?? 'FILE';
   const which = newest === null ? ', with a copy that was kept elsewhere' : ', the newest that is there';
-  return `restore a backup (mortar restore ${file} --state-directory ${directory}${which}); or move it and coordinator.pub out of the directory to start over without policies, plans and keys, after which every server has to join again (mortar join-token create)`;
+  return `restore a backup (mortar restore ${shellWord(file)} --state-directory ${shellWord(directory)}${which}); or move it and coordinator.pub out of the directory to start over without policies, plans and keys, after which every server has to join again (mortar join-token create)`;
 }
 
 /** Also null if the backups cannot be read: on a failing disk the original error must still be reported. */

@@ -3,7 +3,7 @@
 /** As `quotedWord` writes it. An apostrophe within a word begins none. */
 const quoted = String.raw`(?<!\w)(?:'[^'\n]*'(?:\\''[^'\n]*')*|"\$\([^"\n]*\)")`;
 const programs = 'chmod|export|gluster|ip|journalctl|mortar(?:-agent)?|nft|pkill|systemctl';
-const command = String.raw`(?<=^ *|: |\(|\brun )(?:${programs}) (?:${quoted}|[^\n;,.()]|\([^\n()]*\)|[,.](?! |$))*(?<! )`;
+const command = String.raw`(?<=^ *|: |\(|\b(?:run|then|with) )(?:${programs}) (?:${quoted}|[^\n;,.()]|\([^\n()]*\)|[,.](?! |$))*(?<! )`;
 
 /** From the name of a program to the end of its clause. */
 export const printedCommands = new RegExp(`(${command})`, 'gm');

@@ -1,5 +1,6 @@
 // Known options that `gluster volume set VOLUME` refuses: cluster-wide ones, those with their own command, and those that require a volume
 // that was never started or has a quota. Source: glusterd-op-sm.c of versions 6.0 to 11.1.
+import { shellWord } from '../lib/shell-word.ts';
 
 /** Options that apply to all volumes together. */
 const ofCluster: ReadonlySet<string> = new Set([
@@ -14,23 +15,27 @@ const ofCluster: ReadonlySet<string> = new Set([
   'glusterd.vol_count_per_thread',
 ]);
 
+const enableOrDisable = (value: string): string =>
+  /^(on|enable|true|yes|1)$/i.test(value) ? 'enable' : 'disable';
+
 /** The alternative commands, after `gluster volume`. */
-const ownCommands: Readonly<Record<string, string>> = {
-  'features.bitrot': 'bitrot VOLUME enable|disable',
-  'features.inode-quota': 'inode-quota VOLUME enable',
-  'features.quota': 'quota VOLUME enable|disable',
-  'features.scrub': 'bitrot VOLUME scrub pause|resume',
-  'features.scrub-freq': 'bitrot VOLUME scrub-frequency hourly|daily|weekly|biweekly|monthly',
-  'features.scrub-throttle': 'bitrot VOLUME scrub-throttle lazy|normal|aggressive',
+const ownCommands: Readonly<Record<string, (volume: string, value: string) => string>> = {
+  'features.bitrot': (volume, value) => `bitrot ${volume} ${enableOrDisable(value)}`,
+  'features.inode-quota': (volume) => `inode-quota ${volume} enable`,
+  'features.quota': (volume, value) => `quota ${volume} ${enableOrDisable(value)}`,
+  'features.scrub': (volume, value) =>
+    `bitrot ${volume} scrub ${/^(pause|inactive|off|false)/i.test(value) ? 'pause' : 'resume'}`,
+  'features.scrub-freq': (volume, value) => `bitrot ${volume} scrub-frequency ${shellWord(value)}`,
+  'features.scrub-throttle': (volume, value) => `bitrot ${volume} scrub-throttle ${shellWord(value)}`,
 };
 
-const whileStopped = (option: string, value: string): string =>
-  `gluster volume stop VOLUME, then gluster volume set VOLUME ${option} ${value}, then gluster volume start VOLUME`;
+const whileStopped = (volume: string, option: string, value: string): string =>
+  `gluster volume stop ${volume}, then gluster volume set ${volume} ${option} ${shellWord(value)}, then gluster volume start ${volume}`;
 
 /** How to change these options after the first start of the volume. */
-const beforeStart: Readonly<Record<string, (option: string, value: string) => string>> = {
-  'cluster.granular-entry-heal': (_, value) =>
-    `gluster volume heal VOLUME granular-entry-heal ${/^(on|enable|true|yes|1)$/i.test(value) ? 'enable' : 'disable'}`,
+const beforeStart: Readonly<Record<string, typeof whileStopped>> = {
+  'cluster.granular-entry-heal': (volume, _, value) =>
+    `gluster volume heal ${volume} granular-entry-heal ${enableOrDisable(value)}`,
   'storage.linux-aio': whileStopped,
   'storage.linux-io_uring': whileStopped,
 };
@@ -38,9 +43,9 @@ const beforeStart: Readonly<Record<string, (option: string, value: string) => st
 /** Returns why the option cannot be set for any single volume, with the right command, in one sentence. Null if it can. */
 export function whyNeverSet(volume: string, option: string, value: string): string | null {
   if (ofCluster.has(option)) {
-    return `Gluster sets ${option} for all volumes together and not for one: leave it out, and run gluster volume set all ${option} ${value}`;
+    return `Gluster sets ${option} for all volumes together and not for one: leave it out, and run gluster volume set all ${option} ${shellWord(value)}`;
   }
-  const command = ownCommands[option]?.replace('VOLUME', volume);
+  const command = ownCommands[option]?.(volume, value);
   return command === undefined
     ? null
     : `Gluster has a command of its own for ${option}: leave it out, and run gluster volume ${command}`;
@@ -48,7 +53,7 @@ export function whyNeverSet(volume: string, option: string, value: string): stri
 
 /** Returns why the option cannot be set after the first start of the volume, with the alternative. Null if it can. */
 export function whyNotAfterStart(volume: string, option: string, value: string): string | null {
-  const commands = beforeStart[option]?.(option, value).replaceAll('VOLUME', volume);
+  const commands = beforeStart[option]?.(volume, option, value);
   return commands === undefined
     ? null
     : `Gluster takes ${option} only before the first start of a volume; to change it now: ${commands}`;

@@ -1,5 +1,6 @@
 // `mortar findings`, `mute`, `unmute` and `mutes`: show and mute findings.
 import { MortarError } from '../../../shared/lib/errors.ts';
+import { shellWord } from '../../../shared/lib/shell-word.ts';
 import { atTime } from '../../../shared/lib/time.ts';
 import type { FindingCode, FindingName, ListedFinding } from '../../../shared/model/finding.ts';
 import type { FindingKind } from '../../../shared/model/finding-catalogue/finding-kind.ts';
@@ -79,7 +80,7 @@ function nameOf({ code, subject }: Mute): string {
 
 function describeMute(mute: Mute): string {
   const { code, subject, until } = mute;
-  const back = `mortar unmute ${code}${subject === null ? '' : ` ${inShell(printable(subject))}`}`;
+  const back = `mortar unmute ${code}${subject === null ? '' : ` ${shellWord(subject)}`}`;
   return `${nameOf(mute)} is muted until ${atTime(until)}. To unmute: ${back}\n`;
 }
 
@@ -100,11 +101,6 @@ export const findingList: List<ListedFinding> = {
   name: ({ code, subject }) => `${code} ${printable(subject)}`,
   empty: 'No findings.\n',
 };
-
-/** Quotes a text for a shell, if it needs that. */
-function inShell(text: string): string {
-  return /^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
-}
 
 /** Returns the explanation of a code that no current finding has. */
 async function adviceFor(code: string): Promise<string> {

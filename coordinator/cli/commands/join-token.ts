@@ -1,5 +1,6 @@
 // `mortar join-token create`, `list` and `revoke`, and `mortar forget SERVER`: control which servers have access to the bus.
 import { MortarError } from '../../../shared/lib/errors.ts';
+import { shellWord } from '../../../shared/lib/shell-word.ts';
 import { longestTtlSeconds } from '../../../shared/model/access-roles.ts';
 import type { JoinTokenView, NewJoinTokenView } from '../../api/views/join-token-view.ts';
 import type { List } from '../list/list.ts';
@@ -26,7 +27,7 @@ export function addJoinTokenCommands(program: MortarCommand): void {
       const body = { ttlSeconds: readLifetime(ttl, longestTtlSeconds), uses: Number(uses), server };
       const made = await run.client.send<NewJoinTokenView>('POST', '/v1/join-tokens', body);
       // Scripts run this output as `$(mortar join-token create)`, so it must be a simple command without a pipe.
-      run.show(made, ({ token }) => `mortar-agent join ${token}\n`);
+      run.show(made, ({ token }) => `mortar-agent join ${shellWord(token)}\n`);
     });
 
   tokens.listCommand('list', 'List valid join tokens').apiAction(async (run) => {

@@ -5,6 +5,7 @@ import { resolve } from 'node:path';
 import { counted } from '../../../shared/lib/counted.ts';
 import { normalizeAddress } from '../../../shared/lib/ip-address.ts';
 import { isWithinNetwork, networkAround, parseNetwork } from '../../../shared/lib/ip-network.ts';
+import { shellWord } from '../../../shared/lib/shell-word.ts';
 import type { Restored } from '../../store/restore-backup.ts';
 import { jsonOption, type MortarCommand } from '../mortar-command.ts';
 import { lookAtUnit, tellSystemd } from '../own-unit.ts';
@@ -74,6 +75,6 @@ function adviseAddress(address: string | null): string[] {
   const length = near?.cidr?.split('/')[1] ?? (address.includes(':') ? '128' : '32');
   return [
     `Servers look for the coordinator at ${address}, but this host does not have that address. To add it:`,
-    `  ip address add ${address}/${length} dev ${near?.device ?? 'DEVICE'}`,
+    `  ip address add ${address}/${length} dev ${shellWord(near?.device ?? 'DEVICE')}`,
   ];
 }

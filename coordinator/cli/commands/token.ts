@@ -1,5 +1,6 @@
 // `mortar token create|list|revoke`: manages the tokens for the API.
 import { Option } from 'commander';
+import { shellWord } from '../../../shared/lib/shell-word.ts';
 import { atTime } from '../../../shared/lib/time.ts';
 import { accessRoles, mostLifeSeconds } from '../../../shared/model/access-roles.ts';
 import type { NewTokenView, TokenView } from '../../api/views/token-view.ts';
@@ -37,7 +38,7 @@ export function addTokenCommands(program: MortarCommand): void {
 /** Returns shell commands for the host of the token's user. */
 function describeNewToken({ text, name, role, expiresAt, url, fingerprint }: NewTokenView): string {
   const certificate = fingerprint === null ? '' : `export MORTAR_FINGERPRINT=${fingerprint}\n`;
-  return `export MORTAR_URL=${url}\n${certificate}export MORTAR_TOKEN=${text}\n${name} has the role ${role} until ${atTime(expiresAt)}. The token is not shown again.\n`;
+  return `export MORTAR_URL=${shellWord(url)}\n${certificate}export MORTAR_TOKEN=${text}\n${name} has the role ${role} until ${atTime(expiresAt)}. The token is not shown again.\n`;
 }
 
 const tokenList: List<TokenView> = {

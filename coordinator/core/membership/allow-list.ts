@@ -4,6 +4,7 @@
 import { canonicalJson } from '../../../shared/lib/canonical-json.ts';
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
+import { quotedWord } from '../../../shared/lib/shell-word.ts';
 import type { Gluster } from '../../../shared/model/gluster.ts';
 import { restartGlusterd } from '../../../shared/model/glusterd-commands.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
@@ -109,7 +110,7 @@ export function whyAddCrashes(cluster: Cluster, volume: ClusterVolume): string |
 
 /** `gluster volume set films auth.allow '10.0.0.1,gluster1'`, for a shell. */
 export function allowCommand(volume: string, value: string): string {
-  return `gluster volume set ${volume} ${allowOption} '${value}'`;
+  return `gluster volume set ${volume} ${allowOption} ${quotedWord(value)}`;
 }
 
 export function joinAllowLists(values: readonly string[]): string {

@@ -1,5 +1,6 @@
 // Writes notifications as text for mails and chats.
 
+import { shortenText } from '../../../shared/lib/printed-commands.ts';
 import { atTime } from '../../../shared/lib/time.ts';
 import type { News, Notification } from '../../../shared/model/notification.ts';
 
@@ -15,38 +16,74 @@ export function subjectOf({ news, more }: Notification): string {
     first === undefined
       ? ''
       : `${first.event === 'finding' ? `${first.severity}: ` : ''}${inOneLine(first.sentence)}`;
-  const room = maxSubjectLength - end.length;
-  return `${head.length > room ? `${head.slice(0, room - 1)}…` : head}${end}`;
+  return `${shortenText(head, maxSubjectLength - end.length)}${end}`;
 }
 
 /** Hundreds of bricks or volumes can have the same news, and chat services cut off long messages. */
 const mostAlike = 5;
 
-/** One paragraph for each news item, but only a few of the same kind; `page` is the base address for links. */
-export function textOf({ news, more }: Notification, page: string | null): string {
+/** How a medium shows the lines of a message. */
+interface Medium {
+  readonly writeLine: (line: string) => string;
+  readonly writeRemedy: (remedy: string) => string;
+  readonly mostChars: number;
+}
+
+const plainText: Medium = {
+  writeLine: (line) => line,
+  writeRemedy: (remedy) => `Remedy: ${remedy}`,
+  mostChars: Number.POSITIVE_INFINITY,
+};
+
+/** Enough for the line that counts what was left out. */
+const lastLineChars = 100;
+
+/** One paragraph for each news item that fits, but only a few of the same kind; `page` is the base address for links. */
+export function textOf(
+  { news, more }: Notification,
+  page: string | null,
+  medium: Medium = plainText,
+): string {
   const kinds = Map.groupBy(news, ({ event, code }) => `${event} ${code}`);
   const omitted = [...kinds.values()].flatMap((alike) => alike.slice(mostAlike));
-  const paragraphs = news.filter((each) => !omitted.includes(each)).map((each) => describeNews(each, page));
+  const paragraphs: string[] = [];
+  let room = medium.mostChars - lastLineChars;
+  for (const item of news.filter((each) => !omitted.includes(each))) {
+    const whole = describeNews(item, page, medium);
+    const paragraph = whole.length <= room ? whole : describeNews(inBrief(item), page, medium);
+    if (paragraph.length > room) omitted.push(item);
+    else {
+      paragraphs.push(paragraph);
+      room -= paragraph.length + '\n\n'.length;
+    }
+  }
   const others = more + omitted.length;
   const list = omitted.every(({ event }) => event === 'finding') ? 'findings' : 'journal';
   const rest = `There ${others === 1 ? 'is' : 'are'} ${others} more: mortar ${list} shows all of them.`;
   return [...paragraphs, ...(others === 0 ? [] : [rest])].join('\n\n');
 }
 
+/** A remedy is never shortened: its command could lose a part, or the warning before it. */
+function inBrief(news: News): News {
+  const remedy =
+    news.event === 'finding' ? 'It does not fit into this message. Run: mortar health' : news.remedy;
+  return { ...news, sentence: shortenText(news.sentence, maxSubjectLength), consequences: [], remedy };
+}
+
 function describeNews(
   { event, severity, code, subject, sentence, remedy, at, place, consequences = [] }: News,
   page: string | null,
+  { writeLine, writeRemedy }: Medium,
 ): string {
   const isFinding = event === 'finding' || event === 'finding-over';
+  const line = (text: string): string => writeLine(inOneLine(text));
   return [
-    isFinding ? `${severity}: ${sentence}` : sentence,
-    ...(event === 'finding' ? consequences.map((consequence) => `- ${consequence}`) : []),
-    ...(remedy === null ? [] : [`Remedy: ${remedy}`]),
-    `${isFinding ? `${code} of ${subject}, ` : ''}${atTime(at)}`,
-    ...(page === null ? [] : [`${page.replace(/\/+$/, '')}/#${place}`]),
-  ]
-    .map(inOneLine)
-    .join('\n');
+    line(isFinding ? `${severity}: ${sentence}` : sentence),
+    ...(event === 'finding' ? consequences.map((consequence) => line(`- ${consequence}`)) : []),
+    ...(remedy === null ? [] : [writeRemedy(inOneLine(remedy))]),
+    line(`${isFinding ? `${code} of ${subject}, ` : ''}${atTime(at)}`),
+    ...(page === null ? [] : [line(`${page.replace(/\/+$/, '')}/#${place}`)]),
+  ].join('\n');
 }
 
 /** Replaces line breaks and other control characters in `text`, which may contain what operators typed. */

@@ -41,13 +41,17 @@ function editPolicy(volume: string): Pick<Repairs, 'links'> {
   return { links: [{ label: 'Edit policy', href: linkTo('policy', volume) }] };
 }
 
+function withoutQuotes(word: string): string {
+  return word.replace(/'([^']*)'|\\(')/g, '$1$2');
+}
+
 type Words = readonly [string, string, string];
 
 /** The commands of remedies. The first match counts. */
 const commands: readonly [RegExp, (words: Words) => Partial<Repairs>][] = [
   [
-    /\bmortar replace-brick ([\w-]+) (\S+:\/\S*?)\.?(?:\s|$)/,
-    ([, volume, brick]) => ({ plans: [replacementFor(volume, brick)] }),
+    /\bmortar replace-brick ([\w-]+) ('[^']*'(?:\\''[^']*')*|[^\s']+:\/\S*?)\.?(?:\s|$)/,
+    ([, volume, brick]) => ({ plans: [replacementFor(volume, withoutQuotes(brick))] }),
   ],
   [
     /\bmortar (?:grow|volumes) ([\w-]+)/,

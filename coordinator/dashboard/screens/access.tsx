@@ -1,5 +1,6 @@
 // Join tokens and API tokens.
 import { useState } from 'preact/hooks';
+import { shellWord } from '../../../shared/lib/shell-word.ts';
 import type { JoinTokenView, NewJoinTokenView } from '../../api/views/join-token-view.ts';
 import type { TokenView } from '../../api/views/token-view.ts';
 import { questions } from '../client/questions.ts';
@@ -57,7 +58,7 @@ function NewServer() {
       {made !== null && (
         <div class="made">
           <p>Run this command as root on each server. Copy it now: the token is not shown again.</p>
-          <pre>echo {made.token} | mortar-agent join -</pre>
+          <pre>echo {shellWord(made.token)} | mortar-agent join -</pre>
         </div>
       )}
     </>

@@ -91,6 +91,17 @@ test('what operators typed alerts no channel, and is neither a link nor markup',
   );
 });
 
+test.each(['text', 'data'] as const)('a command arrives byte for byte as %s', async (format) => {
+  answer = (_, response) => void response.end('ok');
+  const command = 'sed -i s/^state=.*/state=3/ /var/lib/glusterd/peers/* && systemctl start glusterd';
+  const news = [{ ...sampleNotification.news[0]!, remedy: `On gluster1: ${command}` }];
+  await createWebhook('chat', { url: origin, format, ...everything }, null).deliver({
+    ...sampleNotification,
+    news,
+  });
+  expect(received.at(-1)?.body).toContain(command);
+});
+
 const refusals: [what: string, answer: RequestListener, problem: RegExp][] = [
   [
     'a mistake, at length',

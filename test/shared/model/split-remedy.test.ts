@@ -10,6 +10,11 @@ test.each([
     'Start it.',
     ['On a.example.org and on b:', 'systemctl start x && y'],
   ],
+  [
+    'On each, add one. To see why: mortar slots. Run: mortar grow a',
+    'On each, add one. To see why: mortar slots.',
+    ['Run:', 'mortar grow a'],
+  ],
   ['On the clone: stop glusterd, then start it.', 'On the clone: stop glusterd, then start it.', null],
 ])('%s', (remedy, words, command) => {
   const parts = splitRemedy(remedy);

@@ -43,3 +43,9 @@ describe('the dashboard offers', () => {
     },
   );
 });
+
+test('the button for a brick in quotes has its real path', () => {
+  const remedy = "Run: mortar replace-brick films 'gluster1:/anna'\\''s disk'";
+  const [plan] = repairsOf(finding('brick-on-root', '', remedy)).plans;
+  expect(plan?.wanted.brick).toEqual({ host: 'gluster1', path: "/anna's disk" });
+});
