@@ -7,6 +7,7 @@ import { findCoordinator } from './coordinator-address.ts';
 import { fold } from './fold.ts';
 import { type Choice, chooseFields, chooseItems, unseenNames } from './list/choose.ts';
 import { adviseWide, type List, type NamedThing, renderList, writeCsv, writeNames } from './list/list.ts';
+import { describeNoVolumes } from './no-volumes.ts';
 import { optionOf } from './read-option.ts';
 import { printableLines } from './table.ts';
 import { type Terminal, warn } from './terminal.ts';
@@ -137,9 +138,11 @@ export async function openRun(
       }
       if (output === 'name') return writeExact(writeNames(list, items));
       if (output === 'csv') return writeExact(writeCsv({ fields }, items, headers));
-      const empty = answer.items.length === 0 ? list.empty : `No matching rows${place}.\n`;
       const exact = serialise({ ...answer, items });
       if (exact !== null) return writeExact(exact);
+      const isInDoubt = answer.items.length === 0 && list.needsVolumes === true;
+      const none = isInDoubt ? describeNoVolumes(list, await client.get('/v1/health')) : list.empty;
+      const empty = answer.items.length === 0 ? none : `No matching rows${place}.\n`;
       const advice = sheet.width === null || !headers ? '' : adviseWide(fields, items);
       const table = renderList({ fields, empty }, items, sheet.width, headers);
       terminal.write(fold(table + advice, sheet.width));

@@ -3,7 +3,9 @@
 import { join } from 'node:path';
 import type axe from 'axe-core';
 import type { Browser, Page } from 'playwright-core';
-import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { buildState, onServer } from '../support/clusters/cluster-builder.ts';
+import { failed } from '../support/reports/section-changes.ts';
 import { testPart } from '../support/runner/test-part.ts';
 import { findBarriers } from './find-barriers.ts';
 import { missingForBrowser, openBrowser, type Visit, type Visitor, visit } from './open-browser.ts';
@@ -57,13 +59,28 @@ function screensFor(look: string) {
 describe.skipIf(missingForBrowser() !== null)('the page', () => {
   let served: ServedPage;
   let browser: Browser;
+  let files: Awaited<ReturnType<typeof buildPage>>;
   beforeAll(async () => {
-    served = await servePage(shownState(), await buildPage());
+    files = await buildPage();
+    served = await servePage(shownState(), files);
     browser = await openBrowser();
   });
   afterAll(async () => {
     await browser?.close();
     await served?.close();
+  });
+
+  test.each([
+    ['The volumes are unknown', { gluster: failed, bricks: failed }],
+    ['No volumes.', {}],
+  ])('explains an empty list with "%s"', async (text, sections) => {
+    const change = onServer('gluster1', () => sections);
+    const empty = await servePage(buildState({ servers: { gluster1: {} }, volumes: {} }, { change }), files);
+    onTestFinished(() => empty.close());
+    const { page, complaints } = await visit(browser, empty, '#/volumes');
+    onTestFinished(() => page.context().close());
+    await page.getByText(text).waitFor();
+    expect(complaints).toEqual([]);
   });
 
   describe.each(Object.entries(visitors).filter(([look]) => screensFor(look).length > 0))(

@@ -10,6 +10,7 @@ import { type Severity, severities } from '../../../shared/model/severity.ts';
 import { bricksOf, type Cluster } from '../../core/cluster/cluster.ts';
 import { openPlans } from '../../core/cluster/plan-index.ts';
 import type { Role } from '../../core/cluster/role.ts';
+import { whyVolumesUnknown } from '../../core/cluster/unknown-volumes.ts';
 import { healthOf } from '../../core/health/health-of.ts';
 import type { Snapshot } from '../../loop/coordination.ts';
 import { countStates } from './brick-view.ts';
@@ -41,6 +42,8 @@ export const HealthView = Type.Object({
     /** Causes that do not fit into the list. Missing if all do. */
     unlisted: Type.Optional(Count),
   }),
+  /** Why volumes may be missing in the counts and lists. Missing if all are known. */
+  volumesUnknown: Type.Optional(Type.String()),
   /** The current maintenance. Missing if there is none. */
   maintenance: Type.Optional(MaintenanceView),
   /** ms since 1970 by the coordinator's clock. */
@@ -60,15 +63,31 @@ export function viewHealth(snapshot: Snapshot): HealthView {
   const causes = causesAmong(findings);
   const shown = new Set(new Set([...fewOfEachCode(causes), ...findings]).values().take(shownFindings));
   const unlisted = causes.filter((cause) => !shown.has(cause)).length;
+  const { cluster } = snapshot;
+  const volumesUnknown =
+    cluster.servers
+      .values()
+      .map((server) => whyVolumesUnknown(cluster, server))
+      .find((why) => why !== null) ?? whyNoneKnown(cluster);
   return {
     status: health === 'ok' && knowsNothing ? 'warning' : health,
     summary: knowsNothing ? 'No agent has reported yet.' : summarize(counts, findings[0]),
     findings: findings.filter((finding) => shown.has(finding)),
     counts: { ...counts, ...(unlisted > 0 && { unlisted }) },
+    ...(volumesUnknown === null ? {} : { volumesUnknown }),
     ...(maintenance === null ? {} : { maintenance }),
     asOf: snapshot.now,
     epoch: snapshot.state.epoch,
   };
+}
+
+/** The last report of an offline server can have bricks without their volumes. */
+function whyNoneKnown({ servers, volumes }: Cluster): string | null {
+  const holder =
+    volumes.length === 0
+      ? servers.find(({ gluster, bricks }) => gluster === null && bricks.length > 0)
+      : undefined;
+  return holder === undefined ? null : `${holder.name} has bricks, but has not reported their volumes`;
 }
 
 /** Returns a sort key: most severe first, causes before their consequences, then by code and subject. */

@@ -54,6 +54,7 @@ export const brickList: List<BrickView> = {
     },
   ],
   name: nameOf,
+  needsVolumes: true,
   empty: 'No bricks.\n',
 };
 

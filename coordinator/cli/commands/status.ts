@@ -10,6 +10,7 @@ import type { VolumeSummary } from '../../api/views/volume-view.ts';
 import { chooseItems } from '../list/choose.ts';
 import { type List, renderList } from '../list/list.ts';
 import type { MortarCommand } from '../mortar-command.ts';
+import { describeNoVolumes } from '../no-volumes.ts';
 import type { Run } from '../run.ts';
 import { printable } from '../table.ts';
 import type { Terminal } from '../terminal.ts';
@@ -64,7 +65,13 @@ function renderStatus({ health, servers, volumes, plans }: Status, terminal: Ter
   const parts = [
     `${renderHealth(health, terminal)}${renderOthers(health, terminal)}${health.maintenance === undefined ? '' : renderMaintenance(health.maintenance)}as of ${atTime(health.asOf)}\n`,
     renderMost(serverList, servers, troubleOf, terminal.width, 'server'),
-    renderMost(volumeList, volumes, needOf, terminal.width, 'volume'),
+    renderMost(
+      { ...volumeList, empty: describeNoVolumes(volumeList, health) },
+      volumes,
+      needOf,
+      terminal.width,
+      'volume',
+    ),
     ...(plans.length === 0 ? [] : [renderPlans(plans, terminal.width)]),
   ];
   return parts.join('\n');

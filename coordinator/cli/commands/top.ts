@@ -62,5 +62,6 @@ const growthList: List<Growth> = {
     { title: 'FREE', kind: 'bytes', value: ({ freeBytes }) => freeBytes },
   ],
   sort: 'full-in,-fullest-subvolume,volume',
+  needsVolumes: true,
   empty: 'No volumes. To create one, declare it: mortar apply --help\n',
 };

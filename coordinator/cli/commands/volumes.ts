@@ -63,6 +63,7 @@ export const volumeList: List<VolumeSummary> = {
     { title: 'REASON', isText: true, isWide: true, value: reasonOf },
   ],
   sort: '-fullest-subvolume,volume',
+  needsVolumes: true,
   empty: 'No volumes. To create one, declare it: mortar apply --help\n',
 };
 

@@ -39,6 +39,8 @@ export interface List<Item> {
   readonly isLog?: true;
   /** The text for a list without items. */
   readonly empty: string;
+  /** Whether the list is also empty while the volumes cannot be read. */
+  readonly needsVolumes?: true;
 }
 
 /** Returns the table of `items`, reduced to `width` unless that is null. */

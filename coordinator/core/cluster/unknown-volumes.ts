@@ -30,7 +30,7 @@ export function whyVolumesUnknown(cluster: Cluster, server: ClusterServer): stri
 }
 
 /** Whether another glusterd lists `server` as a peer or with a brick, and so has the same volumes. */
-function isKnownToPeer({ servers, volumes }: Cluster, server: ClusterServer): boolean {
+export function isKnownToPeer({ servers, volumes }: Cluster, server: ClusterServer): boolean {
   return (
     servers.some(({ gluster }) => gluster?.peers.some(({ hostNames }) => hostNames.includes(server.name))) ||
     volumes.some((volume) => bricksOf(volume).some((brick) => brick.server === server))

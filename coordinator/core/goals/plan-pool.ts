@@ -50,15 +50,28 @@ export function poolChanges(state: State, { servers }: Cluster): PoolChanges {
 
 const onlineAmong = collectReported(
   ({ name, isFresh, gluster, report }: ReportedServer, names: ReadonlySet<ServerName>) =>
-    isFresh && names.has(name) ? toPoolServer(gluster ?? report, name, gluster) : null,
+    isFresh && names.has(name) ? toPoolServer(gluster ?? report, name, gluster, isUnread(report)) : null,
 );
+
+interface OnlineServer extends PoolServer {
+  readonly isUnread: boolean;
+}
+
+/** A glusterd that has never answered, and does not hang, is that of a new server. */
+function isUnread({ sections: { gluster } }: ReportedServer['report']): boolean {
+  return gluster.kind === 'failed' && (gluster.lastSeenAt !== null || gluster.code === 'command-timed-out');
+}
 
 /** Cached with its glusterd, or without one with its report. */
 const toPoolServer = memoizeLast(
-  (_cacheKey: object, name: ServerName, gluster: PoolServer['gluster']): PoolServer => ({ name, gluster }),
+  (_cacheKey: object, name: ServerName, gluster: PoolServer['gluster'], isUnread: boolean): OnlineServer => ({
+    name,
+    gluster,
+    isUnread,
+  }),
 );
 
-const changesAmong = memoize((servers: readonly PoolServer[]): PoolChanges => {
+const changesAmong = memoize((servers: readonly OnlineServer[]): PoolChanges => {
   const first = firstOf(servers);
   if (first === undefined || servers.length < 2) return { obstacles: [], differences: [], steps: [] };
   const others = servers.filter((server) => server !== first);
@@ -79,12 +92,15 @@ const changesAmong = memoize((servers: readonly PoolServer[]): PoolChanges => {
   const names = namesOf(joining);
   const starting =
     joining.length === 0 ? [] : servers.filter((server) => [first, ...joining].includes(server));
+  const outside = starting.some((server) => server === first && server.isUnread)
+    ? `the pool of ${first.name} is unknown, because its glusterd cannot be read`
+    : `${listed(names)} ${names.length === 1 ? 'is' : 'are'} not in the pool of ${first.name}`;
   return {
     obstacles,
     differences:
       names.length === 0
         ? renamed.map(({ by, of }) => `${by.name} does not know ${of.name} by that name`)
-        : [`${listed(names)} ${names.length === 1 ? 'is' : 'are'} not in the pool of ${first.name}`],
+        : [outside],
     steps: [
       ...starting.map(({ name }): Step => ({ kind: 'start-glusterd', server: name })),
       ...joining.map((server) => probeStep(first, server)),

@@ -12,6 +12,7 @@ import { diskFindings } from './disk-findings.ts';
 import { diskSupplyFindings } from './disk-supply-findings.ts';
 import { markExpected } from './expected-findings.ts';
 import { glusterFindings } from './gluster-findings.ts';
+import { holdRemovals } from './hold-removals.ts';
 import { makeFinding, sortFindings } from './make-finding.ts';
 import { clientFindings } from './mount-findings.ts';
 import { firewallFindings, nameFindings, withMesh } from './network-findings.ts';
@@ -60,6 +61,9 @@ export function collectFindings(
     ...planFindings(state, cluster, conclusions),
     ...waiting.map(({ subject, sentence }) => makeFinding('not-as-declared', subject, sentence)),
   ];
-  const traced = traceCauses(withOwn(withMesh(findings, cluster), state, cluster.now), cluster);
+  const traced = traceCauses(
+    withOwn(withMesh(holdRemovals(findings, cluster), cluster), state, cluster.now),
+    cluster,
+  );
   return sortFindings(markExpected(traced, state.intent.maintenance, cluster));
 }

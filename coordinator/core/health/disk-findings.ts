@@ -23,6 +23,7 @@ import { searchSubvolumes } from '../cluster/search-subvolumes.ts';
 import type { State } from '../cluster/state.ts';
 import { listBricks, listed } from '../cluster/wording.ts';
 import { describeFullStores, isStoreFull } from '../gates/glusterd-store.ts';
+import { whyDisksUnknown } from '../gates/unused-disk.ts';
 import { makeFinding } from './make-finding.ts';
 
 /** One finding for each filesystem, however many bricks are on it. Provided disks have their own findings until they are mounted. */
@@ -121,7 +122,7 @@ function describeRefused(cluster: Cluster, server: ServerName, slot: RefusedSlot
   const sentence = `the slot ${subject} cannot be used: ${slot.problem.sentence}`;
   if (slot.problem.code === 'read-only')
     return makeFinding('slot-refused', subject, sentence, { as: 'read-only', SERVER: server });
-  if (slot.problem.code !== 'unmounted') return makeFinding('slot-refused', subject, sentence);
+  const code = slot.problem.code === 'unmounted' ? 'slot-unmounted' : 'slot-refused';
   const isOnSlot = (each: ClusterBrick) =>
     each.server?.name === server && isWithin(each.brick.path, slot.path);
   for (const volume of cluster.volumes) {
@@ -134,7 +135,10 @@ function describeRefused(cluster: Cluster, server: ServerName, slot: RefusedSlot
       SERVER: server,
       MOUNT: slot.mountPoint,
     };
-    return makeFinding('slot-unmounted', subject, sentence, details);
+    return makeFinding(code, subject, sentence, details);
   }
-  return makeFinding('slot-unmounted', subject, sentence);
+  if (slot.problem.code === 'unreadable')
+    return makeFinding(code, subject, sentence, { as: 'unreadable', SERVER: server });
+  const isInDoubt = code === 'slot-unmounted' && whyDisksUnknown(cluster, server) !== null;
+  return makeFinding(code, subject, sentence, isInDoubt ? { as: 'bricks-unknown', SERVER: server } : {});
 }

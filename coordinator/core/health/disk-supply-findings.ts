@@ -3,10 +3,12 @@ import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { dayMs } from '../../../shared/lib/time.ts';
 import type { Finding } from '../../../shared/model/finding.ts';
 import type { ProvidedDisk } from '../../../shared/model/provided-disk.ts';
+import { seen } from '../../../shared/model/section.ts';
 import { type Cluster, serverNamed } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
 import { existingDisks } from '../cluster/disk-supply.ts';
 import type { State } from '../cluster/state.ts';
+import { whyDisksUnknown, whyMayHoldData } from '../gates/unused-disk.ts';
 import { whyTooCostly } from '../growth/disk-cost.ts';
 import { makeFinding } from './make-finding.ts';
 
@@ -36,27 +38,31 @@ export function diskSupplyFindings(state: State, cluster: Cluster): Finding[] {
 
 function findUnusableDisk(disk: ProvidedDisk, cluster: Cluster): Finding[] {
   const { name, server, mountPoint, sizeBytes, state, changedAt } = disk;
-  if (serverNamed(cluster, server)?.isFresh !== true) return [];
+  const owner = serverNamed(cluster, server);
+  // Unread slots have their own finding.
+  if (owner?.isFresh !== true || seen(owner.state.report.sections.slots) === null) return [];
   const subject = `${server}:${mountPoint}`;
   const details = { SERVER: server, MOUNT: mountPoint };
   const slot = slotAt(cluster, server, mountPoint);
   const problem = slot === undefined ? 'the server does not report it' : slot.slot.problem?.sentence;
   if (state === 'attached' && problem !== undefined) {
     const sentence = `the disk ${name} was created for ${subject}, but cannot be used: ${problem}`;
-    return [makeFinding('disk-not-there', subject, sentence, details)];
+    const as = whyMayHoldData(cluster, disk) === null ? undefined : 'needed';
+    return [makeFinding('disk-not-there', subject, sentence, { ...details, as })];
   }
   const isUsed = (slot?.bricks.length ?? 0) > 0;
-  if (isUsed || cluster.now < changedAt + unusedMs) return [];
+  if (isUsed || cluster.now < changedAt + unusedMs || whyMayHoldData(cluster, disk) !== null) return [];
   const deed = state === 'requested' ? 'requested' : 'created';
   const sentence = `the disk ${name} of ${formatBytes(sizeBytes)} was ${deed} for ${subject}, but has no brick`;
   return [makeFinding('disk-unused', subject, sentence, details)];
 }
 
 /** Disks with the names that this cluster gives, which are not in the database. */
-function findUnknownDisks({ diskSupply, providedDisks }: State, { servers }: Cluster): Finding[] {
+function findUnknownDisks({ diskSupply, providedDisks }: State, cluster: Cluster): Finding[] {
   return (diskSupply?.listed?.disks ?? []).flatMap(({ name, server }) => {
-    const uuid = servers.find((each) => each.name === server)?.gluster?.uuid.slice(0, 8);
+    const uuid = serverNamed(cluster, server)?.gluster?.uuid.slice(0, 8);
     if (uuid === undefined || !name.includes(`-${uuid}-`) || providedDisks?.has(name) === true) return [];
+    if (diskSupply?.problem !== null || whyDisksUnknown(cluster, server) !== null) return [];
     const sentence = `the disk provider lists the disk ${name} of ${server}, which Mortar does not know`;
     return [makeFinding('disk-unused', name, sentence, { as: 'unknown' })];
   });

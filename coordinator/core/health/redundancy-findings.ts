@@ -135,7 +135,8 @@ function findForgotten(volume: Volume, { bricks }: Subvolume): Finding[] {
   return unfilled.map(({ brick, server, filesystem }) => {
     const spec = brickSpec(brick);
     const sentence = `the brick ${spec} of ${volume.name} lacks most files of its subvolume, and no heal is pending`;
-    const ofDisk = filesystem?.isRoot === false ? ofKind : 'on-root';
+    const withoutDisk = server?.filesystems.length === 0 ? 'disk-unknown' : 'on-root';
+    const ofDisk = filesystem?.isRoot === false ? ofKind : withoutDisk;
     const as = hasAllFiles(volume, bricks, unfilled) ? ofDisk : 'no-source';
     return makeFinding('brick-not-healed', spec, sentence, {
       as,

@@ -1,6 +1,9 @@
 // Volumes with their fullest subvolume, which decides about growth.
+import type { ComponentChildren } from 'preact';
 import type { VolumeSummary } from '../../api/views/volume-view.ts';
+import { questions } from '../client/questions.ts';
 import { linkTo } from '../client/route.ts';
+import { useAnswer } from '../client/use-answer.ts';
 import { describeUse } from './describe-use.ts';
 import { FullWhen } from './quantities.tsx';
 import { sizeColumn, spaceTone, UsedPercent } from './space-bar.tsx';
@@ -9,12 +12,23 @@ import { Table } from './table.tsx';
 
 const size = sizeColumn<VolumeSummary>('Size', ({ space }) => space?.sizeBytes ?? null, { isExtra: true });
 
-export function NoVolumes() {
+/** Shows the text for an empty list only if the volumes of all servers could be read. */
+export function IfVolumesKnown({ children }: { children: ComponentChildren }) {
+  const health = useAnswer(questions.health()).value;
+  if (health === null) return null;
   return (
     <>
+      {health.volumesUnknown === undefined ? children : `The volumes are unknown: ${health.volumesUnknown}`}
+    </>
+  );
+}
+
+export function NoVolumes() {
+  return (
+    <IfVolumesKnown>
       No volumes. To create one, declare it in <code>cluster.toml</code> and{' '}
       <a href={linkTo('configuration')}>apply the file</a>.
-    </>
+    </IfVolumesKnown>
   );
 }
 

@@ -19,6 +19,7 @@ import { FreePercent } from '../components/space-bar.tsx';
 import { ServerState } from '../components/state-badges.tsx';
 import { Table } from '../components/table.tsx';
 import { Path } from '../components/text.tsx';
+import { IfVolumesKnown } from '../components/volume-table.tsx';
 
 export function ServerScreen({ name }: { name: string }) {
   const findings = useAnswer(questions.findings({ server: name })).value?.items ?? [];
@@ -93,7 +94,11 @@ function Holdings({ server }: { server: ServerView }) {
         {slotList === null ? <Nothing>No slot data from the agent.</Nothing> : <SlotTable slots={slotList} />}
       </Section>
       <Section title="Bricks">
-        <Listing question={questions.bricks} filters={{ server: name }} nothing="No bricks on this server.">
+        <Listing
+          question={questions.bricks}
+          filters={{ server: name }}
+          nothing={<IfVolumesKnown>No bricks on this server.</IfVolumesKnown>}
+        >
           {(items) => <BrickTable bricks={items} />}
         </Listing>
       </Section>

@@ -23,6 +23,11 @@ export const aboutBricks = {
     remedy:
       'Mount the disk (systemctl status of its mount unit shows the error), or remove the slot from /etc/mortar/agent.toml or cluster.toml. The slot is not used until then.',
     cases: {
+      'bricks-unknown': {
+        cause: 'The disk was missing at boot, or its filesystem needs a repair.',
+        remedy:
+          'Mount the disk (systemctl status of its mount unit shows the error). Keep the slot: the bricks of SERVER are unknown.',
+      },
       'with-bricks': {
         cause: 'The disk was missing at boot, or its filesystem needs a repair.',
         remedy: `If the disk is lost: mortar replace-brick VOLUME BRICK. Otherwise, mount it and start its bricks. On SERVER: ${mountAndStart}`,
@@ -34,8 +39,18 @@ export const aboutBricks = {
     cause:
       'The slot is on the root filesystem, at a path that Gluster cannot handle, or on a declared disk that cannot be formatted because it is not blank.',
     remedy:
-      'Correct the slot in /etc/mortar/agent.toml or cluster.toml, or wipe the disk if its data is no longer needed. The slot is not used until then.',
+      'Correct the slot in /etc/mortar/agent.toml or cluster.toml. Mortar formats only blank disks. The slot is not used until then.',
     cases: {
+      unreadable: {
+        cause: 'The disk is failing or does not respond, or the agent cannot check it.',
+        remedy:
+          'Fix the problem named in the finding, and check dmesg on SERVER. Keep the disk: its content is unknown. The slot is not used until then.',
+      },
+      'with-bricks': {
+        cause: 'The disk of a brick is failing, missing or not as declared, or the agent cannot check it.',
+        remedy:
+          'Keep the disk: a brick of VOLUME belongs on it. Fix the problem named in the finding, and check dmesg on SERVER. If the disk is lost and other bricks have its files: mortar replace-brick VOLUME BRICK.',
+      },
       'read-only': {
         cause: 'The kernel has found errors on the filesystem, or it was mounted read-only.',
         remedy:
@@ -84,6 +99,10 @@ export const aboutBricks = {
       'on-root': {
         cause: 'The brick has no known disk of its own, so a heal could fill the root filesystem.',
         remedy: 'Mount its disk, or move the brick with: mortar replace-brick VOLUME BRICK.',
+      },
+      'disk-unknown': {
+        cause: 'The brick was replaced, or its disk is not mounted. Its filesystem is unknown.',
+        remedy: 'Check that its disk is mounted and responds. Run: mortar servers SERVER',
       },
       'no-source': {
         cause: 'Too many bricks of the subvolume were replaced or wiped before they were healed.',

@@ -23,6 +23,13 @@ export const aboutDisks = {
       'The provider has not attached the disk to this server, reports another serial number, or the disk was not blank.',
     remedy:
       'Attach the disk to SERVER. No further disks are created until then. If the disk is not needed, remove it. Run: mortar remove-disk SERVER MOUNT',
+    cases: {
+      needed: {
+        cause: 'The disk is detached, not mounted or failing, or it was not blank.',
+        remedy:
+          'Keep the disk: it may hold a brick or other data. Check that it is attached to SERVER, and fix the problem named in the finding. No further disks are created until then. Run: mortar servers SERVER',
+      },
+    },
   },
   'disk-unused': {
     severity: 'info',
@@ -33,7 +40,7 @@ export const aboutDisks = {
       unknown: {
         cause: 'The database of the coordinator was restored from a backup that is older than the disk.',
         remedy:
-          'If the server uses the disk, no action is required. Otherwise, remove it with the tools of the provider.',
+          'The disk may hold a brick, even if it is not mounted. Only if lsblk -f on its server shows it without a filesystem, remove it with the tools of the provider.',
       },
     },
   },

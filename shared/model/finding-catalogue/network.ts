@@ -2,6 +2,7 @@
 import { restartGlusterd, stopGlusterd } from '../glusterd-commands.ts';
 import type { FindingKind } from './finding-kind.ts';
 import { inMixedPool } from './mixed-versions.ts';
+import { inUnreadPool } from './unread-pool.ts';
 
 /** glusterd stores the progress with each peer (state), and does not restart the handshake automatically. */
 const acceptPeers = 'sed -i s/^state=.*/state=3/ /var/lib/glusterd/peers/* && systemctl start glusterd';
@@ -121,6 +122,7 @@ export const aboutNetwork = {
     severity: 'critical',
     cause: 'The server was detached from the pool, or the pool was created again, while it was offline.',
     remedy: `Remove the configuration of its old pool. The files in its old bricks are kept until you remove them. On SERVER: ${stopGlusterd} && mv /var/lib/glusterd/vols /var/lib/glusterd/peers "$(mktemp -d -p /var/backups)" && systemctl start glusterd`,
+    cases: { 'unread-pool': inUnreadPool },
   },
   'cloned-glusterd': {
     severity: 'critical',

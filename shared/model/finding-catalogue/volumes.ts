@@ -9,6 +9,7 @@ import { aboutOptions } from './options.ts';
 import { aboutPlans } from './plans.ts';
 import { aboutRoots } from './roots.ts';
 import { aboutSpace } from './space.ts';
+import { inUnreadPool } from './unread-pool.ts';
 
 const takeFromOthers = `Make sure that all other servers and their bricks are online and no heals are pending, then remove the configuration of the volume on SERVER. glusterd copies the configuration from the other servers again, and the bricks on SERVER stop for a moment. Do not change the volume during the next minute. On SERVER: ${stopGlusterd} && mv /var/lib/glusterd/vols/VOLUME "$(mktemp -d -p /var/backups)" && sed -i s/^state=.*/state=3/ /var/lib/glusterd/peers/* && systemctl start glusterd`;
 
@@ -55,7 +56,7 @@ export const aboutVolumes = {
       several: {
         cause:
           'One self-heal daemon serves all volumes of a server. It has crashed or was killed, and GlusterFS does not restart it. Bricks that miss changes can stay incomplete.',
-        remedy: `${startHealDaemon} Run: for v in VOLUME; do gluster volume start $v force; done`,
+        remedy: `${startHealDaemon} Run: for v in VOLUME; do gluster volume start "$v" force; done`,
       },
     },
   },
@@ -102,6 +103,7 @@ export const aboutVolumes = {
       'Do not change the volume until the servers agree. Compare the output of gluster volume info on each server, and decide which configuration is right. On each server with a different configuration, stop glusterd, move /var/lib/glusterd/vols/VOLUME away (it has only the configuration, no files), and start glusterd. It copies the configuration from its peers.',
     cases: {
       'mixed-pool': inMixedPool,
+      'unread-pool': inUnreadPool,
       'one-differs': {
         cause:
           'A change failed half-way or was made while a server was offline; GlusterFS does not roll back changes.',

@@ -4,6 +4,7 @@ import { defaultClusterIntent } from '../../../shared/model/cluster-intent.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import { alikeServers, buildState, onServer, seenValue } from '../../support/clusters/cluster-builder.ts';
 import { meshViews, unreachable } from '../../support/reports/mesh-views.ts';
+import { failed } from '../../support/reports/section-changes.ts';
 import { type ServedState, serveOnPort } from '../api/served-state.ts';
 import { runMortar } from './run-mortar.ts';
 
@@ -89,4 +90,24 @@ test('status names the freeze of a healthy cluster', async () => {
 test('the API can list the causes alone, so that consequences do not fill a page', async () => {
   const { items } = (await served.api.inject('/v1/findings?causes=true&severity=critical')).json();
   expect(items).toMatchObject([{ code: 'server-dead', subject: dead }]);
+});
+
+test.each([
+  [
+    'that cannot be read are unknown',
+    { films },
+    { gluster: failed },
+    /^The volumes are unknown: no glusterd reports/m,
+  ],
+  ['that do not exist are none', {}, {}, /^No (volumes|bricks)\./m],
+])('volumes %s', async (_, volumes, sections, text) => {
+  const other = await serveOnPort(
+    buildState(
+      { servers, volumes },
+      { change: (report) => ({ ...report, sections: { ...report.sections, ...sections } }) },
+    ),
+  );
+  onTestFinished(() => other.served.api.close());
+  for (const command of ['status', 'volumes', 'top', 'bricks'])
+    expect((await runMortar([command], { url: other.url })).stdout, command).toMatch(text);
 });

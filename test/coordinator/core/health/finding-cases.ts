@@ -18,6 +18,7 @@ import {
 import { activate, createPool, stateOf } from '../../../support/plans/simulated-pool.ts';
 import { withClient } from '../../../support/reports/client-machine.ts';
 import { seenAt } from '../../../support/reports/seen-at.ts';
+import { askedStates } from './asked-states.ts';
 
 export function clusterWith(
   freePercent = 50,
@@ -37,6 +38,7 @@ export function clusterWith(
 
 /** Also checks that remedies have no placeholders for what Mortar knows. */
 export function found(state: State, now = morning): [string, string, string][] {
+  askedStates.push({ state, now });
   const { findings } = reconcile(state, now);
   for (const { remedy } of findings)
     expect(remedy).not.toMatch(/ (VOLUME|SERVER|PEER|MOUNT|NAME(?! SIZE))\b/);

@@ -36,7 +36,7 @@ test('its crash is one cause, with one command for the volumes that need it', ()
   expect(reconcile(state, morning).findings.filter(({ code }) => code === 'heal-daemon-down')).toMatchObject([
     {
       subject: 'films',
-      remedy: expect.stringContaining('Run: for v in films music; do gluster volume start $v force; done'),
+      remedy: expect.stringContaining('Run: for v in films music; do gluster volume start "$v" force; done'),
     },
     { subject: 'music', causedBy: [{ code: 'heal-daemon-down', subject: 'films' }] },
   ]);

@@ -1,0 +1,95 @@
+// The commands of the whole catalogue in a real shell, where every program is a stand-in that prints its arguments.
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { renderRemedy } from '../../../../coordinator/cli/commands/health.ts';
+import { fold } from '../../../../coordinator/cli/fold.ts';
+import { makeFinding } from '../../../../coordinator/core/health/make-finding.ts';
+import { allowCommand } from '../../../../coordinator/core/membership/allow-list.ts';
+import { recoveryAdvice } from '../../../../coordinator/store/open-intents.ts';
+import { printedCommands } from '../../../../shared/lib/printed-commands.ts';
+import { shellWord } from '../../../../shared/lib/shell-word.ts';
+import { findingCatalogue } from '../../../../shared/model/finding.ts';
+import { splitRemedy } from '../../../../shared/model/split-remedy.ts';
+import { whyNeverSet, whyNotAfterStart } from '../../../../shared/model/unsettable-options.ts';
+import { awkwardValues, findingsWith } from './awkward-remedies.ts';
+
+const directory = mkdtempSync(join(tmpdir(), 'mortar-paste-'));
+writeFileSync(join(directory, 'matches-a-star'), '');
+afterAll(() => rmSync(directory, { recursive: true }));
+
+/** Each call is one line, so the programs of a pipe cannot mix their output. */
+const standIns = String.raw`
+exec 3>&1
+enable -n cd kill
+command_not_found_handle() {
+  [ "$1" = tee ] && IFS= read -rd '' input
+  printf -v call '<%s>' "$@" ${'$'}{input:+"$input"}
+  echo "${'$'}{call//$'\n'/¶}" >&3
+}`;
+
+function callsOf(commands: readonly string[]): string[] {
+  // A redirection would write to this machine.
+  const lines = commands.map((command) => command.replace(/ >+ ?\//g, ' | tee /'));
+  const { stdout, stderr } = spawnSync('/bin/bash', ['--norc', '-c', [standIns, ...lines].join('\n')], {
+    cwd: directory,
+    env: { PATH: directory },
+    encoding: 'utf8',
+  });
+  expect(stderr).toBe('');
+  return stdout.trimEnd().split('\n').sort();
+}
+
+function commandsIn(text: string): string[] {
+  const { words, command } = splitRemedy(text);
+  return [...(words.match(printedCommands) ?? []), ...(command === null ? [] : [command.text])];
+}
+
+function commandsWith(value: string): string[] {
+  const sentences = [
+    allowCommand('films', value),
+    recoveryAdvice(`/missing/${value}/intents.db`),
+    whyNeverSet('films', 'cluster.op-version', value),
+    whyNeverSet('films', 'features.scrub-freq', value),
+    whyNotAfterStart('films', 'storage.linux-aio', value),
+  ];
+  const texts = [...findingsWith(value).map(({ remedy }) => remedy), ...sentences];
+  return [...new Set(texts.flatMap((text) => commandsIn(text ?? '')))];
+}
+
+const plainCalls = callsOf(commandsWith('plain-value'));
+
+test.each(awkwardValues)('programs get %j where they get a plain value', (value) => {
+  expect(plainCalls).toContain('<umount><-l><plain-value>');
+  const expected = plainCalls.map((call) =>
+    call.replaceAll('plain-value', () => value.replaceAll('\n', '¶')),
+  );
+  expect(callsOf(commandsWith(value))).toEqual(expected.sort());
+});
+
+test.each(awkwardValues)('a narrow terminal breaks no command and no value with %j', (value) => {
+  const count = (text: string) => text.split(shellWord(value)).length;
+  for (const { remedy } of findingsWith(value)) {
+    const shown = fold(renderRemedy(remedy), 30);
+    for (const command of commandsIn(remedy)) expect(shown).toContain(command);
+    expect(count(shown), remedy).toBe(count(remedy));
+  }
+});
+
+test('each value of a list is one argument', () => {
+  const { remedy } = makeFinding('removal-open', 'films', '', { BRICK: ['a:/b 1', 'a:/b2'] });
+  expect(callsOf(commandsIn(remedy))).toContain(
+    '<gluster><volume><remove-brick><films><a:/b 1><a:/b2><stop>',
+  );
+});
+
+test('the command for an option has no alternatives, which a shell takes for a pipe', () => {
+  const commands = commandsIn(whyNeverSet('films', 'features.quota', 'off') ?? '');
+  expect(callsOf(commands)).toEqual(['<gluster><volume><quota><films><disable>']);
+});
+
+test('no remedy advises wiping a disk', () => {
+  expect(JSON.stringify(findingCatalogue).match(/(?<!not )\b(wipe|wipefs|mkfs)\b.{20}/gi)).toBeNull();
+});
