@@ -4,6 +4,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type Ended, runMortar } from '../../coordinator/cli/run-mortar.ts';
+import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { followRemedy, readHealth } from '../machinery/operator/follow-remedy.ts';
 import type { Server } from '../machinery/servers/server.ts';
@@ -83,7 +84,7 @@ describeLab('declared mounts', () => {
       return items.filter(({ answer }: { answer: string }) => answer === 'answers').length === 2;
     });
     await web.sh(`echo hello >${at}/hello`);
-    expect(await second.sh(`cat ${at}/hello`)).toBe('hello\n');
+    await expectIntact(async () => expect(await second.sh(`cat ${at}/hello`)).toBe('hello\n'));
     expect(await web.sh(`cat '/etc/systemd/system/${unit}'`)).toMatch(
       /^What=gluster1:\/films$[\s\S]*^Options=_netdev,backup-volfile-servers=gluster2,noatime$/m,
     );
@@ -164,7 +165,11 @@ describeLab('declared mounts', () => {
     const code = `mount-hides-files ${second.name}:${at}`;
     const found = async () => (await readHealth(mortar)).findings.get(code) ?? null;
     await followRemedy(mortar, at, await mortar.until(code, found));
-    expect(await second.sh(`cd ${at}.hidden.*; cat day/upload .state ${at}/hello`)).toBe('one\ntwo\nhello\n');
+    await expectIntact(async () =>
+      expect(await second.sh(`cd ${at}.hidden.*; cat day/upload .state ${at}/hello`)).toBe(
+        'one\ntwo\nhello\n',
+      ),
+    );
     await mortar.until('its end', async () => (await found()) === null);
     await expectLocked();
   });

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { runMortar } from '../../coordinator/cli/run-mortar.ts';
 import type { Answer } from '../../support/runtime/coordinator-process.ts';
+import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { writeOverNfs } from '../machinery/clients/write-over-nfs.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { printedMount } from '../machinery/operator/printed-mount.ts';
@@ -128,12 +129,13 @@ for (const distribution of triedDistributions()) {
       await client.sh('head -c 20M /dev/urandom >/tmp/file; cd /tmp; sha256sum file >sum');
       await client.sh('s3cmd -c ~/backups-laptop.s3cfg mb s3://photos');
       await client.sh('s3cmd -c ~/backups-laptop.s3cfg put /tmp/file s3://photos/summer/file');
-      await client.sh(
-        `${swift} cd /tmp && rm file && swift download photos summer/file -o file && sha256sum -c sum`,
-      );
+      await client.sh(`${swift} cd /tmp && rm file && swift download photos summer/file -o file`);
+      await expectIntact(() => client.sh('cd /tmp; sha256sum -c sum'));
       await client.sh(`${swift} cd /tmp && swift upload letters sum`);
       expect((await s3(client, 'get --force s3://letters/sum /tmp/again')).code).toBe(0);
-      expect(await client.sh('cmp /tmp/again /tmp/sum && echo same')).toBe('same\n');
+      await expectIntact(async () =>
+        expect(await client.sh('cmp /tmp/again /tmp/sum && echo same')).toBe('same\n'),
+      );
       // The gateway itself is not among the clients.
       await gateway.sh(commands.s3cmd.replace(/^s3cmd .*$/m, ''));
       expect((await s3(gateway, 'ls s3://photos')).stderr).toMatch(/403/);
@@ -178,8 +180,12 @@ for (const distribution of triedDistributions()) {
         'a file over NFS',
         async () => (await nfs("nfs-cp /tmp/sum 'SHARE/sum?version=4'")).code === 0,
       );
-      expect(await client.sh('cmp /mnt/backups/sum /tmp/sum; ls /mnt/backups')).toBe('hello\nsum\n');
-      expect((await nfs("nfs-cat 'SHARE/hello?version=4'")).stdout).toBe('hello\n');
+      await expectIntact(async () =>
+        expect(await client.sh('cmp /mnt/backups/sum /tmp/sum; ls /mnt/backups')).toBe('hello\nsum\n'),
+      );
+      await expectIntact(async () =>
+        expect((await nfs("nfs-cat 'SHARE/hello?version=4'")).stdout).toBe('hello\n'),
+      );
       const { items: warnings } = await mortar.get('/v1/findings?code=nfs-gateway-unstable');
       expect(warnings).toHaveLength(distribution === 'trixie' ? 1 : 0);
       if (warnings.length === 0) {

@@ -1,5 +1,6 @@
 // A client stays connected to the glusterd of a retired server. It would miss the next expansion, and then lose writes without an error.
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { eagerPolicy } from '../machinery/cluster/eager-policy.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { triedDistributions } from '../machinery/tried-distributions.ts';
@@ -57,9 +58,11 @@ for (const distribution of triedDistributions()) {
       );
       await one.sh(`${append('/mnt/local')}; ${append('/mnt/films')}`);
       await client.sh(append(unwatched));
-      expect(
-        await one.sh(`${mount('localhost', '/mnt/new')}; for i in $(seq 20); do cat /mnt/new/d/$i; done`),
-      ).toBe('line\n'.repeat(60));
+      await expectIntact(async () =>
+        expect(
+          await one.sh(`${mount('localhost', '/mnt/new')}; for i in $(seq 20); do cat /mnt/new/d/$i; done`),
+        ).toBe('line\n'.repeat(60)),
+      );
       expect(await findings()).toEqual([]);
     });
   });

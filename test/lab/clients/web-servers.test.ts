@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { buildPrograms, buildRuntime } from '../../../packaging/packages/build-packages.ts';
+import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { syncDisks } from '../machinery/faults/power-cut.ts';
 import { createLab, type Lab } from '../machinery/lab.ts';
@@ -127,6 +128,6 @@ describeLab('web servers with shared uploads', () => {
     const accepted = (await one.sh('cat /run/uploaded')).trim().split('\n');
     await three.writeFile('/run/uploaded', `${accepted.join('\n')}\n`);
     const read = `cd ${uploads}; while read -r n; do cat $n.txt; done </run/uploaded`;
-    expect((await three.sh(read)).trim().split('\n')).toEqual(accepted);
+    await expectIntact(async () => expect((await three.sh(read)).trim().split('\n')).toEqual(accepted));
   });
 });

@@ -4,6 +4,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type Ended, runMortar } from '../../coordinator/cli/run-mortar.ts';
+import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import type { Server } from '../machinery/servers/server.ts';
 import { unmount } from '../machinery/servers/unmount.ts';
@@ -78,7 +79,7 @@ describeLab('declared disks', () => {
     expect((await apply([blank, `size = ${320 * mebibyte}\nmount = "/bricks/b2"`])).stderr).toContain(
       '/dev/vdc and /dev/vdd of gluster1 fit the size 320 MiB',
     );
-    expect(await sum()).toBe(before);
+    await expectIntact(async () => expect(await sum()).toBe(before));
     expect((await mortar.get('/v1/slots')).items).toHaveLength(1);
   });
 
@@ -86,15 +87,16 @@ describeLab('declared disks', () => {
     await server.sh(`echo kept >${mountPoint}/file; sync ${mountPoint}/file`);
     await server.powerCut();
     await server.boot();
-    expect(await server.readFile(`${mountPoint}/file`)).toBe('kept\n');
+    await expectIntact(async () => expect(await server.readFile(`${mountPoint}/file`)).toBe('kept\n'));
     await mounted();
   });
 
   test('a disk that is unmounted by hand is mounted again, with what is on it', async () => {
     await server.sh(unmount(mountPoint));
-    await mortar.until('the mount to be there again', async () => {
+    const text = await mortar.until('the mount to be there again', async () => {
       const { code, stdout } = await server.run(['cat', `${mountPoint}/file`]);
-      return code === 0 && stdout === 'kept\n';
+      return code === 0 && stdout;
     });
+    await expectIntact(() => expect(text).toBe('kept\n'));
   });
 });

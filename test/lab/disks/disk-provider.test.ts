@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { runMortar } from '../../coordinator/cli/run-mortar.ts';
+import { expectIntact, expectVerified } from '../machinery/clients/expect-intact.ts';
 import { eagerPolicy } from '../machinery/cluster/eager-policy.ts';
 import { makeVolume, spaceOf } from '../machinery/cluster/volume.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
@@ -124,11 +125,7 @@ describeLab('growth onto disks of a provider', () => {
     expect([firstWrite.error, secondWrite.error]).toEqual([null, null]);
     expect(second).toEqual(['done', 'done', 'done', 'done']);
     expect((await spaceOf(writer, mountPoint)).sizeBytes).toBeGreaterThan(2.7 * before.sizeBytes);
-    expect(
-      JSON.parse(await writer.sh(`${writerProgram} verify ${mountPoint} /opt/writer.jsonl`)),
-    ).toMatchObject({
-      wrong: 0,
-    });
+    await expectVerified(writer.sh(`${writerProgram} verify ${mountPoint} /opt/writer.jsonl`));
   });
 
   test('each disk was created once, is mounted, and holds a brick', async () => {
@@ -212,7 +209,9 @@ describeLab('bare servers without a slot', () => {
     await client.sh('echo "Hello! This is client1" >>/dataShare/hello.log');
     for (const server of mortar.lab.servers.slice(0, 2)) {
       expect(await server.sh('findmnt -no SOURCE,FSTYPE /bricks/mortar-1')).toMatch(/^\/dev\/vdb +xfs/);
-      expect(await server.sh('cat /bricks/mortar-1/shared-1/hello.log')).toBe('Hello! This is client1\n');
+      await expectIntact(async () =>
+        expect(await server.sh('cat /bricks/mortar-1/shared-1/hello.log')).toBe('Hello! This is client1\n'),
+      );
     }
   });
 
@@ -238,10 +237,6 @@ describeLab('bare servers without a slot', () => {
     expect(await endsOfPlans(mortar, 'shared', 2)).toEqual(['done', 'done']);
     expect((await purposes()).slice(3)).toEqual(['enlarge the disks of shared', 'expand shared']);
     expect((await spaceOf(client, '/dataShare')).sizeBytes).toBeGreaterThan(1.6 * before.sizeBytes);
-    expect(JSON.parse(await client.sh(`${writerProgram} verify /dataShare /opt/writer.jsonl`))).toMatchObject(
-      {
-        wrong: 0,
-      },
-    );
+    await expectVerified(client.sh(`${writerProgram} verify /dataShare /opt/writer.jsonl`));
   });
 });

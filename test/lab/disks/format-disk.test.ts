@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { build } from 'esbuild';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { syncDisks } from '../machinery/faults/power-cut.ts';
 import { distributions } from '../machinery/host/lab-record.ts';
@@ -95,7 +96,9 @@ for (const distribution of distributions) {
         await server.powerCut();
         await server.boot();
         expect(await deviceOn()).toMatch(/xfs$/);
-        expect(await server.readFile(`${mountPoint}/file`)).toBe('precious\n');
+        await expectIntact(async () =>
+          expect(await server.readFile(`${mountPoint}/file`)).toBe('precious\n'),
+        );
         expect(await format(hasPartition)).toMatchObject({
           message: 'already done',
           deeds: 0,
@@ -156,13 +159,14 @@ for (const distribution of distributions) {
       const sum = () => server.sh('cksum </dev/vdb');
       const before = await sum();
       for (const hasPartition of [false, true]) {
-        expect(await format(hasPartition)).toMatchObject({
+        const outcome = await format(hasPartition);
+        await expectIntact(async () => expect(await sum()).toBe(before));
+        expect(outcome).toMatchObject({
           kind: 'refused',
           message: expect.stringMatching(sentence),
           deeds: 0,
         });
       }
-      expect(await sum()).toBe(before);
       await server.sh(
         'umount /mnt 2>/dev/null || true; [ ! -e /opt/sleeper ] || { kill "$(cat /opt/sleeper)"; rm /opt/sleeper; }',
       );

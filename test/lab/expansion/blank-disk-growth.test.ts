@@ -1,6 +1,7 @@
 // Expands a volume onto blank disks: its servers only offer declared disks, and a client keeps writing. The volume must be complete after a
 // power failure of one server.
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { expectVerified } from '../machinery/clients/expect-intact.ts';
 import { eagerPolicy } from '../machinery/cluster/eager-policy.ts';
 import { makeVolume, spaceOf } from '../machinery/cluster/volume.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
@@ -73,11 +74,7 @@ describeLab('growth onto blank disks', () => {
     expect(await write(30 * mebibyte, 1e9)).toMatchObject({ error: null });
     expect(await writer.sh('find /bricks/b2/vol1-2/d* -type f -size +0')).not.toBe('');
     expect((await spaceOf(writer, mountPoint)).sizeBytes).toBeGreaterThan(1.5 * before.sizeBytes);
-    expect(
-      JSON.parse(await writer.sh(`${writerProgram} verify ${mountPoint} /opt/writer.jsonl`)),
-    ).toMatchObject({
-      wrong: 0,
-    });
+    await expectVerified(writer.sh(`${writerProgram} verify ${mountPoint} /opt/writer.jsonl`));
   });
 
   test('the disk is mounted again after a power cut, and its brick is up', async () => {

@@ -2,6 +2,7 @@
 // written data must read back unchanged, and directories in use must keep their owner and mode.
 import { spawnSync } from 'node:child_process';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { expectIntact, expectVerified } from '../machinery/clients/expect-intact.ts';
 import { eagerPolicy } from '../machinery/cluster/eager-policy.ts';
 import { makeVolume, type Shape, spaceOf } from '../machinery/cluster/volume.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
@@ -99,12 +100,11 @@ for (const distribution of distributions) {
         expect(after.sizeBytes).toBeGreaterThan(1.5 * before.sizeBytes);
         expect(thisCase.totalBytes).toBeGreaterThan(before.sizeBytes);
         await writer.sh(`${unmount(mountPoint)}; mount -t glusterfs ${writer.name}:/${name} ${mountPoint}`);
-        const verified = await writer.sh(`${writerProgram} verify ${mountPoint} /root/${name}.jsonl`);
-        expect(JSON.parse(verified)).toMatchObject({ wrong: 0 });
+        await expectVerified(writer.sh(`${writerProgram} verify ${mountPoint} /root/${name}.jsonl`));
 
         const { journal } = await mortar.get(`/v1/plans/${grown.id}`);
         const modes = await writer.sh(`find ${mountPoint}/site -printf '%U:%G %m\\n' | sort -u`);
-        expect(modes, JSON.stringify(journal.items)).toBe('33:33 755\n');
+        await expectIntact(() => expect(modes, JSON.stringify(journal.items)).toBe('33:33 755\n'));
         const events = journal.items.map((entry: { event: string }) => entry.event);
         expect(events).toEqual(
           expect.arrayContaining([

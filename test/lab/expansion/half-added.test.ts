@@ -1,5 +1,6 @@
 // An add-brick fails in its commit if a new brick cannot open its log. GlusterFS then lists bricks that clients do not get.
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { followRemedy, readHealth } from '../machinery/operator/follow-remedy.ts';
 import { triedDistributions } from '../machinery/tried-distributions.ts';
@@ -32,6 +33,7 @@ for (const distribution of triedDistributions()) {
       const output = await mortar.lab
         .server(1)
         .sh(`cd /mnt/${volume}; cat file; df -BG --output=size . | tail -1`);
+      await expectIntact(() => expect(output).toMatch(/^kept\n/));
       expect(output.trim().split(/\s+/)).toEqual(['kept', '2G']);
       expect(await findingOf(volume)).toBeNull();
     }

@@ -4,6 +4,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { runMortar } from '../../coordinator/cli/run-mortar.ts';
+import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { waitUntilConnected } from '../machinery/cluster/gluster-pool.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import type { Server } from '../machinery/servers/server.ts';
@@ -91,7 +92,7 @@ describeLab('a volume that an operator made', () => {
       status: 'done',
     });
     const read = `mkdir /mnt/a; mount -t glusterfs ${first.address}:/parts/a /mnt/a; cd /mnt/a; cat $(seq 40) | wc -l`;
-    expect(await client.sh(read)).toBe('40\n');
+    await expectIntact(async () => expect(await client.sh(read)).toBe('40\n'));
   });
 
   test('whose servers differ in who may mount it is repaired once it is declared, and keeps its pool through a replaced brick', async () => {

@@ -4,6 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { present } from '../../../shared/lib/assert.ts';
 import { defaultPolicy, type Policy } from '../../../shared/model/policy.ts';
+import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { makeVolume, spaceOf } from '../machinery/cluster/volume.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import type { Server } from '../machinery/servers/server.ts';
@@ -149,7 +150,9 @@ describeLab('growth over two zones of unlike servers', () => {
 
     await one.sh(`gluster --mode=script volume set ${name} cluster.self-heal-daemon on`);
     await grown(6);
-    expect((await three.sh('cat /mnt/heal/file*')).trim().split('\n')).toHaveLength(50);
+    await expectIntact(async () =>
+      expect((await three.sh('cat /mnt/heal/file*')).trim().split('\n')).toHaveLength(50),
+    );
     await expectZonesApart(mortar);
   });
 

@@ -1,5 +1,6 @@
 // A frozen filesystem stops clients and a rebalance, while GlusterFS shows its brick as online. Mortar must name the disk as the cause.
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { whileFrozen } from '../machinery/faults/freeze-filesystem.ts';
 import { slowMoves } from '../machinery/faults/kill-move.ts';
@@ -56,7 +57,7 @@ for (const distribution of triedDistributions()) {
       await mortar.until('all to be well', async () =>
         (await readHealth(mortar)).firstLine.startsWith('OK '),
       );
-      await server.sh('diff -r /run/films /mnt/films/d');
+      await expectIntact(() => server.sh('diff -r /run/films /mnt/films/d'));
     });
   });
 }

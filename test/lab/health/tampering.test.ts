@@ -1,6 +1,7 @@
 // Direct writes to a brick must be found and named. Normal operation must not cause findings: files that clients create, rename and delete,
 // heals, and files and DHT links of a rebalance.
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import type { Server } from '../machinery/servers/server.ts';
 import { type MortarLab, startMortarLab } from '../mortar.ts';
@@ -130,10 +131,9 @@ describeLab('direct writes to bricks', () => {
       `cd ${mount}/kept; stat ${spoilt.join(' ')} >/dev/null; until gluster volume heal films; do sleep 0.1; done`,
     );
     await mortar.until('the finding to go', async () => (await findings()).length === 0);
-    await mortar.until('the copies to be alike', async () => {
-      const sums = `cd ${brick}/kept; md5sum ${spoilt.join(' ')}`;
-      return (await one.sh(sums)) === (await two.sh(sums));
-    });
+    const sums = `cd ${brick}/kept; md5sum ${spoilt.join(' ')}`;
+    const areAlike = async () => (await one.sh(sums)) === (await two.sh(sums));
+    await expectIntact(() => expect.poll(areAlike, { timeout: 120_000, interval: 500 }).toBe(true));
     await one.sh('touch /tmp/stop');
   });
 });

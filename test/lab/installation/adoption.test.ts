@@ -4,6 +4,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { runMortar } from '../../coordinator/cli/run-mortar.ts';
+import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { waitUntilConnected } from '../machinery/cluster/gluster-pool.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import type { Server } from '../machinery/servers/server.ts';
@@ -99,8 +100,10 @@ describeLab('a pool that was made by hand', () => {
   test('grows by a brick set of its own shape', async () => {
     const plan = await carryOut(mortar, '/v1/volumes/old/plans', { goal: 'grow' });
     expect(plan).toMatchObject({ status: 'done', message: null });
-    expect(await servers[0]?.sh('gluster volume info old; cat /mnt/old/file')).toMatch(
-      /Number of Bricks: 2 x 3 = 6[\s\S]*kept\n$/,
+    await expectIntact(async () =>
+      expect(await servers[0]?.sh('gluster volume info old; cat /mnt/old/file')).toMatch(
+        /Number of Bricks: 2 x 3 = 6[\s\S]*kept\n$/,
+      ),
     );
   });
 });

@@ -5,6 +5,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { runMortar } from '../../coordinator/cli/run-mortar.ts';
+import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { syncDisks } from '../machinery/faults/power-cut.ts';
 import type { Server } from '../machinery/servers/server.ts';
@@ -93,25 +94,28 @@ describeLab('bare servers', () => {
     await first.sh(
       'echo "Hello! This is client2" >>/mnt/shared/hello.log; for n in 1 2 3 4 5 6 7 8; do echo $n >/mnt/space/$n; done',
     );
-    expect(await web.sh('cat /mnt/shared/hello.log')).toBe(
-      'Hello! This is client1\nHello! This is client2\n',
+    await expectIntact(async () =>
+      expect(await web.sh('cat /mnt/shared/hello.log')).toBe(
+        'Hello! This is client1\nHello! This is client2\n',
+      ),
     );
-    expect((await second.sh('ls /mnt/space')).split('\n')).toHaveLength(9);
+    await expectIntact(async () => expect((await second.sh('ls /mnt/space')).split('\n')).toHaveLength(9));
   });
 
   test('are as declared again after all of them have lost their power', async () => {
     await Promise.all([...servers, web].map((server) => server.sh(syncDisks)));
     await Promise.all([...servers, web].map((server) => server.powerCut()));
     await Promise.all([...servers, web].map((server) => server.boot()));
-    await mortar.until(
+    const log = await mortar.until(
       'the files to be there',
       async () => {
         const text = await web.sh('timeout 5 cat /mnt/shared/hello.log');
         const names = await servers[1]?.sh('timeout 5 ls /mnt/space');
-        return text.split('\n').length === 3 && names?.split('\n').length === 9;
+        return names?.split('\n').length === 9 && text;
       },
       limitMs,
     );
+    await expectIntact(() => expect(log).toBe('Hello! This is client1\nHello! This is client2\n'));
     await mounted();
     await quiet();
   });

@@ -1,6 +1,7 @@
 // A dispersed volume is written during an upgrade to GlusterFS 11. Mortar reports it, does not change it, and the guide repairs its file.
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { stopGlusterd } from '../../../shared/model/glusterd-commands.ts';
+import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { readHealth } from '../machinery/operator/follow-remedy.ts';
 import { codeUnder, scriptsUnder } from '../machinery/operator/read-guide.ts';
@@ -57,6 +58,8 @@ describeLab('a dispersed volume on GlusterFS 10 and 11', () => {
     });
     await sh(stopGlusterd, 3);
     await untilConnected(2);
-    expect(await sh('dd if=/mnt/images/disk iflag=direct bs=1M')).toBe(await sh('seq 9999'));
+    await expectIntact(async () =>
+      expect(await sh('dd if=/mnt/images/disk iflag=direct bs=1M')).toBe(await sh('seq 9999')),
+    );
   });
 });

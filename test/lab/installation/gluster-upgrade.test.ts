@@ -1,6 +1,7 @@
 // One of two servers is upgraded from GlusterFS 10 to 11 without preparation. Mortar refers to the guide, whose commands repair the pool.
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { restartGlusterd, stopGlusterd } from '../../../shared/model/glusterd-commands.ts';
+import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { scriptsUnder } from '../machinery/operator/read-guide.ts';
 import { type MortarLab, startMortarLab, untilReported } from '../mortar.ts';
@@ -29,7 +30,8 @@ describeLab('a pool with GlusterFS 10 and 11', () => {
     });
     const checksum = 'cat /var/lib/glusterd/vols/films/cksum';
     expect(await onNew(checksum)).toBe(await onOld(checksum));
-    await onOld('cd /mnt; md5sum -c ~/sums; date >>log; sync log');
+    await expectIntact(() => onOld('cd /mnt; md5sum -c ~/sums'));
+    await onOld('cd /mnt; date >>log; sync log');
   }
 
   beforeAll(async () => {

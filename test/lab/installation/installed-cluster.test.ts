@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { buildPrograms, buildRuntime } from '../../../packaging/packages/build-packages.ts';
+import { expectVerified } from '../machinery/clients/expect-intact.ts';
 import { makeVolume } from '../machinery/cluster/volume.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { createLab, type Lab } from '../machinery/lab.ts';
@@ -112,7 +113,7 @@ describeLab('three servers with the packages', () => {
       first.sh('cat /var/tmp/written').then((answer) => answer !== '' && JSON.parse(answer)),
     );
     expect(written.error).toBeNull();
-    expect(JSON.parse(await first.sh(`${program} verify ${mountPoint} /var/tmp/films.jsonl`)).wrong).toBe(0);
+    await expectVerified(first.sh(`${program} verify ${mountPoint} /var/tmp/films.jsonl`));
     const versions = (await ask('servers')).items.map(
       ({ agentVersion }: { agentVersion: string }) => agentVersion,
     );

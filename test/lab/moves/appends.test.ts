@@ -1,6 +1,7 @@
 // What GlusterFS does to files that grow while it moves them, without Mortar. The warning of plans and the guide's advice rest on this.
 // Whether a write is repeated is a matter of chance, so the number of such files is only printed.
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { makeVolume } from '../machinery/cluster/volume.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { createLab } from '../machinery/lab.ts';
@@ -64,9 +65,9 @@ for (const distribution of triedDistributions()) {
           input: written,
         });
       };
-      expect(await differing('uniq')).toBe('');
+      await expectIntact(async () => expect(await differing('uniq')).toBe(''));
       const repeated = await differing('cat');
-      expect(repeated).toMatch(/^(appended-\d+\n)*$/);
+      await expectIntact(() => expect(repeated).toMatch(/^(appended-\d+\n)*$/));
       const count = repeated.split('\n').length - 1;
       process.stderr.write(
         `${distribution}: ${count} of ${filesOfEach} appended files have a repeated write\n`,

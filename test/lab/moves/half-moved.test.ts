@@ -1,6 +1,7 @@
 // A killed move leaves a file on two subvolumes. Mortar must name it and wait, and the commands of the guide must repair it.
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { runMortar } from '../../coordinator/cli/run-mortar.ts';
+import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { skipLinkCheck } from '../machinery/cluster/volume.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { killDuring, slowMoves } from '../machinery/faults/kill-move.ts';
@@ -74,7 +75,9 @@ for (const distribution of triedDistributions()) {
           );
 
         await untilPlan(/^running.*another move can restore old content/);
-        await inVolume(`for file in /run/${volume}/*; do cmp "$file" "d/\${file##*/}" >&2; done`);
+        await expectIntact(() =>
+          inVolume(`for file in /run/${volume}/*; do cmp "$file" "d/\${file##*/}" >&2; done`),
+        );
         expect(await findings()).toMatchObject([
           { subject: `gluster1:${from}`, sentence: expect.stringContaining('such as d/file ') },
         ]);
@@ -90,7 +93,11 @@ for (const distribution of triedDistributions()) {
         await mortar.until('the finding to end', async () => (await findings()).length === 0);
         await run('thaw');
         await untilPlan(/^done.*an earlier attempt failed/);
-        expect(await inVolume(`diff -r /run/${volume} d >&2; find d -perm /3000; ls d | wc -l`)).toBe('40\n');
+        await expectIntact(async () =>
+          expect(await inVolume(`diff -r /run/${volume} d >&2; find d -perm /3000; ls d | wc -l`)).toBe(
+            '40\n',
+          ),
+        );
       },
     );
   });

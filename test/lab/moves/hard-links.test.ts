@@ -1,5 +1,6 @@
 // On GlusterFS 11, a volume with hard links is only shrunk after the commands of the guide, and these keep every name.
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { scriptsUnder } from '../machinery/operator/read-guide.ts';
 import { carryOut, type MortarLab, startMortarLab } from '../mortar.ts';
@@ -47,7 +48,9 @@ describeLab('hard links', () => {
     await carryOut(mortar, plans, shrink);
     await sh(mount);
     await followGuide('After the removal');
-    expect(await sh('cd /mnt/films; md5sum -c ~/sums | grep -c OK')).toBe('60\n');
+    await expectIntact(async () =>
+      expect(await sh('cd /mnt/films; md5sum -c ~/sums | grep -c OK')).toBe('60\n'),
+    );
     await untilRefused();
   });
 });

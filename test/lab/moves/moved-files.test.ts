@@ -1,6 +1,7 @@
 // What a power failure does to files that GlusterFS has just moved, without Mortar. The warning of plans and the guide's advice rest on this.
 // Without `wsync`, a loss depends on when XFS writes its log, so the number of such files is only printed.
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { makeVolume } from '../machinery/cluster/volume.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { syncDisks } from '../machinery/faults/power-cut.ts';
@@ -49,7 +50,7 @@ for (const distribution of triedDistributions()) {
           `${mountFilms}; for n in $(seq ${files}); do [ "$(cat /mnt/films/$n)" = $n ] || echo $n; done`,
         ),
       );
-      expect([...lost.difference(atRisk)]).toEqual([]);
+      await expectIntact(() => expect([...lost.difference(atRisk)]).toEqual([]));
       expect(numbersIn(await first.sh(codeUnder('power-failure.md', 'Find lost files')))).toEqual(lost);
       process.stderr.write(
         `${distribution}: ${lost.size} of ${atRisk.size} moved files lost without wsync\n`,

@@ -7,6 +7,7 @@ import { runInUnit } from '../../../agent/privileged/run-in-unit.ts';
 import { allMoved, findUnmoved } from '../../../agent/privileged/verbs/find-unmoved.ts';
 import type { StepOf } from '../../../shared/model/step.ts';
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';
+import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { createLab } from '../machinery/lab.ts';
 import { codeUnder } from '../machinery/operator/read-guide.ts';
@@ -123,7 +124,7 @@ for (const distribution of triedDistributions()) {
           { ${guide('Check a file').replace('2026/harbour.mkv', 'copied')}${guide('Delete the old copy')} } >/dev/null
           find /bricks/${name}-leaving* -name copied
           mount=$(mktemp -d); mount -t glusterfs localhost:/${name} $mount; cat $mount/copied; umount $mount`);
-        expect(output.trim()).toBe('text');
+        await expectIntact(() => expect(output.trim()).toBe('text'));
       });
 
       test('are skipped after the commit, unless the volume has only a link', async () => {

@@ -1,5 +1,6 @@
 // Shrinks volumes on real servers while a client keeps writing, and cancels a running removal. All written data must be there at the end.
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { expectIntact, expectVerified } from '../machinery/clients/expect-intact.ts';
 import { skipLinkCheck } from '../machinery/cluster/volume.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { distributions } from '../machinery/host/lab-record.ts';
@@ -62,7 +63,7 @@ for (const distribution of distributions) {
           first.sh(`${writerProgram} write ${mountPoint} ${list} ${bytes} ${bytesPerSecond}`),
         async verify() {
           const script = `umount -l ${mountPoint}; mount -t glusterfs ${first.name}:/${name} ${mountPoint}`;
-          return JSON.parse(await first.sh(`${script}; ${writerProgram} verify ${mountPoint} ${list}`));
+          await expectVerified(first.sh(`${script}; ${writerProgram} verify ${mountPoint} ${list}`));
         },
       };
     }
@@ -83,7 +84,7 @@ for (const distribution of distributions) {
         expect(JSON.parse(await during)).toMatchObject({ error: null });
         expect(plan).toMatchObject({ status: 'done', goal: 'shrink' });
         expect((await mortar.get(`/v1/volumes/${name}`)).shape.bricks).toBe(left);
-        expect(await volume.verify()).toMatchObject({ wrong: 0, examples: [] });
+        await volume.verify();
       },
     );
 
@@ -110,7 +111,7 @@ for (const distribution of distributions) {
             .map((each) => codeUnder('left-files.md', each))
             .join('');
           await first.sh(recovery.replaceAll('films', name));
-          expect(await first.sh(compare)).toBe('');
+          await expectIntact(async () => expect(await first.sh(compare)).toBe(''));
         },
       );
 
@@ -140,7 +141,7 @@ for (const distribution of distributions) {
             `gluster --mode=script volume remove-brick back ${bricksOn('/bricks/b2', 'back')[2]} status 2>&1 || true`,
           );
         expect(status).toMatch(/not started/);
-        expect(await volume.verify()).toMatchObject({ wrong: 0, examples: [] });
+        await volume.verify();
       });
   });
 }

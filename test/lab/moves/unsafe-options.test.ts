@@ -1,6 +1,7 @@
 // Each option that would damage files prevents its change, until the command in the refusal has run. Options that harm clients
 // have findings.
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { skipLinkCheck } from '../machinery/cluster/volume.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { followRemedy, readHealth } from '../machinery/operator/follow-remedy.ts';
@@ -38,13 +39,15 @@ for (const distribution of triedDistributions()) {
 
       await setAndFollowRefusal('storage.force-create-mode', '0660', { goal: 'grow' });
       await carryOut(mortar, plans, { goal: 'grow' });
-      await server.sh(mounted('md5sum -c ~/sums'));
+      await expectIntact(() => server.sh(mounted('md5sum -c ~/sums')));
 
       const shrink = { goal: 'shrink', subvolume: 0 };
       for (const option of ['cluster.lock-migration', 'cluster.force-migration', 'network.compression'])
         await setAndFollowRefusal(option, 'on', shrink);
       await carryOut(mortar, plans, shrink);
-      expect(await server.sh(mounted('md5sum -c ~/sums | grep -c OK'))).toBe('20\n');
+      await expectIntact(async () =>
+        expect(await server.sh(mounted('md5sum -c ~/sums | grep -c OK'))).toBe('20\n'),
+      );
     });
 
     test('a brick without a reserve refuses writes although it has room, until the remedy has run', async () => {

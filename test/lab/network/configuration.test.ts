@@ -6,6 +6,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { renderBlock } from '../../../agent/privileged/configuration/hosts-block.ts';
 import { present } from '../../../shared/lib/assert.ts';
 import { type Ended, runMortar } from '../../coordinator/cli/run-mortar.ts';
+import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import type { Server } from '../machinery/servers/server.ts';
 import { type MortarLab, startMortarLab } from '../mortar.ts';
@@ -102,7 +103,9 @@ describeLab('a declared cluster', () => {
     for (const server of servers) {
       await applied(server, 1);
       expect(await server.readFile(hosts)).toBe(blockWith([]) + outside);
-      expect(await server.sh('stat -c %a:%U:%G /etc/hosts')).toBe('644:root:root\n');
+      await expectIntact(async () =>
+        expect(await server.sh('stat -c %a:%U:%G /etc/hosts')).toBe('644:root:root\n'),
+      );
       expect(await server.sh('getent ahostsv4 alpha | head -n 1')).toMatch(
         new RegExp(`^${address} .*gluster1`),
       );

@@ -1,7 +1,9 @@
 // Geo-replication between two real clusters, set up by the command. The other cluster loses power, and the remedies of the findings, typed as
 // they are printed, make both volumes equal again.
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { sha256Hex } from '../../../shared/lib/hash.ts';
 import { runMortar } from '../../coordinator/cli/run-mortar.ts';
+import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { startGluster } from '../machinery/cluster/gluster-pool.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { followRemedy } from '../machinery/operator/follow-remedy.ts';
@@ -63,7 +65,15 @@ describeLab(`geo-replication on ${distribution}`, () => {
       `cd /mnt/${volume}; find . -type f -not -path './.trashcan/*' -exec sha256sum {} + | sort -k 2`,
     );
   const areEqual = async () => (await sumsOf(one, 'films')) === (await sumsOf(other, 'copy'));
-  const untilEqual = () => mortar.until('equal contents', areEqual, planLimitMs);
+  /** A copy that is missing or still empty is only late. */
+  async function expectNoWrongCopy(directory: string): Promise<void> {
+    const originals = await sumsOf(one, `films/${directory}`);
+    const copies = (await sumsOf(other, `copy/${directory}`)).split('\n');
+    const wrong = copies.filter((line) => !originals.includes(line) && !line.startsWith(sha256Hex('')));
+    await expectIntact(() => expect(wrong).toEqual([]));
+  }
+  const untilEqual = () =>
+    mortar.until('equal contents', areEqual, planLimitMs).finally(() => expectNoWrongCopy('.'));
   const replica = async () => (await mortar.get('/v1/volumes/films')).replicas[0];
   /** Returns what is printed about the finding, or false if there is none. */
   async function printed(code: string): Promise<string[] | false> {
@@ -89,6 +99,7 @@ describeLab(`geo-replication on ${distribution}`, () => {
       async () => (await areEqual()) || printed('replication-behind'),
       planLimitMs,
     );
+    await expectNoWrongCopy('old');
     expect(await sumsOf(other, 'copy/old')).toBe(await sumsOf(one, 'films/old'));
     await mortar.until('an active session', async () => (await replica()).state === 'active');
     expect(await replica()).toMatchObject({ target });

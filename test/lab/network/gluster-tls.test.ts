@@ -1,5 +1,6 @@
 // After an add-brick, all clients connect again. With an expired certificate, an expansion would take a working volume offline.
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { eagerPolicy } from '../machinery/cluster/eager-policy.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { triedDistributions } from '../machinery/tried-distributions.ts';
@@ -45,7 +46,9 @@ for (const distribution of triedDistributions()) {
       const isDone = async () => (await mortar.get('/v1/plans?status=done')).items[0] ?? null;
       const { id } = await mortar.until('the expansion', isDone, planLimitMs);
       expect(JSON.stringify(await mortar.get(`/v1/plans/${id}`))).not.toContain('not protected');
-      await server.sh('cd /mnt/films/d; cp before after; seq 1000 | cmp - after; rm /bricks/b1/filler');
+      await server.sh('cd /mnt/films/d; cp before after');
+      await expectIntact(() => server.sh('seq 1000 | cmp - /mnt/films/d/after'));
+      await server.sh('rm /bricks/b1/filler');
       expect(await findings()).toEqual([]);
     });
 

@@ -3,6 +3,7 @@
 import { setTimeout } from 'node:timers/promises';
 import { expect } from 'vitest';
 import { unfilledLimitMs } from '../../../coordinator/core/membership/unfilled-bricks.ts';
+import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { makeVolume } from '../machinery/cluster/volume.ts';
 import { followCommand } from '../machinery/operator/follow-remedy.ts';
 import type { Server } from '../machinery/servers/server.ts';
@@ -83,9 +84,9 @@ export const ofVolumes: readonly Trouble[] = [
     says: /lacks most files of its subvolume, and no heal is pending/,
     async afterwards(servers) {
       const [one, , , four] = servers;
-      await expect
-        .poll(() => four.sh(`ls ${oldBrick} | wc -l`), { timeout: 60_000, interval: 500 })
-        .toBe('20\n');
+      await expectIntact(() =>
+        expect.poll(() => four.sh(`ls ${oldBrick} | wc -l`), { timeout: 60_000, interval: 500 }).toBe('20\n'),
+      );
       await one.sh('gluster --mode=script volume stop old; gluster --mode=script volume delete old');
       await onEach(servers, `rm -rf ${oldBrick}`);
     },
@@ -110,7 +111,7 @@ export const ofVolumes: readonly Trouble[] = [
     async afterwards(servers) {
       const [one, , three, four] = servers;
       const fragments = `cd ${codedBrick}/d; readlink link; md5sum [0-9]*`;
-      expect(await four.sh(fragments)).toBe(await three.sh(fragments));
+      await expectIntact(async () => expect(await four.sh(fragments)).toBe(await three.sh(fragments)));
       await one.sh('gluster --mode=script volume stop coded; gluster --mode=script volume delete coded');
       await onEach(servers, `rm -rf ${codedBrick}`);
     },

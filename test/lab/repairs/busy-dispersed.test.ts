@@ -1,6 +1,7 @@
 // A file that is written continuously has a mark on every brick of a dispersed volume, healed or not. Mortar must tell the two apart. Each
 // case has its own volume, so that their marks age at the same time.
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { makeVolume } from '../machinery/cluster/volume.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { carryOut, type MortarLab, startMortarLab } from '../mortar.ts';
@@ -68,7 +69,9 @@ describeLab('a busy file on a dispersed volume', () => {
     const plan = await carryOut(mortar, '/v1/volumes/moved/plans', { goal: 'replace-brick', brick });
     expect(plan).toMatchObject({ status: 'done' });
     await sh('gluster --mode=script volume reset-brick moved gluster2:/bricks/b1/moved-1 start', 2);
-    expect(await sh('dd if=/mnt/moved/log iflag=direct bs=1M count=1 | sort -u')).toBe('line\n');
+    await expectIntact(async () =>
+      expect(await sh('dd if=/mnt/moved/log iflag=direct bs=1M count=1 | sort -u')).toBe('line\n'),
+    );
     await sh('systemctl is-active write-moved');
   });
 });

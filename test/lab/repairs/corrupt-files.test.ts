@@ -1,5 +1,6 @@
 // The scrubber of GlusterFS finds a corrupt copy. Mortar must report it and keep the good ones, and the guide must repair it.
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { makeVolume } from '../machinery/cluster/volume.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { codeUnder } from '../machinery/operator/read-guide.ts';
@@ -42,7 +43,7 @@ for (const distribution of triedDistributions()) {
       expect(JSON.stringify(body)).toContain(`files on gluster2:${path} are corrupt`);
 
       await one.sh(codeUnder('corrupt-files.md', 'Repair a file'));
-      await two.sh(`seq 10000 | cmp - ${path}/${file}`);
+      await expectIntact(() => two.sh(`seq 10000 | cmp - ${path}/${file}`));
       await mortar.until('the finding to end', async () => (await findings()).length === 0);
     });
   });

@@ -7,6 +7,7 @@ import { once } from 'node:events';
 import { text } from 'node:stream/consumers';
 import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { expectVerified } from '../machinery/clients/expect-intact.ts';
 import { makeVolume } from '../machinery/cluster/volume.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { syncDisks } from '../machinery/faults/power-cut.ts';
@@ -74,8 +75,7 @@ describeLab('servers in maintenance', () => {
 
     await client.sh(`touch ${list}.stop`);
     expect(JSON.parse(await writing)).toMatchObject({ error: null });
-    const verified = await client.sh(`${writerProgram} verify ${mountPoint} ${list}`);
-    expect(JSON.parse(verified)).toMatchObject({ wrong: 0, examples: [] });
+    await expectVerified(client.sh(`${writerProgram} verify ${mountPoint} ${list}`));
     const heals = await mortar.lab.server(1).sh('gluster volume heal vol1 info summary');
     expect(heals.match(/Total Number of entries: .*/g)).toEqual(Array(3).fill('Total Number of entries: 0'));
   });

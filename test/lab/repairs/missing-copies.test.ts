@@ -1,6 +1,7 @@
 // Follows the guide's repairs for changes that one brick lost in a power cut. What is lost depends on when XFS writes its
 // log, so the number of missing files is only printed.
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { makeVolume } from '../machinery/cluster/volume.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { syncDisks } from '../machinery/faults/power-cut.ts';
@@ -52,14 +53,20 @@ for (const distribution of triedDistributions()) {
       const before = await onFailedBrick('films', 'ls');
       const missing = newFiles.filter((name) => !before.includes(name));
       process.stderr.write(`${distribution}: ${missing.length} of ${newFiles.length} copies were missing\n`);
-      await vi.waitFor(async () => {
+      const heal = async () => {
         await lab.server(1).sh(lookupScript(`${slot}/films-1/`));
         expect(await countHealedBricks('films')).toBe(3);
-        expect(await onFailedBrick('films', "cat 'new continued'")).toBe('one\ntwo\n');
-        // If XFS has kept the name without the data, lookups do not help.
-        if (missing.includes('new closed'))
-          expect(await onFailedBrick('films', "cat 'new closed'")).toBe('one\n');
-      }, patiently);
+      };
+      await vi.waitFor(heal, patiently);
+      await expectIntact(() =>
+        vi.waitFor(async () => {
+          await heal();
+          expect(await onFailedBrick('films', "cat 'new continued'")).toBe('one\ntwo\n');
+          // If XFS has kept the name without the data, lookups do not help.
+          if (missing.includes('new closed'))
+            expect(await onFailedBrick('films', "cat 'new closed'")).toBe('one\n');
+        }, patiently),
+      );
     });
 
     test('a full heal restores all changes of a dispersed volume', async () => {
@@ -71,7 +78,9 @@ for (const distribution of triedDistributions()) {
         const logs = lab.servers.map((server) => server.sh('cat /var/log/glusterfs/glustershd.log'));
         expect((await Promise.all(logs)).join('')).toMatch(/starting full sweep.*finished full sweep/s);
       }, patiently);
-      expect(await onFailedBrick('archive', 'ls')).toBe(`changed\n${newFiles.join('\n')}\n`);
+      await expectIntact(async () =>
+        expect(await onFailedBrick('archive', 'ls')).toBe(`changed\n${newFiles.join('\n')}\n`),
+      );
     });
 
     test('replacing the failed brick of a replicated volume keeps the changes', async () => {
@@ -81,8 +90,10 @@ for (const distribution of triedDistributions()) {
       expect(plan).toMatchObject({ status: 'done' });
       const { items } = await mortar.get('/v1/bricks?volume=films');
       for (const [index, server] of lab.servers.entries())
-        expect(await server.sh(`cd ${items[index].path}/data; grep -H . changed new*`)).toBe(
-          'changed:one\nnew closed:one\nnew continued:one\nnew continued:two\n',
+        await expectIntact(async () =>
+          expect(await server.sh(`cd ${items[index].path}/data; grep -H . changed new*`)).toBe(
+            'changed:one\nnew closed:one\nnew continued:one\nnew continued:two\n',
+          ),
         );
     });
   });

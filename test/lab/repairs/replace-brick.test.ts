@@ -2,6 +2,7 @@
 // must be there at the end. Also covers a volume that was rebalanced before, for which Gluster reports less data, which Mortar must cope
 // with.
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { expectIntact, expectVerified } from '../machinery/clients/expect-intact.ts';
 import { makeVolume, type Shape } from '../machinery/cluster/volume.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { distributions } from '../machinery/host/lab-record.ts';
@@ -94,8 +95,7 @@ for (const distribution of distributions) {
       const [command] = /gluster volume rebalance grown fix-layout start/.exec(remedy) ?? [];
       await first.sh(`${command}`);
       await mortar.until('get-state to work again', async () => (await failing()).length === 0);
-      const verified = await first.sh(`${writerProgram} verify ${mountPoint} ${list}`);
-      expect(JSON.parse(verified)).toMatchObject({ wrong: 0, examples: [] });
+      await expectVerified(first.sh(`${writerProgram} verify ${mountPoint} ${list}`));
       await first.sh(`umount -l ${mountPoint}`);
       await gluster('stop grown force');
       await gluster('delete grown');
@@ -134,7 +134,9 @@ for (const distribution of distributions) {
 
       await mortar.until('the end of the plan', async () => (await mortar.get(plan)).status === 'done');
       expect(await gluster('heal late info')).not.toContain('split-brain');
-      expect(await first.sh(`cat ${path}/file; umount -l ${mountPoint}`)).toBe('new\n');
+      await expectIntact(async () =>
+        expect(await first.sh(`cat ${path}/file; umount -l ${mountPoint}`)).toBe('new\n'),
+      );
       await gluster('stop late force');
       await gluster('delete late');
     });
@@ -180,10 +182,11 @@ for (const distribution of distributions) {
       }
       if (shape === 'replica 3')
         await first.sh(`gluster --mode=script volume set ${name} cluster.quorum-type none`);
-      const verified = await first.sh(
-        `umount -l ${mountPoint}; mount -t glusterfs ${first.name}:/${name} ${mountPoint}; ${writerProgram} verify ${mountPoint} ${list}`,
+      await expectVerified(
+        first.sh(
+          `umount -l ${mountPoint}; mount -t glusterfs ${first.name}:/${name} ${mountPoint}; ${writerProgram} verify ${mountPoint} ${list}`,
+        ),
       );
-      expect(JSON.parse(verified)).toMatchObject({ wrong: 0, examples: [] });
       await first.sh(
         `umount -l ${mountPoint}; gluster --mode=script volume stop ${name} force; gluster --mode=script volume delete ${name}`,
       );

@@ -1,5 +1,6 @@
 // Retires a real server while a client keeps writing: its brick is replaced and healed, then the server leaves the pool.
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { expectVerified } from '../machinery/clients/expect-intact.ts';
 import { makeVolume, spaceOf } from '../machinery/cluster/volume.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { unmount } from '../machinery/servers/unmount.ts';
@@ -60,8 +61,7 @@ for (const distribution of triedDistributions()) {
       expect(await first.sh('gluster volume status other shd')).toMatch(
         new RegExp(`on ${second.name} .* Y `),
       );
-      const verified = await first.sh(`${writerProgram} verify ${mountPoint} /var/tmp/list.jsonl`);
-      expect(JSON.parse(verified)).toMatchObject({ wrong: 0, examples: [] });
+      await expectVerified(first.sh(`${writerProgram} verify ${mountPoint} /var/tmp/list.jsonl`));
     });
   });
 }
@@ -96,8 +96,7 @@ describeLab('a live server with a brick that cannot be spared', () => {
     expect(plan).toMatchObject({ status: 'done', goal: 'retire' });
     expect(plan.steps.map(({ step }: { step: { kind: string } }) => step.kind)).toContain('add-brick');
     expect(await first.sh('gluster pool list')).not.toContain(third.name);
-    const verified = await first.sh(`${writerProgram} verify ${mountPoint} /var/tmp/list.jsonl`);
-    expect(JSON.parse(verified)).toMatchObject({ wrong: 0, examples: [] });
+    await expectVerified(first.sh(`${writerProgram} verify ${mountPoint} /var/tmp/list.jsonl`));
   });
 
   test('is retired at the second attempt, onto the subvolume that the first has added', async () => {
@@ -129,7 +128,6 @@ describeLab('a live server with a brick that cannot be spared', () => {
 
     expect(await first.sh('gluster volume info vol2')).toContain('Number of Bricks: 1 x 2 = 2');
     expect(await first.sh('gluster pool list')).not.toContain(second.name);
-    const verified = await first.sh(`${writerProgram} verify ${mountPoint} /var/tmp/second.jsonl`);
-    expect(JSON.parse(verified)).toMatchObject({ wrong: 0, examples: [] });
+    await expectVerified(first.sh(`${writerProgram} verify ${mountPoint} /var/tmp/second.jsonl`));
   });
 });

@@ -4,6 +4,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type ChaosLab, startChaosLab } from '../machinery/chaos/chaos-lab.ts';
 import type { FaultName } from '../machinery/chaos/faults.ts';
 import { type ChangeName, rowOf, suffer } from '../machinery/chaos/suffer.ts';
+import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 
 /** One fault per component, of those that end within half a minute; all faults take half an hour. */
@@ -36,8 +37,9 @@ describeLab('a cluster that is written to', () => {
 
   test('has lost nothing of what was written meanwhile, and always had room for it', async () => {
     const { written, error } = await lab.writer.stop();
+    const verified = await lab.writer.verify();
+    await expectIntact(() => expect(verified).toMatchObject({ wrong: 0, examples: [] }));
     expect(error).toBeNull();
     expect(written).toBeGreaterThan(0);
-    expect(await lab.writer.verify()).toMatchObject({ wrong: 0, examples: [] });
   });
 });

@@ -5,6 +5,7 @@ import type { PreviewView } from '../../../../coordinator/api/views/plan-view.ts
 import { describeError } from '../../../../shared/lib/errors.ts';
 import type { Random } from '../../../simulation/random.ts';
 import { carryOut, type MortarLab, writerProgram } from '../../mortar.ts';
+import { expectVerified } from '../clients/expect-intact.ts';
 import type { Server } from '../servers/server.ts';
 import { unmount } from '../servers/unmount.ts';
 import { mountPointOf } from './client.ts';
@@ -148,10 +149,13 @@ async function startWriter(
       const again = `${mountPoint}.again`;
       const mount = `mkdir ${again}; mount -t glusterfs ${spell(cluster, soundMemberOf(cluster))}:/${volume} ${again}`;
       const read = `${writerProgram} verify ${again}/written ${list}; ${unmount(again)} && rmdir ${again}`;
-      const { files, wrong, examples } = JSON.parse(await client.sh(`${mount}; ${read}`));
+      const damage = await expectVerified(await client.sh(`${mount}; ${read}`)).then(
+        () => null,
+        describeError,
+      );
       return [
         ...(error === null ? [] : [`the writer of ${volume} got ${error} at ${file}`]),
-        ...(wrong === 0 ? [] : [`${wrong} of ${files} files of ${volume} are lost: ${examples[0]}`]),
+        ...(damage === null ? [] : [`${volume}: ${damage}`]),
       ];
     },
   };

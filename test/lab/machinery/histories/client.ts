@@ -1,6 +1,8 @@
 // A machine that only mounts volumes and does not run Mortar. It reports the output of `df`, and the errors of a program that reads, writes
 // and creates directories. It only resolves the names that the site uses for its servers.
 
+import { ok } from 'node:assert';
+import { expectIntact } from '../clients/expect-intact.ts';
 import { spaceOf } from '../cluster/volume.ts';
 import type { Server } from '../servers/server.ts';
 import { type Cluster, membersOf, spell } from './cluster-model.ts';
@@ -46,12 +48,14 @@ export async function lookAtMount(client: Server, volume: string): Promise<Clien
     for n in $(seq ${files}); do
       echo "file $n" >"$at/$n"
       for file in "$at/$n" "$1${keptDirectory}/$n"; do
-        read -r line <"$file" && [ "$line" = "file $n" ] || echo "$file cannot be read" >&2
+        read -r line <"$file" || { echo "$file cannot be read" >&2; continue; }
+        [ "$line" = "file $n" ] || echo "$file has: $line"
       done
     done
     rm -r "$at"`;
   const mountPoint = mountPointOf(volume);
   const looked = await client.run(['timeout', `${patienceSeconds}`, 'sh', '-c', script, 'sh', mountPoint]);
+  await expectIntact(() => ok(looked.stdout === '', looked.stdout));
   const errors = new Set(looked.stderr.split('\n').filter((line) => line !== ''));
   if (looked.code === 124) errors.add(`no answer within ${patienceSeconds} s`);
   const space = errors.size > 0 ? { sizeBytes: 0, freeBytes: 0 } : await spaceOf(client, mountPoint);
