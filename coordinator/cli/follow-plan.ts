@@ -23,8 +23,12 @@ export async function followPlan(run: Run, id: string): Promise<void> {
 
 /** Returns the current step of a plan, and how far it is. */
 export function describeProgress(plan: PlanView): Omit<Progress, 'isOver'> {
-  const { id, status, steps, job, stoppingSince } = plan;
-  if (status === 'proposed') return { step: `waiting for approval: mortar plan approve ${id}`, detail: '' };
+  const { id, status, steps, job, stoppingSince, risks = [] } = plan;
+  if (status === 'proposed') {
+    // One line has no room for risks.
+    const next = risks.length === 0 ? ': mortar plan approve' : '; to see its risks: mortar plan show';
+    return { step: `waiting for approval${next} ${id}`, detail: '' };
+  }
   const current = steps.find(({ progress }) => progress.status !== 'done');
   if (current === undefined || stoppingSince !== null) return { step: `${id} is ${status}`, detail: '' };
   const place = `step ${ordinal(current.index)} of ${steps.length}`;

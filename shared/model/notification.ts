@@ -2,8 +2,12 @@
 // as JSON.
 import { type Static, Type } from 'typebox';
 import { FindingName } from './finding.ts';
+import { Risk } from './risk.ts';
 import { Nullable, OneOf } from './schema.ts';
 import { severities } from './severity.ts';
+
+/** Chat services cut off long messages. */
+export const mostRisks = 10;
 
 /** Events that can be selected for a target. */
 export const newsEvents = ['finding', 'finding-over', 'plan-waiting', 'plan-done', 'plan-failed'] as const;
@@ -29,6 +33,8 @@ export const News = Type.Object({
   place: Type.String(),
   /** Consequences of a finding as sentences, most severe first. Missing if there are none. */
   consequences: Type.Optional(Type.Array(Type.String(), { maxItems: mostConsequences })),
+  /** The first risks of a plan that is pending approval. Missing if there are none. */
+  risks: Type.Optional(Type.Array(Risk, { maxItems: mostRisks })),
   /** The findings that cause this one. Missing if there are none. */
   causedBy: Type.Optional(Type.Array(FindingName)),
   /** Whether the news of its cause is sufficient for users. Only programs receive it then. */

@@ -9,7 +9,7 @@ import { Nullable, OneOf } from '../../../shared/model/schema.ts';
 import { Step } from '../../../shared/model/step.ts';
 import { whyNotStarted } from '../../core/decisions/approve-plan.ts';
 import { progressOf } from '../../core/execution/job-progress.ts';
-import { findRisks, withCurrentRisks } from '../../core/plans/find-risks.ts';
+import { currentRisks, recordedRisks, withCurrentRisks } from '../../core/plans/find-risks.ts';
 import type { Preview } from '../../core/plans/goal-rule.ts';
 import type { Snapshot } from '../../loop/coordination.ts';
 import type { JournalPage } from '../../store/store.ts';
@@ -122,7 +122,7 @@ export function summarizePlan({ plan, steps, ...record }: PlanRecord, { state, c
     hash: plan.hash,
     writtenAt: plan.writtenAt,
     reasons: plan.reasons,
-    risks: record.status === 'proposed' ? findRisks(plan.steps, cluster, state) : (plan.risks ?? []),
+    risks: record.status === 'proposed' ? currentRisks(plan, cluster, state) : recordedRisks(plan),
     before: plan.before,
     after: plan.after,
     copysets: plan.copysets,

@@ -3,11 +3,13 @@ import { type Static, Type } from 'typebox';
 import { Decision, ExplainedDecision } from '../../../shared/model/decision.ts';
 import { ServerName, VolumeName } from '../../../shared/model/names.ts';
 import { Policy } from '../../../shared/model/policy.ts';
+import { Risk } from '../../../shared/model/risk.ts';
 import { Nullable, OneOf } from '../../../shared/model/schema.ts';
 import { Volume } from '../../../shared/model/volume.ts';
 import { bricksOf, type ClusterVolume, type Subvolume } from '../../core/cluster/cluster.ts';
 import { decideGrowth } from '../../core/decisions/decide-growth.ts';
 import { conditionOf, conditions } from '../../core/health/volume-condition.ts';
+import { currentRisks } from '../../core/plans/find-risks.ts';
 import { policyOf } from '../../core/plans/policy-of.ts';
 import type { Snapshot } from '../../loop/coordination.ts';
 import { BrickView, countStates, viewBricksOf } from './brick-view.ts';
@@ -88,6 +90,8 @@ export type VolumeSummary = Static<typeof VolumeSummary>;
 export const VolumeView = Type.Object({
   ...summary,
   decision: Nullable(ExplainedDecision),
+  /** The risks of the plan that the decision proposes. Older coordinators do not send it. */
+  proposalRisks: Type.Optional(Type.Array(Risk)),
   policy: Policy,
   isDefaultPolicy: Type.Boolean(),
   knownBy: Type.Array(ServerName),
@@ -141,6 +145,7 @@ export function viewVolume(snapshot: Snapshot, cluster: ClusterVolume): VolumeVi
   return {
     ...summarizeVolume(snapshot, cluster),
     decision: explainedOn(snapshot, cluster),
+    proposalRisks: proposalRisksOn(snapshot, cluster),
     policy,
     isDefaultPolicy: isDefault,
     knownBy: [...cluster.knownBy],
@@ -164,6 +169,12 @@ function explainedOn(snapshot: Snapshot, volume: ClusterVolume): ExplainedDecisi
   if (decision === null) return null;
   const { kind, candidates } = decideGrowth(snapshot.state, snapshot.cluster, volume).decision;
   return { ...decision, candidates: kind === decision.kind ? candidates : [] };
+}
+
+function proposalRisksOn(snapshot: Snapshot, { volume }: ClusterVolume): Risk[] {
+  const id = decisionOn(snapshot, volume.name)?.plan;
+  const record = id == null ? undefined : snapshot.state.plans.get(id);
+  return record?.status === 'proposed' ? currentRisks(record.plan, snapshot.cluster, snapshot.state) : [];
 }
 
 /** Returns the newest decision about `volume`. Null before the first one. */

@@ -1,7 +1,9 @@
 // `mortar plan show|approve|pause|resume|cancel|wait ID`: shows a plan or changes its state. Without one of these words, it is `mortar plans`.
 import type { PlanSummary } from '../../api/views/plan-view.ts';
+import { fold } from '../fold.ts';
 import { followPlan } from '../follow-plan.ts';
 import type { MortarCommand } from '../mortar-command.ts';
+import { renderRisks } from '../render-risks.ts';
 import type { Run } from '../run.ts';
 import { addPlanList, planLine, planPath, showPlan } from './plans.ts';
 
@@ -20,8 +22,10 @@ export function addPlanCommand(program: MortarCommand): void {
   withWait(plan.apiCommand('approve <plan>', 'Approve a plan'))
     .option('--hash <hash>', 'Approve only if the plan has this hash')
     .apiAction(async (run, id: string, options: { hash?: string }) => {
-      const hash = options.hash ?? (await run.client.get<PlanSummary>(planPath(id))).hash;
-      await change(run, id, 'approve', { hash });
+      const { hash, status, risks } = await run.client.get<PlanSummary>(planPath(id));
+      // Not on standard output, which programs read.
+      if (status === 'proposed') run.terminal.complain(fold(renderRisks(risks), run.terminal.width));
+      await change(run, id, 'approve', { hash: options.hash ?? hash });
     });
 
   for (const [verb, summary] of changes) {

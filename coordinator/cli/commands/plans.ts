@@ -5,6 +5,7 @@ import { planStatuses, planWords } from '../../../shared/model/plan-statuses.ts'
 import type { PlanSummary, PlanView } from '../../api/views/plan-view.ts';
 import { type List, shareField } from '../list/list.ts';
 import type { MortarCommand } from '../mortar-command.ts';
+import { renderRisks } from '../render-risks.ts';
 import type { Run } from '../run.ts';
 import { printable, renderTable } from '../table.ts';
 import { gauge, ordinal, size } from '../wording.ts';
@@ -116,9 +117,11 @@ function renderPlan(plan: PlanView, width: number | null): string {
     ...(hasSizes(plan)
       ? [`size: ${growthOf(plan)}, bricks: ${plan.before.bricks} → ${plan.after.bricks}`]
       : []),
-    `approved: ${describeApproval(plan)}`,
     ...plan.reasons.map((reason) => `reason: ${reason}`),
     ...(plan.job === null ? [] : [describeJob(plan.job)]),
+  ];
+  const approval = [
+    `approved: ${describeApproval(plan)}`,
     ...(plan.status === 'proposed' ? [`hash: ${plan.hash} (for mortar plan approve --hash)`] : []),
   ];
   const steps = renderTable(
@@ -139,7 +142,8 @@ function renderPlan(plan: PlanView, width: number | null): string {
     width,
   );
   const balance = plan.balance == null ? '' : `${renderBalance(plan.balance, width)}\n`;
-  return `${head.map(printable).join('\n')}\n\n${balance}${steps}\n${renderJournal(plan, width)}`;
+  const lines = (texts: readonly string[]): string => texts.map((text) => `${printable(text)}\n`).join('');
+  return `${lines(head)}${renderRisks(plan.risks)}${lines(approval)}\n${balance}${steps}\n${renderJournal(plan, width)}`;
 }
 
 function renderJournal({ id, journal, writtenAt }: PlanView, width: number | null): string {

@@ -9,6 +9,7 @@ import type { State } from '../cluster/state.ts';
 import { endPlan } from '../execution/cancel-plan.ts';
 import { goalRuleOf, whyObsolete } from '../goals/goal-rules.ts';
 import { changePlan, type PlanChange } from '../plans/change-plan.ts';
+import { withCurrentRisks } from '../plans/find-risks.ts';
 import { type PolicyOf, policiesOf } from '../plans/policy-of.ts';
 import { describeViolation, type Violation } from '../plans/violation.ts';
 import { viewCluster } from '../view/view-cluster.ts';
@@ -24,7 +25,8 @@ export function approvePlan(
     if (record.status !== 'proposed') return `is ${record.status}, not pending approval`;
     if (record.plan.hash !== hash) return `has the hash ${record.plan.hash}, and ${hash} was approved`;
     const why = whyNotStarted(state, cluster, record);
-    return why === null ? startPlan(record, who, now) : `cannot be carried out: ${why}`;
+    if (why !== null) return `cannot be carried out: ${why}`;
+    return startPlan({ ...record, plan: withCurrentRisks(record.plan, cluster, state) }, who, now);
   });
 }
 

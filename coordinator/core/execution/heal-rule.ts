@@ -5,14 +5,13 @@
 import { minuteMs } from '../../../shared/lib/time.ts';
 import { estimateFiles, lingeringMs } from '../../../shared/model/brick.ts';
 import { includesBrick } from '../../../shared/model/goal.ts';
-import type { ServerName } from '../../../shared/model/names.ts';
 import type { StepProgress } from '../../../shared/model/plan.ts';
 import type { StepOf } from '../../../shared/model/step.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
 import { brickSpec, type Cluster, type ClusterBrick, serverNamed, volumeById } from '../cluster/cluster.ts';
 import { ageOf, changesSeenAt } from '../cluster/server-clock.ts';
 import { listBricks } from '../cluster/wording.ts';
-import { unhealed } from '../gates/heal-backlog.ts';
+import { startsFullHeal, unhealed } from '../gates/heal-backlog.ts';
 import { type BrickInSet, findBrick } from '../membership/brick-in-set.ts';
 import { whyHealingOff } from '../membership/heal-daemons.ts';
 import { holdsUnderHalf, lastCounted } from '../membership/unfilled-bricks.ts';
@@ -111,11 +110,6 @@ function startDaemonAfterMs(step: Heal, cluster: Cluster, { reminders = 0 }: Ste
   return step.daemonsToStart?.some(({ volumeId }) => volumeId === step.volumeId)
     ? daemonReminderMs
     : Infinity;
-}
-
-/** Whether the agent also starts a full heal of a replicated volume, which can overwrite good copies (agent/privileged/verbs/heal.ts). */
-export function startsFullHeal(cluster: Cluster, server: ServerName): boolean {
-  return serverNamed(cluster, server)?.state.report.avoidsFullHeal !== true;
 }
 
 interface HealedSet extends BrickInSet {

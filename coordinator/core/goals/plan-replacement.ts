@@ -3,15 +3,13 @@
 
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
+import { type Risk, riskOf } from '../../../shared/model/risk.ts';
 import type { Step } from '../../../shared/model/step.ts';
 import { brickSpec, type ClusterBrick, type ClusterSlot } from '../cluster/cluster.ts';
 import { openPlans } from '../cluster/plan-index.ts';
-import { inPercent, listBricks, listed } from '../cluster/wording.ts';
-import { startsFullHeal } from '../execution/heal-rule.ts';
-import { hasOnlyCopies, mayStart, whyNotCompared } from '../gates/heal-backlog.ts';
+import { inPercent, listed } from '../cluster/wording.ts';
 import { brickHost } from '../membership/brick-host.ts';
 import { type BrickInSet, filledHoleBytes, livenessOf } from '../membership/brick-in-set.ts';
-import { hasAllFiles, holdsUnderHalf } from '../membership/unfilled-bricks.ts';
 import type { ChosenBrick } from '../placement/brick-set.ts';
 import { type Placement, placeReplacement } from '../placement/place-bricks.ts';
 import { type PlacementInput, requestReplacement } from '../placement/placement-request.ts';
@@ -36,11 +34,13 @@ export interface Move {
   readonly steps: Step[] | null;
   readonly missing: string | null;
   readonly reasons: readonly string[];
+  /** The risks that only the placement knows. */
+  readonly risks?: readonly Risk[];
   /** Missing if the move needs no new bricks. */
   readonly placement?: Placement;
 }
 
-export type Replacement = Required<Move>;
+export type Replacement = Move & { readonly placement: Placement };
 
 /** Finds another place for the brick, and the steps that move it there. */
 export function planReplacement(input: ReplacementInput): Replacement {
@@ -57,18 +57,12 @@ export function planReplacement(input: ReplacementInput): Replacement {
   const naming = chosen === undefined ? null : brickHost(cluster, volume.volume, chosen.server).note;
   const amount = `${found.others.some(sharesFilesystem) ? 'at most ' : ''}${formatBytes(expectedBytes)}`;
   const healed = found.member.brick.isArbiter ? 'the file names and attributes' : amount;
+  const overflow = hasRoomForHoles || chosen === undefined ? null : warnOfOverflow(chosen, holeBytes);
   const reasons = [
     why,
     `${healed} of ${volume.volume.name} will be healed to the new brick`,
-    hasRoomForHoles || chosen === undefined
-      ? noteOnHoles(input, holeBytes)
-      : warnOfOverflow(chosen, holeBytes),
+    overflow === null ? noteOnHoles(input, holeBytes) : null,
     warnOfFill(input),
-    warnOfLoss(input),
-    warnOfUnfilled(input),
-    chosen === undefined ? null : warnOfFullHeal(input, chosen.server),
-    // Only a warning: the marks for a dead brick stay until it is replaced.
-    whyNotCompared(found.others),
     naming,
     ...sessionNote(volume),
   ].filter((reason) => reason !== null);
@@ -76,7 +70,7 @@ export function planReplacement(input: ReplacementInput): Replacement {
     placement.missing && holeBytes > 0
       ? `${placement.missing}; ${describeHoles(holeBytes)}`
       : placement.missing;
-  return { steps, reasons, missing, placement };
+  return { steps, reasons, risks: riskOf('heal-fills-disk', overflow), missing, placement };
 }
 
 /** Whether the usage of the brick includes the files of another volume. */
@@ -131,31 +125,6 @@ export function groundOf(input: ReplacementInput): PlacementInput {
     whyUnwanted: (slot) =>
       slot.server === leaving ? `${slot.server} will be retired` : whyNotThere(slot, onto),
   };
-}
-
-/** Nothing can save the data of a server that does not return, so this only warns. */
-function warnOfLoss({ volume: { volume }, found: { member } }: ReplacementInput): string | null {
-  if (mayStart(member) || !hasOnlyCopies(volume.kind, member)) return null;
-  return `${brickSpec(member.brick)} last reported pending heals: data that the other bricks lack is lost, unless it starts again before the replacement`;
-}
-
-/** Only a warning: a crashed client also leaves a dirty root, and the old brick may only have missed deletions. */
-function warnOfUnfilled({ volume: { volume }, found: { member, others } }: ReplacementInput): string | null {
-  const isUncounted = member.seen?.held == null;
-  const doubtful = others.filter((other) =>
-    isUncounted ? other.staysUnfilled || other.seen?.isRootDirty : holdsUnderHalf(other, member),
-  );
-  if (member.isUp === true || doubtful.length === 0 || hasAllFiles(volume, others, doubtful)) return null;
-  return `the heal of ${listBricks(doubtful)} may be incomplete: check the files there, and keep the disk of ${brickSpec(member.brick)}`;
-}
-
-/** Only a warning, because replacements must keep working during an upgrade. */
-function warnOfFullHeal(
-  { cluster, volume: { volume } }: ReplacementInput,
-  server: ServerName,
-): string | null {
-  if (volume.kind === 'disperse' || !startsFullHeal(cluster, server)) return null;
-  return `upgrade mortar-agent on ${server} first: its version may start a full heal, which can overwrite good copies with outdated ones`;
 }
 
 /** A new brick does not reduce the use of its subvolume. */

@@ -99,6 +99,7 @@ export function planRetirement(
         : `${counted(moves.length, 'brick')} of ${goal.server} ${moves.length === 1 ? 'moves to another slot' : 'move to other slots, each healed before the next'}`,
       ...new Set(moves.flatMap(({ reasons }) => reasons.slice(1))),
     ],
+    risks: moves.flatMap(({ risks = [] }) => risks),
     before: spaceWith(cluster, volumes, []),
     after: spaceWith(cluster, volumes, moving),
     placement: last && { ...last, candidates: candidatesOf(moves) },

@@ -32,7 +32,7 @@ export const replaceBrickGoal: GoalRule<'replace-brick'> = {
     if (onto !== null && !cluster.servers.some((server) => server.name === onto.server))
       return { notFound: noSuchServer({ cluster, state }, onto.server) };
     const { name, id } = volume.volume;
-    const { steps, missing, reasons, placement } = planReplacement({ ...context, found, onto });
+    const { steps, missing, reasons, risks, placement } = planReplacement({ ...context, found, onto });
     const gates = closedReplacementGates(gateInputOf(context), found);
     if (steps === null) {
       const what = `${spec} cannot be replaced`;
@@ -49,7 +49,7 @@ export const replaceBrickGoal: GoalRule<'replace-brick'> = {
     const space = { before: spaceWith(cluster, [volume], []), after: spaceWith(cluster, [volume], steps) };
     const plan =
       validProposal(state, goal, holds) ??
-      writePlan(state, cluster, goal, steps, { ...space, reasons, placement });
+      writePlan(state, cluster, goal, steps, { ...space, reasons, risks, placement });
     const may = `${spec} can be replaced`;
     return answerWithPlan(
       plan,

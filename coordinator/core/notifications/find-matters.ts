@@ -4,9 +4,10 @@ import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { hourMs, minuteMs } from '../../../shared/lib/time.ts';
 import type { FindingName, ListedFinding } from '../../../shared/model/finding.ts';
 import { describeGoal } from '../../../shared/model/goal.ts';
-import { mostConsequences, type News } from '../../../shared/model/notification.ts';
+import { mostConsequences, mostRisks, type News } from '../../../shared/model/notification.ts';
 import type { PlanRecord } from '../../../shared/model/plan.ts';
 import { findingId, hasLasted } from '../health/follow-findings.ts';
+import { recordedRisks } from '../plans/find-risks.ts';
 
 export interface Matter {
   /** Two matters with the same id are the same. */
@@ -72,8 +73,18 @@ function matterOfPlan({ plan, status, endedAt, message }: PlanRecord, now: numbe
     if (now - at < waitingMs) return [];
     const because = plan.reasons.length === 0 ? '' : `, because ${plan.reasons[0]}`;
     const sentence = `a plan is pending approval: ${purpose}${because}`;
-    const remedy = `See it with: mortar plan show ${id}. Then: mortar plan approve ${id}, or mortar plan cancel ${id}.`;
-    const news: News = { event: 'plan-waiting', severity: 'warning', ...about, sentence, remedy, at };
+    const risks = recordedRisks(plan);
+    const what = risks.length > mostRisks ? `all its ${risks.length} risks` : 'it';
+    const remedy = `See ${what} with: mortar plan show ${id}. Then: mortar plan approve ${id}, or mortar plan cancel ${id}.`;
+    const news: News = {
+      event: 'plan-waiting',
+      severity: 'warning',
+      ...about,
+      sentence,
+      remedy,
+      at,
+      ...(risks.length > 0 && { risks: risks.slice(0, mostRisks) }),
+    };
     // Identified by its goal, so a plan that replaces another one because of changed numbers is not news.
     return [{ id: `waiting ${purpose}`, isDue: true, news }];
   }

@@ -6,13 +6,23 @@ import type { Cluster } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { accessRisks } from './access-risks.ts';
 import { brickRisks } from './brick-risks.ts';
+import { movesFiles } from './check-move.ts';
 import { diskRisks } from './disk-risks.ts';
-import { moveRisks } from './move-risks.ts';
+import { layoutRisks } from './layout-risks.ts';
+import { moveRisks, risksOfEveryMove } from './move-risks.ts';
+import { replacementRisks } from './replacement-risks.ts';
 
 type RiskFinder = (steps: readonly Step[], cluster: Cluster, state: State) => Risk[];
 
 /** In the order in which risks are shown. */
-const finders: readonly RiskFinder[] = [moveRisks, accessRisks, brickRisks, diskRisks];
+const finders: readonly RiskFinder[] = [
+  moveRisks,
+  replacementRisks,
+  layoutRisks,
+  accessRisks,
+  brickRisks,
+  diskRisks,
+];
 
 /** The risks of running `steps` now, each once. */
 export function findRisks(steps: readonly Step[], cluster: Cluster, state: State): Risk[] {
@@ -20,7 +30,16 @@ export function findRisks(steps: readonly Step[], cluster: Cluster, state: State
   return [...new Map(risks.map((risk) => [risk.sentence, risk])).values()];
 }
 
-/** Returns `plan`, which has not started, with the risks that it has now. */
+/** The risks that `plan`, which has not started, has now. Only its placement knew whether the heal fits, so that risk is kept. */
+export function currentRisks({ steps, risks = [] }: Plan, cluster: Cluster, state: State): Risk[] {
+  return [...risks.filter(({ code }) => code === 'heal-fills-disk'), ...findRisks(steps, cluster, state)];
+}
+
 export function withCurrentRisks<P extends Plan>(plan: P, cluster: Cluster, state: State): P {
-  return { ...plan, risks: findRisks(plan.steps, cluster, state) };
+  return { ...plan, risks: currentRisks(plan, cluster, state) };
+}
+
+/** The risks when `plan` was written or approved. Older versions recorded none, but their moves have the same. */
+export function recordedRisks({ steps, risks }: Plan): Risk[] {
+  return risks ?? (steps.some(movesFiles) ? [...risksOfEveryMove] : []);
 }

@@ -24,21 +24,10 @@ export function stepsBeforeLayout(
 }
 
 /** The plan's note about the option if `steps` fix the layout. */
-export function layoutNote(
-  steps: readonly Step[],
-  { cluster, volume: { volume } }: VolumeInCluster,
-): string[] {
-  if (!steps.some(({ kind }) => kind === 'fix-layout') || !areFilesHidden(volume)) return [];
-  if (!steps.some(turnsLookupOptimizeOff)) {
-    const will = hasDirectoryMounts(cluster, volume) ? 'will' : 'would';
-    return [`${lookupOption} stays on, so clients that mount a directory ${will} miss older files`];
-  }
-  const price = isSharded(volume)
-    ? '; more writes to new shards can then fail below cluster.min-free-disk'
-    : '';
-  return [
-    `${lookupOption} is turned off and stays off: clients that mount a directory would otherwise miss older files${price}`,
-  ];
+export function layoutNote(steps: readonly Step[], { volume: { volume } }: VolumeInCluster): string[] {
+  const isTurnedOff = areFilesHidden(volume) && steps.some(turnsLookupOptimizeOff);
+  const note = `${lookupOption} is turned off and stays off: clients that mount a directory would otherwise miss older files`;
+  return isTurnedOff && steps.some(({ kind }) => kind === 'fix-layout') ? [note] : [];
 }
 
 /** The warning for an expansion without a fix-layout; null if no client is known to mount a directory. */

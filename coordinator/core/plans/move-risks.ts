@@ -5,7 +5,7 @@ import { bricksOf, type Cluster, type ClusterVolume, volumeById } from '../clust
 import { listed } from '../cluster/wording.ts';
 import { movesFiles } from './check-move.ts';
 
-const risksOfEveryMove: readonly Risk[] = [
+export const risksOfEveryMove: readonly Risk[] = [
   // The setgid and sticky bits tell clients to write to both copies. chmod clears them, and the mover does not check.
   {
     code: 'writes-lost-after-chmod',

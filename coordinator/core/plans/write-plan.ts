@@ -7,6 +7,7 @@ import { atTime } from '../../../shared/lib/time.ts';
 import { type Goal, type GoalKind, type NewBrick, volumeOf } from '../../../shared/model/goal.ts';
 import type { PlanId, ServerName } from '../../../shared/model/names.ts';
 import type { Plan, Space } from '../../../shared/model/plan.ts';
+import type { Risk } from '../../../shared/model/risk.ts';
 import { isBlankDisk, type Slot } from '../../../shared/model/slot.ts';
 import type { Step, StepOf } from '../../../shared/model/step.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
@@ -28,6 +29,8 @@ import { stepsForNewServers } from './session-steps.ts';
 /** What a plan states besides its goal and its steps. */
 export interface PlanNotes {
   readonly reasons: readonly string[];
+  /** The risks that only the placement knows. All others are found from the steps. */
+  readonly risks?: readonly Risk[] | undefined;
   /** The space of the volumes; left out if none is changed. */
   readonly before?: Space;
   /** Left out if it stays the same. */
@@ -59,7 +62,7 @@ export function writePlan<G extends Goal>(
   cluster: Cluster,
   goal: G,
   steps: readonly Step[],
-  { reasons, before = noSpace, after = before, placement }: PlanNotes,
+  { reasons, risks = [], before = noSpace, after = before, placement }: PlanNotes,
 ): PlanWith<G> {
   const unchanged = (value: number) => ({ before: value, after: value });
   return {
@@ -69,7 +72,7 @@ export function writePlan<G extends Goal>(
     hash: hashPlan({ goal, steps: [...steps] }),
     steps: [...steps],
     reasons: [...reasons, ...quotaNote(cluster, goal, Math.max(before.sizeBytes, after.sizeBytes))],
-    risks: findRisks(steps, cluster, state),
+    risks: [...risks, ...findRisks(steps, cluster, state)],
     candidates: placement?.candidates ?? [],
     before,
     after,

@@ -1,0 +1,52 @@
+// The risks of replacing a brick that depend on its subvolume. They close no gate, because a missing copy is worse.
+import { type Risk, riskOf } from '../../../shared/model/risk.ts';
+import type { Step, StepOf } from '../../../shared/model/step.ts';
+import { brickSpec, type Cluster, type ClusterVolume, volumeById } from '../cluster/cluster.ts';
+import { listBricks } from '../cluster/wording.ts';
+import { hasOnlyCopies, mayStart, startsFullHeal, whyNotCompared } from '../gates/heal-backlog.ts';
+import { type BrickInSet, findBrick } from '../membership/brick-in-set.ts';
+import { hasAllFiles, holdsUnderHalf } from '../membership/unfilled-bricks.ts';
+
+type ReplaceBrick = StepOf<'replace-brick'>;
+
+export function replacementRisks(steps: readonly Step[], cluster: Cluster): Risk[] {
+  const replacements = steps.filter((step) => step.kind === 'replace-brick');
+  return replacements.flatMap((step) => {
+    const volume = volumeById(cluster, step.volumeId);
+    const found = volume && findBrick(volume, step.old);
+    if (volume === undefined || found === undefined) return [];
+    return [
+      ...riskOf('unhealed-data-lost', warnOfLoss(volume, found)),
+      ...riskOf('heal-incomplete', warnOfUnfilled(volume, found)),
+      ...riskOf('heal-overwrites', warnOfFullHeal(step, cluster, volume)),
+      // The marks for a dead brick stay until it is replaced.
+      ...riskOf('copies-not-compared', whyNotCompared(found.others)),
+    ];
+  });
+}
+
+/** Nothing can save the data of a server that does not return, so this only warns. */
+function warnOfLoss({ volume }: ClusterVolume, { member }: BrickInSet): string | null {
+  if (mayStart(member) || !hasOnlyCopies(volume.kind, member)) return null;
+  return `${brickSpec(member.brick)} last reported pending heals: data that the other bricks lack is lost, unless it starts again before the replacement`;
+}
+
+/** Only a warning: a crashed client also leaves a dirty root, and the old brick may only have missed deletions. */
+function warnOfUnfilled({ volume }: ClusterVolume, { member, others }: BrickInSet): string | null {
+  const isUncounted = member.seen?.held == null;
+  const doubtful = others.filter((other) =>
+    isUncounted ? other.staysUnfilled || other.seen?.isRootDirty : holdsUnderHalf(other, member),
+  );
+  if (member.isUp === true || doubtful.length === 0 || hasAllFiles(volume, others, doubtful)) return null;
+  return `the heal of ${listBricks(doubtful)} may be incomplete: check the files there, and keep the disk of ${brickSpec(member.brick)}`;
+}
+
+/** Only a warning, because replacements must keep working during an upgrade. */
+function warnOfFullHeal(
+  { server }: ReplaceBrick,
+  cluster: Cluster,
+  { volume }: ClusterVolume,
+): string | null {
+  if (volume.kind === 'disperse' || !startsFullHeal(cluster, server)) return null;
+  return `upgrade mortar-agent on ${server} first: its version may start a full heal, which can overwrite good copies with outdated ones`;
+}
