@@ -61,7 +61,7 @@ function advanceInSequence(state: State, cluster: Cluster, record: PlanRecord, n
     const isLimitLowered = hasLoweredLimit(current);
     const next =
       waitForNews(state, cluster, current, { step, progress }) ??
-      nextTransition({ state, cluster, step, progress, now, isRemoval, isLimitLowered });
+      nextTransition({ state, cluster, step, progress, now, isRemoval, isLimitLowered, plan: record.plan });
     const { transition, stalled } =
       hold === null
         ? withTimeout(failInEmergency(state, cluster, step, progress) ?? next, { state, progress, now })

@@ -2,7 +2,7 @@
 // nothing.
 
 import { atTime } from '../../../shared/lib/time.ts';
-import type { StepProgress } from '../../../shared/model/plan.ts';
+import type { Plan, StepProgress } from '../../../shared/model/plan.ts';
 import { balanceWindowOf } from '../../../shared/model/policy.ts';
 import type { Step, StepKind, StepOf } from '../../../shared/model/step.ts';
 import { nextOpening } from '../../../shared/model/window.ts';
@@ -12,6 +12,7 @@ import { listsWholePool } from '../cluster/unknown-volumes.ts';
 import { policyOf } from '../plans/policy-of.ts';
 import { afterOrder, sentenceOf } from './after-order.ts';
 import { nextFollowUp } from './follow-up.ts';
+import { whyCheckFails } from './repeat-checks.ts';
 import { afterFailure, longestRestMs } from './retry-and-timeout.ts';
 import { failed, type StepObservation, type StepRule, type Transition } from './step-rule.ts';
 import { ruleOf, waitsForWindow } from './step-rules.ts';
@@ -28,6 +29,8 @@ interface StepInput<K extends StepKind> {
   readonly isLimitLowered?: boolean;
   /** Whether the plan removes bricks. The window for rebalances does not apply to that. */
   readonly isRemoval?: boolean;
+  /** The plan of the step, if its checks are to be repeated. */
+  readonly plan?: Plan;
 }
 
 export interface ObservedStep<K extends StepKind> extends StepInput<K> {
@@ -106,7 +109,7 @@ function observeMisunderstood(
 }
 
 function beforeOrder<K extends StepKind>(seen: ObservedStep<K>): Transition {
-  const { cluster, rule, step, progress, observed, now } = seen;
+  const { state, cluster, plan, rule, step, progress, observed, now } = seen;
   const { status, retryAt } = progress;
   if (status !== 'ordered' && retryAt !== null && now < retryAt && retryAt <= now + longestRestMs) {
     return { kind: 'wait', message: progress.message, until: retryAt };
@@ -121,7 +124,8 @@ function beforeOrder<K extends StepKind>(seen: ObservedStep<K>): Transition {
   if (awaited !== null) return { kind: 'watch', message: `waiting: ${awaited}` };
   const why =
     serverNamed(cluster, step.server)?.isFresh === true
-      ? rule.whyNotYet(step, cluster)
+      ? (rule.whyNotYet(step, cluster, state.declaration?.cluster) ??
+        (plan === undefined ? null : whyCheckFails(step, plan, cluster, state)))
       : `${step.server} is offline`;
   if (why !== null) return { kind: 'wait', message: `waiting: ${why}`, until: null };
   return waitForWindow(seen) ?? { kind: 'order' };

@@ -4,12 +4,11 @@ import { type BrickName, includesBrick } from '../../../shared/model/goal.ts';
 import type { StepOf } from '../../../shared/model/step.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
 import { brickSpec, type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
+import { whyNoNewBricks } from '../gates/new-bricks.ts';
 import { whyBrickOutdated } from '../gates/outdated-brick.ts';
 import { closedCreationGates } from '../gates/pool-gates.ts';
 import { closedReplacementGates } from '../gates/replacement-gates.ts';
-import { whyOptionBreaksLayout } from '../gates/unsafe-options.ts';
 import { closedGrowthGates } from '../gates/volume-gates.ts';
-import { whyAddCrashes } from '../membership/allow-list.ts';
 import { findBrick } from '../membership/brick-in-set.ts';
 import { livingMembers, offlineMembers, type PoolMember, poolOf, poolWith } from '../membership/pool.ts';
 import { byOthers, observeChange } from './observe-change.ts';
@@ -32,13 +31,12 @@ export const addBrickRule: StepRule<'add-brick'> = {
     }),
 
   witnesses: poolServers,
-  whyNotYet({ server, volume: name, volumeId, bricks }, cluster) {
+  whyNotYet({ server, volume: name, volumeId, bricks }, cluster, declared = null) {
     const volume = volumeById(cluster, volumeId);
     if (volume === undefined) return `no server knows ${name}`;
     return (
       closedGrowthGates({ cluster, volume, adding: bricks })[0] ??
-      whyOptionBreaksLayout(volume.volume) ??
-      whyAddCrashes(cluster, volume) ??
+      whyNoNewBricks(cluster, volume, declared) ??
       whyBrickOutdated(volume, server)
     );
   },

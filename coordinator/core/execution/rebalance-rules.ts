@@ -11,7 +11,7 @@ import { changesSeenAt } from '../cluster/server-clock.ts';
 import { freshReportsOf, type VolumeReport } from '../cluster/volume-reports.ts';
 import { listed, listNames } from '../cluster/wording.ts';
 import { noteRestart } from '../gates/half-moved.ts';
-import { whyNoDataMove } from '../gates/rebalance-gates.ts';
+import { closedRebalanceGates, whyFilesHidden, whyOlderFilesHidden } from '../gates/rebalance-gates.ts';
 import { whyOptionBreaksLayout } from '../gates/unsafe-options.ts';
 import { closedLayoutGates } from '../gates/volume-gates.ts';
 import { serversOf } from '../view/view-volumes.ts';
@@ -47,24 +47,29 @@ const common = {
 
 export const fixLayoutRule: StepRule<'fix-layout'> = {
   ...common,
-  whyNotYet(step, cluster) {
+  whyNotYet(step, cluster, declared = null) {
     const volume = volumeById(cluster, step.volumeId);
     if (volume === undefined) return `no server knows ${step.volume}`;
     // Pending heals do not prevent a new layout, and under load there may always be some.
     return (
-      whyOptionBreaksLayout(volume.volume) ??
+      whyOptionBreaksLayout(volume.volume, declared) ??
       closedLayoutGates({ cluster, volume }, ['heals-done'])[0] ??
-      null
+      whyOlderFilesHidden(cluster, volume.volume, declared)
     );
   },
 };
 
 export const rebalanceRule: StepRule<'rebalance'> = {
   ...common,
-  whyNotYet(step, cluster) {
+  whyNotYet(step, cluster, declared = null) {
     const volume = volumeById(cluster, step.volumeId);
     if (volume === undefined) return `no server knows ${step.volume}`;
-    return whyNoDataMove(volume) ?? closedLayoutGates({ cluster, volume })[0] ?? null;
+    return (
+      closedRebalanceGates({ cluster, volume }, { declared, isLayoutOnly: false })[0] ??
+      whyFilesHidden(volume.volume) ??
+      closedLayoutGates({ cluster, volume })[0] ??
+      null
+    );
   },
 };
 

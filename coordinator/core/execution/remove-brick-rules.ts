@@ -10,7 +10,7 @@ import { bricksOf, type ClusterVolume, volumeById } from '../cluster/cluster.ts'
 import { freshReportsOf, type VolumeReport } from '../cluster/volume-reports.ts';
 import { listed, listNames } from '../cluster/wording.ts';
 import { describeSearch, noteRestart } from '../gates/half-moved.ts';
-import { whyNoDataMove } from '../gates/rebalance-gates.ts';
+import { whyFilesHidden } from '../gates/rebalance-gates.ts';
 import { closedShrinkGates } from '../gates/shrink-gates.ts';
 import { offlineMembers, poolOf } from '../membership/pool.ts';
 import { filesMoved } from './files-moved.ts';
@@ -24,7 +24,6 @@ import {
   type StepObservation,
   type StepRule,
   unknown,
-  whyVolumeClosed,
 } from './step-rule.ts';
 import { describeStandstill, observeForeignTask, startedTask } from './volume-task.ts';
 
@@ -43,7 +42,7 @@ export const removeBrickStartRule: StepRule<'remove-brick-start'> = {
   startsInWindow: true,
   observe: (step, cluster, progress) =>
     observePool(step, cluster, (volume, reports) => lookAtTask(step, volume, reports, progress)),
-  whyNotYet(step, cluster) {
+  whyNotYet(step, cluster, declared = null) {
     const volume = volumeById(cluster, step.volumeId);
     if (volume === undefined) return `no server knows ${step.volume}`;
     const isRestart = freshReportsOf(cluster.servers, volume.volume).some((report) =>
@@ -51,7 +50,8 @@ export const removeBrickStartRule: StepRule<'remove-brick-start'> = {
     );
     const except = isRestart ? (['no-removal-open'] as const) : [];
     return (
-      whyNoDataMove(volume) ?? closedShrinkGates({ cluster, volume }, step.bricks, { except })[0] ?? null
+      closedShrinkGates({ cluster, volume }, step.bricks, { declared, except })[0] ??
+      whyFilesHidden(volume.volume)
     );
   },
   stop({ server, volume, volumeId, brickCountBefore, bricks }, _, done) {
@@ -77,7 +77,15 @@ export const removeBrickCommitRule: StepRule<'remove-brick-commit'> = {
       if (still.length === 0 && volume.isConsistent !== false) return observeAgreement(step, volume);
       return partial(`${listServers(still) || 'not every server'} shows ${step.volume} without the bricks`);
     }),
-  whyNotYet: (step, cluster) => whyVolumeClosed(step, cluster, ['heals-done', 'no-removal-open']),
+  whyNotYet(step, cluster) {
+    const volume = volumeById(cluster, step.volumeId);
+    if (volume === undefined) return `no server knows ${step.volume}`;
+    const except = ['heals-done', 'no-removal-open'] as const;
+    // The other gates of a shrink are about the move, which has ended.
+    return (
+      closedShrinkGates({ cluster, volume }, step.bricks, { except }, ['root-attributes-copied'])[0] ?? null
+    );
+  },
   awaitsOperator: (step, cluster) => whySessionRuns(step, cluster, true),
 };
 

@@ -5,10 +5,11 @@ import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import type { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
 import { losesDataInRebalance } from '../../../shared/model/gluster.ts';
 import { isOptionOn, isSharded, type Volume } from '../../../shared/model/volume.ts';
-import type { ClusterVolume } from '../cluster/cluster.ts';
+import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import { asDeclared } from '../cluster/declared-options.ts';
 import { searchSubvolumes } from '../cluster/search-subvolumes.ts';
 import { listed } from '../cluster/wording.ts';
+import { hasDirectoryMounts } from '../membership/directory-mounts.ts';
 import { closedOf, type GateName, type Gates, gateTable } from './gate-table.ts';
 import { whyHalfMoved } from './half-moved.ts';
 import { whyNoInodesToBalance } from './inode-room.ts';
@@ -87,16 +88,6 @@ export function closedRebalanceGates(
   return closedOf(gateTable.rebalance, rebalanceGates, question, names);
 }
 
-/** Why files of `volume` must not move between its subvolumes, in one sentence; null if they may. */
-export function whyNoDataMove(volume: ClusterVolume): string | null {
-  return (
-    whyVersionUnsafe(volume) ??
-    whyOptionBreaksMoves(volume.volume) ??
-    whyFilesHidden(volume.volume) ??
-    whyHalfMoved(volume)
-  );
-}
-
 /** Why the Gluster version of a server makes moving files of `volume` unsafe, in one sentence; null if all versions are safe. */
 function whyVersionUnsafe(volume: ClusterVolume): string | null {
   const unsafe = sortedByText(new Set(unsafeServersIn(volume)), ({ name }) => name);
@@ -125,7 +116,21 @@ export function areFilesHidden(volume: Volume): boolean {
   return isOptionOn(volume, lookupOption, true);
 }
 
-function whyFilesHidden(volume: Volume): string | null {
+/** Why a fix-layout would hide files from known clients; null if it would not, or if the option is declared, which is a risk of the plan. */
+export function whyOlderFilesHidden(
+  cluster: Cluster,
+  volume: Volume,
+  declared: DeclaredCluster | null,
+): string | null {
+  return areFilesHidden(volume) &&
+    hasDirectoryMounts(cluster, volume) &&
+    whyOptionStays(volume, declared) === null
+    ? `clients mount a directory of ${volume.name}, so ${lookupOption} must be turned off first`
+    : null;
+}
+
+/** Not a gate, because a plan turns the option off before files move. */
+export function whyFilesHidden(volume: Volume): string | null {
   if (!areFilesHidden(volume)) return null;
   const { name } = volume;
   return `cluster.lookup-optimize of ${name} is on, so clients would not find some of the moved files. To turn it off for good: gluster volume set ${name} cluster.lookup-optimize off`;

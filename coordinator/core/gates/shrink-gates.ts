@@ -8,11 +8,11 @@ import { isSharded } from '../../../shared/model/volume.ts';
 import { brickSpec, type Subvolume } from '../cluster/cluster.ts';
 import { missingAcl, missingQuota } from '../cluster/root-attributes.ts';
 import { inPercent } from '../cluster/wording.ts';
-import { whyAddCrashes, whyAddDiverges } from '../membership/allow-list.ts';
 import { closedOf, type GateName, type Gates, gateTable } from './gate-table.ts';
 import { whyHalfMoved } from './half-moved.ts';
 import { whyLinksAtRisk, whyLinksUnknown } from './hard-links.ts';
 import { type Receiver, whyNoInodesToDrain } from './inode-room.ts';
+import { whyNoNewBricks } from './new-bricks.ts';
 import { whyFilesStay } from './rebalance-gates.ts';
 import type { Spread } from './spread-evenly.ts';
 import { whyUnsupported } from './unsupported-volume.ts';
@@ -111,9 +111,9 @@ export function closedSuccessionGates(
   bricks: readonly BrickName[],
   declared: DeclaredCluster | null,
 ): string[] {
-  const refusal = whyAddCrashes(input.cluster, input.volume) ?? whyAddDiverges(input.cluster, input.volume);
+  const refusal = whyNoNewBricks(input.cluster, input.volume, declared);
   const closed = closedShrinkGates(input, bricks, { declared }, askedOfSuccession);
-  return refusal === null ? closed : [refusal, ...closed];
+  return refusal === null ? closed : [...new Set([refusal, ...closed])];
 }
 
 interface ShrinkOptions extends Partial<Pick<Question, 'level' | 'declared'>> {

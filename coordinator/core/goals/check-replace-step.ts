@@ -3,12 +3,13 @@ import { isSameBrick, placeOf } from '../../../shared/model/goal.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { Step, StepOf } from '../../../shared/model/step.ts';
 import { dataBricksPerSubvolume } from '../../../shared/model/volume.ts';
-import { brickSpec, type ClusterBrick, type ClusterVolume, serverNamed } from '../cluster/cluster.ts';
-import { type BrickInSet, filledHoleBytes, findBrick } from '../membership/brick-in-set.ts';
+import { brickSpec, type ClusterVolume, serverNamed } from '../cluster/cluster.ts';
+import { type BrickInSet, findBrick } from '../membership/brick-in-set.ts';
 import { livingMembers, poolOf } from '../membership/pool.ts';
 import { checkAllowed, checkHostNames, checkZones, offeringServers } from '../plans/check-allowed.ts';
 import { checkDisks } from '../plans/check-disks.ts';
-import { checkSlot, comingBytes } from '../plans/check-slot.ts';
+import { checkPlace, holesToFit, mostHeld } from '../plans/check-place.ts';
+import { comingBytes } from '../plans/check-slot.ts';
 import { checkReplacedSpace } from '../plans/check-space.ts';
 import { checkBrickCount, checkSteps } from '../plans/check-steps.ts';
 import type { Exchange } from '../plans/exchanges.ts';
@@ -61,7 +62,7 @@ export function checkReplaceStep(step: ReplaceBrick, context: MoveContext): Viol
       `${brickSpec(step.new)} can only be looked at on its own server`,
     ),
     ...brokenIf(lacksCopies, 10, `too few other bricks have the files of ${old}`),
-    ...checkPlace(step, found, context),
+    ...checkPlace(step, found, context, context.besides?.[0]),
     ...checkAllowed([place], context),
     ...checkHostNames([step.new], context),
     ...checkSet(step, found, context),
@@ -84,42 +85,12 @@ function checkSet(step: ReplaceBrick, { others }: BrickInSet, context: MoveConte
   return [...violations, ...checkZones([[...places, placeOf(step.new)]], size, cluster, offering)];
 }
 
-function checkPlace(step: ReplaceBrick, found: BrickInSet, context: MoveContext): Violation[] {
-  const { member, others } = found;
-  const { isArbiter } = member.brick;
-  const sizes = others.flatMap(({ brick, sizeBytes }) => (brick.isArbiter ? [] : (sizeBytes ?? [])));
-  const inodes = others.map(({ filesystem: fs }) => (fs === null ? 0 : fs.inodes - fs.inodesFree));
-  const asked = {
-    brick: placeOf(step.new),
-    isArbiter,
-    holdsBytes: mostHeld(others) + holesToFit(context.volume, found),
-    holdsInodes: Math.max(0, ...inodes),
-    // An arbiter needs room for one inode per file. A data brick may be smaller than the others, which makes its set smaller.
-    likeBytes: sizes.length === 0 || !isArbiter ? null : Math.min(...sizes),
-    old: step.old,
-    besidesBytes: context.besides?.[0],
-    // Reports of dead servers, and of other members about them, do not count.
-    pool: livingMembers(poolOf(context.cluster, context.volume)),
-  };
-  return checkSlot(asked, context);
-}
-
 /** The bytes that the replacement adds to the filesystem of its new brick, by what the rest of its set holds now. */
 export function bytesBrought(step: Exchange, volume: ClusterVolume, isFilledByHeal: boolean): number {
   const found = findBrick(volume, step.old);
   if (found === undefined) return 0;
   const holeBytes = isFilledByHeal ? holesToFit(volume, found) : 0;
   return comingBytes(mostHeld(found.others) + holeBytes, found.member.brick.isArbiter);
-}
-
-/** A brick that is down may be replaced without room for the holes of sparse files. */
-function holesToFit(volume: ClusterVolume, { member, others }: BrickInSet): number {
-  return member.isUp === false ? 0 : filledHoleBytes(volume, others);
-}
-
-/** The bytes on the fullest data brick among `bricks`. */
-export function mostHeld(bricks: readonly ClusterBrick[]): number {
-  return Math.max(0, ...bricks.map(({ brick, heldBytes }) => (brick.isArbiter ? 0 : (heldBytes ?? 0))));
 }
 
 /** Every violation of a law by `plan`; empty if it may run. */

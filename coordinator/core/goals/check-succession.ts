@@ -8,10 +8,11 @@ import { livingMembers, poolOf } from '../membership/pool.ts';
 import { checkAllowed, checkHostNames } from '../plans/check-allowed.ts';
 import { checkSets } from '../plans/check-growth.ts';
 import { areAllChecked, setsLimit } from '../plans/check-move.ts';
+import { mostHeld } from '../plans/check-place.ts';
 import { checkSlot } from '../plans/check-slot.ts';
 import { checkBrickCount } from '../plans/check-steps.ts';
 import { broken, brokenIf, type Violation } from '../plans/violation.ts';
-import { type MoveContext, mostHeld } from './check-replace-step.ts';
+import type { MoveContext } from './check-replace-step.ts';
 
 interface Removal {
   readonly start: StepOf<'remove-brick-start'>;

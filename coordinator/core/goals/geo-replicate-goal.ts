@@ -1,19 +1,18 @@
 // Copies all changes of a volume to a volume of another cluster, with geo-replication of GlusterFS. Also adds new servers to a session, and
 // starts a stopped one.
-import { type ReplicaTarget, targetSpec } from '../../../shared/model/replication.ts';
+import { targetSpec } from '../../../shared/model/replication.ts';
 import type { Step } from '../../../shared/model/step.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { replicasOf } from '../cluster/volume-replicas.ts';
 import { gatesWithoutSession } from '../execution/session-rules.ts';
 import { closedGates } from '../gates/volume-gates.ts';
-import { isHostInPool } from '../membership/known-names.ts';
 import { poolOf } from '../membership/pool.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
 import { checkSteps } from '../plans/check-steps.ts';
 import type { GoalRule, NotFound, PlanFor, Preview } from '../plans/goal-rule.ts';
 import type { PlanRequestOf } from '../plans/plan-request.ts';
 import type { VolumeContext } from '../plans/policy-of.ts';
-import { creatorOf, sessionSteps } from '../plans/session-steps.ts';
+import { creatorOf, sessionSteps, whyOntoItself } from '../plans/session-steps.ts';
 import { proposedBefore } from '../plans/stored-plans.ts';
 import { brokenIf, type Violation } from '../plans/violation.ts';
 import { serverFor, spaceNow, writePlan } from '../plans/write-plan.ts';
@@ -54,14 +53,6 @@ function preview(context: VolumeContext, request: PlanRequestOf<'geo-replicate'>
   const may = `${name} can be geo-replicated to ${spec}`;
   const mustNot = `the geo-replication of ${name} cannot be set up now`;
   return answerWithPlan(plan, may, mustNot, gatesNow(context), checkSession(plan, cluster));
-}
-
-/** The refusal if `target` is `volume` itself, in one sentence; else null. */
-function whyOntoItself({ cluster, volume }: VolumeContext, target: ReplicaTarget): string | null {
-  const { name } = volume.volume;
-  return target.volume === name && isHostInPool(cluster, poolOf(cluster, volume), target.host)
-    ? `${targetSpec(target)} is ${name} itself, because ${target.host} is in its pool: name a volume of another cluster`
-    : null;
 }
 
 function stepsFor(

@@ -5,7 +5,7 @@ import { formatBytes } from '../../../shared/lib/bytes.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import { type Risk, riskOf } from '../../../shared/model/risk.ts';
 import type { Step } from '../../../shared/model/step.ts';
-import { brickSpec, type ClusterBrick, type ClusterSlot } from '../cluster/cluster.ts';
+import { brickSpec, type ClusterSlot } from '../cluster/cluster.ts';
 import { openPlans } from '../cluster/plan-index.ts';
 import { inPercent, listed } from '../cluster/wording.ts';
 import { brickHost } from '../membership/brick-host.ts';
@@ -14,6 +14,7 @@ import type { ChosenBrick } from '../placement/brick-set.ts';
 import { type Placement, placeReplacement } from '../placement/place-bricks.ts';
 import { type PlacementInput, requestReplacement } from '../placement/placement-request.ts';
 import { type Reservation, reservationsFor } from '../placement/reservations.ts';
+import { sharesFilesystem } from '../plans/check-place.ts';
 import type { Target } from '../plans/plan-request.ts';
 import type { VolumeContext } from '../plans/policy-of.ts';
 import { sessionNote } from '../plans/session-steps.ts';
@@ -71,12 +72,6 @@ export function planReplacement(input: ReplacementInput): Replacement {
       ? `${placement.missing}; ${describeHoles(holeBytes)}`
       : placement.missing;
   return { steps, reasons, risks: riskOf('heal-fills-disk', overflow), missing, placement };
-}
-
-/** Whether the usage of the brick includes the files of another volume. */
-function sharesFilesystem({ server, seen }: ClusterBrick): boolean {
-  const neighbours = (server?.bricks ?? []).filter(({ mountPoint }) => mountPoint === seen?.mountPoint);
-  return neighbours.some(({ volumeId }) => volumeId !== seen?.volumeId);
 }
 
 /** A brick that is down also gets a slot without room for the holes, because the sparse files may have been deleted since the scan. */

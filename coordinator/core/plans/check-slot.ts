@@ -33,6 +33,8 @@ export interface PlannedBrick {
 export interface SlotContext extends VolumeInCluster {
   /** For a cancelled plan, the directories that it has made are no violation, and neither is a temporary obstacle to moving files. */
   readonly isCancelled?: boolean;
+  /** Whether the plan is running and has made its directories. */
+  readonly isPrepared?: boolean;
 }
 
 /** A subvolume is as large as its smallest data brick, so a brick of less than half the size of the others wastes most of them. */
@@ -43,7 +45,10 @@ const leastArbiterShare = 1 / 100;
 const mostListed = 1000;
 
 /** Violations by the place of a new brick of `volume`. */
-export function checkSlot(asked: PlannedBrick, { cluster, volume, isCancelled }: SlotContext): Violation[] {
+export function checkSlot(
+  asked: PlannedBrick,
+  { cluster, volume, isCancelled, isPrepared }: SlotContext,
+): Violation[] {
   const { brick } = asked;
   const spec = brickSpec(brick);
   const slot = slotAt(cluster, brick.host, slotPathOf(brick.path));
@@ -67,7 +72,7 @@ export function checkSlot(asked: PlannedBrick, { cluster, volume, isCancelled }:
   }
   return [
     ...violations,
-    ...(isCancelled ? [] : checkEntries(slot, brick)),
+    ...(isCancelled || isPrepared ? [] : checkEntries(slot, brick)),
     ...checkMember(asked, spec),
     ...checkSize(asked, volume, slot, spec),
   ];

@@ -3,9 +3,15 @@ import type { ServerName } from '../../../shared/model/names.ts';
 import type { Step } from '../../../shared/model/step.ts';
 import { isSharded } from '../../../shared/model/volume.ts';
 import { sharesIn } from '../cluster/share-use.ts';
-import { areFilesHidden, lookupOption, whyOptionStays } from '../gates/rebalance-gates.ts';
+import {
+  areFilesHidden,
+  lookupOption,
+  whyNeverMoved,
+  whyOlderFilesHidden,
+  whyOptionStays,
+} from '../gates/rebalance-gates.ts';
 import { hasDirectoryMounts } from '../membership/directory-mounts.ts';
-import { turnsLookupOptimizeOff } from './check-move.ts';
+import { movesFiles, turnsLookupOptimizeOff } from './check-move.ts';
 import { stepsToFindFiles } from './move-steps.ts';
 import type { VolumeContext, VolumeInCluster } from './policy-of.ts';
 
@@ -38,11 +44,17 @@ export function missingLayoutNote({ state, cluster, volume: { volume } }: Volume
 }
 
 /** Why a proposal with `steps` is outdated: it would hide files from known clients, and a new one would not. Null if it is not. */
-export function whyLayoutHidesFiles(steps: readonly Step[], context: VolumeContext): string | null {
-  const layout = steps.find((step) => step.kind === 'fix-layout');
-  if (layout === undefined || steps.some(turnsLookupOptimizeOff)) return null;
-  return hasDirectoryMounts(context.cluster, context.volume.volume) &&
-    stepsBeforeLayout(context, layout.server).length > 0
-    ? `clients mount a directory of ${layout.volume}, so ${lookupOption} must be turned off first`
-    : null;
+export function whyLayoutHidesFiles(
+  steps: readonly Step[],
+  { state, cluster, volume }: VolumeContext,
+): string | null {
+  if (!steps.some(({ kind }) => kind === 'fix-layout') || steps.some(turnsLookupOptimizeOff)) return null;
+  return whyOlderFilesHidden(cluster, volume.volume, state.declaration?.cluster ?? null);
+}
+
+/** The same for either step that can follow the add-brick of an expansion. */
+export function whyEndingUnsafe(steps: readonly Step[], context: VolumeContext): string | null {
+  return steps.some(movesFiles)
+    ? whyNeverMoved(context.volume, context.state.declaration?.cluster ?? null)
+    : whyLayoutHidesFiles(steps, context);
 }

@@ -1,10 +1,13 @@
 // The steps that keep the geo-replication of a volume complete when it gets bricks on more servers: GlusterFS itself does not add them to a
 // session.
 import type { ServerName } from '../../../shared/model/names.ts';
-import { parseTarget, type ReplicaTarget } from '../../../shared/model/replication.ts';
+import { parseTarget, type ReplicaTarget, targetSpec } from '../../../shared/model/replication.ts';
 import type { Step, StepOf } from '../../../shared/model/step.ts';
 import { bricksOf, type Cluster, type ClusterVolume } from '../cluster/cluster.ts';
 import { replicasOf, type VolumeReplica } from '../cluster/volume-replicas.ts';
+import { isHostInPool } from '../membership/known-names.ts';
+import { poolOf } from '../membership/pool.ts';
+import type { VolumeInCluster } from './policy-of.ts';
 
 type SessionStep = StepOf<'create-session' | 'start-session'>;
 
@@ -41,6 +44,14 @@ export function stepsForNewServers(
 /** The server that created the session, if it is online. It can log in to the other cluster. */
 export function creatorOf({ servers }: Cluster, { creator }: VolumeReplica): ServerName | undefined {
   return servers.find(({ gluster, isFresh }) => isFresh && gluster?.uuid === creator)?.name;
+}
+
+/** The refusal if `target` is `volume` itself, in one sentence; else null. */
+export function whyOntoItself({ cluster, volume }: VolumeInCluster, target: ReplicaTarget): string | null {
+  const { name } = volume.volume;
+  return target.volume === name && isHostInPool(cluster, poolOf(cluster, volume), target.host)
+    ? `${targetSpec(target)} is ${name} itself, because ${target.host} is in its pool: name a volume of another cluster`
+    : null;
 }
 
 export function isOfSession({ kind }: Step): boolean {

@@ -51,8 +51,8 @@ for (const distribution of triedDistributions()) {
       );
       expect(await sh('cat ~/films.list')).toBe('/mnt/films/7\n');
       await sh(codeUnder('permissions.md', 'Before removing a subvolume'));
-      const { reasons } = await carryOut(mortar, '/v1/volumes/films/plans', { goal: 'shrink', subvolume: 0 });
-      expect(reasons.join()).toContain('on films, a moved file without an ACL gets the default ACL');
+      const { risks } = await carryOut(mortar, '/v1/volumes/films/plans', { goal: 'shrink', subvolume: 0 });
+      expect(JSON.stringify(risks)).toContain('on films, a moved file without an ACL gets the default ACL');
       expect(await attributesOf('/bricks/b2/films-2')).toBe(before);
       await sh(codeUnder('permissions.md', 'After removing a subvolume'));
       expect(await sh('getfattr --only-values -n security.NTACL /bricks/b2/films-2/d')).toBe('1');

@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { ClusterSpec, StateSpec } from '../../../support/clusters/cluster-builder.ts';
 import { bricksOn, preview, third, withDeadDisk } from '../../../support/plans/replacement-cases.ts';
+import { riskSentences } from '../../../support/plans/risk-sentences.ts';
 import { dispersed, half, recordIn, run, started } from '../../../support/plans/running-replacement.ts';
 import type { SimulatedPool } from '../../../support/plans/simulated-pool.ts';
 
@@ -110,7 +111,9 @@ describe('a plan', () => {
       ['does not warn for a dispersed volume', dispersed, olderOn('gluster3'), 0],
     ])('%s', (_, cluster, spec, count) => {
       const { plan } = preview(cluster, third, spec);
-      expect(plan?.reasons.filter((each) => each.startsWith('upgrade mortar-agent on'))).toHaveLength(count);
+      expect(riskSentences(plan).filter((each) => each.startsWith('upgrade mortar-agent on'))).toHaveLength(
+        count,
+      );
     });
 
     test.each<[string, StateSpec, number]>([

@@ -7,6 +7,7 @@ import { mostPendingHeals } from '../../../../shared/model/brick.ts';
 import type { Report } from '../../../../shared/model/report.ts';
 import { alikeServers, buildState, morning } from '../../../support/clusters/cluster-builder.ts';
 import { dead, preview, third, withDeadDisk } from '../../../support/plans/replacement-cases.ts';
+import { riskSentences } from '../../../support/plans/risk-sentences.ts';
 import { bricks } from '../../../support/reports/section-changes.ts';
 
 const tooMany = expect.stringContaining('have too many pending heals to count');
@@ -37,8 +38,7 @@ test.each([
 );
 
 test('the dead brick can still be replaced, with a warning', () => {
-  expect(preview(withDeadDisk, third, { change: marked(mostPendingHeals) }).decision).toMatchObject({
-    kind: 'proposed',
-    reasons: expect.arrayContaining([tooMany]),
-  });
+  const { decision, plan } = preview(withDeadDisk, third, { change: marked(mostPendingHeals) });
+  expect(decision.kind).toBe('proposed');
+  expect(riskSentences(plan)).toContainEqual(tooMany);
 });

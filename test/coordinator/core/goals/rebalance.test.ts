@@ -21,6 +21,7 @@ import { recordOf } from '../../../support/plans/plan-in-flight.ts';
 import { approved, nearlyFull, preview, uneven, vol1 } from '../../../support/plans/rebalance-in-flight.ts';
 import { run } from '../../../support/plans/removal-in-flight.ts';
 import { quiet } from '../../../support/plans/replacement-cases.ts';
+import { riskSentences } from '../../../support/plans/risk-sentences.ts';
 import { finishRebalances } from '../../../support/plans/simulated-pool.ts';
 
 const words = ({ steps }: Plan) =>
@@ -56,10 +57,10 @@ describe('a preview', () => {
     [false, 1],
     [true, 0],
   ])('warns of appends and crashes only if files move (layout only: %s)', (isLayoutOnly, count) => {
-    const { reasons } = preview(uneven, { isLayoutOnly }).plan!;
+    const risks = riskSentences(preview(uneven, { isLayoutOnly }).plan);
     for (const words of ['can store that write twice', 'can lose the last files'])
-      expect(reasons.filter((reason) => reason.includes(words))).toHaveLength(count);
-    expect(reasons.join()).not.toContain('ACL');
+      expect(risks.filter((risk) => risk.includes(words))).toHaveLength(count);
+    expect(risks.join()).not.toContain('ACL');
   });
 
   test('of the layout alone moves nothing and has no balance', () => {

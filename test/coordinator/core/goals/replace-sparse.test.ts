@@ -20,6 +20,7 @@ import {
   replica,
   third,
 } from '../../../support/plans/replacement-cases.ts';
+import { riskSentences } from '../../../support/plans/risk-sentences.ts';
 import { dispersed, half, run, started } from '../../../support/plans/running-replacement.ts';
 
 const { servers, volumes } = replica(alikeServers(6, data), 6);
@@ -50,9 +51,9 @@ test.each<[string, ClusterSpec, number, string, RegExp]>([
     /40 GiB of vol1 will be healed to the new brick; [^;]* locks [^;]*$/,
   ],
 ])('a brick with %s', (_, cluster, holes, kind, reasons) => {
-  const { decision } = preview(cluster, third, withHoles(holes));
+  const { decision, plan } = preview(cluster, third, withHoles(holes));
   expect(decision.kind).toBe(kind);
-  expect(decision.reasons.join('; ')).toMatch(reasons);
+  expect([...decision.reasons, ...riskSentences(plan)].join('; ')).toMatch(reasons);
 });
 
 test('a proposal from before the scan cannot run', () => {

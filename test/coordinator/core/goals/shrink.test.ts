@@ -23,6 +23,7 @@ import { declare } from '../../../support/clusters/declare.ts';
 import { declaring } from '../../../support/clusters/declaring.ts';
 import { wide } from '../../../support/plans/removal-in-flight.ts';
 import { quiet } from '../../../support/plans/replacement-cases.ts';
+import { riskSentences } from '../../../support/plans/risk-sentences.ts';
 import { gluster } from '../../../support/reports/section-changes.ts';
 
 function preview(cluster: ClusterSpec = wide, subvolume: number | null = null, spec: StateSpec = {}) {
@@ -59,7 +60,7 @@ test.each([
       gluster(() => ({ version })),
     ),
   });
-  expect(plan?.reasons.join().includes('hard links')).toBe(isWarned);
+  expect(riskSentences(plan).join().includes('hard links')).toBe(isWarned);
 });
 
 const kinds = (plan: Plan | null) => plan?.steps.map(({ kind }) => kind);

@@ -14,6 +14,7 @@ import {
   morning,
   type StateSpec,
 } from '../../../support/clusters/cluster-builder.ts';
+import { riskSentences } from '../../../support/plans/risk-sentences.ts';
 import { gluster } from '../../../support/reports/section-changes.ts';
 
 const cluster: ClusterSpec = {
@@ -64,9 +65,9 @@ test('of two copies that only agents of an earlier version tell of, a plan says 
   };
   const noted = (change: NonNullable<StateSpec['change']>) => {
     const found = previewRequest(buildState(pair, { change }), { kind: 'grow', volume }, morning);
-    const reasons = 'plan' in found ? (found.plan?.reasons ?? []) : [];
-    expect(reasons.length).toBeGreaterThan(0);
-    return reasons.some((reason) => reason.includes('check that ta1 has no thin arbiter'));
+    const plan = 'plan' in found ? found.plan : null;
+    expect(plan).not.toBeNull();
+    return riskSentences(plan).some((risk) => risk.includes('check that ta1 has no thin arbiter'));
   };
   expect(noted(untold)).toBe(true);
   // One agent that tells is enough.

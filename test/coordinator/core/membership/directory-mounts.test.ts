@@ -12,6 +12,7 @@ import {
 } from '../../../support/clusters/cluster-builder.ts';
 import { declare } from '../../../support/clusters/declare.ts';
 import { declaring } from '../../../support/clusters/declaring.ts';
+import { riskSentences } from '../../../support/plans/risk-sentences.ts';
 import { activate, createPool } from '../../../support/plans/simulated-pool.ts';
 import { sampleMount } from '../../../support/reports/sample-mount.ts';
 import { seen } from '../health/finding-cases.ts';
@@ -66,7 +67,7 @@ test('the proposal for a sharded volume is replaced once, when a client mounts a
     activate(pool, { policies: { films: { ...autoPolicy, mode: 'plan' } }, change });
     pool.now += 1000;
   }
-  expect([...pool.memory.plans.values()].map(({ plan }) => plan.reasons.join())).toEqual([
+  expect([...pool.memory.plans.values()].map(({ plan }) => riskSentences(plan).join())).toEqual([
     expect.stringContaining('lookup-optimize stays on'),
     expect.stringContaining('more writes to new shards can then fail'),
   ]);

@@ -137,9 +137,12 @@ test('a retirement by replacement only warns of the client, and of the server th
   const state = buildState(healthy, { change: stranded });
   expect(previewRequest(state, { kind: 'retire', server: 'gluster3' } as never, morning)).toMatchObject({
     plan: {
-      reasons: expect.arrayContaining([
-        expect.stringContaining(`${one} is not connected to any glusterd`),
-        expect.stringContaining('keep gluster3 turned off'),
+      risks: expect.arrayContaining([
+        {
+          code: 'clients-stranded',
+          sentence: expect.stringContaining(`${one} is not connected to any glusterd`),
+        },
+        { code: 'clients-stranded', sentence: expect.stringContaining('keep gluster3 turned off') },
       ]),
     },
   });
@@ -148,6 +151,10 @@ test('a retirement by replacement only warns of the client, and of the server th
 test('a retirement names the mounts that are no longer watched afterwards', () => {
   const state = buildState(healthy, { change: withMount(local) });
   expect(previewRequest(state, { kind: 'retire', server: 'gluster2' } as never, morning)).toMatchObject({
-    plan: { reasons: expect.arrayContaining([expect.stringContaining('unmount /mnt/films on gluster2')]) },
+    plan: {
+      risks: expect.arrayContaining([
+        { code: 'mounts-unwatched', sentence: expect.stringContaining('unmount /mnt/films on gluster2') },
+      ]),
+    },
   });
 });

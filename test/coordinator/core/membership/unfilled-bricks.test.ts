@@ -18,6 +18,7 @@ import {
   replica,
   withDeadDisk,
 } from '../../../support/plans/replacement-cases.ts';
+import { riskSentences } from '../../../support/plans/risk-sentences.ts';
 import { withUnfilled } from '../../../support/reports/section-changes.ts';
 import { all, bricks, type Change } from '../health/cause-states.ts';
 
@@ -92,7 +93,7 @@ test.each([
   ['cannot be compared', all(spec.change, bricks('gluster2', { isRootDirty: null, held: null }))],
   ['has fewer files', withUnfilled('gluster1', { isRootDirty: false })],
 ])('the plan warns if the only other copy %s', (_, change) => {
-  expect(preview(stoppedPair, brick('gluster2'), { change }).decision.reasons).toContainEqual(
+  expect(riskSentences(preview(stoppedPair, brick('gluster2'), { change }).plan)).toContainEqual(
     expect.stringMatching(/^the heal of gluster1:\S+ may be incomplete/),
   );
 });

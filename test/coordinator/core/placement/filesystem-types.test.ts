@@ -8,10 +8,11 @@ import type { DiskSpec } from '../../../support/clusters/disk-spec.ts';
 import { policies } from '../../../support/plans/plan-in-flight.ts';
 import { wide } from '../../../support/plans/removal-in-flight.ts';
 import { newBrickOf, planFor, quiet, replica, third } from '../../../support/plans/replacement-cases.ts';
+import { riskSentences } from '../../../support/plans/risk-sentences.ts';
 import { activate, createPool } from '../../../support/plans/simulated-pool.ts';
 
 const warning = 'vol1 uses ext4 and xfs during this plan';
-const isMixed = ({ reasons }: Plan) => reasons.join().includes(warning);
+const isMixed = (plan: Plan) => riskSentences(plan).join().includes(warning);
 const used = { freePercent: 90 };
 
 test.each<[string, DiskSpec, DiskSpec, string, boolean]>([

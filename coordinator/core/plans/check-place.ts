@@ -1,0 +1,50 @@
+// Checks that the place of a replacing brick can hold what the heal copies to it.
+import { placeOf } from '../../../shared/model/goal.ts';
+import type { StepOf } from '../../../shared/model/step.ts';
+import type { ClusterBrick, ClusterVolume } from '../cluster/cluster.ts';
+import { type BrickInSet, filledHoleBytes } from '../membership/brick-in-set.ts';
+import { livingMembers, poolOf } from '../membership/pool.ts';
+import { checkSlot, type SlotContext } from './check-slot.ts';
+import type { Violation } from './violation.ts';
+
+/** `besidesBytes` is what earlier moves of the plan add to the same filesystem. */
+export function checkPlace(
+  step: StepOf<'replace-brick'>,
+  found: BrickInSet,
+  context: SlotContext,
+  besidesBytes = 0,
+): Violation[] {
+  const { member, others } = found;
+  const { isArbiter } = member.brick;
+  const sizes = others.flatMap(({ brick, sizeBytes }) => (brick.isArbiter ? [] : (sizeBytes ?? [])));
+  const inodes = others.map(({ filesystem: fs }) => (fs === null ? 0 : fs.inodes - fs.inodesFree));
+  const asked = {
+    brick: placeOf(step.new),
+    isArbiter,
+    holdsBytes: mostHeld(others) + holesToFit(context.volume, found),
+    holdsInodes: Math.max(0, ...inodes),
+    // An arbiter needs room for one inode per file. A data brick may be smaller than the others, which makes its set smaller.
+    likeBytes: sizes.length === 0 || !isArbiter ? null : Math.min(...sizes),
+    old: step.old,
+    besidesBytes,
+    // Reports of dead servers, and of other members about them, do not count.
+    pool: livingMembers(poolOf(context.cluster, context.volume)),
+  };
+  return checkSlot(asked, context);
+}
+
+/** A brick that is down may be replaced without room for the holes of sparse files. */
+export function holesToFit(volume: ClusterVolume, { member, others }: BrickInSet): number {
+  return member.isUp === false ? 0 : filledHoleBytes(volume, others);
+}
+
+/** The bytes on the fullest data brick among `bricks`. */
+export function mostHeld(bricks: readonly ClusterBrick[]): number {
+  return Math.max(0, ...bricks.map(({ brick, heldBytes }) => (brick.isArbiter ? 0 : (heldBytes ?? 0))));
+}
+
+/** Whether the usage of the brick includes the files of another volume. */
+export function sharesFilesystem({ server, seen }: ClusterBrick): boolean {
+  const neighbours = (server?.bricks ?? []).filter(({ mountPoint }) => mountPoint === seen?.mountPoint);
+  return neighbours.some(({ volumeId }) => volumeId !== seen?.volumeId);
+}
