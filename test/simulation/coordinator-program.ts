@@ -1,5 +1,6 @@
 // Runs the real coordinator in the simulated world, with a database that survives its process.
 import { createCoordinator } from '../../coordinator/coordinator.ts';
+import type { DiskSetup } from '../../coordinator/disks/create-disks.ts';
 import type { Coordination } from '../../coordinator/loop/coordination.ts';
 import type { Authority } from '../../coordinator/loop/membership.ts';
 import { everyServer } from '../../shared/protocol/subjects.ts';
@@ -19,6 +20,7 @@ export interface CoordinatorEdges {
   history: History;
   connect: (process: SimulatedProcess) => BusClient;
   authority: Authority;
+  disks: DiskSetup | undefined;
   /** Whether writes to the coordinator's disk currently fail. */
   isDiskFailing: () => boolean;
 }
@@ -47,6 +49,7 @@ export function runCoordinator(process: SimulatedProcess, edges: CoordinatorEdge
     log,
     store,
     authority: edges.authority,
+    disks: edges.disks,
     onFailure(error) {
       if (!process.isAlive() || error instanceof Killed) return;
       if (!edges.isDiskFailing()) history.tell({ kind: 'bug', process: process.name, error });

@@ -3,25 +3,22 @@ import { present } from '../../shared/lib/assert.ts';
 import { isWithin } from '../../shared/lib/mount-table.ts';
 import { addByHand } from './add-by-hand.ts';
 import { isBrickUp, startBricks } from './gluster/bricks.ts';
-import { freeShareOf, newestConfig } from './gluster/clients.ts';
-import { onDisk, owedBytes } from './gluster/copies.ts';
+import { newestConfig } from './gluster/clients.ts';
+import { onDisk } from './gluster/copies.ts';
 import type { Daemon } from './gluster/daemon.ts';
-import { freeBytesOf } from './gluster/disk.ts';
 import { isConnected } from './gluster/links.ts';
 import { mountOf } from './gluster/machine.ts';
 import { createSimulatedPool, type SimulatedPool } from './gluster/pool.ts';
 import { storePeers } from './gluster/store-files.ts';
-import { setSizeOf, subvolumesOf, type VolumeConfig } from './gluster/volume-config.ts';
+import { setSizeOf, type VolumeConfig } from './gluster/volume-config.ts';
 import type { Random } from './random.ts';
 import type { Scenario, ScenarioVolume } from './scenario.ts';
 import type { Time } from './scheduler.ts';
 import { connectFrom, createResolvers, otherNamesOf } from './simulated-network.ts';
 import { deviceOf, diskNamed, takeDisks } from './taken-disks.ts';
+import { useVolumes } from './use-volumes.ts';
 import { volumeByHand } from './volume-by-hand.ts';
 import type { Troubles, World, WorldServer } from './world.ts';
-
-/** Clients leave at least this share of each disk free. */
-const fullestShare = 0.03;
 
 /** Creates the world of `scenario`. `setUp` forms the pool and creates its volumes; `files` are created on each server. */
 export function createWorld(
@@ -69,6 +66,7 @@ export function createWorld(
   }
   const baseBytes = new Map<string, number>();
   const taken = takeDisks(scenario, pool);
+  const { write, roomOf } = useVolumes(scenario, pool);
 
   return {
     server: (name) => present(servers.get(name), `the server ${name}`),
@@ -98,6 +96,7 @@ export function createWorld(
         const node = onDisk(pool.world, { host, path, uuid, isArbiter: false, isDecommissioned: false });
         return node === null ? null : [...node.data.keys()];
       },
+      roomOf,
       takenDisks: taken.takenDisks,
       spaceOf: (volume) => pool.clients.space(volume),
       filesOf: (volume) => pool.clients.judge(volume),
@@ -108,22 +107,7 @@ export function createWorld(
       ...volumeByHand(scenario, pool),
       slowNames,
     },
-    write(volume, share) {
-      const config = newestConfig(pool.world, volume);
-      if (config === null) return;
-      const sets = subvolumesOf(config);
-      const volumes = scenario.volumes.map(({ name }) => name);
-      const owed = owedBytes(pool.world, volumes);
-      for (const set of sets) {
-        const sizes = set.map(({ host, path }) => diskAt(pool, host, path).sizeBytes);
-        const bytes = Math.floor(share * Math.min(...sizes));
-        // A completely full disk cannot be healed without an operator who frees space, which is not tested here.
-        const isTight =
-          sets.some((each) => freeShareOf(pool.world, config, each, bytes) < fullestShare) ||
-          [...owed].some(([disk, due]) => freeBytesOf(disk) - due - bytes < fullestShare * disk.sizeBytes);
-        if (!isTight) pool.clients.write(volume, bytes);
-      }
-    },
+    write,
     mendByHand() {
       const members = membersOf(pool);
       const isBehind = ({ volumes }: Daemon): boolean =>
@@ -159,10 +143,11 @@ export function createWorld(
         if (volume.reserve !== undefined)
           await gluster(['volume', 'set', volume.name, 'storage.reserve', `${volume.reserve}`]);
         for (const { server, disk } of volume.bricks) {
-          const filled = diskAt(pool, server, `/bricks/${disk}`);
+          const filled = diskNamed(scenario, pool, server, disk);
           filled.otherBytes = Math.floor(volume.fill * filled.sizeBytes);
           baseBytes.set(`${server} ${disk}`, filled.otherBytes);
         }
+        for (let file = 0; file < (volume.files ?? 0); file += 1) write(volume.name, 0.01);
       }
     },
   };
@@ -253,12 +238,6 @@ function createTroubles(
       faults.growDevice(server, device(server, disk), Math.floor(sizeBytes * (1 + share)));
     },
   };
-}
-
-function diskAt(pool: SimulatedPool, server: string, path: string) {
-  const { mountedAtBoot } = pool.server(server).daemon.machine;
-  const mount = mountedAtBoot.find(({ mountPoint }) => mountPoint !== '/' && isWithin(path, mountPoint));
-  return present(mount, `a mount for ${server}:${path}`).disk;
 }
 
 function trueVolume(daemon: Daemon, config: VolumeConfig) {

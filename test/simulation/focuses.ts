@@ -1,16 +1,19 @@
 // A focus fixes some parts of a scenario, so that a rare situation occurs in many of its runs. The seed determines the rest.
 import type { Policy } from '../../shared/model/policy.ts';
+import { drills } from './drills.ts';
 import type { Focus } from './scenario.ts';
 
 /** Volumes fill and are expanded again and again. One server makes a run cheap. */
 const growth = {
   wish: 'grow',
   pool: { servers: 1 },
-  usage: { fill: 0.7, fillPerSecond: 0.02 },
+  usage: { fill: 0.65, fillPerSecond: 0.02 },
   policy: { mode: 'auto', window: null, cooldownSeconds: 0 },
   faults: [],
   stormMs: 120_000,
   operatorEveryMs: 0,
+  isStormEarly: true,
+  targets: [],
 } as const satisfies Focus;
 
 const rearranging = {
@@ -51,7 +54,9 @@ export const focuses = {
   'changes-by-hand': { ...growth, pool: { servers: 2 }, faults: ['add-by-hand'], faultEveryMs: 120_000 },
   'short-lived-volumes': { ...growth, faults: ['make-volume'], faultEveryMs: 20_000 },
   'unknown-network': { ...growth, pool: { servers: 2 }, faults: ['slow-names', 'lose-views'] },
+  'full-database': { ...growth, faults: ['fail-coordinator-disk'], faultEveryMs: 20_000 },
   rearranging,
+  ...drills,
 } as const satisfies Record<string, Focus>;
 
 export type FocusName = keyof typeof focuses;

@@ -49,7 +49,9 @@ export type Happening =
       readonly words: string;
     }
   | { readonly kind: 'killed' | 'started'; readonly process: string; readonly why: string }
-  | { readonly kind: 'fault' | 'note'; readonly text: string }
+  /** `hits` is the order in flight at which the fault is aimed. */
+  | { readonly kind: 'fault'; readonly text: string; readonly hits?: Order }
+  | { readonly kind: 'note'; readonly text: string }
   | { readonly kind: 'bug'; readonly process: string; readonly error: unknown };
 
 /** The requests of operators. */

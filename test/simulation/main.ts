@@ -3,13 +3,16 @@ import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { describeFailure } from './describe-failure.ts';
 import { type FocusName, focusNames } from './focuses.ts';
+import { countOrders, formatOrderCounts } from './order-counts.ts';
 import { loadSimulation } from './plant-mutation.ts';
 import { runSeeds } from './run-seeds.ts';
+import { drillSeeds, gateSeeds, type Seed, seedsFrom } from './seed-lists.ts';
 import type { Run } from './simulation.ts';
 
 const usage = `npm run simulate -- [OPTIONS]
-  --seeds N       how many seeds to run (2000)
+  --seeds N       how many seeds to run (2000), after one of each drill
   --from N        the first of them (1)
+  --gate          the seeds of every landing instead
   --workers N     in how many processes (one for each core)
   --seed N        one seed alone
   --trace         with --seed: everything that happens, as it happens
@@ -23,6 +26,7 @@ const { values } = parseArgs({
     seeds: { type: 'string', default: '2000' },
     from: { type: 'string', default: '1' },
     workers: { type: 'string', default: `${availableParallelism()}` },
+    gate: { type: 'boolean', default: false },
     seed: { type: 'string' },
     trace: { type: 'boolean', default: false },
     focus: { type: 'string' },
@@ -65,10 +69,11 @@ async function runOne(seed: number): Promise<void> {
 }
 
 async function runMany(): Promise<void> {
-  const count = wholeNumber('seeds', values.seeds);
+  const orders: Pick<Run, 'ordered' | 'hit'>[] = [];
   const beganAt = performance.now();
   const sum = { runs: 0, failures: 0, simulatedMs: 0, done: 0, failed: 0, cancelled: 0 };
   const onRun = (run: Run): boolean => {
+    orders.push({ ordered: run.ordered, hit: run.hit });
     sum.runs += 1;
     sum.simulatedMs += run.simulatedMs;
     for (const key of ['done', 'failed', 'cancelled'] as const) sum[key] += run.plans[key];
@@ -76,24 +81,30 @@ async function runMany(): Promise<void> {
     sum.failures += 1;
     say(
       values['keep-going']
-        ? `seed ${run.seed} law ${run.failure.law}: ${run.failure.sentence}`
+        ? `seed ${run.seed}${run.focus === undefined ? '' : ` of ${run.focus}`} law ${run.failure.law}: ${run.failure.sentence}`
         : describeFailure(run),
     );
     return values['keep-going'];
   };
   await runSeeds({
-    from: wholeNumber('from', values.from),
-    count,
+    seeds: chosenSeeds(),
     workers: wholeNumber('workers', values.workers),
     mutation: values.mutation ?? null,
-    focus: chosenFocus(),
     onRun,
   });
+  say(formatOrderCounts(countOrders(orders)));
   const seconds = (performance.now() - beganAt) / 1000;
   say(
     `${sum.runs} seeds, ${sum.failures} failed; ${Math.round(sum.simulatedMs / 3_600_000)} simulated hours in ${seconds.toFixed(1)} s (${(sum.runs / seconds).toFixed(1)} seeds/s); plans: ${sum.done} done, ${sum.failed} failed, ${sum.cancelled} cancelled`,
   );
   if (sum.failures > 0) process.exitCode = 1;
+}
+
+function chosenSeeds(): Seed[] {
+  if (values.gate) return gateSeeds.all;
+  const [from, focus] = [wholeNumber('from', values.from), chosenFocus()];
+  const seeds = seedsFrom(from, wholeNumber('seeds', values.seeds), focus);
+  return focus === undefined ? [...drillSeeds(from, 1), ...seeds] : seeds;
 }
 
 function wholeNumber(name: string, text: string): number {

@@ -1,6 +1,7 @@
 // Bugs for mutation tests: each changes one place in a function of Mortar to a plausible mistake. The simulation must find all of them.
 
 import type { Mutation } from './plant-mutation.ts';
+import { unattendedMutations } from './unattended-mutations.ts';
 
 export const mutations: readonly Mutation[] = [
   {
@@ -293,4 +294,5 @@ export const mutations: readonly Mutation[] = [
     laws: ['gone'],
     foundBy: { seed: 2, focus: 'short-lived-volumes' },
   },
+  ...unattendedMutations,
 ];

@@ -3,23 +3,23 @@
 import { requireVersion, withVersion } from '../../coordinator/api/versions.ts';
 import type { PlanRequest } from '../../coordinator/core/plans/plan-request.ts';
 import type { Coordination } from '../../coordinator/loop/coordination.ts';
-import type { PlanAnswer } from '../../coordinator/loop/plan-requests.ts';
-import { describeError } from '../../shared/lib/errors.ts';
 import { volumesOf } from '../../shared/model/goal.ts';
 import type { PlanId, ServerName, VolumeName } from '../../shared/model/names.ts';
 import { isUnderWay, type PlanRecord } from '../../shared/model/plan.ts';
 import type { Policy } from '../../shared/model/policy.ts';
 import { nextOpening } from '../../shared/model/window.ts';
-import type { Happening, History, Intent } from './history.ts';
-import { Killed, type SimulatedProcess } from './process.ts';
+import type { Happening } from './history.ts';
+import type { SimulatedProcess } from './process.ts';
 import type { Random } from './random.ts';
-import { type Scenario, writePolicy } from './scenario.ts';
+import type { Requests } from './requests.ts';
+import type { Scenario } from './scenario.ts';
 import type { Scheduler } from './scheduler.ts';
+import { writePolicy } from './write-policy.ts';
 
 export interface OperatorEdges {
   scenario: Scenario;
   scheduler: Scheduler;
-  history: History;
+  requests: Requests;
   random: Random;
   /** The API of the running coordinator; null if there is none. */
   api: () => { process: SimulatedProcess; coordination: Coordination } | null;
@@ -33,7 +33,7 @@ export interface Operators {
   leave(): void;
   /** Sets the policies of the scenario; false if no coordinator accepted them. */
   setUp(): boolean;
-  /** Lifts freezes, pauses and windows that stay closed, so that everything can complete in the quiet period. */
+  /** Approves the proposals that the storm has left, and lifts freezes, pauses and windows that stay closed, so that all work completes. */
   approveAll(): void;
 }
 
@@ -41,7 +41,8 @@ export interface Operators {
 export const windowPatienceMs = 10 * 60_000;
 
 export function createOperators(edges: OperatorEdges): Operators {
-  const { scenario, scheduler, history, random, api } = edges;
+  const { scenario, scheduler, requests, random, api } = edges;
+  const { ask, cancel } = requests;
   const windows = random.stream('windows');
   /** For operators who wait before they act, so that their information may be outdated. */
   const slow = random.stream('slow');
@@ -49,28 +50,10 @@ export function createOperators(edges: OperatorEdges): Operators {
   /** For several operators who interfere with each other. */
   const crowd = random.stream('crowd');
   let isAtWork = false;
+  /** Later proposals stay open, because each plan may lead to another one. */
+  let leftOver: readonly PlanId[] = [];
   /** Hashes that an operator has seen; an approval may use an old one. */
   const seen = new Map<PlanId, string>();
-
-  function ask(
-    intent: Intent,
-    call: (coordination: Coordination) => PlanAnswer | null,
-  ): 'accepted' | 'refused' | 'none' {
-    const found = api();
-    if (found === null) return 'none';
-    let answer: PlanAnswer | null;
-    try {
-      answer = call(found.coordination);
-    } catch (error) {
-      const isDead = error instanceof Killed || !found.process.isAlive();
-      history.tell({ kind: 'asked', intent, answer: 'none', words: isDead ? '' : describeError(error) });
-      return 'none';
-    }
-    const isRefused = answer?.kind === 'refused';
-    const words = answer?.kind === 'refused' ? answer.reasons.join('; ') : '';
-    history.tell({ kind: 'asked', intent, answer: isRefused ? 'refused' : 'accepted', words });
-    return isRefused ? 'refused' : 'accepted';
-  }
 
   function plansNow(): PlanRecord[] {
     return [...(api()?.coordination.snapshot().state.plans.values() ?? [])];
@@ -85,10 +68,10 @@ export function createOperators(edges: OperatorEdges): Operators {
     if (slow.chance(0.1)) setDefaults();
     if (scenario.isCrowded && crowd.chance(0.2)) freezeMeanwhile();
     if (record !== null && choice < 0.6) afterThought(() => actOn(record, who));
-    else if (record === null && scenario.wish === 'rearrange' && choice < 0.6) propose(volume, who);
+    else if (record === null && scenario.wish === 'rearrange' && choice < 0.6) propose(volume);
     else if (choice < 0.7) setPolicy(volume);
     else if (choice < 0.8) freeze(random.chance(0.4));
-    else propose(volume, who);
+    else propose(volume);
   }
 
   function later(delayMs: number, deed: () => void): void {
@@ -142,26 +125,9 @@ export function createOperators(edges: OperatorEdges): Operators {
     ask({ kind: 'plan', call, plan: plan.id, ...(call === 'approve' ? { hash } : {}) }, calls[call]);
   }
 
-  function cancel(plan: PlanId): void {
-    ask({ kind: 'plan', call: 'cancel', plan }, (to) => to.cancel(plan, 'another operator'));
-  }
-
-  function propose(volume: VolumeName, who: string): void {
-    let plan: PlanId | null = null;
-    const found = api();
-    if (found === null) return;
-    const { coordination } = found;
-    const answer = attempt(() =>
-      coordination.propose(coordination.preview(wishFor(coordination, volume)), who),
-    );
-    if (answer?.kind === 'accepted') plan = answer.record.plan.id;
-    if (plan === null) return;
-    history.tell({
-      kind: 'asked',
-      intent: { kind: 'plan', call: 'propose', plan },
-      answer: 'accepted',
-      words: '',
-    });
+  function propose(volume: VolumeName): void {
+    const coordination = api()?.coordination;
+    if (coordination !== undefined) requests.propose(coordination, wishFor(coordination, volume));
   }
 
   /**
@@ -239,6 +205,7 @@ export function createOperators(edges: OperatorEdges): Operators {
     },
     leave() {
       isAtWork = false;
+      leftOver = plansNow().map(({ plan }) => plan.id);
     },
     setUp() {
       for (const { name, policy } of scenario.volumes) {
@@ -255,7 +222,9 @@ export function createOperators(edges: OperatorEdges): Operators {
       const state = api()?.coordination.snapshot().state;
       if (state === undefined) return;
       if (state.intent.isFrozen) freeze(false);
+      const isIdle = !plansNow().some(({ status }) => isUnderWay(status));
       for (const { plan, status } of state.plans.values()) {
+        if (isIdle && status === 'proposed' && leftOver.includes(plan.id)) requests.approve(plan);
         if (status === 'paused') {
           ask({ kind: 'plan', call: 'resume', plan: plan.id }, (to) => to.resume(plan.id, 'an operator'));
         }
@@ -264,13 +233,4 @@ export function createOperators(edges: OperatorEdges): Operators {
       }
     },
   };
-}
-
-/** Returns null if the coordinator died of the call or refused it. */
-function attempt(call: () => PlanAnswer): PlanAnswer | null {
-  try {
-    return call();
-  } catch {
-    return null;
-  }
 }

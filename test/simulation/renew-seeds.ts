@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { findPlanted } from './find-planted.ts';
 import { mutations } from './mutations.ts';
 
-const file = join(import.meta.dirname, 'mutations.ts');
+const files = ['mutations.ts', 'unattended-mutations.ts'].map((name) => join(import.meta.dirname, name));
 
 /**
  * For each bug whose own seed does not find it, tries at most `count` seeds, starting with `from`. Returns the names of the bugs that were
@@ -24,15 +24,16 @@ export async function renewSeeds(
       say(`${name}: not in ${count} seeds`);
       continue;
     }
-    await writeFile(file, withSeed(await readFile(file, 'utf8'), name, found));
+    for (const file of files) await writeFile(file, withSeed(await readFile(file, 'utf8'), name, found));
     say(`${name}: seed ${found}`);
   }
   return lost;
 }
 
-/** Returns the text of mutations.ts with a new seed for the bug with this name. */
+/** Returns the text of a list of bugs with a new seed for the one with this name, if the list has it. */
 export function withSeed(text: string, name: string, seed: number): string {
   const start = text.indexOf(`name: '${name}'`);
+  if (start < 0) return text;
   const end = text.indexOf('foundBy: ', start);
   return text.slice(0, end) + text.slice(end).replace(/\d+/, `${seed}`);
 }

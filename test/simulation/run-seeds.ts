@@ -1,17 +1,15 @@
 // Runs many seeds in worker processes. The seeds are independent, so the order of the results has no meaning.
 import { fork } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import type { FocusName } from './focuses.ts';
+import type { Seed } from './seed-lists.ts';
 import type { Run } from './simulation.ts';
 import type { WorkerAnswer } from './worker.ts';
 
 export interface SeedsToRun {
-  readonly from: number;
-  readonly count: number;
+  readonly seeds: readonly Seed[];
   readonly workers: number;
   /** The bug to plant; null runs Mortar unchanged. */
   readonly mutation: string | null;
-  readonly focus?: FocusName | undefined;
   /** Called with each run; returns whether to continue. */
   readonly onRun: (run: Run) => boolean;
 }
@@ -21,12 +19,11 @@ const atOnce = 4;
 
 /** Resolves when all have run, or when `onRun` returns false. Rejects if a worker dies. */
 export async function runSeeds(options: SeedsToRun): Promise<void> {
-  const { from, count, mutation, focus, onRun } = options;
-  let next = from;
+  const { mutation, onRun } = options;
+  const left = [...options.seeds];
   let isEnough = false;
 
-  const take = (): number[] =>
-    Array.from({ length: isEnough ? 0 : Math.min(atOnce, from + count - next) }, () => next++);
+  const take = (): Seed[] => left.splice(0, isEnough ? 0 : atOnce);
 
   const work = () =>
     new Promise<void>((resolve, reject) => {
@@ -45,7 +42,7 @@ export async function runSeeds(options: SeedsToRun): Promise<void> {
           return;
         }
         const seeds = take();
-        if (seeds.length > 0) child.send({ seeds, focus });
+        if (seeds.length > 0) child.send(seeds);
         else child.disconnect();
       });
     });

@@ -2,11 +2,15 @@
 // faults, because one that is always present hides the effects of others.
 
 import { defaultPolicy, type Policy } from '../../shared/model/policy.ts';
+import type { StepKind } from '../../shared/model/step.ts';
 import type { VolumeKind } from '../../shared/model/volume.ts';
-import type { MaintenanceWindow } from '../../shared/model/window.ts';
-import { GiB, morning } from '../support/clusters/cluster-builder.ts';
+import { GiB } from '../support/clusters/cluster-builder.ts';
+import { stepKinds } from './drills.ts';
 import { type FaultKind, faultKinds } from './fault-kinds.ts';
+import { firstJob } from './first-job.ts';
+import type { Job } from './jobs.ts';
 import type { Random } from './random.ts';
+import { writePolicy } from './write-policy.ts';
 
 export interface ScenarioDisk {
   readonly name: string;
@@ -36,6 +40,8 @@ export interface ScenarioVolume {
   /** The initial fill level of its bricks, 0 to 1, and the share of a disk by which it grows per second. */
   readonly fill: number;
   readonly fillPerSecond: number;
+  /** The number of files that each subvolume starts with, in addition to `fill`. Each takes one percent of a disk. */
+  readonly files?: number;
   /** The value of storage.reserve in percent; not set if omitted. */
   readonly reserve?: number;
 }
@@ -57,10 +63,20 @@ export interface Scenario {
   readonly operatorEveryMs: number;
   /** Whether several operators act at the same time and interfere with each other. */
   readonly isCrowded?: boolean;
+  /** The work that the world starts with. */
+  readonly jobs?: readonly Job[];
+  /** Whether the storm begins with the start of the programs, instead of with the first order. */
+  readonly isStormEarly?: boolean;
+  /** The kinds of steps whose first order is hit by a fault (order-faults.ts). */
+  readonly targets?: readonly StepKind[];
+  /** The size of the logical volumes that Mortar may create. Without it there is no disk provider. */
+  readonly logicalVolumeBytes?: number;
 }
 
 /** The fixed parts of a scenario (focuses.ts). `usage` and `policy` apply to every volume. */
-export interface Focus extends Partial<Omit<Scenario, 'servers' | 'volumes'>> {
+export interface Focus extends Partial<Omit<Scenario, 'volumes'>> {
+  /** Their policy is the default one, except for `policy`. */
+  readonly volumes?: readonly Omit<ScenarioVolume, 'policy'>[];
   readonly pool?: FixedPool;
   readonly usage?: Pick<ScenarioVolume, 'fill' | 'fillPerSecond'>;
   readonly policy?: Partial<Policy>;
@@ -91,18 +107,22 @@ const newerKinds: readonly FaultKind[] = [
 
 /** Generates a scenario that is random, except for what `focus` sets. */
 export function writeScenario(random: Random, focus: Focus = {}): Scenario {
-  const { pool = {}, usage, policy, ...fixed } = focus;
+  const { pool = {}, usage, policy, volumes: given, ...fixed } = focus;
   const isCalm = random.chance(0.1);
   const wish = fixed.wish ?? (random.stream('wish').chance(0.35) ? 'rearrange' : 'grow');
   const servers = writeServers(wish, random.stream('servers'), pool);
+  const volumes = (
+    given?.map((volume) => ({ ...volume, policy: defaultPolicy })) ??
+    writeVolumes(wish, servers, random.stream('volumes'), pool)
+  ).map((volume) => ({ ...volume, ...usage, policy: { ...volume.policy, ...policy } }));
+  const work = random.stream('work');
   return {
     wish,
     servers,
-    volumes: writeVolumes(wish, servers, random.stream('volumes'), pool).map((volume) => ({
-      ...volume,
-      ...usage,
-      policy: { ...volume.policy, ...policy },
-    })),
+    volumes,
+    jobs: volumes.slice(0, 1).map((volume) => firstJob(wish, volume, work)),
+    isStormEarly: work.chance(0.2),
+    targets: isCalm ? [] : stepKinds.filter(() => work.chance(0.5)),
     glusterVersion: random.pick(['10.3', '11.1', '11.1', '11.0']),
     faults: isCalm
       ? []
@@ -162,12 +182,15 @@ function writeVolumes(
     if (bricks === null) continue;
     if (random.chance(wish === 'grow' ? 0.4 : 0.7))
       bricks.push(...(placeSubvolume(servers, shape, taken, random) ?? []));
+    // With its files, the first volume of a growing world is past its threshold.
+    const [least, fullest] = wish === 'grow' ? [name === 'vol1' ? 0.77 : 0.45, 0.85] : [0, 0.25];
     volumes.push({
       name,
       ...shape,
       bricks,
       policy: writePolicy(random, windows),
-      fill: wish === 'grow' ? 0.5 + 0.4 * random.next() : 0.3 * random.next(),
+      files: 5,
+      fill: least + (fullest - least) * random.next(),
       fillPerSecond: random.pick(wish === 'grow' ? [0, 0.002, 0.005, 0.01, 0.02] : [0, 0.001, 0.002]),
       ...(reserves.chance(0.3) ? { reserve: reserves.pick([0, 5, 15]) } : {}),
     });
@@ -193,63 +216,4 @@ function placeSubvolume(
   if (chosen.length < members) return null;
   for (const { server, disk } of chosen) taken.add(`${server} ${disk}`);
   return chosen;
-}
-
-/**
- * Generates a policy whose plans complete within a short storm, without waiting for hours. `windows` determines when long work may start,
- * and its speed.
- */
-export function writePolicy(random: Random, windows: Random): Policy {
-  const window = windows.chance(0.4) ? writeWindow(windows) : null;
-  return {
-    ...defaultPolicy,
-    mode: random.pick(['off', 'plan', 'plan', 'auto', 'auto', 'auto', 'auto']),
-    forecast: null,
-    holdSeconds: random.pick([0, 2, 5, 15]),
-    cooldownSeconds: random.pick([0, 10, 60]),
-    // In an emergency long work does not wait for a window.
-    emergency: window !== null && windows.chance(0.7) ? { freePercent: 0 } : defaultPolicy.emergency,
-    limits: {
-      maxBricks: random.pick([6, 12, 30]),
-      maxSizeBytes: null,
-      maxGrowthsPerDay: random.pick([1, 3, 6]),
-    },
-    window,
-    longWork: {
-      outsideWindow: windows.pick(['wait', 'wait', 'start']),
-      throttle: windows.pick([null, null, 'lazy', 'normal', 'aggressive']),
-    },
-    balance: {
-      mode: windows.pick(['off', 'plan', 'auto', 'auto']),
-      minDifferencePercent: windows.pick([1, 10]),
-      intervalSeconds: windows.pick([0, 30]),
-      window: null,
-    },
-    rebalance: random.pick(['none', 'layout', 'layout', 'data']),
-  };
-}
-
-/**
- * Generates a window that opens or closes during the storm or soon after it, by a clock that may be off by half a minute, or one that is
- * closed for days.
- */
-function writeWindow(random: Random): MaintenanceWindow {
-  const opensAt = random.between(-10, 8);
-  // A window of almost a day extends past midnight and is only closed for a short time.
-  const minutes = random.pick([1, 2, 4, 10, 20, 24 * 60 - random.between(2, 20)]);
-  return {
-    days: random.pick<MaintenanceWindow['days']>([
-      ['mon', 'tue', 'wed', 'thu', 'fri', 'sat', 'sun'],
-      ['mon', 'tue', 'wed', 'thu', 'fri', 'sat', 'sun'],
-      ['fri', 'sat'],
-      ['wed'],
-    ]),
-    from: timeOfDay(opensAt),
-    to: timeOfDay(opensAt + minutes),
-  };
-}
-
-/** Returns HH:MM, this many minutes after the start of the world. */
-function timeOfDay(minutes: number): string {
-  return new Date(morning + minutes * 60_000).toISOString().slice(11, 16);
 }

@@ -1,4 +1,5 @@
 // Connects all machines and programs of a simulated world: the coordinator on its own machine, the servers, and the bus.
+import type { DiskSetup } from '../../coordinator/disks/create-disks.ts';
 import type { Coordination } from '../../coordinator/loop/coordination.ts';
 import type { Log } from '../../shared/runtime/log.ts';
 import { runCoordinator } from './coordinator-program.ts';
@@ -62,6 +63,7 @@ export function createSimulatedCluster(edges: {
         log: edges.log(process.name),
         connect: (own) => bus.connect(coordinatorMachine, own.deliver),
         authority,
+        disks: diskSetupOf(edges.scenario),
         isDiskFailing: () => cluster.isDiskFailing,
       });
       if (process.isAlive()) running = { process, coordination };
@@ -89,4 +91,10 @@ export function createSimulatedCluster(edges: {
     close: () => database.store().close(),
   };
   return cluster;
+}
+
+function diskSetupOf({ logicalVolumeBytes: sizeBytes }: Scenario): DiskSetup | undefined {
+  if (sizeBytes === undefined) return undefined;
+  const limits = { sizeBytes, maxSizeBytes: null, disksPerServer: 2, monthlyCost: null, volumeGroup: 'data' };
+  return { limits, provider: null };
 }

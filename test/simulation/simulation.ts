@@ -1,24 +1,26 @@
-// Runs one seed: a storm with all kinds of faults, and then a quiet period in which all activity must end. Every event is checked against
-// the laws; the first violation ends the run.
+// Runs one seed: a job, a storm with all kinds of faults, and then a quiet period in which all activity must end. Every event is checked
+// against the laws; the first violation ends the run.
 
-import { brickSpec } from '../../coordinator/core/cluster/cluster.ts';
 import { MortarError, systemCodeOf } from '../../shared/lib/errors.ts';
-import type { Decision } from '../../shared/model/decision.ts';
-import { isUnderWay, type PlanRecord } from '../../shared/model/plan.ts';
-import { nextOpening } from '../../shared/model/window.ts';
+import type { PlanRecord } from '../../shared/model/plan.ts';
+import type { StepKind } from '../../shared/model/step.ts';
 import type { Log } from '../../shared/runtime/log.ts';
 import { morning } from '../support/clusters/cluster-builder.ts';
+import { comeToRest } from './come-to-rest.ts';
 import { createWorld } from './create-world.ts';
-import { createFaults, longestFreezeMs } from './faults.ts';
+import { createFaults } from './faults.ts';
 import { type FocusName, focuses } from './focuses.ts';
 import { createHistory, type Happening, type History } from './history.ts';
+import { createJobs } from './jobs.ts';
 import { allLaws } from './laws/all-laws.ts';
-import type { End, Evidence } from './laws/law.ts';
-import { createOperators, windowPatienceMs } from './operators.ts';
+import type { Evidence } from './laws/law.ts';
+import { createOperators } from './operators.ts';
+import { createOrderFaults } from './order-faults.ts';
 import { Killed } from './process.ts';
 import { createRandom } from './random.ts';
+import { createRequests } from './requests.ts';
 import { type Scenario, writeScenario } from './scenario.ts';
-import { createScheduler } from './scheduler.ts';
+import { createScheduler, settle } from './scheduler.ts';
 import { signingKeys } from './signing-keys.ts';
 import { createSimulatedCluster, type SimulatedCluster } from './simulated-cluster.ts';
 import { publicKeyPath } from './simulated-servers.ts';
@@ -43,17 +45,14 @@ export interface Run {
   /** Equal for two runs of the same seed. */
   readonly fingerprint: string;
   readonly plans: { readonly done: number; readonly failed: number; readonly cancelled: number };
+  /** The kind of step of each order, and of each order at which a fault was aimed. */
+  readonly ordered: readonly StepKind[];
+  readonly hit: readonly StepKind[];
   readonly failure: Failure | null;
 }
 
-/** Time limit for coming to rest; a plan that waits for a server gives up after 30 minutes. */
-const quietLimitMs = 60 * 60_000;
-/** Time without changes after which the world counts as at rest. A coordinator that was frozen has decided again by then. */
-const restMs = longestFreezeMs + 15_000;
-const mendEveryMs = 60_000;
-const lookEveryMs = 5_000;
-/** A history is deleted with one of the next samples, which are taken every minute. */
-const forgetMs = 150_000;
+/** The storm waits at most this long for the first order. */
+const longestLeadMs = 60_000;
 
 /** Runs `seed`; `onLine`, if given, receives each event as it happens. */
 export async function runSimulation(
@@ -64,6 +63,8 @@ export async function runSimulation(
   const scenario = writeScenario(random.stream('scenario'), focus && focuses[focus]);
   const scheduler = createScheduler(morning);
   const plans = new Map<string, PlanRecord>();
+  const ordered: StepKind[] = [];
+  const hit: StepKind[] = [];
   let failure: Failure | null = null;
   let savedAt = morning;
   let isCalm = false;
@@ -71,6 +72,7 @@ export async function runSimulation(
   const history = createHistory({ startMs: morning, now: scheduler.now, onLine, onTell });
   const world = createWorld(scenario, scheduler, random.stream('world'), {
     [publicKeyPath]: signingKeys.publicPem,
+    '/etc/hosts': '127.0.0.1 localhost\n',
   });
   const evidence: Evidence = {
     scenario,
@@ -89,20 +91,19 @@ export async function runSimulation(
     history,
     random,
     log,
-    fateOf: (message, from, to) => faults.fateOf(message, from, to),
+    fateOf(message, from, to) {
+      orderFaults.watchMessage(message);
+      return faults.fateOf(message, from, to);
+    },
   });
-  const faults = createFaults({
-    scenario,
-    world,
-    cluster,
-    scheduler,
-    history,
-    random: random.stream('faults'),
-  });
+  const edges = { scenario, world, cluster, scheduler, history };
+  const faults = createFaults({ ...edges, random: random.stream('faults') });
+  const orderFaults = createOrderFaults({ ...edges, random: random.stream('order faults') });
+  const requests = createRequests(cluster.api, history);
+  const jobs = createJobs(edges, requests, plans);
   const operators = createOperators({
-    scenario,
-    scheduler,
-    history,
+    ...edges,
+    requests,
     random: random.stream('operators'),
     api: cluster.api,
   });
@@ -115,21 +116,22 @@ export async function runSimulation(
     if (happening.kind === 'saved') {
       savedAt = scheduler.now();
       for (const record of happening.change.plans) plans.set(record.plan.id, record);
+      ordered.push(...happening.change.orders.map(({ step }) => step.kind));
     }
+    if (happening.kind === 'fault' && happening.hits !== undefined) hit.push(happening.hits.step.kind);
     for (const { number, name, judge } of laws) {
       const sentence = failure === null ? (judge?.(happening) ?? null) : null;
       if (sentence !== null) fail(number, name, sentence);
     }
-    operators.watch(happening);
-    faults.watch(happening);
+    for (const { watch } of [operators, jobs, faults, orderFaults]) watch(happening);
   }
 
   function fail(law: string, name: string, sentence: string): void {
     failure ??= { law, name, sentence, happening: history.count(), lines: history.lastLines() };
   }
 
-  async function runUntil(time: number): Promise<void> {
-    while (failure === null && (await scheduler.step(time)));
+  async function runUntil(time: number, isEnough = (): boolean => false): Promise<void> {
+    while (failure === null && !isEnough() && (await scheduler.step(time)));
   }
 
   async function setUpWorld(): Promise<void> {
@@ -137,12 +139,15 @@ export async function runSimulation(
     void world.setUp().then(() => {
       isDone = true;
     });
+    // Bare servers need no event.
+    await settle();
     while (!isDone && (await scheduler.step(Number.MAX_SAFE_INTEGER)));
   }
 
-  /** Sets the policies as soon as a coordinator accepts them. */
+  /** Sets the policies as soon as a coordinator accepts them, and then begins with the jobs. */
   function setUp(): void {
-    if (!operators.setUp()) scheduler.after(500, setUp);
+    if (operators.setUp()) jobs.start();
+    else scheduler.after(500, setUp);
   }
 
   /** Clients write during the storm. */
@@ -153,79 +158,6 @@ export async function runSimulation(
     scheduler.after(1_000, write);
   }
 
-  async function comeToRest(): Promise<End> {
-    const limit = scheduler.now() + quietLimitMs;
-    let unrest: string[] = [];
-    let mendedAt = scheduler.now();
-    // A process may be frozen until then, and report old values.
-    savedAt = scheduler.now();
-    while (failure === null && scheduler.now() < limit) {
-      operators.approveAll();
-      if (scheduler.now() - mendedAt >= mendEveryMs) {
-        mendedAt = scheduler.now();
-        for (const text of world.mendByHand()) history.tell({ kind: 'note', text });
-      }
-      await runUntil(scheduler.now() + lookEveryMs);
-      const snapshot = cluster.api()?.coordination.snapshot();
-      const decisions = snapshot?.decisions ?? [];
-      unrest = findUnrest(decisions);
-      if (scheduler.now() - savedAt >= restMs && unrest.length === 0) {
-        const spaces = (snapshot?.cluster.volumes ?? []).flatMap(({ volume: { name: volume }, mounted }) =>
-          mounted === null ? [] : [{ volume, freeBytes: mounted.freeBytes }],
-        );
-        const restedAt = scheduler.now();
-        while (keptInVain().length > 0 && scheduler.now() < restedAt + forgetMs)
-          await runUntil(scheduler.now() + lookEveryMs);
-        return {
-          plans: [...plans.values()],
-          decisions,
-          spaces,
-          keptInVain: keptInVain(),
-          isQuiet: true,
-          unrest,
-        };
-      }
-    }
-    return {
-      plans: [...plans.values()],
-      decisions: [],
-      spaces: [],
-      keptInVain: [],
-      isQuiet: false,
-      unrest,
-    };
-  }
-
-  /** Returns the keys of histories of subvolumes that no server has. */
-  function keptInVain(): string[] {
-    const volumes = scenario.servers.flatMap(({ name }) => world.truth.volumesOf(name));
-    const there = new Set(
-      volumes.flatMap(({ id, bricks }) => bricks.map((brick) => `${id} ${brickSpec(brick)}`)),
-    );
-    const histories = cluster.database.store().loadHistory(0, scheduler.now());
-    return histories.flatMap(({ key }) => (there.has(key) ? [] : [key]));
-  }
-
-  function findUnrest(decisions: readonly Decision[]): string[] {
-    const open = [...plans.values()].filter(({ status }) => isUnderWay(status));
-    const restless = decisions.filter((each) => isRestless(each) || isOpenedSoon(each));
-    const missing = scenario.volumes.filter(({ name }) => !decisions.some(({ volume }) => volume === name));
-    return [
-      ...open.map(({ plan, status }) => `${plan.id} is ${status}`),
-      ...restless.map(({ kind, sentence }) => `${kind}: ${sentence}`),
-      ...missing.map(({ name }) => `nothing was decided about ${name}`),
-      ...(scheduler.now() - savedAt < restMs ? ['something was saved a moment ago'] : []),
-    ];
-  }
-
-  /** Work that waits for a window counts as at rest only if the window stays closed for long. */
-  function isOpenedSoon({ volume, sentence }: Decision): boolean {
-    const window = cluster.api()?.coordination.snapshot().state.policies.get(volume)?.window ?? null;
-    if (window === null || !sentence.includes('maintenance window')) return false;
-    const opensAt = nextOpening(window, scheduler.now());
-    return opensAt !== null && opensAt - scheduler.now() <= windowPatienceMs;
-  }
-
   const onRejection = (error: unknown) => {
     if (!(error instanceof Killed)) history.tell({ kind: 'bug', process: 'a program', error });
   };
@@ -234,6 +166,7 @@ export async function runSimulation(
     await setUpWorld();
     cluster.start();
     scheduler.after(10, setUp);
+    if (!scenario.isStormEarly) await runUntil(scheduler.now() + longestLeadMs, () => ordered.length > 0);
     operators.start();
     faults.start();
     write();
@@ -242,7 +175,15 @@ export async function runSimulation(
     isCalm = true;
     operators.leave();
     faults.stop();
-    const end = await comeToRest();
+    const end = await comeToRest({
+      ...edges,
+      operators,
+      jobs,
+      plans,
+      runUntil,
+      savedAt: () => savedAt,
+      hasFailed: () => failure !== null,
+    });
     for (const { number, name, judgeEnd } of laws) {
       const sentence = failure === null ? (judgeEnd?.(end) ?? null) : null;
       if (sentence !== null) fail(number, name, sentence);
@@ -261,16 +202,10 @@ export async function runSimulation(
     simulatedMs: scheduler.now() - morning,
     fingerprint: history.fingerprint(),
     plans: { done: count('done'), failed: count('failed'), cancelled: count('cancelled') },
+    ordered,
+    hit,
     failure,
   };
-}
-
-/** Waiting because of an operator's limit, schedule or refusal counts as at rest. */
-function isRestless({ kind, reasons, sentence }: Decision): boolean {
-  if (kind === 'growing') return true;
-  if (kind === 'waiting') return !/cooldown|maintenance window|was cancelled by/.test(sentence);
-  // A limit stays, and so does the advice to rebalance meanwhile.
-  return kind === 'blocked' && !reasons.every((reason) => /limits\.|mortar rebalance/.test(reason));
 }
 
 /** Receives the log of a program and prints it on request. An error that is not an operating error is a bug. */

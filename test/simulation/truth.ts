@@ -31,6 +31,10 @@ export interface Truth {
   filesIn(brick: { readonly host: string; readonly path: string }): readonly string[] | null;
   /** Returns the output of `df` for a mount of `volume`; null while one of its disks cannot be read. */
   spaceOf(volume: string): { readonly sizeBytes: number; readonly freeBytes: number } | null;
+  /** Returns each subvolume by its first brick, with the free share of its fullest disk, and whether it is in the layout. */
+  roomOf(
+    volume: string,
+  ): readonly { readonly brick: string; readonly freeShare: number; readonly getsNewFiles: boolean }[];
   /** Returns every acknowledged file with its number of copies, and the number needed to read it. */
   filesOf(
     volume: string,

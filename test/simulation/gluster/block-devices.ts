@@ -9,11 +9,12 @@ export function deviceNumberOf(deviceId: number): string {
   return `${deviceId >> 8}:${deviceId & 0xff}`;
 }
 
-/** Returns the disk that `path` names, by device or by the UUID of its filesystem. */
+/** Returns the disk that `path` names, by device, by ID, or by the UUID of its filesystem. The ID is the name of the device. */
 export function diskAt(machine: Machine, path: string): Disk | null {
   const uuid = /^\/dev\/disk\/by-uuid\/(.+)$/.exec(path)?.[1];
+  const device = path.replace('/dev/disk/by-id/', '/dev/');
   return (
-    machine.disks.find((disk) => disk.device === path || (disk.uuid === uuid && uuid !== undefined)) ?? null
+    machine.disks.find((disk) => disk.device === device || (disk.uuid === uuid && uuid !== undefined)) ?? null
   );
 }
 

@@ -1,35 +1,45 @@
 // The LVM commands on a simulated machine. Every volume group exists, and has unlimited space.
 import { present } from '../../../shared/lib/assert.ts';
-import { type Answer, plainText } from './answer.ts';
+import { plainText } from './answer.ts';
+import { diskAt } from './block-devices.ts';
+import { createDisk, type Disk } from './disk.ts';
 import type { Program } from './disk-programs.ts';
 import type { Machine } from './machine.ts';
-
-/** The size of each logical volume, by its name in its group. */
-const volumes = new WeakMap<Machine, Map<string, number>>();
 
 export const lvmPrograms: Readonly<Record<string, Program>> = {
   lvs(machine, args) {
     const name = optionIn(args, 'select').replace('lv_name=', '');
-    const sizeBytes = volumesOf(machine).get(`${args.at(-1)}/${name}`);
-    return plainText(sizeBytes === undefined ? '' : `  ${sizeBytes}\n`);
+    const disk = diskAt(machine, deviceOf(`${args.at(-1)}/${name}`));
+    return plainText(disk === null ? '' : `  ${disk.deviceBytes}\n`);
   },
-  lvcreate: (machine, args) => resize(machine, `${args.at(-1)}/${optionIn(args, 'name')}`, args),
-  lvextend: (machine, args) => resize(machine, args.at(-1) ?? '', args),
+  lvcreate({ disks }, args) {
+    const device = deviceOf(`${args.at(-1)}/${optionIn(args, 'name')}`);
+    const deviceId = Math.max(...disks.map((disk) => disk.deviceId)) + 0x10;
+    disks.push(createDisk({ device, deviceId, sizeBytes: sizeIn(args), type: null }));
+    return plainText('');
+  },
+  lvextend(machine, args) {
+    volumeIn(machine, args).deviceBytes = sizeIn(args);
+    return plainText('');
+  },
   lvremove(machine, args) {
-    volumesOf(machine).delete(args.at(-1) ?? '');
+    machine.disks.splice(machine.disks.indexOf(volumeIn(machine, args)), 1);
     return plainText('');
   },
 };
 
-function resize(machine: Machine, target: string, args: readonly string[]): Answer {
-  volumesOf(machine).set(target, Number.parseInt(optionIn(args, 'size'), 10) * 1024 ** 2);
-  return plainText('');
+/** Returns the device of `GROUP/NAME`. Device mapper doubles the hyphens in both names. */
+function deviceOf(target: string): string {
+  return `/dev/dm-name-${target.replaceAll('-', '--').replace('/', '-')}`;
 }
 
-function volumesOf(machine: Machine): Map<string, number> {
-  const own = volumes.get(machine) ?? new Map<string, number>();
-  volumes.set(machine, own);
-  return own;
+function volumeIn(machine: Machine, args: readonly string[]): Disk {
+  const target = args.at(-1) ?? '';
+  return present(diskAt(machine, deviceOf(target)), `the logical volume ${target}`);
+}
+
+function sizeIn(args: readonly string[]): number {
+  return Number.parseInt(optionIn(args, 'size'), 10) * 1024 ** 2;
 }
 
 function optionIn(args: readonly string[], name: string): string {

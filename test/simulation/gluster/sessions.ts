@@ -1,7 +1,8 @@
 // `volume geo-replication` of the simulated Gluster: a session is a line in the store of its volume. Nothing is copied.
 import { type Answer, reply } from './answer.ts';
+import { runDirectory } from './bricks.ts';
 import type { Daemon } from './daemon.ts';
-import { writeWhole } from './machine.ts';
+import { startProcess, writeWhole } from './machine.ts';
 import { storeDirectory, storeVolume } from './store-files.ts';
 import { runTransaction } from './transaction.ts';
 import { nextGeneration } from './volume-config.ts';
@@ -16,6 +17,7 @@ export async function replicateVolume(
 ): Promise<Answer> {
   const refuse = (text: string): Answer => reply({ text, errno: 30_800 });
   const isThere = origin.volumes.get(name)?.options.has(line) === true;
+  if (verb === 'start' && isThere) return startSession(world, origin, name, target);
   if (verb !== 'create')
     return isThere ? reply(null) : refuse(`No session between ${name} and ${target} exists.`);
   if (isThere)
@@ -31,10 +33,39 @@ export async function replicateVolume(
       if (config === undefined) return `Volume name ${name} does not exist`;
       const options = new Map([...config.options, [line, `${origin.uuid}:ssh://${target}`] as const]);
       storeVolume(daemon, nextGeneration(config, { options }));
-      const session = `${name}_${target.replace(/^.*@/, '').replace('::', '_')}`;
-      writeWhole(daemon.machine, `${storeDirectory}/geo-replication/${session}/monitor.status`, 'Created');
+      writeStatus(daemon, name, target, 'Created');
       return null;
     },
   });
   return reply(failure);
+}
+
+/** Starts the monitor on each server. Its workers stay in the state of starting. */
+async function startSession(world: World, origin: Daemon, volume: string, target: string): Promise<Answer> {
+  const failure = await runTransaction(world, origin, {
+    volume,
+    style: 'Staging failed on',
+    validate: () => null,
+    commit(daemon) {
+      const { pid } = startProcess(daemon.machine, ['python3', 'gsyncd.py', '--monitor']);
+      writeWhole(
+        daemon.machine,
+        `${runDirectory}/gsyncd-${namesOf(volume, target).join('-')}.pid`,
+        `${pid}\n`,
+      );
+      writeStatus(daemon, volume, target, 'Started');
+      return null;
+    },
+  });
+  return reply(failure);
+}
+
+function writeStatus({ machine }: Daemon, volume: string, target: string, status: string): void {
+  const session = namesOf(volume, target).join('_');
+  writeWhole(machine, `${storeDirectory}/geo-replication/${session}/monitor.status`, status);
+}
+
+/** Returns the volume, the other host and the other volume, which name the files of a session. */
+function namesOf(volume: string, target: string): string[] {
+  return [volume, ...target.replace(/^.*@/, '').split('::')];
 }

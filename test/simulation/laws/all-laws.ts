@@ -11,9 +11,11 @@ import { keepsAcknowledgedIntents } from './keeps-acknowledged-intents.ts';
 import { keepsLimits } from './keeps-limits.ts';
 import { keepsRedundancy } from './keeps-redundancy.ts';
 import { keepsRetiredOut } from './keeps-retired-out.ts';
+import { keepsRoomUsable } from './keeps-room-usable.ts';
 import { keepsThrottles } from './keeps-throttles.ts';
 import { keepsWindows } from './keeps-windows.ts';
 import type { LawMaker } from './law.ts';
+import { movesWithConsent } from './moves-with-consent.ts';
 import { obeysNewestEpoch } from './obeys-newest-epoch.ts';
 import { oneChangeAtATime } from './one-change-at-a-time.ts';
 import { plansComeToAnEnd } from './plans-come-to-an-end.ts';
@@ -35,6 +37,7 @@ export const allLaws: readonly LawMaker[] = [
   actsOnFreshNews,
   staysOffRoot,
   keepsRedundancy,
+  movesWithConsent,
   keepsLimits,
   keepsWindows,
   keepsThrottles,
@@ -45,5 +48,6 @@ export const allLaws: readonly LawMaker[] = [
   plansComeToAnEnd,
   comesToRest,
   tellsWhatAMountShows,
+  keepsRoomUsable,
   forgetsWhatIsGone,
 ];

@@ -3,6 +3,7 @@
 
 import type { StoredIntents } from '../../../coordinator/store/store.ts';
 import type { Decision } from '../../../shared/model/decision.ts';
+import type { Finding } from '../../../shared/model/finding.ts';
 import type { PlanRecord } from '../../../shared/model/plan.ts';
 import type { Happening } from '../history.ts';
 import type { Scenario } from '../scenario.ts';
@@ -25,6 +26,7 @@ export interface Evidence {
 export interface End {
   readonly plans: readonly PlanRecord[];
   readonly decisions: readonly Decision[];
+  readonly findings: readonly Finding[];
   /** The coordinator's space values for each volume, if known. */
   readonly spaces: readonly { readonly volume: string; readonly freeBytes: number }[];
   /** Removed subvolumes that still have a history. */

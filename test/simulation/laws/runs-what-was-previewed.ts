@@ -70,7 +70,7 @@ export const runsWhatWasPreviewed: LawMaker = ({ plans }) => {
     if (record === undefined) return `${order.id} is for a plan that was never saved`;
     // The steps that stop a plan's task follow from the plan and belong to it.
     const step = stepsOf(record)[order.stepIndex];
-    if (step === undefined || deedOf(step, record) !== deedOf(order.step, record)) {
+    if (step === undefined || deedOf(step, step, record) !== deedOf(order.step, step, record)) {
       return `${order.id} is not step ${order.stepIndex} of ${order.plan}`;
     }
     return record.approvedBy === null ? `${order.id} is for a plan without an approval` : null;
@@ -79,10 +79,11 @@ export const runsWhatWasPreviewed: LawMaker = ({ plans }) => {
 
 /**
  * Returns the effect of a step. What is updated when it is ordered is left out: the volume's previous task, and for a retirement, beside which
- * its volumes may be expanded, the number of bricks.
+ * its volumes may be expanded, the number of bricks. So is the ID of a peer or a volume that did not exist when the step was `planned`.
  */
-function deedOf(step: Step, { plan: { goal } }: PlanRecord): string {
+function deedOf(step: Step, planned: Step, { plan: { goal } }: PlanRecord): string {
   const counts = goal.kind === 'retire' ? ['brickCount', 'brickCountBefore'] : [];
-  const late = ['taskIdBefore', 'beginsAnew', 'daemonsToStart', 'isHealed', ...counts];
+  const unknown = ['peer', 'volumeId'].filter((key) => Reflect.get(planned, key) === null);
+  const late = ['taskIdBefore', 'beginsAnew', 'daemonsToStart', 'isHealed', ...counts, ...unknown];
   return canonicalJson(Object.fromEntries(Object.entries(step).filter(([key]) => !late.includes(key))));
 }

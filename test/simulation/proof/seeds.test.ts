@@ -1,49 +1,24 @@
-// Runs the real Mortar in hundreds of worlds with different faults; it must satisfy all laws.
-import { availableParallelism } from 'node:os';
+// Runs the real Mortar in the worlds of every landing. It must keep all laws, and carry out every kind of step under a fault.
 import { expect, test } from 'vitest';
 import { testPart } from '../../support/runner/test-part.ts';
-import { describeFailure } from '../describe-failure.ts';
-import { type FocusName, focusNames } from '../focuses.ts';
-import { runSeeds } from '../run-seeds.ts';
-import type { Run } from '../simulation.ts';
+import { countOrders, formatOrderCounts } from '../order-counts.ts';
+import { gateSeeds } from '../seed-lists.ts';
+import { expectLawsKept } from './expect-laws-kept.ts';
 
-const { from, count } = {
-  // None of the first twelve seeds carries a plan out, but five of these do.
-  main: { from: 389, count: 12 },
-  rest: { from: 1, count: 388 },
-  all: { from: 1, count: 400 },
-}[testPart()];
+const seeds = gateSeeds[testPart()];
 
-async function expectLawsKept(from: number, count: number, focus?: FocusName): Promise<Run[]> {
-  const runs: Run[] = [];
-  const onRun = (run: Run) => {
-    runs.push(run);
-    return run.failure === null;
-  };
-  await runSeeds({
-    from,
-    count,
-    workers: Math.min(2, availableParallelism()),
-    mutation: null,
-    focus,
-    onRun,
-  });
-  const failed = runs.filter(({ failure }) => failure !== null).map(describeFailure);
-  expect(failed.join('\n')).toBe('');
-  expect(runs).toHaveLength(count);
-  return runs;
-}
-
-test(`${count} seeds keep all laws, and many of them carry a plan out`, async () => {
-  const runs = await expectLawsKept(from, count);
-  // A simulation without activity would satisfy all laws too. In a third of the worlds operators request rearrangements, most of which are
-  // refused.
-  expect(runs.filter(({ plans }) => plans.done > 0).length).toBeGreaterThan(count / 10);
+test(`${seeds.length} seeds keep all laws, and order every kind of step under a fault`, async () => {
+  const runs = await expectLawsKept(seeds);
+  for (const { seed, focus, scenario, hit, plans } of runs.filter((run) => run.focus !== undefined)) {
+    const drill = `npm run simulate -- --seed ${seed} --focus ${focus} --trace`;
+    expect(hit.toSorted(), drill).toEqual(scenario.targets?.toSorted());
+    expect(plans.failed, drill).toBe(0);
+  }
+  const counts = countOrders(runs);
+  expect(
+    counts.filter(({ hit }) => hit === 0),
+    formatOrderCounts(counts),
+  ).toEqual([]);
+  const random = runs.filter(({ focus }) => focus === undefined);
+  expect(random.filter(({ plans }) => plans.done > 0).length).toBeGreaterThan(random.length / 3);
 });
-
-test.each(testPart() === 'main' ? [] : focusNames)(
-  '10 seeds with the focus %s keep all laws',
-  async (focus) => {
-    await expectLawsKept(1, 10, focus);
-  },
-);

@@ -1,0 +1,155 @@
+// A drill is a small, fixed world whose jobs need certain kinds of steps, whatever the seed. The seed only chooses the timing, and the fault
+// that hits each of these steps. Only types are imported from Mortar, because bugs are planted after this file is loaded.
+import type { PlanRequest } from '../../coordinator/core/plans/plan-request.ts';
+import type { HostName, ServerName, VolumeName } from '../../shared/model/names.ts';
+import type { ShareName } from '../../shared/model/share.ts';
+import type { StepKind } from '../../shared/model/step.ts';
+import { declare } from '../support/clusters/declare.ts';
+import type { Job } from './jobs.ts';
+import type { Focus, ScenarioServer } from './scenario.ts';
+
+const sizeBytes = 10 * 1024 ** 3;
+const volume = 'vol1' as VolumeName;
+const target = { user: 'geo', host: 'backup1' as HostName, volume };
+const shrink: PlanRequest = { kind: 'shrink', volume, subvolume: null };
+const grow: PlanRequest = { kind: 'grow', volume };
+
+const worlds = {
+  expansion: {
+    servers: serversWith(2, ['mounted', 'blank']),
+    volumes: volumeOn(2, 91),
+    policy: {
+      mode: 'auto',
+      holdSeconds: 0,
+      limits: { maxBricks: 4, maxSizeBytes: null, maxGrowthsPerDay: 4 },
+    },
+    jobs: [{ kind: 'request', choices: [grow], waitMs: 60_000 }],
+  },
+  enlargement: {
+    servers: serversWith(1, ['mounted']),
+    volumes: volumeOn(1, 85),
+    jobs: [request(grow)],
+  },
+  'logical-volume': {
+    servers: serversWith(1, ['mounted']),
+    volumes: volumeOn(1, 85),
+    logicalVolumeBytes: sizeBytes,
+    jobs: [request({ kind: 'add-disks', volume }), request(grow)],
+  },
+  'move-and-shrink': {
+    servers: serversWith(2, ['mounted']),
+    volumes: volumeOn(1, 30),
+    policy: { rebalance: 'data', longWork: { outsideWindow: 'wait', throttle: 'lazy' } },
+    jobs: [request(grow), request(shrink)],
+  },
+  cancellation: {
+    servers: serversWith(1, ['mounted', 'mounted']),
+    volumes: volumeOn(1, 70),
+    policy: { rebalance: 'data' },
+    jobs: [
+      { kind: 'request', choices: [grow], cancelledAt: 'rebalance' },
+      {
+        kind: 'request',
+        choices: [{ kind: 'shrink', volume, subvolume: 0 }],
+        cancelledAt: 'remove-brick-start',
+      },
+    ],
+  },
+  retirement: {
+    servers: serversWith(4, ['mounted']),
+    volumes: volumeOn(3, 5),
+    jobs: [request({ kind: 'retire', server: 'g3' as ServerName })],
+  },
+  declaration: {
+    isBare: true,
+    servers: serversWith(2, ['mounted']),
+    volumes: [],
+    jobs: [
+      {
+        kind: 'declare',
+        cluster: {
+          ...declare({ g1: '10.0.0.1', g2: '10.0.0.2' }),
+          volumes: [
+            {
+              name: volume,
+              type: 'distribute',
+              subvolumes: 2,
+              tags: [],
+              options: { 'performance.cache-size': '512MB' },
+            },
+          ],
+          shares: [{ name: 'photos' as ShareName, volume, size: '1GiB', allow: [], nfs: false, s3: false }],
+        },
+      },
+    ],
+  },
+  'geo-replication': {
+    servers: serversWith(1, ['mounted']),
+    volumes: volumeOn(1, 5),
+    jobs: [request({ kind: 'geo-replicate', volume, target, from: null })],
+  },
+} satisfies Record<string, Focus>;
+
+export type DrillName = keyof typeof worlds;
+export const drillNames = Object.keys(worlds) as DrillName[];
+
+/** The drill that must order each kind of step, under a fault. */
+const drillOf: { readonly [K in StepKind]: DrillName } = {
+  'format-disk': 'expansion',
+  'make-brick-directory': 'expansion',
+  'add-brick': 'expansion',
+  'fix-layout': 'expansion',
+  'grow-filesystem': 'enlargement',
+  'provide-disk': 'logical-volume',
+  'set-throttle': 'move-and-shrink',
+  rebalance: 'move-and-shrink',
+  'remove-brick-start': 'move-and-shrink',
+  'check-emptied': 'move-and-shrink',
+  'remove-brick-commit': 'move-and-shrink',
+  'rebalance-stop': 'cancellation',
+  'remove-brick-stop': 'cancellation',
+  'replace-brick': 'retirement',
+  heal: 'retirement',
+  'detach-peer': 'retirement',
+  'start-glusterd': 'declaration',
+  'probe-peer': 'declaration',
+  'create-volume': 'declaration',
+  'set-option': 'declaration',
+  'start-volume': 'declaration',
+  'set-share': 'declaration',
+  'create-session': 'geo-replication',
+  'start-session': 'geo-replication',
+};
+
+export const stepKinds = Object.keys(drillOf) as StepKind[];
+
+export const drills = Object.fromEntries(
+  drillNames.map((name): [DrillName, Focus] => [
+    name,
+    {
+      ...{ glusterVersion: '10.3', faults: [], stormMs: 0, operatorEveryMs: 0 },
+      targets: stepKinds.filter((kind) => drillOf[kind] === name),
+      ...worlds[name],
+    },
+  ]),
+) as Record<DrillName, Focus>;
+
+function request(choice: PlanRequest): Job {
+  return { kind: 'request', choices: [choice] };
+}
+
+function serversWith(count: number, states: readonly ('mounted' | 'blank')[]): ScenarioServer[] {
+  const disks = states.map((state, index) => ({
+    name: `d${index + 1}`,
+    sizeBytes,
+    ...(state === 'blank' && { declared: state }),
+  }));
+  return Array.from({ length: count }, (_, index) => ({ name: `g${index + 1}`, zone: null, disks }));
+}
+
+/** A volume of one subvolume on the first `members` servers, which `files` fill by one percent each. */
+function volumeOn(members: number, files: number): NonNullable<Focus['volumes']> {
+  const bricks = Array.from({ length: members }, (_, index) => ({ server: `g${index + 1}`, disk: 'd1' }));
+  const kind = members === 1 ? 'distribute' : 'replicate';
+  return [{ name: volume, kind, members, redundancy: 0, bricks, files, fill: 0, fillPerSecond: 0 }];
+}

@@ -1,0 +1,93 @@
+// The work with which a world starts. Unlike the random operators, the one here insists: it repeats a request until Mortar sends an order
+// for it. A world with a job that never begins does not come to rest, so no run can pass by doing nothing.
+import type { PlanRequest } from '../../coordinator/core/plans/plan-request.ts';
+import type { Coordination } from '../../coordinator/loop/coordination.ts';
+import type { DeclaredCluster } from '../../shared/model/declared-cluster.ts';
+import { isUnderWay, type PlanRecord } from '../../shared/model/plan.ts';
+import type { StepKind } from '../../shared/model/step.ts';
+import type { FaultEdges } from './fault.ts';
+import type { Happening } from './history.ts';
+import { attempt, type Requests } from './requests.ts';
+
+export type Job =
+  | {
+      readonly kind: 'request';
+      /** The first one that Mortar accepts is approved. */
+      readonly choices: readonly PlanRequest[];
+      /** The time that the policy gets to start a plan itself. */
+      readonly waitMs?: number;
+      /** The plan is cancelled once a step of this kind has started its task. */
+      readonly cancelledAt?: StepKind;
+    }
+  | { readonly kind: 'declare'; readonly cluster: DeclaredCluster };
+
+export interface Jobs {
+  start(): void;
+  watch(happening: Happening): void;
+  /** Returns a sentence if a job has not begun yet. */
+  unrest(): string[];
+}
+
+const turnMs = 2_000;
+/** After this many refusals, the operator enlarges the devices below the bricks. That allows an expansion without free slots. */
+const mostRefusals = 8;
+
+/** Works through the jobs of the scenario, each after the plans of the one before have ended. */
+export function createJobs(
+  { scenario, scheduler, history, cluster, world }: Omit<FaultEdges, 'random'>,
+  requests: Requests,
+  plans: ReadonlyMap<string, PlanRecord>,
+): Jobs {
+  const left = [...(scenario.jobs ?? [])];
+  let hasBegun = false;
+  let waitedMs = 0;
+  let refusals = 0;
+  let reasons: string[] = [];
+
+  function takeTurn(): void {
+    const [job] = left;
+    if (job === undefined) return;
+    scheduler.after(turnMs, takeTurn);
+    const coordination = cluster.api()?.coordination;
+    if (coordination === undefined || [...plans.values()].some(({ status }) => isUnderWay(status))) return;
+    waitedMs += turnMs;
+    if (hasBegun) {
+      left.shift();
+      [hasBegun, waitedMs, refusals] = [false, 0, 0];
+    } else if (job.kind === 'declare') {
+      const answer = attempt(() => coordination.declare({ cluster: job.cluster, remove: [] }, 'an operator'));
+      reasons = answer?.refusals.map(({ sentence }) => sentence) ?? [];
+    } else if (waitedMs > (job.waitMs ?? 0)) request(coordination, job.choices);
+  }
+
+  function request(coordination: Coordination, choices: readonly PlanRequest[]): void {
+    // Right after the start, only the least demanding choice would be accepted. So each turn tries one more.
+    reasons = [];
+    for (const choice of choices.slice(0, Math.max(1, refusals - 1))) {
+      const answer = requests.propose(coordination, choice);
+      if (answer?.kind === 'accepted' && requests.approve(answer.record.plan) === 'accepted') return;
+      if (answer?.kind === 'refused') reasons.push(...answer.reasons);
+    }
+    refusals += 1;
+    if (refusals === mostRefusals) enlargeDevices();
+  }
+
+  function enlargeDevices(): void {
+    history.tell({ kind: 'note', text: `an operator enlarges the devices, because ${reasons.join('; ')}` });
+    for (const { server, disk } of scenario.volumes[0]?.bricks ?? [])
+      world.troubles.growDevice(server, disk, 1);
+  }
+
+  return {
+    start: takeTurn,
+    watch(happening) {
+      const [job] = left;
+      if (happening.kind === 'saved' && happening.change.orders.length > 0) hasBegun = true;
+      if (happening.kind !== 'settled' || job?.kind !== 'request' || job.cancelledAt === undefined) return;
+      const { plan, stepIndex } = happening.outcome;
+      if (plans.get(plan)?.plan.steps[stepIndex]?.kind === job.cancelledAt)
+        scheduler.after(turnMs, () => requests.cancel(plan));
+    },
+    unrest: () => (left.length > (hasBegun ? 1 : 0) ? [`a job has not begun: ${reasons.join('; ')}`] : []),
+  };
+}

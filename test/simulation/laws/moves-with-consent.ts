@@ -1,0 +1,42 @@
+// Law 15: files only move for a plan that an operator has approved, or that started under a policy in which an operator has allowed moves.
+// A default is no consent. Judged by the requests of operators and the commands of servers, not by what a plan says about its approval.
+import { volumeOf } from '../../../shared/model/goal.ts';
+import type { Policy } from '../../../shared/model/policy.ts';
+import { hasChosenBalance } from '../write-policy.ts';
+import type { LawMaker } from './law.ts';
+
+/** A fix-layout has one more word, and moves nothing. */
+const moving = /^volume (rebalance \S+|remove-brick .+) start\b/;
+
+export const movesWithConsent: LawMaker = ({ stored }) => {
+  const started = new Set<string>();
+  const allowed = new Set<string>();
+  return {
+    number: '15',
+    name: 'no file moves without an approval or an explicit policy',
+    judge(happening) {
+      if (happening.kind === 'asked' && happening.answer !== 'refused') {
+        const { intent } = happening;
+        if (intent.kind === 'plan' && intent.call === 'approve') allowed.add(intent.plan);
+      }
+      for (const { plan, startedAt } of happening.kind === 'saved' ? happening.change.plans : []) {
+        // After a restore, the same plan can start a second time.
+        const start = `${plan.id} ${startedAt}`;
+        const volume = volumeOf(plan.goal);
+        if (startedAt === null || volume === null || started.has(start)) continue;
+        started.add(start);
+        if (allowsMoves(stored().policies.get(volume))) allowed.add(plan.id);
+      }
+      if (happening.kind !== 'command' || !moving.test(happening.args)) return null;
+      const { server, args, order } = happening;
+      return allowed.has(order?.plan ?? '')
+        ? null
+        : `${server} runs "${args}" for ${order?.id} without consent`;
+    },
+  };
+};
+
+function allowsMoves(policy: Policy | undefined): boolean {
+  if (policy?.mode !== 'auto') return false;
+  return policy.rebalance === 'data' || (hasChosenBalance(policy) && policy.balance.mode === 'auto');
+}

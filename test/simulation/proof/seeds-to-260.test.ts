@@ -1,0 +1,8 @@
+// Further random worlds for the full run, as many as fit into one shard.
+import { test } from 'vitest';
+import { seedsFrom } from '../seed-lists.ts';
+import { expectLawsKept } from './expect-laws-kept.ts';
+
+test('the seeds 121 to 260 keep all laws', async () => {
+  await expectLawsKept(seedsFrom(121, 140));
+});

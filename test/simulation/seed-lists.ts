@@ -1,0 +1,23 @@
+// The seeds that every landing runs. proof/ has further ones for the full run.
+import { drillNames } from './drills.ts';
+import type { FocusName } from './focuses.ts';
+
+/** Everything that determines a run. */
+export interface Seed {
+  readonly seed: number;
+  readonly focus: FocusName | undefined;
+}
+
+export function seedsFrom(from: number, count: number, focus?: FocusName): Seed[] {
+  return Array.from({ length: count }, (_, index) => ({ seed: from + index, focus }));
+}
+
+export function drillSeeds(from: number, count: number): Seed[] {
+  return drillNames.flatMap((name) => seedsFrom(from, count, name));
+}
+
+const main = [...seedsFrom(1, 10), ...drillSeeds(1, 1)];
+const rest = [...seedsFrom(11, 110), ...drillSeeds(2, 5)];
+
+/** By the part of the tests. Each has all drills, and so orders every kind of step. */
+export const gateSeeds = { main, rest, all: [...main, ...rest] };
