@@ -36,7 +36,9 @@ export function checkFilesystemPlan(
       violations.push(broken('form', `no brick of ${plan.goal.volume} lies on ${where}`));
     }
   }
-  return [...violations, ...checkLimits(plan.goal.volume, plan.after, policy)];
+  // The plan adds no brick, so it may also run on a volume that already has too many.
+  const limits = { ...policy.limits, maxBricks: null };
+  return [...violations, ...checkLimits(plan.goal.volume, plan.after, { ...policy, limits })];
 }
 
 function isDescribed(step: StepOf<'grow-filesystem'>, seen: Filesystem): boolean {

@@ -1,5 +1,7 @@
 // A device that has grown is used before new bricks are asked for, once, and only where it really has grown.
 import { describe, expect, test } from 'vitest';
+import { approvePlan } from '../../../../coordinator/core/decisions/approve-plan.ts';
+import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
 import {
@@ -14,7 +16,7 @@ import {
 } from '../../../support/clusters/cluster-builder.ts';
 import type { DiskSpec } from '../../../support/clusters/disk-spec.ts';
 import { previewGrowthAt } from '../../../support/plans/preview-growth-at.ts';
-import { activate, createPool, runToEnd } from '../../../support/plans/simulated-pool.ts';
+import { activate, createPool, runToEnd, stateOf } from '../../../support/plans/simulated-pool.ts';
 import { withClients } from '../../../support/reports/pool-clients.ts';
 import { failed } from '../../../support/reports/section-changes.ts';
 
@@ -64,6 +66,17 @@ test.each<[string, DiskSpec, string, string[]]>([
 test('the size that the policy allows is not exceeded in place either', () => {
   const limits = { maxBricks: null, maxSizeBytes: 150 * 1024 ** 3, maxGrowthsPerDay: 4 };
   expect(kindsOf({ deviceGiB: 200 }, policyWith({ limits }))).toEqual([]);
+});
+
+test('a volume with more bricks than its limit is expanded in place, which adds none', () => {
+  const policy = policyWith({ limits: { maxBricks: 1, maxSizeBytes: null, maxGrowthsPerDay: 4 } });
+  const spec = { policies: { vol1: policy } };
+  const pool = createPool(cluster({ deviceGiB: 200 }));
+  const plan = previewGrowthAt(stateOf(pool, spec), vol1, morning)?.plan;
+  expect(plan?.steps.map(({ kind }) => kind)).toEqual(inPlace);
+  const { id, hash } = plan!;
+  const state = { ...stateOf(pool, spec), plans: new Map([[id, proposePlan(plan!, 'ada')]]) };
+  expect(approvePlan(state, { id, hash, who: 'ada' }, morning)).toMatchObject({ ok: true });
 });
 
 test('one disk of two that hold the same files gives nothing, so there are new bricks', () => {
