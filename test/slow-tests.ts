@@ -145,11 +145,14 @@ export const slowTests = {
   simulation: [
     ['simulation/proof/configuration', 40, 'shard'],
     ['simulation/proof/declared', 40, 'shard'],
+    ['simulation/proof/focuses', 200, 'shard'],
     ['simulation/proof/killed-programs', 200, 'shard'],
     ['simulation/proof/mesh', 40, 'shard'],
     ['simulation/proof/mutations', 80, 'shard'],
     ['simulation/proof/power-cuts', 60, 'shard'],
-    ['simulation/proof/seeds', 300, 'main+gate'],
+    ['simulation/proof/seeds', 240, 'main+gate'],
+    ['simulation/proof/seeds-to-260', 260, 'shard'],
+    ['simulation/proof/seeds-to-400', 260, 'shard'],
   ],
   browser: [
     ['browser/act', 50, 'shard'],
