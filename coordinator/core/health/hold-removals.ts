@@ -1,9 +1,8 @@
 // Some remedies remove the configuration of the one server that disagrees with its pool. A server that cannot be read might agree with it.
-import type { Finding } from '../../../shared/model/finding.ts';
+import { type Finding, findingCatalogue } from '../../../shared/model/finding.ts';
 import { hasFailed } from '../../../shared/model/section.ts';
 import type { Cluster, ClusterServer } from '../cluster/cluster.ts';
 import { isKnownToPeer } from '../cluster/unknown-volumes.ts';
-import { inMixedPools } from '../membership/mixed-versions.ts';
 import { makeFinding } from './make-finding.ts';
 
 /** Replaces these remedies while the glusterd of an online member cannot be read. */
@@ -11,11 +10,9 @@ export function holdRemovals(findings: Finding[], cluster: Cluster): Finding[] {
   if (!findings.some(isByComparison)) return findings;
   const unread = cluster.servers.find((server) => isUnread(server) && isKnownToPeer(cluster, server));
   if (unread === undefined) return findings;
-  // During an upgrade, that remedy removes nothing and has a more urgent warning.
-  const isMixed = inMixedPools(cluster.servers).has(unread.name);
   return findings.map((finding) => {
     const { code, subject, sentence } = finding;
-    if (!isByComparison(finding) || (isMixed && code === 'volume-diverged')) return finding;
+    if (!isByComparison(finding)) return finding;
     const doubt = `${subject} may have left the pool: no readable server lists it as a peer`;
     return makeFinding(code, subject, code === 'peer-outside' ? doubt : sentence, {
       as: 'unread-pool',
@@ -24,8 +21,11 @@ export function holdRemovals(findings: Finding[], cluster: Cluster): Finding[] {
   });
 }
 
-function isByComparison({ code }: Finding): boolean {
-  return code === 'peer-outside' || code === 'volume-diverged';
+/** This advice removes nothing, and has a more urgent warning. */
+const duringUpgrade = findingCatalogue['volume-diverged'].cases['mixed-pool'];
+
+function isByComparison({ code, remedy }: Finding): boolean {
+  return code === 'peer-outside' || (code === 'volume-diverged' && remedy !== duringUpgrade.remedy);
 }
 
 /** A volume with half-added bricks is listed as unread, although it was read. */

@@ -6,12 +6,15 @@ import { whyDiskNeeded } from '../../../../coordinator/core/gates/unused-disk.ts
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { dayMs } from '../../../../shared/lib/time.ts';
+import type { DeclaredCluster } from '../../../../shared/model/declared-cluster.ts';
 import { mostFilesystems } from '../../../../shared/model/filesystem.ts';
 import type { Finding } from '../../../../shared/model/finding.ts';
 import type { AbsolutePath } from '../../../../shared/model/names.ts';
 import { sectionValues } from '../../../../shared/model/report.ts';
 import { slotProblems } from '../../../../shared/model/slot.ts';
 import { buildState, morning, onServer, seenValue } from '../../../support/clusters/cluster-builder.ts';
+import { declare } from '../../../support/clusters/declare.ts';
+import { declaring } from '../../../support/clusters/declaring.ts';
 import { diskSupply, providedDisk } from '../../../support/clusters/disk-supply.ts';
 import { failed, gluster } from '../../../support/reports/section-changes.ts';
 import { statesOf } from './asked-states.ts';
@@ -36,6 +39,11 @@ const withProblem = (code: (typeof slotProblems)[number]): Change =>
     ),
   }));
 
+const declared = {
+  ...declare({ gluster1: '10.0.0.1', gluster2: '10.0.0.2', gluster3: '10.0.0.3' }),
+  volumes: [{ name: 'vol1', type: 'replica 3', subvolumes: 1, options: {} }],
+} as DeclaredCluster;
+
 const files = readdirSync(import.meta.dirname).filter((name) => name.endsWith('-cases.ts'));
 const modules: Record<string, typeof findingCases>[] = await Promise.all(
   files.map((name) => import(`${import.meta.dirname}/${name}`)),
@@ -46,6 +54,7 @@ const situations = [
       Object.entries(module).flatMap(([name, cases]) => (name.endsWith('Cases') ? cases : [])),
     )
     .flatMap(([what, ask]) => statesOf(ask).map((each) => ({ what, ...each }))),
+  { what: 'a declared volume', state: buildState(clusterWith(), declaring(declared)), now: morning },
   { what: 'a provided disk with a brick', state: withDisk('/bricks/b1'), now: morning },
   { what: 'an unmounted one', state: withDisk('/bricks/b1', withProblem('unmounted')), now: morning },
 ];
@@ -157,4 +166,16 @@ test('a server that cannot read a volume is not said to lack it', () => {
   const diverged = findings.filter(({ code }) => code === 'volume-diverged');
   expect(diverged).toHaveLength(1);
   expect(claimsOf(diverged)).toEqual([]);
+});
+
+test('the warning about an upgrade stays while a glusterd is down', () => {
+  const newer = gluster(({ volumes }) => ({
+    version: '11.1',
+    volumes: volumes.map((volume) => ({ ...volume, checksum: 7 })),
+  }));
+  const state = withFailed(buildState(clusterWith(), { change: onServer('gluster2', newer) }), 'gluster', [
+    'gluster1',
+  ]);
+  const diverged = reconcile(state, morning).findings.find(({ code }) => code === 'volume-diverged');
+  expect(diverged?.remedy).toContain('gluster-upgrade.md');
 });
