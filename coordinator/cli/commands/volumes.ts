@@ -13,6 +13,7 @@ import type { VolumeSummary, VolumeView } from '../../api/views/volume-view.ts';
 import { renderCandidates } from '../candidates.ts';
 import { type Field, type List, renderList, shareField, usageField } from '../list/list.ts';
 import type { MortarCommand } from '../mortar-command.ts';
+import { renderRisks } from '../render-risks.ts';
 import { printable } from '../table.ts';
 import { bar, outOf, size } from '../wording.ts';
 import { brickList } from './bricks.ts';
@@ -108,7 +109,7 @@ const subvolumeFields: readonly Field<VolumeView['subvolumes'][number]>[] = [
 function adviceFor(volume: VolumeView): string {
   const { name, decision, subvolumes, policy } = volume;
   if (decision?.kind === 'proposed' && decision.plan !== null) {
-    return `To approve it:\n  mortar plan approve ${decision.plan}\n`;
+    return `${renderRisks(volume.proposalRisks)}To approve it:\n  mortar plan approve ${decision.plan}\n`;
   }
   if (decision?.kind !== 'off') return '';
   const isLow = subvolumes.some(({ freePercent }) => (freePercent ?? 100) < policy.level.freePercent);

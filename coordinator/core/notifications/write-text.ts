@@ -71,7 +71,7 @@ function inBrief(news: News): News {
 }
 
 function describeNews(
-  { event, severity, code, subject, sentence, remedy, at, place, consequences = [] }: News,
+  { event, severity, code, subject, sentence, remedy, at, place, consequences = [], risks = [] }: News,
   page: string | null,
   { writeLine, writeRemedy }: Medium,
 ): string {
@@ -80,6 +80,7 @@ function describeNews(
   return [
     line(isFinding ? `${severity}: ${sentence}` : sentence),
     ...(event === 'finding' ? consequences.map((consequence) => line(`- ${consequence}`)) : []),
+    ...risks.map((risk) => line(`Risk: ${risk.sentence}`)),
     ...(remedy === null ? [] : [writeRemedy(inOneLine(remedy))]),
     line(`${isFinding ? `${code} of ${subject}, ` : ''}${atTime(at)}`),
     ...(page === null ? [] : [line(`${page.replace(/\/+$/, '')}/#${place}`)]),
