@@ -9,6 +9,7 @@ import { nextOpening } from '../../../shared/model/window.ts';
 import { type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { listsWholePool } from '../cluster/unknown-volumes.ts';
+import { whyNotConsented } from '../plans/access-risks.ts';
 import { policyOf } from '../plans/policy-of.ts';
 import { afterOrder, sentenceOf } from './after-order.ts';
 import { nextFollowUp } from './follow-up.ts';
@@ -128,6 +129,10 @@ function beforeOrder<K extends StepKind>(seen: ObservedStep<K>): Transition {
         (plan === undefined ? null : whyCheckFails(step, plan, cluster, state)))
       : `${step.server} is offline`;
   if (why !== null) return { kind: 'wait', message: `waiting: ${why}`, until: null };
+  // A plan that waited instead would hold back the change that corrects the access list.
+  const unconsented = whyNotConsented([step], cluster, state);
+  if (unconsented !== null && plan?.goal.kind !== 'create-volume')
+    return { kind: 'fail', sentence: unconsented };
   return waitForWindow(seen) ?? { kind: 'order' };
 }
 
