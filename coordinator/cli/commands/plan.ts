@@ -22,10 +22,8 @@ export function addPlanCommand(program: MortarCommand): void {
   withWait(plan.apiCommand('approve <plan>', 'Approve a plan'))
     .option('--hash <hash>', 'Approve only if the plan has this hash')
     .apiAction(async (run, id: string, options: { hash?: string }) => {
-      const { hash, status, risks } = await run.client.get<PlanSummary>(planPath(id));
-      // Not on standard output, which programs read.
-      if (status === 'proposed') run.terminal.complain(fold(renderRisks(risks), run.terminal.width));
-      await change(run, id, 'approve', { hash: options.hash ?? hash });
+      const hash = options.hash ?? (await run.client.get<PlanSummary>(planPath(id))).hash;
+      await change(run, id, 'approve', { hash });
     });
 
   for (const [verb, summary] of changes) {
@@ -50,6 +48,8 @@ function withWait(command: MortarCommand): MortarCommand {
 
 async function change(run: Run, id: string, verb: string, body: object): Promise<void> {
   const plan = await run.client.send<PlanSummary>('POST', `${planPath(id)}/${verb}`, body);
+  // Not on standard output, which programs read.
+  if (verb === 'approve') run.terminal.complain(fold(renderRisks(plan.risks), run.terminal.width));
   if (run.command.opts<{ wait?: true }>().wait === true) await followPlan(run, plan.id);
   else run.show(plan, planLine);
 }

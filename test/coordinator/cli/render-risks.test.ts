@@ -1,0 +1,92 @@
+// The risks of a plan are data in the API, and stand right above each way to approve it.
+import { expect, onTestFinished, test } from 'vitest';
+import type { State } from '../../../coordinator/core/cluster/state.ts';
+import { findMatters } from '../../../coordinator/core/notifications/find-matters.ts';
+import { textOf } from '../../../coordinator/core/notifications/write-text.ts';
+import { proposePlan } from '../../../coordinator/core/plans/propose-plan.ts';
+import { hourMs } from '../../../shared/lib/time.ts';
+import type { Notification } from '../../../shared/model/notification.ts';
+import type { Plan } from '../../../shared/model/plan.ts';
+import { alikeServers, buildState, morning, onServer } from '../../support/clusters/cluster-builder.ts';
+import { preview, uneven } from '../../support/plans/rebalance-in-flight.ts';
+import { quiet } from '../../support/plans/replacement-cases.ts';
+import { bricks } from '../../support/reports/section-changes.ts';
+import { serveOnPort } from '../api/served-state.ts';
+import { runMortar } from './run-mortar.ts';
+
+const ofMoves = [
+  'writes-lost-after-chmod',
+  'appends-repeated',
+  'files-lost-in-crash',
+  'files-duplicated-in-crash',
+];
+const codesOf = ({ risks }: Pick<Plan, 'risks'>) => risks?.map(({ code }) => code);
+const above = (approval: string) => new RegExp(`Risks:\\n  - .*chmod.*\\n(  .*\\n)+\\n?${approval}`);
+
+const plan = preview().plan!;
+const { risks: _, ...older } = { ...plan, reasons: ['as an older version wrote it'] };
+const holding = (stored: Plan) => ({
+  ...quiet,
+  rest: { plans: new Map([[plan.id, proposePlan(stored, 'ann')]]) },
+});
+
+async function serve(state: State) {
+  const { served, url } = await serveOnPort(state);
+  onTestFinished(() => served.api.close());
+  const mortar = (...args: string[]) => runMortar(args, { url });
+  const json = async (...args: string[]) => JSON.parse((await mortar(...args, '--json')).stdout);
+  return { served, mortar, json };
+}
+
+test('a preview has them apart from its reasons', async () => {
+  const { mortar, json } = await serve(buildState(uneven, quiet));
+  const shown = (await json('rebalance', 'vol1', '--dry-run')).plan;
+  expect(codesOf(shown)).toEqual(ofMoves);
+  expect(shown.reasons.join()).not.toContain('GlusterFS can');
+  expect((await mortar('rebalance', 'vol1')).stdout).toMatch(above('Created plan .* To approve it'));
+  expect((await mortar('rebalance', 'vol1', '--layout-only')).stdout).not.toContain('Risks');
+});
+
+test('a proposal of an older version gets them, and keeps its texts and its hash', async () => {
+  const { mortar, json } = await serve(buildState(uneven, holding(older)));
+  expect((await json('plans')).items).toMatchObject([
+    { reasons: older.reasons, hash: plan.hash, risks: plan.risks },
+  ]);
+  expect((await mortar('plan', 'show', plan.id)).stdout).toMatch(above('approved: not yet; to approve it'));
+  expect(await mortar('plan', 'approve', plan.id, '--hash', plan.hash)).toMatchObject({
+    code: 0,
+    stderr: expect.stringMatching(above('$')),
+  });
+});
+
+test('a risk that appears while a proposal waits is shown, and recorded by the approval', async () => {
+  const change = onServer('gluster1', bricks({ rootAclCount: 2 }));
+  const { served, json } = await serve(buildState(uneven, { ...holding(plan), change }));
+  const codes = [...ofMoves, 'acls-inherited'];
+  expect(codesOf(await json('plan', 'show', plan.id))).toEqual(codes);
+  await json('plan', 'approve', plan.id);
+  expect(codesOf(served.store.load().plans.get(plan.id)!.plan)).toEqual(codes);
+});
+
+test('a volume names each disk that its proposal formats', async () => {
+  const servers = alikeServers(2, { b1: { freePercent: 8 }, b2: { freePercent: 8 }, b3: { isBlank: true } });
+  const { mortar } = await serve(
+    buildState({ ...uneven, servers }, { policies: { vol1: { mode: 'plan' } } }),
+  );
+  expect((await mortar('volumes', 'vol1')).stdout).toMatch(
+    /Risks:\n( {2}- \/dev\/\S+ on gluster\d .* will be formatted for \/bricks\/b3.*\n){2}To approve it/,
+  );
+});
+
+test.each<[string, Plan, RegExp]>([
+  ['has them', plan, /\nRisk: .*chmod.*\n(Risk: .*\n){3}Remedy: See it/],
+  ['has those of an older plan', older, /\n(Risk: .*\n){4}Remedy: See it/],
+  [
+    'says if there are more',
+    { ...plan, risks: Array(12).fill(plan.risks?.[0]) },
+    /^.*\n(Risk: .*\n){10}Remedy: See all its 12 risks/,
+  ],
+])('a notification %s', (_name, stored, text) => {
+  const news = findMatters([], [proposePlan(stored)], morning + hourMs).flatMap((each) => each.news ?? []);
+  expect(textOf({ news, more: 0 } as Notification, null)).toMatch(text);
+});
