@@ -137,6 +137,7 @@ export function createAgent(edges: AgentEdges): Agent {
       ...origin(),
       agentVersion: version,
       avoidsFullHeal: true,
+      doesChores: true,
       zone: config.zone,
       tags: config.tags,
       epoch: contested === null ? epoch : Math.max(contested, epoch ?? 0),

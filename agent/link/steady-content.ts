@@ -29,6 +29,7 @@ const steadyParts: { [K in SectionName]: (value: SectionValue<K>) => unknown } =
         quota,
         shares,
         replicas,
+        deletedFiles,
         ...steady
       }) => ({
         ...steady,
@@ -41,6 +42,7 @@ const steadyParts: { [K in SectionName]: (value: SectionValue<K>) => unknown } =
         })),
         tampered: walk?.tampered ?? [],
         halfMoved: walk?.halfMoved,
+        hasDeletedFiles: deletedFiles && true,
         hasPendingHeals: pendingHeals === null ? null : pendingHeals > 0,
       }),
     ),

@@ -49,6 +49,8 @@ const hostsPath = '/etc/hosts';
 /** The sections that an order may have changed. A needless look at Gluster would delay the order that follows a new directory. */
 export function sectionsChangedBy(step: StepKind, outcome: OutcomeKind): readonly SectionName[] {
   if (step === 'make-brick-directory' && outcome === 'done') return ['slots'];
+  // An expansion may follow, which depends on the deleted files of the bricks.
+  if (step === 'reclaim-space') return ['bricks'];
   return ['gluster', 'slots', 'bricks', 'filesystems', 'ports'];
 }
 
@@ -185,6 +187,7 @@ function hasTrouble(name: SectionName, sections: Sections): boolean {
   const gluster = name === 'gluster' ? seen(sections.gluster) : null;
   if (gluster === null) return false;
   if (gluster.unread !== undefined || gluster.interruptedMoves !== undefined) return true;
+  if (gluster.directoryJobs?.some(({ status }) => status === 'running')) return true;
   return gluster.peers.some((peer) => !peer.isConnected || !peer.isMember);
 }
 

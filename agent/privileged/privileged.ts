@@ -9,6 +9,7 @@ import type { PrivilegedConfig } from './config.ts';
 import { createFirewallPart } from './configuration/firewall/firewall-part.ts';
 import { createHostsFile } from './configuration/hosts-file.ts';
 import { startConfigurationReconciler } from './configuration/reconciler.ts';
+import { createDirectoryGuard } from './directories/directory-guard.ts';
 import { type DiskEdges, disksOf } from './disks/disk-edges.ts';
 import { createGlusterCli } from './gluster-cli.ts';
 import { startSearcher } from './half-moved/start-searcher.ts';
@@ -108,7 +109,10 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
     const disks = { ...edges.disks, ...host, declared };
     const readPublicKey = createKeyring(filesystem, config.publicKeyPath, stateDirectory);
     const tickets = createTickets(clock, filesystem.randomName);
-    const step = { ...host, gluster, disks };
+    const directories = createDirectoryGuard(host, gluster);
+    await directories.resume();
+    stack.defer('the work on directories', () => directories.stop());
+    const step = { ...host, gluster, disks, directories };
     const obeyer = createObeyer({ server, readPublicKey, epochs, journal, tickets, clock, log, step });
     stack.defer('the order under way', () => obeyer.idle(), lastOrderLimitMs);
 
@@ -148,7 +152,8 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
           lookAtGluster({ ...host, gluster })
             .then(markProcesses)
             .then(checkTls)
-            .then(searcher.withMoves),
+            .then(searcher.withMoves)
+            .then(directories.withJobs),
         clock,
       ),
       bricks: shareLook(

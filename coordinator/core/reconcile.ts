@@ -8,6 +8,7 @@ import type { VolumeName } from '../../shared/model/names.ts';
 import type { Order } from '../../shared/model/order.ts';
 import { isUnderWay, type PlanRecord } from '../../shared/model/plan.ts';
 import type { ServerConfiguration } from '../../shared/model/server-configuration.ts';
+import { choresToSend, orderChores } from './chores/order-chores.ts';
 import { followMissing } from './cluster/brick-up.ts';
 import type { Cluster } from './cluster/cluster.ts';
 import type { GrowthConclusion } from './cluster/conclusion.ts';
@@ -50,7 +51,8 @@ interface Decided
 /** The conclusions from `state` at `now` (ms since 1970, the coordinator's clock). */
 export function reconcile(state: State, now: number): Reconciliation {
   const cluster = viewCluster(state, now);
-  const { current, conclusions, waiting, message, wakes, ...changes } = decide(state, cluster);
+  const chores = orderChores(state, cluster);
+  const { current, conclusions, waiting, message, wakes, ...changes } = decide({ ...state, chores }, cluster);
   const sharing = settleShares(current, cluster);
   const configurations = compileBundles(state, cluster);
   const behind = behindSince(state.behindSince, configurations, cluster);
@@ -58,7 +60,8 @@ export function reconcile(state: State, now: number): Reconciliation {
     ...changes,
     findings: collectFindings(current, cluster, conclusions, waiting),
     decisions: conclusions.map((conclusion) => conclusion.decision),
-    ordersToSend: ordersToSend(current, now),
+    chores,
+    ordersToSend: [...ordersToSend(current, now), ...choresToSend(current, now)],
     configurations: [...changedAmong(configurations, state.configurations)],
     bundles: pendingBundles(state, cluster, configurations, behind),
     behindSince: behind,

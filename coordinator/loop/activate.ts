@@ -111,7 +111,7 @@ export function createActivation(edges: {
     const reconciliation = reconcile(state, now);
     const { plans, orders, configurations, followed, sharing, ...concluded } = reconciliation;
     const intents = { ...(followed && { intent: followed.intent }), ...(sharing && { sharing }) };
-    const before = { plans: state.plans, decisions: recorded };
+    const before = { plans: state.plans, chores: state.chores, decisions: recorded };
     const decisions = decisionsToRecord(recorded, reconciliation.decisions, state, now);
     const journal = journalEntries(before, { ...reconciliation, decisions }, now);
     const isSaved =
@@ -121,7 +121,11 @@ export function createActivation(edges: {
     latest = reconciliation;
     edges.follow(reconciliation.findings);
     // Without a save no plan, order or configuration has changed, but the start times of crossed thresholds are still kept.
-    live.adopt(isSaved ? reconciliation : { ...concluded, plans: [], orders: [], configurations: [] });
+    live.adopt(
+      isSaved
+        ? reconciliation
+        : { ...concluded, plans: [], orders: [], configurations: [], chores: state.chores ?? new Map() },
+    );
     if (isSaved) {
       recorded = decisions;
       for (const { plan, volume, server, event, message } of journal)

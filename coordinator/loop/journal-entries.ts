@@ -17,6 +17,7 @@ import type { JournalEntry } from '../store/store.ts';
 /** The state before this activation; `decisions` is empty for the first one of a coordinator. */
 export interface Before {
   readonly plans: State['plans'];
+  readonly chores?: State['chores'];
   readonly decisions: readonly Decision[];
 }
 
@@ -46,6 +47,7 @@ export function journalEntries(before: Before, reconciliation: Reconciliation, n
   return [
     ...decisions.flatMap((decision) => entriesOfDecision(known.get(decision.volume), decision, now)),
     ...plans.flatMap((record) => entriesOfPlan(before.plans.get(record.plan.id), record, now)),
+    ...entriesOfChores(before.chores, reconciliation.chores, now),
     ...(message === null ? [] : [{ at: now, plan: null, event: 'cluster-set', message } as const]),
   ];
 }
@@ -82,6 +84,16 @@ export function entryOfPolicy(
   const changes = changedSettings(policyOf(state, volume), policy).join(', ') || 'no changes';
   const message = `policy of ${volume} set by ${who}: ${changes}`;
   return { at: now, plan: null, volume, event: 'policy-set', message };
+}
+
+function entriesOfChores(before: State['chores'], after: State['chores'], now: number): JournalEntry[] {
+  return [...(after ?? [])].flatMap(([subject, { order }]): JournalEntry[] => {
+    if (before?.get(subject)?.order === order) return [];
+    const { server, step } = order;
+    return [
+      { at: now, plan: null, volume: step.volume, server, event: 'order-sent', message: describeStep(step) },
+    ];
+  });
 }
 
 function entriesOfPlan(before: PlanRecord | undefined, after: PlanRecord, now: number): JournalEntry[] {

@@ -7,6 +7,7 @@ import type { Beat, Report } from '../../shared/model/report.ts';
 import type { Share } from '../../shared/model/share.ts';
 import type { ShareIntents } from '../../shared/model/share-intents.ts';
 import type { View } from '../../shared/model/view.ts';
+import { type Chore, subjectOf } from '../core/cluster/chore.ts';
 import { indexed, withRecords } from '../core/cluster/plan-index.ts';
 import { mergeView, type SeenView } from '../core/cluster/seen-view.ts';
 import {
@@ -225,6 +226,9 @@ export function createLiveState(start: Start) {
         outcomes.delete(oldest);
       }
     },
+    takeChore(chore: Chore): void {
+      carried = { ...carried, chores: new Map(carried.chores).set(subjectOf(chore.order.step), chore) };
+    },
     apply,
     setEpoch(value: number): void {
       epoch = value;
@@ -257,6 +261,7 @@ function carriedOver(from: Partial<CarriedOver>): Required<CarriedOver> {
     crossedSince: from.crossedSince ?? new Map(),
     emergencySince: from.emergencySince ?? new Map(),
     standingDecisions: from.standingDecisions ?? new Map(),
+    chores: from.chores ?? new Map(),
     missingSince: from.missingSince ?? {},
     unfilledSince: from.unfilledSince ?? {},
     cutOffSince: from.cutOffSince ?? {},

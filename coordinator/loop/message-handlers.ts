@@ -10,6 +10,7 @@ import type { StepOf } from '../../shared/model/step.ts';
 import type { View } from '../../shared/model/view.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';
 import type { DroppedMessages } from '../../shared/runtime/dropped-messages.ts';
+import { choreAwaiting, noPlan } from '../core/cluster/chore.ts';
 import type { State } from '../core/cluster/state.ts';
 import { epochOf } from '../core/execution/step-progress.ts';
 import type { Store } from '../store/open-store.ts';
@@ -48,6 +49,17 @@ export function createMessageHandlers(edges: {
     return isOfStep && record !== undefined && stepsOf(record)[outcome.stepIndex]?.server === outcome.server;
   }
 
+  function settleChore(told: Outcome): void {
+    const chore = choreAwaiting(live.view().chores, told);
+    if (chore === undefined) return;
+    const now = clock.now();
+    const outcome = datedBy(now, told);
+    const { stepIndex: _, ...entry } = journalEntryOf(outcome, chore.order.step.volume, now);
+    store.save({ journal: [{ ...entry, plan: null }] });
+    live.takeChore({ ...chore, outcome });
+    edges.activate();
+  }
+
   return {
     report(report: Report): void {
       const now = clock.now();
@@ -74,6 +86,7 @@ export function createMessageHandlers(edges: {
       edges.activate();
     },
     outcome(told: Outcome): void {
+      if (told.plan === noPlan) settleChore(told);
       // A late outcome of an earlier attempt has no effect, and a forged one must not cause a write to the disk.
       if (!isAwaited(told) || live.view().outcomes.has(told.orderId)) return;
       const now = clock.now();
@@ -99,7 +112,8 @@ function isTaken({ epoch }: Report, own: State): boolean {
   return epoch > own.epoch || (epoch === own.epoch && own.intent.isFrozen && !hasOrdered(own));
 }
 
-function hasOrdered({ plans, epoch }: State): boolean {
+function hasOrdered({ plans, chores, epoch }: State): boolean {
+  if (chores?.values().some(({ order }) => order.epoch === epoch)) return true;
   return [...plans.values()].some(({ steps }) => steps.some((progress) => epochOf(progress) === epoch));
 }
 

@@ -36,6 +36,16 @@ export type BrickQuota = Static<typeof BrickQuota>;
 export const BrickShare = Type.Object({ name: Type.String({ maxLength: 255 }), ...BrickQuota.properties });
 export type BrickShare = Static<typeof BrickShare>;
 
+/** Agents stop counting deleted files here. */
+export const mostDeletedFiles = 1_000;
+
+/** The files of a brick that were deleted while a client has them open, and their space on it. */
+const DeletedFiles = Type.Object({
+  count: Type.Integer({ minimum: 0 }),
+  bytes: Type.Integer({ minimum: 0 }),
+});
+export type DeletedFiles = Static<typeof DeletedFiles>;
+
 export const Brick = Type.Object({
   volume: VolumeName,
   volumeId: VolumeId,
@@ -83,6 +93,8 @@ export const Brick = Type.Object({
   isDiskHanging: Type.Optional(Type.Boolean()),
   /** Whether the bit rot detection of GlusterFS has marked files on the brick as corrupt. Missing as above. */
   hasCorruptFiles: Type.Optional(Type.Boolean()),
+  /** Null if unknown. Missing if there are none, and in reports of older agents. */
+  deletedFiles: Type.Optional(Nullable(DeletedFiles)),
   /** The number by which the brick divides its space in `df` (shared-brick-count). Missing if it is 1. */
   sharers: Type.Optional(Type.Integer({ minimum: 2 })),
   /** Files that were written to the brick outside GlusterFS. Null before the first walk. Missing in reports of older agents. */

@@ -53,6 +53,10 @@ export function describeStep(step: Step): string {
       return `start ${step.volume}`;
     case 'set-option':
       return `set ${step.option} of ${step.volume} to ${step.value}`;
+    case 'reclaim-space':
+      return `reclaim the space that XFS has preallocated on ${step.server}:${step.mountPoint}`;
+    case 'mark-directories':
+      return `mark the directories of ${step.volume} for its first expansion`;
     case 'set-share':
       return describeSetShare(step);
     case 'create-session':

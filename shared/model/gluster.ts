@@ -1,6 +1,7 @@
 // The view of one server's glusterd of itself, its peers and the volumes. It is read without a cluster-wide lock.
 import { type Static, Type } from 'typebox';
 import { FoundFiles } from './brick-walk.ts';
+import { DirectoryJob } from './directory-job.ts';
 import { AbsolutePath, PeerUuid, VolumeId, VolumeName } from './names.ts';
 import { Nullable, OneOf } from './schema.ts';
 import { Volume } from './volume.ts';
@@ -70,6 +71,8 @@ export const Gluster = Type.Object({
   volumes: Type.Array(Volume, { maxItems: mostEntries }),
   /** Missing if there are none, and in reports of older agents. */
   interruptedMoves: Type.Optional(Type.Array(InterruptedMove, { minItems: 1, maxItems: mostEntries })),
+  /** Missing as above. */
+  directoryJobs: Type.Optional(Type.Array(DirectoryJob, { minItems: 1, maxItems: mostEntries })),
   /** Missing as above. */
   tlsProblems: Type.Optional(Type.Array(TlsProblem, { minItems: 1, maxItems: mostEntries + 1 })),
   /**

@@ -1,6 +1,7 @@
 // A step is one idempotent change on one server. The compiler ensures that every table over StepKind is complete: the rules in the
 // coordinator, and the verbs in the privileged process.
 import { type Static, Type } from 'typebox';
+import { MarkDirectories, ReclaimSpace } from './chore-steps.ts';
 import { BrickName, NewBrick } from './goal.ts';
 import {
   AbsolutePath,
@@ -57,6 +58,8 @@ export const AddBrick = Type.Object({
   brickCountBefore: Type.Integer({ minimum: 1 }),
   /** In Gluster's order: each consecutive set is a subvolume, with an arbiter last. */
   bricks: Type.Array(NewBrick, { minItems: 1, maxItems: 1000 }),
+  /** Set when the step is ordered. No bricks are added while the volume has deleted files that are still open. */
+  sparesOpenFiles: Type.Optional(Type.Boolean()),
 });
 
 export const FixLayout = Type.Object({ kind: Type.Literal('fix-layout'), ...task });
@@ -245,6 +248,8 @@ export const Step = Type.Union([
   SetShare,
   CreateSession,
   StartSession,
+  ReclaimSpace,
+  MarkDirectories,
 ]);
 export type Step = Static<typeof Step>;
 export type StepKind = Step['kind'];

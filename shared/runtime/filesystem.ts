@@ -39,6 +39,8 @@ export interface FileStats {
   mtimeMs?: number;
   /** The number of hard links. Missing in simulations. */
   nlink?: number;
+  /** The allocated space, in units of 512 bytes. Missing in simulations. */
+  blocks?: number;
 }
 
 /** All functions throw system errors with a `code` such as ENOENT. */

@@ -83,6 +83,7 @@ test('without bus and privileged process it goes on, and when the bus comes it r
     server: 'gluster1',
     epoch: null,
     avoidsFullHeal: true,
+    doesChores: true,
     sections: {
       filesystems: { kind: 'seen' },
       slots: {

@@ -99,6 +99,8 @@ const drillOf: { readonly [K in StepKind]: DrillName } = {
   'make-brick-directory': 'expansion',
   'add-brick': 'expansion',
   'fix-layout': 'expansion',
+  'reclaim-space': 'expansion',
+  'mark-directories': 'expansion',
   'grow-filesystem': 'enlargement',
   'provide-disk': 'logical-volume',
   'set-throttle': 'move-and-shrink',

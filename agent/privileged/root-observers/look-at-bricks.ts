@@ -135,6 +135,7 @@ async function lookAtBrick(
     ...(attributes.kind === 'read' && { rootAclCount: attributes.aclCount }),
     ...(disk?.value.hasCorruptFiles === true && { hasCorruptFiles: true }),
     ...(process?.value != null && healDaemon?.value === false && { isHealDaemonDown: true }),
+    ...(disk?.value.deletedFiles?.count !== 0 && { deletedFiles: disk?.value.deletedFiles ?? null }),
     ...(sharers > 1 && { sharers }),
     walk: edges.walkOf({ volumeId: volume.id, path }),
   };

@@ -2,10 +2,11 @@
 import { join } from 'node:path';
 import { systemCodeOf } from '../../../shared/lib/errors.ts';
 import type { MountTable } from '../../../shared/lib/mount-table.ts';
-import { estimateFiles } from '../../../shared/model/brick.ts';
+import { type DeletedFiles, estimateFiles } from '../../../shared/model/brick.ts';
 import type { AbsolutePath } from '../../../shared/model/names.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
 import type { HostEdges } from '../host-edges.ts';
+import { readDeletedFiles } from './read-deleted-files.ts';
 import { type HealIndex, readHealIndex } from './read-heal-index.ts';
 import { hasCorruptFiles } from './read-quarantine.ts';
 
@@ -26,6 +27,7 @@ interface BrickDisk {
   readonly isRootEmpty: boolean | null;
   readonly isRootLocked: boolean | null;
   readonly hasCorruptFiles: boolean | null;
+  readonly deletedFiles: DeletedFiles | null;
 }
 
 export async function readBrickDisk(
@@ -45,6 +47,7 @@ export async function readBrickDisk(
     isRootEmpty: hasFiles ? await isRootEmpty(path, filesystem).catch(() => null) : null,
     isRootLocked: await isRootLocked(path, filesystem).catch(() => null),
     hasCorruptFiles: await hasCorruptFiles(path, filesystem).catch(() => null),
+    deletedFiles: await readDeletedFiles(path, filesystem).catch(() => null),
   };
 }
 

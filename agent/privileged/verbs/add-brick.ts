@@ -1,20 +1,19 @@
 // Adds whole subvolumes to a volume. Gluster does not validate enough (it accepted two bricks for a replica 3 volume), so structure,
 // identity and brick count are checked here first. `force` is never used.
 import { counted } from '../../../shared/lib/counted.ts';
+import { describeDirectoryJob } from '../../../shared/model/directory-job.ts';
 import type { StepOf } from '../../../shared/model/step.ts';
 import { subvolumeSize } from '../../../shared/model/volume.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
+import { readBrickAttributes } from '../root-observers/read-brick-attributes.ts';
+import { readDeletedFiles } from '../root-observers/read-deleted-files.ts';
 import { nameOf, specOf, whyNoSets } from './brick-sets.ts';
 import { copyRootAttributes } from './copy-root-attributes.ts';
-import { rememberSetgid } from './keep-setgid.ts';
-import { lacksMarks, markDirectories } from './mark-directories.ts';
-import { type Applied, refused, type Verb } from './verb.ts';
+import { type Applied, refused, type StepEdges, type Verb } from './verb.ts';
 import { type FoundVolume, volumeToRearrange, volumeToReconnect } from './volume-of-step.ts';
+import { brickPaths } from './volume-script.ts';
 
 type AddBrick = StepOf<'add-brick'>;
-
-/** Reading the volume takes about this long, so an earlier second read would only delay the expansion. */
-const currentForMs = 50;
 
 export const addBrick: Verb<'add-brick'> = {
   async isDone(step, edges) {
@@ -27,36 +26,38 @@ export const addBrick: Verb<'add-brick'> = {
   async apply(step, edges): Promise<Applied> {
     const before = ifExpandable(step, await volumeToReconnect(step, edges));
     if (!before.ok) return refused(before.sentence);
-    const readAt = edges.clock.elapsed();
-    let risk = '';
-    if (lacksMarks(before.volume)) {
-      const { problem, isRootExposed } = await markDirectories(before.volume, edges.runCommand);
-      if (isRootExposed)
-        return refused(
-          `new bricks would reset the root directory of ${step.volume} to mode 000, and ${step.server} cannot protect it: ${problem}. Follow /usr/share/doc/mortar-cli/guide/permissions.md on the coordinator host`,
-        );
-      risk = describeRisk('some directories were not protected against a reset to mode 000', problem);
-    }
-    const restoreSetgid = await rememberSetgid(before.volume, edges.runCommand);
-    const isOutdated = lacksMarks(before.volume) || edges.clock.elapsed() - readAt > currentForMs;
-    const found = isOutdated ? ifExpandable(step, await volumeToRearrange(step, edges)) : before;
+    // A stopped volume has no clients, and cannot be mounted.
+    if (before.volume.status !== 'started') return add(step, before.volume, edges);
+    const unfinished = await edges.directories.record(before.volume);
+    if (unfinished !== null) return { kind: 'busy', message: describeDirectoryJob(unfinished, step.volume) };
+    const found = ifExpandable(step, await volumeToRearrange(step, edges));
     if (!found.ok) return refused(found.sentence);
-    const bricks = step.bricks.map(specOf);
-    const answer = await edges.gluster.change(['volume', 'add-brick', step.volume, ...bricks]);
-    if (answer.kind === 'accepted' || answer.kind === 'unknown') {
-      risk += describeRisk(
-        'the new bricks may lack the ACL and quota of its root directory',
-        await copyRootAttributes(found.volume, edges.runCommand),
-      );
-      risk += describeRisk('some directories may lose their setgid bit', await restoreSetgid());
-    }
-    if (answer.kind !== 'accepted') return { kind: answer.kind, message: answer.message + risk };
-    return { kind: 'applied', message: `added ${counted(bricks.length, 'brick')} to ${step.volume}${risk}` };
+    if (step.sparesOpenFiles === true && (await hasDeletedFiles(found.volume, edges)))
+      return { kind: 'busy', message: `${step.volume} has deleted files that clients still have open` };
+    return edges.directories.during(found.volume, () => add(step, found.volume, edges));
   },
 };
 
-function describeRisk(risk: string, problem: string | null): string {
-  return problem === null ? '' : `; ${risk}: ${problem}`;
+async function add(step: AddBrick, volume: VolumeInfo, { gluster, runCommand }: StepEdges): Promise<Applied> {
+  const bricks = step.bricks.map(specOf);
+  const { kind, message } = await gluster.change(['volume', 'add-brick', step.volume, ...bricks]);
+  if (kind !== 'accepted' && kind !== 'unknown') return { kind, message };
+  const problem = await copyRootAttributes(volume, runCommand);
+  const risk =
+    problem === null ? '' : `; the new bricks may lack the ACL and quota of its root directory: ${problem}`;
+  return kind === 'unknown'
+    ? { kind, message: message + risk }
+    : { kind: 'applied', message: `added ${counted(bricks.length, 'brick')} to ${step.volume}${risk}` };
+}
+
+/** The reports can be half a minute old. This only covers the bricks of this server. */
+async function hasDeletedFiles(volume: VolumeInfo, { filesystem, runCommand }: StepEdges): Promise<boolean> {
+  for (const path of brickPaths(volume)) {
+    const attributes = await readBrickAttributes(path, runCommand);
+    if (attributes.kind !== 'read' || attributes.volumeId !== volume.id) continue;
+    if ((await readDeletedFiles(path, filesystem)).count > 0) return true;
+  }
+  return false;
 }
 
 function ifExpandable(step: AddBrick, found: FoundVolume): FoundVolume {

@@ -8,9 +8,11 @@ import { formatDisk } from './format-disk.ts';
 import { growFilesystem } from './grow-filesystem.ts';
 import { heal } from './heal.ts';
 import { makeBrickDirectory } from './make-brick-directory.ts';
+import { markDirectories } from './mark-directories.ts';
 import { detachPeer, probePeer } from './peers.ts';
 import { provideDisk } from './provide-disk.ts';
 import { fixLayout, rebalance, rebalanceStop } from './rebalance.ts';
+import { reclaimSpace } from './reclaim-space.ts';
 import { removeBrickCommit, removeBrickStart, removeBrickStop } from './remove-brick.ts';
 import { replaceBrick } from './replace-brick.ts';
 import { createSession, startSession } from './session.ts';
@@ -45,4 +47,6 @@ export const verbs: { [K in StepKind]: Verb<K> } = {
   'set-share': setShare,
   'create-session': createSession,
   'start-session': startSession,
+  'reclaim-space': reclaimSpace,
+  'mark-directories': markDirectories,
 };

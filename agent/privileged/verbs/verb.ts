@@ -1,6 +1,7 @@
 // A verb implements one kind of step with a check and an action. The check runs before and after the action, so an interrupted verb can
 // simply run again.
 import type { StepKind, StepOf } from '../../../shared/model/step.ts';
+import type { DirectoryGuard } from '../directories/directory-guard.ts';
 import type { DiskEdges } from '../disks/disk-edges.ts';
 import type { GlusterCli } from '../gluster-cli.ts';
 import type { HostEdges } from '../host-edges.ts';
@@ -11,6 +12,7 @@ export interface StepEdges
   gluster: GlusterCli;
   /** The disks that may be formatted, and access to the machine's disks. */
   disks: DiskEdges;
+  directories: DirectoryGuard;
 }
 
 /**

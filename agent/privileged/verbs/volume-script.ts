@@ -57,24 +57,24 @@ export async function runVolumeScript(
   volume: VolumeInfo,
   { script, timeoutMs, input }: VolumeScript,
   runCommand: RunCommand,
-): Promise<{ stdout: string; problem: string | null }> {
+): Promise<{ problem: string | null }> {
   const args = argumentsOf(volume, input);
-  const { ok, stdout, said, durationMs } = await runInUnit(
+  const { ok, said, durationMs } = await runInUnit(
     { script: `${prelude}\n${script}`, args, timeoutMs, maxOutputBytes, properties },
     runCommand,
   );
   const why = durationMs >= timeoutMs ? `this took more than ${timeoutMs / 1_000} s` : said;
-  return { stdout, problem: ok ? null : why || 'the script failed' };
+  return { problem: ok ? null : why || 'the script failed' };
 }
 
 /** The output of a script that only reads `$brick`, and so needs no unit. Throws MortarError if it fails. */
 export async function readBrick(
   volume: VolumeInfo,
-  { script, timeoutMs, input }: VolumeScript,
+  { script, input, ...limits }: VolumeScript & { readonly maxOutputBytes: number },
   runCommand: RunCommand,
 ): Promise<string> {
   const args = ['-c', `${prelude}\n${script}`, 'sh', ...argumentsOf(volume, input)];
-  const { code, stdout, stderr } = await runCommand({ file: '/bin/sh', args, timeoutMs, maxOutputBytes });
+  const { code, stdout, stderr } = await runCommand({ file: '/bin/sh', args, ...limits });
   if (code !== 0)
     throw new MortarError('command-failed', onOneLine(stderr, 500) || 'its brick does not respond');
   return stdout;

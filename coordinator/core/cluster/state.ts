@@ -18,6 +18,7 @@ import type { Share } from '../../../shared/model/share.ts';
 import type { ShareChanges, ShareIntents } from '../../../shared/model/share-intents.ts';
 import type { History } from '../forecast/fold-history.ts';
 import type { MissingSince } from './brick-up.ts';
+import type { Chores } from './chore.ts';
 import type { StandingDecision } from './conclusion.ts';
 import type { DiskSupply } from './disk-supply.ts';
 import type { OwnCondition } from './own-condition.ts';
@@ -67,6 +68,8 @@ export interface State {
   readonly emergencySince: ReadonlyMap<VolumeName, number>;
   /** The decisions of the last activation that the next ones may repeat. */
   readonly standingDecisions?: ReadonlyMap<VolumeId, StandingDecision>;
+  /** The recent orders without a plan. */
+  readonly chores?: Chores;
   /** Since when bricks are missing on online servers. */
   readonly missingSince: MissingSince;
   /** Since when bricks lack most files of their set. */
@@ -99,6 +102,7 @@ export type CarriedOver = Pick<
   | 'crossedSince'
   | 'emergencySince'
   | 'standingDecisions'
+  | 'chores'
   | 'missingSince'
   | 'unfilledSince'
   | 'cutOffSince'
@@ -132,3 +136,6 @@ export const freshReportMs = 75_000;
 
 /** Messages of an earlier run are counted together if they are less than this apart; each run has sent a report by then. */
 export const returnWindowMs = 2 * freshReportMs;
+
+/** How long an emergency must last: ten beats, so one bad sample of zero bytes does not cause a growth. */
+export const emergencyHoldMs = 10_000;

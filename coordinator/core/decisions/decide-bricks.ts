@@ -2,6 +2,8 @@
 // the policy allows it.
 
 import type { Space } from '../../../shared/model/plan.ts';
+import { whyOpenFilesLost } from '../cluster/deleted-files.ts';
+import { mayLoseOpenFiles } from '../execution/protect-clients.ts';
 import { type Wait, waitAfterLast, waitForWindow } from '../growth/hold-and-cooldown.ts';
 import { plansOfKind, refusalsAmong } from '../growth/past-growths.ts';
 import { type NoGrowth, type PlannedGrowth, planGrowth, planInPlace } from '../growth/plan-growth.ts';
@@ -69,7 +71,24 @@ function whetherPlanned(question: Question): Answer {
     return decideInPlace(question, volume.space) ?? blocked(question, 'cannot be expanded now', [unknown]);
   const growth = planGrowth({ ...wanted, proposal });
   if (growth.kind !== 'planned') return answerNoGrowth(wanted, growth);
-  return whetherRefused(question, growth, proposal) ?? answerGrowth(question, growth);
+  return (
+    whetherRefused(question, growth, proposal) ??
+    whetherFilesOpen(question, growth) ??
+    answerGrowth(question, growth)
+  );
+}
+
+/** A proposal does not wait: it names the risk. */
+function whetherFilesOpen(question: Question, { plan }: PlannedGrowth): Answer | null {
+  const { state, volume, policy, now } = question;
+  const { name } = volume.volume;
+  const why = policy.mode === 'auto' && bricksToAdd(plan).length > 0 ? whyOpenFilesLost(volume) : null;
+  if (why === null || mayLoseOpenFiles(state, name, now)) return null;
+  const until = `The expansion waits until they are closed, or less than ${policy.emergency.freePercent}% is free`;
+  return {
+    kind: 'waiting',
+    sentence: `${describeCrossing(question)}; ${why}. ${until}. To expand it now: mortar grow ${name}`,
+  };
 }
 
 /** The open proposal, or else the growth that an operator has refused. The refusal holds as long as the cancelled plan would. */

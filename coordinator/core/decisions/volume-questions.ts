@@ -4,6 +4,7 @@ import { describeStep } from '../../../shared/model/describe-step.ts';
 import { describeGoal } from '../../../shared/model/goal.ts';
 import { isUnderWay, type PlanRecord, stepsOf } from '../../../shared/model/plan.ts';
 import type { Policy } from '../../../shared/model/policy.ts';
+import { waitForReclaim } from '../chores/reclaim-space.ts';
 import type { ClusterVolume } from '../cluster/cluster.ts';
 import { openPlansFor } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';
@@ -84,7 +85,9 @@ export function answerAlone(question: VolumeQuestion): Answer | null {
     whetherSupported(question) ??
     whetherWanted(question) ??
     // The hold time starts when all bricks report.
-    (question.whyIncomplete === null ? waiting(question, waitForHold(question)) : null)
+    (question.whyIncomplete === null
+      ? waiting(question, waitForHold(question) ?? waitForReclaim(question))
+      : null)
   );
 }
 

@@ -4,6 +4,7 @@ import { type BrickName, includesBrick } from '../../../shared/model/goal.ts';
 import type { StepOf } from '../../../shared/model/step.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
 import { brickSpec, type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
+import { whyOpenFilesLost } from '../cluster/deleted-files.ts';
 import { whyNoNewBricks } from '../gates/new-bricks.ts';
 import { whyBrickOutdated } from '../gates/outdated-brick.ts';
 import { closedCreationGates } from '../gates/pool-gates.ts';
@@ -13,6 +14,7 @@ import { findBrick } from '../membership/brick-in-set.ts';
 import { livingMembers, offlineMembers, type PoolMember, poolOf, poolWith } from '../membership/pool.ts';
 import { byOthers, observeChange } from './observe-change.ts';
 import { observeBeforeAdding } from './observe-new-bricks.ts';
+import { withDirectoryJob } from './protect-clients.ts';
 import { whySessionRuns } from './session-rules.ts';
 import { changeByCommand, failed, poolServers, type StepRule, unknown } from './step-rule.ts';
 
@@ -20,24 +22,27 @@ import { changeByCommand, failed, poolServers, type StepRule, unknown } from './
 export const addBrickRule: StepRule<'add-brick'> = {
   ...changeByCommand,
 
-  observe: (step, cluster) =>
-    observeChange(step, cluster, {
+  observe(step, cluster, progress) {
+    const observed = observeChange(step, cluster, {
       what: 'the new bricks',
       isIn: ({ bricks }) => {
         const { brickCountBefore: first, bricks: added } = step;
         return areBricks(bricks.slice(first, first + added.length), added);
       },
       lookBefore: (volume) => observeBeforeAdding(step, volume, cluster),
-    }),
+    });
+    return withDirectoryJob(observed, step, cluster, progress);
+  },
 
   witnesses: poolServers,
-  whyNotYet({ server, volume: name, volumeId, bricks }, cluster, declared = null) {
+  whyNotYet({ server, volume: name, volumeId, bricks, sparesOpenFiles }, cluster, declared = null) {
     const volume = volumeById(cluster, volumeId);
     if (volume === undefined) return `no server knows ${name}`;
     return (
       closedGrowthGates({ cluster, volume, adding: bricks })[0] ??
       whyNoNewBricks(cluster, volume, declared) ??
-      whyBrickOutdated(volume, server)
+      whyBrickOutdated(volume, server) ??
+      (sparesOpenFiles === true ? whyOpenFilesLost(volume) : null)
     );
   },
 };

@@ -54,6 +54,9 @@ export function isChangingPool(state: State, cluster: Cluster, record: PlanRecor
   const step = stepsOf(record)[at];
   const progress = steps[at];
   if (step === undefined || progress === undefined) return true;
+  // The work on the directories can take hours.
+  if (step.kind === 'add-brick' && ruleOf(step).observe(step, cluster, progress).kind === 'running')
+    return false;
   // Half-added bricks stay until an operator has repaired them.
   const isHalfAdded = step.kind === 'add-brick' && whyHalfAdded(cluster.servers, step.volumeId) !== null;
   if (progress.status === 'ordered' && !isHalfAdded) return ruleOf(step).outcomeDone !== 'starts';

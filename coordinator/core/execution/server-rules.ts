@@ -116,3 +116,7 @@ export const growFilesystemRule = serverRule<'grow-filesystem'>({
       : null;
   },
 });
+
+/** No plan has these steps (cluster/chore.ts). */
+export const reclaimSpaceRule = serverRule<'reclaim-space'>({ limitMs: 30_000 });
+export const markDirectoriesRule = serverRule<'mark-directories'>({ limitMs: 30_000 });

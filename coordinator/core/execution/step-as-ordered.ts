@@ -7,6 +7,7 @@ import { allowOption } from '../membership/allow-list.ts';
 import { withPresentAccess } from '../membership/share-access.ts';
 import { withAddedBricks } from './added-bricks.ts';
 import { restartsHeal } from './heal-rule.ts';
+import { sparingOpenFiles } from './protect-clients.ts';
 import { daemonsToStart } from './stopped-daemons.ts';
 import { isForeignTask, taskOn } from './volume-task.ts';
 
@@ -20,6 +21,7 @@ export function stepAsOrdered(
 ): Step {
   if (planned.kind === 'rebalance-stop') return sparingForeignTask(planned, record, cluster);
   const step = withAddedBricks(withReported(planned, progress, cluster), record, state, cluster);
+  if (step.kind === 'add-brick') return sparingOpenFiles(step, record, state, cluster);
   return withAccess(step, state.orders.get(progress.orderId ?? '')?.step, record, cluster);
 }
 

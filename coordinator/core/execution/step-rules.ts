@@ -17,7 +17,9 @@ import {
   formatDiskRule,
   growFilesystemRule,
   makeBrickDirectoryRule,
+  markDirectoriesRule,
   provideDiskRule,
+  reclaimSpaceRule,
   startGlusterdRule,
 } from './server-rules.ts';
 import { createSessionRule, startSessionRule } from './session-rules.ts';
@@ -50,6 +52,8 @@ export const stepRules: { readonly [K in StepKind]: StepRule<K> } = {
   'set-share': setShareRule,
   'create-session': createSessionRule,
   'start-session': startSessionRule,
+  'reclaim-space': reclaimSpaceRule,
+  'mark-directories': markDirectoriesRule,
 };
 
 export function ruleOf<K extends StepKind>({ kind }: StepOf<K> & Step): StepRule<K> {

@@ -8,13 +8,10 @@ import type { Volume } from '../../../shared/model/volume.ts';
 import { nextOpening } from '../../../shared/model/window.ts';
 import { type Cluster, filesystemAt } from '../cluster/cluster.ts';
 import type { Crossings } from '../cluster/conclusion.ts';
-import type { State } from '../cluster/state.ts';
+import { emergencyHoldMs, type State } from '../cluster/state.ts';
 import type { VolumeFacts } from '../plans/policy-of.ts';
 import { endedGrowths, isFromClockAhead, plansOfKind, refusalMs } from './past-growths.ts';
 import { endedRebalances, hasHelped, lastRefusedRebalance } from './past-rebalances.ts';
-
-/** How long an emergency must last: ten beats, so one bad sample of zero bytes does not cause a growth. */
-const emergencyHoldMs = 10_000;
 
 /** A wait: the clause after "the level is crossed; " in a sentence, and when it ends (ms since 1970). */
 export interface Wait {

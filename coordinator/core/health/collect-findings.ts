@@ -10,6 +10,7 @@ import { subvolumeFindings } from './brick-findings.ts';
 import { configurationFindings } from './configuration-findings.ts';
 import { diskFindings } from './disk-findings.ts';
 import { diskSupplyFindings } from './disk-supply-findings.ts';
+import { expansionFindings } from './expansion-findings.ts';
 import { markExpected } from './expected-findings.ts';
 import { glusterFindings } from './gluster-findings.ts';
 import { holdRemovals } from './hold-removals.ts';
@@ -50,6 +51,7 @@ export function collectFindings(
     ...cluster.volumes.flatMap(subvolumeFindings),
     ...cluster.volumes.flatMap(rootFindings),
     ...cluster.volumes.flatMap(optionFindings),
+    ...expansionFindings(cluster),
     ...redundancyFindings(state, cluster),
     ...volumeFindings(state, cluster, conclusions),
     ...clientFindings(state, cluster),

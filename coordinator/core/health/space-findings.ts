@@ -7,6 +7,7 @@ import type { PlanId } from '../../../shared/model/names.ts';
 import type { Share } from '../../../shared/model/share.ts';
 import { type Cluster, type ClusterVolume, volumeByName } from '../cluster/cluster.ts';
 import type { GrowthConclusion } from '../cluster/conclusion.ts';
+import { describeDeletedFiles } from '../cluster/deleted-files.ts';
 import { shareUseOf } from '../cluster/share-use.ts';
 import type { State } from '../cluster/state.ts';
 import { freeInodesPercentOf, knownPartOf } from '../cluster/volume-space.ts';
@@ -85,7 +86,11 @@ function findFull(
     const details = detailsFor(by);
     const heldBack = obstacle === undefined ? '' : `, and cannot be changed now: ${obstacle}`;
     const staying = details.as === stayingAs ? `, and its files cannot be moved: ${whyStaying()}` : '';
-    return [makeFinding(code, name, `${name} has ${words}${heldBack}${staying}${appends}`, details)];
+    const files = describeDeletedFiles(whole);
+    const deleted = files === null ? '' : `; the used space includes ${files}`;
+    return [
+      makeFinding(code, name, `${name} has ${words}${heldBack}${staying}${appends}${deleted}`, details),
+    ];
   };
   if (fullest !== null && (fullest.freePercent ?? 0) < fullPercent)
     return found('volume-full', describeFullest(fullest), 'percent');

@@ -6,6 +6,7 @@ import { seen } from '../../../shared/model/section.ts';
 import type { Step, StepOf } from '../../../shared/model/step.ts';
 import { bricksOf, type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
+import { whyOpenFilesLost } from '../cluster/deleted-files.ts';
 import { listed } from '../cluster/wording.ts';
 import { linkWarning, mayLoseLinks } from '../gates/hard-links.ts';
 import { whyPoolVersionsDiffer } from '../membership/mixed-versions.ts';
@@ -21,6 +22,7 @@ export function brickRisks(steps: readonly Step[], cluster: Cluster): Risk[] {
     if (step.kind === 'detach-peer') return detachRisks(step, cluster);
     if (!isBrickStep(step)) return [];
     return [
+      ...riskOf('deleted-open-files', warnOfDeletedFiles(step, cluster)),
       ...riskOf('mixed-filesystems', warnOfMixedTypes(step, cluster)),
       ...riskOf('locks-lost', step.kind === 'replace-brick' ? lockWarning : null),
       ...riskOf('hard-links-lost', needsLinkWarning(step, cluster) ? linkWarning : null),
@@ -52,6 +54,11 @@ function detachRisks({ name }: StepOf<'detach-peer'>, cluster: Cluster): Risk[] 
     ...riskOf('clients-stranded', ofClients),
     ...riskOf('mounts-unwatched', mounts.length === 0 ? null : ofMounts),
   ];
+}
+
+function warnOfDeletedFiles({ volumeId }: BrickStep, cluster: Cluster): string | null {
+  const volume = volumeById(cluster, volumeId);
+  return volume === undefined ? null : whyOpenFilesLost(volume);
 }
 
 function needsLinkWarning({ kind, volumeId }: BrickStep, cluster: Cluster): boolean {

@@ -113,6 +113,8 @@ function apply(pool: SyntheticPool, step: Step): void {
     case 'set-share':
     case 'create-session':
     case 'start-session':
+    case 'reclaim-space':
+    case 'mark-directories':
       // Never ordered: the simulation only expands volumes, which does not use these steps.
       return;
     default:

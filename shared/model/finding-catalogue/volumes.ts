@@ -2,6 +2,7 @@
 
 import { minuteMs } from '../../lib/time.ts';
 import { restartGlusterd, stopGlusterd } from '../glusterd-commands.ts';
+import { aboutExpansions } from './expansions.ts';
 import type { FindingKind } from './finding-kind.ts';
 import { followUpgradeGuide, inMixedPool } from './mixed-versions.ts';
 import { aboutMoves } from './moves.ts';
@@ -93,6 +94,7 @@ export const aboutVolumes = {
   ...aboutOptions,
   ...aboutMoves,
   ...aboutRoots,
+  ...aboutExpansions,
   'volume-diverged': {
     severity: 'critical',
     // After a manual change, the last server reports it within this time.

@@ -59,7 +59,9 @@ function start(): Promise<void> {
     },
     log,
     clock: systemClock,
-    runCommand,
+    // The bricks of the stand-in do not exist, so they have no directories to list.
+    runCommand: (command) =>
+      runCommand(command.file === '/bin/sh' ? { ...command, args: ['-c', 'echo end'] } : command),
     filesystem: systemFilesystem,
     entrance: createUnixSocket({ path: join(root, 'socket'), group: ownGroup(), log }),
     lookAtPorts: () => lookAtPorts('/proc'),

@@ -1,5 +1,7 @@
 // The first expansion must protect the directories of a volume even if its bricks refuse the writes of clients.
+
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { eagerPolicy } from '../machinery/cluster/eager-policy.ts';
 import { makeVolume } from '../machinery/cluster/volume.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
@@ -30,9 +32,11 @@ for (const distribution of triedDistributions()) {
       expect(JSON.stringify(await mortar.get(`/v1/plans/${id}`))).not.toContain('not protected');
       const marks = await server.sh('getfattr -n trusted.glusterfs.dht.mds /bricks/b1/films-1/*');
       expect(marks.match(/dht\.mds/g)).toHaveLength(40);
-      expect(
-        await server.sh('cd /bricks/b2/films-2; stat -c %a .; getfattr --only-values -n user.kept .'),
-      ).toBe('1777\nyes');
+      await expectIntact(async () =>
+        expect(
+          await server.sh('cd /bricks/b2/films-2; stat -c %a .; getfattr --only-values -n user.kept .'),
+        ).toBe('1777\nyes'),
+      );
     });
   });
 }

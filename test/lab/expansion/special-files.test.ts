@@ -1,5 +1,7 @@
 // An expansion of replicas can remove the setgid bit of directories, and a removal loops on sparse files whose copies have different holes.
+
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { skipLinkCheck } from '../machinery/cluster/volume.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { codeUnder } from '../machinery/operator/read-guide.ts';
@@ -45,7 +47,7 @@ for (const distribution of triedDistributions()) {
         `mkdir -p plain a/b; cd a/b; mkdir -- $(seq 10) '-x $y' "$(printf '\\377\\nz')"; chmod 2770 ./*
         mkdir 1/sub; cd /mnt; ${modes} >~/modes`,
       );
-      expect(await sh(mounted('teams', modes))).toBe(await sh('cat ~/modes'));
+      await expectIntact(async () => expect(await sh(mounted('teams', modes))).toBe(await sh('cat ~/modes')));
     });
 
     test('the loop of a removal is reported, and the command in the guide ends it', async () => {
@@ -68,7 +70,7 @@ for (const distribution of triedDistributions()) {
         async () => (await mortar.get(`/v1/plans/${id}`)).status === 'done',
         planLimitMs,
       );
-      await sh(mounted('images', 'md5sum -c ~/sums'));
+      await expectIntact(() => sh(mounted('images', 'md5sum -c ~/sums')));
       expect(await findings()).toEqual([]);
     });
   });

@@ -2,7 +2,8 @@
 // without a power failure of the machine.
 import type { DeclaredDisk } from '../../../agent/privileged/disks/disk-edges.ts';
 import type { Answers } from '../../../agent/privileged/socket/answer-request.ts';
-import type { AbsolutePath, ServerName } from '../../../shared/model/names.ts';
+import { present } from '../../../shared/lib/assert.ts';
+import type { AbsolutePath, ServerName, VolumeId, VolumeName } from '../../../shared/model/names.ts';
 import type { AgentConfig } from '../../../shared/protocol/agent-config.ts';
 import { generateSigningKeys } from '../../../shared/protocol/signing.ts';
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';
@@ -210,3 +211,8 @@ const config: AgentConfig = {
   brickWalk: noWalk,
   logLevel: 'info',
 };
+
+export function volumeIn(pool: SimulatedPool, name = 'vol1'): { volume: VolumeName; volumeId: VolumeId } {
+  const { id } = present(pool.server(self).daemon.volumes.get(name), name);
+  return { volume: name as VolumeName, volumeId: id as VolumeId };
+}

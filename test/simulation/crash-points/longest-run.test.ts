@@ -8,6 +8,8 @@ import { createCrashWorld, self, signingKeys } from './crash-world.ts';
 import { verbExamples } from './verb-examples.ts';
 
 const examples = Object.values(verbExamples).flat();
+/** The work on directories runs in the background. directory-guard.test.ts shows that an order waits only so long for it. */
+const directoryWaitsMs = 150_000;
 
 test.each(examples)('to $name takes no longer than an order is waited for', async ({ prepare }) => {
   const world = await createCrashWorld();
@@ -17,8 +19,10 @@ test.each(examples)('to $name takes no longer than an order is waited for', asyn
   const server = world.pool.server(self);
   const { runCommand } = server;
   let limitMs = 0;
+  let waitMs = 0;
   const counted: typeof runCommand = (command) => {
-    limitMs += command.timeoutMs;
+    if (command.signal === undefined) limitMs += command.timeoutMs;
+    else waitMs = directoryWaitsMs;
     return runCommand(command);
   };
   Object.assign(server, { runCommand: counted });
@@ -26,5 +30,5 @@ test.each(examples)('to $name takes no longer than an order is waited for', asyn
   const order = { id: '1.x.0.1', epoch: 1, plan, stepIndex: 0, server: self, issuedAt, step };
   const signed = signOrder({ ...order, deadline: issuedAt + 600_000 }, signingKeys.privatePem);
   expect(await world.resultOf(run, answers!.obey(signed))).not.toBeNull();
-  expect(limitMs).toBeLessThanOrEqual(longestRunMs);
+  expect(limitMs + waitMs).toBeLessThanOrEqual(longestRunMs);
 });

@@ -3,8 +3,8 @@
 import { present } from '../../../shared/lib/assert.ts';
 import type { AbsolutePath, PeerUuid, VolumeId, VolumeName } from '../../../shared/model/names.ts';
 import type { StepKind, StepOf } from '../../../shared/model/step.ts';
-import type { SimulatedPool } from '../gluster/pool.ts';
-import { blankDisk, type CrashWorld, names, self, stranger } from './crash-world.ts';
+import { choreExamples } from './chore-examples.ts';
+import { blankDisk, type CrashWorld, names, self, stranger, volumeIn } from './crash-world.ts';
 import { logicalVolumeExamples } from './lvm-examples.ts';
 import { sessionExamples } from './session-examples.ts';
 import { shareExamples } from './share-examples.ts';
@@ -287,14 +287,10 @@ export const verbExamples: { readonly [K in StepKind]: readonly VerbExample<K>[]
   ],
   'set-share': shareExamples,
   ...sessionExamples,
+  ...choreExamples,
 };
 
 async function emptySecondSet(world: CrashWorld): Promise<void> {
   await world.gluster(`volume remove-brick vol1 ${specs} start`);
   await world.pass(100_000);
-}
-
-function volumeIn(pool: SimulatedPool): { volume: VolumeName; volumeId: VolumeId } {
-  const { id } = present(pool.server(self).daemon.volumes.get('vol1'), 'vol1');
-  return { volume: 'vol1' as VolumeName, volumeId: id as VolumeId };
 }

@@ -73,6 +73,9 @@ function runUnit(world: World, machine: Machine, args: readonly string[]): Answe
 const programs: Readonly<Record<string, Program>> = {
   ...diskPrograms,
   ...lvmPrograms,
+  /** Lists the directories of a brick, which are not simulated, and neither is preallocation. */
+  sh: () => plainText('end\n'),
+  xfs_spaceman: () => plainText(''),
   /** Searches a brick for half-moved files, which are not simulated. */
   chrt(_, args) {
     assert(args.includes('bash'), 'the scan of the bricks is not simulated');

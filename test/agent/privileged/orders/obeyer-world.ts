@@ -14,6 +14,7 @@ import { systemClock } from '../../../../shared/runtime/clock.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { runCommand } from '../../../../shared/runtime/run-command.ts';
 import { type LogRecord, recordLog } from '../../../support/runtime/log-recorder.ts';
+import { noDirectories } from '../directories/no-directories.ts';
 import { noDisks } from '../disks/no-disks.ts';
 import {
   createGlusterStandIn,
@@ -89,6 +90,7 @@ export async function createObeyerWorld(): Promise<ObeyerWorld> {
           filesystem: systemFilesystem,
           storeDirectory: directory,
           disks: noDisks,
+          directories: noDirectories,
           clock: systemClock,
         },
       });

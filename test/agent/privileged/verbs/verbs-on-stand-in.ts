@@ -8,6 +8,7 @@ import { createMountTable } from '../../../../shared/lib/mount-table.ts';
 import { systemClock } from '../../../../shared/runtime/clock.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { runCommand } from '../../../../shared/runtime/run-command.ts';
+import { noDirectories } from '../directories/no-directories.ts';
 import { noDisks } from '../disks/no-disks.ts';
 import { createGlusterStandIn, type GlusterStandIn } from '../gluster-stand-in.ts';
 
@@ -38,6 +39,7 @@ export async function openVerbs(
       filesystem: systemFilesystem,
       storeDirectory: workDirectory,
       disks: noDisks,
+      directories: noDirectories,
       clock: systemClock,
       ...others,
     },

@@ -1,0 +1,105 @@
+// Changes directories through a mount, so that all bricks get the change. They are named by gfid, which a client can neither rename nor
+// replace by a link. All functions throw MortarError unless each directory was changed or no longer exists.
+import { MortarError } from '../../../shared/lib/errors.ts';
+import { minuteMs } from '../../../shared/lib/time.ts';
+import type { RunCommand } from '../../../shared/runtime/run-command.ts';
+import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
+import { runVolumeScript } from '../verbs/volume-script.ts';
+import type { Recorded } from './directory.ts';
+
+/** This allows a second for each directory, a hundred times as much as usual. */
+const linesPerMount = 1_800;
+const timeoutMs = 30 * minuteMs;
+
+/** With a second subvolume, which an operator may add at any time, both would get the marks. */
+const whileSingle = `[ ! -e "$top/.meta/graphs/active/$volume-dht/subvolumes/1" ] || { echo "it was expanded meanwhile" >&2; exit 255; }`;
+
+/** Without a layout, the root is always reset if its owner or mode differs from that of the new bricks. This one covers all names. */
+const rootScript = `
+getfattr -n trusted.glusterfs.dht "$brick" >/dev/null 2>&1 && exit
+enter
+await_bricks
+${whileSingle}
+setfattr -n trusted.glusterfs.dht -v 0x000000010000000000000000ffffffff .`;
+
+/** xargs ends with 123 if a command has failed, for example on a directory that a client has deleted. */
+const withXargs = (words: string): string => `
+export top volume
+enter --aux-gfid-mount </dev/null
+await_bricks
+[ -z "$missed" ] || fail "the mount has not reached all bricks"
+cd .gfid || exit
+errors=$(xargs ${words} 2>&1 >/dev/null)
+status=$?
+problem=$(echo "$errors" | grep -Ev ': (No such file or directory|Stale file handle)$' | sed -n 1p)
+[ -z "$problem" ] && [ $status -lt 124 ] || fail "$problem"`;
+
+const markScript = withXargs(
+  `-n 100 -P 4 sh -c '${whileSingle}; exec setfattr -n trusted.glusterfs.dht.mds -v 0x00000000 "$@"' sh`,
+);
+/** One at a time, because two lookups at once cause the damage. */
+const visitScript = withXargs('stat -c %a');
+const putBackScript = withXargs(`-L 1 sh -c 'chown $1 $0 && chmod $2 $0'`);
+
+/** Only for a volume with one subvolume. */
+export function markRoot(volume: VolumeInfo, runCommand: RunCommand): Promise<void> {
+  return run(volume, rootScript, runCommand);
+}
+
+/** Adds the mark that GlusterFS omits while a volume has one subvolume. */
+export function mark(
+  volume: VolumeInfo,
+  directories: readonly Recorded[],
+  runCommand: RunCommand,
+): Promise<void> {
+  return runForLines(
+    volume,
+    markScript,
+    directories.map(({ gfid }) => gfid),
+    runCommand,
+  );
+}
+
+/** Looks the directories up, which creates them on new bricks. */
+export function visit(
+  volume: VolumeInfo,
+  directories: readonly Recorded[],
+  runCommand: RunCommand,
+): Promise<void> {
+  return runForLines(
+    volume,
+    visitScript,
+    directories.map(({ gfid }) => gfid),
+    runCommand,
+  );
+}
+
+/** Gives the directories their recorded owner and mode. */
+export function putBack(
+  volume: VolumeInfo,
+  directories: readonly Recorded[],
+  runCommand: RunCommand,
+): Promise<void> {
+  // With fewer than five digits, chmod keeps the setgid bit of a directory.
+  const lines = directories.map(
+    ({ gfid, uid, gid, mode }) => `${gfid} +${uid}:+${gid} ${mode.toString(8).padStart(5, '0')}`,
+  );
+  return runForLines(volume, putBackScript, lines, runCommand);
+}
+
+async function runForLines(
+  volume: VolumeInfo,
+  script: string,
+  lines: readonly string[],
+  runCommand: RunCommand,
+): Promise<void> {
+  for (let at = 0; at < lines.length; at += linesPerMount) {
+    const input = `${lines.slice(at, at + linesPerMount).join('\n')}\n`;
+    await run(volume, script, (command) => runCommand({ ...command, input }));
+  }
+}
+
+async function run(volume: VolumeInfo, script: string, runCommand: RunCommand): Promise<void> {
+  const { problem } = await runVolumeScript(volume, { script, timeoutMs }, runCommand);
+  if (problem !== null) throw new MortarError('command-failed', problem);
+}

@@ -1,0 +1,126 @@
+// Keeps the owners and modes of a volume's directories through an add-brick: marks and records them before it, and restores them afterwards.
+import { present } from '../../../shared/lib/assert.ts';
+import { describeError } from '../../../shared/lib/errors.ts';
+import { dayMs, minuteMs } from '../../../shared/lib/time.ts';
+import type { DirectoryJob } from '../../../shared/model/directory-job.ts';
+import { type Gluster, mostEntries } from '../../../shared/model/gluster.ts';
+import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
+import type { GlusterCli } from '../gluster-cli.ts';
+import type { HostEdges } from '../host-edges.ts';
+import { createJobs, type JobEdges } from './jobs.ts';
+import { catchUp, markSince, recordDirectories } from './record-directories.ts';
+import { type Expansion, openRecordStore, recordedVolumes } from './record-store.ts';
+import { restoreDirectories } from './restore-directories.ts';
+import { watchDirectories } from './watch-directories.ts';
+
+/** A record serves the next order for ten times as long as it took, up to this limit. Later, clients have changed too much. */
+const longestReuseMs = 5 * minuteMs;
+/** The add-brick must follow the last pass at once, so its order waits longer for that. */
+const lastPassLimitMs = minuteMs;
+
+export interface DirectoryGuard {
+  /** Continues with the add-bricks that the last process did not finish. */
+  resume(): Promise<void>;
+  /** These two resolve with null if the work is done, or with the job that is still running or has failed. */
+  mark(volume: VolumeInfo): Promise<DirectoryJob | null>;
+  record(volume: VolumeInfo): Promise<DirectoryJob | null>;
+  /** Runs `add` after `record` is done. Unless its result shows that no bricks were added, a job then restores the directories. */
+  during<T extends { kind: string }>(volume: VolumeInfo, add: () => Promise<T>): Promise<T>;
+  /** Adds `directoryJobs` to `gluster`. */
+  withJobs(gluster: Gluster): Gluster;
+  stop(): Promise<void>;
+}
+
+export function createDirectoryGuard(
+  edges: Pick<HostEdges, 'clock' | 'log' | 'runCommand' | 'filesystem' | 'stateDirectory'>,
+  gluster: Pick<GlusterCli, 'readVolume'>,
+): DirectoryGuard {
+  const { clock, log } = edges;
+  const jobs = createJobs(edges);
+  const markedAt = new Map<string, number>();
+  const records = new Map<string, { expansion: Expansion; usableUntil: number }>();
+  const warn = (error: unknown): void =>
+    log.warn({ error: describeError(error) }, 'cannot use a record of directories');
+
+  async function unlessDone(volumeId: string, limitMs?: number): Promise<DirectoryJob | null> {
+    const job = await jobs.waitFor(volumeId, limitMs);
+    return job === undefined || job.status === 'done' ? null : job;
+  }
+
+  function restore(volumeId: string, job: JobEdges): Promise<string | null> {
+    const readVolume = async (name: string): Promise<VolumeInfo | null> => {
+      const volume = await gluster.readVolume(name);
+      return volume?.id === volumeId ? volume : null;
+    };
+    return restoreDirectories(readVolume, openRecordStore(edges, volumeId), job);
+  }
+
+  async function resumeOne(volumeId: string): Promise<void> {
+    const store = openRecordStore(edges, volumeId);
+    const isDue =
+      (await store.hasExpansion()) && clock.now() - (await store.readExpansion()).listedAt < dayMs;
+    if (isDue) jobs.start(volumeId, 'restore', (job) => restore(volumeId, job));
+    else await store.clear();
+  }
+
+  return {
+    async resume() {
+      for (const volumeId of (await recordedVolumes(edges).catch(warn)) ?? [])
+        await resumeOne(volumeId).catch(warn);
+    },
+
+    async mark(volume) {
+      const earlier = await unlessDone(volume.id);
+      if (earlier?.status === 'running') return earlier;
+      const beganAt = clock.now();
+      jobs.start(volume.id, 'mark', async (job) => {
+        await markSince(volume, markedAt.get(volume.id) ?? 0, job);
+        if (markedAt.size >= mostEntries) markedAt.clear();
+        markedAt.set(volume.id, beganAt);
+        return null;
+      });
+      return unlessDone(volume.id);
+    },
+
+    async record(volume) {
+      const earlier = await unlessDone(volume.id);
+      if (earlier?.status === 'running') return earlier;
+      const beganAt = clock.elapsed();
+      const known = records.get(volume.id);
+      if (known !== undefined && beganAt < known.usableUntil) {
+        jobs.start(volume.id, 'record', (job) => catchUp(volume, known.expansion, job).then(() => null));
+        return unlessDone(volume.id, lastPassLimitMs);
+      }
+      records.delete(volume.id);
+      jobs.start(volume.id, 'record', async (job) => {
+        const expansion = await recordDirectories(volume, openRecordStore(edges, volume.id), job);
+        const usableMs = Math.min(longestReuseMs, 10 * (clock.elapsed() - beganAt));
+        records.set(volume.id, { expansion, usableUntil: clock.elapsed() + usableMs });
+        return null;
+      });
+      return unlessDone(volume.id);
+    },
+
+    async during(volume, add) {
+      const { expansion } = present(records.get(volume.id), 'a record of the directories');
+      const store = openRecordStore(edges, volume.id);
+      await store.writeExpansion(expansion);
+      const adding = watchDirectories(volume, expansion, add, { ...edges, runCommand: jobs.runCommand });
+      // The job starts now, so that no report shows the new bricks without it.
+      jobs.start(volume.id, 'restore', async (job) => {
+        const kind = (await adding.catch(() => null))?.kind;
+        if (kind !== 'applied' && kind !== 'unknown') return store.forgetExpansion().then(() => null);
+        records.delete(volume.id);
+        if (expansion.recent.size > 0) await store.writeExpansion(expansion).catch(warn);
+        return restore(volume.id, job);
+      });
+      return adding.finally(() => jobs.waitFor(volume.id));
+    },
+
+    withJobs(seen) {
+      const directoryJobs = jobs.reported().slice(0, mostEntries);
+      return directoryJobs.length === 0 ? seen : { ...seen, directoryJobs };
+    },
+    stop: jobs.stop,
+  };
+}

@@ -1,0 +1,82 @@
+// Tells the damage of an add-brick to a directory from a client's change. PURE. GlusterFS creates each directory on the new bricks at its first
+// lookup, and then sets its owner and mode. A second lookup in between writes wrong values to all bricks: root:root and mode 000 if the
+// directory has no mark, and otherwise the mode of the unfinished copy, and its owner and group if their numbers are higher.
+
+export interface Permissions {
+  readonly uid: number;
+  readonly gid: number;
+  readonly mode: number;
+}
+
+/** What is recorded of a directory. */
+export interface Recorded extends Permissions {
+  readonly gfid: string;
+  /** The ctime that GlusterFS keeps, which clients change and the damage does not. Null if unknown. */
+  readonly ctime: string | null;
+}
+
+export interface Directory extends Recorded {
+  /** In the form of `ctime`. They are equal if the last change was one of its entries. */
+  readonly mtime: string | null;
+  /** Whether this brick has trusted.glusterfs.dht.mds, which says that its subvolume has the true owner and mode. */
+  readonly isMarked: boolean;
+  readonly parent: Permissions;
+  /** Whether the parent has a default ACL, which can take rights from a new copy. */
+  readonly inheritsAcl: boolean;
+}
+
+const setgid = 0o2000;
+const withoutSetIds = 0o1777;
+
+/** Whether mkdir would not give the copy on a new brick the group and mode of `directory`. */
+export function isAtRisk(directory: Directory): boolean {
+  const { gid, mode } = unfinishedCopy(directory, directory.parent);
+  return gid !== directory.gid || mode !== directory.mode || directory.inheritsAcl;
+}
+
+/**
+ * Updates `record`, which is by gfid, with new directories and with the changes of clients. Returns the recorded state of the damaged
+ * directories. One that is first seen after its reset stays unrecorded.
+ */
+export function compare(record: Map<string, Recorded>, directories: readonly Directory[]): Recorded[] {
+  const damaged: Recorded[] = [];
+  for (const now of directories) {
+    const before = record.get(now.gfid);
+    if (before !== undefined && isDamaged(before, now)) damaged.push(before);
+    else if (before !== undefined || !isReset(now)) record.set(now.gfid, now);
+  }
+  return damaged;
+}
+
+function isDamaged(before: Recorded, now: Directory): boolean {
+  if (before.uid === now.uid && before.gid === now.gid && before.mode === now.mode) return false;
+  if (isReset(now) && (before.uid !== 0 || before.gid !== 0)) return true;
+  const hasTimes = before.ctime !== null && now.ctime !== null;
+  if (hasTimes && before.ctime === now.ctime) return now.mode === 0 || isPossibleDamage(before, now);
+  if (hasTimes && now.ctime !== now.mtime) return false;
+  return isReset(now) || isTypicalDamage(before, now);
+}
+
+function isReset({ uid, gid, mode }: Permissions): boolean {
+  return uid === 0 && gid === 0 && mode === 0;
+}
+
+/** An unchanged ctime alone proves nothing: a client whose clock is behind does not change it. */
+function isPossibleDamage(before: Permissions, now: Directory): boolean {
+  const [old, left] = [before.mode & withoutSetIds, now.mode & withoutSetIds];
+  return now.uid >= before.uid && now.gid >= before.gid && left === (now.inheritsAcl ? left & old : old);
+}
+
+function isTypicalDamage(before: Permissions, now: Directory): boolean {
+  const copy = unfinishedCopy(before, now.parent);
+  return now.uid === copy.uid && now.gid === copy.gid && (now.mode === copy.mode || now.mode === before.mode);
+}
+
+function unfinishedCopy({ uid, gid, mode }: Permissions, parent: Permissions): Permissions {
+  const inherited = parent.mode & setgid;
+  return {
+    uid,
+    gid: inherited === 0 ? gid : Math.max(gid, parent.gid),
+    mode: (mode & withoutSetIds) | inherited,
+  };
+}

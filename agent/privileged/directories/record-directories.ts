@@ -1,0 +1,88 @@
+// Marks and records the directories of a volume before an add-brick. The marks stay on the bricks, so a job that starts again only reads
+// what is done.
+import { subvolumeSize } from '../../../shared/model/volume.ts';
+import type { RunCommand } from '../../../shared/runtime/run-command.ts';
+import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
+import { mark, markRoot } from './change-directories.ts';
+import type { Directory } from './directory.ts';
+import type { JobEdges } from './jobs.ts';
+import { allGfids, chooseSliceWidth, listDirectories, type Slice, slicesOf } from './list-directories.ts';
+import type { Expansion, RecordStore } from './record-store.ts';
+
+/** Clients create directories during each pass. Those of a pass this short are left to the watch during the add-brick. */
+const shortPassMs = 3_000;
+const mostPasses = 5;
+
+/** GlusterFS marks the directories of larger volumes itself. */
+export function needsMarks(volume: VolumeInfo): boolean {
+  return volume.bricks.length === subvolumeSize(volume);
+}
+
+/** Marks the directories that were created after `since`, ms since 1970. */
+export async function markSince(
+  volume: VolumeInfo,
+  since: number,
+  { runCommand, advance }: JobEdges,
+): Promise<void> {
+  await markRoot(volume, runCommand);
+  for (const slice of slicesOf(await chooseSliceWidth(volume, runCommand))) {
+    await mark(volume, unmarked(await listDirectories(volume, { ...slice, since }, runCommand)), runCommand);
+    advance(slice);
+  }
+}
+
+/** Writes all directories to `store`, and marks those that need it. */
+export async function recordDirectories(
+  volume: VolumeInfo,
+  store: RecordStore,
+  edges: JobEdges,
+): Promise<Expansion> {
+  const { clock, runCommand } = edges;
+  await store.clear();
+  if (needsMarks(volume)) await markRoot(volume, runCommand);
+  const sliceWidth = await chooseSliceWidth(volume, runCommand);
+  const beganAt = clock.now();
+  for (const slice of slicesOf(sliceWidth)) {
+    await store.writeSlice(slice, await listMarked(volume, slice, runCommand));
+    edges.advance(slice);
+  }
+  const expansion: Expansion = {
+    volume: volume.name,
+    sliceWidth,
+    beganAt,
+    listedAt: beganAt,
+    recent: new Map(),
+  };
+  for (let pass = 0; pass < mostPasses && clock.now() - expansion.listedAt > shortPassMs; pass += 1)
+    await catchUp(volume, expansion, edges);
+  return expansion;
+}
+
+/** Marks the directories that clients have created since the last pass, and adds them to `expansion`. */
+export async function catchUp(
+  volume: VolumeInfo,
+  expansion: Expansion,
+  { clock, runCommand }: JobEdges,
+): Promise<void> {
+  const listedAt = clock.now();
+  const recent = await listMarked(volume, { ...allGfids, since: expansion.listedAt }, runCommand);
+  for (const directory of recent) expansion.recent.set(directory.gfid, directory);
+  expansion.listedAt = listedAt;
+}
+
+/** A mark changes the ctime, so the directories are read again. */
+async function listMarked(
+  volume: VolumeInfo,
+  part: Slice & { since?: number },
+  runCommand: RunCommand,
+): Promise<Directory[]> {
+  const directories = await listDirectories(volume, part, runCommand);
+  const missing = needsMarks(volume) ? unmarked(directories) : [];
+  if (missing.length === 0) return directories;
+  await mark(volume, missing, runCommand);
+  return listDirectories(volume, part, runCommand);
+}
+
+function unmarked(directories: readonly Directory[]): Directory[] {
+  return directories.filter(({ isMarked }) => !isMarked);
+}

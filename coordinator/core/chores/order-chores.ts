@@ -1,0 +1,49 @@
+// Orders the chores that are due (cluster/chore.ts), one at a time on each server. A freeze stops them, and so does `mode=off` for its volume.
+import { sha256Hex } from '../../../shared/lib/hash.ts';
+import { dayMs } from '../../../shared/lib/time.ts';
+import { type Order, ticketLifeMs } from '../../../shared/model/order.ts';
+import { type Chore, type ChoreStep, type Chores, isPending, noPlan, subjectOf } from '../cluster/chore.ts';
+import { type Cluster, serverNamed } from '../cluster/cluster.ts';
+import type { State } from '../cluster/state.ts';
+import { policyOf } from '../plans/policy-of.ts';
+import { dueMarks } from './mark-directories.ts';
+import { dueReclaims, withFreeSpace } from './reclaim-space.ts';
+
+/** The chores of `state` that still matter, with those that are ordered now. */
+export function orderChores(state: State, cluster: Cluster): Chores {
+  const { now } = cluster;
+  const chores = new Map<string, Chore>();
+  for (const [subject, chore] of state.chores ?? []) {
+    const ageMs = now - chore.order.issuedAt;
+    const isOvertaken = chore.outcome === null && chore.order.epoch !== state.epoch;
+    if (ageMs >= 0 && ageMs < dayMs && !isOvertaken) chores.set(subject, withFreeSpace(chore, cluster));
+  }
+  if (state.intent.isFrozen) return chores;
+  const busy = new Set(
+    [...chores.values()].flatMap((chore) => (isPending(chore, now) ? chore.order.server : [])),
+  );
+  for (const step of [...dueReclaims(state, cluster, chores), ...dueMarks(state, cluster, chores)]) {
+    const ticket = serverNamed(cluster, step.server)?.state.report.ticket;
+    if (ticket === undefined || busy.has(step.server)) continue;
+    busy.add(step.server);
+    const order = { ...orderOf(step, state.epoch, now), ticket };
+    chores.set(subjectOf(step), withFreeSpace({ order, outcome: null }, cluster));
+  }
+  return chores;
+}
+
+function orderOf(step: ChoreStep, epoch: number, now: number): Chore['order'] {
+  const { server } = step;
+  const id = `${epoch}.${noPlan}.${sha256Hex(subjectOf(step)).slice(0, 16)}.${now}`;
+  return { id, epoch, plan: noPlan, stepIndex: 0, server, issuedAt: now, deadline: now + ticketLifeMs, step };
+}
+
+/** The orders of chores to send at `now`. One that is no longer allowed is withdrawn. */
+export function choresToSend(state: State, now: number): Order[] {
+  return [...(state.chores?.values() ?? [])]
+    .filter((chore) => isPending(chore, now))
+    .map(({ order }) => {
+      const isAllowed = !state.intent.isFrozen && policyOf(state, order.step.volume).mode !== 'off';
+      return isAllowed ? order : { ...order, isWithdrawn: true };
+    });
+}

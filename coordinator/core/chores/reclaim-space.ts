@@ -1,0 +1,106 @@
+// Decides when to free the blocks that XFS allocates ahead of growing files. A few appends can make a brick look full, and then writes fail
+// or the volume is expanded for nothing.
+import { hourMs, minuteMs } from '../../../shared/lib/time.ts';
+import type { Filesystem } from '../../../shared/model/filesystem.ts';
+import type { Policy } from '../../../shared/model/policy.ts';
+import { type Chore, type ChoreStep, type Chores, subjectOf } from '../cluster/chore.ts';
+import {
+  bricksOf,
+  type Cluster,
+  type ClusterBrick,
+  type ClusterVolume,
+  filesystemAt,
+} from '../cluster/cluster.ts';
+import type { State } from '../cluster/state.ts';
+import type { CrossedVolume, Wait } from '../growth/hold-and-cooldown.ts';
+import { policyOf } from '../plans/policy-of.ts';
+
+/** The least time between two orders for a filesystem. Preallocation prevents fragmentation, so it is not freed more often than needed. */
+const restMs = { usual: 5 * minuteMs, nearlyFull: 10_000, afterFailure: hourMs };
+/** Below this, GlusterFS diverts new files from a brick by default. */
+const nearlyFullPercent = 10;
+/** A filesystem that has lost less of its size since the last order has nothing to give back. */
+const leastLossShare = 0.005;
+/** A server that does not answer delays an expansion by at most this. */
+const longestWaitMs = 15_000;
+
+export function dueReclaims(state: State, cluster: Cluster, chores: Chores): ChoreStep[] {
+  return cluster.volumes.flatMap((volume) => {
+    const policy = policyOf(state, volume.volume.name);
+    if (policy.mode === 'off') return [];
+    const crossed = state.crossedSince.has(volume.volume.name) ? volume.fullest : null;
+    return volume.subvolumes
+      .filter(
+        (subvolume) =>
+          subvolume === crossed ||
+          (subvolume.freeBytes === null ? subvolume.bricks : [subvolume]).some((part) => isLow(part, policy)),
+      )
+      .flatMap(({ bricks }) => bricks)
+      .flatMap((brick) => {
+        const step = stepFor(brick, volume);
+        const { filesystem } = brick;
+        return step !== null &&
+          filesystem !== null &&
+          isDue(chores.get(subjectOf(step)), filesystem, cluster.now)
+          ? step
+          : [];
+      });
+  });
+}
+
+function isLow(
+  { freeBytes, sizeBytes }: Pick<ClusterBrick, 'freeBytes' | 'sizeBytes'>,
+  { level }: Policy,
+): boolean {
+  if (freeBytes === null || sizeBytes === null) return false;
+  const percent = Math.max(level.freePercent, nearlyFullPercent);
+  return freeBytes < Math.max((sizeBytes * percent) / 100, level.freeBytes ?? 0);
+}
+
+/** Null if the brick has no preallocated space, or its server cannot free it now. */
+function stepFor(
+  { brick, server, seen, isUp, filesystem }: ClusterBrick,
+  { volume }: ClusterVolume,
+): ChoreStep | null {
+  if (server?.isFresh !== true || server.state.report.doesChores !== true) return null;
+  if (filesystem?.type !== 'xfs' || filesystem.isReadOnly) return null;
+  if (brick.isArbiter || isUp !== true || seen?.isDiskHanging === true) return null;
+  const { mountPoint } = filesystem;
+  return { kind: 'reclaim-space', server: server.name, volume: volume.name, volumeId: volume.id, mountPoint };
+}
+
+function isDue(last: Chore | undefined, { freeBytes, sizeBytes }: Filesystem, now: number): boolean {
+  if (last === undefined) return true;
+  const { order, outcome, mostFreeBytes = 0 } = last;
+  const ageMs = now - (outcome?.endedAt ?? order.issuedAt);
+  if (outcome?.kind !== 'done')
+    return ageMs >= (outcome?.kind === 'failed' ? restMs.afterFailure : restMs.usual);
+  const isNearlyFull = 100 * freeBytes < nearlyFullPercent * sizeBytes;
+  return (
+    ageMs >= (isNearlyFull ? restMs.nearlyFull : restMs.usual) &&
+    mostFreeBytes - freeBytes >= leastLossShare * sizeBytes
+  );
+}
+
+/** Returns `chore` with the current `mostFreeBytes`. */
+export function withFreeSpace(chore: Chore, cluster: Cluster): Chore {
+  const { step } = chore.order;
+  if (step.kind !== 'reclaim-space') return chore;
+  const freeBytes = filesystemAt(cluster, step.server, step.mountPoint)?.freeBytes ?? 0;
+  return freeBytes > (chore.mostFreeBytes ?? 0) ? { ...chore, mostFreeBytes: freeBytes } : chore;
+}
+
+/** The wait until the servers of a volume that has just crossed a threshold report what they have reclaimed; null if they have. */
+export function waitForReclaim({ state, volume, crossings, now }: CrossedVolume): Wait | null {
+  const endsAt = (crossings.emergencySince ?? crossings.crossedSince ?? 0) + longestWaitMs;
+  const isAwaited = (brick: ClusterBrick): boolean => {
+    const step = stepFor(brick, volume);
+    const outcome = step === null ? undefined : state.chores?.get(subjectOf(step))?.outcome;
+    return (
+      outcome === null || (outcome?.kind === 'done' && (brick.server?.state.beatAt ?? 0) <= outcome.endedAt)
+    );
+  };
+  return now < endsAt && bricksOf(volume).some(isAwaited)
+    ? { words: 'first reclaiming the space that XFS has preallocated', endsAt }
+    : null;
+}

@@ -1,0 +1,36 @@
+// A chore is an order without a plan. It holds back no plan and needs no approval, because it changes neither the pool nor a file. Only the
+// journal stores it: after a restart, the coordinator orders again what is due.
+import type { PlanId } from '../../../shared/model/names.ts';
+import { type Order, type Outcome, ticketLifeMs } from '../../../shared/model/order.ts';
+import type { StepOf } from '../../../shared/model/step.ts';
+
+export type ChoreStep = StepOf<'reclaim-space' | 'mark-directories'>;
+
+export interface Chore {
+  readonly order: Order & { readonly step: ChoreStep };
+  readonly outcome: Outcome | null;
+  /** For reclaimed space: the most that its filesystem has had free since the order. */
+  readonly mostFreeBytes?: number;
+}
+
+/** The newest chore of each subject within the last day, by `subjectOf`. */
+export type Chores = ReadonlyMap<string, Chore>;
+
+/** What the orders of chores have in place of a plan. */
+export const noPlan = 'no-plan' as PlanId;
+
+export function subjectOf(step: ChoreStep): string {
+  return step.kind === 'reclaim-space' ? `${step.server}:${step.mountPoint}` : step.volumeId;
+}
+
+/** Whether its server may still begin it, or has not answered yet. */
+export function isPending({ order, outcome }: Chore, now: number): boolean {
+  return outcome === null && now - order.issuedAt < ticketLifeMs;
+}
+
+/** The chore that waits for this outcome from this server. */
+export function choreAwaiting(chores: Chores | undefined, { orderId, server }: Outcome): Chore | undefined {
+  return chores
+    ?.values()
+    .find(({ order, outcome }) => order.id === orderId && order.server === server && outcome === null);
+}

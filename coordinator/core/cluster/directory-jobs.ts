@@ -1,0 +1,18 @@
+// Finds the work of servers on the directories of a volume.
+import type { DirectoryJob } from '../../../shared/model/directory-job.ts';
+import type { ServerName } from '../../../shared/model/names.ts';
+import type { Cluster } from './cluster.ts';
+import { collectReported, type ReportedServer } from './collect-reported.ts';
+
+export interface ReportedJob extends DirectoryJob {
+  readonly server: ServerName;
+}
+
+/** The jobs of all online servers. */
+export function directoryJobsIn({ servers }: Pick<Cluster, 'servers'>): ReportedJob[] {
+  return jobsOn(servers).flat();
+}
+
+const jobsOn = collectReported(({ name, isFresh, gluster }: ReportedServer) =>
+  isFresh ? (gluster?.directoryJobs?.map((job) => ({ ...job, server: name })) ?? null) : null,
+);
