@@ -102,6 +102,13 @@ const Volumes = Strict({
     description: 'the data in the new volume, such as "10TiB", or "50%" of its size (default 0)',
   }),
   growth_per_day: GrowthPerDay,
+  append_percent: Type.Optional(
+    Type.Number({
+      minimum: 0,
+      maximum: 100,
+      description: 'the part of the growth that is appended to existing files, 0 to 100 (default 0)',
+    }),
+  ),
   from_day: Day(0, 'the day on which the volume is created, 0 to 1830 (default 0, the first day)', {
     default: 0,
   }),
@@ -159,7 +166,7 @@ export const ClusterFile = Strict({
   approval: Type.String({
     maxLength: 32,
     default: '0s',
-    description: 'the time until a plan is approved if the policy has mode "plan", such as "1d" (default 0s)',
+    description: 'the time until a proposed expansion or rebalance is approved, such as "1d" (default 0s)',
   }),
   policy: PolicySettings(
     'the policy of all volumes: a table [policy] with the settings of `mortar policy --set` (default: the default policy)',

@@ -110,6 +110,7 @@ function volumesOf(file: ClusterFile, refuse: Refuse): DescribedVolume[] {
       subvolumes: subvolumes ?? null,
       used,
       growth: readGrowth(withByteUnit(volume.growth_per_day), `${pointer}/growth_per_day`, refuse),
+      appendPercent: volume.append_percent ?? 0,
       policy: readPolicy(base, volume.policy, `${pointer}/policy`, refuse),
       shares: shares.get(name) ?? [],
       fromDay: volume.from_day,

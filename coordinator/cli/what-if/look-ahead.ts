@@ -1,6 +1,7 @@
 // Runs the coordinator's decision code on the simulated cluster in a file.
 import { didYouMean } from '../../../shared/lib/did-you-mean.ts';
 import { describeError, MortarError } from '../../../shared/lib/errors.ts';
+import { riskOfMoves, unattendedMoves } from '../../../shared/model/unattended-moves.ts';
 import { checkConfig, configError } from '../../../shared/runtime/config-file.ts';
 import { readWrittenText } from '../../../shared/runtime/files.ts';
 import { systemFilesystem } from '../../../shared/runtime/filesystem.ts';
@@ -39,6 +40,8 @@ export async function lookAhead(
   const warning = describePlainSizes(parsed, plainKeys);
   if (warning !== null) warn(warning);
   for (const sentence of describeUnknownNames(cluster)) warn(sentence);
+  const [moves] = cluster.volumes.flatMap(({ name, policy }) => unattendedMoves(policy, name) ?? []);
+  if (moves !== undefined) warn(`${moves.sentence}. ${riskOfMoves}`);
   return { outlook: simulate(cluster), hasDates: file.start !== undefined };
 }
 

@@ -47,6 +47,8 @@ export interface DescribedVolume {
   /** Its content when it is created: bytes, or a share of `sizeBytes`. If that is null, a share of the placed size. */
   readonly used: { readonly bytes: number } | { readonly percent: number };
   readonly growth: GrowthRate;
+  /** The part of its growth that goes to existing files, and so to the subvolumes that hold them; 0 if missing. */
+  readonly appendPercent?: number;
   readonly shares: readonly DescribedShare[];
   readonly policy: Policy;
   readonly fromDay: number;

@@ -18,7 +18,8 @@ const reserveShare = 0.01;
 export function fillVolumes(pool: SyntheticPool, hours: number): void {
   for (const volume of pool.volumes) {
     const wanted = growthOf(volume, hours);
-    const written = writeFiles(volume, wanted);
+    const appended = usedBytesOf(volume) === 0 ? 0 : (wanted * (volume.described.appendPercent ?? 0)) / 100;
+    const written = appendToFiles(volume, appended) + writeFiles(volume, wanted - appended);
     if (written === 0) continue;
     for (const share of volume.shares) share.usedBytes += growthOfShare(share, hours) * (written / wanted);
     if (volume.shares.length > 0) pool.shareRevision += 1;
@@ -54,6 +55,19 @@ export function isFull(volume: SyntheticVolume): boolean {
 /** Whether clients can write nothing more to the share. */
 export function isShareFull({ described, usedBytes }: SyntheticShare): boolean {
   return described.sizeBytes - usedBytes < 1;
+}
+
+/** All files grow alike, and none can leave its subvolume. Returns the bytes that were written. */
+function appendToFiles(volume: SyntheticVolume, bytes: number): number {
+  if (bytes === 0) return 0;
+  const share = bytes / usedBytesOf(volume);
+  let written = 0;
+  for (const subvolume of volume.subvolumes) {
+    const part = Math.min(share * subvolume.usedBytes, Math.max(0, roomOn(volume, subvolume, reserveShare)));
+    write(volume, subvolume, part);
+    written += part;
+  }
+  return written;
 }
 
 /** Returns the bytes that were written. */

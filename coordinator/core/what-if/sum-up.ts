@@ -8,7 +8,7 @@ import type { SyntheticPool } from './synthetic-pool.ts';
 /** The summary for `pool`: how much it grows, and the first problem of each volume and share. */
 export function sumUp(
   { servers, volumes }: SyntheticPool,
-  outlook: Pick<Outlook, 'days' | 'growths' | 'stops' | 'volumes' | 'shares'>,
+  outlook: Pick<Outlook, 'days' | 'growths' | 'rebalances' | 'stops' | 'volumes' | 'shares'>,
 ): string {
   const { days, growths, stops, volumes: outlooks, shares } = outlook;
   const zones = new Set(servers.flatMap(({ zone }) => zone ?? []));
@@ -23,7 +23,7 @@ export function sumUp(
   });
   troubles.push(...describeFullShares(shares));
   const end = troubles.length === 0 ? 'no volume becomes full, and no plan is refused' : troubles.join('; ');
-  return `${what}, ${counted(days, 'day')}: ${describeGrowths(growths)}; ${end}.`;
+  return `${what}, ${counted(days, 'day')}: ${describeGrowths(growths)}${describeMoves(outlook.rebalances)}; ${end}.`;
 }
 
 function describeGrowths(growths: Outlook['growths']): string {
@@ -32,6 +32,12 @@ function describeGrowths(growths: Outlook['growths']): string {
   const bytes = growths.reduce((sum, { before, after }) => sum + after.sizeBytes - before.sizeBytes, 0);
   const add = growths.length === 1 ? 'adds' : 'add';
   return `${counted(growths.length, 'expansion')} ${add} ${counted(added, 'subvolume')} (${formatBytes(bytes)})`;
+}
+
+function describeMoves(rebalances: Outlook['rebalances']): string {
+  if (rebalances.length === 0) return '';
+  const bytes = rebalances.reduce((sum, { movedBytes }) => sum + movedBytes, 0);
+  return `, and ${formatBytes(bytes)} move in ${counted(rebalances.length, 'rebalance')}`;
 }
 
 function describeFullShares(shares: Outlook['shares']): string[] {

@@ -38,7 +38,7 @@ describe('the examples', () => {
     [
       'unlike-disks.toml',
       2,
-      /^6 servers in 2 zones with 2 volumes, 240 days: .*backup has no free slots from day 232 on/,
+      /^6 servers in 2 zones with 2 volumes, 240 days: .*backup has no free slots from day 230 on/,
     ],
   ])('%s says what it promises, and exits with %d', async (name, expected, summary) => {
     const { code, stdout, stderr } = await runMortar(['what-if', '-f', join(examples, name)]);

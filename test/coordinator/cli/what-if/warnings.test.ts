@@ -59,3 +59,30 @@ test('tags and servers that a policy names and the file does not have get a warn
   const { stderr } = await whatIf(`days = 1\n${server}${films}${policy}`);
   expect(stderr).toMatch(/^mortar: warning: no slot has the tag hdd\n.* there is no server t9.*\n$/);
 });
+
+test('a policy that moves files without approval gets a warning', async () => {
+  const policy = '[policy]\nmode = "auto"\nrebalance = "data"\nlimits.maxBricks = 9\n';
+  const { stderr } = await whatIf(`days = 1\n${server}${films}${policy}`);
+  expect(stderr).toMatch(/^mortar: warning: files of films can be moved without approval/);
+});
+
+test('only appends make files move, and fill a subvolume if the rebalance is not approved', async () => {
+  const disks = server.replace('{ size', '{ count = 4, size');
+  const outlook = (percent: number, approval: string) =>
+    whatIf(
+      `days = 30\napproval = "${approval}"\n${disks}${films}append_percent = ${percent}\n[policy]\nmode = "auto"\nlimits.maxBricks = 12\n`,
+    );
+  expect(await outlook(0, '1d')).toMatchObject({ code: 0, stdout: expect.not.stringMatching(/rebalance/i) });
+  expect(await outlook(50, '1d')).toMatchObject({
+    code: 0,
+    stdout: expect.stringMatching(/move\s+in\s+\d\s+rebalance.*will\s+fail/s),
+  });
+  expect(await outlook(50, '30d')).toMatchObject({
+    code: 2,
+    stdout: expect.stringMatching(/2 expansions.*is\s+full/s),
+  });
+  expect(await outlook(101, '1d')).toMatchObject({
+    code: 1,
+    stderr: expect.stringContaining('append_percent'),
+  });
+});
