@@ -5,6 +5,7 @@ import { formatDuration } from '../../../shared/lib/duration.ts';
 import { dayMs, hourMs, minuteMs } from '../../../shared/lib/time.ts';
 import { isSharded } from '../../../shared/model/volume.ts';
 import type { Subvolume } from '../cluster/cluster.ts';
+import { mostHours } from '../forecast/fold-history.ts';
 import { horizonMs } from '../forecast/forecast-full.ts';
 import type { VolumeFacts } from '../plans/policy-of.ts';
 import { crossedLevels, fullPercent, type Level } from './level.ts';
@@ -36,26 +37,33 @@ export function judgeHeadroom(facts: VolumeFacts, level: Level, now: number): He
   const { state, volume, policy } = facts;
   if (level.kind !== 'below' || volume.subvolumes.length < 2 || policy.balance.mode === 'auto') return [];
   if (crossedLevels(volume, policy).some(({ by }) => by === 'inodes')) return [];
-  // Without a margin, a proposal would be withdrawn and made again as the rate varies.
-  const margin = openRebalance(state, volume.volume) === undefined ? 1 : 2;
-  const noticeMs = margin * Math.max(leastNoticeMs, (policy.forecast?.leadTimeHours ?? 0) * hourMs);
+  const noticeMs = Math.max(leastNoticeMs, (policy.forecast?.leadTimeHours ?? 0) * hourMs);
+  // A proposal outlasts a varying rate and some quiet weeks. If the growth resumes, too little time may be left for a new one.
+  const watch =
+    openRebalance(state, volume.volume) === undefined
+      ? { noticeMs, spans: spansInHours }
+      : { noticeMs: 4 * noticeMs, spans: [...spansInHours, mostHours] };
   const growthOf = ownGrowthIn(facts, now);
   // Writes to shards that GlusterFS diverts can fail.
   const endangered = isSharded(volume.volume) ? level.fullest : null;
   return volume.subvolumes
-    .map((subvolume) => headroomOf(subvolume, growthOf, noticeMs))
+    .map((subvolume) => headroomOf(subvolume, growthOf, watch))
     .map((each) => (each.subvolume === endangered ? { ...each, isShort: true } : each))
     .sort(byUrgency);
 }
 
-function headroomOf(subvolume: Subvolume, growthOf: OwnGrowth, noticeMs: number): Headroom {
+function headroomOf(
+  subvolume: Subvolume,
+  growthOf: OwnGrowth,
+  { noticeMs, spans }: { noticeMs: number; spans: readonly number[] },
+): Headroom {
   const freePercent = subvolume.freePercent ?? 0;
   const lastsAt = (rises: readonly Rise[], leastMs: number): number => {
     const bytesPerMs = Math.max(...rises.map(({ bytes, ms }) => bytes / Math.max(ms, leastMs)));
     const ms = (subvolume.freeBytes ?? 0) / bytesPerMs;
     return ms <= horizonMs ? ms : Infinity;
   };
-  const rises = spansInHours.map((hours) => growthOf(subvolume, hours));
+  const rises = spans.map((hours) => growthOf(subvolume, hours));
   // A burst of minutes is not extrapolated to decide, but to tell how little time may be left.
   const lastsMs = lastsAt(rises, dayMs);
   const isUnproven = freePercent < fullPercent && rises.every(({ ms }) => ms < leastObservedMs);

@@ -1,6 +1,7 @@
 // How fast the existing files of a subvolume grow. Its trend does not show that: after an expansion, an old subvolume gets its share of new
 // files until it reaches cluster.min-free-disk. Only the growth of its own files continues from there, and can fill it.
 import { dayMs } from '../../../shared/lib/time.ts';
+import type { PlanRecord } from '../../../shared/model/plan.ts';
 import { parseSpaceLimit } from '../cluster/brick-space.ts';
 import type { Subvolume } from '../cluster/cluster.ts';
 import { subvolumeKeyAt } from '../cluster/subvolume-key.ts';
@@ -36,29 +37,61 @@ export function ownGrowthIn({ state, volume: { volume, subvolumes } }: VolumeFac
   const isAtLimit = ({ sizeBytes, usedBytes }: Sample): boolean =>
     sizeBytes - usedBytes <= limitOf(sizeBytes);
   const emptiest = useOf(subvolumes.reduce((a, b) => ((b.freePercent ?? 0) > (a.freePercent ?? 0) ? b : a)));
+  const growths = endedGrowths(state, volume);
   // Until the fix-layout of an expansion has ended, the old subvolumes get more than their share.
-  const sharedSince = Math.max(
-    emptiest.hours[0]?.at ?? now,
-    endedGrowths(state, volume).at(-1)?.endedAt ?? 0,
-  );
+  const sharedSince = Math.max(oldestOf(emptiest).at, growths.at(-1)?.endedAt ?? 0);
+  const crowdedUntil = lastCrowded(subvolumes.map(useOf), growths, isAtLimit);
 
   return (subvolume, hours) => {
     const use = useOf(subvolume);
     const { current } = use;
-    const first = use.hours.at(-hours) ?? use.hours[0] ?? use.recent[0] ?? current;
+    const start = use.hours.at(-hours) ?? oldestOf(use);
     const isDiverting =
       !isAtLimit(emptiest.current) && limitOf(current.sizeBytes) >= leastLimitShare * current.sizeBytes;
-    if (!isDiverting || isAtLimit(first)) return riseBetween(first, current);
-    const atLimit = firstSample(use, (sample) => sample.at > first.at && isAtLimit(sample));
+    if (!isDiverting) return riseBetween(start, current);
+    const first = start.at < crowdedUntil ? sampleAt(use, crowdedUntil) : start;
+    // The disks may have been smaller.
+    const isFilled = ({ at, usedBytes }: Sample): boolean =>
+      at >= first.at && isAtLimit({ ...current, usedBytes });
+    if (isFilled(first)) return riseBetween(first, current);
+    const atLimit = isFilled(current) ? firstSample(use, isFilled) : current;
     const since = riseBetween(atLimit, current);
     // Chance decides where the files of some hours go.
     if (first.at < sharedSince || now - sharedSince < dayMs) return since;
-    const emptiestAt = ({ at }: Sample): Sample => firstSample(emptiest, (sample) => sample.at >= at);
     // New files are spread by size, so the emptiest subvolume shows their share.
-    const share = riseBetween(emptiestAt(first), emptiestAt(atLimit)).bytes / emptiest.current.sizeBytes;
+    const share =
+      riseBetween(sampleAt(emptiest, first.at), sampleAt(emptiest, atLimit.at)).bytes /
+      emptiest.current.sizeBytes;
     const before = Math.max(0, riseBetween(first, atLimit).bytes - share * current.sizeBytes);
     return { bytes: before + since.bytes, ms: now - first.at };
   };
+}
+
+/** The end of the last expansion before which all subvolumes were at the limit, and so all took new files; 0 if there is none. */
+function lastCrowded(
+  uses: readonly Use[],
+  growths: readonly PlanRecord[],
+  isAtLimit: (sample: Sample) => boolean,
+): number {
+  const starts = uses.map((use) => oldestOf(use).at);
+  const added = starts.findLastIndex(
+    (at, index) =>
+      at > (starts[index - 1] ?? at) &&
+      uses
+        .slice(0, index)
+        .reverse()
+        .every((older) => isAtLimit(sampleAt(older, at))),
+  );
+  const growth = growths.findLast(({ plan }) => plan.before.subvolumes === added);
+  return Math.max(starts[added] ?? 0, growth?.endedAt ?? 0);
+}
+
+function oldestOf({ hours, recent, current }: Use): Sample {
+  return hours[0] ?? recent[0] ?? current;
+}
+
+function sampleAt(use: Use, time: number): Sample {
+  return firstSample(use, ({ at }) => at >= time);
 }
 
 function firstSample({ hours, recent, current }: Use, isWanted: (sample: Sample) => boolean): Sample {

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { subvolumeKeyAt } from '../../../../coordinator/core/cluster/subvolume-key.ts';
 import { approvePlan } from '../../../../coordinator/core/decisions/approve-plan.ts';
+import type { History } from '../../../../coordinator/core/forecast/fold-history.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { hourMs } from '../../../../shared/lib/time.ts';
@@ -58,6 +59,18 @@ function withPlans(state: State, records: readonly PlanRecord[]): State {
   return { ...state, plans: new Map(records.map((record) => [record.plan.id, record])) };
 }
 
+function withSamples(
+  state: State,
+  index: number,
+  change: (hours: History['hours']) => History['hours'],
+): State {
+  const [key, history] = [...state.histories][index]!;
+  return {
+    ...state,
+    histories: new Map(state.histories).set(key, { ...history, hours: change(history.hours) }),
+  };
+}
+
 function withOptions(cluster: ClusterSpec, options: Record<string, string>): ClusterSpec {
   return { ...cluster, volumes: { vol1: { ...cluster.volumes.vol1!, options } } };
 }
@@ -67,6 +80,18 @@ test.each<[string, State]>([
   ['rests below the emergency threshold', stateOf(uneven(3, 60), [still, daily(2)])],
   ['still gets its share of new files', stateOf(uneven(12, 60), [daily(4), daily(4)])],
   ['got new files until yesterday', stateOf(uneven(10, 60), [(days) => 4 * Math.max(0, days - 1), daily(4)])],
+  [
+    'took all new files until a late expansion',
+    withSamples(stateOf(uneven(3, 90), [(days) => 4 * Math.max(0, days - 0.5)]), 1, (hours) =>
+      hours.slice(-11),
+    ),
+  ],
+  [
+    'gets new files again on larger disks',
+    withSamples(stateOf(uneven(15, 60), [daily(4), daily(4)]), 0, (hours) =>
+      hours.map((hour, at) => (at < 48 ? { ...hour, sizeBytes: 62 * GiB } : hour)),
+    ),
+  ],
   ['grows slowly', stateOf(uneven(6, 60), [daily(0.1)])],
   ['is only monitored', stateOf(uneven(9, 60), [still], { mode: 'off' })],
 ])('an old subvolume that %s is a notice, and starts no hold time', (_, state) => {
@@ -116,8 +141,10 @@ describe('a proposal to rebalance', () => {
     expect(orders).not.toEqual([]);
   });
 
-  test('stays while the growth varies, and is withdrawn when it has ended, unless it was requested', () => {
+  test('stays while the growth varies or pauses, and is withdrawn when it has ended, unless it was requested', () => {
     expect(conclude(stateOf(uneven(6, 60), [daily(0.6)]), proposals()).planned).toEqual([]);
+    const paused: Gain = (days) => 8 * Math.max(0, days - 7.2);
+    expect(conclude(stateOf(uneven(2, 60), [paused]), proposals()).planned).toEqual([]);
     const resting = stateOf(uneven(6, 60), []);
     expect(conclude(resting, proposals()).planned).toEqual(['rebalance cancelled']);
     expect(conclude(resting, [{ ...proposals()[0]!, askedBy: 'ann' }]).planned).toEqual([]);
