@@ -1,51 +1,72 @@
 // Simulated years of a volume on unequal disks that fills at varying speed, and unevenly: how much clients could not write although the
-// volume had space, and how much was moved to avoid that. Beside Mortar's rule: a rebalance after each expansion, and none at all.
+// volume had space, and how much was moved to avoid that. The default of mode auto, beside a policy that moves files without approval.
 import fc from 'fast-check';
-import type { Policy } from '../../shared/model/policy.ts';
-import { anyWeeks, autoPolicy, liveAYear, type Year } from '../coordinator/core/balance/live-a-year.ts';
+import { dayMs } from '../../shared/lib/time.ts';
+import {
+  anyWeeks,
+  autoPolicy,
+  liveAYear,
+  movingPolicy,
+  type Year,
+} from '../coordinator/core/balance/live-a-year.ts';
 import { TiB } from '../coordinator/core/what-if/describe.ts';
 import type { Bench, BenchRow } from './bench.ts';
 
 const years = 10;
 const seed = 1;
 
-const unasked: Policy = { ...autoPolicy, balance: { ...autoPolicy.balance, mode: 'off' } };
-const rivals: Record<string, Policy> = {
-  'a rebalance after each expansion': { ...unasked, rebalance: 'data' },
-  'no rebalance': unasked,
-};
+type Figures = (years: readonly Year[]) => number[];
+
+const total =
+  (key: 'unwrittenBytes' | 'refusedBytes'): Figures =>
+  (all) => [all.reduce((sum, one) => sum + one[key], 0) / TiB];
+const moved: Figures = (all) => all.map((one) => one.movedBytes / one.writtenBytes);
+
+const cases = [
+  { group: 'only new files', isAppending: false, isApproving: true },
+  { group: 'appends, approval after a day', isAppending: true, isApproving: true },
+  { group: 'appends, no approval', isAppending: true, isApproving: false },
+] as const;
 
 export const year: Bench = {
   name: 'year',
-  question: 'How much must move in a year, so that no write fails while the volume has space?',
+  question: 'Which writes fail in a year, and how much moves, if files move only with approval?',
   async run(say) {
-    // One subvolume holds the files that are appended to all year.
-    const weeks = fc
-      .sample(anyWeeks, { numRuns: years, seed })
-      .map((each, index) => each.map((week) => ({ ...week, hot: index % 3 })));
-    const live = (policy: Policy): Year[] => weeks.map((each) => liveAYear(each, policy));
-    const mine = live(autoPolicy);
-    return Object.entries(rivals).flatMap(([name, policy]) => {
-      say(`  ${name}`);
-      return rowsBeside(name, mine, live(policy));
+    return cases.flatMap((each) => {
+      say(`  ${each.group}`);
+      return rowsOf(each);
     });
   },
 };
 
-function rowsBeside(name: string, mine: readonly Year[], theirs: readonly Year[]): BenchRow[] {
-  const row = (what: string, unit: string, figuresOf: (years: readonly Year[]) => number[]) => ({
-    group: `beside ${name}`,
+function rowsOf({ group, isAppending, isApproving }: (typeof cases)[number]): BenchRow[] {
+  // One subvolume holds the files that are appended to all year.
+  const weeks = fc
+    .sample(anyWeeks, { numRuns: years, seed })
+    .map((each, index) =>
+      each.map((week) => ({ ...week, hot: index % 3, extra: isAppending ? week.extra : 0 })),
+    );
+  const mine = weeks.map((each) => liveAYear(each, autoPolicy, isApproving ? dayMs : Infinity));
+  const theirs = weeks.map((each) => liveAYear(each, movingPolicy));
+  const row = (what: string, unit: string, figuresOf: Figures, isNoneWanted: boolean): BenchRow => ({
+    group,
     what,
     samples: { unit, values: figuresOf(mine) },
-    besides: { what: name, samples: { unit, values: figuresOf(theirs) } },
+    besides: { what: 'balance.mode=auto', samples: { unit, values: figuresOf(theirs) } },
+    goal: isNoneWanted ? { sentence: 'none', isMet: figuresOf(mine).every((value) => value === 0) } : null,
   });
-  const refused = (of: readonly Year[]) => [of.reduce((sum, one) => sum + one.refusedBytes, 0) / TiB];
-  const moved = (of: readonly Year[]) => of.map((one) => one.movedBytes / one.writtenBytes);
+  const values = mine.flatMap(({ noticeDays }) => noticeDays ?? []);
+  const notice: BenchRow = {
+    group,
+    what: 'from the proposal to the first failed append',
+    samples: { unit: 'days', values },
+    besides: { what: 'the time for an approval', samples: { unit: 'days', values: [1] } },
+    goal: { sentence: 'at least a day', isMet: values.every((days) => days >= 1) },
+  };
   return [
-    {
-      ...row('writes that failed although the volume had space', 'TiB in all', refused),
-      goal: { sentence: 'none', isMet: refused(mine)[0] === 0 },
-    },
-    { ...row('moved', 'bytes per byte written', moved), goal: null },
+    row('new files that failed', 'TiB in all', total('unwrittenBytes'), true),
+    ...(isAppending ? [row('appends that failed', 'TiB in all', total('refusedBytes'), isApproving)] : []),
+    row('moved', 'bytes per byte written', moved, !isAppending || !isApproving),
+    ...(values.length > 0 ? [notice] : []),
   ];
 }

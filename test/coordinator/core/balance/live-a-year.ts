@@ -24,6 +24,9 @@ export const autoPolicy: Policy = {
   limits: { maxBricks: 100, maxSizeBytes: null, maxGrowthsPerDay: 4 },
 };
 
+/** Also moves files without approval. */
+export const movingPolicy: Policy = { ...autoPolicy, balance: { ...autoPolicy.balance, mode: 'auto' } };
+
 /** How fast the volume fills in a week, in TiB a day, and which subvolume gets how many times that in addition. */
 export interface Week {
   readonly perDay: number;
@@ -52,18 +55,22 @@ export interface Year {
   readonly writtenBytes: number;
   /** What clients could not append because one subvolume was full, while the volume as a whole had space. */
   readonly refusedBytes: number;
+  /** New files that found no room. */
+  readonly unwrittenBytes: number;
+  /** For how long a rebalance had been pending approval when the first append failed; null if none failed. */
+  readonly noticeDays: number | null;
   readonly subvolumes: number;
 }
 
-/** The weeks are repeated until the year is over. */
-export function liveAYear(weeks: readonly Week[], policy: Policy = autoPolicy): Year {
+/** The weeks are repeated until the year is over. An operator approves each proposal after `approvalMs`. */
+export function liveAYear(weeks: readonly Week[], policy: Policy = autoPolicy, approvalMs = 0): Year {
   const growth = { kind: 'bytes' as const, bytesPerDay: 0 };
   const described = volume('films', {
     ...{ kind: 'distribute', members: 1, sizeBytes: null, subvolumes: 3 },
     ...{ used: { percent: 40 }, growth, policy },
   });
   const disks = [4, 10, 6, 8, 12, 5, 9, 7, 10, 6];
-  const pool = createPool(cluster({ days, servers: servers(2, disks), volumes: [described] }));
+  const pool = createPool(cluster({ days, approvalMs, servers: servers(2, disks), volumes: [described] }));
   const problems = placeDescribed(pool, pool.described.volumes, monday);
   if (problems.length > 0) throw new Error(problems.join('; '));
   const films = present(pool.volumes[0], 'the volume');
@@ -74,20 +81,28 @@ export function liveAYear(weeks: readonly Week[], policy: Policy = autoPolicy): 
   let memory = noMemory;
   let movedBytes = 0;
   let refusedBytes = 0;
+  let unwrittenBytes = 0;
+  let pendingSince: number | null = null;
+  let noticeDays: number | null = null;
   for (let hour = 1; hour <= days * 24; hour += 1) {
     const now = monday + hour * hourMs;
     const { perDay, hot, extra } = present(weeks[Math.floor(hour / 168) % weeks.length], 'a week');
     growth.bytesPerDay = perDay * TiB;
+    const wantedBytes = usedBytesOf(films) + growth.bytesPerDay / 24;
     fillVolumes(pool, 1);
+    unwrittenBytes += Math.max(0, Math.floor(wantedBytes - usedBytesOf(films)));
     const target = present(films.subvolumes[hot % films.subvolumes.length], 'a subvolume');
     const appended = (extra * perDay * TiB) / 24;
     const room = Math.max(0, usableShare * target.sizeBytes - target.usedBytes);
     write(films, target, Math.min(room, appended));
     refusedBytes += Math.max(0, appended - room);
+    if (appended > room) noticeDays ??= (now - (pendingSince ?? now)) / (24 * hourMs);
     samples.add(samplePool(pool, now));
     if (hour % 24 !== 0) continue;
     const before = usedBytes();
     memory = settle(pool, { ...memory, histories: samples.histories() }, now).memory;
+    const isPending = memory.plans.values().some(({ status }) => status === 'proposed');
+    pendingSince = isPending ? (pendingSince ?? now) : null;
     const gained = usedBytes().reduce(
       (sum, bytes, index) => sum + Math.max(0, bytes - (before[index] ?? 0)),
       0,
@@ -97,5 +112,13 @@ export function liveAYear(weeks: readonly Week[], policy: Policy = autoPolicy): 
     moves.push({ day: hour / 24, after: films.subvolumes.map((one) => one.usedBytes / one.sizeBytes) });
   }
   const writtenBytes = usedBytesOf(films) - bytesBefore;
-  return { moves, movedBytes, writtenBytes, refusedBytes, subvolumes: films.subvolumes.length };
+  return {
+    moves,
+    movedBytes,
+    writtenBytes,
+    refusedBytes,
+    unwrittenBytes,
+    noticeDays,
+    subvolumes: films.subvolumes.length,
+  };
 }

@@ -1,9 +1,17 @@
-// A year of a volume on unequal disks that fills at varying speed, and unevenly: in mode auto no write fails while the volume has space,
-// and what a rebalance moved does not move back.
+// A year of a volume on unequal disks that fills at varying speed, and unevenly: new files always find room. If files may move, appends
+// do too, and what a rebalance moved does not move back.
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { dayMs } from '../../../../shared/lib/time.ts';
 import { randomCases } from '../../../support/random/random-cases.ts';
-import { anyWeeks, autoPolicy, liveAYear, type Week, type Year } from '../balance/live-a-year.ts';
+import {
+  anyWeeks,
+  autoPolicy,
+  liveAYear,
+  movingPolicy,
+  type Week,
+  type Year,
+} from '../balance/live-a-year.ts';
 
 function expectSteady({ moves, refusedBytes }: Year): void {
   expect(refusedBytes).toBe(0);
@@ -27,7 +35,7 @@ test.each<[string, Week[]]>([
     [0, 1, 2, 3, 4].map((hot) => ({ perDay: hot % 2 === 0 ? 0.1 : 0.02, hot, extra: 1 })),
   ],
 ])('no subvolume is full while others have space, and no file moves back, if %s', (_, weeks) => {
-  const year = liveAYear(weeks);
+  const year = liveAYear(weeks, movingPolicy);
   expectSteady(year);
   expect(year.moves.length).toBeGreaterThan(0);
 });
@@ -42,7 +50,23 @@ test('writes fail in the same year if files never move', () => {
 test('the same holds for any year', () => {
   // A year takes a second: a failure is not shrunk.
   fc.assert(
-    fc.property(anyWeeks, (weeks) => expectSteady(liveAYear(weeks))),
+    fc.property(anyWeeks, (weeks) => expectSteady(liveAYear(weeks, movingPolicy))),
     { numRuns: randomCases(3), endOnFailure: true },
   );
+});
+
+test('by default, new files alone expand the volume again and again, and none moves', () => {
+  const year = liveAYear([{ perDay: 0.15, hot: 0, extra: 0 }]);
+  expect(year).toMatchObject({ moves: [], unwrittenBytes: 0 });
+  expect(year.subvolumes).toBe(8);
+});
+
+test('by default, no append fails if each proposal is approved within a day', () => {
+  expect(liveAYear(oneIsHot, autoPolicy, dayMs)).toMatchObject({ refusedBytes: 0, unwrittenBytes: 0 });
+});
+
+test('without approvals no file moves, and appends fail only days after a rebalance was proposed', () => {
+  const year = liveAYear(oneIsHot, autoPolicy, Infinity);
+  expect(year).toMatchObject({ moves: [], unwrittenBytes: 0 });
+  expect(year.noticeDays).toBeGreaterThan(3);
 });
