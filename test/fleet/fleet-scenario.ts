@@ -21,7 +21,6 @@ const policy: Policy = {
   holdSeconds: 0,
   cooldownSeconds: 30,
   limits: { maxBricks: 300, maxSizeBytes: null, maxGrowthsPerDay: 1_000 },
-  rebalance: 'data',
 };
 
 const members = 3;

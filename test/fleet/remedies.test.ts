@@ -63,5 +63,11 @@ test('a volume that finds no free disk grows when each server has one more', asy
     'Otherwise mount new disks; mortar health shows how many servers',
   );
   take(0);
+  // The first subvolume is completely full by now, and its files move only with consent.
+  const [approve] = await fleet.until('the rebalance', async () =>
+    /mortar plan approve rebalance\S+/.exec(await type('mortar volumes films')),
+  );
+  expect((await fleet.get('/v1/volumes/films')).subvolumes.length).toBeGreaterThan(1);
+  await type(approve);
   await isWell();
 });

@@ -1,8 +1,10 @@
 // Clients on two real servers create files, extend old ones and make directories while a volume fills to 90% and expands twice. With
 // Mortar no call fails. In the same run with bricks added by hand, calls fail although the volume has space, which proves the test.
+
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { defaultPolicy, type Policy } from '../../../shared/model/policy.ts';
 import type { Written } from '../machinery/clients/busy-client.ts';
+import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { eagerPolicy } from '../machinery/cluster/eager-policy.ts';
 import { makeVolume, type Shape, shapes, spaceOf } from '../machinery/cluster/volume.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
@@ -86,7 +88,9 @@ for (const distribution of triedDistributions()) {
         async verify() {
           for (const client of clients) {
             await client.sh(`umount -l ${mountPoint}; ${mount(client)}`);
-            expect(await run(client, `verify ${listOf(client)}`)).toMatchObject({ wrong: 0, examples: [] });
+            await expectIntact(async () =>
+              expect(await run(client, `verify ${listOf(client)}`)).toMatchObject({ wrong: 0, examples: [] }),
+            );
           }
         },
       };

@@ -1,8 +1,10 @@
 // Rebalances volumes with one full and one empty brick on real servers: once on request while a client keeps writing, and once
 // automatically. Afterwards both bricks must be equally full, and every file must be unchanged. A third volume has no brick with enough
 // space for a plain rebalance.
+
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { defaultPolicy } from '../../../shared/model/policy.ts';
+import { expectIntact, expectVerified } from '../machinery/clients/expect-intact.ts';
 import { makeVolume } from '../machinery/cluster/volume.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { distributions } from '../machinery/host/lab-record.ts';
@@ -52,8 +54,7 @@ for (const distribution of distributions) {
             return most - least < 20;
           });
           await first.sh(`umount -l ${mountPoint}; mount -t glusterfs ${first.name}:/${name} ${mountPoint}`);
-          const verified = JSON.parse(await first.sh(`${writerProgram} verify ${mountPoint} ${list}`));
-          expect(verified).toMatchObject({ wrong: 0, examples: [] });
+          await expectVerified(first.sh(`${writerProgram} verify ${mountPoint} ${list}`));
           await first.sh(`for n in $(seq 20); do mkdir ${mountPoint}/directory-$n; done`);
         },
       };
@@ -143,7 +144,9 @@ for (const distribution of distributions) {
       const rebalance = await long;
       expect([other.status, rebalance.status]).toEqual(['done', 'done']);
       expect(other.startedAt).toBeLessThan(rebalance.endedAt);
-      expect(await first.sh(`find ${mountPoint} -type f | wc -l`)).toBe('2400\n');
+      await expectIntact(async () =>
+        expect(await first.sh(`find ${mountPoint} -type f | wc -l`)).toBe('2400\n'),
+      );
     });
   });
 }
