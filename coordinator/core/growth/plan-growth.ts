@@ -10,18 +10,16 @@ import { openPlans } from '../cluster/plan-index.ts';
 import { inPercent } from '../cluster/wording.ts';
 import { ongoing } from '../execution/concurrent-plans.ts';
 import { whyNoInodesToBalance } from '../gates/inode-room.ts';
+import { whyNoNewBricks } from '../gates/new-bricks.ts';
 import { whyNeverMoved } from '../gates/rebalance-gates.ts';
-import { whyOptionBreaksLayout } from '../gates/unsafe-options.ts';
-import { whatIsNotTold } from '../gates/unsupported-volume.ts';
 import { closedGrowthGates, whyRepairFirst } from '../gates/volume-gates.ts';
-import { whyAddCrashes, whyAddDiverges } from '../membership/allow-list.ts';
 import { brickHost } from '../membership/brick-host.ts';
 import { addSpace, shapeOf } from '../placement/brick-set.ts';
 import { type PlacementInput, rulesOf } from '../placement/placement-request.ts';
 import { reservationsFor } from '../placement/reservations.ts';
 import { checkGrowth } from '../plans/check-growth.ts';
 import type { PlanFor } from '../plans/goal-rule.ts';
-import { layoutNote, missingLayoutNote, whyLayoutHidesFiles } from '../plans/layout-steps.ts';
+import { layoutNote, whyEndingUnsafe } from '../plans/layout-steps.ts';
 import { whyNoLongerHolds } from '../plans/plan-validity.ts';
 import type { VolumeContext } from '../plans/policy-of.ts';
 import { mostNotChosen } from '../plans/propose-plan.ts';
@@ -65,11 +63,7 @@ export function planGrowth(wanted: Growth): GrowthPlan {
   const noGain = whyNoGain(volume) ?? whyBricksAddNothing(volume, policy);
   const inPlace = noGain === null ? planInPlace(growth) : null;
   if (inPlace !== null) return inPlace;
-  const refusal =
-    noGain ??
-    whyOptionBreaksLayout(volume.volume, state.declaration?.cluster) ??
-    whyAddCrashes(cluster, volume) ??
-    whyAddDiverges(cluster, volume);
+  const refusal = noGain ?? whyNoNewBricks(cluster, volume, state.declaration?.cluster ?? null);
   if (refusal !== null) {
     return {
       kind: 'refused',
@@ -86,7 +80,7 @@ export function planGrowth(wanted: Growth): GrowthPlan {
   const { placement, limits } = sizeGrowth(growth, input);
   const changed =
     whyNoLongerHolds(proposal, input, policy, placement.sets.length) ??
-    (proposal.status === 'cancelled' ? null : whyLayoutHidesFiles(proposal.plan.steps, growth));
+    (proposal.status === 'cancelled' ? null : whyEndingUnsafe(proposal.plan.steps, growth));
   if (changed === null && placement.sets.length > 0)
     return { kind: 'planned', plan: proposal.plan, limits, changed };
   // A cancelled plan has no precedence over other proposals, and nothing replaces it.
@@ -139,7 +133,6 @@ function planBricks(growth: Growth, changed: string | null): GrowthPlan {
     ...layoutNote(steps, growth),
     ...(growth.others ?? []),
     ...servers.map((server) => brickHost(cluster, volume, server).note),
-    whatIsNotTold(volume),
   ].filter((reason) => reason !== null);
   const goal = { kind: 'grow', volume: volume.name, volumeId: volume.id } as const;
   const plan = writePlan(state, cluster, goal, steps, { reasons, before, after, placement });
@@ -189,8 +182,7 @@ interface Ending {
  * the new bricks certainly take files. Files do not move while some need a repair.
  */
 function endingOf({ state, cluster, volume, policy }: Growth, added: Space, after: Space): Ending {
-  if (policy.rebalance === 'none')
-    return { kind: null, note: missingLayoutNote({ state, cluster, volume, policy }) };
+  if (policy.rebalance === 'none') return { kind: null, note: null };
   const isAsked = policy.rebalance === 'data';
   const crossed = policy.balance.mode === 'auto' ? crossedLevels(volume, policy) : [];
   // Promises to shares concern the volume as a whole.

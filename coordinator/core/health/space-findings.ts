@@ -20,6 +20,7 @@ import { whyUnsupported } from '../gates/unsupported-volume.ts';
 import { crossedLevels, describeFullest, fullPercent, type Trigger } from '../growth/level.ts';
 import { lastRefusedRebalance, whyUseless } from '../growth/past-rebalances.ts';
 import { describeLowQuota } from '../growth/weigh-quota.ts';
+import { recordedRisks } from '../plans/find-risks.ts';
 import { policyOf } from '../plans/policy-of.ts';
 import { makeFinding } from './make-finding.ts';
 
@@ -136,8 +137,10 @@ function detailsOfPlan(
   const { status, plan, steps } = record;
   const isOpen = status === 'proposed' || status === 'running' || status === 'paused';
   const givesSpace = ['grow', 'add-disks', 'rebalance'].includes(plan.goal.kind);
-  if (status === 'proposed' && plan.goal.kind === 'rebalance' && !plan.goal.isLayoutOnly)
-    return { as: 'move-proposed', PLAN: plan.id };
+  if (status === 'proposed' && givesSpace && recordedRisks(plan).length > 0) {
+    const isMove = plan.goal.kind === 'rebalance' && !plan.goal.isLayoutOnly;
+    return { as: isMove ? 'move-proposed' : 'risk-proposed', PLAN: plan.id };
+  }
   const isStalled = status === 'running' && steps.some((progress) => isHeldUp(progress, now));
   return isOpen && givesSpace ? { as: isStalled ? 'stalled' : status, PLAN: plan.id } : null;
 }

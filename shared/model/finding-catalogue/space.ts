@@ -45,7 +45,11 @@ const planned = {
   'move-proposed': {
     cause: `One subvolume needs space, and a rebalance is pending approval. ${riskOfMoves}`,
     remedy:
-      'Delete files, or enlarge the disks of that subvolume. Otherwise pause the programs that write, and approve the plan. To check it first: mortar plan show PLAN. Run: mortar plan approve PLAN',
+      'Delete files, or enlarge the disks of that subvolume. Otherwise read the risks of the plan, pause the programs that write, and approve it. Run: mortar plan show PLAN',
+  },
+  'risk-proposed': {
+    cause: 'Clients have filled the volume. A plan that gives it space has risks, and is pending approval.',
+    remedy: 'Read the risks of the plan, then approve it. Run: mortar plan show PLAN',
   },
   running: {
     cause: 'Clients have filled the volume. A plan that gives it space is in progress.',

@@ -118,7 +118,7 @@ test.each<[string, State, RegExp]>([
   const { planned, space, orders } = conclude(state);
   expect([planned, orders]).toEqual([['rebalance proposed'], []]);
   expect(space).toMatchObject([
-    { sentence: expect.stringMatching(words), remedy: expect.stringContaining('mortar plan approve') },
+    { sentence: expect.stringMatching(words), remedy: expect.stringContaining('Run: mortar plan show') },
   ]);
 });
 

@@ -44,7 +44,9 @@ function pass(pool: SimulatedPool, seconds: number, spec: StateSpec): void {
 }
 
 function fill(pool: SimulatedPool, disk: string): void {
-  for (const disks of Object.values(pool.cluster.servers)) disks[disk] = { ...disks[disk], freePercent: 8 };
+  const { servers } = pool.cluster;
+  for (const name of ['gluster1', 'gluster2', 'gluster4'])
+    servers[name] = { ...servers[name], [disk]: { freePercent: 8 } };
 }
 
 function planFor(pool: SimulatedPool, kind: string): PlanRecord | undefined {

@@ -70,8 +70,8 @@ test.each<[string, State, string, string]>([
 test.each<[string, Partial<Policy>, string]>([
   ['a closed window', { window: { days: ['sun'], from: '02:00', to: '04:00' } }, 'rebalance vol1'],
   ['balance.mode=off', { balance: { ...balance, mode: 'off' } }, 'rebalance vol1'],
-  ['balance.mode=plan', { balance: { ...balance, mode: 'plan' } }, 'plan approve rebalance-vol1'],
-])('with %s, the remedy starts the rebalance', (_, policy, command) => {
+  ['balance.mode=plan', { balance: { ...balance, mode: 'plan' } }, 'plan show rebalance-vol1'],
+])('with %s, the remedy leads to the rebalance', (_, policy, command) => {
   expect(findingOf(stateOf(full, {}, policy))?.remedy).toContain(`Run: mortar ${command}`);
 });
 
@@ -107,5 +107,11 @@ test('a volume that Mortar never changes is not offered a plan', () => {
 test('the finding of a sharded volume warns of failing writes', () => {
   expect(findingOf(stateOf(sharded))?.remedy).toMatch(
     /^Writes can fail once a subvolume has less than 10% free/,
+  );
+});
+
+test('a proposed expansion that moves files is shown before it is approved', () => {
+  expect(findingOf(stateOf(uneven(3, 4), {}, { mode: 'plan' }))?.remedy).toMatch(
+    /^Read the risks.*Run: mortar plan show grow-/,
   );
 });
