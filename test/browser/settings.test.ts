@@ -116,10 +116,10 @@ describe.skipIf(missingForBrowser() !== null)('an administrator', () => {
       served = await servePage(withConnected(shownState(), ['10.0.5.7']), files);
       const { page } = await visit(browser, served, '#/configuration', visitor);
       const risk = page.getByRole('note', { name: 'Risks' }).getByText('10.0.5.7 is connected');
-      const { text } = (await served.served.api.inject('/v1/cluster/file')).json();
-      await page
-        .getByRole('textbox', { name: 'cluster.toml' })
-        .fill(text.replace('name = "archive"', '$&\nallow = []'));
+      await press(page, 'Load the existing cluster');
+      const text = page.getByLabel('cluster.toml', { exact: true });
+      await expect.poll(() => text.inputValue(), { timeout: 10_000 }).not.toBe('');
+      await text.fill((await text.inputValue()).replace('name = "archive"', '$&\nallow = []'));
       await press(page, 'Preview changes');
       await risk.waitFor();
 

@@ -1,11 +1,13 @@
 // Shares exported by two gateways to a client without GlusterFS. A share is full at its size. Exports return after restarts, and a writing
 // client continues while the volume expands and every server, also the gateway with the address, loses power once.
+
 import { readFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { runMortar } from '../../coordinator/cli/run-mortar.ts';
 import type { Answer } from '../../support/runtime/coordinator-process.ts';
+import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { writeOverNfs, writeSteadily } from '../machinery/clients/write-over-nfs.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { healFilms } from '../machinery/operator/missing-copies.ts';
@@ -122,8 +124,12 @@ for (const distribution of triedDistributions()) {
       await seconds('exporting after the installation', Promise.all(gateways.map(exported)));
       await writes(client, 'photos');
       await copy(client, 'photos', 'hello');
-      expect(await client.sh(`nfs-cat 'nfs://${address}/photos/hello?version=4'`)).toBe('hello\n');
-      expect(await other.sh('cat /bricks/b1/films/shares/photos/hello')).toBe('hello\n');
+      await expectIntact(async () =>
+        expect(await client.sh(`nfs-cat 'nfs://${address}/photos/hello?version=4'`)).toBe('hello\n'),
+      );
+      await expectIntact(async () =>
+        expect(await other.sh('cat /bricks/b1/films/shares/photos/hello')).toBe('hello\n'),
+      );
       expect((await copy(client, 'mail', 'no')).stderr).toContain('NFS4ERR_NOENT');
       expect((await copy(other, 'photos', 'no')).stderr).toContain('NFS4ERR_NOENT');
       await mortar.until('no differences', async () => {
@@ -267,7 +273,7 @@ for (const distribution of triedDistributions()) {
       const lost = `for name in hello ${names.join(' ')}; do
         content=$(cat $name 2>&1); [ "$content" = $name ] || echo "$name has: $content"
       done`;
-      expect(await client.sh(`cd /mnt/photos; ${lost}`)).toBe('');
+      await expectIntact(async () => expect(await client.sh(`cd /mnt/photos; ${lost}`)).toBe(''));
       await client.sh(unmount('/mnt/photos'));
     });
 

@@ -1,7 +1,9 @@
 // Shares on real servers, used from machines outside the pool: the printed command mounts them, others are refused, and they are full at
 // their size.
+
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type Ended, runMortar } from '../../coordinator/cli/run-mortar.ts';
+import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import type { Server } from '../machinery/servers/server.ts';
 import { unmount } from '../machinery/servers/unmount.ts';
@@ -75,7 +77,9 @@ for (const distribution of triedDistributions()) {
       command = /^ {2}(mkdir .*)$/m.exec(stdout)?.[1] ?? '';
       expect(await isMounted(web, command)).toBe(true);
       expect(await isMounted(other, command)).toBe(false);
-      expect(await web.sh('echo hello >/mnt/photos/hello; cat /mnt/photos/hello')).toBe('hello\n');
+      await expectIntact(async () =>
+        expect(await web.sh('echo hello >/mnt/photos/hello; cat /mnt/photos/hello')).toBe('hello\n'),
+      );
       expect(await web.sh('df --output=size --block-size=1M /mnt/photos | tail -n 1')).toMatch(/^ *64\n$/);
     });
 
@@ -92,6 +96,10 @@ for (const distribution of triedDistributions()) {
         'mkdir -p /mnt/films; mount -t glusterfs gluster1:/films /mnt/films; ls /mnt/films/shares',
       );
       await other.sh(unmount('/mnt/films'));
+    });
+
+    test('other directories of the volume can no longer be mounted', async () => {
+      expect(await isMounted(other, command.replace('/films/shares/photos', '/films/shares'))).toBe(false);
     });
 
     test('it is full at its size, and has more room when it is larger', async () => {
@@ -147,7 +155,7 @@ for (const distribution of triedDistributions()) {
         'the mount to end',
         async () => !(await other.sh('cat /proc/mounts')).includes('/mnt/photos'),
       );
-      expect(await web.sh('cat /mnt/photos/hello')).toBe('hello\n');
+      await expectIntact(async () => expect(await web.sh('cat /mnt/photos/hello')).toBe('hello\n'));
     });
 
     test('a deleted share keeps its files, which a new share does not take by accident', async () => {
@@ -156,7 +164,9 @@ for (const distribution of triedDistributions()) {
       await mortar.until('its clients to be removed', async () => {
         return !(await first.sh('gluster volume get films auth.allow')).includes('/shares/photos');
       });
-      expect(await first.sh('cat /bricks/b?/films/shares/photos/hello')).toBe('hello\n');
+      await expectIntact(async () =>
+        expect(await first.sh('cat /bricks/b?/films/shares/photos/hello')).toBe('hello\n'),
+      );
       await mortar.until('its limit to be removed', async () => {
         return !(await first.sh('gluster volume quota films list 2>&1')).includes('/shares/photos');
       });
