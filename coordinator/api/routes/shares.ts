@@ -139,7 +139,7 @@ export function addShareRoutes(api: Api, coordination: Coordination, { now }: Ac
     },
   });
 
-  routes.post('/v1/share-previews', {
+  routes.post('/v1/share-preview', {
     operationId: 'previewShare',
     summary:
       'Preview one of `create`, `change` and `delete` for a share, with the clients that it cuts off. Changes nothing',

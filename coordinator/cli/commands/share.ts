@@ -129,7 +129,7 @@ async function request(
   settings: object,
 ): Promise<ShareView | null> {
   const { client, command, terminal } = run;
-  const look = () => client.send<SharePreviewView>('POST', '/v1/share-previews', { name, [kind]: settings });
+  const look = () => client.send<SharePreviewView>('POST', '/v1/share-preview', { name, [kind]: settings });
   if (command.opts<{ dryRun?: true }>().dryRun === true) {
     run.show(await look(), (preview) => renderPreview(name, preview));
     return null;

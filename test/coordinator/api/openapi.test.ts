@@ -79,6 +79,7 @@ const routes = [
   'post /v1/plans/{id}/resume',
   'post /v1/policy-preview',
   'post /v1/servers/{name}/plans',
+  'post /v1/share-preview',
   'post /v1/shares',
   'post /v1/shares/{name}/keys',
   'post /v1/signing-key',

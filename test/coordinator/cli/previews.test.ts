@@ -190,7 +190,7 @@ describe('a share', () => {
     const { served } = await serve(usedBy());
     const answer = await served.api.inject({
       method: 'POST',
-      url: '/v1/share-previews',
+      url: '/v1/share-preview',
       payload: { name: 'photos', ...body },
     });
     expect(answer.json()).toMatchObject({ status: 400, detail: expect.stringContaining('exactly one of') });

@@ -172,7 +172,7 @@ await ask('createShare', 'POST /v1/shares', {
 });
 await ask('listShares', 'GET /v1/shares');
 await ask('getShare', 'GET /v1/shares/photos');
-await ask('previewShare', 'POST /v1/share-previews', { name: 'photos', change: { allow: ['10.0.6.7'] } });
+await ask('previewShare', 'POST /v1/share-preview', { name: 'photos', change: { allow: ['10.0.6.7'] } });
 await ask('changeShare', 'PATCH /v1/shares/photos', { sizeBytes: 3 * GiB });
 await ask('deleteShare', 'DELETE /v1/shares/photos', {});
 const s3 = { gateway: 'gluster1', host: 's3.example.com', certificate: '/etc/ssl/s3.pem' };
