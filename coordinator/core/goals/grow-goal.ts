@@ -12,6 +12,7 @@ import { previewGrowth } from '../growth/preview-growth.ts';
 import { describeTarget, freePercentOf, hasTarget } from '../growth/size-growth.ts';
 import { checkGrowth } from '../plans/check-growth.ts';
 import type { GoalRule, PlanFor } from '../plans/goal-rule.ts';
+import { whyEndingUnsafe } from '../plans/layout-steps.ts';
 import { contextOf, type VolumeContext } from '../plans/policy-of.ts';
 import { checkOfVolume, obstacleOfVolume, volumeOfPlan } from './rule-parts.ts';
 
@@ -30,7 +31,8 @@ export const growGoal: GoalRule<'grow'> = {
     const unwanted = record.askedBy == null ? whyUnwanted(context, volume.space) : null;
     if (unwanted !== null) return unwanted;
     const growth = planGrowth({ ...context, before: volume.space, trigger: '', proposal: record });
-    if (growth.kind !== 'planned') return growth.reasons[0] ?? growth.changed;
+    if (growth.kind !== 'planned')
+      return whyEndingUnsafe(record.plan.steps, context) ?? growth.reasons[0] ?? growth.changed;
     return growth.changed === null
       ? null
       : `${growth.changed}; look at the volume's new plan: mortar grow ${name}`;

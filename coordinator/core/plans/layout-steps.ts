@@ -2,7 +2,6 @@
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { Step } from '../../../shared/model/step.ts';
 import { isSharded } from '../../../shared/model/volume.ts';
-import { sharesIn } from '../cluster/share-use.ts';
 import {
   areFilesHidden,
   lookupOption,
@@ -34,13 +33,6 @@ export function layoutNote(steps: readonly Step[], { volume: { volume } }: Volum
   const isTurnedOff = areFilesHidden(volume) && steps.some(turnsLookupOptimizeOff);
   const note = `${lookupOption} is turned off and stays off: clients that mount a directory would otherwise miss older files`;
   return isTurnedOff && steps.some(({ kind }) => kind === 'fix-layout') ? [note] : [];
-}
-
-/** The warning for an expansion without a fix-layout; null if no client is known to mount a directory. */
-export function missingLayoutNote({ state, cluster, volume: { volume } }: VolumeContext): string | null {
-  return hasDirectoryMounts(cluster, volume) || sharesIn(state.shares, volume.name).length > 0
-    ? `the new bricks will lack the existing directories, so clients may be unable to mount these until you run: mortar rebalance ${volume.name} --layout-only`
-    : null;
 }
 
 /** Why a proposal with `steps` is outdated: it would hide files from known clients, and a new one would not. Null if it is not. */
