@@ -11,6 +11,7 @@ import { findDeclaredDevice, whyDeclaredTwice } from './find-declared-device.ts'
 import { type MountUnit, readMountUnit } from './mount-unit.ts';
 import {
   describeSignatures,
+  expectReadable,
   readSignatures,
   readTableId,
   type Signature,
@@ -126,7 +127,10 @@ async function judgePartition(device: BlockDevice, unit: OwnUnit, edges: DiskEdg
   if (!found.ok || found.device.number !== partition.number)
     return { ...begun, target: null, filesystem: 'none' };
   const signatures = await readSignatures(found.device.path, edges.runCommand);
-  if (signatures.length === 0) return { ...begun, target: found.device, filesystem: 'none' };
+  if (signatures.length === 0) {
+    await expectReadable(found.device, edges.devices);
+    return { ...begun, target: found.device, filesystem: 'none' };
+  }
   if (isOwnFilesystem(signatures, unit))
     return { ...begun, target: found.device, filesystem: await progressOf(found.device, edges) };
   return refused(`${found.device.path} is not blank: it has ${describeSignatures(signatures)}`);

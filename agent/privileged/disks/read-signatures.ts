@@ -82,17 +82,20 @@ const mostOfOneValue = 16;
  * Returns why a disk without signatures is not blank, as a part of a sentence; null if it is. Encrypted data without a header has none. Throws
  * MortarError if it cannot be read: wipefs also finds none on a failed disk, or on the passive path to a storage system.
  */
-export async function whyNotUnsigned(
-  { path, sizeBytes }: BlockDevice,
-  devices: Devices,
-): Promise<string | null> {
+export async function whyNotUnsigned(device: BlockDevice, devices: Devices): Promise<string | null> {
+  const { path } = device;
+  await expectReadable(device, devices);
+  return isRandom(await readWhole(path, 0, sectorBytes, devices))
+    ? `it begins with random data, as encrypted disks do; if its data is no longer needed: dd if=/dev/zero of=${path} bs=1M count=1`
+    : null;
+}
+
+/** Throws MortarError unless all places of signatures can be read. */
+export async function expectReadable({ path, sizeBytes }: BlockDevice, devices: Devices): Promise<void> {
   const places = [...firstPieces.map((piece) => piece * pieceBytes), Math.max(0, sizeBytes - pieceBytes)];
   for (const from of places.filter((each) => each < sizeBytes)) {
     await readWhole(path, from, Math.min(pieceBytes, sizeBytes - from), devices);
   }
-  return isRandom(await readWhole(path, 0, sectorBytes, devices))
-    ? `it begins with random data, as encrypted disks do; if its data is no longer needed: dd if=/dev/zero of=${path} bs=1M count=1`
-    : null;
 }
 
 async function readWhole(path: string, from: number, length: number, devices: Devices): Promise<Buffer> {

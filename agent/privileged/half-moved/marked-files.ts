@@ -11,11 +11,15 @@ import { attributePattern, parseAttributes, parseStat, statFormat } from '../wal
 export const MarkedFile = Type.Object({ gfid: Type.String(), path: Type.String() });
 export type MarkedFile = Static<typeof MarkedFile>;
 
+/** Ends the output of a search. */
+export const searched = 'searched\n';
+
 /** Users can set both bits on any number of files, so the filter is part of the script. */
 const script = `
   set -o pipefail; cd "$1" || exit 2
   find . -path ./.glusterfs -prune -o -type f -perm -3000 -exec getfattr -d -m "$2" -e hex {} + |
-    awk -v RS= -v 'ORS=\\n\\n' '/\\ntrusted.glusterfs.dht.linkto=/ && found++ < ${mostWatched}'`;
+    awk -v RS= -v 'ORS=\\n\\n' '/\\ntrusted.glusterfs.dht.linkto=/ && found++ < ${mostWatched}'
+  code=$?; printf '${searched}'; exit $code`;
 
 /** Enough for several hundred million inodes on a hard disk. getfattr writes each byte of a path with up to four characters. */
 const limits = { timeoutMs: 7 * dayMs, maxOutputBytes: 8 * 1024 * 1024 };
@@ -25,8 +29,9 @@ const deletedEntry = /^(find: '\.\/|getfattr: |stat: ).*: No such file or direct
 
 /** Returns the first `mostWatched` marked files. Throws MortarError unless the whole brick at `root` was read. */
 export async function findMarked(root: string, runCommand: RunCommand): Promise<MarkedFile[]> {
-  const output = await readCompletely(['bash', '-c', script, 'bash', root, attributePattern], runCommand);
-  return [...parseAttributes(output)].map(([path, { gfid }]) => ({
+  const { output } = await readCompletely(['bash', '-c', script, 'bash', root, attributePattern], runCommand);
+  if (!output.endsWith(searched)) throw unfinished();
+  return [...parseAttributes(output.slice(0, -searched.length))].map(([path, { gfid }]) => ({
     gfid,
     path: path.slice(0, maxExampleChars),
   }));
@@ -39,7 +44,9 @@ export async function stillMarked(
   runCommand: RunCommand,
 ): Promise<MarkedFile[]> {
   const links = files.map(({ gfid }) => linkPath(root, gfid));
-  const stats = parseStat(await readCompletely(['stat', `--printf=${statFormat}`, ...links], runCommand));
+  const { output, deleted } = await readCompletely(['stat', `--printf=${statFormat}`, ...links], runCommand);
+  const stats = parseStat(output);
+  if (stats.size + deleted < new Set(links).size) throw unfinished();
   return files.filter(({ gfid }) => {
     const stat = stats.get(linkPath(root, gfid));
     return stat?.hasMoveBits === true && stat.links > 1;
@@ -47,13 +54,21 @@ export async function stillMarked(
 }
 
 /** Runs `command` at the lowest priority. Unlike the scan, it must not skip an unreadable entry, because its result allows the next move. */
-async function readCompletely(command: readonly string[], runCommand: RunCommand): Promise<string> {
+async function readCompletely(
+  command: readonly string[],
+  runCommand: RunCommand,
+): Promise<{ output: string; deleted: number }> {
   const { code, stdout, stderr } = await runCommand({
     file: 'chrt',
     args: ['--idle', '0', ...command],
     ...limits,
   });
   const errors = stderr.replaceAll(deletedEntry, '');
-  if (errors === '' && (code === 0 || (code === 1 && stderr !== ''))) return stdout;
-  throw new MortarError('command-failed', onOneLine(errors, 500) || 'the search did not finish');
+  if (errors === '' && (code === 0 || (code === 1 && stderr !== '')))
+    return { output: stdout, deleted: stderr.match(deletedEntry)?.length ?? 0 };
+  throw unfinished(errors);
+}
+
+function unfinished(errors = ''): MortarError {
+  return new MortarError('command-failed', onOneLine(errors, 500) || 'the search did not finish');
 }

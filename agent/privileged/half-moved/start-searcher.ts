@@ -61,6 +61,8 @@ export async function startSearcher(
     try {
       await expectBrick(search, run);
       const marked = await (files === null ? findMarked(path, run) : stillMarked(path, files, run));
+      // If the disk was unmounted meanwhile, its files look deleted.
+      await expectBrick(search, run);
       // A full list may have left files out. It stays until all are repaired, and then the search starts again.
       if (files?.length !== mostWatched) search.files = marked;
       else if (marked.length === 0) search.files = null;

@@ -22,7 +22,7 @@ enter() {
 /** Prints a line if there are files. Such a directory is not locked, so that they can be moved. */
 const lockScript = `
 list() { find . -mindepth 1 -print -quit; }
-enter "$1" && { [ -n "$(list)" ] || chattr +i .; } && list`;
+enter "$1" && first=$(list) && { [ -n "$first" ] || chattr +i .; } && list`;
 
 const unlockScript = `if enter "$1" && lsattr -d . | grep -q i; then chattr -i .; fi`;
 

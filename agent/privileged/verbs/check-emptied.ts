@@ -10,6 +10,8 @@ import { type Applied, refused, type StepEdges, type Verb } from './verb.ts';
 /** An idle disk allows about 100,000 directories per second. A timeout is reported, and the search is retried. */
 const limits = { timeoutMs: 600_000, maxOutputBytes: 64 * 1024 };
 const maxPathChars = 1_000;
+/** `find` gets to this file, and prints it, only after it has searched the whole brick in vain. No output is not enough to allow a commit. */
+export const endOfSearch = '/dev/null';
 
 export const checkEmptied: Verb<'check-emptied'> = {
   isDone: () => Promise.resolve(false),
@@ -19,7 +21,7 @@ export const checkEmptied: Verb<'check-emptied'> = {
     if (why !== null) return refused(why);
     const store = `${step.path}/.glusterfs`;
     const isFile = ['(', '-type', 'd', '-o', '-type', 'f', '-perm', '1000', '-size', '0', ')'];
-    const args = [step.path, '-path', store, '-prune', '-o', '!', ...isFile, '-print', '-quit'];
+    const args = [step.path, endOfSearch, '-path', store, '-prune', '-o', '!', ...isFile, '-print', '-quit'];
     const result = await edges.runCommand({ file: '/usr/bin/find', args, ...limits });
     if (result.isTimedOut)
       return { kind: 'unknown', message: `checking ${step.path} took longer than 10 min` };
@@ -27,7 +29,8 @@ export const checkEmptied: Verb<'check-emptied'> = {
       return { kind: 'busy', message: `${step.path} cannot be read: ${result.stderr.trim().slice(0, 500)}` };
     }
     const first = result.stdout.trim();
-    if (first === '') return { kind: 'begun', message: `no files are left on ${step.path}` };
+    if (first === '') return { kind: 'unknown', message: `the search of ${step.path} did not finish` };
+    if (first === endOfSearch) return { kind: 'begun', message: `no files are left on ${step.path}` };
     return checkOldCopies(step, first, result.durationMs, edges);
   },
 };

@@ -23,11 +23,13 @@ const entered = [
   'then echo "$at of $volume is a symbolic link: delete it" >&2; exit 1; fi; }',
   'enter shares',
 ].join('; ');
+/** Ends the output of each script. No output is not enough to give a directory to new clients. */
+export const finished = '/finished';
 const scripts = {
   /** Prints the first entry of a directory with files, after `s3/` if it has objects. */
   make: [
     `${entered}; if [ -d ".s3/$2" ]`,
-    `then enter "$2"; echo "s3/$(find . -mindepth 2 -not -path ./objects/swift -printf '%P' -quit)"`,
+    `then enter "$2"; printf s3/; find . -mindepth 2 -not -path ./objects/swift -printf '%P' -quit`,
     `else enter "$2"; find . -mindepth 1 -maxdepth 1 -printf '%f\\n' -quit; fi`,
   ].join('; '),
   /**
@@ -58,10 +60,15 @@ export async function changeShareDirectory(
 ): Promise<DirectoryAnswer> {
   const timeoutMs = action === 'make' ? makeTimeoutMs : removeTimeoutMs;
   const { ok, stdout, said } = await runInUnit(
-    { script: scripts[action], args: [volume, share, place], timeoutMs, maxOutputBytes: 64 * 1024 },
+    {
+      script: `${scripts[action]}; printf ${finished}`,
+      args: [volume, share, place],
+      timeoutMs,
+      maxOutputBytes: 64 * 1024,
+    },
     runCommand,
   );
-  if (ok) return { ok, output: stdout.trim() };
+  if (ok && stdout.endsWith(finished)) return { ok, output: stdout.slice(0, -finished.length).trim() };
   const isFinal = /is a symbolic link: delete it$|: File exists|: Not a directory/.test(said);
   return {
     ok: false,

@@ -1,5 +1,7 @@
 // The `RunCommand` edge on a simulated machine: gluster, and the few other programs that Mortar runs as root.
 import { basename } from 'node:path';
+import { searched } from '../../../agent/privileged/half-moved/marked-files.ts';
+import { endOfSearch } from '../../../agent/privileged/verbs/check-emptied.ts';
 import { allMoved } from '../../../agent/privileged/verbs/find-unmoved.ts';
 import { assert } from '../../../shared/lib/assert.ts';
 import { wait } from '../../../shared/runtime/clock.ts';
@@ -43,6 +45,9 @@ async function answerTo(world: World, daemon: Daemon, command: Command): Promise
   if (!machine.isOn) return never;
   const program = basename(file);
   if (program === 'gluster') return runGluster(world, daemon, args);
+  // Late disks are not simulated: each unit has been active since the boot.
+  if (program === 'systemctl' && args.some((word) => word.endsWith('TimestampMonotonic')))
+    return plainText('1\n');
   if (program === 'systemctl' && args.at(-1) === 'glusterd.service') return glusterdUnit(world, daemon, args);
   // The owners, modes, ACLs and flags of directories are not simulated.
   if (program === 'systemd-run' && args.some((word) => /\/run\/mortar-(volume|mount-point)/.test(word)))
@@ -79,7 +84,7 @@ const programs: Readonly<Record<string, Program>> = {
   /** Searches a brick for half-moved files, which are not simulated. */
   chrt(_, args) {
     assert(args.includes('bash'), 'the scan of the bricks is not simulated');
-    return plainText('');
+    return plainText(searched);
   },
   getfattr(machine, args) {
     const path = args.at(-1) ?? '';
@@ -110,7 +115,9 @@ const programs: Readonly<Record<string, Program>> = {
       const { node } = locate(machine, path);
       if (node === null) return failure(`find: ‘${path}’: No such file or directory`);
       const [file] = node.kind === 'directory' ? node.data.keys() : [];
-      return plainText(file === undefined ? '' : `${path}/${file}\n`);
+      return plainText(
+        file === undefined ? (args[1] === endOfSearch ? `${endOfSearch}\n` : '') : `${path}/${file}\n`,
+      );
     } catch {
       return failure(`find: ‘${path}’: Input/output error`);
     }

@@ -1,4 +1,5 @@
 // `volume quota` of the simulated Gluster, and the directories of shares, which clients create through a mount.
+import { finished } from '../../../agent/privileged/verbs/share-directory.ts';
 import { type Answer, plainText, reply } from './answer.ts';
 import { setOption } from './change-volume.ts';
 import type { Daemon } from './daemon.ts';
@@ -46,7 +47,7 @@ export function changeDirectory(world: World, args: readonly string[]): Answer {
       else makeDirectories(daemon.machine, at);
     }
   }
-  return plainText('');
+  return plainText(finished);
 }
 
 function directoriesOf({ volumes, uuid }: Daemon, volume: string, path: string): string[] {

@@ -211,6 +211,25 @@ describe.skipIf(!canMakeLoopDisks())('a declared disk', () => {
     expect(await judge()).toMatchObject({ kind: 'refused', sentence: `${disk.device} is mounted on /home` });
   });
 
+  test('whose own partition cannot be read is not taken for one without a filesystem', async () => {
+    declared.hasPartition = true;
+    await writeMountUnit({ mountPoint: declared.mountPoint, device: disk.device, uuid }, edges);
+    run('addpart', disk.device, '1', '2048', '819200');
+    // Only the kernel has the partition, because the machine may lack a program that writes the table.
+    edges.runCommand = async (command) => {
+      const result = await runCommand(command);
+      const stdout = command.file.endsWith('blkid') ? `PTUUID=${uuid}` : '{"signatures":[{"type":"gpt"}]}';
+      return command.args.at(-1) === disk.device ? { ...result, stdout } : result;
+    };
+    expect(await judge()).toMatchObject({
+      kind: 'begun',
+      target: { path: `${disk.device}p1` },
+      filesystem: 'none',
+    });
+    edges.devices = { ...edges.devices, read: () => Promise.reject(new Error('EIO')) };
+    await expect(judgeDisk(declared, edges)).rejects.toThrow(`cannot read ${disk.device}p1`);
+  });
+
   test('with Mortar’s own XFS on it has been begun, and with another’s it is refused', async () => {
     write(0, xfsSuperblock());
     await writeMountUnit({ mountPoint: declared.mountPoint, device: disk.device, uuid }, edges);

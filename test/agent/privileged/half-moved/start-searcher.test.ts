@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
+import { searched } from '../../../../agent/privileged/half-moved/marked-files.ts';
 import { startSearcher } from '../../../../agent/privileged/half-moved/start-searcher.ts';
 import type { Gluster } from '../../../../shared/model/gluster.ts';
 import type { Volume } from '../../../../shared/model/volume.ts';
@@ -34,7 +35,7 @@ async function server() {
       return { stdout: `${brick.isMarked ? '87a4' : '81a4'} 7 2 0 0 1.0 ${args.at(-1)}\0`, ...brick.end };
     brick.searches += 1;
     return {
-      stdout: brick.isMarked ? `# file: d/file\ntrusted.gfid=0x${'1'.repeat(32)}\n` : '',
+      stdout: brick.isMarked ? `# file: d/file\ntrusted.gfid=0x${'1'.repeat(32)}\n${searched}` : searched,
       ...brick.end,
     };
   }
@@ -131,12 +132,23 @@ test('an unreadable file is not repaired', async () => {
   expect(await result(failed)).toMatchObject(found);
 });
 
+test('a file is not repaired by lost output', async () => {
+  const { result, brick } = await server();
+  await result(failed);
+  brick.end = { stdout: '' };
+  expect(await result(failed)).toMatchObject(found);
+});
+
 test('the repair of a full list is followed by another search', async () => {
   const { look, result, brick } = await server();
   const file = (_: unknown, n: number) => `# file: ${n}\ntrusted.gfid=0x${String(n).padStart(32, '0')}\n`;
-  brick.end = { stdout: Array.from({ length: 256 }, file).join('\n') };
+  brick.end = { stdout: Array.from({ length: 256 }, file).join('\n') + searched };
   await look(failed);
-  brick.end = { stdout: '' };
+  brick.end = {
+    code: 1,
+    stdout: '',
+    stderr: "stat: cannot statx 'a': No such file or directory\n".repeat(256),
+  };
   expect(await result(failed)).toMatchObject(searching);
 });
 
@@ -150,6 +162,7 @@ test.each<[Partial<CommandResult>, string | undefined]>([
     "find: 'getfattr': No such file or directory",
   ],
   [{ code: 137, stderr: deleted }, 'the search did not finish'],
+  [{ stdout: '' }, 'the search did not finish'],
   [{ code: null }, 'the search did not finish'],
   [{ code: 1 }, 'the search did not finish'],
 ])('a search that ends with %j has the problem %s', async (end, problem) => {

@@ -184,7 +184,7 @@ describe('a brick that is to go', () => {
   };
 
   test.each<[string, Partial<CommandResult>, string, RegExp]>([
-    ['has no file left', {}, 'done', /no files are left/],
+    ['has no file left', { stdout: '/dev/null\n' }, 'done', /no files are left/],
     ['has a file left', { stdout: '/b/b/dist/d/f\n' }, 'failed', /has not moved: \/b\/b\/dist\/d\/f/],
     ['cannot be read', { code: 1, stderr: 'Input/output error' }, 'busy', /Input\/output error/],
     ['takes too long', { isTimedOut: true }, 'unknown', /took longer than 10 min/],

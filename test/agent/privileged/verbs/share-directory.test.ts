@@ -103,3 +103,9 @@ test('a link instead of a share, or of its objects, is not followed', async () =
   expect(readdirSync(join(volume, 'shares'))).toEqual(['.s3']);
   expect(existsSync(join(elsewhere, 'photos/file'))).toBe(true);
 });
+
+test('a directory with objects that cannot be listed is not empty', async () => {
+  await change('split');
+  writeFileSync(join(directory, 'bin/find'), '#!/bin/sh\necho unreadable >&2; exit 1\n', { mode: 0o755 });
+  expect(await change('make')).toEqual({ ok: false, kind: 'busy', message: 'unreadable' });
+});
