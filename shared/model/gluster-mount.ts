@@ -37,6 +37,8 @@ export const GlusterMount = Type.Object({
   /** Set for a bind mount of a part of `source`. */
   isBoundPart: Type.Optional(Type.Boolean()),
   answer: OneOf(mountAnswers),
+  /** Set if the answer took more than five seconds. */
+  isSlow: Type.Optional(Type.Boolean()),
   /** The error in one sentence. Null if the mount responds. */
   error: Nullable(Type.String({ maxLength: 512 })),
   /** Start of this state, in ms since 1970 by the host’s own clock. */

@@ -28,6 +28,7 @@ export type Trouble =
   /** Nothing is mounted because the last attempt failed. */
   | { readonly kind: 'failed' }
   | { readonly kind: 'disconnected'; readonly hasClient: boolean }
+  /** Since then it has neither answered nor moved data. */
   | { readonly kind: 'silent'; readonly since: number };
 
 /** Returns whether to remount at `now`, and the updated history. Times are in ms. */

@@ -1,11 +1,9 @@
 // Remounts Mortar's mounts that failed or no longer respond. The delay grows with each attempt, and a hanging client is only replaced a few
 // times per hour. Mounts of others are never touched.
-import { readFile } from 'node:fs/promises';
-import { join } from 'node:path';
 import type { BundleMount } from '../../../shared/model/bundle.ts';
 import type { GlusterMount } from '../../../shared/model/gluster-mount.ts';
 import type { HostEdges } from '../host-edges.ts';
-import { listProcessesNamed } from '../root-observers/open-files.ts';
+import { listClients, type Progress, readProgress } from './client-progress.ts';
 import { type Attempts, decideMending, noAttempts, type Trouble } from './decide-mending.ts';
 import type { SurveyedMount } from './survey-mounts.ts';
 import type { WatchedMount } from './watch-mounts.ts';
@@ -29,6 +27,7 @@ export function createMender(
 ): Mender {
   const { clock, log, systemctl, procDirectory } = edges;
   let attempts = new Map<string, Attempts>();
+  const progress = new Map<string, Progress>();
   const mended = new Map<string, NonNullable<GlusterMount['mended']>>();
 
   async function mendOne(surveyed: SurveyedMount, watched: WatchedMount | undefined): Promise<Attempts> {
@@ -61,14 +60,17 @@ export function createMender(
     switch (watched.answer) {
       case 'answers':
         return { kind: 'none', since: watched.since };
-      case 'silent':
-        return { kind: 'silent', since: watched.since };
+      case 'silent': {
+        const last = await readProgress({ unit, silentSince: watched.since }, progress.get(unit), edges);
+        progress.set(unit, last);
+        return { kind: 'silent', since: clock.now() - (clock.elapsed() - last.at) };
+      }
       case 'disconnected': {
         const state = await systemctl.show(unit);
         // A failed query does not mean that the client is gone.
         if (state === null) return null;
         // systemd reports no number after the last process has ended, but also while task accounting is off.
-        const hasClient = state.tasks === null ? await hasClientInUnit(procDirectory, unit) : state.tasks > 0;
+        const hasClient = (state.tasks ?? (await listClients(procDirectory, unit)).length) > 0;
         return { kind: 'disconnected', hasClient };
       }
       case 'failing':
@@ -99,15 +101,7 @@ export function createMender(
     },
     forget() {
       attempts = new Map();
+      progress.clear();
     },
   };
-}
-
-async function hasClientInUnit(procDirectory: string, unit: string): Promise<boolean> {
-  for (const pid of listProcessesNamed(procDirectory, 'glusterfs')) {
-    const groups = await readFile(join(procDirectory, `${pid}`, 'cgroup'), 'utf8').catch(() => '');
-    // systemd puts an underscore before names that the kernel could use, such as `memory.mount`.
-    if (groups.replaceAll('/_', '/').includes(`/${unit}\n`)) return true;
-  }
-  return false;
 }

@@ -9,18 +9,22 @@ import { createOneAtATime } from '../../../shared/runtime/one-at-a-time.ts';
 import type { HostEdges } from '../host-edges.ts';
 import { flagsOf, isGlusterMount, volumeOfSource } from './gluster-source.ts';
 import type { FindConnections } from './mount-connections.ts';
-import type { ProbeMount } from './probe-mount.ts';
+import type { ProbeAnswer, ProbeMount } from './probe-mount.ts';
 
 /** A healthy mount responds in milliseconds. If a brick has just gone offline, some seconds are normal. */
 const answerLimitMs = 5_000;
-/** Slightly longer, so that the timeout is reported by this code. */
-const killAfterMs = 5_500;
+/** A late answer is an answer, so a probe goes on waiting. It only ends so that those of detached mounts do not pile up. */
+const killAfterMs = 600_000;
+/** A late answer stands for twice as long as it took, and for this time in addition, while the next one is awaited. */
+const lateGraceMs = 30_000;
 /** Calls within this time share a result. */
 const youngMs = 1_500;
 /** Maximum number of processes that hang in the kernel until the client process ends; each uses less than 1 MiB. */
 const mostHanging = 32;
 
 export type WatchedMount = Omit<GlusterMount, 'isOwn' | 'mended'>;
+
+type Answer = Pick<WatchedMount, 'answer' | 'error' | 'isSlow'>;
 
 export interface WatchEdges extends Pick<HostEdges, 'clock' | 'readMounts'> {
   probeMount: ProbeMount;
@@ -37,6 +41,8 @@ export function createMountWatch({ clock, readMounts, probeMount, findConnection
   const oneAtATime = createOneAtATime(clock, mostHanging);
   /** By the kernel's mount ID, which is new after each mount. */
   let known = new Map<number, WatchedMount>();
+  /** The last answer of each mount, if it was late. `until` is a time of `clock.elapsed`. */
+  const late = new Map<number, { readonly answer: Answer; readonly until: number }>();
   let newest: { readonly at: number; readonly answer: Promise<readonly WatchedMount[]> } | null = null;
 
   async function lookAnew(): Promise<readonly WatchedMount[]> {
@@ -44,6 +50,7 @@ export function createMountWatch({ clock, readMounts, probeMount, findConnection
     const mounts = visible.filter(isGlusterMount).slice(0, mostGlusterMounts);
     const watched = await Promise.all(mounts.map(async (mount) => [mount.id, await ask(mount)] as const));
     known = new Map(watched);
+    for (const id of late.keys()) if (!known.has(id)) late.delete(id);
     // The section of ports reports why the sockets cannot be read, and mounts must still be repaired.
     const found = await findConnections(mounts).catch(() => null);
     return watched
@@ -72,20 +79,32 @@ export function createMountWatch({ clock, readMounts, probeMount, findConnection
     };
   }
 
-  async function answerOf({ id, mountPoint }: Mount): Promise<Pick<WatchedMount, 'answer' | 'error'>> {
-    const key = `the mount ${id} on ${mountPoint}`;
+  async function answerOf(mount: Mount): Promise<Answer> {
+    const key = `the mount ${mount.id} on ${mount.mountPoint}`;
     try {
-      const found = await oneAtATime.run(key, answerLimitMs, () => probeMount(mountPoint, killAfterMs));
-      if (found.kind === 'answers') return { answer: 'answers', error: null };
-      const isDisconnected = /Transport endpoint is not connected|Software caused connection abort/.test(
-        found.message,
-      );
-      return { answer: isDisconnected ? 'disconnected' : 'failing', error: found.message.slice(0, 512) };
+      return await oneAtATime.run(key, answerLimitMs, () => probe(mount));
     } catch (error) {
       if (error instanceof AssertionError) throw error;
-      if (oneAtATime.isOutstanding(key)) return { answer: 'silent', error: `it does not respond` };
-      return { answer: 'failing', error: describeError(error).slice(0, 512) };
+      if (!oneAtATime.isOutstanding(key))
+        return { answer: 'failing', error: describeError(error).slice(0, 512) };
+      const last = late.get(mount.id);
+      return last !== undefined && clock.elapsed() < last.until ? last.answer : silent;
     }
+  }
+
+  async function probe({ id, mountPoint }: Mount): Promise<Answer> {
+    const beganAt = clock.elapsed();
+    const found = await probeMount(mountPoint, killAfterMs);
+    const tookMs = clock.elapsed() - beganAt;
+    const answer = judgeAnswer(found);
+    // The timer that kills a probe can be a moment early.
+    if (tookMs < answerLimitMs || tookMs > killAfterMs - answerLimitMs) late.delete(id);
+    else
+      late.set(id, {
+        answer: { ...answer, isSlow: true },
+        until: clock.elapsed() + 2 * tookMs + lateGraceMs,
+      });
+    return answer;
   }
 
   return {
@@ -97,4 +116,14 @@ export function createMountWatch({ clock, readMounts, probeMount, findConnection
       return newest.answer;
     },
   };
+}
+
+const silent: Answer = { answer: 'silent', error: 'it does not respond' };
+
+function judgeAnswer(found: ProbeAnswer): Answer {
+  if (found.kind === 'answers') return { answer: 'answers', error: null };
+  const isDisconnected = /Transport endpoint is not connected|Software caused connection abort/.test(
+    found.message,
+  );
+  return { answer: isDisconnected ? 'disconnected' : 'failing', error: found.message.slice(0, 512) };
 }

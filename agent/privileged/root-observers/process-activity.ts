@@ -10,6 +10,12 @@ export function bytesReadBy(procDirectory: string, pid: number): number | null {
   return count === undefined ? null : Number(count);
 }
 
+/** The bytes that the process has read and written; 0 in the same cases. */
+export function bytesMovedBy(procDirectory: string, pid: number): number {
+  const counts = readOrEmpty(join(procDirectory, `${pid}`, 'io')).matchAll(/^[rw]char: (\d+)$/gm);
+  return counts.reduce((sum, [, count]) => sum + Number(count), 0);
+}
+
 /** Whether a thread with this name is in uninterruptible sleep (state D), usually while it waits for a disk. */
 export function isThreadBlocked(procDirectory: string, pid: number, name: string): boolean {
   const directory = join(procDirectory, `${pid}`, 'task');

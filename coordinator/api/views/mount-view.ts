@@ -21,7 +21,7 @@ export const MountView = Type.Object({
   answer: Nullable(OneOf(mountAnswers)),
   /** Start of this state, in ms since 1970 by the host's own clock. */
   since: Nullable(Type.Integer()),
-  /** Why it is not mounted as declared, or does not respond. Otherwise null. */
+  /** Why it is not mounted as declared, or responds slowly or not at all. Otherwise null. */
   reason: Nullable(Type.String()),
   source: Nullable(Type.String()),
   isReadOnly: Nullable(Type.Boolean()),
@@ -49,7 +49,7 @@ export function viewMounts({ name, isFresh, state }: ClusterServer): MountView[]
       state: declared?.state ?? null,
       answer: found?.answer ?? null,
       since: found?.since ?? null,
-      reason: found?.error ?? declared?.reason ?? null,
+      reason: found?.error ?? declared?.reason ?? (found?.isSlow ? 'it responds slowly' : null),
       source: found?.source ?? null,
       isReadOnly: found?.isReadOnly ?? null,
       mended: found?.mended ?? null,

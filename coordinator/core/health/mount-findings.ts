@@ -78,9 +78,12 @@ function findSilent(name: string, mount: GlusterMount): Finding[] {
     };
     return [makeFinding('mount-not-answering', subject, sentence, details)];
   }
-  if (mended === null) return [];
+  const slow = mount.isSlow
+    ? [makeFinding('mount-slow', subject, `${what} responds slowly (more than 5s)`)]
+    : [];
+  if (mended === null) return slow;
   const sentence = `${what} was mounted again at ${atTime(mended.at)}: ${mended.reason}`;
-  return [makeFinding('mount-mended', subject, sentence)];
+  return [...slow, makeFinding('mount-mended', subject, sentence)];
 }
 
 function findLocalFiles(name: string, { mountPoint, hidesFiles }: GlusterMount): Finding[] {

@@ -6,7 +6,7 @@ export const aboutMounts = {
     severity: 'critical',
     cause: 'The client process of the mount crashed, or waits for bricks that it cannot reach.',
     remedy:
-      'Check its log under /var/log/glusterfs on that host (named after the mount point), and whether the bricks of the volume are up. Mortar replaces a client process that has crashed, or hangs for some minutes. If the volume was deleted and created again, run systemctl restart MOUNT on that host.',
+      'Check its log under /var/log/glusterfs on that host (named after the mount point), and whether the bricks of the volume are up. Mortar replaces a client process that has crashed, or has neither responded nor moved data for some minutes. If the volume was deleted and created again, run systemctl restart MOUNT on that host.',
     cases: {
       'by-hand': {
         cause: 'The client process of the mount crashed, or waits for bricks that it cannot reach.',
@@ -20,6 +20,12 @@ export const aboutMounts = {
           'Repair the original mount first. If it was mounted again, unmount MOUNT with umount -l and repeat the bind mount, or restart its container.',
       },
     },
+  },
+  'mount-slow': {
+    severity: 'warning',
+    cause: 'The network to the servers or the disks of the bricks are overloaded.',
+    remedy:
+      'Check the load of the network and of the disks. The mount works, and Mortar does not interrupt it.',
   },
   'client-cut-off': {
     severity: 'warning',

@@ -125,3 +125,47 @@ test('reads no unit while all mounts respond', async () => {
   await machine.pass(part, 10_000);
   expect(lstat).toHaveBeenCalled();
 });
+
+describe('a slow mount', () => {
+  async function slowMount(answer: number | 'silence') {
+    const part = machine.create();
+    await keep(part, wanted(machine.mount()));
+    machine.answers.set(films, answer);
+    const id = systemd.idOf(films);
+    const pass = (ms: number) => machine.pass(part, ms);
+    return { pass, isKept: () => systemd.idOf(films) === id };
+  }
+
+  test.each([7_000, 60_000, 140_000])('that answers after %d ms is kept until it hangs', async (ms) => {
+    const { pass, isKept } = await slowMount(ms);
+    await pass(600_000);
+    expect(isKept()).toBe(true);
+    machine.answers.set(films, 'silence');
+    await pass(700_000);
+    expect(isKept()).toBe(false);
+  });
+
+  test.each([
+    ['is kept while its client moves data', 20_000, true],
+    ['is ended if its client only sends pings', 200, false],
+  ])('that never answers %s', async (_, bytes, expected) => {
+    const { pass, isKept } = await slowMount('silence');
+    const client = systemd.place('proc/9');
+    mkdirSync(client);
+    writeFileSync(`${client}/comm`, 'glusterfs\n');
+    writeFileSync(`${client}/cgroup`, `0::/system.slice/${systemd.enabled()[0]}\n`);
+    for (let turn = 0; turn < 15; turn += 1) {
+      writeFileSync(`${client}/io`, `rchar: 1\nwchar: ${turn * bytes}\n`);
+      await pass(30_000);
+    }
+    expect(isKept()).toBe(expected);
+  });
+
+  test('is not ended because the clock was set', async () => {
+    const { pass, isKept } = await slowMount('silence');
+    await pass(20_000);
+    machine.clock.set(machine.clock.now() + 3_600_000);
+    await pass(20_000);
+    expect(isKept()).toBe(true);
+  });
+});

@@ -1,4 +1,6 @@
 // The mounts of a machine on a systemd that is stood in for, with a clock that is moved by hand.
+import { mkdirSync } from 'node:fs';
+import { setImmediate } from 'node:timers/promises';
 import { createMountsPart, type MountsPart } from '../../../../agent/privileged/mounts/mounts-part.ts';
 import type { ProbeAnswer } from '../../../../agent/privileged/mounts/probe-mount.ts';
 import { createMountWatch } from '../../../../agent/privileged/mounts/watch-mounts.ts';
@@ -17,9 +19,19 @@ export function createMachine() {
   const systemd = createSystemd();
   const clock = createManualClock(1_000_000);
   const films = systemd.place('films');
-  /** What a mount says; nothing said is an answer. */
-  const answers = new Map<string, ProbeAnswer | 'silence'>();
+  mkdirSync(systemd.place('proc'), { recursive: true });
+  /** What a mount says, or after how many ms it answers; nothing said is an answer. */
+  const answers = new Map<string, ProbeAnswer | 'silence' | number>();
   const parts = new Set<MountsPart>();
+  let awaitedUntil = 0;
+
+  /** A look that begins at the end of a turn needs more time if its probe is late. */
+  async function finish(work: Promise<unknown>): Promise<void> {
+    const ended = work.then(() => true);
+    while (!(await Promise.race([ended, setImmediate(false)])))
+      await clock.advance(Math.max(0, awaitedUntil - clock.elapsed()));
+  }
+
   return {
     systemd,
     clock,
@@ -38,8 +50,14 @@ export function createMachine() {
         watch: createMountWatch({
           findConnections: async () => new Map(),
           ...{ clock, readMounts },
-          probeMount(mountPoint) {
+          probeMount(mountPoint, limitMs) {
             const answer = answers.get(mountPoint) ?? { kind: 'answers' };
+            if (typeof answer !== 'object') awaitedUntil = clock.elapsed() + 5_000;
+            if (typeof answer === 'number') {
+              const end: ProbeAnswer =
+                answer < limitMs ? { kind: 'answers' } : { kind: 'failed', message: 'killed' };
+              return new Promise((resolve) => clock.after(Math.min(answer, limitMs), () => resolve(end)));
+            }
             return answer === 'silence' ? new Promise(() => undefined) : Promise.resolve(answer);
           },
         }),
@@ -58,11 +76,11 @@ export function createMachine() {
       for (let left = ms; left > 0; left -= 5_000) {
         const tended = part.tend();
         await clock.advance(Math.min(left, 5_000));
-        await tended;
+        await finish(tended);
       }
     },
     async stop(): Promise<void> {
-      await Promise.all([...parts].map((part) => part.stop()));
+      await finish(Promise.all([...parts].map((part) => part.stop())));
       systemd.remove();
     },
   };

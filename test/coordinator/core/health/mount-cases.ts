@@ -96,6 +96,11 @@ export const mountCases: [string, () => [string, string, string][], [string, str
     ],
   ],
   [
+    'a mount that responds late',
+    () => found(mounted({ isSlow: true })),
+    [['mount-slow', subject, 'the mount of films on gluster2:/mnt/films responds slowly (more than 5s)']],
+  ],
+  [
     'a mount that was remounted',
     () => found(mounted({ mended: { at: morning - 60_000, reason: 'its client had ended' } })),
     [
