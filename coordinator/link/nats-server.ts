@@ -36,8 +36,8 @@ export interface NatsServer {
   stop(): Promise<void>;
 }
 
-/** The server normally listens within 100 ms. A swapping host needs longer. */
-const startLimitMs = 10_000;
+/** The server normally listens within 100 ms. A swapping host needs much longer, and another start would be no faster. */
+const startLimitMs = 120_000;
 const lookEveryMs = 20;
 const stopLimitMs = 2_000;
 /** Restart delays. The maximum of 30 s lets it use a port soon after that becomes free. */

@@ -29,7 +29,7 @@ export function parseAddresses(json: string): OwnAddress[] {
 /**
  * Returns the configuration, or why there is none. The gateways talk to each other by their own addresses. The check is an NFS request, so a
  * gateway whose service hangs loses the address, too. A gateway that returns does not take the address back, which would interrupt clients
- * once more.
+ * once more. A service that has ended fails the check at once; a busy one gets time, because the other gateways may be as busy.
  */
 export function renderKeepalived(
   { address, own, peers, priority }: FloatingContent,
@@ -55,7 +55,7 @@ export function renderKeepalived(
 vrrp_script nfs_responds {
   script "/usr/sbin/rpcinfo -a 127.0.0.1.8.1 -T tcp 100003 4"
   interval 1
-  timeout 2
+  timeout 10
   fall 2
   rise 2
 }
