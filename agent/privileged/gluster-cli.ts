@@ -8,7 +8,12 @@ import type { RefusalKind } from './gluster/classify-error.ts';
 import { parseOutcome } from './gluster/parse-outcome.ts';
 import { parseTaskStatus, type TaskReport } from './gluster/parse-task-status.ts';
 import { parseVolumeInfo, type VolumeInfo } from './gluster/parse-volume-info.ts';
-import { parseVolumeStatus, type VolumeProcesses } from './gluster/parse-volume-status.ts';
+import {
+  type BrickStatus,
+  parseBrickStatus,
+  parseVolumeStatus,
+  type VolumeProcesses,
+} from './gluster/parse-volume-status.ts';
 import { badOutput, maxOutputCharacters, quote, requireSize } from './gluster/strict-text.ts';
 import { type GlusterdState, readState, type StateEdges } from './read-state.ts';
 
@@ -44,6 +49,8 @@ export interface GlusterCli {
   readTask(volume: string, bricks: readonly string[] | null): Promise<TaskReport>;
   /** Takes the volume's lock; throws as readState does. */
   readProcesses(volume: string): Promise<VolumeProcesses>;
+  /** The bricks on connected servers. Takes the volume's lock; throws as readState does. */
+  readBricks(volume: string): Promise<BrickStatus[]>;
   /** Runs `gluster ARGS`. Throws MortarError('command-failed') only if the program could not be started. */
   change(args: readonly string[]): Promise<ChangeAnswer>;
 }
@@ -94,6 +101,12 @@ export function createGlusterCli(edges: GlusterCliEdges): GlusterCli {
     return parseVolumeStatus((await read('volume status', ['--xml', 'volume', 'status', volume])).stdout);
   }
 
+  async function readBricks(volume: string): Promise<BrickStatus[]> {
+    return parseBrickStatus(
+      (await read('volume status', ['--xml', 'volume', 'status', volume, 'detail'])).stdout,
+    );
+  }
+
   async function change(args: readonly string[]): Promise<ChangeAnswer> {
     let result: CommandResult;
     try {
@@ -137,6 +150,7 @@ export function createGlusterCli(edges: GlusterCliEdges): GlusterCli {
     readVolume,
     readTask,
     readProcesses,
+    readBricks,
     change,
   };
 }

@@ -11,6 +11,8 @@ import { createHostsFile } from './configuration/hosts-file.ts';
 import { startConfigurationReconciler } from './configuration/reconciler.ts';
 import { createDirectoryGuard } from './directories/directory-guard.ts';
 import { type DiskEdges, disksOf } from './disks/disk-edges.ts';
+import { createLateBrickStarter } from './disks/late-bricks.ts';
+import { watchLateDisks } from './disks/late-disks.ts';
 import { createGlusterCli } from './gluster-cli.ts';
 import { startSearcher } from './half-moved/start-searcher.ts';
 import type { HostEdges } from './host-edges.ts';
@@ -128,6 +130,9 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
     const reconciler = await startConfigurationReconciler({ ...host, server, readPublicKey, epochs, parts });
     stack.defer('the configuration', () => reconciler.stop());
 
+    const lateDisks = watchLateDisks(disks, createLateBrickStarter(step));
+    lateDisks.start();
+    stack.defer('the late disks', () => lateDisks.stop());
     const walker = await startWalker({ ...host, config: config.brickWalk });
     stack.defer('the walk of the bricks', () => walker.stop());
     const searcher = await startSearcher(host);

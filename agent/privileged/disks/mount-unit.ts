@@ -3,8 +3,16 @@
 // expand or unescape anything.
 
 import { join } from 'node:path';
-import { mountUnitName } from '../../../shared/lib/mount-unit-name.ts';
-import { isThere, readTextOrNull, writeFileDurably } from '../../../shared/runtime/files.ts';
+import { mountPointOf, mountUnitName } from '../../../shared/lib/mount-unit-name.ts';
+import { warnOfFailure } from '../../../shared/runtime/failures.ts';
+import {
+  isThere,
+  readTextFile,
+  readTextOrNull,
+  unlessMissing,
+  writeFileDurably,
+} from '../../../shared/runtime/files.ts';
+import type { HostEdges } from '../host-edges.ts';
 import type { DiskEdges } from './disk-edges.ts';
 
 export type MountUnit =
@@ -37,6 +45,7 @@ export async function writeMountUnit(
   const text = `${mark}
 # Where the disk is declared: the slot ${mountPoint} in /etc/mortar/agent.toml, or the disk in cluster.toml.
 [Unit]
+${waitingFor(uuid)}
 Description=Bricks on ${device}
 Before=glusterd.service
 
@@ -50,6 +59,51 @@ Options=noatime
 WantedBy=local-fs.target
 `;
   await writeFileDurably(filesystem, join(unitDirectory, mountUnitName(mountPoint)), text, { mode: 0o644 });
+}
+
+/**
+ * systemd 252 does not wait for the device of `What=UUID=`. With a path there, it would bind the mount to the device unit, and may unmount it
+ * while udev does not announce the device. A wanted one is awaited for 90 s, and not at all in a container. By default the whole boot would
+ * wait too, including the network that a disk may need. The option `nofail` would be lost with a drop-in that sets options.
+ */
+function waitingFor(uuid: string): string {
+  const device = mountUnitName(`/dev/disk/by-uuid/${uuid}`).replace(/mount$/, 'device');
+  return `Wants=${device}
+After=${device} local-fs-pre.target
+DefaultDependencies=no
+Conflicts=umount.target
+Before=umount.target`;
+}
+
+/** Adds the wait to Mortar's units that lack it, and keeps their other lines. Returns the mount points of the enabled units. */
+export async function correctMountUnits(
+  edges: UnitEdges & Pick<HostEdges, 'systemctl' | 'log'>,
+): Promise<string[]> {
+  const { filesystem, unitDirectory, systemctl, log } = edges;
+  const names = (await unlessMissing(filesystem.readdir(unitDirectory))) ?? [];
+  const enabled: string[] = [];
+  let isChanged = false;
+
+  async function correct(mountPoint: string): Promise<void> {
+    const unit = await readMountUnit(mountPoint, edges);
+    if (unit.kind !== 'own') return;
+    if (unit.isEnabled) enabled.push(mountPoint);
+    const text = await readTextFile(filesystem, unit.path, { maxBytes: maxUnitBytes });
+    if (/^Wants=.*\.device$/m.test(text)) return;
+    await writeFileDurably(
+      filesystem,
+      unit.path,
+      text.replace(/^\[Unit\]$/m, `[Unit]\n${waitingFor(unit.uuid)}`),
+      { mode: 0o644 },
+    );
+    isChanged = true;
+  }
+
+  for (const mountPoint of names.flatMap((name) => mountPointOf(name) ?? []))
+    await correct(mountPoint).catch(warnOfFailure(log, `cannot check the unit of ${mountPoint}`));
+  // A crash before the reload does no harm: the lines are only needed at the next boot.
+  if (isChanged) await systemctl.run('daemon-reload');
+  return enabled;
 }
 
 function isEnabled(mountPoint: string, { filesystem, unitDirectory }: UnitEdges): Promise<boolean> {

@@ -44,7 +44,8 @@ function withoutUuids(each: Entry, { disks }: Machine): Entry {
   if (text === undefined) return each;
   const named = disks.reduce(
     (words, { uuid, device }) => (uuid === null ? words : words.replaceAll(uuid, `that of ${device}`)),
-    text,
+    // The name of a device unit has the UUID with escaped dashes.
+    text.replaceAll('\\x2d', '-'),
   );
   return { ...each, text: named };
 }

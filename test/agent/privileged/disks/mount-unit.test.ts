@@ -2,8 +2,12 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
-import { readMountUnit, writeMountUnit } from '../../../../agent/privileged/disks/mount-unit.ts';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import {
+  correctMountUnits,
+  readMountUnit,
+  writeMountUnit,
+} from '../../../../agent/privileged/disks/mount-unit.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 
 const uuid = '11111111-2222-4333-8444-555555555555';
@@ -29,4 +33,20 @@ test('what another program wrote is not Mortar’s, whatever it mounts', async (
   writeFileSync(path, `[Mount]\nWhat=UUID=${uuid}\nWhere=/bricks/b1\n`);
   expect(await readMountUnit('/bricks/b1', edges())).toEqual({ kind: 'foreign', path });
   expect(await readMountUnit('/bricks/b2', edges())).toEqual({ kind: 'none' });
+});
+
+test('an earlier unit gets the wait for its device once, and keeps the lines of an operator', async () => {
+  await writeMountUnit({ mountPoint: '/bricks/b1', device: '/dev/sdb', uuid }, edges());
+  const [path, foreign] = [join(units, 'bricks-b1.mount'), join(units, 'other.mount')];
+  const current = readFileSync(path, 'utf8').replace('noatime', 'noatime,wsync');
+  const device = `dev-disk-by\\x2duuid-${uuid.replaceAll('-', '\\x2d')}.device`;
+  expect(current).toContain(`Wants=${device}\nAfter=${device} `);
+  const earlier = current.replace(/Wants=.*(?=Description=)/s, '');
+  writeFileSync(path, earlier);
+  writeFileSync(foreign, `\n${earlier}`);
+  const systemctl = { run: vi.fn(async () => null), show: async () => null };
+  const log = { debug() {}, info() {}, warn() {}, error() {} };
+  for (let run = 0; run < 2; run += 1) await correctMountUnits({ ...edges(), systemctl, log });
+  expect([readFileSync(path, 'utf8'), readFileSync(foreign, 'utf8')]).toEqual([current, `\n${earlier}`]);
+  expect(systemctl.run.mock.calls).toEqual([['daemon-reload']]);
 });
