@@ -1,8 +1,11 @@
 // Runs the real coordinator in the simulated world, with a database that survives its process.
 import { createCoordinator } from '../../coordinator/coordinator.ts';
+import { noPlan } from '../../coordinator/core/cluster/chore.ts';
 import type { DiskSetup } from '../../coordinator/disks/create-disks.ts';
 import type { Coordination } from '../../coordinator/loop/coordination.ts';
 import type { Authority } from '../../coordinator/loop/membership.ts';
+import type { Order } from '../../shared/model/order.ts';
+import { decodeMessage } from '../../shared/protocol/messages.ts';
 import { everyServer } from '../../shared/protocol/subjects.ts';
 import { createDroppedMessages } from '../../shared/runtime/dropped-messages.ts';
 import type { Log } from '../../shared/runtime/log.ts';
@@ -29,7 +32,7 @@ export interface CoordinatorEdges {
 export function runCoordinator(process: SimulatedProcess, edges: CoordinatorEdges): Coordination {
   const { history, log } = edges;
   const client = edges.connect(process);
-  const bus = gateBus(client, process, (subject) => subject.includes('.order.'));
+  const bus = gateBus(recordChores(client, history), process, (subject) => subject.includes('.order.'));
   listen(client, history);
   const store = gateStore(edges.database.store(), process, edges.isDiskFailing, {
     epochTaken(epoch) {
@@ -60,6 +63,24 @@ export function runCoordinator(process: SimulatedProcess, edges: CoordinatorEdge
   // Never released, because a killed process releases nothing.
   void coordinator.start(new ReleaseStack());
   return coordinator.coordination;
+}
+
+/** Records each order without a plan when it is first sent. */
+function recordChores(client: BusClient, history: History): BusClient {
+  const sent = new Set<string>();
+  return {
+    ...client,
+    publish(subject, data) {
+      const decoded = subject.includes('.order.') ? decodeMessage('order', data) : null;
+      if (decoded?.ok) {
+        const order: Order = JSON.parse(decoded.body.payload);
+        if (order.plan === noPlan && !order.isWithdrawn && !sent.has(order.id))
+          history.tell({ kind: 'chore', order });
+        sent.add(order.id);
+      }
+      client.publish(subject, data);
+    },
+  };
 }
 
 /** Records each received message in the history before the coordinator processes it. */

@@ -13,16 +13,23 @@ const volume = 'vol1' as VolumeName;
 const target = { user: 'geo', host: 'backup1' as HostName, volume };
 const shrink: PlanRequest = { kind: 'shrink', volume, subvolume: null };
 const grow: PlanRequest = { kind: 'grow', volume };
+const automatic = {
+  mode: 'auto',
+  holdSeconds: 0,
+  limits: { maxBricks: 4, maxSizeBytes: null, maxGrowthsPerDay: 4 },
+} as const;
 
 const worlds = {
+  preparation: {
+    servers: serversWith(1, ['mounted']),
+    volumes: volumeOn(1, 5),
+    policy: automatic,
+    jobs: [],
+  },
   expansion: {
     servers: serversWith(2, ['mounted', 'blank']),
     volumes: volumeOn(2, 91),
-    policy: {
-      mode: 'auto',
-      holdSeconds: 0,
-      limits: { maxBricks: 4, maxSizeBytes: null, maxGrowthsPerDay: 4 },
-    },
+    policy: automatic,
     jobs: [{ kind: 'request', choices: [grow], waitMs: 60_000 }],
   },
   enlargement: {
@@ -99,8 +106,8 @@ const drillOf: { readonly [K in StepKind]: DrillName } = {
   'make-brick-directory': 'expansion',
   'add-brick': 'expansion',
   'fix-layout': 'expansion',
-  'reclaim-space': 'expansion',
-  'mark-directories': 'expansion',
+  'reclaim-space': 'enlargement',
+  'mark-directories': 'preparation',
   'grow-filesystem': 'enlargement',
   'provide-disk': 'logical-volume',
   'set-throttle': 'move-and-shrink',

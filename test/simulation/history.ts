@@ -12,6 +12,8 @@ import type { SavedChange } from './gated-store.ts';
 export type Happening =
   | { readonly kind: 'epoch'; readonly epoch: number }
   | { readonly kind: 'saved'; readonly change: SavedChange }
+  /** An order without a plan was sent for the first time. It is not among the saved orders. */
+  | { readonly kind: 'chore'; readonly order: Order }
   /** A backup replaced the database; contains the restored, frozen state. */
   | { readonly kind: 'restored'; readonly intents: StoredIntents }
   | { readonly kind: 'settled'; readonly outcome: Outcome }
@@ -85,6 +87,12 @@ export function isNewCoordinator(happening: Happening): boolean {
   return happening.kind === 'started' && happening.process.startsWith('coordinator');
 }
 
+/** Returns the orders that the coordinator gives with this event. */
+export function newOrdersIn(happening: Happening): readonly Order[] {
+  if (happening.kind === 'chore') return [happening.order];
+  return happening.kind === 'saved' ? happening.change.orders : [];
+}
+
 /** Enough to see the cause of a failure, and few enough to read. */
 const kept = 40;
 
@@ -133,6 +141,8 @@ function describe(happening: Happening): string {
       return `the coordinator takes epoch ${happening.epoch}`;
     case 'saved':
       return `saved: ${describeChange(happening.change)}`;
+    case 'chore':
+      return `chore ${happening.order.id}: ${describeStep(happening.order.step)}`;
     case 'restored':
       return `a backup of ${happening.intents.plans.size} plans takes the place of the database`;
     case 'settled':

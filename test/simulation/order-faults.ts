@@ -2,7 +2,7 @@
 // not depend on the storm, whose faults mostly keep Mortar from sending orders at all.
 import { present } from '../../shared/lib/assert.ts';
 import type { Order } from '../../shared/model/order.ts';
-import { subjects } from '../../shared/protocol/subjects.ts';
+import { decodeMessage } from '../../shared/protocol/messages.ts';
 import type { BusMessage } from '../../shared/runtime/bus.ts';
 import { cutPower } from './disk-faults.ts';
 import type { FaultEdges } from './fault.ts';
@@ -77,9 +77,9 @@ export function createOrderFaults(edges: FaultEdges): OrderFaults {
       }
     },
     watchMessage({ subject, data }) {
-      for (const { order } of aimed.values())
-        if (subject === subjects.outcome(order.server) && Buffer.from(data).includes(`"${order.id}"`))
-          hit(order);
+      const decoded = subject.includes('.outcome.') ? decodeMessage('outcome', data) : null;
+      const found = decoded?.ok ? aimed.get(decoded.body.orderId) : undefined;
+      if (found !== undefined) hit(found.order);
     },
   };
 }

@@ -10,7 +10,7 @@ import { comeToRest } from './come-to-rest.ts';
 import { createWorld } from './create-world.ts';
 import { createFaults } from './faults.ts';
 import { type FocusName, focuses } from './focuses.ts';
-import { createHistory, type Happening, type History } from './history.ts';
+import { createHistory, type Happening, type History, newOrdersIn } from './history.ts';
 import { createJobs } from './jobs.ts';
 import { allLaws } from './laws/all-laws.ts';
 import type { Evidence } from './laws/law.ts';
@@ -51,7 +51,7 @@ export interface Run {
   readonly failure: Failure | null;
 }
 
-/** The storm waits at most this long for the first order. */
+/** The storm waits at most this long for the first order of a plan. */
 const longestLeadMs = 60_000;
 
 /** Runs `seed`; `onLine`, if given, receives each event as it happens. */
@@ -67,6 +67,7 @@ export async function runSimulation(
   const hit: StepKind[] = [];
   let failure: Failure | null = null;
   let savedAt = morning;
+  let isAtWork = false;
   let isCalm = false;
 
   const history = createHistory({ startMs: morning, now: scheduler.now, onLine, onTell });
@@ -116,8 +117,9 @@ export async function runSimulation(
     if (happening.kind === 'saved') {
       savedAt = scheduler.now();
       for (const record of happening.change.plans) plans.set(record.plan.id, record);
-      ordered.push(...happening.change.orders.map(({ step }) => step.kind));
+      isAtWork ||= happening.change.orders.length > 0;
     }
+    ordered.push(...newOrdersIn(happening).map(({ step }) => step.kind));
     if (happening.kind === 'fault' && happening.hits !== undefined) hit.push(happening.hits.step.kind);
     for (const { number, name, judge } of laws) {
       const sentence = failure === null ? (judge?.(happening) ?? null) : null;
@@ -166,7 +168,7 @@ export async function runSimulation(
     await setUpWorld();
     cluster.start();
     scheduler.after(10, setUp);
-    if (!scenario.isStormEarly) await runUntil(scheduler.now() + longestLeadMs, () => ordered.length > 0);
+    if (!scenario.isStormEarly) await runUntil(scheduler.now() + longestLeadMs, () => isAtWork);
     operators.start();
     faults.start();
     write();

@@ -7,7 +7,7 @@ export const unattendedMutations: readonly Mutation[] = [
     file: 'coordinator/loop/activate.ts',
     find: 'isSaving = isSaved;',
     replace: 'isSaving = isSaved; if (!isSaved) edges.send(reconciliation.ordersToSend);',
-    laws: ['5'],
+    laws: ['5', 'chores'],
     foundBy: { seed: 1, focus: 'full-database' },
   },
   {
@@ -25,5 +25,13 @@ export const unattendedMutations: readonly Mutation[] = [
     replace: 'return [];',
     laws: ['14'],
     foundBy: { seed: 1, focus: 'expansion' },
+  },
+  {
+    name: 'directories are marked in every mode',
+    file: 'coordinator/core/chores/mark-directories.ts',
+    find: "policy.mode === 'auto' &&",
+    replace: '',
+    laws: ['chores'],
+    foundBy: { seed: 1, focus: 'enlargement' },
   },
 ];

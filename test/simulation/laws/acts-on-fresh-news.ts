@@ -3,7 +3,7 @@
 import { freshBeatMs, freshReportMs } from '../../../coordinator/core/cluster/state.ts';
 import type { Order } from '../../../shared/model/order.ts';
 import type { StepKind } from '../../../shared/model/step.ts';
-import { isNewCoordinator } from '../history.ts';
+import { isNewCoordinator, newOrdersIn } from '../history.ts';
 import type { LawMaker } from './law.ts';
 
 /** Clocks jump by at most this much in a simulation. The coordinator cannot notice the time by which its clock was set back. */
@@ -27,8 +27,7 @@ export const actsOnFreshNews: LawMaker = ({ now, scenario, truth }) => {
         heard.beat.clear();
         heard.view.clear();
       }
-      if (happening.kind !== 'saved') return null;
-      for (const order of happening.change.orders) {
+      for (const order of newOrdersIn(happening)) {
         const servers = serversOf(order);
         // A server that has never resolved the names of the others may confuse them.
         const nameless = isLocal(order) ? undefined : servers.find((name) => !truth.knowsNames(name));
@@ -74,6 +73,8 @@ const localKinds: ReadonlySet<StepKind> = new Set([
   'format-disk',
   'provide-disk',
   'grow-filesystem',
+  'reclaim-space',
+  'mark-directories',
   'heal',
   'check-emptied',
   'remove-brick-stop',

@@ -15,6 +15,7 @@ import { keepsRoomUsable } from './keeps-room-usable.ts';
 import { keepsThrottles } from './keeps-throttles.ts';
 import { keepsWindows } from './keeps-windows.ts';
 import type { LawMaker } from './law.ts';
+import { limitsChores } from './limits-chores.ts';
 import { movesWithConsent } from './moves-with-consent.ts';
 import { obeysNewestEpoch } from './obeys-newest-epoch.ts';
 import { oneChangeAtATime } from './one-change-at-a-time.ts';
@@ -38,6 +39,7 @@ export const allLaws: readonly LawMaker[] = [
   staysOffRoot,
   keepsRedundancy,
   movesWithConsent,
+  limitsChores,
   keepsLimits,
   keepsWindows,
   keepsThrottles,

@@ -13,6 +13,8 @@ export const runsWhatWasPreviewed: LawMaker = ({ plans }) => {
   const ordered = new Set<string>();
   /** Orders issued before the database was lost. No coordinator knows them, but they may still be obeyed. */
   const orphans = new Set<string>();
+  /** limits-chores.ts judges these. */
+  const chores = new Set<string>();
   return {
     number: '5',
     name: 'what runs is what was previewed and let run',
@@ -21,6 +23,8 @@ export const runsWhatWasPreviewed: LawMaker = ({ plans }) => {
         written.clear();
         for (const id of ordered) orphans.add(id);
       }
+      if (happening.kind === 'chore') chores.add(happening.order.id);
+      if ('order' in happening && chores.has(happening.order?.id ?? '')) return null;
       if (happening.kind === 'begun' && !ordered.has(happening.order.id)) {
         return `${happening.order.id} is obeyed, and was never saved`;
       }
@@ -84,6 +88,14 @@ export const runsWhatWasPreviewed: LawMaker = ({ plans }) => {
 function deedOf(step: Step, planned: Step, { plan: { goal } }: PlanRecord): string {
   const counts = goal.kind === 'retire' ? ['brickCount', 'brickCountBefore'] : [];
   const unknown = ['peer', 'volumeId'].filter((key) => Reflect.get(planned, key) === null);
-  const late = ['taskIdBefore', 'beginsAnew', 'daemonsToStart', 'isHealed', ...counts, ...unknown];
+  const late = [
+    'taskIdBefore',
+    'beginsAnew',
+    'daemonsToStart',
+    'isHealed',
+    'sparesOpenFiles',
+    ...counts,
+    ...unknown,
+  ];
   return canonicalJson(Object.fromEntries(Object.entries(step).filter(([key]) => !late.includes(key))));
 }

@@ -1,0 +1,31 @@
+// Orders without a plan need no approval, so they have limits instead: only harmless kinds of steps, in the modes that allow them, never
+// during a freeze, and each only after its entry in the journal is saved.
+import type { JournalEntry } from '../../../coordinator/store/store.ts';
+import type { Policy } from '../../../shared/model/policy.ts';
+import type { StepKind } from '../../../shared/model/step.ts';
+import type { LawMaker } from './law.ts';
+
+const modesOf: { readonly [K in StepKind]?: readonly Policy['mode'][] } = {
+  'reclaim-space': ['plan', 'auto'],
+  'mark-directories': ['auto'],
+};
+
+export const limitsChores: LawMaker = ({ stored }) => {
+  const journal: JournalEntry[] = [];
+  return {
+    number: 'chores',
+    name: 'an order without a plan is harmless, allowed and in the journal',
+    judge(happening) {
+      if (happening.kind === 'saved') journal.push(...happening.change.journal);
+      if (happening.kind !== 'chore') return null;
+      const { id, step, server, issuedAt } = happening.order;
+      const { intent, policies } = stored();
+      if (intent.isFrozen) return `${id} was ordered while everything is frozen`;
+      const { mode } = ('volume' in step ? policies.get(step.volume) : undefined) ?? intent.defaults;
+      if (!modesOf[step.kind]?.includes(mode))
+        return `${id} is a ${step.kind} without a plan, in mode ${mode}`;
+      const isSaved = journal.some((entry) => entry.at === issuedAt && entry.server === server);
+      return isSaved ? null : `${id} is not in the journal`;
+    },
+  };
+};
