@@ -157,6 +157,7 @@ export const slowTests = {
   browser: [
     ['browser/act', 50, 'shard'],
     ['browser/fleet', 60, 'shard'],
+    ['browser/risks', 20, 'shard'],
     ['browser/screens', 180, 'main+shard'],
     ['browser/settings', 40, 'shard'],
     ['browser/take-pictures', 60, 'shard'],
@@ -185,6 +186,7 @@ export const slowTests = {
     ['lab/disks/declared-disks', 90, 'shard'],
     ['lab/disks/disk-provider', 300, 'shard'],
     ['lab/disks/grow-filesystem', 90, 'shard'],
+    ['lab/disks/late-disks', 150, 'shard'],
     ['lab/expansion/blank-disk-growth', 160, 'shard'],
     ['lab/expansion/brick-ports', 90, 'shard'],
     ['lab/expansion/busy-clients', 250, 'shard'],
@@ -236,6 +238,7 @@ export const slowTests = {
   ],
   // These mostly wait for timers, so they run in addition to the other labs.
   'lab-waiting': [
+    ['lab/clients/slow-mount', 220, 'shard'],
     ['lab/remedies/remedies', 560, 'shard'],
     ['lab/repairs/busy-dispersed', 220, 'shard'],
     ['lab/repairs/maintenance', 350, 'shard'],

@@ -1,6 +1,8 @@
 // GlusterFS resets the root of a volume to mode 000 at its first expansion, and leaves new bricks without the ACL and quota of the root.
+
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { defaultPolicy } from '../../../shared/model/policy.ts';
+import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { skipLinkCheck } from '../machinery/cluster/volume.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { followRemedy } from '../machinery/operator/follow-remedy.ts';
@@ -43,7 +45,7 @@ for (const distribution of triedDistributions()) {
       const before = await attributesOf('/bricks/b1/films-1');
       await untilReported(mortar, 'films', 1);
       await carryOut(mortar, '/v1/volumes/films/plans', { goal: 'grow' });
-      expect(await attributesOf('/bricks/b2/films-2')).toBe(before);
+      await expectIntact(async () => expect(await attributesOf('/bricks/b2/films-2')).toBe(before));
       await sh('cd /mnt/films; setpriv --reuid 1000 --regid 1000 --clear-groups touch $(seq 20)');
 
       await sh(
@@ -53,9 +55,11 @@ for (const distribution of triedDistributions()) {
       await sh(codeUnder('permissions.md', 'Before removing a subvolume'));
       const { risks } = await carryOut(mortar, '/v1/volumes/films/plans', { goal: 'shrink', subvolume: 0 });
       expect(JSON.stringify(risks)).toContain('on films, a moved file without an ACL gets the default ACL');
-      expect(await attributesOf('/bricks/b2/films-2')).toBe(before);
+      await expectIntact(async () => expect(await attributesOf('/bricks/b2/films-2')).toBe(before));
       await sh(codeUnder('permissions.md', 'After removing a subvolume'));
-      expect(await sh('getfattr --only-values -n security.NTACL /bricks/b2/films-2/d')).toBe('1');
+      await expectIntact(async () =>
+        expect(await sh('getfattr --only-values -n security.NTACL /bricks/b2/films-2/d')).toBe('1'),
+      );
     });
 
     test('has findings after an expansion by hand, whose remedies restore it', async () => {
@@ -76,7 +80,7 @@ for (const distribution of triedDistributions()) {
         if (code === 'root-locked') await sh('chown 12:34 /mnt/music; chmod 2770 /mnt/music');
         else await followRemedy(mortar, 'music', remedy.split(/ (?=Run: |On gluster1: )/));
       }
-      expect(await attributesOf('/bricks/b2/music-3')).toBe(before);
+      await expectIntact(async () => expect(await attributesOf('/bricks/b2/music-3')).toBe(before));
       await mortar.until('their end', async () => (await findingsAbout('music')).length === 0);
     });
   });
@@ -105,6 +109,8 @@ describeLab('a volume whose first brick has missed changes', () => {
     await mortar.send('PUT', '/v1/volumes/films/policy', { ...defaultPolicy, rebalance: 'none' });
     await carryOut(mortar, '/v1/volumes/films/plans', { goal: 'grow' });
     expect.soft(await current.sh('getfattr -m mds /bricks/b1/films/old/new')).toContain('dht.mds');
-    expect(await current.sh('getfattr --only-values -n user.state /bricks/b?/films*')).toBe('newnew');
+    await expectIntact(async () =>
+      expect(await current.sh('getfattr --only-values -n user.state /bricks/b?/films*')).toBe('newnew'),
+    );
   });
 });

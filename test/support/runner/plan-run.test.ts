@@ -29,7 +29,13 @@ test.each(['all', 'rest'])('the shards of test:%s add up to the whole', (suite) 
 });
 
 test('each gate runs the labs that guard data and the seeds, and all gates together run the rest', () => {
-  const labs = ['expansion/growth', 'expansion/harmless-expansion', 'repairs/replace-brick', 'moves/shrink', 'disks/format-disk'];
+  const labs = [
+    'expansion/growth',
+    'expansion/harmless-expansion',
+    'repairs/replace-brick',
+    'moves/shrink',
+    'disks/format-disk',
+  ];
   const always = [...labs.map((name) => `lab/${name}`), 'simulation/proof/seeds'].map(pathOf);
   const gates = shardsOf('gate');
   for (const gate of gates) expect(filesOf(gate)).toEqual(expect.arrayContaining(always));
