@@ -27,7 +27,8 @@ export function orderChores(state: State, cluster: Cluster): Chores {
     if (ticket === undefined || busy.has(step.server)) continue;
     busy.add(step.server);
     const order = { ...orderOf(step, state.epoch, now), ticket };
-    chores.set(subjectOf(step), withFreeSpace({ order, outcome: null }, cluster));
+    const previousAt = chores.get(subjectOf(step))?.order.issuedAt ?? null;
+    chores.set(subjectOf(step), withFreeSpace({ order, outcome: null, previousAt }, cluster));
   }
   return chores;
 }

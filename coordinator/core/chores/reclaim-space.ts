@@ -23,6 +23,8 @@ const nearlyFullPercent = 10;
 const leastLossShare = 0.005;
 /** A server that does not answer delays an expansion by at most this. */
 const longestWaitMs = 15_000;
+/** A beat that arrives sooner after an outcome may have been read before it. */
+const beatWayMs = 500;
 
 export function dueReclaims(state: State, cluster: Cluster, chores: Chores): ChoreStep[] {
   return cluster.volumes.flatMap((volume) => {
@@ -90,17 +92,19 @@ export function withFreeSpace(chore: Chore, cluster: Cluster): Chore {
   return freeBytes > (chore.mostFreeBytes ?? 0) ? { ...chore, mostFreeBytes: freeBytes } : chore;
 }
 
-/** The wait until the servers of a volume that has just crossed a threshold report what they have reclaimed; null if they have. */
+/** The wait until the servers of a volume report what they have reclaimed; null if they have. */
 export function waitForReclaim({ state, volume, crossings, now }: CrossedVolume): Wait | null {
-  const endsAt = (crossings.emergencySince ?? crossings.crossedSince ?? 0) + longestWaitMs;
-  const isAwaited = (brick: ClusterBrick): boolean => {
+  const crossedAt = crossings.emergencySince ?? crossings.crossedSince ?? 0;
+  for (const brick of bricksOf(volume)) {
     const step = stepFor(brick, volume);
-    const outcome = step === null ? undefined : state.chores?.get(subjectOf(step))?.outcome;
-    return (
-      outcome === null || (outcome?.kind === 'done' && (brick.server?.state.beatAt ?? 0) <= outcome.endedAt)
-    );
-  };
-  return now < endsAt && bricksOf(volume).some(isAwaited)
-    ? { words: 'first reclaiming the space that XFS has preallocated', endsAt }
-    : null;
+    const chore = step === null ? undefined : state.chores?.get(subjectOf(step));
+    if (chore === undefined) continue;
+    const { order, outcome, previousAt } = chore;
+    if (outcome !== null && (brick.server?.state.beatAt ?? 0) > outcome.endedAt + beatWayMs) continue;
+    // The frequent orders for nearly full bricks could follow each other without a gap.
+    const isFrequent = previousAt !== null && order.issuedAt - previousAt < restMs.usual;
+    const endsAt = (isFrequent ? crossedAt : order.issuedAt) + longestWaitMs;
+    if (now < endsAt) return { words: 'first reclaiming the space that XFS has preallocated', endsAt };
+  }
+  return null;
 }

@@ -9,6 +9,8 @@ export type ChoreStep = StepOf<'reclaim-space' | 'mark-directories'>;
 export interface Chore {
   readonly order: Order & { readonly step: ChoreStep };
   readonly outcome: Outcome | null;
+  /** When the previous chore of its subject was ordered, ms since 1970; null if not within the last day. */
+  readonly previousAt: number | null;
   /** For reclaimed space: the most that its filesystem has had free since the order. */
   readonly mostFreeBytes?: number;
 }

@@ -100,13 +100,14 @@ describe('preallocated space', () => {
 
   test('delays an expansion until the next beat, or for 15 seconds without an answer', () => {
     const first = activate(cluster(15), auto);
-    const spec = { ...auto, rest: { crossedSince: new Map([['vol1' as VolumeName, morning]]) } };
+    const spec = { ...auto, rest: { crossedSince: new Map([['vol1' as VolumeName, morning - hourMs]]) } };
     const decided = (free: number, afterMs: number, chores = first.chores) =>
       activate(cluster(free), spec, afterMs, chores).decisions[0]?.kind;
     expect(first.decisions[0]?.sentence).toContain('first reclaiming the space that XFS has preallocated');
     expect([decided(15, 14_000), decided(15, 15_000)]).toEqual(['waiting', 'growing']);
     const done = answered(first, 'done');
-    expect([decided(15, 0, done), decided(15, 1, done), decided(30, 1, done)]).toEqual([
+    expect(decided(8, 10_000, done), 'a frequent order delays nothing').toBe('growing');
+    expect([decided(15, 0, done), decided(15, 1_000, done), decided(30, 1_000, done)]).toEqual([
       'waiting',
       'growing',
       'nothing-to-do',
