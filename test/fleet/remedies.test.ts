@@ -11,9 +11,9 @@ beforeEach(async () => {
 });
 afterEach(() => fleet?.stop());
 
-async function type(command: string): Promise<string> {
+async function type(command: string, warnings = /^$/): Promise<string> {
   const { code, stdout, stderr } = await runMortar(command.split(' ').slice(1), { url: fleet.socketUrl });
-  expect([code, stderr]).toEqual([0, '']);
+  expect([code, stderr]).toEqual([0, expect.stringMatching(warnings)]);
   return stdout;
 }
 
@@ -68,6 +68,6 @@ test('a volume that finds no free disk grows when each server has one more', asy
     /mortar plan approve rebalance\S+/.exec(await type('mortar volumes films')),
   );
   expect((await fleet.get('/v1/volumes/films')).subvolumes.length).toBeGreaterThan(1);
-  await type(approve);
+  await type(approve, /^Risks:/);
   await isWell();
 });
