@@ -70,7 +70,11 @@ function whetherPlanned(question: Question): Answer {
   if (unknown !== null)
     return decideInPlace(question, volume.space) ?? blocked(question, 'cannot be expanded now', [unknown]);
   const growth = planGrowth({ ...wanted, proposal });
-  if (growth.kind !== 'planned') return answerNoGrowth(wanted, growth);
+  if (growth.kind !== 'planned') {
+    const answer = answerNoGrowth(wanted, growth);
+    const isHeldBack = answer.kind === 'no-room' || answer.kind === 'blocked';
+    return (isHeldBack ? decideEnlargement(wanted) : null) ?? answer;
+  }
   return (
     whetherRefused(question, growth, proposal) ??
     whetherFilesOpen(question, growth) ??

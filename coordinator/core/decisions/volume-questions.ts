@@ -54,7 +54,8 @@ export function askAbout(state: State, volume: ClusterVolume, now: number): Volu
   // Writes fail, and new bricks are all that still moves files off the full subvolume. This does not apply to inodes: directories
   // stay on every brick, so each expansion would justify the next.
   const isStuck = balancing.isUseless && (judged.fullest?.freePercent ?? 100) < policy.emergency.freePercent;
-  const whyNot = isStuck ? null : weighed.whyNot;
+  const endsInMove = policy.rebalance === 'data' || policy.balance.mode === 'auto';
+  const whyNot = isStuck && endsInMove ? null : weighed.whyNot;
   const whyIncomplete = isWhole ? null : whole.sentence;
   return {
     state,
@@ -118,8 +119,10 @@ function whetherWanted(question: VolumeQuestion): Answer | null {
   }
   const noRelief = whetherNoRelief(question);
   if (noRelief === null || whyLayoutIncomplete(question) !== null) return null;
-  if (state.diskSupply !== undefined && outgrownSubvolume(question, question) !== null) return null;
-  return canGrowInPlace(state, question.volume, level.fullest) && isOnlyPartLow(question, level)
+  const isOutgrown = outgrownSubvolume(question, question) !== null;
+  if (state.diskSupply !== undefined && isOutgrown) return null;
+  return canGrowInPlace(state, question.volume, level.fullest) &&
+    (isOutgrown || isOnlyPartLow(question, level))
     ? null
     : noRelief;
 }

@@ -6,7 +6,7 @@ import { bricksOf, type Cluster, volumeById } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
 import type { State } from '../cluster/state.ts';
 import { noSuchVolume } from '../cluster/unknown-names.ts';
-import { planDisks } from '../growth/plan-disks.ts';
+import { planDisks, planEnlargement } from '../growth/plan-disks.ts';
 import { gatesOfGrowth } from '../growth/plan-growth.ts';
 import { previewGrowth } from '../growth/preview-growth.ts';
 import { poolOf } from '../membership/pool.ts';
@@ -29,7 +29,10 @@ export const addDisksGoal: GoalRule<'add-disks'> = {
     if (gate !== undefined) return gate;
     const { space } = context.volume;
     if (space === null) return `the space of ${plan.goal.volume} is unknown`;
-    const found = planDisks({ ...context, before: space, trigger: '' }, '');
+    const growth = { ...context, before: space, trigger: '' };
+    const forPart = planEnlargement(growth);
+    if (forPart?.kind === 'planned' && forPart.plan.hash === plan.hash) return null;
+    const found = planDisks(growth, '');
     if (found === null) return 'no disk provider is configured';
     if (found.kind !== 'planned') return found.sentence;
     return found.plan.hash === plan.hash

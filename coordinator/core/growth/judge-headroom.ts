@@ -39,8 +39,9 @@ export function judgeHeadroom(facts: VolumeFacts, level: Level, now: number): He
   if (crossedLevels(volume, policy).some(({ by }) => by === 'inodes')) return [];
   const noticeMs = Math.max(leastNoticeMs, (policy.forecast?.leadTimeHours ?? 0) * hourMs);
   // A proposal outlasts a varying rate and some quiet weeks. If the growth resumes, too little time may be left for a new one.
+  const proposal = openRebalance(state, volume.volume);
   const watch =
-    openRebalance(state, volume.volume) === undefined
+    proposal === undefined || proposal.askedBy != null
       ? { noticeMs, spans: spansInHours }
       : { noticeMs: 4 * noticeMs, spans: [...spansInHours, mostHours] };
   const growthOf = ownGrowthIn(facts, now);

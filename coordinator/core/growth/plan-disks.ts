@@ -22,8 +22,6 @@ export function planDisks(growth: Growth, noRoom: string): DisksPlan | null {
   if (supply === undefined) return null;
   const why = whyNoSupply(supply);
   if (why !== null) return why;
-  const forPart = planEnlargement(growth);
-  if (forPart?.kind === 'planned') return forPart;
   const pool = poolOf(cluster, growth.volume);
   const members = pool.flatMap(({ server }) => server ?? []);
   const names = members.map(({ name }) => name);

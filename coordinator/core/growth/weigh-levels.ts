@@ -48,14 +48,12 @@ export function isAtRest({ whyNot, headrooms }: Weighed): boolean {
   return whyNot !== null && headrooms[0]?.isShort === false;
 }
 
-/** The subvolume whose files need more space while the volume has enough; null if there is none. */
+/** The subvolume whose files need more space; null if there is none, or if the quota would not let them use it. */
 export function outgrownSubvolume(
-  facts: VolumeFacts,
-  { level, whyNot, headrooms }: Weighed,
+  { volume, policy }: VolumeFacts,
+  { headrooms: [first] }: Weighed,
 ): Subvolume | null {
-  const [first] = headrooms;
-  if (level.kind !== 'below' || whyNot === null || !first?.isShort) return null;
-  return isOnlyPartLow(facts, level) ? first.subvolume : null;
+  return first?.isShort && whyBricksAddNothing(volume, policy) === null ? first.subvolume : null;
 }
 
 /** New bricks do not empty old ones. Without this check, the volume would grow again after each cooldown. */

@@ -4,9 +4,11 @@ import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { subvolumeKeyAt } from '../../../../coordinator/core/cluster/subvolume-key.ts';
 import { approvePlan } from '../../../../coordinator/core/decisions/approve-plan.ts';
 import type { History } from '../../../../coordinator/core/forecast/fold-history.ts';
+import { previewGrowth } from '../../../../coordinator/core/growth/preview-growth.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { hourMs } from '../../../../shared/lib/time.ts';
+import type { VolumeName } from '../../../../shared/model/names.ts';
 import type { PlanRecord } from '../../../../shared/model/plan.ts';
 import { defaultPolicy, type Policy } from '../../../../shared/model/policy.ts';
 import {
@@ -150,6 +152,20 @@ describe('a proposal to rebalance', () => {
     expect(conclude(resting, [{ ...proposals()[0]!, askedBy: 'ann' }]).planned).toEqual([]);
   });
 
+  test('that was carried out in vain is no reason for bricks', () => {
+    const record = proposals()[0]!;
+    const steps = record.steps.map((step) => ({ ...step, attempts: 1, movedBytes: 1 }));
+    const done = { ...record, steps, status: 'done', endedAt: morning - hourMs } as const;
+    expect(conclude(stateOf(uneven(3, 90), [daily(1)]), [done]).planned).toEqual([]);
+  });
+
+  test('that an operator requested does not make a subvolume short of space', () => {
+    const { space } = conclude(stateOf(uneven(6, 60), [daily(0.6)]), [
+      { ...proposals()[0]!, askedBy: 'ann' },
+    ]);
+    expect(space).toMatchObject([{ code: 'subvolume-filled' }]);
+  });
+
   test('does not hide that no slot is free', () => {
     const { planned, space } = conclude(stateOf(uneven(6, 30, noSpare), [daily(1)]));
     expect(planned).toEqual(['rebalance proposed']);
@@ -168,6 +184,7 @@ describe('on disks of a provider, where the second of three subvolumes grows', (
     policy = {} as Partial<Policy>,
     maxGiB = 400,
     deviceGiB = 100,
+    lastFree = 90,
     gain = daily(2),
   } = {}): State {
     const places = [1, 2, 3].flatMap((number) =>
@@ -176,7 +193,7 @@ describe('on disks of a provider, where the second of three subvolumes grows', (
     const servers = alikeServers(2, {
       'mortar-1': { freePercent: 6, deviceGiB: 100 },
       'mortar-2': { freePercent: 8, deviceGiB },
-      'mortar-3': { freePercent: 90, deviceGiB: 100 },
+      'mortar-3': { freePercent: lastFree, deviceGiB: 100 },
     });
     const bricks = places.map(({ server, number }) => `${server}:mortar-${number}/vol1-${number}`);
     const providedDisks = new Map(places.map(({ server, number }) => providedDisk(server, number)));
@@ -209,11 +226,27 @@ describe('on disks of a provider, where the second of three subvolumes grows', (
       { policy: { balance: autoPolicy.balance } },
       ['provide-disk running'],
     ],
+    [
+      'they are enlarged if the volume may get no bricks',
+      { lastFree: 20, policy: { limits: { ...auto.limits, maxBricks: 6 } } },
+      ['provide-disk running'],
+    ],
+    [
+      'they are enlarged if it is too early for bricks',
+      { lastFree: 45, gain: (days) => 2 * Math.min(days, 1) },
+      ['provide-disk running'],
+    ],
     ['the filesystems follow', { deviceGiB: 175 }, ['grow-filesystem running']],
     ['a rebalance is proposed at the maximum size', { maxGiB: 100 }, ['rebalance proposed']],
     ['nothing is bought once it rests', { gain: still }, []],
   ])('%s', (_, spec, expected) => {
     expect(conclude(provided(spec)).planned).toEqual(expected);
+  });
+
+  test('a requested expansion is for the whole volume', () => {
+    const state = provided();
+    const preview = previewGrowth(state, viewCluster(state, morning), 'vol1' as VolumeName);
+    expect(preview?.plan?.reasons[1]).toMatch(/^no slot is free/);
   });
 
   test('the proposal of mode plan lasts and can be approved; if it is refused, a rebalance is proposed', () => {
