@@ -41,10 +41,10 @@ test('a volume at its limit grows when that is raised', async () => {
 
 test('a volume that is low on space names the plan that waits for approval', async () => {
   fill('archive', 1);
-  expect(await found('volume-low-on-space archive')).toContain('mortar volumes archive');
   const approve = await fleet.until('the plan', async () =>
     /mortar plan approve \S+/.exec(await type('mortar volumes archive')),
   );
+  expect(await found('volume-low-on-space archive')).toContain(approve[0]);
   await type(approve[0]);
   await isWell();
 });
