@@ -1,5 +1,6 @@
 // The `Filesystem` edge on a simulated machine. Each call takes effect at once and returns in the next turn. On a hanging disk or a machine
 // without power it never returns.
+import { isUtf8 } from 'node:buffer';
 import type { FileStats, Filesystem, OpenFile } from '../../../shared/runtime/filesystem.ts';
 import { deviceNamesIn, realDevicePath } from './block-devices.ts';
 import {
@@ -55,11 +56,11 @@ export function createMachineFilesystem(machine: Machine, randomName: () => stri
       read: (buffer, offset, length) =>
         act(path, () => {
           if (node.kind !== 'file') throw systemError('EISDIR', path);
-          const bytesRead = Buffer.from(node.text).copy(buffer, offset, position, position + length);
+          const bytesRead = bytesOf(node.text).copy(buffer, offset, position, position + length);
           position += bytesRead;
           return { bytesRead, buffer };
         }),
-      writeFile: (given) => append(typeof given === 'string' ? given : Buffer.from(given).toString('utf8')),
+      writeFile: (given) => append(typeof given === 'string' ? given : textOf(given)),
       appendFile: append,
       chmod: (mode) =>
         act(path, () => {
@@ -208,4 +209,14 @@ function statsOf(node: DiskNode, { mount }: Place): FileStats {
     uid: process.getuid?.() ?? 0,
     mode: node.mode,
   };
+}
+
+/** Files are stored as text. In a binary file, each byte is the low half of a character for private use. */
+function textOf(bytes: Uint8Array): string {
+  if (isUtf8(bytes)) return Buffer.from(bytes).toString('utf8');
+  return Array.from(bytes, (byte) => String.fromCharCode(0xf700 + byte)).join('');
+}
+
+function bytesOf(text: string): Buffer {
+  return Buffer.from(text, /^[\uf700-\uf7ff]/.test(text) ? 'latin1' : 'utf8');
 }
