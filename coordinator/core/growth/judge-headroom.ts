@@ -8,6 +8,7 @@ import type { Subvolume } from '../cluster/cluster.ts';
 import { mostHours } from '../forecast/fold-history.ts';
 import { horizonMs } from '../forecast/forecast-full.ts';
 import type { VolumeFacts } from '../plans/policy-of.ts';
+import { lacksLayout } from './lacks-layout.ts';
 import { crossedLevels, fullPercent, type Level } from './level.ts';
 import { type OwnGrowth, ownGrowthIn, type Rise } from './own-growth.ts';
 import { openRebalance } from './past-rebalances.ts';
@@ -37,6 +38,8 @@ export function judgeHeadroom(facts: VolumeFacts, level: Level, now: number): He
   const { state, volume, policy } = facts;
   if (level.kind !== 'below' || volume.subvolumes.length < 2 || policy.balance.mode === 'auto') return [];
   if (crossedLevels(volume, policy).some(({ by }) => by === 'inodes')) return [];
+  // New files still go to the old subvolumes.
+  if (lacksLayout(state, volume.volume)) return [];
   const noticeMs = Math.max(leastNoticeMs, (policy.forecast?.leadTimeHours ?? 0) * hourMs);
   // A proposal outlasts a varying rate and some quiet weeks. If the growth resumes, too little time may be left for a new one.
   const proposal = openRebalance(state, volume.volume);

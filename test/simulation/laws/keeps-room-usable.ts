@@ -9,7 +9,7 @@ import type { LawMaker } from './law.ts';
 const leastFreeShare = 0.1;
 const aboutSpace: readonly Finding['code'][] = ['volume-full', 'volume-low-on-space', 'subvolume-filled'];
 
-export const keepsRoomUsable: LawMaker = ({ truth, stored }) => {
+export const keepsRoomUsable: LawMaker = ({ truth, stored, plans }) => {
   /** For each automatic expansion, whether its policy allowed a new layout when it started. */
   const mayFixLayout = new Map<string, boolean>();
   return {
@@ -26,13 +26,14 @@ export const keepsRoomUsable: LawMaker = ({ truth, stored }) => {
     },
   };
 
-  function judgeExpansion({ plan, status, approvedBy, steps }: PlanRecord): string | null {
+  function judgeExpansion(record: PlanRecord): string | null {
+    const { plan, status, approvedBy, steps } = record;
     const { id, goal } = plan;
     if (goal.kind !== 'grow' || approvedBy !== 'policy') return null;
     if (!mayFixLayout.has(id) && steps.every((step) => step.status !== 'done'))
       mayFixLayout.set(id, stored().policies.get(goal.volume)?.rebalance !== 'none');
     if (status !== 'done' || mayFixLayout.get(id) !== true) return null;
-    const added = plan.steps.flatMap((step) => (step.kind === 'add-brick' ? step.bricks.map(brickSpec) : []));
+    const added = addedBy(record);
     const unused = truth
       .roomOf(goal.volume)
       .find(({ brick, getsNewFiles }) => !getsNewFiles && added.includes(brick));
@@ -45,11 +46,20 @@ export const keepsRoomUsable: LawMaker = ({ truth, stored }) => {
     if (full === undefined) return null;
     const told = findings.filter(({ code, subject }) => subject === volume && aboutSpace.includes(code));
     if (told.length === 0) return `the files on ${full.brick} soon cannot grow, and no finding says so`;
+    // Mortar does not read layouts. It only knows that bricks lack one if a stored plan has added them.
+    const added = [...plans.values()].flatMap(addedBy);
     const hasRoom = subvolumes.some(
-      ({ getsNewFiles, freeShare }) => getsNewFiles && freeShare >= leastFreeShare,
+      ({ brick, getsNewFiles, freeShare }) =>
+        freeShare >= leastFreeShare && (getsNewFiles || !added.includes(brick)),
     );
     return hasRoom || told.some(({ severity }) => severity === 'warning' || severity === 'critical')
       ? null
       : `all subvolumes of ${volume} that get new files are nearly full, and there is no warning`;
   }
 };
+
+function addedBy({ plan, steps }: PlanRecord): string[] {
+  return plan.steps.flatMap((step, index) =>
+    step.kind === 'add-brick' && steps[index]?.status === 'done' ? step.bricks.map(brickSpec) : [],
+  );
+}
