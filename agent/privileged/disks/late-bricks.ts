@@ -12,11 +12,13 @@ import { expectBrick } from '../root-observers/read-brick-attributes.ts';
 
 /** How long attempts go on after a change of the disks, and how long a look counts. */
 const patienceMs = 10 * minuteMs;
+/** Each attempt takes the lock of the volume, which an operator's repair needs too. */
+const longestPauseMs = 30_000;
 
 /** Mount points. */
 interface LateDisks {
   readonly awaited: readonly string[];
-  /** Those of them whose device is there. */
+  /** Those of them whose device is there. A change of this list causes a new look before the mounts. */
   readonly appeared: readonly string[];
   /** Mounted ones. */
   readonly arrived: readonly string[];
@@ -36,7 +38,7 @@ export function createLateBrickStarter(edges: LateBrickEdges): StartLateBricks {
   const absent = new Map<string, { readonly at: number; readonly specs: ReadonlySet<string> }>();
   /** The paths of late bricks that have been started. They are never started again. */
   const started = new Set<string>();
-  let round = { key: '', endsAt: 0, isDone: false };
+  let round = { key: '', beganAt: 0, nextAt: 0, isDone: false };
   let lastProblem: string | null = null;
 
   function recentLook(volume: string): ReadonlySet<string> | undefined {
@@ -96,14 +98,16 @@ export function createLateBrickStarter(edges: LateBrickEdges): StartLateBricks {
     const arrivals = disks.arrived.length;
     if (arrivals + disks.awaited.length === 0) return true;
     const key = JSON.stringify(disks);
-    if (key !== round.key) round = { key, endsAt: clock.elapsed() + patienceMs, isDone: false };
-    if (round.isDone) return true;
+    if (key !== round.key) round = { key, beganAt: clock.elapsed(), nextAt: 0, isDone: false };
+    if (round.isDone || clock.elapsed() < round.nextAt) return round.isDone;
     const problem = await tendVolumes(disks).catch(describeFailure);
     if (arrivals > 0 && problem !== null && problem !== lastProblem) {
       log.warn({ problem }, 'cannot start the bricks of late disks yet');
       lastProblem = problem;
     }
-    round.isDone = problem === null || clock.elapsed() >= round.endsAt;
+    const spentMs = clock.elapsed() - round.beganAt;
+    round.nextAt = clock.elapsed() + Math.min(longestPauseMs, spentMs / 2);
+    round.isDone = problem === null || spentMs >= patienceMs;
     return round.isDone;
   };
 }

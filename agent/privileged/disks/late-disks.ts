@@ -1,7 +1,9 @@
 // Finishes the boot for Mortar's disks that systemd has given up on: mounts each when it appears, and starts its bricks. A disk that was
 // mounted once since the boot is left alone, because an operator may have unmounted it. When no disk is late, nothing runs any more.
 import { MortarError } from '../../../shared/lib/errors.ts';
+import { isReadOnly } from '../../../shared/lib/mount-table.ts';
 import { mountUnitName } from '../../../shared/lib/mount-unit-name.ts';
+import { hourMs } from '../../../shared/lib/time.ts';
 import { warnOfFailure } from '../../../shared/runtime/failures.ts';
 import { createPeriodic, type Periodic } from '../../../shared/runtime/periodic.ts';
 import type { HostEdges } from '../host-edges.ts';
@@ -11,6 +13,8 @@ import type { StartLateBricks } from './late-bricks.ts';
 import { correctMountUnits, readMountUnit } from './mount-unit.ts';
 
 const everyMs = 5_000;
+/** A disk that appears later may be a copy that an operator is still rescuing. */
+const patienceMs = hourMs;
 const limits = { timeoutMs: 15_000, maxOutputBytes: 4096 };
 
 export type LateDiskEdges = Pick<HostEdges, 'clock' | 'log' | 'systemctl'> &
@@ -32,6 +36,7 @@ export function watchLateDisks(edges: LateDiskEdges, startBricks: StartLateBrick
   const awaited = new Map<string, Attempts>();
   /** Those that were mounted too late for glusterd. */
   const arrived: string[] = [];
+  const endsAt = clock.elapsed() + patienceMs;
   let isSurveyed = false;
   const periodic = createPeriodic({
     clock,
@@ -42,6 +47,7 @@ export function watchLateDisks(edges: LateDiskEdges, startBricks: StartLateBrick
 
   async function tend(): Promise<void> {
     if (!isSurveyed) await survey();
+    if (clock.elapsed() >= endsAt) awaited.clear();
     for (const mountPoint of awaited.keys()) await noteArrival(mountPoint);
     const appeared: string[] = [];
     for (const mountPoint of awaited.keys()) if (await hasAppeared(mountPoint)) appeared.push(mountPoint);
@@ -62,11 +68,12 @@ export function watchLateDisks(edges: LateDiskEdges, startBricks: StartLateBrick
   }
 
   async function noteArrival(mountPoint: string): Promise<void> {
-    if ((await readMounts()).mountAt(mountPoint) === null) return;
+    const mounted = (await readMounts()).mountAt(mountPoint);
+    if (mounted === null) return;
     const diskAt = await mountedAt(mountPoint);
     if (diskAt === 0) return;
     const glusterdAt = await timeOf('glusterd.service', 'InactiveExit');
-    if (glusterdAt > 0 && glusterdAt < diskAt) arrived.push(mountPoint);
+    if (glusterdAt > 0 && glusterdAt < diskAt && !isReadOnly(mounted)) arrived.push(mountPoint);
     awaited.delete(mountPoint);
   }
 

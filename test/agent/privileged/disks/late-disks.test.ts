@@ -92,9 +92,9 @@ test.each<[string, Partial<typeof usual>, string[]]>([
   ['makes no brick of another directory', { volumeId: uuid.replace('1', '2') }, [mount]],
   ['starts no stopped brick', { other: { isUp: false, hasDirectory: true } }, [mount]],
   ['does not wait for another missing disk', { other: { isUp: false, hasDirectory: false } }, [mount, start]],
-])('a disk that is a day late %s', async (_, differences, expected) => {
+])('a disk that is half an hour late %s', async (_, differences, expected) => {
   const { host, changes, runAfter } = await boot(differences);
-  await runAfter(86_400_000);
+  await runAfter(1_800_000);
   expect(changes).toEqual([]);
   host.isThere = true;
   for (let run = 0; run < 4; run += 1) await runAfter(5_000);
@@ -103,7 +103,8 @@ test.each<[string, Partial<typeof usual>, string[]]>([
 
 test.each([
   [5_000, [mount, start]],
-  [3_600_000, [mount]],
+  [1_800_000, [mount]],
+  [3_600_000, []],
 ])('a brick whose disk was missing %d ms ago allows %j', async (ms, expected) => {
   const { host, changes, runAfter } = await boot({ other: { isUp: false, hasDirectory: false } });
   Object.assign(host, { isThere: true, other: { isUp: false, hasDirectory: true } });
