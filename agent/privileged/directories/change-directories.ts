@@ -27,7 +27,8 @@ const withXargs = (words: string): string => `
 export top volume
 enter --aux-gfid-mount </dev/null
 await_bricks
-[ -z "$missed" ] || fail "the mount has not reached all bricks"
+states=$(grep ^subvolume_status ".meta/graphs/active/$volume-dht/private") && ! echo "$states" | grep -q '= 0$' ||
+  fail "the mount has not reached all subvolumes"
 cd .gfid || exit
 errors=$(xargs ${words} 2>&1 >/dev/null)
 status=$?

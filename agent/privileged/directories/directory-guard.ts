@@ -1,6 +1,6 @@
 // Keeps the owners and modes of a volume's directories through an add-brick: marks and records them before it, and restores them afterwards.
 import { present } from '../../../shared/lib/assert.ts';
-import { describeError } from '../../../shared/lib/errors.ts';
+import { describeError, MortarError } from '../../../shared/lib/errors.ts';
 import { dayMs, minuteMs } from '../../../shared/lib/time.ts';
 import type { DirectoryJob } from '../../../shared/model/directory-job.ts';
 import { type Gluster, mostEntries } from '../../../shared/model/gluster.ts';
@@ -17,6 +17,8 @@ import { watchDirectories } from './watch-directories.ts';
 const longestReuseMs = 5 * minuteMs;
 /** The add-brick must follow the last pass at once, so its order waits longer for that. */
 const lastPassLimitMs = minuteMs;
+/** After a longer outage, a difference to the record is more likely a client's change. */
+const longestResumeMs = 7 * dayMs;
 
 export interface DirectoryGuard {
   /** Continues with the add-bricks that the last process did not finish. */
@@ -24,7 +26,7 @@ export interface DirectoryGuard {
   /** These two resolve with null if the work is done, or with the job that is still running or has failed. */
   mark(volume: VolumeInfo): Promise<DirectoryJob | null>;
   record(volume: VolumeInfo): Promise<DirectoryJob | null>;
-  /** Runs `add` after `record` is done. Unless its result shows that no bricks were added, a job then restores the directories. */
+  /** Runs `add` after `record` is done. Unless GlusterFS was busy, bricks may have been added, so a job then restores the directories. */
   during<T extends { kind: string }>(volume: VolumeInfo, add: () => Promise<T>): Promise<T>;
   /** Adds `directoryJobs` to `gluster`. */
   withJobs(gluster: Gluster): Gluster;
@@ -39,12 +41,29 @@ export function createDirectoryGuard(
   const jobs = createJobs(edges);
   const markedAt = new Map<string, number>();
   const records = new Map<string, { expansion: Expansion; usableUntil: number }>();
+  /** The marks and last passes that have outlasted their order. The next order takes their result, because its own would be late too. */
+  const outlasting = new Map<string, DirectoryJob['task']>();
   const warn = (error: unknown): void =>
     log.warn({ error: describeError(error) }, 'cannot use a record of directories');
+
+  const reuseEnd = (beganAt: number): number =>
+    clock.elapsed() + Math.min(longestReuseMs, 10 * (clock.elapsed() - beganAt));
 
   async function unlessDone(volumeId: string, limitMs?: number): Promise<DirectoryJob | null> {
     const job = await jobs.waitFor(volumeId, limitMs);
     return job === undefined || job.status === 'done' ? null : job;
+  }
+
+  async function runOnce(
+    volumeId: string,
+    task: 'mark' | 'record',
+    work: (job: JobEdges) => Promise<void>,
+  ): Promise<DirectoryJob | null> {
+    if (outlasting.get(volumeId) !== task) jobs.start(volumeId, task, (job) => work(job).then(() => null));
+    const unfinished = await unlessDone(volumeId, task === 'record' ? lastPassLimitMs : undefined);
+    if (unfinished?.status === 'running') outlasting.set(volumeId, task);
+    else outlasting.delete(volumeId);
+    return unfinished;
   }
 
   function restore(volumeId: string, job: JobEdges): Promise<string | null> {
@@ -57,10 +76,13 @@ export function createDirectoryGuard(
 
   async function resumeOne(volumeId: string): Promise<void> {
     const store = openRecordStore(edges, volumeId);
-    const isDue =
-      (await store.hasExpansion()) && clock.now() - (await store.readExpansion()).listedAt < dayMs;
-    if (isDue) jobs.start(volumeId, 'restore', (job) => restore(volumeId, job));
-    else await store.clear();
+    if (!(await store.hasExpansion())) return store.clear();
+    jobs.start(volumeId, 'restore', async (job) => {
+      if (clock.now() - (await store.readExpansion()).listedAt < longestResumeMs)
+        return restore(volumeId, job);
+      await store.clear();
+      throw new MortarError('conflict', 'it was interrupted for more than a week');
+    });
   }
 
   return {
@@ -73,13 +95,11 @@ export function createDirectoryGuard(
       const earlier = await unlessDone(volume.id);
       if (earlier?.status === 'running') return earlier;
       const beganAt = clock.now();
-      jobs.start(volume.id, 'mark', async (job) => {
+      return runOnce(volume.id, 'mark', async (job) => {
         await markSince(volume, markedAt.get(volume.id) ?? 0, job);
         if (markedAt.size >= mostEntries) markedAt.clear();
         markedAt.set(volume.id, beganAt);
-        return null;
       });
-      return unlessDone(volume.id);
     },
 
     async record(volume) {
@@ -88,14 +108,16 @@ export function createDirectoryGuard(
       const beganAt = clock.elapsed();
       const known = records.get(volume.id);
       if (known !== undefined && beganAt < known.usableUntil) {
-        jobs.start(volume.id, 'record', (job) => catchUp(volume, known.expansion, job).then(() => null));
-        return unlessDone(volume.id, lastPassLimitMs);
+        return runOnce(volume.id, 'record', async (job) => {
+          await catchUp(volume, known.expansion, job);
+          known.usableUntil = Math.max(known.usableUntil, reuseEnd(beganAt));
+        });
       }
       records.delete(volume.id);
+      outlasting.delete(volume.id);
       jobs.start(volume.id, 'record', async (job) => {
         const expansion = await recordDirectories(volume, openRecordStore(edges, volume.id), job);
-        const usableMs = Math.min(longestReuseMs, 10 * (clock.elapsed() - beganAt));
-        records.set(volume.id, { expansion, usableUntil: clock.elapsed() + usableMs });
+        records.set(volume.id, { expansion, usableUntil: reuseEnd(beganAt) });
         return null;
       });
       return unlessDone(volume.id);
@@ -109,7 +131,7 @@ export function createDirectoryGuard(
       // The job starts now, so that no report shows the new bricks without it.
       jobs.start(volume.id, 'restore', async (job) => {
         const kind = (await adding.catch(() => null))?.kind;
-        if (kind !== 'applied' && kind !== 'unknown') return store.forgetExpansion().then(() => null);
+        if (kind === 'busy') return store.forgetExpansion().then(() => null);
         records.delete(volume.id);
         if (expansion.recent.size > 0) await store.writeExpansion(expansion).catch(warn);
         return restore(volume.id, job);

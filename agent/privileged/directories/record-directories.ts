@@ -12,6 +12,8 @@ import type { Expansion, RecordStore } from './record-store.ts';
 /** Clients create directories during each pass. Those of a pass this short are left to the watch during the add-brick. */
 const shortPassMs = 3_000;
 const mostPasses = 5;
+/** Those of a longer one may be too many for one list. */
+const longPassMs = 300_000;
 
 /** GlusterFS marks the directories of larger volumes itself. */
 export function needsMarks(volume: VolumeInfo): boolean {
@@ -41,7 +43,7 @@ export async function recordDirectories(
   await store.clear();
   if (needsMarks(volume)) await markRoot(volume, runCommand);
   const sliceWidth = await chooseSliceWidth(volume, runCommand);
-  const beganAt = clock.now();
+  const listedAt = clock.now();
   for (const slice of slicesOf(sliceWidth)) {
     await store.writeSlice(slice, await listMarked(volume, slice, runCommand));
     edges.advance(slice);
@@ -49,8 +51,7 @@ export async function recordDirectories(
   const expansion: Expansion = {
     volume: volume.name,
     sliceWidth,
-    beganAt,
-    listedAt: beganAt,
+    listedAt,
     recent: new Map(),
   };
   for (let pass = 0; pass < mostPasses && clock.now() - expansion.listedAt > shortPassMs; pass += 1)
@@ -65,8 +66,10 @@ export async function catchUp(
   { clock, runCommand }: JobEdges,
 ): Promise<void> {
   const listedAt = clock.now();
-  const recent = await listMarked(volume, { ...allGfids, since: expansion.listedAt }, runCommand);
-  for (const directory of recent) expansion.recent.set(directory.gfid, directory);
+  const since = expansion.listedAt;
+  for (const slice of listedAt - since < longPassMs ? [allGfids] : slicesOf(expansion.sliceWidth))
+    for (const directory of await listMarked(volume, { ...slice, since }, runCommand))
+      expansion.recent.set(directory.gfid, directory);
   expansion.listedAt = listedAt;
 }
 

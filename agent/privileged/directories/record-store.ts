@@ -16,10 +16,9 @@ import type { Slice } from './list-directories.ts';
 export interface Expansion {
   readonly volume: string;
   readonly sliceWidth: number;
-  /** When the first slice was read, and when `recent` was last completed, ms since 1970. */
-  readonly beganAt: number;
+  /** The directories that existed at this time are marked and recorded, ms since 1970. */
   listedAt: number;
-  /** The directories that were created or renamed after `beganAt`, by gfid. */
+  /** The directories that were created or renamed after the first slice was read, by gfid. */
   readonly recent: Map<string, Recorded>;
 }
 

@@ -21,7 +21,7 @@ export async function restoreDirectories(
   edges: JobEdges,
 ): Promise<string | null> {
   const { runCommand } = edges;
-  const { volume: name, sliceWidth, beganAt, recent } = await store.readExpansion();
+  const { volume: name, sliceWidth, listedAt, recent } = await store.readExpansion();
   const volume = await patiently(edges, () => readVolume(name));
   if (volume === null) return store.clear().then(() => null);
   const repaired = new Set<string>();
@@ -45,7 +45,7 @@ export async function restoreDirectories(
 
   // The newest directories come first: they may lack their mark, and clients are using them.
   if (recent.size > 0)
-    await repair(new Map(recent), { ...allGfids, since: beganAt }, ({ isMarked }) => !isMarked);
+    await repair(new Map(recent), { ...allGfids, since: listedAt }, ({ isMarked }) => !isMarked);
   let lost = 0;
   for (const slice of slicesOf(sliceWidth)) {
     lost += await repair(new Map([...(await store.readSlice(slice)), ...recent]), slice, isAtRisk);

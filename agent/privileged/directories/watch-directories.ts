@@ -35,11 +35,14 @@ export async function watchDirectories<T>(
     while (await wait(clock, pauseMs).then(() => clock.elapsed() < endsAt)) await record();
   }
 
-  await record();
-  const watching = watch().catch((error: unknown) => {
+  // All older directories are protected, so the change goes ahead. A reset of a newer one is reported.
+  function warn(error: unknown): void {
     if (error instanceof AssertionError) throw error;
     log.warn({ error: describeError(error) }, `cannot record the new directories of ${volume.name}`);
-  });
+  }
+
+  await record().catch(warn);
+  const watching = watch().catch(warn);
   try {
     return await change();
   } finally {

@@ -104,6 +104,19 @@ test('an order waits ten seconds for the marks, which go on for as long as they 
   expect(brick.marked).toEqual([team, late]);
 });
 
+test('the next order gets the result of marks that have outlasted theirs', async () => {
+  const { brick, clock, guard, untilIdle } = await openBrick();
+  brick.markMs = 60_000;
+  const first = guard.mark(volume);
+  await clock.advance(0);
+  await clock.advance(10_000);
+  expect(await first).toMatchObject({ status: 'running' });
+  await untilIdle(guard, 10_000);
+  brick.stats.set(late, '5 6 700');
+  expect(await guard.mark(volume)).toBeNull();
+  expect(brick.marked).toEqual([team]);
+});
+
 test('a new process continues with the directories that lack their mark', async () => {
   const { brick, guard, start } = await openBrick();
   expect(await guard.mark(volume)).toBeNull();
@@ -148,6 +161,7 @@ test('reports a directory that was reset before it was seen', async () => {
 test.each([
   ['applied', '12 34 2770'],
   ['unknown', '12 34 2770'],
+  ['failed', '12 34 2770'],
   ['busy', '12 34 770'],
 ])('after the result %s and a restart, the directory has %s', async (kind, expected) => {
   const { brick, guard, start, expand, untilIdle } = await openBrick();
