@@ -19,7 +19,7 @@ import {
 } from '../core/declared/compare-declarations.ts';
 import { leftOutNfs } from '../core/declared/compare-nfs.ts';
 import { leftOutS3 } from '../core/declared/compare-s3.ts';
-import { declarationRisks, stepsOf } from '../core/declared/declaration-risks.ts';
+import { declarationRisks, plannedSteps } from '../core/declared/declaration-risks.ts';
 import {
   type DeclaredPolicies,
   declaredPolicies,
@@ -112,7 +112,7 @@ export function createDeclaring({ live, clock, commit }: RequestEdges) {
     return {
       changes,
       risks,
-      cutOff: cutOffBy(stepsOf(shown.pieces), view, after),
+      cutOff: cutOffBy(plannedSteps(shown.pieces), view, after),
       policies,
       ...(sharing !== undefined && { sharing }),
       pieces: shown.pieces,

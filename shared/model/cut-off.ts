@@ -2,6 +2,7 @@
 import { Type } from 'typebox';
 
 export const mostCutOff = 10_000;
+export const longestCutOff = 2_048;
 
-/** Each entry names a volume and a client: `films web1`. */
-export const CutOff = Type.Array(Type.String({ maxLength: 2048 }), { maxItems: mostCutOff });
+/** Each entry names a volume, a client and a directory: `films web1 /shares/photos`. */
+export const CutOff = Type.Array(Type.String({ maxLength: longestCutOff }), { maxItems: mostCutOff });

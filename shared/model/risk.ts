@@ -29,7 +29,7 @@ export const riskCodes = [
   'disk-formatted',
   'disk-deleted',
   'files-deleted',
-  'unattended-moves',
+  'moves-unattended',
 ] as const;
 export type RiskCode = (typeof riskCodes)[number];
 

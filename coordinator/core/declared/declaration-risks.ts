@@ -21,7 +21,7 @@ export function declarationRisks(
   pieces: readonly DeclaredPiece[],
 ): Risk[] {
   const declared = present(after.declaration, 'the declaration').cluster;
-  const steps = stepsOf(pieces);
+  const steps = plannedSteps(pieces);
   const planned = new Set(
     steps.flatMap((step) => (step.kind === 'format-disk' ? `${step.server}:${step.device}` : [])),
   );
@@ -41,7 +41,7 @@ export function declarationRisks(
   ];
 }
 
-export function stepsOf(pieces: readonly DeclaredPiece[]): Step[] {
+export function plannedSteps(pieces: readonly DeclaredPiece[]): Step[] {
   return pieces.flatMap(({ plan }) => plan?.steps ?? []);
 }
 
@@ -57,6 +57,6 @@ function policyRisks(before: State, after: State, declared: DeclaredCluster, clu
     ...(addsRoom ? cluster.volumes.map(({ volume }) => volume) : []),
   ];
   return [...new Set(volumes.map(({ name }) => name))].flatMap((name) =>
-    riskOf('unattended-moves', warningOfMoves(policyOf(after, name), name)),
+    riskOf('moves-unattended', warningOfMoves(policyOf(after, name), name)),
   );
 }

@@ -51,7 +51,15 @@ export function previewShare(state: State, cluster: Cluster, change: ShareChange
     ...gatewayRisks(state, after, cluster),
   ];
   const earlier = (changes.cutOff ?? []).filter((key) => isOfKey || !key.startsWith(`${volume} `));
-  const cutOff = [...cutOffBy(steps, cluster, after), ...earlier].slice(0, mostCutOff);
+  // Only a change of clients confirms what an earlier request is waiting for.
+  const isOfClients = change.kind === 'change' && (change.allow ?? change.addedClients) !== undefined;
+  const waiting =
+    real === undefined || isOfClients ? [] : cutOffBy(shareSteps(state, cluster, real), cluster, state);
+  const unconfirmed = new Set(waiting).difference(new Set(changes.cutOff));
+  const cutOff = [
+    ...cutOffBy(steps, cluster, after).filter((key) => !unconfirmed.has(key)),
+    ...earlier,
+  ].slice(0, mostCutOff);
   const deletesFiles = change.kind === 'delete' && change.deletesFiles;
   return {
     ok: true,

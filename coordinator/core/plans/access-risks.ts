@@ -1,5 +1,5 @@
 // The risks of steps that change which clients may mount a volume, and whether an operator has consented to them.
-import { mostCutOff } from '../../../shared/model/cut-off.ts';
+import { longestCutOff, mostCutOff } from '../../../shared/model/cut-off.ts';
 import { type Risk, riskOf } from '../../../shared/model/risk.ts';
 import { filesOfShare, pathOfShare } from '../../../shared/model/share.ts';
 import type { Step, StepOf } from '../../../shared/model/step.ts';
@@ -28,7 +28,9 @@ export function accessRisks(steps: readonly Step[], cluster: Cluster, state: Sta
 /** The consent that a request for `steps` gives. */
 export function cutOffBy(steps: readonly Step[], cluster: Cluster, state: State): string[] {
   return changesBy(steps, cluster, state)
-    .flatMap(({ volume, lost }) => lost.map((client) => keyOf(volume, client)))
+    .flatMap(({ volume, lost }) =>
+      lost.flatMap((client) => client.directories.map((each) => keyOf(volume, client, each))),
+    )
     .slice(0, mostCutOff);
 }
 
@@ -40,9 +42,10 @@ export function whyNotConsented(steps: readonly Step[], cluster: Cluster, state:
     const deleted = (shareChanges?.deleted ?? [])
       .filter((share) => share.volume === volume.volume.name)
       .flatMap(({ name }) => [pathOfShare({ name }), filesOfShare({ name, keys: [] })]);
-    const others = lost.filter(
-      (client) =>
-        !consented.has(keyOf(volume, client)) && client.directories.some((each) => !deleted.includes(each)),
+    const others = lost.filter((client) =>
+      client.directories.some(
+        (each) => !deleted.includes(each) && !consented.has(keyOf(volume, client, each)),
+      ),
     );
     if (others.length > 0)
       return `this change would cut off ${listNames(others)} from ${volume.volume.name}, which no preview has shown`;
@@ -50,12 +53,12 @@ export function whyNotConsented(steps: readonly Step[], cluster: Cluster, state:
   return null;
 }
 
-function keyOf({ volume }: ClusterVolume, { name }: LostClient): string {
-  return `${volume.name} ${name}`;
+function keyOf({ volume }: ClusterVolume, { name }: LostClient, directory: string): string {
+  return `${volume.name} ${name} ${directory}`.slice(0, longestCutOff);
 }
 
 function changesBy(steps: readonly Step[], cluster: Cluster, { declaration }: State): AccessChange[] {
-  const byVolume = Map.groupBy(steps.filter(setsAccess), ({ volumeId }) => volumeId);
+  const byVolume = Map.groupBy(steps.filter(changesAccess), ({ volumeId }) => volumeId);
   return [...byVolume].flatMap(([id, own]) => {
     const volume = id === null ? undefined : volumeById(cluster, id);
     if (volume === undefined) return [];
@@ -69,7 +72,7 @@ function changesBy(steps: readonly Step[], cluster: Cluster, { declaration }: St
   });
 }
 
-function setsAccess(step: Step): step is StepOf<'set-option'> {
+function changesAccess(step: Step): step is StepOf<'set-option'> {
   return step.kind === 'set-option' && (step.option === allowOption || step.option === rejectOption);
 }
 

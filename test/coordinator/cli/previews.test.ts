@@ -171,6 +171,17 @@ describe('a share', () => {
     },
   );
 
+  test('a cut-off that waits is confirmed by allow, and not by resize', async () => {
+    const byHand = { ...settings, allow: settings.allow.replace('10.0.5.*', '10.0.5.*|10.0.9.9') };
+    const { run, stored } = await serve(
+      withConnected(stateWith([photos], byHand), ['10.0.9.9'], 'gluster1:/films/shares/photos'),
+    );
+    await run('share resize photos 11GiB --no-wait');
+    expect(stored().sharing?.changes.cutOff).toEqual([]);
+    await run('share allow photos --no-wait');
+    expect(stored().sharing?.changes.cutOff).toEqual(['films 10.0.9.9 /shares/photos']);
+  });
+
   test('a harmless change is not asked about, and deleted files are named', async () => {
     const { run } = await serve(usedBy());
     expect(await run('share allow photos 10.0.6.7 --no-wait', 'n')).toMatchObject({ code: 0, stderr: '' });

@@ -23,7 +23,7 @@ test('an access list is not set if it cuts off a client that has connected since
     cluster: { ...hosts, volumes: [films] },
     changedAt: 0,
     consents: [],
-    cutOff: ['films 10.0.5.7'],
+    cutOff: ['films 10.0.5.7 /'],
   };
   const withClients = (...clients: string[]) => withConnected({ ...stateWith([]), declaration }, clients);
   const known = withClients('10.0.5.7');
