@@ -88,7 +88,7 @@ export const Report = Type.Object({
   ticket: Type.Optional(Ticket),
   /** Whether replicated volumes get only an index heal. Missing in reports of older agents, which also start a full heal. */
   avoidsFullHeal: Type.Optional(Type.Boolean()),
-  /** Whether it knows the steps of chore-steps.ts, and `sparesOpenFiles`. Missing in reports of older agents. */
+  /** Whether it knows the steps of chore-steps.ts. Missing in reports of older agents. */
   doesChores: Type.Optional(Type.Boolean()),
   /** Messages that the agent dropped within the last hour, newest first. Missing in reports of older agents. */
   dropped: Type.Optional(Type.Array(Dropped, { maxItems: 16 })),

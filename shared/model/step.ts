@@ -58,7 +58,7 @@ export const AddBrick = Type.Object({
   brickCountBefore: Type.Integer({ minimum: 1 }),
   /** In Gluster's order: each consecutive set is a subvolume, with an arbiter last. */
   bricks: Type.Array(NewBrick, { minItems: 1, maxItems: 1000 }),
-  /** Set when the step is ordered. No bricks are added while the volume has deleted files that are still open. */
+  /** Set when the step is ordered. No bricks are added while the volume has deleted files that are still open. Older agents ignore it. */
   sparesOpenFiles: Type.Optional(Type.Boolean()),
 });
 

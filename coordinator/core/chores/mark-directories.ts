@@ -1,8 +1,8 @@
 // Decides when to mark the directories of a volume ahead of its first expansion. That can take hours, which a volume that is filling up does
 // not have. It is repeated daily for the new directories.
-import { hourMs, minuteMs } from '../../../shared/lib/time.ts';
+import { hourMs } from '../../../shared/lib/time.ts';
 import { isUnderWay } from '../../../shared/model/plan.ts';
-import type { Chore, ChoreStep, Chores } from '../cluster/chore.ts';
+import { type Chore, type ChoreStep, type Chores, usualRestMs } from '../cluster/chore.ts';
 import { bricksOf, type Cluster, type ClusterVolume, serverNamed } from '../cluster/cluster.ts';
 import { directoryJobsIn } from '../cluster/directory-jobs.ts';
 import { openPlansFor } from '../cluster/plan-index.ts';
@@ -13,7 +13,7 @@ import { waitForWindow } from '../growth/hold-and-cooldown.ts';
 import { policyOf } from '../plans/policy-of.ts';
 
 /** The least time between the orders for two volumes, and between two for the same one if the first did not complete. */
-const restMs = { betweenVolumes: 10_000, unfinished: 5 * minuteMs, afterFailure: hourMs };
+const restMs = { betweenVolumes: 10_000, unfinished: usualRestMs, afterFailure: hourMs };
 
 /** At most one step, because the cluster marks one volume at a time. */
 export function dueMarks(state: State, cluster: Cluster, chores: Chores): ChoreStep[] {

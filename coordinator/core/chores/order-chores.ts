@@ -2,7 +2,15 @@
 import { sha256Hex } from '../../../shared/lib/hash.ts';
 import { dayMs } from '../../../shared/lib/time.ts';
 import { type Order, ticketLifeMs } from '../../../shared/model/order.ts';
-import { type Chore, type ChoreStep, type Chores, isPending, noPlan, subjectOf } from '../cluster/chore.ts';
+import {
+  type Chore,
+  type ChoreStep,
+  type Chores,
+  isPending,
+  noPlan,
+  subjectOf,
+  usualRestMs,
+} from '../cluster/chore.ts';
 import { type Cluster, serverNamed } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { policyOf } from '../plans/policy-of.ts';
@@ -27,8 +35,9 @@ export function orderChores(state: State, cluster: Cluster): Chores {
     if (ticket === undefined || busy.has(step.server)) continue;
     busy.add(step.server);
     const order = { ...orderOf(step, state.epoch, now), ticket };
-    const previousAt = chores.get(subjectOf(step))?.order.issuedAt ?? null;
-    chores.set(subjectOf(step), withFreeSpace({ order, outcome: null, previousAt }, cluster));
+    const last = chores.get(subjectOf(step));
+    const streak = last !== undefined && now - last.order.issuedAt < usualRestMs ? last.streak + 1 : 0;
+    chores.set(subjectOf(step), withFreeSpace({ order, outcome: null, streak }, cluster));
   }
   return chores;
 }

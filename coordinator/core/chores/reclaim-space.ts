@@ -1,9 +1,9 @@
 // Decides when to free the blocks that XFS allocates ahead of growing files. A few appends can make a brick look full, and then writes fail
 // or the volume is expanded for nothing.
-import { hourMs, minuteMs } from '../../../shared/lib/time.ts';
+import { hourMs } from '../../../shared/lib/time.ts';
 import type { Filesystem } from '../../../shared/model/filesystem.ts';
 import type { Policy } from '../../../shared/model/policy.ts';
-import { type Chore, type ChoreStep, type Chores, subjectOf } from '../cluster/chore.ts';
+import { type Chore, type ChoreStep, type Chores, subjectOf, usualRestMs } from '../cluster/chore.ts';
 import {
   bricksOf,
   type Cluster,
@@ -16,7 +16,7 @@ import type { CrossedVolume, Wait } from '../growth/hold-and-cooldown.ts';
 import { policyOf } from '../plans/policy-of.ts';
 
 /** The least time between two orders for a filesystem. Preallocation prevents fragmentation, so it is not freed more often than needed. */
-const restMs = { usual: 5 * minuteMs, nearlyFull: 10_000, afterFailure: hourMs };
+const restMs = { usual: usualRestMs, nearlyFull: 10_000, afterFailure: hourMs };
 /** Below this, GlusterFS diverts new files from a brick by default. */
 const nearlyFullPercent = 10;
 /** A filesystem that has lost less of its size since the last order has nothing to give back. */
@@ -73,13 +73,13 @@ function stepFor(
 
 function isDue(last: Chore | undefined, { freeBytes, sizeBytes }: Filesystem, now: number): boolean {
   if (last === undefined) return true;
-  const { order, outcome, mostFreeBytes = 0 } = last;
+  const { order, outcome, streak, mostFreeBytes = 0 } = last;
   const ageMs = now - (outcome?.endedAt ?? order.issuedAt);
   if (outcome?.kind !== 'done')
     return ageMs >= (outcome?.kind === 'failed' ? restMs.afterFailure : restMs.usual);
   const isNearlyFull = 100 * freeBytes < nearlyFullPercent * sizeBytes;
   return (
-    ageMs >= (isNearlyFull ? restMs.nearlyFull : restMs.usual) &&
+    ageMs >= (isNearlyFull ? restMs.nearlyFull * (streak + 1) : restMs.usual) &&
     mostFreeBytes - freeBytes >= leastLossShare * sizeBytes
   );
 }
@@ -99,11 +99,10 @@ export function waitForReclaim({ state, volume, crossings, now }: CrossedVolume)
     const step = stepFor(brick, volume);
     const chore = step === null ? undefined : state.chores?.get(subjectOf(step));
     if (chore === undefined) continue;
-    const { order, outcome, previousAt } = chore;
+    const { order, outcome, streak } = chore;
     if (outcome !== null && (brick.server?.state.beatAt ?? 0) > outcome.endedAt + beatWayMs) continue;
     // The frequent orders for nearly full bricks could follow each other without a gap.
-    const isFrequent = previousAt !== null && order.issuedAt - previousAt < restMs.usual;
-    const endsAt = (isFrequent ? crossedAt : order.issuedAt) + longestWaitMs;
+    const endsAt = (streak > 0 ? crossedAt : order.issuedAt) + longestWaitMs;
     if (now < endsAt) return { words: 'first reclaiming the space that XFS has preallocated', endsAt };
   }
   return null;

@@ -1,5 +1,7 @@
 // A chore is an order without a plan. It holds back no plan and needs no approval, because it changes neither the pool nor a file. Only the
 // journal stores it: after a restart, the coordinator orders again what is due.
+
+import { minuteMs } from '../../../shared/lib/time.ts';
 import type { PlanId } from '../../../shared/model/names.ts';
 import { type Order, type Outcome, ticketLifeMs } from '../../../shared/model/order.ts';
 import type { StepOf } from '../../../shared/model/step.ts';
@@ -9,14 +11,17 @@ export type ChoreStep = StepOf<'reclaim-space' | 'mark-directories'>;
 export interface Chore {
   readonly order: Order & { readonly step: ChoreStep };
   readonly outcome: Outcome | null;
-  /** When the previous chore of its subject was ordered, ms since 1970; null if not within the last day. */
-  readonly previousAt: number | null;
+  /** How many chores of its subject came right before it, less than `usualRestMs` apart. */
+  readonly streak: number;
   /** For reclaimed space: the most that its filesystem has had free since the order. */
   readonly mostFreeBytes?: number;
 }
 
 /** The newest chore of each subject within the last day, by `subjectOf`. */
 export type Chores = ReadonlyMap<string, Chore>;
+
+/** The time between two chores of a subject, unless it is urgent. */
+export const usualRestMs = 5 * minuteMs;
 
 /** What the orders of chores have in place of a plan. */
 export const noPlan = 'no-plan' as PlanId;

@@ -7,9 +7,10 @@ import type { Cluster } from '../cluster/cluster.ts';
 import { openPlans } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';
 import { endPlan } from '../execution/cancel-plan.ts';
+import { namesOpenFiles } from '../execution/protect-clients.ts';
 import { goalRuleOf, whyObsolete } from '../goals/goal-rules.ts';
 import { changePlan, type PlanChange } from '../plans/change-plan.ts';
-import { withCurrentRisks } from '../plans/find-risks.ts';
+import { findRisks } from '../plans/find-risks.ts';
 import { type PolicyOf, policiesOf } from '../plans/policy-of.ts';
 import { describeViolation, type Violation } from '../plans/violation.ts';
 import { viewCluster } from '../view/view-cluster.ts';
@@ -26,7 +27,11 @@ export function approvePlan(
     if (record.plan.hash !== hash) return `has the hash ${record.plan.hash}, and ${hash} was approved`;
     const why = whyNotStarted(state, cluster, record);
     if (why !== null) return `cannot be carried out: ${why}`;
-    return startPlan({ ...record, plan: withCurrentRisks(record.plan, cluster, state) }, who, now);
+    // Files that were deleted after the proposal may not have been shown, so the plan waits for them.
+    const risks = findRisks(record.plan.steps, cluster, state).filter(
+      ({ code }) => code !== 'deleted-open-files' || namesOpenFiles(record.plan),
+    );
+    return startPlan({ ...record, plan: { ...record.plan, risks } }, who, now);
   });
 }
 

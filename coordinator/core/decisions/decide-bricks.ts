@@ -87,8 +87,8 @@ function whetherFilesOpen(question: Question, { plan }: PlannedGrowth): Answer |
   const { state, volume, policy, now } = question;
   const { name } = volume.volume;
   const why = policy.mode === 'auto' && bricksToAdd(plan).length > 0 ? whyOpenFilesLost(volume) : null;
-  if (why === null || mayLoseOpenFiles(state, name, now)) return null;
-  const until = `The expansion waits until they are closed, or less than ${policy.emergency.freePercent}% is free`;
+  if (why === null || mayLoseOpenFiles(state, volume, now)) return null;
+  const until = `The expansion waits until they are closed, or less than ${policy.emergency.freePercent}% of the volume is free`;
   return {
     kind: 'waiting',
     sentence: `${describeCrossing(question)}; ${why}. ${until}. To expand it now: mortar grow ${name}`,

@@ -4,7 +4,6 @@ import { type BrickName, includesBrick } from '../../../shared/model/goal.ts';
 import type { StepOf } from '../../../shared/model/step.ts';
 import type { Volume } from '../../../shared/model/volume.ts';
 import { brickSpec, type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
-import { whyOpenFilesLost } from '../cluster/deleted-files.ts';
 import { whyNoNewBricks } from '../gates/new-bricks.ts';
 import { whyBrickOutdated } from '../gates/outdated-brick.ts';
 import { closedCreationGates } from '../gates/pool-gates.ts';
@@ -14,7 +13,7 @@ import { findBrick } from '../membership/brick-in-set.ts';
 import { livingMembers, offlineMembers, type PoolMember, poolOf, poolWith } from '../membership/pool.ts';
 import { byOthers, observeChange } from './observe-change.ts';
 import { observeBeforeAdding } from './observe-new-bricks.ts';
-import { withDirectoryJob } from './protect-clients.ts';
+import { whyFilesAwaited, withDirectoryJob } from './protect-clients.ts';
 import { whySessionRuns } from './session-rules.ts';
 import { changeByCommand, failed, poolServers, type StepRule, unknown } from './step-rule.ts';
 
@@ -35,16 +34,16 @@ export const addBrickRule: StepRule<'add-brick'> = {
   },
 
   witnesses: poolServers,
-  whyNotYet({ server, volume: name, volumeId, bricks, sparesOpenFiles }, cluster, declared = null) {
+  whyNotYet({ server, volume: name, volumeId, bricks }, cluster, declared = null) {
     const volume = volumeById(cluster, volumeId);
     if (volume === undefined) return `no server knows ${name}`;
     return (
       closedGrowthGates({ cluster, volume, adding: bricks })[0] ??
       whyNoNewBricks(cluster, volume, declared) ??
-      whyBrickOutdated(volume, server) ??
-      (sparesOpenFiles === true ? whyOpenFilesLost(volume) : null)
+      whyBrickOutdated(volume, server)
     );
   },
+  awaitsOperator: whyFilesAwaited,
 };
 
 /** Dead servers are not waited for: when one comes back, its glusterd takes over the newer configuration of the others. */

@@ -1,10 +1,13 @@
 // What an add-brick waits for, so that it harms nothing that clients have: the work on the directories, and deleted files that are still open.
 import { describeDirectoryJob } from '../../../shared/model/directory-job.ts';
-import type { PlanRecord, StepProgress } from '../../../shared/model/plan.ts';
+import type { Plan, PlanRecord, StepProgress } from '../../../shared/model/plan.ts';
 import type { StepOf } from '../../../shared/model/step.ts';
-import { type Cluster, serverNamed } from '../cluster/cluster.ts';
+import { type Cluster, type ClusterVolume, volumeById } from '../cluster/cluster.ts';
+import { whyOpenFilesLost } from '../cluster/deleted-files.ts';
 import { directoryJobsIn } from '../cluster/directory-jobs.ts';
 import { emergencyHoldMs, type State } from '../cluster/state.ts';
+import { freeInodesPercentOf } from '../cluster/volume-space.ts';
+import { policyOf } from '../plans/policy-of.ts';
 import { running, type StepObservation } from './step-rule.ts';
 
 type AddBrick = StepOf<'add-brick'>;
@@ -28,25 +31,47 @@ export function withDirectoryJob(
     : bricks;
 }
 
-/** Whether the volume needs space so urgently that its expansion does not wait for deleted files. This is the one exception to law 15. */
+/**
+ * Whether the volume needs space so urgently that its expansion does not wait for deleted files. This is the one exception to law 15. The
+ * emergency of one old subvolume does not count, because new bricks do not end it.
+ */
 export function mayLoseOpenFiles(
-  { emergencySince }: State,
-  volume: AddBrick['volume'],
+  state: State,
+  { volume: { name }, subvolumes, space }: ClusterVolume,
   now: number,
 ): boolean {
-  return now - (emergencySince.get(volume) ?? now) >= emergencyHoldMs;
+  if (space === null || now - (state.emergencySince.get(name) ?? now) < emergencyHoldMs) return false;
+  const least = policyOf(state, name).emergency.freePercent;
+  return (
+    100 * space.freeBytes < least * space.sizeBytes ||
+    subvolumes.every((each) => (freeInodesPercentOf(each) ?? 100) < least)
+  );
 }
 
-/** Returns `step` with `sparesOpenFiles`, unless an operator has approved that risk or the volume is in an emergency. */
+/** Returns `step` with `sparesOpenFiles`, which is true unless an operator has approved that risk or the volume is in an emergency. */
 export function sparingOpenFiles(
   step: AddBrick,
   { plan, approvedBy }: PlanRecord,
   state: State,
   cluster: Cluster,
 ): AddBrick {
+  const volume = volumeById(cluster, step.volumeId);
   const isByOperator = approvedBy !== 'policy' && approvedBy !== 'declaration';
-  const isAccepted = isByOperator && plan.risks?.some(({ code }) => code === 'deleted-open-files') === true;
-  const isUrgent = plan.goal.kind === 'grow' && mayLoseOpenFiles(state, step.volume, cluster.now);
-  const isKnown = serverNamed(cluster, step.server)?.state.report.doesChores === true;
-  return isAccepted || isUrgent || !isKnown ? step : { ...step, sparesOpenFiles: true };
+  const isUrgent =
+    plan.goal.kind === 'grow' && volume !== undefined && mayLoseOpenFiles(state, volume, cluster.now);
+  return { ...step, sparesOpenFiles: !(isUrgent || (isByOperator && namesOpenFiles(plan))) };
+}
+
+export function namesOpenFiles({ risks = [] }: Plan): boolean {
+  return risks.some(({ code }) => code === 'deleted-open-files');
+}
+
+/** Why `step` waits for deleted files, with the way out; null if it does not. */
+export function whyFilesAwaited(
+  { volumeId, sparesOpenFiles = true }: AddBrick,
+  cluster: Cluster,
+): string | null {
+  const volume = volumeById(cluster, volumeId);
+  const why = sparesOpenFiles && volume !== undefined ? whyOpenFilesLost(volume) : null;
+  return why && `${why}. Close them, or cancel this plan and request a new one, which names this risk`;
 }

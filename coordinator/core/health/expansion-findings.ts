@@ -18,7 +18,7 @@ export function expansionFindings(cluster: Cluster): Finding[] {
 function findDeletedFiles(volume: ClusterVolume): Finding[] {
   const { name } = volume.volume;
   const files = describeDeletedFiles(volume);
-  return files === null ? [] : [makeFinding('deleted-files-open', name, `${name} has ${files}`)];
+  return files === null ? [] : [makeFinding('deleted-open-files', name, `${name} has ${files}`)];
 }
 
 function findUnprotected(job: ReportedJob, cluster: Cluster): Finding[] {

@@ -15,6 +15,7 @@ import { stuckSince } from '../execution/heal-progress.ts';
 import { mayRunUntil, progressNow } from '../execution/latest-possible-end.ts';
 import { whyPaused } from '../execution/pause-plan.ts';
 import { whyNotCopied } from '../execution/session-rules.ts';
+import { stepAsOrdered } from '../execution/step-as-ordered.ts';
 import { ruleOf } from '../execution/step-rules.ts';
 import { describeFreeze } from '../gates/pool-gates.ts';
 import { askedProposals, mostAskedProposals, runningPlans } from '../plans/stored-plans.ts';
@@ -53,7 +54,7 @@ function findStuck(state: State, cluster: Cluster, record: PlanRecord): Finding 
   const stuck =
     step.kind === 'make-brick-directory'
       ? whyNoDirectory(state, cluster, step, progress)
-      : whyEndless(cluster, step, progress);
+      : whyEndless(cluster, stepAsOrdered(step, progress, record, state, cluster), progress);
   return (
     stuck &&
     makeFinding('plan-stuck', volume, `${plan.id} is stuck: ${stuck.why}`, {

@@ -3,7 +3,7 @@ import { minuteMs } from '../../lib/time.ts';
 import type { FindingKind } from './finding-kind.ts';
 
 export const aboutExpansions = {
-  'deleted-files-open': {
+  'deleted-open-files': {
     severity: 'info',
     // Many programs use such files briefly.
     quietMs: 10 * minuteMs,

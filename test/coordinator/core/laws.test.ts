@@ -67,6 +67,7 @@ test('the same state in any order gives the same conclusion, byte for byte', () 
           emergencySince,
           behindSince,
           standingDecisions = [],
+          chores = [],
           ...rest
         } = reconcile(of, morning);
         return canonicalJson({
@@ -75,6 +76,7 @@ test('the same state in any order gives the same conclusion, byte for byte', () 
           emergencySince: [...emergencySince],
           behindSince: [...behindSince],
           standingDecisions: [...standingDecisions],
+          chores: [...chores],
           preview: previewGrowthAt(of, vol1, morning),
         });
       };

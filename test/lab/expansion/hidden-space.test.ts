@@ -47,7 +47,7 @@ describeLab('a volume that only looks half full', () => {
         JSON.stringify((await mortar.get('/v1/volumes/films')).decision),
       ),
     );
-    expect((await mortar.get('/v1/findings?code=deleted-files-open')).items).toHaveLength(1);
+    expect((await mortar.get('/v1/findings?code=deleted-open-files')).items).toHaveLength(1);
     expect(await sh('gluster volume info films')).toContain('Number of Bricks: 1');
     await expectIntact(() => sh('systemctl is-active holder'));
     await sh('systemctl stop holder');

@@ -7,7 +7,7 @@ import { hourMs } from '../../../../shared/lib/time.ts';
 import type { DirectoryJob } from '../../../../shared/model/directory-job.ts';
 import type { Report } from '../../../../shared/model/report.ts';
 import { GiB, onServer, type StateSpec } from '../../../support/clusters/cluster-builder.ts';
-import { cluster } from '../../../support/plans/decided-growth.ts';
+import { cluster, uneven } from '../../../support/plans/decided-growth.ts';
 import {
   addBrick,
   fillingCluster,
@@ -93,7 +93,7 @@ describe('deleted files that are still open', () => {
   test('are named with their size, and an automatic expansion waits for them', () => {
     const { findings, decisions, plans } = activate(createPool(fillingCluster), { policies, change });
     const naming = findings.filter(({ sentence }) => words.test(sentence));
-    expect(naming.map(({ code }) => code)).toEqual(['volume-low-on-space', 'deleted-files-open']);
+    expect(naming.map(({ code }) => code)).toEqual(['volume-low-on-space', 'deleted-open-files']);
     expect(decisions).toMatchObject([{ kind: 'waiting', sentence: expect.stringMatching(words) }]);
     expect(plans).toEqual([]);
   });
@@ -111,10 +111,17 @@ describe('deleted files that are still open', () => {
     expect(recordOf(pool).plan.risks).toMatchObject([{ code: 'deleted-open-files' }]);
   });
 
+  test('are not lost for the emergency of one old subvolume', () => {
+    const pool = createPool(uneven(0.5, 30));
+    pass(pool, { policies, change }, 20);
+    expect(activate(pool, { policies, change }).decisions[0]?.sentence).toContain('4 deleted files');
+    expect(pool.orders).toEqual([]);
+  });
+
   test('stop an automatic plan that has started', () => {
     const pool = createPool(fillingCluster);
     activate(pool, { policies });
-    pass(pool, { policies, change });
+    pass(pool, { policies, change }, 5, hourMs);
     expect(count(pool, 'add-brick')).toBe(0);
     expect(messageOf(pool)).toMatch(words);
     pass(pool, { policies, change: (report) => ({ ...report, doesChores: true }) }, 1);
@@ -124,13 +131,13 @@ describe('deleted files that are still open', () => {
   test.each([
     ['before', { change }, 1],
     ['after', {}, 0],
-  ])('that appear %s the approval', (_, atApproval, orders) => {
+  ])('that appear %s the proposal of an approved plan', (_, atProposal, orders) => {
     const pool = createPool(fillingCluster);
     const asking = { policies: { vol1: {} } };
-    activate(pool, { ...asking, ...atApproval });
+    activate(pool, { ...asking, ...atProposal });
     const { id, hash } = recordOf(pool).plan;
     const approval = approvePlan(
-      stateOf(pool, { ...asking, ...atApproval }),
+      stateOf(pool, { ...asking, change }),
       { id, hash, who: 'operator' },
       pool.now,
     );
