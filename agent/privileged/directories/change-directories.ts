@@ -53,12 +53,7 @@ export function mark(
   directories: readonly Recorded[],
   runCommand: RunCommand,
 ): Promise<void> {
-  return runForLines(
-    volume,
-    markScript,
-    directories.map(({ gfid }) => gfid),
-    runCommand,
-  );
+  return runForLines(volume, markScript, gfidsOf(directories), runCommand);
 }
 
 /** Looks the directories up, which creates them on new bricks. */
@@ -67,12 +62,7 @@ export function visit(
   directories: readonly Recorded[],
   runCommand: RunCommand,
 ): Promise<void> {
-  return runForLines(
-    volume,
-    visitScript,
-    directories.map(({ gfid }) => gfid),
-    runCommand,
-  );
+  return runForLines(volume, visitScript, gfidsOf(directories), runCommand);
 }
 
 /** Gives the directories their recorded owner and mode. */
@@ -86,6 +76,10 @@ export function putBack(
     ({ gfid, uid, gid, mode }) => `${gfid} +${uid}:+${gid} ${mode.toString(8).padStart(5, '0')}`,
   );
   return runForLines(volume, putBackScript, lines, runCommand);
+}
+
+function gfidsOf(directories: readonly Recorded[]): string[] {
+  return directories.map(({ gfid }) => gfid);
 }
 
 async function runForLines(

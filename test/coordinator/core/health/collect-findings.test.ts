@@ -21,6 +21,7 @@ import { configurationCases } from './configuration-cases.ts';
 import { declaredCases } from './declared-cases.ts';
 import { diskCases } from './disk-cases.ts';
 import { diskSupplyCases } from './disk-supply-cases.ts';
+import { expansionCases } from './expansion-cases.ts';
 import { clusterWith, findingCases, found, named, off, seen, withChange } from './finding-cases.ts';
 import { firewallCases } from './firewall-cases.ts';
 import { glusterCases } from './gluster-cases.ts';
@@ -66,6 +67,7 @@ const allCases = [
   ...unreadCases,
   ...quotaCases,
   ...rootCases,
+  ...expansionCases,
   ...optionCases,
   ...ownCases,
   ...replicationCases,
