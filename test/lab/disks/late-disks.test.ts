@@ -67,6 +67,8 @@ describeLab('late disks', () => {
 
   test('a brick that an operator has stopped on another server stays down', async () => {
     const [first, second] = servers;
+    // An agent may not have seen yet that the other one has started its brick.
+    for (const server of servers) await server.sh('systemctl restart mortar-privileged');
     await second.sh('kill $(cat /run/gluster/vols/films/*.pid)');
     await bootWithoutDisk(first);
     await until(first, `[ $(gluster volume status films | grep -c '^Brick.* N ') = 2 ]`);
