@@ -102,7 +102,7 @@ interface Listed {
 
 /** Errors can interrupt a line of the buffered output. */
 const errorLine = /(?:stat|getfattr): .*\n/g;
-const nameLine = /([0-9a-f-]{36})\/(\.\.?)(?: (\d+) (\d+) ([0-7]+))?$/;
+const nameLine = /\/([0-9a-f-]{36})\/(\.\.?)(?: (\d+) (\d+) ([0-7]+))?$/;
 
 function parseListing(text: string): Map<string, Listed> {
   const error = text.match(errorLine)?.find((line) => !/No such (file or directory|attribute)\n$/.test(line));
@@ -111,7 +111,7 @@ function parseListing(text: string): Map<string, Listed> {
   const listed = new Map<string, Listed>();
   let entry: Listed | undefined;
   for (const line of text.replaceAll(errorLine, '').split('\n')) {
-    const [, gfid, dots, uid, gid, mode] = nameLine.exec(line) ?? [];
+    const [, gfid, dots, uid, gid, mode] = (line.includes('/') && nameLine.exec(line)) || [];
     if (gfid !== undefined) {
       entry = listed.get(gfid) ?? { times: [], isMarked: false, inheritsAcl: false };
       listed.set(gfid, entry);

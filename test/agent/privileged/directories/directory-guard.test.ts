@@ -33,8 +33,10 @@ async function openBrick() {
   const runCommand: RunCommand = async ({ file, args, input = '' }) => {
     const result = { code: 0, signal: null, stdout: '', stderr: '', isTimedOut: false, durationMs: 1 };
     if (file === '/bin/sh') {
-      const stats = [...brick.stats].map(([gfid, stat]) => `${gfid}/. ${stat}\n${gfid}/.. 0 0 755\n`);
-      const marks = brick.marked.map((gfid) => `# file: ${gfid}/.\ntrusted.glusterfs.dht.mds=0x00\n`);
+      const stats = [...brick.stats].map(
+        ([gfid, stat]) => `ab/cd/${gfid}/. ${stat}\nab/cd/${gfid}/.. 0 0 755\n`,
+      );
+      const marks = brick.marked.map((gfid) => `# file: ab/cd/${gfid}/.\ntrusted.glusterfs.dht.mds=0x00\n`);
       return { ...result, stdout: [...marks, ...stats, brick.end].join('') };
     }
     if (brick.mountError !== '') return { ...result, code: 1, stderr: brick.mountError };
