@@ -40,7 +40,8 @@ export function followFindings(
   for (const { code, subject } of findings) {
     const id = findingId({ code, subject });
     const before = known.get(id);
-    if (before === undefined || isForgotten(before, now)) {
+    // After the clock was set back, a start in the future would keep any finding in its grace period.
+    if (before === undefined || isForgotten(before, now) || before.since > now) {
       next.set(id, { code, subject, since: now, goneAt: null });
     } else next.set(id, before.goneAt === null ? before : afterGap(before, before.goneAt, now));
   }

@@ -131,3 +131,15 @@ test.each([
   const listed = listFindings(findings, followFindings(new Map(), findings, 0), [], ageMs);
   expect(listed.find((each) => each.code === code)?.remedy).toBe(advice + remedy);
 });
+
+test.each([
+  ['stays', true],
+  ['returns', false],
+])('a finding that %s when the clock is set back keeps its severity', (_, isThere) => {
+  const [known] = followed([
+    [10_000_000, true],
+    [10_060_000, isThere],
+    [5, true],
+  ]).values();
+  expect(damp(down, 5 - known!.since).severity).toBe('critical');
+});
