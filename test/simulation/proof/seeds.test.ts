@@ -15,10 +15,8 @@ test(`${seeds.length} seeds keep all laws, and order every kind of step under a 
     expect(plans.failed, drill).toBe(0);
   }
   const counts = countOrders(runs);
-  expect(
-    counts.filter(({ hit }) => hit === 0),
-    formatOrderCounts(counts),
-  ).toEqual([]);
+  process.stdout.write(`${formatOrderCounts(counts)}\n`);
+  expect(counts.filter(({ hit }) => hit === 0)).toEqual([]);
   const random = runs.filter(({ focus }) => focus === undefined);
   expect(random.filter(({ plans }) => plans.done > 0).length).toBeGreaterThan(random.length / 3);
 });
