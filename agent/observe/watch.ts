@@ -50,7 +50,7 @@ const hostsPath = '/etc/hosts';
 export function sectionsChangedBy(step: StepKind, outcome: OutcomeKind): readonly SectionName[] {
   if (step === 'make-brick-directory' && outcome === 'done') return ['slots'];
   // An expansion may follow, which depends on the deleted files of the bricks.
-  if (step === 'reclaim-space') return ['bricks'];
+  if (step === 'reclaim-space') return ['filesystems', 'bricks'];
   return ['gluster', 'slots', 'bricks', 'filesystems', 'ports'];
 }
 

@@ -1,8 +1,9 @@
 // Decides when to free the blocks that XFS allocates ahead of growing files. A few appends can make a brick look full, and then writes fail
 // or the volume is expanded for nothing.
 import { hourMs } from '../../../shared/lib/time.ts';
-import type { Filesystem } from '../../../shared/model/filesystem.ts';
+import { answering, type Filesystem } from '../../../shared/model/filesystem.ts';
 import type { Policy } from '../../../shared/model/policy.ts';
+import { seen } from '../../../shared/model/section.ts';
 import { type Chore, type ChoreStep, type Chores, subjectOf, usualRestMs } from '../cluster/chore.ts';
 import {
   bricksOf,
@@ -11,6 +12,7 @@ import {
   type ClusterVolume,
   filesystemAt,
 } from '../cluster/cluster.ts';
+import { ageOf } from '../cluster/server-clock.ts';
 import type { State } from '../cluster/state.ts';
 import type { CrossedVolume, Wait } from '../growth/hold-and-cooldown.ts';
 import { policyOf } from '../plans/policy-of.ts';
@@ -23,8 +25,10 @@ const nearlyFullPercent = 10;
 const leastLossShare = 0.005;
 /** A server that does not answer delays an expansion by at most this. */
 const longestWaitMs = 15_000;
-/** A beat that arrives sooner after an outcome may have been read before it. */
-const beatWayMs = 500;
+/** Beats can repeat an earlier measurement for this long (agent/link/beat.ts). */
+const staleBeatsMs = 6_000;
+/** An outcome may be under way this much longer than the report that follows it. */
+const wayMs = 200;
 
 export function dueReclaims(state: State, cluster: Cluster, chores: Chores): ChoreStep[] {
   return cluster.volumes.flatMap((volume) => {
@@ -61,12 +65,12 @@ function isLow(
 
 /** Null if the brick has no preallocated space, or its server cannot free it now. */
 function stepFor(
-  { brick, server, seen, isUp, filesystem }: ClusterBrick,
+  { brick, server, seen: own, isUp, filesystem }: ClusterBrick,
   { volume }: ClusterVolume,
 ): ChoreStep | null {
   if (server?.isFresh !== true || server.state.report.doesChores !== true) return null;
   if (filesystem?.type !== 'xfs' || filesystem.isReadOnly) return null;
-  if (brick.isArbiter || isUp !== true || seen?.isDiskHanging === true) return null;
+  if (brick.isArbiter || isUp !== true || own?.isDiskHanging === true) return null;
   const { mountPoint } = filesystem;
   return { kind: 'reclaim-space', server: server.name, volume: volume.name, volumeId: volume.id, mountPoint };
 }
@@ -100,10 +104,25 @@ export function waitForReclaim({ state, volume, crossings, now }: CrossedVolume)
     const chore = step === null ? undefined : state.chores?.get(subjectOf(step));
     if (chore === undefined) continue;
     const { order, outcome, streak } = chore;
-    if (outcome !== null && (brick.server?.state.beatAt ?? 0) > outcome.endedAt + beatWayMs) continue;
+    if (outcome !== null && isMeasuredAfter(brick, outcome.endedAt, now)) continue;
     // The frequent orders for nearly full bricks could follow each other without a gap.
     const endsAt = (streak > 0 ? crossedAt : order.issuedAt) + longestWaitMs;
     if (now < endsAt) return { words: 'first reclaiming the space that XFS has preallocated', endsAt };
   }
   return null;
+}
+
+/** Whether the free space of a brick is from after `time`: its server has reported it since, and no beat shows clearly less. */
+function isMeasuredAfter({ server, filesystem }: ClusterBrick, time: number, now: number): boolean {
+  if (server === null || filesystem === null || now - time >= staleBeatsMs) return true;
+  const { report, reportAt } = server.state;
+  const section = report.sections.filesystems;
+  const reported = answering(seen(section) ?? []).find(
+    ({ mountPoint }) => mountPoint === filesystem.mountPoint,
+  );
+  return (
+    reported !== undefined &&
+    reportAt - ageOf(section, report.sentAt) >= time - wayMs &&
+    reported.freeBytes - filesystem.freeBytes < leastLossShare * filesystem.sizeBytes
+  );
 }

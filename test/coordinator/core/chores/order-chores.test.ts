@@ -98,7 +98,7 @@ describe('preallocated space', () => {
     },
   );
 
-  test('delays an expansion until the next beat, or for 15 seconds without an answer', () => {
+  test('delays an expansion until its result is reported, or for 15 seconds without an answer', () => {
     const first = activate(cluster(15), auto);
     const spec = { ...auto, rest: { crossedSince: new Map([['vol1' as VolumeName, morning - hourMs]]) } };
     const decided = (free: number, afterMs: number, chores = first.chores) =>
@@ -107,11 +107,19 @@ describe('preallocated space', () => {
     expect([decided(15, 14_000), decided(15, 15_000)]).toEqual(['waiting', 'growing']);
     const done = answered(first, 'done');
     expect(decided(8, 10_000, done), 'a frequent order delays nothing').toBe('growing');
-    expect([decided(15, 0, done), decided(15, 1_000, done), decided(30, 1_000, done)]).toEqual([
-      'waiting',
-      'growing',
-      'nothing-to-do',
-    ]);
+    expect([decided(15, 1_000, done), decided(30, 1_000, done)]).toEqual(['growing', 'nothing-to-do']);
+    const unreported = { ...spec, silentMs: { gluster1: 2_000 } };
+    expect(activate(cluster(15), unreported, 1_000, done).decisions[0]?.kind).toBe('waiting');
+  });
+
+  test('causes no expansion through a beat that was measured before', () => {
+    const now = morning + 1_000;
+    const spec = { ...auto, change, now, rest: { chores: answered(activate(cluster(15), auto), 'done') } };
+    const [before, after] = [buildState(cluster(15), spec), buildState(cluster(30), spec)];
+    const servers = new Map(
+      [...after.servers].map(([name, server]) => [name, { ...server, beat: before.servers.get(name)!.beat }]),
+    );
+    expect(reconcile({ ...after, servers }, now).decisions[0]?.kind).toBe('waiting');
   });
 });
 
