@@ -14,7 +14,7 @@ import type { GoalRule } from '../plans/goal-rule.ts';
 import { proposedBefore } from '../plans/stored-plans.ts';
 import { writePlan } from '../plans/write-plan.ts';
 import { checkPool } from './check-pool.ts';
-import { type PoolToForm, poolToForm } from './plan-pool.ts';
+import { hasBricks, type PoolToForm, poolToForm } from './plan-pool.ts';
 
 /** The conditions for servers that are not a pool yet. They need not be connected, as this is the purpose of the plan. */
 const gates = [
@@ -63,7 +63,7 @@ export const formPoolGoal: GoalRule<'form-pool'> = {
   },
 };
 
-function gatesNow(state: State, cluster: Cluster, { servers, silent }: PoolToForm): string[] {
+function gatesNow(state: State, cluster: Cluster, { servers, silent, steps }: PoolToForm): string[] {
   const names: ServerName[] = servers.map(({ name }) => name);
   const members = servers.flatMap((server) =>
     server.gluster === null ? [] : [{ uuid: server.gluster.uuid, name: server.name, server }],
@@ -72,7 +72,13 @@ function gatesNow(state: State, cluster: Cluster, { servers, silent }: PoolToFor
   const question = { cluster, members, names, isForming, ...ongoing(state, cluster) };
   // Offline servers may already form a pool, and Gluster cannot merge two pools.
   const isFounding = servers.every(({ gluster }) => (gluster?.peers.length ?? 0) === 0);
+  // An operator may have stopped it on purpose.
+  const unread = servers.filter(
+    ({ name, gluster, state: { report } }) =>
+      gluster === null && hasBricks(report) && steps.some(({ server }) => server === name),
+  );
   return [
+    ...unread.map(({ name }) => `${name} has bricks, and its glusterd cannot be read`),
     ...(isFounding ? silent.map((name) => `${name} is offline`) : []),
     ...closedPoolGates(question, gates),
     ...whyNamesNotSet(state, servers),

@@ -4,6 +4,7 @@
 import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
 import type { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
+import { seen } from '../../../shared/model/section.ts';
 import type { Step } from '../../../shared/model/step.ts';
 import { type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
 import { collectReported, type ReportedServer } from '../cluster/collect-reported.ts';
@@ -57,9 +58,18 @@ interface OnlineServer extends PoolServer {
   readonly isUnread: boolean;
 }
 
-/** A glusterd that has never answered, and does not hang, is that of a new server. */
-function isUnread({ sections: { gluster } }: ReportedServer['report']): boolean {
-  return gluster.kind === 'failed' && (gluster.lastSeenAt !== null || gluster.code === 'command-timed-out');
+/** A glusterd that has never answered, does not hang and has no bricks is that of a new server. */
+function isUnread(report: ReportedServer['report']): boolean {
+  const { gluster } = report.sections;
+  return (
+    gluster.kind === 'failed' &&
+    (gluster.lastSeenAt !== null || gluster.code === 'command-timed-out' || hasBricks(report))
+  );
+}
+
+/** Bricks are reported without a running glusterd. */
+export function hasBricks({ sections }: ReportedServer['report']): boolean {
+  return (seen(sections.bricks)?.length ?? 0) > 0;
 }
 
 /** Cached with its glusterd, or without one with its report. */

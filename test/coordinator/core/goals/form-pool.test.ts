@@ -22,7 +22,7 @@ import {
 import { declare } from '../../../support/clusters/declare.ts';
 import { declaring } from '../../../support/clusters/declaring.ts';
 import { activate, createPool, runToEnd, stateOf } from '../../../support/plans/simulated-pool.ts';
-import { gluster } from '../../../support/reports/section-changes.ts';
+import { failed, gluster } from '../../../support/reports/section-changes.ts';
 
 const declared: DeclaredCluster = declare({
   gluster1: '10.0.0.1',
@@ -274,4 +274,16 @@ test.each<[string, (steps: Step[]) => Step[], RegExp]>([
       () => defaultPolicy,
     ),
   ).toEqual([]);
+});
+
+test('a pool with bricks whose glusterds are all stopped is not formed again', () => {
+  const spec = declaring(declared);
+  const change: StateSpec['change'] = (report) =>
+    onServer(report.server, () => ({ gluster: { ...failed, code: 'command-failed' } }))(spec.change!(report));
+  const { decision } = preview(
+    { servers: bare.servers, volumes: { vol1: on('gluster1') } },
+    { ...spec, change },
+  );
+  expect(decision.kind).toBe('blocked');
+  expect(decision.reasons).toContain('gluster1 has bricks, and its glusterd cannot be read');
 });
