@@ -73,7 +73,8 @@ function findFull(
     const isUseful = isUnbalanced && whyUseless(state, whole, isForInodes) === null;
     if (!isUseful && conclusion?.isRebalanceUseful !== true) {
       const obstacle = conclusion && obstacleOf(conclusion);
-      return obstacle ? { as: obstacle } : {};
+      if (obstacle) return { as: obstacle };
+      return describeDeletedFiles(whole) === null ? {} : { as: 'deleted-files' };
     }
     if (whyStaying() !== null) return { as: stayingAs };
     const isRefused = lastRefusedRebalance(state, whole.volume, cluster.now) !== undefined;

@@ -7,8 +7,8 @@ import type { Advice, FindingKind } from './finding-kind.ts';
 
 function requireApproval({ options }: { readonly options: string }): Advice {
   return {
-    cause: `The policy starts rebalances automatically. ${riskOfMoves}`,
-    remedy: `Require approval before files move. The volume is still expanded automatically. Run: mortar policy VOLUME ${options}`,
+    cause: 'The policy starts rebalances automatically.',
+    remedy: `${riskOfMoves} Require approval before files move. The volume is still expanded automatically. Run: mortar policy VOLUME ${options}`,
   };
 }
 
@@ -21,9 +21,8 @@ export const aboutMoves = {
       expansion: requireApproval(waysToMove.expansion),
       both: requireApproval(waysToMove.both),
       started: {
-        cause: `A change of the policy does not stop a plan in progress. ${riskOfMoves}`,
-        remedy:
-          'Let the plan finish, or cancel it. If it has added bricks, fix the layout afterwards: mortar rebalance VOLUME --layout-only. Run: mortar plan cancel PLAN',
+        cause: 'A change of the policy does not stop a plan in progress.',
+        remedy: `${riskOfMoves} Let the plan finish, or cancel it. If it has added bricks, fix the layout afterwards: mortar rebalance VOLUME --layout-only. Run: mortar plan cancel PLAN`,
       },
     },
   },

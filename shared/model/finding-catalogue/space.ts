@@ -95,6 +95,11 @@ const casesOfLowSpace = {
   ...planned,
   ...stuck,
   'held-back': heldBack,
+  'deleted-files': {
+    cause: 'The volume needs space, but new bricks would destroy deleted files that programs still use.',
+    remedy:
+      'Restart the programs that keep deleted files open: lsof +L1 on the clients lists them. An automatic expansion waits for that, except in an emergency. Run: mortar volumes VOLUME',
+  },
 };
 
 const withoutSlots: Advice = {

@@ -94,6 +94,7 @@ describe('deleted files that are still open', () => {
     const { findings, decisions, plans } = activate(createPool(fillingCluster), { policies, change });
     const naming = findings.filter(({ sentence }) => words.test(sentence));
     expect(naming.map(({ code }) => code)).toEqual(['volume-low-on-space', 'deleted-open-files']);
+    expect(naming[0]?.remedy).toContain('An automatic expansion waits');
     expect(decisions).toMatchObject([{ kind: 'waiting', sentence: expect.stringMatching(words) }]);
     expect(plans).toEqual([]);
   });
