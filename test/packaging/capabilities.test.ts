@@ -26,6 +26,7 @@ const needs: Readonly<Record<string, readonly string[]>> = {
   sgdisk: [],
   partx: ['SYS_ADMIN'],
   'mkfs.xfs': [],
+  xfs_spaceman: ['SYS_ADMIN'],
   xfs_growfs: ['SYS_ADMIN'],
   // ext4_resize_begin() asks for this one, and XFS for the other.
   resize2fs: ['SYS_RESOURCE'],

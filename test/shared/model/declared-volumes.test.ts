@@ -47,10 +47,10 @@ test.each<[string, DeclaredVolume[], string, RegExp]>([
       ['cluster.server-quorum-ratio', '51%', /run gluster volume set all /],
       ['cluster.op-version', '110000', /run gluster volume set all cluster\.op-version 110000$/],
       ['cluster.localtime-logging', 'on', /run gluster volume set all cluster\.localtime-logging on$/],
-      ['features.quota', 'on', /run gluster volume quota vol1 enable\|disable$/],
+      ['features.quota', 'on', /run gluster volume quota vol1 enable$/],
       ['features.inode-quota', 'on', /run gluster volume inode-quota vol1 enable$/],
-      ['features.bitrot', 'on', /run gluster volume bitrot vol1 enable\|disable$/],
-      ['features.scrub', 'Active', /run gluster volume bitrot vol1 scrub pause\|resume$/],
+      ['features.bitrot', 'on', /run gluster volume bitrot vol1 enable$/],
+      ['features.scrub', 'Active', /run gluster volume bitrot vol1 scrub resume$/],
       ['features.scrub-throttle', 'lazy', /run gluster volume bitrot vol1 scrub-throttle /],
     ] as const
   ).map(([option, value, sentence]): [string, DeclaredVolume[], string, RegExp] => [

@@ -2,6 +2,7 @@
 import { beforeEach, expect, test } from 'vitest';
 import { runStep } from '../../../../agent/privileged/verbs/run-step.ts';
 import { setShare } from '../../../../agent/privileged/verbs/set-share.ts';
+import { finished } from '../../../../agent/privileged/verbs/share-directory.ts';
 import type { StepEdges } from '../../../../agent/privileged/verbs/verb.ts';
 import type { StepOf } from '../../../../shared/model/step.ts';
 
@@ -40,7 +41,7 @@ const edges = {
   async runCommand({ file, args }: { file: string; args: string[] }) {
     if (file !== 'getfattr') scripts.push(args.some((word) => word.includes('chown')) ? 'split' : 'make');
     const limit = `trusted.glusterfs.quota.limit-set=0x${GiB.toString(16).padStart(16, '0')}${'f'.repeat(16)}`;
-    const stdout = file === 'getfattr' ? `# file: ${args.at(-1)}\n${limit}\n\n` : found;
+    const stdout = file === 'getfattr' ? `# file: ${args.at(-1)}\n${limit}\n\n` : found + finished;
     return { code: 0, stdout, stderr: '', isTimedOut: false };
   },
 } as unknown as StepEdges;
