@@ -3,12 +3,14 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { mixedClientBind, mountMixedClients } from '../machinery/clients/mixed-clients.ts';
-import { makeVolume } from '../machinery/cluster/volume.ts';
+import { makeVolume, shapes } from '../machinery/cluster/volume.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { wantsAllCases } from '../machinery/shortcuts.ts';
 import { type MortarLab, planLimitMs, startMortarLab, startPlan, untilReported } from '../mortar.ts';
 
 const count = wantsAllCases() ? 100_000 : 2_000;
+/** With replicas, the fix-layout of the large tree takes more than an hour on two cores. */
+const shape = wantsAllCases() ? 'distribute' : 'replica 2';
 const timeoutMs = planLimitMs + 50 * count;
 
 /** Each directory has ten children. A mode and an owner at the creation save two calls. */
@@ -32,7 +34,7 @@ describeLab(`a volume with ${count} directories`, () => {
   let mortar: MortarLab;
   beforeAll(async () => {
     mortar = await startMortarLab({
-      name: 'many-directories',
+      name: 'many-dirs',
       servers: 2,
       diskSizeBytes: 4 * 1024 ** 3,
       binds: [mixedClientBind],
@@ -43,11 +45,11 @@ describeLab(`a volume with ${count} directories`, () => {
   test('keeps all their owners and modes in its first expansion', { timeout: 2 * timeoutMs }, async () => {
     const { servers } = mortar.lab;
     const [first, second] = [mortar.lab.server(1), mortar.lab.server(2)];
-    await makeVolume(servers, { name: 'teams', shape: 'replica 2', slot: '/bricks/b1' });
+    await makeVolume(servers, { name: 'teams', shape, slot: '/bricks/b1' });
     await first.sh(`python3 - <<'END'${makeTree}\nEND`, { timeoutMs });
-    for (const server of servers)
-      await server.sh(`${listTree('/bricks/b1/teams-1')} >~/before`, { timeoutMs });
-    await untilReported(mortar, 'teams', 2);
+    const before = await first.sh(`${listTree('/bricks/b1/teams-1')} | gzip | base64`, { timeoutMs });
+    for (const server of servers) await server.sh('base64 -d | gunzip >~/before', { input: before });
+    await untilReported(mortar, 'teams', shapes[shape].bricks);
     const clients = await mountMixedClients([second], 'teams');
     await second.sh(`cut -d ' ' -f 1 ~/before >/var/tmp/paths; systemd-run --unit reader --working-directory /mnt/teams \\
       sh -c 'while sleep 0.5; do shuf -n 8 /var/tmp/paths | xargs -n 2 -P 4 stat >/dev/null; done'`);
@@ -80,13 +82,15 @@ describeLab(`a volume with ${count} directories`, () => {
 
     expect(await clients.writeDuring(expand, 512 * 1024)).toEqual([]);
     await second.sh('systemctl stop reader');
-    for (const server of servers)
-      for (const brick of ['/bricks/b1/teams-1', '/bricks/b2/teams-2'])
-        await expectIntact(async () =>
-          expect(await server.sh(`${listTree(brick)} | diff ~/before - | head -n 40`, { timeoutMs })).toBe(
-            '',
-          ),
-        );
+    const bricks = [
+      ...(await first.sh('gluster volume info teams')).matchAll(/^Brick\d+: gluster(\d):(.*)$/gm),
+    ];
+    expect(bricks).toHaveLength(2 * shapes[shape].bricks);
+    for (const [, server, path = ''] of bricks) {
+      const compare = `${listTree(path)} | diff ~/before - | head -n 40`;
+      const differences = await mortar.lab.server(Number(server)).sh(compare, { timeoutMs });
+      await expectIntact(() => expect(differences).toBe(''));
+    }
     await clients.verify();
     expect((await mortar.get('/v1/findings?code=directories-unprotected')).items).toEqual([]);
   });
