@@ -82,6 +82,11 @@ describeLab(`a volume with ${count} directories`, () => {
 
     expect(await clients.writeDuring(expand, 512 * 1024)).toEqual([]);
     await second.sh('systemctl stop reader');
+    // The fix-layout leaves a few copies on new bricks unfinished, as pending heals. Clients do not read those.
+    const isHealed = async () =>
+      (await first.sh('gluster volume heal teams; gluster volume heal teams info')).match(/entries: 0$/gm)
+        ?.length === 4;
+    if (shape === 'replica 2') await mortar.until('the heals', isHealed, planLimitMs);
     const bricks = [
       ...(await first.sh('gluster volume info teams')).matchAll(/^Brick\d+: gluster(\d):(.*)$/gm),
     ];
