@@ -61,10 +61,9 @@ function isReset({ uid, gid, mode }: Permissions): boolean {
   return uid === 0 && gid === 0 && mode === 0;
 }
 
-/** An unchanged ctime alone proves nothing: a client whose clock is behind does not change it. */
-function isPossibleDamage(before: Permissions, now: Directory): boolean {
-  const [old, left] = [before.mode & withoutSetIds, now.mode & withoutSetIds];
-  return now.uid >= before.uid && now.gid >= before.gid && left === (now.inheritsAcl ? left & old : old);
+/** An unchanged ctime alone proves nothing: neither setfacl nor a client whose clock is behind changes it. */
+function isPossibleDamage(before: Permissions, now: Permissions): boolean {
+  return now.uid >= before.uid && now.gid >= before.gid && ((now.mode ^ before.mode) & withoutSetIds) === 0;
 }
 
 function isTypicalDamage(before: Permissions, now: Directory): boolean {

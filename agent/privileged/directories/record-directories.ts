@@ -73,17 +73,14 @@ export async function catchUp(
   expansion.listedAt = listedAt;
 }
 
-/** A mark changes the ctime, so the directories are read again. */
 async function listMarked(
   volume: VolumeInfo,
   part: Slice & { since?: number },
   runCommand: RunCommand,
 ): Promise<Directory[]> {
   const directories = await listDirectories(volume, part, runCommand);
-  const missing = needsMarks(volume) ? unmarked(directories) : [];
-  if (missing.length === 0) return directories;
-  await mark(volume, missing, runCommand);
-  return listDirectories(volume, part, runCommand);
+  if (needsMarks(volume)) await mark(volume, unmarked(directories), runCommand);
+  return directories;
 }
 
 function unmarked(directories: readonly Directory[]): Directory[] {

@@ -21,7 +21,6 @@ test.each<[string, Partial<Directory>]>([
   ['a reset after a change by a client', { ...reset, ...byClient }],
   ['the group of the parent', { gid: 900, parent: shared, ...withNewEntries }],
   ['the owner of the client that looked it up', { uid: 1000 }],
-  ['rights that the default ACL lacks', { mode: 0o2750, inheritsAcl: true }],
 ])('undoes %s', (_, change) => {
   const record = new Map([['a', team]]);
   expect(compare(record, [{ ...team, ...change }])).toEqual([team]);
@@ -34,6 +33,7 @@ test.each<[string, Partial<Directory>]>([
   ['chmod 000', { mode: 0, ...byClient }],
   ['chown', { uid: 1000, ...byClient }],
   ['chown and then new files', { uid: 1000, ...withNewEntries }],
+  ['a narrower mask of its ACL', { mode: 0o2750, inheritsAcl: true }],
   ['chmod without features.ctime', { mode: 0o700, ...withoutTimes }],
   ['chmod by a client whose clock is behind', { mode: 0o2700 }],
 ])('keeps and records %s', (_, change) => {
