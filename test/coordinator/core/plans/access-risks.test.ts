@@ -83,7 +83,7 @@ test('a declared list waits for a client that has connected since the preview', 
     cluster: { ...hosts, volumes: [films] },
     changedAt: 0,
     consents: [],
-    cutOff: ['films 10.0.5.7'],
+    cutOff: ['films 10.0.5.7 /'],
   };
   const state = { ...stateWith([]), declaration };
   expect(next(withConnected(state, ['10.0.5.7']))).toBe('set-options');
@@ -98,6 +98,6 @@ test('the clients of a share wait in the same way, but its deletion does not', (
   const nextWith = (changes: object, shares = [photos]) =>
     next(withConnected(stateWith(shares, { seen, allow, changes }), ['10.0.6.7']));
   expect(nextWith({})).toContain('no preview has shown. To confirm it, run: mortar share allow photos');
-  expect(nextWith({ cutOff: ['films 10.0.6.7'] })).toBe('set-shares');
+  expect(nextWith({ cutOff: ['films 10.0.6.7 /shares/photos'] })).toBe('set-shares');
   expect(nextWith({ deleted: [{ ...photos, deletesFiles: false, deletedAt: 0 }] }, [])).toBe('set-shares');
 });
