@@ -2,9 +2,9 @@
 // every change. The mesh runs independently. The agent keeps working while the bus, the privileged process or glusterd is unavailable.
 import { AssertionError } from '../shared/lib/assert.ts';
 import { version } from '../shared/lib/version.ts';
-import type { ConfigurationState, FirewallState } from '../shared/model/configuration-state.ts';
-import type { Report, SectionName, SectionValue } from '../shared/model/report.ts';
-import { hasFailed, type Section } from '../shared/model/section.ts';
+import type { ConfigurationState, FirewallState } from '../shared/model/configuration/configuration-state.ts';
+import type { Report, SectionName, SectionValue } from '../shared/model/report/report.ts';
+import { hasFailed, type Section } from '../shared/model/report/section.ts';
 import { encodeMessage } from '../shared/protocol/messages.ts';
 import { subjects } from '../shared/protocol/subjects.ts';
 import type { Bus } from '../shared/runtime/bus.ts';

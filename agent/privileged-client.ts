@@ -5,7 +5,7 @@ import { createConnection, type Socket } from 'node:net';
 import type { TSchema } from 'typebox';
 import { type ErrorCode, errorCodes, MortarError } from '../shared/lib/errors.ts';
 import { Compile } from '../shared/model/compile.ts';
-import type { Outcome } from '../shared/model/order.ts';
+import type { Outcome } from '../shared/model/plan/order.ts';
 import type { SignedBundle, SignedOrder } from '../shared/protocol/messages.ts';
 import {
   type LookName,

@@ -1,9 +1,9 @@
 // Wires the coordinator. Incoming messages update the state in memory and request an activation; its results are saved first, then sent.
 // Creating a coordinator reads the store and takes a new epoch; only `start` listens and decides.
 import { errorCodeOf } from '../shared/lib/errors.ts';
-import type { Bundle } from '../shared/model/bundle.ts';
-import type { Order } from '../shared/model/order.ts';
-import type { Report } from '../shared/model/report.ts';
+import type { Bundle } from '../shared/model/configuration/bundle.ts';
+import type { Order } from '../shared/model/plan/order.ts';
+import type { Report } from '../shared/model/report/report.ts';
 import { encodeMessage } from '../shared/protocol/messages.ts';
 import {
   generateSigningKeys,

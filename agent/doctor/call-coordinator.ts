@@ -3,7 +3,7 @@
 import { randomUUID } from 'node:crypto';
 import { describeError } from '../../shared/lib/errors.ts';
 import { hostFromUrl } from '../../shared/lib/ip-address.ts';
-import type { ProbeResult } from '../../shared/model/view.ts';
+import type { ProbeResult } from '../../shared/model/mesh/view.ts';
 import type { AgentConfig } from '../../shared/protocol/agent-config.ts';
 import type { JoinEndpoint } from '../../shared/protocol/joining.ts';
 import { decodeMessage, encodeMessage } from '../../shared/protocol/messages.ts';

@@ -2,9 +2,9 @@
 // not apply before this server joins return null.
 import { ailing, type Diagnosis, fine } from '../../shared/lib/diagnosis.ts';
 import { shellWord } from '../../shared/lib/shell-word.ts';
-import { findingCatalogue } from '../../shared/model/finding.ts';
-import type { SectionName } from '../../shared/model/report.ts';
-import { type FailedSection, hasFailed, seen } from '../../shared/model/section.ts';
+import { findingCatalogue } from '../../shared/model/findings/finding.ts';
+import type { SectionName } from '../../shared/model/report/report.ts';
+import { type FailedSection, hasFailed, seen } from '../../shared/model/report/section.ts';
 import { judgeUnit, runs } from '../../shared/runtime/unit-state.ts';
 import { checkBus, checkClock, checkCoordinator, checkMembership } from './link-checks.ts';
 import type { Facts, UnitName } from './look-around.ts';

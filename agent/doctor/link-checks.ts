@@ -2,8 +2,8 @@
 import { ailing, type Diagnosis, fine } from '../../shared/lib/diagnosis.ts';
 import { formatDuration } from '../../shared/lib/duration.ts';
 import { hourMs } from '../../shared/lib/time.ts';
-import { findingCatalogue } from '../../shared/model/finding.ts';
-import type { ProbeResult } from '../../shared/model/view.ts';
+import { findingCatalogue } from '../../shared/model/findings/finding.ts';
+import type { ProbeResult } from '../../shared/model/mesh/view.ts';
 import { runs } from '../../shared/runtime/unit-state.ts';
 import type { Facts } from './look-around.ts';
 

@@ -2,10 +2,10 @@
 // coordinator. It changes and judges nothing.
 import { access, constants } from 'node:fs/promises';
 import { type Sight, sightOf } from '../../shared/lib/diagnosis.ts';
-import type { SectionName, Sections } from '../../shared/model/report.ts';
-import { glusterdPort } from '../../shared/model/roster.ts';
-import { seen } from '../../shared/model/section.ts';
-import type { ProbeResult } from '../../shared/model/view.ts';
+import { glusterdPort } from '../../shared/model/mesh/roster.ts';
+import type { ProbeResult } from '../../shared/model/mesh/view.ts';
+import type { SectionName, Sections } from '../../shared/model/report/report.ts';
+import { seen } from '../../shared/model/report/section.ts';
 import type { AgentConfig } from '../../shared/protocol/agent-config.ts';
 import { systemClock } from '../../shared/runtime/clock.ts';
 import { runCommand } from '../../shared/runtime/run-command.ts';

@@ -2,10 +2,10 @@
 // /proc), starts no program and writes nothing.
 
 import type { MountTable } from '../../shared/lib/mount-table.ts';
-import { mostFilesystems } from '../../shared/model/filesystem.ts';
 import type { AbsolutePath } from '../../shared/model/names.ts';
-import type { Beat } from '../../shared/model/report.ts';
-import { seen } from '../../shared/model/section.ts';
+import { mostFilesystems } from '../../shared/model/report/filesystem.ts';
+import type { Beat } from '../../shared/model/report/report.ts';
+import { seen } from '../../shared/model/report/section.ts';
 import { tryOrNull } from '../../shared/runtime/failures.ts';
 import type { Space } from '../observe/files.ts';
 import { holdersOf } from '../observe/filesystems.ts';

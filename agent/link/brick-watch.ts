@@ -1,8 +1,8 @@
 // Checks every second whether each brick process runs. The command line tells which brick a process serves, but reading it blocks while the
 // process hangs on its disk. It is therefore read once per process, identified by PID and start time.
 import { systemCodeOf } from '../../shared/lib/errors.ts';
-import type { Brick } from '../../shared/model/brick.ts';
-import type { Beat } from '../../shared/model/report.ts';
+import type { Brick } from '../../shared/model/report/brick.ts';
+import type { Beat } from '../../shared/model/report/report.ts';
 import type { Files } from '../observe/files.ts';
 
 type Watched = Beat['bricks'][number];

@@ -1,8 +1,8 @@
 // Confirms new firewall rules while they are on trial: it asks the coordinator for a response, and neighbours to connect to this server. If
 // that works, the privileged process keeps the rules. Otherwise they are reverted, so this state does not have to survive a crash.
-import type { FirewallState } from '../../shared/model/configuration-state.ts';
+import type { FirewallState } from '../../shared/model/configuration/configuration-state.ts';
+import { hasAnswered } from '../../shared/model/mesh/view.ts';
 import type { ServerName } from '../../shared/model/names.ts';
-import { hasAnswered } from '../../shared/model/view.ts';
 import { decodeMessage, encodeMessage } from '../../shared/protocol/messages.ts';
 import { fromEverybody, isFrom, subjects } from '../../shared/protocol/subjects.ts';
 import type { BusMessage } from '../../shared/runtime/bus.ts';

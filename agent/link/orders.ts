@@ -3,7 +3,7 @@
 
 import { describeError, errorCodeOf } from '../../shared/lib/errors.ts';
 import { Compile } from '../../shared/model/compile.ts';
-import { Order, type Outcome } from '../../shared/model/order.ts';
+import { Order, type Outcome } from '../../shared/model/plan/order.ts';
 import { encodeMessage, type SignedOrder } from '../../shared/protocol/messages.ts';
 import { subjects } from '../../shared/protocol/subjects.ts';
 import { parseIfValid } from '../../shared/protocol/valid-json.ts';

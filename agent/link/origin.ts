@@ -1,6 +1,6 @@
 // The origin of a message: the server, the run of the agent, and a sequence number, which lets receivers recognise outdated messages.
 import type { ServerName } from '../../shared/model/names.ts';
-import type { Beat } from '../../shared/model/report.ts';
+import type { Beat } from '../../shared/model/report/report.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';
 
 export type Origin = Pick<Beat, 'server' | 'run' | 'sequence' | 'sentAt'>;

@@ -4,7 +4,7 @@ import { describeError, errorCodeOf } from '../../shared/lib/errors.ts';
 import { hostFromUrl } from '../../shared/lib/ip-address.ts';
 import { isSameJson } from '../../shared/lib/same-json.ts';
 import { hourMs, minuteMs } from '../../shared/lib/time.ts';
-import type { Report } from '../../shared/model/report.ts';
+import type { Report } from '../../shared/model/report/report.ts';
 import type { Admission } from '../../shared/protocol/joining.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';
 import type { Log } from '../../shared/runtime/log.ts';

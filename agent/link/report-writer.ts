@@ -1,6 +1,6 @@
 // Encodes a report as a message. The bus rejects messages that are too large, so the largest sections are replaced with an error until the
 // rest fits.
-import type { Report, SectionName } from '../../shared/model/report.ts';
+import type { Report, SectionName } from '../../shared/model/report/report.ts';
 import { forEarlierCoordinators } from '../../shared/protocol/earlier-coordinators.ts';
 import { encodeMessage, maxMessageBytes } from '../../shared/protocol/messages.ts';
 

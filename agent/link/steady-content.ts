@@ -1,9 +1,9 @@
 // Selects what counts as a change of a section. PURE. Values that change constantly are left out; the beat carries them, and a report on
 // each change would mean one every second.
 import { hash } from 'node:crypto';
-import { isSilent } from '../../shared/model/filesystem.ts';
-import type { SectionName, SectionValue } from '../../shared/model/report.ts';
-import type { Section } from '../../shared/model/section.ts';
+import { isSilent } from '../../shared/model/report/filesystem.ts';
+import type { SectionName, SectionValue } from '../../shared/model/report/report.ts';
+import type { Section } from '../../shared/model/report/section.ts';
 
 const steadyParts: { [K in SectionName]: (value: SectionValue<K>) => unknown } = {
   // Leaves out how long a filesystem has not responded.

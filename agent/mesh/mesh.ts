@@ -1,9 +1,9 @@
 // The mesh logic of one agent, without I/O: methods take events and the time, and return the actions to perform. Every action has a limit
 // of its own, so the load of an agent does not depend on the size or state of the cluster.
 
+import { glusterdPort, type Roster, type RosterServer } from '../../shared/model/mesh/roster.ts';
+import { hasAnswered, type ProbeResult, type View } from '../../shared/model/mesh/view.ts';
 import type { ServerName } from '../../shared/model/names.ts';
-import { glusterdPort, type Roster, type RosterServer } from '../../shared/model/roster.ts';
-import { hasAnswered, type ProbeResult, type View } from '../../shared/model/view.ts';
 import { createChance } from './chance.ts';
 import { createLocalHealth } from './local-health.ts';
 import { chooseNeighbours } from './neighbours.ts';

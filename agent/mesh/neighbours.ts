@@ -2,8 +2,8 @@
 // Each agent watches the next ones on the ring, so every server is watched by several agents, whatever volumes exist.
 import { createHash } from 'node:crypto';
 import { compareText } from '../../shared/lib/compare-text.ts';
+import { mostInFullMesh, type RosterServer } from '../../shared/model/mesh/roster.ts';
 import type { ServerName } from '../../shared/model/names.ts';
-import { mostInFullMesh, type RosterServer } from '../../shared/model/roster.ts';
 
 /** In a larger cluster each agent has half as many neighbours and probes half as often, so a round takes the same time. */
 export const mostNeighbours = 14;

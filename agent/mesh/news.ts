@@ -1,7 +1,8 @@
 // Decides when views are sent and what they contain. PURE. A change is sent at once and twice more, because the bus may lose messages. The
 // full view every 30 s covers any change that was still lost.
+
+import { mostReadings, type Reading } from '../../shared/model/mesh/view.ts';
 import type { ServerName } from '../../shared/model/names.ts';
-import { mostReadings, type Reading } from '../../shared/model/view.ts';
 import { isInTrouble, newsOf, readingOf, type Watched } from './watched.ts';
 
 const fullEveryMs = 30_000;

@@ -1,7 +1,8 @@
 // Connection attempts without a result yet. PURE. They are limited in total, per server, and for other agents, so network problems do not
 // increase the load.
+
+import { glusterdPort } from '../../shared/model/mesh/roster.ts';
 import type { ServerName } from '../../shared/model/names.ts';
-import { glusterdPort } from '../../shared/model/roster.ts';
 
 /** Maximum number of connection attempts at a time: five seconds of probes that all time out. */
 const mostOutstanding = 64;

@@ -1,7 +1,8 @@
 // Connects the mesh logic to the clock, the network and the bus. It starts probing when the coordinator has sent a roster, and keeps using
 // the last roster while the coordinator is offline.
+
+import type { View } from '../../shared/model/mesh/view.ts';
 import type { ServerName } from '../../shared/model/names.ts';
-import type { View } from '../../shared/model/view.ts';
 import { encodeMessage, type Message, type MessageKind } from '../../shared/protocol/messages.ts';
 import { fromEverybody, isFrom, subjects } from '../../shared/protocol/subjects.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';

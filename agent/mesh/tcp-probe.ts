@@ -2,7 +2,7 @@
 // is returned, never thrown. A refused connection differs from a timeout: it is a response from the host.
 import { connect } from 'node:net';
 import { systemCodeOf } from '../../shared/lib/errors.ts';
-import type { ProbeResult } from '../../shared/model/view.ts';
+import type { ProbeResult } from '../../shared/model/mesh/view.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';
 import { createOneAtATime } from '../../shared/runtime/one-at-a-time.ts';
 import type { Resolver } from '../observe/names.ts';

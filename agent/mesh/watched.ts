@@ -1,6 +1,7 @@
 // The state of one server that this agent probes. PURE: times are passed in as ms since 1970.
+
+import { hasAnswered, type ProbeResult, type Reach, type Reading } from '../../shared/model/mesh/view.ts';
 import type { ServerName } from '../../shared/model/names.ts';
-import { hasAnswered, type ProbeResult, type Reach, type Reading } from '../../shared/model/view.ts';
 import type { Suspicion } from './suspicion.ts';
 
 export interface Watched {

@@ -1,7 +1,7 @@
 // Reads the regular user accounts, but only on machines with a mounted volume or NFS directory, and only if they have changed.
-import { type Account, mostAccounts } from '../../shared/model/account.ts';
-import type { Sections } from '../../shared/model/report.ts';
-import { seen } from '../../shared/model/section.ts';
+import { type Account, mostAccounts } from '../../shared/model/report/account.ts';
+import type { Sections } from '../../shared/model/report/report.ts';
+import { seen } from '../../shared/model/report/section.ts';
 import type { Files } from './files.ts';
 import type { Observer } from './observer.ts';
 

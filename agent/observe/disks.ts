@@ -1,7 +1,7 @@
 // Reads the disks that are declared as slots. Only the privileged process can read a disk, and it reads the configuration itself. If its
 // view of a disk does not match this process's configuration, the data is not used.
-import type { SlotDisk } from '../../shared/model/disk.ts';
-import type { Slot } from '../../shared/model/slot.ts';
+import type { SlotDisk } from '../../shared/model/report/disk.ts';
+import type { Slot } from '../../shared/model/report/slot.ts';
 import type { AgentConfig } from '../../shared/protocol/agent-config.ts';
 import type { LookValue } from '../../shared/protocol/privileged.ts';
 import { describeFailure } from '../../shared/runtime/failures.ts';

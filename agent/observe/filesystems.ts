@@ -4,10 +4,14 @@ import { sortedByText } from '../../shared/lib/compare-text.ts';
 import { memoizeLast } from '../../shared/lib/memoize.ts';
 import { isReadOnly, type MountTable } from '../../shared/lib/mount-table.ts';
 import type { Mount } from '../../shared/lib/parse-mountinfo.ts';
-import type { Brick } from '../../shared/model/brick.ts';
-import { type Filesystem, mostFilesystems, type SilentFilesystem } from '../../shared/model/filesystem.ts';
-import { glusterdStore } from '../../shared/model/gluster.ts';
 import type { AbsolutePath } from '../../shared/model/names.ts';
+import type { Brick } from '../../shared/model/report/brick.ts';
+import {
+  type Filesystem,
+  mostFilesystems,
+  type SilentFilesystem,
+} from '../../shared/model/report/filesystem.ts';
+import { glusterdStore } from '../../shared/model/report/gluster.ts';
 import type { AgentConfig } from '../../shared/protocol/agent-config.ts';
 import { describeFailure } from '../../shared/runtime/failures.ts';
 import type { OneAtATime } from '../../shared/runtime/one-at-a-time.ts';

@@ -1,6 +1,6 @@
 // Detects changes of glusterd's store from the timestamps of its directories, which are world-readable, unlike the files in them. glusterd
 // replaces a file at each change on every server, which updates the directory. Querying glusterd itself costs fifty times as much.
-import { glusterdStore } from '../../shared/model/gluster.ts';
+import { glusterdStore } from '../../shared/model/report/gluster.ts';
 import { type Files, timeOf } from './files.ts';
 
 interface GlusterDirectories {

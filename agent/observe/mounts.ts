@@ -4,7 +4,7 @@
 import { keepLast } from '../../shared/lib/memoize.ts';
 import { createMountTable, type MountTable } from '../../shared/lib/mount-table.ts';
 import type { Mount } from '../../shared/lib/parse-mountinfo.ts';
-import { mostNfsMounts, type NfsMount } from '../../shared/model/nfs-mount.ts';
+import { mostNfsMounts, type NfsMount } from '../../shared/model/report/nfs-mount.ts';
 import type { Files } from './files.ts';
 import type { Observer } from './observer.ts';
 

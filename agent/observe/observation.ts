@@ -4,8 +4,8 @@
 import type { TSchema } from 'typebox';
 import { errorCodeOf } from '../../shared/lib/errors.ts';
 import { Compile } from '../../shared/model/compile.ts';
-import { type SectionName, type Sections, sectionValues } from '../../shared/model/report.ts';
-import type { Section } from '../../shared/model/section.ts';
+import { type SectionName, type Sections, sectionValues } from '../../shared/model/report/report.ts';
+import type { Section } from '../../shared/model/report/section.ts';
 import { describeMismatch } from '../../shared/protocol/valid-json.ts';
 import { type Clock, wait } from '../../shared/runtime/clock.ts';
 import { describeFailure } from '../../shared/runtime/failures.ts';

@@ -1,5 +1,5 @@
 // An observer reads one section of the report. It changes nothing and takes no cluster-wide lock.
-import type { SectionName, Sections, SectionValue } from '../../shared/model/report.ts';
+import type { SectionName, Sections, SectionValue } from '../../shared/model/report/report.ts';
 import type { AgentConfig } from '../../shared/protocol/agent-config.ts';
 import type { LookName, LookValue } from '../../shared/protocol/privileged.ts';
 import type { OneAtATime } from '../../shared/runtime/one-at-a-time.ts';

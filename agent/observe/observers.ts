@@ -1,7 +1,7 @@
 // Creates the observation of this server: the sources that its observers share, and the table of observers, one for each section of a
 // report. The compiler reports missing ones.
-import { withDeclared } from '../../shared/model/offered-slot.ts';
-import { seen } from '../../shared/model/section.ts';
+import { withDeclared } from '../../shared/model/report/offered-slot.ts';
+import { seen } from '../../shared/model/report/section.ts';
 import type { AgentConfig } from '../../shared/protocol/agent-config.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';
 import { createOneAtATime } from '../../shared/runtime/one-at-a-time.ts';

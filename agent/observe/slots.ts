@@ -2,8 +2,8 @@
 // exists, and a brick created in it would fill the root filesystem.
 import { describeError, MortarError, systemCodeOf } from '../../shared/lib/errors.ts';
 import { isReadOnly, isWithin, type MountTable } from '../../shared/lib/mount-table.ts';
-import { whyNoBrickPath } from '../../shared/model/mount-rules.ts';
-import type { Slot, SlotProblem } from '../../shared/model/slot.ts';
+import { whyNoBrickPath } from '../../shared/model/declared/mount-rules.ts';
+import type { Slot, SlotProblem } from '../../shared/model/report/slot.ts';
 import type { AgentConfig } from '../../shared/protocol/agent-config.ts';
 import type { LookValue } from '../../shared/protocol/privileged.ts';
 import type { OneAtATime } from '../../shared/runtime/one-at-a-time.ts';

@@ -1,9 +1,9 @@
 // Decides whether an order may run. PURE. The bus and the unprivileged agent are not trusted, only the signature of the pinned key.
 // Verification and admission are separate, because a repeated order is answered from the journal even after its deadline.
 import { Compile } from '../../shared/model/compile.ts';
-import { describeStep } from '../../shared/model/describe-step.ts';
 import type { ServerName } from '../../shared/model/names.ts';
-import { Order } from '../../shared/model/order.ts';
+import { describeStep } from '../../shared/model/plan/describe-step.ts';
+import { Order } from '../../shared/model/plan/order.ts';
 import type { SignedOrder } from '../../shared/protocol/messages.ts';
 import { isSignedBy } from '../../shared/protocol/signing.ts';
 import { parseOrExplain } from '../../shared/protocol/valid-json.ts';

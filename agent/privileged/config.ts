@@ -4,7 +4,7 @@ import { hostname } from 'node:os';
 import { dirname, join } from 'node:path';
 import { MortarError } from '../../shared/lib/errors.ts';
 import type { ServerName } from '../../shared/model/names.ts';
-import type { OfferedSlot } from '../../shared/model/offered-slot.ts';
+import type { OfferedSlot } from '../../shared/model/report/offered-slot.ts';
 import type { AgentConfig } from '../../shared/protocol/agent-config.ts';
 import { readAgentConfig } from '../../shared/runtime/read-agent-config.ts';
 

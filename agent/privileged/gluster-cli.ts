@@ -2,7 +2,7 @@
 
 import { resolve } from 'node:path';
 import { errorCodeOf, MortarError } from '../../shared/lib/errors.ts';
-import { restartGlusterd } from '../../shared/model/glusterd-commands.ts';
+import { restartGlusterd } from '../../shared/model/findings/glusterd-commands.ts';
 import { type CommandResult, onOneLine, type RunCommand } from '../../shared/runtime/run-command.ts';
 import type { RefusalKind } from './gluster/classify-error.ts';
 import { parseOutcome } from './gluster/parse-outcome.ts';

@@ -1,5 +1,5 @@
 // Reads the ports of Gluster on this server from its glusterd.vol.
-import { glusterdPort } from '../../shared/model/roster.ts';
+import { glusterdPort } from '../../shared/model/mesh/roster.ts';
 import { readTextOrNull } from '../../shared/runtime/files.ts';
 import type { HostEdges } from './host-edges.ts';
 

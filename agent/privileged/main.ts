@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 // mortar-privileged, the only process that runs as root. Creates the real edges and passes them on. Usage: main.ts [--config FILE]
-import { glusterdStore } from '../../shared/model/gluster.ts';
+import { glusterdStore } from '../../shared/model/report/gluster.ts';
 import { agentConfigPath } from '../../shared/protocol/agent-config.ts';
 import { systemClock } from '../../shared/runtime/clock.ts';
 import { configPathOf } from '../../shared/runtime/daemon-arguments.ts';

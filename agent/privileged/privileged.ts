@@ -1,8 +1,8 @@
 // Wires the parts of mortar-privileged together. The process has no network access. It only receives requests through its socket, and only
 // performs the actions in the table of verbs.
 import { join } from 'node:path';
-import type { ListeningPort } from '../../shared/model/network.ts';
-import { withDeclared } from '../../shared/model/offered-slot.ts';
+import type { ListeningPort } from '../../shared/model/report/network.ts';
+import { withDeclared } from '../../shared/model/report/offered-slot.ts';
 import { createOneAtATime } from '../../shared/runtime/one-at-a-time.ts';
 import type { ReleaseStack } from '../../shared/runtime/release-stack.ts';
 import type { PrivilegedConfig } from './config.ts';

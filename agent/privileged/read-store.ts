@@ -3,9 +3,9 @@
 // keys are returned.
 import { basename, join } from 'node:path';
 import { MortarError } from '../../shared/lib/errors.ts';
-import { glusterdNeverRan } from '../../shared/model/brick.ts';
 import type { VolumeName } from '../../shared/model/names.ts';
-import type { UnsupportedPart } from '../../shared/model/volume.ts';
+import { glusterdNeverRan } from '../../shared/model/report/brick.ts';
+import type { UnsupportedPart } from '../../shared/model/volume/volume.ts';
 import { wait } from '../../shared/runtime/clock.ts';
 import { describeFailure } from '../../shared/runtime/failures.ts';
 import { isThere, readTextOrNull, unlessMissing } from '../../shared/runtime/files.ts';

@@ -3,11 +3,11 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import { didYouMean, distance, misspeltFor, nearest } from '../../shared/lib/did-you-mean.ts';
 import { MortarError } from '../../shared/lib/errors.ts';
-import { machinesOf, ownerOfAlias } from '../../shared/model/declared-cluster.ts';
-import type { FindingCode } from '../../shared/model/finding.ts';
+import { machinesOf, ownerOfAlias } from '../../shared/model/declared/declared-cluster.ts';
+import { noSuchTag } from '../../shared/model/declared/unknown-tag.ts';
+import type { FindingCode } from '../../shared/model/findings/finding.ts';
 import type { PlanId } from '../../shared/model/names.ts';
-import type { Policy } from '../../shared/model/policy.ts';
-import { noSuchTag } from '../../shared/model/unknown-tag.ts';
+import type { Policy } from '../../shared/model/policy/policy.ts';
 import { brickSpec, bricksOf } from '../core/cluster/cluster.ts';
 import { isDeclaredVolume, noSuchServer, noSuchVolume } from '../core/cluster/unknown-names.ts';
 import type { Snapshot } from '../loop/coordination.ts';

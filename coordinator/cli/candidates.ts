@@ -1,6 +1,6 @@
 // Shows the slots that were considered for new bricks: in a table, or as a summary with each reason once.
 import { counted } from '../../shared/lib/counted.ts';
-import type { Candidate } from '../../shared/model/plan.ts';
+import type { Candidate } from '../../shared/model/plan/plan.ts';
 import { unbroken } from './fold.ts';
 import { type Field, renderList } from './list/list.ts';
 import { printable } from './table.ts';

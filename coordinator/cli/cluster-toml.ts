@@ -1,8 +1,8 @@
 // Reads cluster.toml for `mortar apply`.
 import { describeError, MortarError } from '../../shared/lib/errors.ts';
-import type { DeclaredCluster } from '../../shared/model/declared-cluster.ts';
-import { defaultPolicy } from '../../shared/model/policy.ts';
-import { readPolicyTable } from '../../shared/model/policy-table.ts';
+import type { DeclaredCluster } from '../../shared/model/declared/declared-cluster.ts';
+import { defaultPolicy } from '../../shared/model/policy/policy.ts';
+import { readPolicyTable } from '../../shared/model/policy/policy-table.ts';
 import { type ClusterToml, readClusterFile } from '../../shared/runtime/cluster-toml.ts';
 import { readWrittenText } from '../../shared/runtime/files.ts';
 import { systemFilesystem } from '../../shared/runtime/filesystem.ts';

@@ -1,7 +1,7 @@
 // Completes a command line for all shells. Names of volumes, servers and plans come from the lists of the coordinator.
 import type { Argument, Command, Option } from 'commander';
-import { journalEvents } from '../../shared/model/journal-events.ts';
-import { planStatuses } from '../../shared/model/plan-statuses.ts';
+import { journalEvents } from '../../shared/model/plan/journal-events.ts';
+import { planStatuses } from '../../shared/model/plan/plan-statuses.ts';
 import { pathOf } from './help-layout.ts';
 
 export interface Candidate {
@@ -105,7 +105,7 @@ async function namesFor(
   if (argument.argChoices !== undefined) return argument.argChoices.map((word) => ({ word }));
   const conditions = argument.name() === 'plan' ? plansFor[command.name()] : [];
   if (argument.name() !== 'code') return await namesOf(program, argument.name(), ask, conditions);
-  const { findingCodes } = await import('../../shared/model/finding.ts');
+  const { findingCodes } = await import('../../shared/model/findings/finding.ts');
   return findingCodes.map((word) => ({ word }));
 }
 

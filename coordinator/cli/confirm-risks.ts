@@ -1,6 +1,6 @@
 // Asks before a change cuts off clients. A script cannot answer, so its command is the consent, and the risks are printed with the result.
 import { MortarError } from '../../shared/lib/errors.ts';
-import type { Risk } from '../../shared/model/risk.ts';
+import type { Risk } from '../../shared/model/plan/risk.ts';
 import { renderRisks } from './render-risks.ts';
 import type { Run } from './run.ts';
 

@@ -1,5 +1,5 @@
 // The risks of a change, for the place right above its approval.
-import type { Risk } from '../../shared/model/risk.ts';
+import type { Risk } from '../../shared/model/plan/risk.ts';
 import { printable } from './table.ts';
 
 /** Empty without risks. Older coordinators send none. */

@@ -1,8 +1,8 @@
 // Warns about tags that no slot has. Files and scripts may name them before their servers exist, so they are not refused there.
 
 import { MortarError } from '../../shared/lib/errors.ts';
-import type { Policy } from '../../shared/model/policy.ts';
-import { noSuchTag } from '../../shared/model/unknown-tag.ts';
+import { noSuchTag } from '../../shared/model/declared/unknown-tag.ts';
+import type { Policy } from '../../shared/model/policy/policy.ts';
 import type { SlotView } from '../api/views/slot-view.ts';
 import type { Run } from './run.ts';
 import { warn } from './terminal.ts';

@@ -3,7 +3,7 @@ import { formatBytes } from '../../shared/lib/bytes.ts';
 import { counted } from '../../shared/lib/counted.ts';
 import { formatDuration } from '../../shared/lib/duration.ts';
 import { usedPercent } from '../../shared/lib/percent.ts';
-import type { Plan } from '../../shared/model/plan.ts';
+import type { Plan } from '../../shared/model/plan/plan.ts';
 
 export function size(bytes: number | null): string {
   return bytes === null ? '?' : formatBytes(bytes);

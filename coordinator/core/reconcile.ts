@@ -4,11 +4,12 @@
 
 import { sortedByText } from '../../shared/lib/compare-text.ts';
 import { keepLast } from '../../shared/lib/memoize.ts';
+import type { ServerConfiguration } from '../../shared/model/configuration/server-configuration.ts';
 import type { VolumeName } from '../../shared/model/names.ts';
-import type { Order } from '../../shared/model/order.ts';
-import { isUnderWay, type PlanRecord } from '../../shared/model/plan.ts';
-import type { ServerConfiguration } from '../../shared/model/server-configuration.ts';
+import type { Order } from '../../shared/model/plan/order.ts';
+import { isUnderWay, type PlanRecord } from '../../shared/model/plan/plan.ts';
 import { choresToSend, orderChores } from './chores/order-chores.ts';
+import { followCutOff } from './clients/cut-off-clients.ts';
 import { followMissing } from './cluster/brick-up.ts';
 import type { Cluster } from './cluster/cluster.ts';
 import type { GrowthConclusion } from './cluster/conclusion.ts';
@@ -28,10 +29,9 @@ import { ordersToSend, unreadOutUntil } from './execution/orders-to-send.ts';
 import { isEmergency, judgeLevel } from './growth/level.ts';
 import { collectFindings } from './health/collect-findings.ts';
 import { followMaintenance } from './maintenance/follow-maintenance.ts';
-import { followCutOff } from './membership/cut-off-clients.ts';
-import { followUnfilled } from './membership/unfilled-bricks.ts';
 import { policyOf } from './plans/policy-of.ts';
 import { runningPlans } from './plans/stored-plans.ts';
+import { followUnfilled } from './redundancy/unfilled-bricks.ts';
 import { freshUntil } from './view/server-online.ts';
 import { viewCluster } from './view/view-cluster.ts';
 

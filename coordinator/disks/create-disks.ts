@@ -1,9 +1,9 @@
 // Connects the disk provider with the coordinator: orders for it are carried out here instead of on a server, and every change of a disk is
 // stored.
 import { errorCodeOf } from '../../shared/lib/errors.ts';
-import type { Order, Outcome } from '../../shared/model/order.ts';
-import type { ProvidedDisk } from '../../shared/model/provided-disk.ts';
-import type { StepOf } from '../../shared/model/step.ts';
+import type { Order, Outcome } from '../../shared/model/plan/order.ts';
+import type { ProvidedDisk } from '../../shared/model/plan/provided-disk.ts';
+import type { StepOf } from '../../shared/model/plan/step.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';
 import type { ReleaseStack } from '../../shared/runtime/release-stack.ts';
 import type { ListedDisk } from '../core/cluster/disk-supply.ts';

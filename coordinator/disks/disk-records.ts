@@ -1,7 +1,7 @@
 // Stores what is known about each requested disk: before the first call that may change it, and when its new state is confirmed.
 import type { AbsolutePath } from '../../shared/model/names.ts';
-import type { ProvidedDisk } from '../../shared/model/provided-disk.ts';
-import type { StepOf } from '../../shared/model/step.ts';
+import type { ProvidedDisk } from '../../shared/model/plan/provided-disk.ts';
+import type { StepOf } from '../../shared/model/plan/step.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';
 import type { ListedDisk } from '../core/cluster/disk-supply.ts';
 

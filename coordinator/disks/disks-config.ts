@@ -2,7 +2,7 @@
 import { type Static, Type } from 'typebox';
 import { formatBytes } from '../../shared/lib/bytes.ts';
 import { AbsolutePath } from '../../shared/model/names.ts';
-import { VolumeGroup } from '../../shared/model/provided-disk.ts';
+import { VolumeGroup } from '../../shared/model/plan/provided-disk.ts';
 import { Strict } from '../../shared/model/schema.ts';
 import type { ConfigProblem } from '../../shared/runtime/config-problems.ts';
 import { mostDisksPerServer } from '../core/cluster/disk-supply.ts';

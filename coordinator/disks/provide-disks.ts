@@ -3,10 +3,10 @@
 import { formatBytes } from '../../shared/lib/bytes.ts';
 import { describeError, errorCodeOf } from '../../shared/lib/errors.ts';
 import { minuteMs } from '../../shared/lib/time.ts';
-import { whyNotPushed } from '../../shared/model/offered-slot.ts';
-import type { Order, Outcome } from '../../shared/model/order.ts';
-import { type ProvidedDisk, slotOfDisk } from '../../shared/model/provided-disk.ts';
-import type { StepOf } from '../../shared/model/step.ts';
+import type { Order, Outcome } from '../../shared/model/plan/order.ts';
+import { type ProvidedDisk, slotOfDisk } from '../../shared/model/plan/provided-disk.ts';
+import type { StepOf } from '../../shared/model/plan/step.ts';
+import { whyNotPushed } from '../../shared/model/report/offered-slot.ts';
 import { wait } from '../../shared/runtime/clock.ts';
 import type { ListedDisk } from '../core/cluster/disk-supply.ts';
 import { type RecordEdges, recordRefusal, recordRequest, recordResult } from './disk-records.ts';

@@ -19,7 +19,7 @@ import { askBus } from '../../shared/runtime/ask-bus.ts';
 import type { BusAccess } from '../../shared/runtime/bus-access.ts';
 import { createNkey, isSignedByNkey, type Nkey, signWithNkey } from '../../shared/runtime/nkey.ts';
 import type { Certificate } from '../certificate.ts';
-import type { Member } from '../core/membership/admit-member.ts';
+import type { Member } from '../core/pool/admit-member.ts';
 
 const StoredNkey = Type.Object({ seed: Type.String(), publicKey: Type.String() });
 export const BusKeys = Type.Object({ operator: StoredNkey, system: StoredNkey, account: StoredNkey });

@@ -7,7 +7,7 @@ import type { Log } from '../../shared/runtime/log.ts';
 import type { ReleaseStack } from '../../shared/runtime/release-stack.ts';
 import type { Certificate } from '../certificate.ts';
 import type { CoordinatorConfig } from '../config.ts';
-import { revokedAt } from '../core/membership/admit-member.ts';
+import { revokedAt } from '../core/pool/admit-member.ts';
 import type { Authority } from '../loop/membership.ts';
 import type { Store } from '../store/open-store.ts';
 import { readerOf } from '../store/stored-json.ts';

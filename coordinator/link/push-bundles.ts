@@ -1,5 +1,5 @@
 // Sends each outdated server its configuration until its report confirms it.
-import type { Bundle } from '../../shared/model/bundle.ts';
+import type { Bundle } from '../../shared/model/configuration/bundle.ts';
 import { encodeMessage, type SignedBundle } from '../../shared/protocol/messages.ts';
 import { subjects } from '../../shared/protocol/subjects.ts';
 import { createRepeater, type RepeatEdges } from './repeat-messages.ts';

@@ -1,7 +1,7 @@
 // Receives beats, reports, outcomes, views and hails. Messages that do not fit their schema, or whose server does not match their subject,
 // are counted, logged once per sender and dropped. From a newer agent, only the unknown parts are dropped.
 import type { ServerName } from '../../shared/model/names.ts';
-import type { Report } from '../../shared/model/report.ts';
+import type { Report } from '../../shared/model/report/report.ts';
 import {
   type Decoded,
   decodeMessage,

@@ -1,6 +1,6 @@
 // Sends the open orders until their outcomes are known. A repeated order has the same ID, and the privileged process answers it with the
 // recorded outcome.
-import type { Order } from '../../shared/model/order.ts';
+import type { Order } from '../../shared/model/plan/order.ts';
 import { encodeMessage, type SignedOrder } from '../../shared/protocol/messages.ts';
 import { subjects } from '../../shared/protocol/subjects.ts';
 import { createRepeater, type RepeatEdges } from './repeat-messages.ts';

@@ -1,8 +1,9 @@
 // Sends the roster to the agents: to all of them when it changes, and to a server whose view shows another one. Also requests probes of
 // missing servers. Nothing is repeated on a timer, because the next view shows whether an agent missed the roster.
+
+import type { Roster } from '../../shared/model/mesh/roster.ts';
+import type { View } from '../../shared/model/mesh/view.ts';
 import type { ServerName } from '../../shared/model/names.ts';
-import type { Roster } from '../../shared/model/roster.ts';
-import type { View } from '../../shared/model/view.ts';
 import { encodeMessage, maxMessageBytes } from '../../shared/protocol/messages.ts';
 import { subjects } from '../../shared/protocol/subjects.ts';
 import type { Bus } from '../../shared/runtime/bus.ts';

@@ -2,10 +2,10 @@
 // requests are combined into one.
 
 import { describeError, errorCodeOf } from '../../shared/lib/errors.ts';
-import type { Bundle } from '../../shared/model/bundle.ts';
-import type { Decision } from '../../shared/model/decision.ts';
-import type { Finding } from '../../shared/model/finding.ts';
-import type { Order } from '../../shared/model/order.ts';
+import type { Bundle } from '../../shared/model/configuration/bundle.ts';
+import type { Finding } from '../../shared/model/findings/finding.ts';
+import type { Order } from '../../shared/model/plan/order.ts';
+import type { Decision } from '../../shared/model/policy/decision.ts';
 import type { Clock, Timer } from '../../shared/runtime/clock.ts';
 import type { Log } from '../../shared/runtime/log.ts';
 import type { Reconciliation } from '../core/cluster/state.ts';

@@ -1,8 +1,8 @@
 // The interface of the loop for the API and other callers. Queries are answered from memory. Changes are saved durably before the call
 // returns, so a crash cannot undo an acknowledged change.
 
-import type { Decision } from '../../shared/model/decision.ts';
-import type { ListedFinding } from '../../shared/model/finding.ts';
+import type { ListedFinding } from '../../shared/model/findings/finding.ts';
+import type { Decision } from '../../shared/model/policy/decision.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';
 import type { Cluster } from '../core/cluster/cluster.ts';
 import type { State } from '../core/cluster/state.ts';

@@ -2,9 +2,13 @@
 // its journal entry, and only then acknowledged. Declaring the same cluster again changes nothing.
 import { canonicalJson } from '../../shared/lib/canonical-json.ts';
 import { sha256Hex } from '../../shared/lib/hash.ts';
-import { type Declaration, type DeclaredCluster, machinesOf } from '../../shared/model/declared-cluster.ts';
-import type { PlanRecord } from '../../shared/model/plan.ts';
-import type { Risk } from '../../shared/model/risk.ts';
+import {
+  type Declaration,
+  type DeclaredCluster,
+  machinesOf,
+} from '../../shared/model/declared/declared-cluster.ts';
+import type { PlanRecord } from '../../shared/model/plan/plan.ts';
+import type { Risk } from '../../shared/model/plan/risk.ts';
 import type { State } from '../core/cluster/state.ts';
 import { whyTooLarge } from '../core/configuration/compile-bundles.ts';
 import { undeclaredAddresses } from '../core/configuration/undeclared-addresses.ts';

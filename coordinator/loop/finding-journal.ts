@@ -2,9 +2,9 @@
 // consequences are left out.
 
 import { atTime, minuteMs } from '../../shared/lib/time.ts';
-import type { FindingCode } from '../../shared/model/finding.ts';
+import type { FindingCode } from '../../shared/model/findings/finding.ts';
+import type { News } from '../../shared/model/findings/notification.ts';
 import type { ServerName } from '../../shared/model/names.ts';
-import type { News } from '../../shared/model/notification.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';
 import { brickBySpec } from '../core/cluster/brick-by-spec.ts';
 import { volumeByName } from '../core/cluster/cluster.ts';

@@ -3,8 +3,8 @@
 import { compareText } from '../../shared/lib/compare-text.ts';
 import { MortarError } from '../../shared/lib/errors.ts';
 import { atTime } from '../../shared/lib/time.ts';
-import type { Finding, FindingCode, ListedFinding } from '../../shared/model/finding.ts';
-import type { Mute } from '../../shared/model/mute.ts';
+import type { Finding, FindingCode, ListedFinding } from '../../shared/model/findings/finding.ts';
+import type { Mute } from '../../shared/model/findings/mute.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';
 import { findingId, followFindings, type KnownFindings } from '../core/health/follow-findings.ts';
 import { listFindings } from '../core/health/list-findings.ts';

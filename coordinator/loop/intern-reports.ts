@@ -1,11 +1,11 @@
 // Stores equal parts of reports only once. Each glusterd of a pool lists all its volumes and peers, and each agent resolves all their names.
 // With a thousand servers these lists would fill the memory, and comparing them would take most of each activation.
 import { isSameJson } from '../../shared/lib/same-json.ts';
-import type { Gluster, Peer } from '../../shared/model/gluster.ts';
-import type { NameResolution } from '../../shared/model/network.ts';
-import type { Beat, Report } from '../../shared/model/report.ts';
-import type { Section } from '../../shared/model/section.ts';
-import type { Volume } from '../../shared/model/volume.ts';
+import type { Gluster, Peer } from '../../shared/model/report/gluster.ts';
+import type { NameResolution } from '../../shared/model/report/network.ts';
+import type { Beat, Report } from '../../shared/model/report/report.ts';
+import type { Section } from '../../shared/model/report/section.ts';
+import type { Volume } from '../../shared/model/volume/volume.ts';
 
 /** More than a cluster has. If the limit is reached, the pool is cleared and values are only stored again. */
 const mostKept = 20_000;

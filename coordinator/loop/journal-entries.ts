@@ -1,14 +1,14 @@
 // Derives the journal entries of one activation by comparing each plan and decision with its previous state. The functions are pure, so the
 // journal contains only real changes.
 
-import type { Decision } from '../../shared/model/decision.ts';
-import { describeStep } from '../../shared/model/describe-step.ts';
-import { volumeOf } from '../../shared/model/goal.ts';
 import type { VolumeName } from '../../shared/model/names.ts';
-import { type PlanRecord, type StepProgress, stepsOf } from '../../shared/model/plan.ts';
-import type { Policy } from '../../shared/model/policy.ts';
-import { changedSettings } from '../../shared/model/policy-settings.ts';
-import { describeDecision } from '../../shared/model/volume-words.ts';
+import { describeStep } from '../../shared/model/plan/describe-step.ts';
+import { volumeOf } from '../../shared/model/plan/goal.ts';
+import { type PlanRecord, type StepProgress, stepsOf } from '../../shared/model/plan/plan.ts';
+import type { Decision } from '../../shared/model/policy/decision.ts';
+import type { Policy } from '../../shared/model/policy/policy.ts';
+import { changedSettings } from '../../shared/model/policy/policy-settings.ts';
+import { describeDecision } from '../../shared/model/volume/volume-words.ts';
 import type { Reconciliation, State } from '../core/cluster/state.ts';
 import { hadTimeToReport } from '../core/cluster/unknown-volumes.ts';
 import { policyOf } from '../core/plans/policy-of.ts';

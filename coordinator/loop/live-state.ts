@@ -1,12 +1,13 @@
 // The coordinator's memory between activations: the newest report and beat of each server, policies, plans, outcomes. It only accepts
 // messages and rejects those that are older than its data. The core draws all conclusions.
+
+import type { View } from '../../shared/model/mesh/view.ts';
 import type { ServerName } from '../../shared/model/names.ts';
-import type { Order, Outcome } from '../../shared/model/order.ts';
-import { mostSteps } from '../../shared/model/plan.ts';
-import type { Beat, Report } from '../../shared/model/report.ts';
-import type { Share } from '../../shared/model/share.ts';
-import type { ShareIntents } from '../../shared/model/share-intents.ts';
-import type { View } from '../../shared/model/view.ts';
+import type { Order, Outcome } from '../../shared/model/plan/order.ts';
+import { mostSteps } from '../../shared/model/plan/plan.ts';
+import type { Beat, Report } from '../../shared/model/report/report.ts';
+import type { Share } from '../../shared/model/share/share.ts';
+import type { ShareIntents } from '../../shared/model/share/share-intents.ts';
 import { type Chore, subjectOf } from '../core/cluster/chore.ts';
 import { indexed, withRecords } from '../core/cluster/plan-index.ts';
 import { mergeView, type SeenView } from '../core/cluster/seen-view.ts';

@@ -2,9 +2,9 @@
 // rest from the reports.
 
 import { MortarError } from '../../shared/lib/errors.ts';
-import type { ClusterIntent } from '../../shared/model/cluster-intent.ts';
 import type { Maintenance } from '../../shared/model/maintenance.ts';
 import type { ServerName } from '../../shared/model/names.ts';
+import type { ClusterIntent } from '../../shared/model/policy/cluster-intent.ts';
 import { serverNamed } from '../core/cluster/cluster.ts';
 import { noSuchServer } from '../core/cluster/unknown-names.ts';
 import { beginMaintenance, withoutMaintenance } from '../core/maintenance/follow-maintenance.ts';

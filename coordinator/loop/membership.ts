@@ -25,7 +25,7 @@ import {
   retiredByPlans,
   revokedAt,
   whyNotJoined,
-} from '../core/membership/admit-member.ts';
+} from '../core/pool/admit-member.ts';
 import type { Store } from '../store/open-store.ts';
 import type { JournalEntry } from '../store/store.ts';
 

@@ -1,13 +1,13 @@
 // Processes messages from servers: updates the memory, saves what must not be lost, and requests an activation. Only members can use the
 // bus, but any of them may be compromised, so unexpected messages are ignored.
 import { formatDuration } from '../../shared/lib/duration.ts';
-import { volumeOf } from '../../shared/model/goal.ts';
+import type { View } from '../../shared/model/mesh/view.ts';
 import type { ServerName, VolumeName } from '../../shared/model/names.ts';
-import type { Outcome } from '../../shared/model/order.ts';
-import { stepsOf } from '../../shared/model/plan.ts';
-import type { Beat, Report } from '../../shared/model/report.ts';
-import type { StepOf } from '../../shared/model/step.ts';
-import type { View } from '../../shared/model/view.ts';
+import { volumeOf } from '../../shared/model/plan/goal.ts';
+import type { Outcome } from '../../shared/model/plan/order.ts';
+import { stepsOf } from '../../shared/model/plan/plan.ts';
+import type { StepOf } from '../../shared/model/plan/step.ts';
+import type { Beat, Report } from '../../shared/model/report/report.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';
 import type { DroppedMessages } from '../../shared/runtime/dropped-messages.ts';
 import { choreAwaiting, noPlan } from '../core/cluster/chore.ts';

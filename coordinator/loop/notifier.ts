@@ -3,7 +3,7 @@
 import { randomUUID } from 'node:crypto';
 import { didYouMean } from '../../shared/lib/did-you-mean.ts';
 import { describeError, MortarError } from '../../shared/lib/errors.ts';
-import type { News, Notification, Notified, Tested } from '../../shared/model/notification.ts';
+import type { News, Notification, Notified, Tested } from '../../shared/model/findings/notification.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';
 import type { Log } from '../../shared/runtime/log.ts';
 import { createPeriodic } from '../../shared/runtime/periodic.ts';

@@ -1,13 +1,13 @@
 // The work that the coordinator does at intervals, beside its activations. A job that fails is logged, and runs again at its next turn.
 import { describeError } from '../../shared/lib/errors.ts';
+import type { Roster } from '../../shared/model/mesh/roster.ts';
 import type { ServerName } from '../../shared/model/names.ts';
-import type { Roster } from '../../shared/model/roster.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';
 import type { Log } from '../../shared/runtime/log.ts';
 import { createPeriodic, type Periodic } from '../../shared/runtime/periodic.ts';
 import type { State } from '../core/cluster/state.ts';
-import { makeRoster } from '../core/membership/mesh/make-roster.ts';
-import { missedServers } from '../core/membership/mesh/missed-servers.ts';
+import { makeRoster } from '../core/pool/mesh/make-roster.ts';
+import { missedServers } from '../core/pool/mesh/missed-servers.ts';
 import { viewCluster } from '../core/view/view-cluster.ts';
 import type { Store } from '../store/open-store.ts';
 import type { Snapshot } from './coordination.ts';

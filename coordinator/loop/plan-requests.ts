@@ -1,9 +1,9 @@
 // Handles API requests about plans: preview, propose, approve, pause, resume and cancel. Each change is saved before it is acknowledged.
 
 import { type ErrorCode, MortarError } from '../../shared/lib/errors.ts';
-import { volumeOf } from '../../shared/model/goal.ts';
 import type { PlanId } from '../../shared/model/names.ts';
-import type { PlanRecord } from '../../shared/model/plan.ts';
+import { volumeOf } from '../../shared/model/plan/goal.ts';
+import type { PlanRecord } from '../../shared/model/plan/plan.ts';
 import { approvePlan } from '../core/decisions/approve-plan.ts';
 import { cancelPlan } from '../core/execution/cancel-plan.ts';
 import { pausePlan, resumePlan } from '../core/execution/pause-plan.ts';

@@ -1,8 +1,8 @@
 // Handles API requests that change a policy, or freeze the cluster. Each change is saved before it is acknowledged.
 
-import type { ClusterIntent, ClusterRequest } from '../../shared/model/cluster-intent.ts';
 import type { VolumeName } from '../../shared/model/names.ts';
-import type { Policy } from '../../shared/model/policy.ts';
+import type { ClusterIntent, ClusterRequest } from '../../shared/model/policy/cluster-intent.ts';
+import type { Policy } from '../../shared/model/policy/policy.ts';
 import type { RequestEdges } from './coordination.ts';
 import { entryOfPolicy } from './journal-entries.ts';
 

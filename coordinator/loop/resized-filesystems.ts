@@ -1,9 +1,10 @@
 // Removes outdated numbers from beats. A beat has the free space of a filesystem, but not its size. Free space from before a resize,
 // combined with the new size from a report, would make an expanded filesystem look fuller than before.
-import { answering } from '../../shared/model/filesystem.ts';
+
 import type { ServerName } from '../../shared/model/names.ts';
-import type { Beat, Report } from '../../shared/model/report.ts';
-import { seen } from '../../shared/model/section.ts';
+import { answering } from '../../shared/model/report/filesystem.ts';
+import type { Beat, Report } from '../../shared/model/report/report.ts';
+import { seen } from '../../shared/model/report/section.ts';
 import type { ServerState } from '../core/cluster/state.ts';
 
 /** An agent may send a measurement from before its report in one beat, and repeat it in four more (agent/link/beat.ts). */

@@ -1,7 +1,7 @@
 // Handles API requests about shares. Each change is saved before it is acknowledged; the next activations carry it out.
 
 import type { VolumeName } from '../../shared/model/names.ts';
-import type { Share } from '../../shared/model/share.ts';
+import type { Share } from '../../shared/model/share/share.ts';
 import type { Refusal, ShareChange } from '../core/declared/change-shares.ts';
 import { previewShare, type SharePreview } from '../core/declared/preview-share.ts';
 import { viewCluster } from '../core/view/view-cluster.ts';

@@ -1,7 +1,7 @@
 // The values that each event topic depends on. They are immutable, so comparing references shows whether a topic has changed. Only the few
 // texts are compared by content.
 import type { ChangeTopic } from '../../shared/model/change.ts';
-import { isUnderWay } from '../../shared/model/plan.ts';
+import { isUnderWay } from '../../shared/model/plan/plan.ts';
 import { progressOf } from '../core/execution/job-progress.ts';
 import type { Snapshot } from './coordination.ts';
 

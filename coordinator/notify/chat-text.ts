@@ -1,8 +1,8 @@
 // Writes notifications for chats, PURE. Commands are code, which chats show byte for byte. Nothing else may be read as markup.
 import { printedCommands } from '../../shared/lib/printed-commands.ts';
 import { chatSyntax } from '../../shared/lib/shell-word.ts';
-import type { Notification } from '../../shared/model/notification.ts';
-import { splitRemedy } from '../../shared/model/split-remedy.ts';
+import type { Notification } from '../../shared/model/findings/notification.ts';
+import { splitRemedy } from '../../shared/model/findings/split-remedy.ts';
 import { textOf } from '../core/notifications/write-text.ts';
 
 /** Chats split or cut longer messages at any place, even within a command. */

@@ -2,7 +2,7 @@
 // that the target is back, and the others follow at once, oldest first.
 import { describeError } from '../../shared/lib/errors.ts';
 import { dayMs, hourMs } from '../../shared/lib/time.ts';
-import type { Notification, Notified } from '../../shared/model/notification.ts';
+import type { Notification, Notified } from '../../shared/model/findings/notification.ts';
 import type { Clock, Timer } from '../../shared/runtime/clock.ts';
 import type { Log } from '../../shared/runtime/log.ts';
 import { gravityOf, type Wanted } from '../core/notifications/choose-news.ts';

@@ -1,10 +1,10 @@
 // Notification settings in coordinator.toml. Keys and passwords are in separate files.
 import { type Static, Type } from 'typebox';
-import { findingCodes } from '../../shared/model/finding.ts';
+import { findingCodes } from '../../shared/model/findings/finding.ts';
+import { newsEvents } from '../../shared/model/findings/notification.ts';
+import { severities } from '../../shared/model/findings/severity.ts';
 import { AbsolutePath } from '../../shared/model/names.ts';
-import { newsEvents } from '../../shared/model/notification.ts';
 import { OneOf, Strict } from '../../shared/model/schema.ts';
-import { severities } from '../../shared/model/severity.ts';
 import { hostSetting } from '../host-setting.ts';
 
 const wanted = {

@@ -3,7 +3,7 @@
 import { createHmac } from 'node:crypto';
 import { describeError, MortarError } from '../../shared/lib/errors.ts';
 import { version } from '../../shared/lib/version.ts';
-import type { Notification } from '../../shared/model/notification.ts';
+import type { Notification } from '../../shared/model/findings/notification.ts';
 import { chatText } from './chat-text.ts';
 import type { Target } from './delivery-queue.ts';
 import type { WebhookConfig } from './notify-config.ts';

@@ -4,11 +4,11 @@
 import type { Database } from 'better-sqlite3';
 import { assert } from '../../shared/lib/assert.ts';
 import { MortarError } from '../../shared/lib/errors.ts';
-import { Declaration } from '../../shared/model/declared-cluster.ts';
+import { Declaration } from '../../shared/model/declared/declared-cluster.ts';
 import type { PlanId, ServerName, VolumeName } from '../../shared/model/names.ts';
-import type { Order, Outcome } from '../../shared/model/order.ts';
-import { isUnderWay, type PlanRecord } from '../../shared/model/plan.ts';
-import { ShareIntents } from '../../shared/model/share-intents.ts';
+import type { Order, Outcome } from '../../shared/model/plan/order.ts';
+import { isUnderWay, type PlanRecord } from '../../shared/model/plan/plan.ts';
+import { ShareIntents } from '../../shared/model/share/share-intents.ts';
 import type { Journal } from './journal.ts';
 import { loadIntents, readPlan } from './load-intents.ts';
 import { membershipIn } from './membership.ts';

@@ -2,18 +2,18 @@
 // row must not prevent the coordinator from starting. Its replacement is always more restrictive.
 import { Value } from 'typebox/value';
 import { isRecord, mergePatch } from '../../shared/lib/merge-patch.ts';
-import { ClusterIntent, defaultClusterIntent } from '../../shared/model/cluster-intent.ts';
-import { Declaration } from '../../shared/model/declared-cluster.ts';
-import { withKnownIds } from '../../shared/model/export-ids.ts';
+import { ServerConfiguration } from '../../shared/model/configuration/server-configuration.ts';
+import { Declaration } from '../../shared/model/declared/declared-cluster.ts';
+import { Mute } from '../../shared/model/findings/mute.ts';
 import { keepFitting } from '../../shared/model/keep-fitting.ts';
-import { Mute } from '../../shared/model/mute.ts';
-import { Order, Outcome } from '../../shared/model/order.ts';
-import { PlanRecord } from '../../shared/model/plan.ts';
-import { completePolicy, Policy } from '../../shared/model/policy.ts';
-import { ProvidedDisk } from '../../shared/model/provided-disk.ts';
+import { Order, Outcome } from '../../shared/model/plan/order.ts';
+import { PlanRecord } from '../../shared/model/plan/plan.ts';
+import { ProvidedDisk } from '../../shared/model/plan/provided-disk.ts';
+import { ClusterIntent, defaultClusterIntent } from '../../shared/model/policy/cluster-intent.ts';
+import { completePolicy, Policy } from '../../shared/model/policy/policy.ts';
 import { Partially } from '../../shared/model/schema.ts';
-import { ServerConfiguration } from '../../shared/model/server-configuration.ts';
-import { noShares, ShareIntents } from '../../shared/model/share-intents.ts';
+import { withKnownIds } from '../../shared/model/share/export-ids.ts';
+import { noShares, ShareIntents } from '../../shared/model/share/share-intents.ts';
 import type { LeftOut } from '../core/cluster/own-condition.ts';
 import { type Statements, sharingKey } from './intents.ts';
 import type { StoredIntents } from './store.ts';

@@ -1,6 +1,6 @@
 // Join tokens and members in intents.db. Only the hash of a token's secret is stored, so a stolen backup does not allow anyone to join.
 import type { Database } from 'better-sqlite3';
-import type { JoinToken, Member } from '../core/membership/admit-member.ts';
+import type { JoinToken, Member } from '../core/pool/admit-member.ts';
 import type { StoredMembership } from './store.ts';
 
 export function membershipIn(database: Database) {

@@ -1,7 +1,7 @@
 // Notifications in cache.db: what was sent, and what is still waiting. If the file is lost, both are lost together, and news that is still
 // valid is sent again. Restoring a backup does not bring back old notifications.
 import type { Database } from 'better-sqlite3';
-import { News, Notification } from '../../shared/model/notification.ts';
+import { News, Notification } from '../../shared/model/findings/notification.ts';
 import type { Told } from '../core/notifications/new-notifications.ts';
 import { rowReaderOf } from './stored-json.ts';
 

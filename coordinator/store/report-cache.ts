@@ -6,7 +6,7 @@ import { existsSync, renameSync, rmSync } from 'node:fs';
 import type { Database } from 'better-sqlite3';
 import { describeError, MortarError } from '../../shared/lib/errors.ts';
 import type { ServerName } from '../../shared/model/names.ts';
-import { Report } from '../../shared/model/report.ts';
+import { Report } from '../../shared/model/report/report.ts';
 import type { Log } from '../../shared/runtime/log.ts';
 import type { KnownFinding } from '../core/health/follow-findings.ts';
 import { historyIn } from './history.ts';

@@ -1,20 +1,20 @@
 // The data that the store saves and loads: everything that survives a restart.
 import { type Static, Type } from 'typebox';
-import type { ClusterIntent } from '../../shared/model/cluster-intent.ts';
-import type { Declaration } from '../../shared/model/declared-cluster.ts';
-import { journalEvents } from '../../shared/model/journal-events.ts';
-import type { Mute } from '../../shared/model/mute.ts';
+import type { ServerConfiguration } from '../../shared/model/configuration/server-configuration.ts';
+import type { Declaration } from '../../shared/model/declared/declared-cluster.ts';
+import type { Mute } from '../../shared/model/findings/mute.ts';
 import { PlanId, ServerName, VolumeName } from '../../shared/model/names.ts';
-import type { Order, Outcome } from '../../shared/model/order.ts';
-import type { PlanRecord } from '../../shared/model/plan.ts';
-import type { Policy } from '../../shared/model/policy.ts';
-import type { ProvidedDisk } from '../../shared/model/provided-disk.ts';
-import type { Report } from '../../shared/model/report.ts';
+import { journalEvents } from '../../shared/model/plan/journal-events.ts';
+import type { Order, Outcome } from '../../shared/model/plan/order.ts';
+import type { PlanRecord } from '../../shared/model/plan/plan.ts';
+import type { ProvidedDisk } from '../../shared/model/plan/provided-disk.ts';
+import type { ClusterIntent } from '../../shared/model/policy/cluster-intent.ts';
+import type { Policy } from '../../shared/model/policy/policy.ts';
+import type { Report } from '../../shared/model/report/report.ts';
 import { Nullable, OneOf } from '../../shared/model/schema.ts';
-import type { ServerConfiguration } from '../../shared/model/server-configuration.ts';
-import type { ShareIntents } from '../../shared/model/share-intents.ts';
+import type { ShareIntents } from '../../shared/model/share/share-intents.ts';
 import type { LeftOut } from '../core/cluster/own-condition.ts';
-import type { JoinToken, Member } from '../core/membership/admit-member.ts';
+import type { JoinToken, Member } from '../core/pool/admit-member.ts';
 
 export type JournalEvent = (typeof journalEvents)[number];
 

@@ -1,7 +1,7 @@
 // The demo with three real servers on this machine: a replica 3 volume fills up and is expanded.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { formatBytes } from '../../shared/lib/bytes.ts';
-import { defaultPolicy, type Policy } from '../../shared/model/policy.ts';
+import { defaultPolicy, type Policy } from '../../shared/model/policy/policy.ts';
 import { eagerPolicy } from '../../test/lab/machinery/cluster/eager-policy.ts';
 import { makeVolume, spaceOf } from '../../test/lab/machinery/cluster/volume.ts';
 import { type MortarLab, startMortarLab } from '../../test/lab/mortar.ts';

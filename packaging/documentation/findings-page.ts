@@ -2,8 +2,8 @@
 import { sortedByText } from '../../shared/lib/compare-text.ts';
 import { formatDuration } from '../../shared/lib/duration.ts';
 import { version } from '../../shared/lib/version.ts';
-import { findingCatalogue } from '../../shared/model/finding.ts';
-import type { FindingKind } from '../../shared/model/finding-catalogue/finding-kind.ts';
+import type { FindingKind } from '../../shared/model/findings/catalogue/finding-kind.ts';
+import { findingCatalogue } from '../../shared/model/findings/finding.ts';
 import { troff } from './troff.ts';
 
 /** Returns the page in man(7) format. */

@@ -2,11 +2,11 @@
 // schema and the defaults are here.
 import { type Static, Type } from 'typebox';
 import { Compile } from '../model/compile.ts';
-import type { DiskDeclaration } from '../model/disk.ts';
 import { AbsolutePath, ServerName, Zone } from '../model/names.ts';
-import { mostSlots, type OfferedSlot, whyNotOffered } from '../model/offered-slot.ts';
+import type { DiskDeclaration } from '../model/report/disk.ts';
+import { mostSlots, type OfferedSlot, whyNotOffered } from '../model/report/offered-slot.ts';
+import { mostTags, Tag } from '../model/report/slot.ts';
 import { OneOf } from '../model/schema.ts';
-import { mostTags, Tag } from '../model/slot.ts';
 
 export const agentConfigPath = '/etc/mortar/agent.toml';
 

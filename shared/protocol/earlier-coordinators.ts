@@ -1,8 +1,9 @@
 // Keeps reports readable for coordinators of the first release. They drop a whole report for one invalid value, and treat an unlisted
 // volume as deleted. A section with new content is therefore sent as failed, and complete in `newer`.
-import type { Gluster } from '../model/gluster.ts';
+
 import { isServerName, type VolumeName } from '../model/names.ts';
-import type { Report, ReportedSections, SectionName } from '../model/report.ts';
+import type { Gluster } from '../model/report/gluster.ts';
+import type { Report, ReportedSections, SectionName } from '../model/report/report.ts';
 
 const longestName = 63;
 

@@ -4,12 +4,12 @@ import { type Static, type TSchema, Type } from 'typebox';
 import { Compile } from '../model/compile.ts';
 import { Hail, Hailed } from '../model/hail.ts';
 import { keepFitting } from '../model/keep-fitting.ts';
-import { keepFittingReport } from '../model/keep-report.ts';
-import { Epoch, Outcome } from '../model/order.ts';
-import { ProbeAnswer, ProbeAsk, Rumour } from '../model/probe.ts';
-import { Beat, Report } from '../model/report.ts';
-import { Roster } from '../model/roster.ts';
-import { View } from '../model/view.ts';
+import { ProbeAnswer, ProbeAsk, Rumour } from '../model/mesh/probe.ts';
+import { Roster } from '../model/mesh/roster.ts';
+import { View } from '../model/mesh/view.ts';
+import { Epoch, Outcome } from '../model/plan/order.ts';
+import { keepFittingReport } from '../model/report/keep-report.ts';
+import { Beat, Report } from '../model/report/report.ts';
 import { Place } from './joining.ts';
 import { pack, unpack } from './packing.ts';
 

@@ -1,17 +1,17 @@
 // The protocol between the unprivileged agent and the privileged process on the unix socket: one JSON object per line, with an ID that
 // matches responses to requests. Looks only read; orders are forwarded with their signature.
 import { type Static, Type } from 'typebox';
-import { Brick } from '../model/brick.ts';
-import { Generation } from '../model/bundle.ts';
-import { ConfigurationState } from '../model/configuration-state.ts';
-import { SeenDisk, SlotDisk } from '../model/disk.ts';
-import { Gluster } from '../model/gluster.ts';
-import { GlusterMount, mostGlusterMounts } from '../model/gluster-mount.ts';
+import { Generation } from '../model/configuration/bundle.ts';
+import { ConfigurationState } from '../model/configuration/configuration-state.ts';
 import { AbsolutePath } from '../model/names.ts';
-import { ListeningPort } from '../model/network.ts';
-import { mostSlots, OfferedSlot } from '../model/offered-slot.ts';
-import { Epoch, Outcome, Ticket } from '../model/order.ts';
-import { mostNames } from '../model/report.ts';
+import { Epoch, Outcome, Ticket } from '../model/plan/order.ts';
+import { Brick } from '../model/report/brick.ts';
+import { SeenDisk, SlotDisk } from '../model/report/disk.ts';
+import { Gluster } from '../model/report/gluster.ts';
+import { GlusterMount, mostGlusterMounts } from '../model/report/gluster-mount.ts';
+import { ListeningPort } from '../model/report/network.ts';
+import { mostSlots, OfferedSlot } from '../model/report/offered-slot.ts';
+import { mostNames } from '../model/report/report.ts';
 import { OneOf } from '../model/schema.ts';
 import { SignedBundle, SignedOrder } from './messages.ts';
 

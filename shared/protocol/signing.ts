@@ -1,8 +1,8 @@
 // Ed25519 signatures of orders and bundles. The signed text itself is sent, so both sides need not produce identical JSON. Keys are in PEM
 // format.
 import { createPrivateKey, createPublicKey, generateKeyPairSync, sign, verify } from 'node:crypto';
-import type { Bundle } from '../model/bundle.ts';
-import type { Order } from '../model/order.ts';
+import type { Bundle } from '../model/configuration/bundle.ts';
+import type { Order } from '../model/plan/order.ts';
 import { mostSuccessions, type SignedBundle, type SignedOrder, type Succession } from './messages.ts';
 
 export interface SigningKeys {

@@ -4,8 +4,8 @@ import { describeError } from '../lib/errors.ts';
 import type { PlacedProblem } from '../lib/json-pointer.ts';
 import { isRecord } from '../lib/merge-patch.ts';
 import { looksLikeJson, parseJson } from '../lib/parse-json.ts';
-import { declarationProblems } from '../model/declaration-problems.ts';
-import { DeclaredCluster } from '../model/declared-cluster.ts';
+import { declarationProblems } from '../model/declared/declaration-problems.ts';
+import { DeclaredCluster } from '../model/declared/declared-cluster.ts';
 import {
   ConfigError,
   checkConfig,

@@ -1,7 +1,7 @@
 // Counts dropped messages for each sender: those that were invalid or exceeded a limit. Only the first one of a sender is logged, so a
 // flood fills neither the log nor the memory.
 import { hourMs } from '../lib/time.ts';
-import { type DropReason, maxProblemLength, maxSenderLength } from '../model/dropped.ts';
+import { type DropReason, maxProblemLength, maxSenderLength } from '../model/report/dropped.ts';
 import type { Log } from './log.ts';
 
 export interface DroppedSender {

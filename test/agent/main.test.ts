@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import type { Beat, Report } from '../../shared/model/report.ts';
+import type { Beat, Report } from '../../shared/model/report/report.ts';
 import { decodeMessage } from '../../shared/protocol/messages.ts';
 import { everyServer } from '../../shared/protocol/subjects.ts';
 import { connectNatsBus } from '../../shared/runtime/nats-bus.ts';

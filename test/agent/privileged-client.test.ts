@@ -7,7 +7,7 @@ import { createInterface } from 'node:readline';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { createPrivilegedClient, type PrivilegedClient } from '../../agent/privileged-client.ts';
 import type { PlanId, ServerName } from '../../shared/model/names.ts';
-import type { Outcome } from '../../shared/model/order.ts';
+import type { Outcome } from '../../shared/model/plan/order.ts';
 import type { PrivilegedRequest } from '../../shared/protocol/privileged.ts';
 import { sampleGluster } from '../support/reports/sample-sections.ts';
 import { createManualClock, type ManualClock } from '../support/runtime/manual-clock.ts';

@@ -1,6 +1,6 @@
 // How long one subvolume stays below its threshold while the other has space: Mortar in mode auto beside `gluster volume rebalance start`,
 // which is typed at the moment of the crossing. Both move the same files in one lab, in turn, hold set to 0.
-import { defaultPolicy, type Policy } from '../../shared/model/policy.ts';
+import { defaultPolicy, type Policy } from '../../shared/model/policy/policy.ts';
 import { eagerPolicy } from '../lab/machinery/cluster/eager-policy.ts';
 import { makeVolume } from '../lab/machinery/cluster/volume.ts';
 import type { Server } from '../lab/machinery/servers/server.ts';

@@ -1,8 +1,8 @@
 // How much longer Mortar takes than hands: from the beat that crosses the level to the new space in `df` on the mount,
 // beside the same gluster commands typed one after the other. Both in one lab, in turn, hold set to 0.
 import type { ServerName } from '../../shared/model/names.ts';
-import { defaultPolicy, type Policy } from '../../shared/model/policy.ts';
-import { seen } from '../../shared/model/section.ts';
+import { defaultPolicy, type Policy } from '../../shared/model/policy/policy.ts';
+import { seen } from '../../shared/model/report/section.ts';
 import { decodeMessage } from '../../shared/protocol/messages.ts';
 import { subjects } from '../../shared/protocol/subjects.ts';
 import type { Bus } from '../../shared/runtime/bus.ts';

@@ -3,7 +3,7 @@
 import type { Browser, Page } from 'playwright-core';
 import type { DashboardFile } from '../../coordinator/api/dashboard-files.ts';
 import type { State } from '../../coordinator/core/cluster/state.ts';
-import type { Beat, Report } from '../../shared/model/report.ts';
+import type { Beat, Report } from '../../shared/model/report/report.ts';
 import { openBrowser } from '../browser/open-browser.ts';
 import { buildPage, type ServedPage, servePage } from '../browser/serve-page.ts';
 import { largeState, tebibyte } from '../support/clusters/large-cluster.ts';

@@ -3,7 +3,7 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import type { DashboardFile } from '../../coordinator/api/dashboard-files.ts';
 import type { State } from '../../coordinator/core/cluster/state.ts';
-import { defaultPolicy } from '../../shared/model/policy.ts';
+import { defaultPolicy } from '../../shared/model/policy/policy.ts';
 import { alikeServers, buildState } from '../support/clusters/cluster-builder.ts';
 import { cluster } from '../support/plans/decided-growth.ts';
 import { missingForBrowser, openBrowser, visit } from './open-browser.ts';

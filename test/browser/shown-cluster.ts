@@ -6,8 +6,8 @@ import type { SubvolumeKey } from '../../coordinator/core/cluster/subvolume-key.
 import type { Sample } from '../../coordinator/core/forecast/sample.ts';
 import { hourMs, minuteMs } from '../../shared/lib/time.ts';
 import type { VolumeName } from '../../shared/model/names.ts';
-import type { Report } from '../../shared/model/report.ts';
-import type { ShareName } from '../../shared/model/share.ts';
+import type { Report } from '../../shared/model/report/report.ts';
+import type { ShareName } from '../../shared/model/share/share.ts';
 import { volumeIdOf } from '../support/clusters/build-gluster.ts';
 import { buildState, type ClusterSpec, GiB, morning } from '../support/clusters/cluster-builder.ts';
 import { declare } from '../support/clusters/declare.ts';

@@ -1,7 +1,7 @@
 // A clock that is far ahead for a moment, as after a dead battery: what is made then takes nothing away that is good by the right time.
 import { expect, test } from 'vitest';
 import { makeTokenText } from '../../coordinator/api/bearer-tokens.ts';
-import { revokedAt } from '../../coordinator/core/membership/admit-member.ts';
+import { revokedAt } from '../../coordinator/core/pool/admit-member.ts';
 import { createFindingTracker } from '../../coordinator/loop/finding-tracker.ts';
 import { openStore } from '../../coordinator/store/open-store.ts';
 import { dayMs } from '../../shared/lib/time.ts';

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { exchange } from '../../coordinator/cli/exchange.ts';
 import { findNatsServer } from '../../packaging/nats-server.ts';
-import { defaultClusterIntent } from '../../shared/model/cluster-intent.ts';
+import { defaultClusterIntent } from '../../shared/model/policy/cluster-intent.ts';
 import { freePort } from '../support/bus/nats-server-process.ts';
 
 const isRoot = process.geteuid?.() === 0;

@@ -1,6 +1,6 @@
 // What a simulated fleet is at first: servers in three racks, most of their disks still empty, and two volumes. One grows automatically,
 // the other needs an approval.
-import { defaultPolicy, type Policy } from '../../shared/model/policy.ts';
+import { defaultPolicy, type Policy } from '../../shared/model/policy/policy.ts';
 import type { Scenario, ScenarioVolume } from '../simulation/scenario.ts';
 
 export interface FleetSpec {

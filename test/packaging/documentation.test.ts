@@ -8,8 +8,8 @@ import { CoordinatorConfig } from '../../coordinator/config.ts';
 import { findingsPage } from '../../packaging/documentation/findings-page.ts';
 import { manPage } from '../../packaging/documentation/man-page.ts';
 import { troff } from '../../packaging/documentation/troff.ts';
-import { findingCatalogue, findingCodes } from '../../shared/model/finding.ts';
-import type { FindingKind } from '../../shared/model/finding-catalogue/finding-kind.ts';
+import type { FindingKind } from '../../shared/model/findings/catalogue/finding-kind.ts';
+import { findingCatalogue, findingCodes } from '../../shared/model/findings/finding.ts';
 import { AgentConfigFile } from '../../shared/protocol/agent-config.ts';
 
 const program = createProgram({

@@ -1,8 +1,8 @@
 // The quiet period after the storm: operators remove all obstacles, and time passes until nothing happens any more.
 import { brickSpec } from '../../coordinator/core/cluster/cluster.ts';
-import type { Decision } from '../../shared/model/decision.ts';
-import { isUnderWay, type PlanRecord } from '../../shared/model/plan.ts';
-import { nextOpening } from '../../shared/model/window.ts';
+import { isUnderWay, type PlanRecord } from '../../shared/model/plan/plan.ts';
+import type { Decision } from '../../shared/model/policy/decision.ts';
+import { nextOpening } from '../../shared/model/policy/window.ts';
 import type { FaultEdges } from './fault.ts';
 import { longestFreezeMs } from './faults.ts';
 import type { Jobs } from './jobs.ts';

@@ -4,7 +4,7 @@ import { noPlan } from '../../coordinator/core/cluster/chore.ts';
 import type { DiskSetup } from '../../coordinator/disks/create-disks.ts';
 import type { Coordination } from '../../coordinator/loop/coordination.ts';
 import type { Authority } from '../../coordinator/loop/membership.ts';
-import type { Order } from '../../shared/model/order.ts';
+import type { Order } from '../../shared/model/plan/order.ts';
 import { decodeMessage } from '../../shared/protocol/messages.ts';
 import { everyServer } from '../../shared/protocol/subjects.ts';
 import { createDroppedMessages } from '../../shared/runtime/dropped-messages.ts';

@@ -1,7 +1,7 @@
 // The blank disks of a scenario, as an operator declares them for the whole cluster, which of them other programs use, and their final
 // state.
-import type { DeclaredCluster } from '../../shared/model/declared-cluster.ts';
-import type { DeclaredDisk } from '../../shared/model/declared-disks.ts';
+import type { DeclaredCluster } from '../../shared/model/declared/declared-cluster.ts';
+import type { DeclaredDisk } from '../../shared/model/declared/declared-disks.ts';
 import type { AbsolutePath } from '../../shared/model/names.ts';
 import type { Random } from './random.ts';
 import type { Scenario } from './scenario.ts';

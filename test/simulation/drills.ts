@@ -2,8 +2,8 @@
 // that hits each of these steps. Only types are imported from Mortar, because bugs are planted after this file is loaded.
 import type { PlanRequest } from '../../coordinator/core/plans/plan-request.ts';
 import type { HostName, ServerName, VolumeName } from '../../shared/model/names.ts';
-import type { ShareName } from '../../shared/model/share.ts';
-import type { StepKind } from '../../shared/model/step.ts';
+import type { StepKind } from '../../shared/model/plan/step.ts';
+import type { ShareName } from '../../shared/model/share/share.ts';
 import { declare } from '../support/clusters/declare.ts';
 import type { Job } from './jobs.ts';
 import type { Focus, ScenarioServer } from './scenario.ts';

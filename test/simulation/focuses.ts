@@ -1,5 +1,5 @@
 // A focus fixes some parts of a scenario, so that a rare situation occurs in many of its runs. The seed determines the rest.
-import type { Policy } from '../../shared/model/policy.ts';
+import type { Policy } from '../../shared/model/policy/policy.ts';
 import { drills } from './drills.ts';
 import type { Focus } from './scenario.ts';
 

@@ -4,7 +4,7 @@ import { isEmpty } from '../../coordinator/store/intents.ts';
 import type { Store } from '../../coordinator/store/open-store.ts';
 import type { StoreChange } from '../../coordinator/store/store.ts';
 import { MortarError } from '../../shared/lib/errors.ts';
-import type { Outcome } from '../../shared/model/order.ts';
+import type { Outcome } from '../../shared/model/plan/order.ts';
 import type { SimulatedProcess } from './process.ts';
 
 /** A change with empty lists for the parts that it does not save. */

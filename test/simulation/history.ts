@@ -2,11 +2,11 @@
 // events are kept. A fingerprint of all events shows whether two runs were identical.
 import type { StoredIntents } from '../../coordinator/store/store.ts';
 import { describeError } from '../../shared/lib/errors.ts';
-import type { ClusterRequest } from '../../shared/model/cluster-intent.ts';
-import { describeStep } from '../../shared/model/describe-step.ts';
 import type { PlanId, VolumeName } from '../../shared/model/names.ts';
-import type { Order, Outcome } from '../../shared/model/order.ts';
-import type { Policy } from '../../shared/model/policy.ts';
+import { describeStep } from '../../shared/model/plan/describe-step.ts';
+import type { Order, Outcome } from '../../shared/model/plan/order.ts';
+import type { ClusterRequest } from '../../shared/model/policy/cluster-intent.ts';
+import type { Policy } from '../../shared/model/policy/policy.ts';
 import type { SavedChange } from './gated-store.ts';
 
 export type Happening =

@@ -4,7 +4,7 @@
 import { openStore, type Store } from '../../coordinator/store/open-store.ts';
 import type { StoredIntents, StoredMembership } from '../../coordinator/store/store.ts';
 import { present } from '../../shared/lib/assert.ts';
-import type { Order } from '../../shared/model/order.ts';
+import type { Order } from '../../shared/model/plan/order.ts';
 import type { Log } from '../../shared/runtime/log.ts';
 import type { SavedChange } from './gated-store.ts';
 import { signingKeys } from './signing-keys.ts';

@@ -1,7 +1,7 @@
 // Creates the worst conditions for an order in flight. Either its server is too busy for it while an operator changes the volume, or the
 // clock that dated it is corrected and its outcome is lost.
 import { hourMs } from '../../shared/lib/time.ts';
-import type { Order } from '../../shared/model/order.ts';
+import type { Order } from '../../shared/model/plan/order.ts';
 import type { FaultEdges } from './fault.ts';
 import type { FaultKind } from './fault-kinds.ts';
 import { coordinatorMachine } from './simulated-cluster.ts';

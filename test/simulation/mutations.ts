@@ -158,7 +158,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'a window that has opened stays open until midnight',
-    file: 'shared/model/window.ts',
+    file: 'shared/model/policy/window.ts',
     find: 'if (now < start + opensAt + lengthMs) return null;',
     replace: 'if (now < start + dayMs) return null;',
     laws: ['window'],

@@ -3,11 +3,11 @@
 import { requireVersion, withVersion } from '../../coordinator/api/versions.ts';
 import type { PlanRequest } from '../../coordinator/core/plans/plan-request.ts';
 import type { Coordination } from '../../coordinator/loop/coordination.ts';
-import { volumesOf } from '../../shared/model/goal.ts';
 import type { PlanId, ServerName, VolumeName } from '../../shared/model/names.ts';
-import { isUnderWay, type PlanRecord } from '../../shared/model/plan.ts';
-import type { Policy } from '../../shared/model/policy.ts';
-import { nextOpening } from '../../shared/model/window.ts';
+import { volumesOf } from '../../shared/model/plan/goal.ts';
+import { isUnderWay, type PlanRecord } from '../../shared/model/plan/plan.ts';
+import type { Policy } from '../../shared/model/policy/policy.ts';
+import { nextOpening } from '../../shared/model/policy/window.ts';
 import type { Happening } from './history.ts';
 import type { SimulatedProcess } from './process.ts';
 import type { Random } from './random.ts';

@@ -1,5 +1,5 @@
 // Counts the orders of runs by their kind of step, to show how much work the laws have seen.
-import type { StepKind } from '../../shared/model/step.ts';
+import type { StepKind } from '../../shared/model/plan/step.ts';
 import { stepKinds } from './drills.ts';
 import type { Run } from './simulation.ts';
 

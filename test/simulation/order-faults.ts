@@ -1,7 +1,7 @@
 // Hits the first order of each targeted kind of step with a short fault, after the order is saved and before its outcome arrives. This does
 // not depend on the storm, whose faults mostly keep Mortar from sending orders at all.
 import { present } from '../../shared/lib/assert.ts';
-import type { Order } from '../../shared/model/order.ts';
+import type { Order } from '../../shared/model/plan/order.ts';
 import { decodeMessage } from '../../shared/protocol/messages.ts';
 import type { BusMessage } from '../../shared/runtime/bus.ts';
 import { cutPower } from './disk-faults.ts';

@@ -4,7 +4,7 @@ import type { Coordination } from '../../coordinator/loop/coordination.ts';
 import type { PlanAnswer } from '../../coordinator/loop/plan-requests.ts';
 import { describeError, MortarError } from '../../shared/lib/errors.ts';
 import type { PlanId } from '../../shared/model/names.ts';
-import type { Plan } from '../../shared/model/plan.ts';
+import type { Plan } from '../../shared/model/plan/plan.ts';
 import type { History, Intent } from './history.ts';
 import { Killed } from './process.ts';
 import type { SimulatedCluster } from './simulated-cluster.ts';

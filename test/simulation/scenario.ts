@@ -1,9 +1,9 @@
 // Generates the initial world of a seed: servers, disks, volumes, policies, and the kinds of faults. Each seed has only some kinds of
 // faults, because one that is always present hides the effects of others.
 
-import { defaultPolicy, type Policy } from '../../shared/model/policy.ts';
-import type { StepKind } from '../../shared/model/step.ts';
-import type { VolumeKind } from '../../shared/model/volume.ts';
+import type { StepKind } from '../../shared/model/plan/step.ts';
+import { defaultPolicy, type Policy } from '../../shared/model/policy/policy.ts';
+import type { VolumeKind } from '../../shared/model/volume/volume.ts';
 import { GiB } from '../support/clusters/cluster-builder.ts';
 import { stepKinds } from './drills.ts';
 import { type FaultKind, faultKinds } from './fault-kinds.ts';

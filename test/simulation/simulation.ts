@@ -2,8 +2,8 @@
 // against the laws; the first violation ends the run.
 
 import { MortarError, systemCodeOf } from '../../shared/lib/errors.ts';
-import type { PlanRecord } from '../../shared/model/plan.ts';
-import type { StepKind } from '../../shared/model/step.ts';
+import type { PlanRecord } from '../../shared/model/plan/plan.ts';
+import type { StepKind } from '../../shared/model/plan/step.ts';
 import type { Log } from '../../shared/runtime/log.ts';
 import { morning } from '../support/clusters/cluster-builder.ts';
 import { comeToRest } from './come-to-rest.ts';

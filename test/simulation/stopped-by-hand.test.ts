@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { Coordination } from '../../coordinator/loop/coordination.ts';
 import type { VolumeName } from '../../shared/model/names.ts';
-import { defaultPolicy } from '../../shared/model/policy.ts';
+import { defaultPolicy } from '../../shared/model/policy/policy.ts';
 import { GiB, morning } from '../support/clusters/cluster-builder.ts';
 import { createWorld } from './create-world.ts';
 import { createHistory } from './history.ts';

@@ -12,7 +12,7 @@ export const unattendedMutations: readonly Mutation[] = [
   },
   {
     name: 'files move by default',
-    file: 'shared/model/policy.ts',
+    file: 'shared/model/policy/policy.ts',
     find: "balance: { mode: 'plan', minDifferencePercent",
     replace: "balance: { mode: 'auto', minDifferencePercent",
     laws: ['15'],

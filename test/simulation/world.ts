@@ -4,7 +4,7 @@ import type { TcpConnect } from '../../agent/mesh/tcp-probe.ts';
 import type { Files } from '../../agent/observe/files.ts';
 import type { Resolver } from '../../agent/observe/names.ts';
 import type { Devices } from '../../agent/privileged/disks/devices.ts';
-import type { ListeningPort } from '../../shared/model/network.ts';
+import type { ListeningPort } from '../../shared/model/report/network.ts';
 import type { Filesystem } from '../../shared/runtime/filesystem.ts';
 import type { RunCommand } from '../../shared/runtime/run-command.ts';
 import type { Truth } from './truth.ts';

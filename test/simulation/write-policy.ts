@@ -1,6 +1,6 @@
 // Generates the policies that simulated operators set.
-import { defaultPolicy, type Policy } from '../../shared/model/policy.ts';
-import type { MaintenanceWindow } from '../../shared/model/window.ts';
+import { defaultPolicy, type Policy } from '../../shared/model/policy/policy.ts';
+import type { MaintenanceWindow } from '../../shared/model/policy/window.ts';
 import { morning } from '../support/clusters/cluster-builder.ts';
 import type { Random } from './random.ts';
 

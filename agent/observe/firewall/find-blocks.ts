@@ -1,14 +1,14 @@
 // Finds the firewall rules that drop connections which Gluster needs on this server. PURE.
 
 import { type Network, parseNetwork } from '../../../shared/lib/ip-network.ts';
+import { glusterdPort } from '../../../shared/model/mesh/roster.ts';
 import {
   type FirewallBlock,
   mostBlockedPeers,
   mostBlockedPorts,
   mostBlocks,
   type Way,
-} from '../../../shared/model/firewall.ts';
-import { glusterdPort } from '../../../shared/model/roster.ts';
+} from '../../../shared/model/report/firewall.ts';
 import { type Drop, findDrop } from './judge-packet.ts';
 import type { Packet } from './packet.ts';
 import { chainKey, parseRuleset } from './ruleset.ts';

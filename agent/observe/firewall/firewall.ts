@@ -1,9 +1,9 @@
 // Reports firewall rules that drop connections which Gluster needs. The privileged process only prints the rules. They are parsed here,
 // where a parser bug cannot do damage.
 import { keepLast } from '../../../shared/lib/memoize.ts';
-import type { Firewall } from '../../../shared/model/firewall.ts';
-import type { Sections } from '../../../shared/model/report.ts';
-import { hasFailed, seen } from '../../../shared/model/section.ts';
+import type { Firewall } from '../../../shared/model/report/firewall.ts';
+import type { Sections } from '../../../shared/model/report/report.ts';
+import { hasFailed, seen } from '../../../shared/model/report/section.ts';
 import { type Look, type Observer, rootLimitMs } from '../observer.ts';
 import { findBlocks, type Needs } from './find-blocks.ts';
 

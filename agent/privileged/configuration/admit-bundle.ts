@@ -3,11 +3,11 @@
 
 import { whyUnreachable } from '../../../shared/lib/ip-address.ts';
 import { formatNetwork, parseNetwork } from '../../../shared/lib/ip-network.ts';
-import { Bundle, type BundleMount, hashOfContent } from '../../../shared/model/bundle.ts';
 import { Compile } from '../../../shared/model/compile.ts';
-import { whyNotMountOption, whyNotMountPoint } from '../../../shared/model/mount-rules.ts';
+import { Bundle, type BundleMount, hashOfContent } from '../../../shared/model/configuration/bundle.ts';
+import { whyNotMountOption, whyNotMountPoint } from '../../../shared/model/declared/mount-rules.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
-import { whyNotPushed } from '../../../shared/model/offered-slot.ts';
+import { whyNotPushed } from '../../../shared/model/report/offered-slot.ts';
 import type { SignedBundle } from '../../../shared/protocol/messages.ts';
 import { isSignedBy } from '../../../shared/protocol/signing.ts';
 import { parseOrExplain } from '../../../shared/protocol/valid-json.ts';

@@ -2,8 +2,8 @@
 // crash, a reboot or without a coordinator, the machine still knows its configuration and which generations are outdated.
 import { join } from 'node:path';
 import { MortarError } from '../../../shared/lib/errors.ts';
-import type { Bundle } from '../../../shared/model/bundle.ts';
-import { type PartKind, partKinds } from '../../../shared/model/part-kinds.ts';
+import type { Bundle } from '../../../shared/model/configuration/bundle.ts';
+import { type PartKind, partKinds } from '../../../shared/model/configuration/part-kinds.ts';
 import { maxSignedChars } from '../../../shared/protocol/messages.ts';
 import { readTextOrNull, writeFileDurably } from '../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';

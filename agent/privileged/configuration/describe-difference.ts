@@ -1,5 +1,8 @@
 // Describes the difference between the expected and the actual text for operators. PURE.
-import { mostDifferenceLines, mostLineChars } from '../../../shared/model/configuration-state.ts';
+import {
+  mostDifferenceLines,
+  mostLineChars,
+} from '../../../shared/model/configuration/configuration-state.ts';
 
 /** Returns `- ` lines of `wanted` that are missing from `found`, and `+ ` lines that are only in `found`; empty if the texts are equal. */
 export function describeDifference(wanted: string, found: string): string[] {

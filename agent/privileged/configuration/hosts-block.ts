@@ -1,6 +1,6 @@
 // Mortar's block in a hosts file. PURE. Text is handled as bytes (latin1), so everything outside of the block is preserved. The block is at
 // the start of the file. The end of the file then does not matter, and the first line for an address determines its name (gethostbyaddr).
-import type { HostsEntry } from '../../../shared/model/bundle.ts';
+import type { HostsEntry } from '../../../shared/model/configuration/bundle.ts';
 
 const begin = '# BEGIN mortar: the declared cluster; do not edit, see: mortar config SERVER';
 const end = '# END mortar';

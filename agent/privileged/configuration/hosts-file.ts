@@ -4,8 +4,11 @@
 import { basename, dirname } from 'node:path';
 import { describeError, MortarError, systemCodeOf } from '../../../shared/lib/errors.ts';
 import { normalizeAddress } from '../../../shared/lib/ip-address.ts';
-import type { HostsEntry } from '../../../shared/model/bundle.ts';
-import { type HostsConflict, mostConflicts } from '../../../shared/model/configuration-state.ts';
+import type { HostsEntry } from '../../../shared/model/configuration/bundle.ts';
+import {
+  type HostsConflict,
+  mostConflicts,
+} from '../../../shared/model/configuration/configuration-state.ts';
 import {
   readFileBytes,
   sweepUnfinished,

@@ -1,8 +1,12 @@
 // Keeps one part of the machine as the bundle says. It writes the part the first time. Later manual edits are reverted, or kept and
 // reported.
-import type { PartRepair, PartState, StateOf } from '../../../shared/model/configuration-state.ts';
-import type { DriftPolicy } from '../../../shared/model/declared-cluster.ts';
-import type { PartKind } from '../../../shared/model/part-kinds.ts';
+import type {
+  PartRepair,
+  PartState,
+  StateOf,
+} from '../../../shared/model/configuration/configuration-state.ts';
+import type { PartKind } from '../../../shared/model/configuration/part-kinds.ts';
+import type { DriftPolicy } from '../../../shared/model/declared/declared-cluster.ts';
 import { describeFailure } from '../../../shared/runtime/failures.ts';
 import type { HostEdges } from '../host-edges.ts';
 import type { Part, Wanted } from './part.ts';

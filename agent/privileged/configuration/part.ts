@@ -1,9 +1,9 @@
 // The interface of a part of the configuration: it compares the machine with the bundle, and writes the difference. The reconciler handles
 // manual edits, in the same way for all parts.
 import { describeError, MortarError } from '../../../shared/lib/errors.ts';
-import type { BundleContent } from '../../../shared/model/bundle.ts';
-import type { PartFacts } from '../../../shared/model/configuration-state.ts';
-import type { PartKind } from '../../../shared/model/part-kinds.ts';
+import type { BundleContent } from '../../../shared/model/configuration/bundle.ts';
+import type { PartFacts } from '../../../shared/model/configuration/configuration-state.ts';
+import type { PartKind } from '../../../shared/model/configuration/part-kinds.ts';
 
 export interface Wanted<K extends PartKind> {
   /** The part's content in the bundle; undefined if the bundle does not include it, and nothing of Mortar's should exist. */

@@ -3,12 +3,12 @@
 // and reported, as the bundle says.
 import { canonicalJson } from '../../../shared/lib/canonical-json.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
-import { type Bundle, hashOfContent } from '../../../shared/model/bundle.ts';
-import type { ConfigurationState } from '../../../shared/model/configuration-state.ts';
+import { type Bundle, hashOfContent } from '../../../shared/model/configuration/bundle.ts';
+import type { ConfigurationState } from '../../../shared/model/configuration/configuration-state.ts';
+import { type PartKind, partKinds } from '../../../shared/model/configuration/part-kinds.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
-import type { OfferedSlot } from '../../../shared/model/offered-slot.ts';
-import { type PartKind, partKinds } from '../../../shared/model/part-kinds.ts';
-import { mostNames } from '../../../shared/model/report.ts';
+import type { OfferedSlot } from '../../../shared/model/report/offered-slot.ts';
+import { mostNames } from '../../../shared/model/report/report.ts';
 import type { SignedBundle } from '../../../shared/protocol/messages.ts';
 import type { LookValue } from '../../../shared/protocol/privileged.ts';
 import { isNotice } from '../../../shared/protocol/signing.ts';

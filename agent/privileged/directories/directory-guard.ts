@@ -2,8 +2,8 @@
 import { present } from '../../../shared/lib/assert.ts';
 import { describeError, MortarError } from '../../../shared/lib/errors.ts';
 import { dayMs, minuteMs } from '../../../shared/lib/time.ts';
-import type { DirectoryJob } from '../../../shared/model/directory-job.ts';
-import { type Gluster, mostEntries } from '../../../shared/model/gluster.ts';
+import type { DirectoryJob } from '../../../shared/model/report/directory-job.ts';
+import { type Gluster, mostEntries } from '../../../shared/model/report/gluster.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
 import type { GlusterCli } from '../gluster-cli.ts';
 import type { HostEdges } from '../host-edges.ts';

@@ -3,8 +3,8 @@
 import { AssertionError } from '../../../shared/lib/assert.ts';
 import { describeError } from '../../../shared/lib/errors.ts';
 import { dayMs } from '../../../shared/lib/time.ts';
-import type { DirectoryJob } from '../../../shared/model/directory-job.ts';
 import type { VolumeId } from '../../../shared/model/names.ts';
+import type { DirectoryJob } from '../../../shared/model/report/directory-job.ts';
 import type { Clock } from '../../../shared/runtime/clock.ts';
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';
 import type { HostEdges } from '../host-edges.ts';

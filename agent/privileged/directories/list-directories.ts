@@ -2,7 +2,7 @@
 // walk of the tree, this misses no directory that a client renames, and can be split into slices of equal size.
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';
-import { isOptionOn } from '../../../shared/model/volume.ts';
+import { isOptionOn } from '../../../shared/model/volume/volume.ts';
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
 import { readBrick } from '../verbs/volume-script.ts';

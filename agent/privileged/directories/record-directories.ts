@@ -1,6 +1,6 @@
 // Marks and records the directories of a volume before an add-brick. The marks stay on the bricks, so a job that starts again only reads
 // what is done.
-import { subvolumeSize } from '../../../shared/model/volume.ts';
+import { subvolumeSize } from '../../../shared/model/volume/volume.ts';
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
 import { mark, markRoot } from './change-directories.ts';

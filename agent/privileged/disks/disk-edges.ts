@@ -1,10 +1,10 @@
 // Connects the disk code to the machine: the kernel's device files, and the files that define mounts at boot. Tests use other directories,
 // and real or fake programs through runCommand.
 import { randomUUID } from 'node:crypto';
-import type { DiskDeclaration } from '../../../shared/model/disk.ts';
-import { whyNoBrickPath } from '../../../shared/model/mount-rules.ts';
+import { whyNoBrickPath } from '../../../shared/model/declared/mount-rules.ts';
 import type { AbsolutePath } from '../../../shared/model/names.ts';
-import type { OfferedSlot } from '../../../shared/model/offered-slot.ts';
+import type { DiskDeclaration } from '../../../shared/model/report/disk.ts';
+import type { OfferedSlot } from '../../../shared/model/report/offered-slot.ts';
 import type { HostEdges } from '../host-edges.ts';
 import { type Devices, systemDevices } from './devices.ts';
 

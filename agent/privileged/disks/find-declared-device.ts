@@ -1,7 +1,7 @@
 // Finds the block device of a declaration: the one at its path, or the only whole disk with its serial number and size. If two disks match,
 // the declaration is ambiguous, unless one of them is mounted at the declared place.
 import { formatBytes } from '../../../shared/lib/bytes.ts';
-import { type DiskDeclaration, hasMarksOf } from '../../../shared/model/disk.ts';
+import { type DiskDeclaration, hasMarksOf } from '../../../shared/model/report/disk.ts';
 import type { DeclaredDisk, DiskEdges } from './disk-edges.ts';
 import {
   type BlockDevice,

@@ -1,7 +1,7 @@
 // Parses the file written by `gluster get-state`, the state of one server's glusterd. It is the cheapest read: local and without a lock.
 // Only fields in use are required, because an entry that lacks a required field is rejected.
-import type { Unread } from '../../../shared/model/gluster.ts';
-import type { RebalanceStatus } from '../../../shared/model/volume.ts';
+import type { Unread } from '../../../shared/model/report/gluster.ts';
+import type { RebalanceStatus } from '../../../shared/model/volume/volume.ts';
 import type { InfoBrick, VolumeInfo } from './parse-volume-info.ts';
 import { type EntryNames, readEach } from './read-each.ts';
 import {

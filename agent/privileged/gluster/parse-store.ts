@@ -1,7 +1,7 @@
 // Parses files of glusterd's store: `glusterd.info`, and a volume's `cksum`, `info` and `node_state.info`. Servers with a different (volume
 // id, version, cksum) have diverged. `info` also contains the volume's password, which is never returned.
-import { mostSessions } from '../../../shared/model/replication.ts';
-import { isTaskActive, type UnsupportedPart } from '../../../shared/model/volume.ts';
+import { mostSessions } from '../../../shared/model/report/replication.ts';
+import { isTaskActive, type UnsupportedPart } from '../../../shared/model/volume/volume.ts';
 import type { StateRebalance } from './parse-get-state.ts';
 import { badOutput, nullUuid, parseCount, parseUuid, requireSize } from './strict-text.ts';
 import { rebalanceTexts } from './volume-words.ts';

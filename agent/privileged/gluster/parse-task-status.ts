@@ -1,7 +1,7 @@
 // Parses `gluster --xml volume rebalance V status` and `volume remove-brick V BRICKS status`, the task status of every server, which
 // get-state lacks. The commands take the volume's lock, so they run rarely and on one server. `nodeCount` includes servers without a part
 // in the task, which have no `<node>`, so it cannot be used to check completeness.
-import type { RebalanceStatus } from '../../../shared/model/volume.ts';
+import type { RebalanceStatus } from '../../../shared/model/volume/volume.ts';
 import { badOutput, parseCount, parseUuid, quote } from './strict-text.ts';
 import { rebalanceTexts } from './volume-words.ts';
 import { parseXml, readReply } from './xml.ts';

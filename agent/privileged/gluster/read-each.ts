@@ -1,7 +1,7 @@
 // Parses the entries of Gluster's output one by one. An invalid entry is listed by name and does not affect the others.
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
-import type { Unread } from '../../../shared/model/gluster.ts';
+import type { Unread } from '../../../shared/model/report/gluster.ts';
 import { badOutput, isUuid, unreadable } from './strict-text.ts';
 
 export interface Entries<T> {

@@ -1,5 +1,5 @@
 // Gluster's words for the status of a volume and its rebalance, shared by the text and XML parsers.
-import type { RebalanceStatus } from '../../../shared/model/volume.ts';
+import type { RebalanceStatus } from '../../../shared/model/volume/volume.ts';
 
 export type VolumeStatus = 'created' | 'started' | 'stopped';
 

@@ -1,6 +1,6 @@
 // Detects rebalances and removals whose process has ended early on this server.
 import type { VolumeId } from '../../../shared/model/names.ts';
-import type { Volume } from '../../../shared/model/volume.ts';
+import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { isLayoutTask } from '../gluster/parse-store.ts';
 import type { HostEdges } from '../host-edges.ts';
 import { readNodeState } from '../read-state.ts';

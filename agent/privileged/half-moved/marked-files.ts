@@ -2,7 +2,7 @@
 import { type Static, Type } from 'typebox';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { dayMs } from '../../../shared/lib/time.ts';
-import { maxExampleChars, mostWatched } from '../../../shared/model/brick-walk.ts';
+import { maxExampleChars, mostWatched } from '../../../shared/model/report/brick-walk.ts';
 import { onOneLine, type RunCommand } from '../../../shared/runtime/run-command.ts';
 import { linkPath } from '../walk/look-at-entries.ts';
 import { attributePattern, parseAttributes, parseStat, statFormat } from '../walk/parse-entries.ts';

@@ -3,10 +3,10 @@
 // coordinator never sees the failure without it.
 import { AssertionError } from '../../../shared/lib/assert.ts';
 import { describeError } from '../../../shared/lib/errors.ts';
-import { foundFiles, mostWatched } from '../../../shared/model/brick-walk.ts';
-import { type Gluster, type InterruptedMove, mostEntries } from '../../../shared/model/gluster.ts';
 import type { VolumeId } from '../../../shared/model/names.ts';
-import type { Volume } from '../../../shared/model/volume.ts';
+import { foundFiles, mostWatched } from '../../../shared/model/report/brick-walk.ts';
+import { type Gluster, type InterruptedMove, mostEntries } from '../../../shared/model/report/gluster.ts';
+import type { Volume } from '../../../shared/model/volume/volume.ts';
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';
 import type { HostEdges } from '../host-edges.ts';
 import { expectBrick } from '../root-observers/read-brick-attributes.ts';

@@ -1,6 +1,6 @@
 // Reads mounted Gluster volumes from the mount table. PURE.
 import type { Mount } from '../../../shared/lib/parse-mountinfo.ts';
-import { namesDirectory } from '../../../shared/model/mount-rules.ts';
+import { namesDirectory } from '../../../shared/model/declared/mount-rules.ts';
 
 /** The type that the kernel shows for a FUSE mount of Gluster. */
 const glusterType = 'fuse.glusterfs';

@@ -2,8 +2,8 @@
 // are not touched, and reported as the reason. If the same volume was mounted there by hand, the declaration is fulfilled.
 
 import type { Mount } from '../../../shared/lib/parse-mountinfo.ts';
-import type { BundleMount } from '../../../shared/model/bundle.ts';
-import type { MountState } from '../../../shared/model/configuration-state.ts';
+import type { BundleMount } from '../../../shared/model/configuration/bundle.ts';
+import type { MountState } from '../../../shared/model/configuration/configuration-state.ts';
 import { describeDifference } from '../configuration/describe-difference.ts';
 import type { UnitState } from '../systemctl.ts';
 import type { FoundUnit } from './find-units.ts';

@@ -1,7 +1,7 @@
 // Remounts Mortar's mounts that failed or no longer respond. The delay grows with each attempt, and a hanging client is only replaced a few
 // times per hour. Mounts of others are never touched.
-import type { BundleMount } from '../../../shared/model/bundle.ts';
-import type { GlusterMount } from '../../../shared/model/gluster-mount.ts';
+import type { BundleMount } from '../../../shared/model/configuration/bundle.ts';
+import type { GlusterMount } from '../../../shared/model/report/gluster-mount.ts';
 import type { HostEdges } from '../host-edges.ts';
 import { listClients, type Progress, readProgress } from './client-progress.ts';
 import { type Attempts, decideMending, noAttempts, type Trouble } from './decide-mending.ts';

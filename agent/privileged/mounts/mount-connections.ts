@@ -3,8 +3,8 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Mount } from '../../../shared/lib/parse-mountinfo.ts';
-import { type MountConnections, mostEarlierClients } from '../../../shared/model/gluster-mount.ts';
-import { glusterdPort } from '../../../shared/model/roster.ts';
+import { glusterdPort } from '../../../shared/model/mesh/roster.ts';
+import { type MountConnections, mostEarlierClients } from '../../../shared/model/report/gluster-mount.ts';
 import { readSocketTables } from '../root-observers/look-at-ports.ts';
 import { listFileLinks, listProcessesNamed, socketAt } from '../root-observers/open-files.ts';
 import { parseRemoteEnds } from '../root-observers/parse-sockets.ts';

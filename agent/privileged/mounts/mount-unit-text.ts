@@ -1,5 +1,5 @@
 // Generates the .mount unit of a volume. PURE. The first line identifies units written by Mortar.
-import type { BundleMount } from '../../../shared/model/bundle.ts';
+import type { BundleMount } from '../../../shared/model/configuration/bundle.ts';
 
 const mark = '# Written by Mortar: a mount that is declared in cluster.toml. See: mortar mounts';
 const isMark = /^# Written by Mortar: a mount that is declared\b/;

@@ -1,8 +1,8 @@
 // The volume mounts as a part of the configuration. The reconciler writes and enables the units. In addition, the mounts are probed every few
 // seconds and repaired.
-import type { BundleMount } from '../../../shared/model/bundle.ts';
-import type { MountsState } from '../../../shared/model/configuration-state.ts';
-import type { GlusterMount } from '../../../shared/model/gluster-mount.ts';
+import type { BundleMount } from '../../../shared/model/configuration/bundle.ts';
+import type { MountsState } from '../../../shared/model/configuration/configuration-state.ts';
+import type { GlusterMount } from '../../../shared/model/report/gluster-mount.ts';
 import { describeFailure, warnOfFailure } from '../../../shared/runtime/failures.ts';
 import { createPeriodic } from '../../../shared/runtime/periodic.ts';
 import { shortenDifference } from '../configuration/describe-difference.ts';

@@ -2,7 +2,7 @@
 import { dirname } from 'node:path';
 import type { MountTable } from '../../../shared/lib/mount-table.ts';
 import type { Mount } from '../../../shared/lib/parse-mountinfo.ts';
-import type { BundleMount } from '../../../shared/model/bundle.ts';
+import type { BundleMount } from '../../../shared/model/configuration/bundle.ts';
 import { describeFailure } from '../../../shared/runtime/failures.ts';
 import { readFirstNames, readTextOrNull, unlessMissing } from '../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';

@@ -4,7 +4,7 @@ import { AssertionError } from '../../../shared/lib/assert.ts';
 import { describeError } from '../../../shared/lib/errors.ts';
 import { isReadOnly } from '../../../shared/lib/mount-table.ts';
 import type { Mount } from '../../../shared/lib/parse-mountinfo.ts';
-import { type GlusterMount, mostGlusterMounts } from '../../../shared/model/gluster-mount.ts';
+import { type GlusterMount, mostGlusterMounts } from '../../../shared/model/report/gluster-mount.ts';
 import { createOneAtATime } from '../../../shared/runtime/one-at-a-time.ts';
 import type { HostEdges } from '../host-edges.ts';
 import { flagsOf, isGlusterMount, volumeOfSource } from './gluster-source.ts';

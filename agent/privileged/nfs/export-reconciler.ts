@@ -1,8 +1,11 @@
 // Keeps the exports of the running NFS-Ganesha as they should be. The service does not retry an export whose volume was unavailable at its
 // start, and forgets changes made by D-Bus when it restarts. Exports of others are never changed.
-import { mostMissingExports, type NfsState } from '../../../shared/model/configuration-state.ts';
-import type { NfsExport } from '../../../shared/model/nfs-content.ts';
-import { pathOfShare } from '../../../shared/model/share.ts';
+import {
+  mostMissingExports,
+  type NfsState,
+} from '../../../shared/model/configuration/configuration-state.ts';
+import type { NfsExport } from '../../../shared/model/configuration/nfs-content.ts';
+import { pathOfShare } from '../../../shared/model/share/share.ts';
 import type { HostEdges } from '../host-edges.ts';
 import { delayBefore } from '../mounts/decide-mending.ts';
 import type { ExportManager } from './export-manager.ts';

@@ -1,8 +1,8 @@
 // Generates the exports of NFS-Ganesha, and the lines in its configuration file that include them. PURE. All exports are in one file that is
 // replaced as a whole: Ganesha reads every file of a directory, including unfinished ones, and one syntax error ends all exports.
-import type { NfsContent, NfsExport } from '../../../shared/model/nfs-content.ts';
-import { pathOfShare } from '../../../shared/model/share.ts';
-import { clientsForGanesha } from '../../../shared/model/share-clients.ts';
+import type { NfsContent, NfsExport } from '../../../shared/model/configuration/nfs-content.ts';
+import { pathOfShare } from '../../../shared/model/share/share.ts';
+import { clientsForGanesha } from '../../../shared/model/share/share-clients.ts';
 
 export const exportsPath = '/etc/ganesha/mortar.conf';
 const mark = '# Written by Mortar: the shares of this cluster. See: mortar config SERVER';

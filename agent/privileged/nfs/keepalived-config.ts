@@ -1,6 +1,6 @@
 // Generates the configuration of keepalived, which gives the floating address to one of the gateways. PURE.
 import { isWithinNetwork, networkAround, parseNetwork } from '../../../shared/lib/ip-network.ts';
-import type { FloatingContent } from '../../../shared/model/nfs-content.ts';
+import type { FloatingContent } from '../../../shared/model/configuration/nfs-content.ts';
 
 const mark =
   '# Written by Mortar: the address of the NFS gateways in cluster.toml. See: mortar config SERVER\n';

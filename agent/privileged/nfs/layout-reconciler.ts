@@ -1,7 +1,7 @@
 // Restarts NFS-Ganesha when it has incomplete layouts of directories, which say in which subvolume a name belongs. If it looks up a directory
 // while a subvolume is down, as when all servers start together, it keeps that layout even after the subvolume is back, and clients get I/O
 // errors for a part of all names. Only the log of its GlusterFS client shows this.
-import type { NfsExport } from '../../../shared/model/nfs-content.ts';
+import type { NfsExport } from '../../../shared/model/configuration/nfs-content.ts';
 import { unlessMissing } from '../../../shared/runtime/files.ts';
 import type { HostEdges } from '../host-edges.ts';
 import { calmMs, delayBefore } from '../mounts/decide-mending.ts';

@@ -1,6 +1,6 @@
 // The files with Mortar's NFS configuration: their current texts, and those that a bundle wants.
 import { systemCodeOf } from '../../../shared/lib/errors.ts';
-import type { NfsContent } from '../../../shared/model/nfs-content.ts';
+import type { NfsContent } from '../../../shared/model/configuration/nfs-content.ts';
 import { isThere, readFileBytes, unlessMissing } from '../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
 import { describeDifference } from '../configuration/describe-difference.ts';

@@ -1,6 +1,6 @@
 // The NFS exports as a part of the configuration. The reconciler compares and writes the files. In addition, the running services are checked
 // every few seconds. On a server that is no gateway, the files are looked for once, and nothing else is done.
-import type { NfsContent } from '../../../shared/model/nfs-content.ts';
+import type { NfsContent } from '../../../shared/model/configuration/nfs-content.ts';
 import { warnOfFailure } from '../../../shared/runtime/failures.ts';
 import { createPeriodic } from '../../../shared/runtime/periodic.ts';
 import { type Part, type PartLook, refusedBy, type Wanted } from '../configuration/part.ts';

@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import { type Static, Type } from 'typebox';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { Compile } from '../../../shared/model/compile.ts';
-import { Outcome } from '../../../shared/model/order.ts';
+import { Outcome } from '../../../shared/model/plan/order.ts';
 import { parseIfValid } from '../../../shared/protocol/valid-json.ts';
 import { readTextOrNull, writeFileDurably } from '../../../shared/runtime/files.ts';
 import type { Filesystem, OpenFile } from '../../../shared/runtime/filesystem.ts';

@@ -4,7 +4,7 @@ import { AssertionError } from '../../../shared/lib/assert.ts';
 import { describeError, MortarError } from '../../../shared/lib/errors.ts';
 import { sha256Hex } from '../../../shared/lib/hash.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
-import type { Order, Outcome, OutcomeKind } from '../../../shared/model/order.ts';
+import type { Order, Outcome, OutcomeKind } from '../../../shared/model/plan/order.ts';
 import type { SignedOrder } from '../../../shared/protocol/messages.ts';
 import type { Clock } from '../../../shared/runtime/clock.ts';
 import type { Log } from '../../../shared/runtime/log.ts';

@@ -1,7 +1,7 @@
 // Tickets prove that an order is recent. Each report sends the newest ticket to the coordinator, and an order must name one that is still
 // valid by this process's monotonic time. Clock changes therefore cannot make an old message valid. Tickets are not stored, so a restart
 // invalidates all of them.
-import { ticketLifeMs } from '../../../shared/model/order.ts';
+import { ticketLifeMs } from '../../../shared/model/plan/order.ts';
 import type { Clock } from '../../../shared/runtime/clock.ts';
 
 /** Several looks per second may request a ticket; the renewal interval limits how many are remembered. */

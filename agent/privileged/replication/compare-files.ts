@@ -1,6 +1,6 @@
 // Compares files of a brick with their copies in the other cluster, because GlusterFS can report a working session while files arrive empty.
 // A file has the same GFID in both volumes.
-import { mostDiffering, type ReplicaCheck } from '../../../shared/model/replication.ts';
+import { mostDiffering, type ReplicaCheck } from '../../../shared/model/report/replication.ts';
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';
 import type { Session } from '../gluster/parse-store.ts';
 import { runInUnit } from '../run-in-unit.ts';

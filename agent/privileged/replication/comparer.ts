@@ -1,7 +1,7 @@
 // Repeats the comparison of files with their copies in the background, one brick at a time. It is driven by the looks at bricks with an
 // active worker, so other servers do nothing.
 import { hourMs, minuteMs } from '../../../shared/lib/time.ts';
-import { type ReplicaCheck, targetSpec } from '../../../shared/model/replication.ts';
+import { type ReplicaCheck, targetSpec } from '../../../shared/model/report/replication.ts';
 import { describeFailure } from '../../../shared/runtime/failures.ts';
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';
 import type { Session } from '../gluster/parse-store.ts';

@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { dayMs } from '../../../shared/lib/time.ts';
 import type { PeerUuid } from '../../../shared/model/names.ts';
-import { type BrickReplica, targetSpec, type WorkerState } from '../../../shared/model/replication.ts';
+import { type BrickReplica, targetSpec, type WorkerState } from '../../../shared/model/report/replication.ts';
 import type { Clock } from '../../../shared/runtime/clock.ts';
 import { readTextOrNull, unlessMissing } from '../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';

@@ -3,7 +3,7 @@
 // a mark while it is in use. Each read can hang on a failed disk, so the caller must limit the time.
 import { hash } from 'node:crypto';
 import { basename, join } from 'node:path';
-import { type Brick, lingeringMs } from '../../../shared/model/brick.ts';
+import { type Brick, lingeringMs } from '../../../shared/model/report/brick.ts';
 import { unlessMissing } from '../../../shared/runtime/files.ts';
 import type { HostEdges } from '../host-edges.ts';
 import { splitByPath } from '../walk/parse-entries.ts';

@@ -3,7 +3,7 @@
 // of a subvolume, whatever else is on their disks.
 import { join } from 'node:path';
 import { dayMs } from '../../../shared/lib/time.ts';
-import { estimateFiles, heldSteps } from '../../../shared/model/brick.ts';
+import { estimateFiles, heldSteps } from '../../../shared/model/report/brick.ts';
 import type { HostEdges } from '../host-edges.ts';
 
 /** Enough for a comparison; another step would read four times as much. */

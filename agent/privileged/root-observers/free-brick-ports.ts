@@ -1,7 +1,7 @@
 // Counts the ports that glusterd can still give to bricks. Operators often narrow their range for a firewall.
 import { join } from 'node:path';
 import { describeError } from '../../../shared/lib/errors.ts';
-import type { ListeningPort } from '../../../shared/model/network.ts';
+import type { ListeningPort } from '../../../shared/model/report/network.ts';
 import { readTextFile, readTextOrNull, writeFileDurably } from '../../../shared/runtime/files.ts';
 import { type PortEdges, type PortRange, readGlusterdPorts } from '../glusterd-ports.ts';
 import type { HostEdges } from '../host-edges.ts';

@@ -1,8 +1,8 @@
 // Finds bricks that glusterd lists, but does not give to clients. An add-brick that fails in its commit leaves them in the memory of the
 // servers that it has reached. A `volume start force` then stores them, and only the volfile of the clients still differs.
 import { counted } from '../../../shared/lib/counted.ts';
-import type { Unread } from '../../../shared/model/gluster.ts';
-import { subvolumeSize } from '../../../shared/model/volume.ts';
+import type { Unread } from '../../../shared/model/report/gluster.ts';
+import { subvolumeSize } from '../../../shared/model/volume/volume.ts';
 import type { StateVolume } from '../gluster/parse-get-state.ts';
 import type { StoredVolume } from '../read-store.ts';
 

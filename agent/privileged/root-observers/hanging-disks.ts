@@ -5,7 +5,7 @@
 // opening the file.
 import { join } from 'node:path';
 import { keepLast } from '../../../shared/lib/memoize.ts';
-import type { Brick } from '../../../shared/model/brick.ts';
+import type { Brick } from '../../../shared/model/report/brick.ts';
 import type { HostEdges } from '../host-edges.ts';
 import { readHealthCheckLimitMs } from '../read-store.ts';
 import { isThreadBlocked } from './process-activity.ts';

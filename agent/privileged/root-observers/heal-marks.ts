@@ -1,7 +1,7 @@
 // Measures how long entries stay in a brick's heal index. On a dispersed volume every file that is being written has an entry for a short
 // time, while real pending heals stay. The entries are links to one common file and have no timestamp of their own, so they are remembered
 // between looks.
-import { lingeringMs } from '../../../shared/model/brick.ts';
+import { lingeringMs } from '../../../shared/model/report/brick.ts';
 import type { HealIndex } from './read-heal-index.ts';
 
 /** Maximum number of remembered bricks, equal to the limit of a report. */

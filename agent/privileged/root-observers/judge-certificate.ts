@@ -3,7 +3,7 @@ import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { isDueForRenewal } from '../../../shared/lib/due-for-renewal.ts';
 import { keepLast } from '../../../shared/lib/memoize.ts';
 import { atTime, dayMs } from '../../../shared/lib/time.ts';
-import type { TlsProblem } from '../../../shared/model/gluster.ts';
+import type { TlsProblem } from '../../../shared/model/report/gluster.ts';
 
 /** The files must be renewed by hand, often on every client. */
 const noticeMs = 30 * dayMs;

@@ -4,10 +4,10 @@
 
 import { AssertionError } from '../../../shared/lib/assert.ts';
 import type { MountTable } from '../../../shared/lib/mount-table.ts';
-import { Brick, mostBricks } from '../../../shared/model/brick.ts';
-import type { BrickWalk } from '../../../shared/model/brick-walk.ts';
 import { Compile } from '../../../shared/model/compile.ts';
 import type { AbsolutePath, VolumeId, VolumeName } from '../../../shared/model/names.ts';
+import { Brick, mostBricks } from '../../../shared/model/report/brick.ts';
+import type { BrickWalk } from '../../../shared/model/report/brick-walk.ts';
 import { mapAtMost } from '../../../shared/runtime/map-at-most.ts';
 import type { HostEdges } from '../host-edges.ts';
 import {

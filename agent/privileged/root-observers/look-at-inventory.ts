@@ -1,8 +1,8 @@
 // Lists all disks of the server and their contents, as a basis for declaring them. An unused disk is read once, and again only after the
 // kernel has counted a write, so sleeping disks are not woken up.
 import { describeError, MortarError } from '../../../shared/lib/errors.ts';
-import type { SeenDisk } from '../../../shared/model/disk.ts';
 import type { AbsolutePath } from '../../../shared/model/names.ts';
+import type { SeenDisk } from '../../../shared/model/report/disk.ts';
 import { readTextFile } from '../../../shared/runtime/files.ts';
 import { mapAtMost } from '../../../shared/runtime/map-at-most.ts';
 import type { OneAtATime } from '../../../shared/runtime/one-at-a-time.ts';

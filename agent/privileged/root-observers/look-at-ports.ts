@@ -6,7 +6,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { compareText } from '../../../shared/lib/compare-text.ts';
 import { MortarError, systemCodeOf } from '../../../shared/lib/errors.ts';
 import { isLoopbackAddress } from '../../../shared/lib/ip-address.ts';
-import { type ListeningPort, mostConnected } from '../../../shared/model/network.ts';
+import { type ListeningPort, mostConnected } from '../../../shared/model/report/network.ts';
 import { createSocketOwners } from './find-socket-owners.ts';
 import {
   type Connection,

@@ -4,8 +4,8 @@
 import { join } from 'node:path';
 import { Value } from 'typebox/value';
 import { MortarError, systemCodeOf } from '../../../shared/lib/errors.ts';
-import type { BrickQuota, BrickShare } from '../../../shared/model/brick.ts';
-import { mostShares, ShareName } from '../../../shared/model/share.ts';
+import type { BrickQuota, BrickShare } from '../../../shared/model/report/brick.ts';
+import { mostShares, ShareName } from '../../../shared/model/share/share.ts';
 import { readFirstNames } from '../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';

@@ -2,8 +2,8 @@
 import { join } from 'node:path';
 import { systemCodeOf } from '../../../shared/lib/errors.ts';
 import type { MountTable } from '../../../shared/lib/mount-table.ts';
-import { type DeletedFiles, estimateFiles } from '../../../shared/model/brick.ts';
 import type { AbsolutePath } from '../../../shared/model/names.ts';
+import { type DeletedFiles, estimateFiles } from '../../../shared/model/report/brick.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
 import type { HostEdges } from '../host-edges.ts';
 import { readDeletedFiles } from './read-deleted-files.ts';

@@ -1,6 +1,6 @@
 // Reads the files of a brick that were deleted while a client has them open. GlusterFS keeps them in .glusterfs/unlink until they are closed.
 import { join } from 'node:path';
-import { type DeletedFiles, mostDeletedFiles } from '../../../shared/model/brick.ts';
+import { type DeletedFiles, mostDeletedFiles } from '../../../shared/model/report/brick.ts';
 import { readFirstNames, unlessMissing } from '../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
 

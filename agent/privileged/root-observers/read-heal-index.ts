@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { errorCodeOf } from '../../../shared/lib/errors.ts';
 import { dayMs } from '../../../shared/lib/time.ts';
-import { mostPendingHeals } from '../../../shared/model/brick.ts';
+import { mostPendingHeals } from '../../../shared/model/report/brick.ts';
 import { readFirstNames, unlessMissing } from '../../../shared/runtime/files.ts';
 import type { HostEdges } from '../host-edges.ts';
 

@@ -1,7 +1,7 @@
 // Makes the volume ID of a new brick durable. Gluster only writes it: after a power failure within some seconds, the brick would have none,
 // and glusterd would not start it.
 import { AssertionError } from '../../../shared/lib/assert.ts';
-import type { Brick } from '../../../shared/model/brick.ts';
+import type { Brick } from '../../../shared/model/report/brick.ts';
 import { syncPath } from '../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
 import type { OneAtATime } from '../../../shared/runtime/one-at-a-time.ts';

@@ -3,9 +3,9 @@
 // It has their counters only after a `status` command, which locks the volume on all servers, and the counters stand still during a large
 // file. So the measure of progress is what the process reads.
 import { minuteMs } from '../../../shared/lib/time.ts';
-import type { Gluster } from '../../../shared/model/gluster.ts';
 import type { VolumeId } from '../../../shared/model/names.ts';
-import { isTaskActive, type Volume } from '../../../shared/model/volume.ts';
+import type { Gluster } from '../../../shared/model/report/gluster.ts';
+import { isTaskActive, type Volume } from '../../../shared/model/volume/volume.ts';
 import type { HostEdges } from '../host-edges.ts';
 import { findRebalanceProcess, type ProcessEdges } from './gluster-processes.ts';
 import { bytesReadBy } from './process-activity.ts';

@@ -3,8 +3,8 @@
 import { join } from 'node:path';
 import { describeError, MortarError } from '../../../shared/lib/errors.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';
-import type { Gluster, TlsProblem } from '../../../shared/model/gluster.ts';
-import { isOptionOn, type Volume } from '../../../shared/model/volume.ts';
+import type { Gluster, TlsProblem } from '../../../shared/model/report/gluster.ts';
+import { isOptionOn, type Volume } from '../../../shared/model/volume/volume.ts';
 import { isThere, readTextFile, readTextOrNull } from '../../../shared/runtime/files.ts';
 import { createOneAtATime } from '../../../shared/runtime/one-at-a-time.ts';
 import type { HostEdges } from '../host-edges.ts';

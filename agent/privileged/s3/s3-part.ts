@@ -1,7 +1,10 @@
 // The S3 gateway as a part of the configuration. This process only writes one file with the shares and their keys, which the service reads
 // again after each change, and keeps the service running. On a server that is no gateway, the file is looked for once.
-import { mostMissingExports, type PartFacts } from '../../../shared/model/configuration-state.ts';
-import type { S3Content } from '../../../shared/model/s3-content.ts';
+import {
+  mostMissingExports,
+  type PartFacts,
+} from '../../../shared/model/configuration/configuration-state.ts';
+import type { S3Content } from '../../../shared/model/configuration/s3-content.ts';
 import { warnOfFailure } from '../../../shared/runtime/failures.ts';
 import { isThere, readTextOrNull, writeFileDurably } from '../../../shared/runtime/files.ts';
 import { createPeriodic } from '../../../shared/runtime/periodic.ts';

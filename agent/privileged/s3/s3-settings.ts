@@ -1,6 +1,6 @@
 // The file that tells the S3 service its shares and their keys. PURE.
-import { mountPointForS3, type S3Content } from '../../../shared/model/s3-content.ts';
-import { objectsOfShare } from '../../../shared/model/share.ts';
+import { mountPointForS3, type S3Content } from '../../../shared/model/configuration/s3-content.ts';
+import { objectsOfShare } from '../../../shared/model/share/share.ts';
 
 export const settingsDirectory = '/var/lib/mortar/s3';
 export const settingsPath = `${settingsDirectory}/config.json`;

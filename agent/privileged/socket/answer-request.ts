@@ -3,7 +3,7 @@
 import { unreachable } from '../../../shared/lib/assert.ts';
 import { errorCodeOf } from '../../../shared/lib/errors.ts';
 import { Compile } from '../../../shared/model/compile.ts';
-import type { Outcome } from '../../../shared/model/order.ts';
+import type { Outcome } from '../../../shared/model/plan/order.ts';
 import type { SignedBundle, SignedOrder } from '../../../shared/protocol/messages.ts';
 import {
   type LookName,

@@ -1,9 +1,9 @@
 // Adds whole subvolumes to a volume. Gluster does not validate enough (it accepted two bricks for a replica 3 volume), so structure,
 // identity and brick count are checked here first. `force` is never used.
 import { counted } from '../../../shared/lib/counted.ts';
-import { describeDirectoryJob } from '../../../shared/model/directory-job.ts';
-import type { StepOf } from '../../../shared/model/step.ts';
-import { subvolumeSize } from '../../../shared/model/volume.ts';
+import type { StepOf } from '../../../shared/model/plan/step.ts';
+import { describeDirectoryJob } from '../../../shared/model/report/directory-job.ts';
+import { subvolumeSize } from '../../../shared/model/volume/volume.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
 import { readBrickAttributes } from '../root-observers/read-brick-attributes.ts';
 import { readDeletedFiles } from '../root-observers/read-deleted-files.ts';

@@ -2,7 +2,7 @@
 // brick. DHT link files (mode ---------T, no content) and old copies of moved files do not count. Changes nothing.
 
 import { isWithin } from '../../../shared/lib/mount-table.ts';
-import type { StepOf } from '../../../shared/model/step.ts';
+import type { StepOf } from '../../../shared/model/plan/step.ts';
 import { readBrickAttributes } from '../root-observers/read-brick-attributes.ts';
 import { allMoved, findUnmoved } from './find-unmoved.ts';
 import { type Applied, refused, type StepEdges, type Verb } from './verb.ts';

@@ -1,7 +1,7 @@
 // Gives new subvolumes the ACLs, quota limits and user attributes of the volume's root. GlusterFS copies them only for other directories.
 // Without them, the new bricks refuse some users and ignore the quota.
 import { describeError } from '../../../shared/lib/errors.ts';
-import { glusterdStore } from '../../../shared/model/gluster.ts';
+import { glusterdStore } from '../../../shared/model/report/gluster.ts';
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
 import { brickPaths, runVolumeScript } from './volume-script.ts';

@@ -2,8 +2,8 @@
 // structure and servers are checked here first. `force` is never used: Gluster itself refuses bricks on the root filesystem, on a mount
 // point or in another volume.
 import { counted } from '../../../shared/lib/counted.ts';
-import type { StepOf } from '../../../shared/model/step.ts';
-import { subvolumeSize } from '../../../shared/model/volume.ts';
+import type { StepOf } from '../../../shared/model/plan/step.ts';
+import { subvolumeSize } from '../../../shared/model/volume/volume.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
 import { nameOf, specOf, whyNoSets } from './brick-sets.ts';
 import { type Applied, applyChange, refused, type Verb } from './verb.ts';

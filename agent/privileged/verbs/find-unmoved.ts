@@ -1,6 +1,6 @@
 // Tells files that have not moved from old copies of files that have. GlusterFS deletes the old copy last. If its process dies before that,
 // no later removal does it.
-import type { StepOf } from '../../../shared/model/step.ts';
+import type { StepOf } from '../../../shared/model/plan/step.ts';
 import { runInUnit, type UnitResult, type UnitScript } from '../run-in-unit.ts';
 import type { StepEdges } from './verb.ts';
 

@@ -4,7 +4,7 @@ import { AssertionError } from '../../../shared/lib/assert.ts';
 import { formatSizes } from '../../../shared/lib/bytes.ts';
 import { describeError } from '../../../shared/lib/errors.ts';
 import { mountUnitName } from '../../../shared/lib/mount-unit-name.ts';
-import type { StepOf } from '../../../shared/model/step.ts';
+import type { StepOf } from '../../../shared/model/plan/step.ts';
 import { type DeclaredDisk, type DiskEdges, findDeclared } from '../disks/disk-edges.ts';
 import { type DiskJudgement, judgeDisk, partitionPath } from '../disks/judge-disk.ts';
 import { writeMountUnit } from '../disks/mount-unit.ts';

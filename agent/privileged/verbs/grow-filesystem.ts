@@ -3,7 +3,7 @@
 // its log and tables.
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { isReadOnly } from '../../../shared/lib/mount-table.ts';
-import type { StepOf } from '../../../shared/model/step.ts';
+import type { StepOf } from '../../../shared/model/plan/step.ts';
 import type { CommandResult } from '../../../shared/runtime/run-command.ts';
 import { type Applied, refused, type StepEdges, type Verb } from './verb.ts';
 

@@ -1,6 +1,6 @@
 // Starts the heal of a volume, which can be repeated safely. Its progress is only visible in the reports of all servers. The index heal
 // covers files written before clients had connected to a new brick; otherwise the index is only read every ten minutes.
-import type { StepOf } from '../../../shared/model/step.ts';
+import type { StepOf } from '../../../shared/model/plan/step.ts';
 import { wait } from '../../../shared/runtime/clock.ts';
 import { readBrickAttributes } from '../root-observers/read-brick-attributes.ts';
 import { readHealIndex } from '../root-observers/read-heal-index.ts';

@@ -3,7 +3,7 @@
 // change.
 import { dirname } from 'node:path';
 import { isReadOnly, isWithin, type MountTable } from '../../../shared/lib/mount-table.ts';
-import type { StepOf } from '../../../shared/model/step.ts';
+import type { StepOf } from '../../../shared/model/plan/step.ts';
 import { syncPath, unlessMissing } from '../../../shared/runtime/files.ts';
 import type { FileStats, Filesystem } from '../../../shared/runtime/filesystem.ts';
 import { lookAtLeaf, removeMarked } from './brick-leaf.ts';

@@ -1,5 +1,5 @@
 // Marks the directories of a volume ahead of its first expansion, which then only has to mark the newer ones.
-import { describeDirectoryJob } from '../../../shared/model/directory-job.ts';
+import { describeDirectoryJob } from '../../../shared/model/report/directory-job.ts';
 import { needsMarks } from '../directories/record-directories.ts';
 import { type Applied, refused, type Verb } from './verb.ts';
 

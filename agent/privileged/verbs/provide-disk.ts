@@ -1,7 +1,7 @@
 // Creates, enlarges or removes a logical volume of LVM. Only names that the coordinator has chosen are affected, and LVM itself refuses to
 // remove a volume that is mounted.
 import { MortarError } from '../../../shared/lib/errors.ts';
-import type { StepOf } from '../../../shared/model/step.ts';
+import type { StepOf } from '../../../shared/model/plan/step.ts';
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';
 import { type Applied, refused, type StepEdges, type Verb } from './verb.ts';
 

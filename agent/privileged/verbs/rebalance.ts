@@ -1,8 +1,9 @@
 // Starts and stops a rebalance of a volume, of its layout only or of its data too. A start is done when there is a new task ID. The end is
 // visible in the reports, because each server has its own part of the task.
-import { losesDataInRebalance } from '../../../shared/model/gluster.ts';
-import type { StepOf } from '../../../shared/model/step.ts';
-import { isTaskActive, type RebalanceStatus } from '../../../shared/model/volume.ts';
+
+import type { StepOf } from '../../../shared/model/plan/step.ts';
+import { losesDataInRebalance } from '../../../shared/model/report/gluster.ts';
+import { isTaskActive, type RebalanceStatus } from '../../../shared/model/volume/volume.ts';
 import type { StateRebalance } from '../gluster/parse-get-state.ts';
 import { requireRead } from '../gluster/read-each.ts';
 import { type Applied, applyChange, refused, type StepEdges, type Verb } from './verb.ts';

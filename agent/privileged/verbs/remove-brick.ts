@@ -1,9 +1,9 @@
 // Removes whole subvolumes from a volume: first their files are moved, then the bricks are searched for remaining files, and then they are
 // removed. Gluster's status shows whether the files have moved. It covers all servers, because each has its own part of the task.
 import { counted } from '../../../shared/lib/counted.ts';
-import { losesDataInRebalance } from '../../../shared/model/gluster.ts';
-import type { StepOf } from '../../../shared/model/step.ts';
-import { subvolumeSize } from '../../../shared/model/volume.ts';
+import type { StepOf } from '../../../shared/model/plan/step.ts';
+import { losesDataInRebalance } from '../../../shared/model/report/gluster.ts';
+import { subvolumeSize } from '../../../shared/model/volume/volume.ts';
 import type { TaskReport } from '../gluster/parse-task-status.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
 import { positionOf, specOf } from './brick-sets.ts';

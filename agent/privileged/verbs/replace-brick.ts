@@ -1,8 +1,8 @@
 // Replaces a brick with a new one. The command only exists with `commit force`, which skips Gluster's checks of a new directory. They are
 // therefore made here, on the new brick's server, right before the command.
 import { counted } from '../../../shared/lib/counted.ts';
-import type { StepOf } from '../../../shared/model/step.ts';
-import { subvolumeSize } from '../../../shared/model/volume.ts';
+import type { StepOf } from '../../../shared/model/plan/step.ts';
+import { subvolumeSize } from '../../../shared/model/volume/volume.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
 import { positionOf, specOf } from './brick-sets.ts';
 import { makeBrickDirectory } from './make-brick-directory.ts';

@@ -2,8 +2,8 @@
 // effect exists counts as done, and a successful one without effect does not.
 import { AssertionError } from '../../../shared/lib/assert.ts';
 import { describeError } from '../../../shared/lib/errors.ts';
-import type { OutcomeKind } from '../../../shared/model/order.ts';
-import type { Step, StepKind, StepOf } from '../../../shared/model/step.ts';
+import type { OutcomeKind } from '../../../shared/model/plan/order.ts';
+import type { Step, StepKind, StepOf } from '../../../shared/model/plan/step.ts';
 import { verbs } from './table.ts';
 import type { Applied, StepEdges, Verb } from './verb.ts';
 

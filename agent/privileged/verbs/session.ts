@@ -1,7 +1,8 @@
 // Sets up a geo-replication session. glusterd logs in to the other cluster, because this process has no network. Only the reports of all
 // servers show whether each of them takes part in the session, so both steps always run. They keep what exists.
-import { targetSpec } from '../../../shared/model/replication.ts';
-import type { CreateSession, StartSession } from '../../../shared/model/session-steps.ts';
+
+import type { CreateSession, StartSession } from '../../../shared/model/plan/session-steps.ts';
+import { targetSpec } from '../../../shared/model/report/replication.ts';
 import { readSessions } from '../read-store.ts';
 import { readSession } from '../replication/read-worker.ts';
 import { type Applied, refused, type StepEdges, type Verb } from './verb.ts';

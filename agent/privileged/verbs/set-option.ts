@@ -1,6 +1,6 @@
 // Sets an option of a volume unless it has the value already. Gluster validates the name and value.
-import type { StepOf } from '../../../shared/model/step.ts';
-import { isSameValue } from '../../../shared/model/volume-options.ts';
+import type { StepOf } from '../../../shared/model/plan/step.ts';
+import { isSameValue } from '../../../shared/model/volume/volume-options.ts';
 import type { Verb } from './verb.ts';
 import { changeVolume } from './volume-of-step.ts';
 

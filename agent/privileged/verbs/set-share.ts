@@ -1,10 +1,10 @@
 // Gives a share its directory and its limit, which is a quota of GlusterFS, or takes the limit and the files away. The first share of a
 // volume enables its quota, for which GlusterFS counts all existing files once.
 import { describeError, MortarError, systemCodeOf } from '../../../shared/lib/errors.ts';
-import { describeSecondQuota, servesOneQuota } from '../../../shared/model/quota-daemon.ts';
-import { objectsOfShare, pathOfShare, type ShareName } from '../../../shared/model/share.ts';
-import type { StepOf } from '../../../shared/model/step.ts';
-import { hasQuota } from '../../../shared/model/volume.ts';
+import type { StepOf } from '../../../shared/model/plan/step.ts';
+import { objectsOfShare, pathOfShare, type ShareName } from '../../../shared/model/share/share.ts';
+import { describeSecondQuota, servesOneQuota } from '../../../shared/model/volume/quota-daemon.ts';
+import { hasQuota } from '../../../shared/model/volume/volume.ts';
 import { isThere } from '../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';

@@ -1,5 +1,5 @@
 // Works on the directory of a share through a mount of its volume, because a directory that is created on a brick is not part of the volume.
-import type { StepOf } from '../../../shared/model/step.ts';
+import type { StepOf } from '../../../shared/model/plan/step.ts';
 import { runInUnit } from '../run-in-unit.ts';
 import type { StepEdges } from './verb.ts';
 

@@ -2,7 +2,7 @@
 // a brick that an operator has stopped because it is outdated. An order can be minutes old, so both are checked right before the command.
 import { MortarError } from '../../../shared/lib/errors.ts';
 import type { VolumeName } from '../../../shared/model/names.ts';
-import type { StepOf } from '../../../shared/model/step.ts';
+import type { StepOf } from '../../../shared/model/plan/step.ts';
 import { wait } from '../../../shared/runtime/clock.ts';
 import { type Applied, applyChange, refused, type StepEdges } from './verb.ts';
 import { type OfVolume, volumeOfStep } from './volume-of-step.ts';

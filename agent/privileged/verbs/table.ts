@@ -1,6 +1,6 @@
 // The table of verbs: all changes that the privileged process makes for a coordinator. The compiler reports a kind of step that is missing
 // here.
-import type { StepKind } from '../../../shared/model/step.ts';
+import type { StepKind } from '../../../shared/model/plan/step.ts';
 import { addBrick } from './add-brick.ts';
 import { checkEmptied } from './check-emptied.ts';
 import { createVolume } from './create-volume.ts';

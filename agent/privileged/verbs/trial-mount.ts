@@ -1,6 +1,6 @@
 // Mounts a volume before its bricks are changed, if its options can keep new clients out. After such a change all clients connect again. And
 // if glusterd cannot mount the volume during a replacement, it has already stopped the old brick and forgets both.
-import { isOptionOn } from '../../../shared/model/volume.ts';
+import { isOptionOn } from '../../../shared/model/volume/volume.ts';
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
 import { runInUnit } from '../run-in-unit.ts';

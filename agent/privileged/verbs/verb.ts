@@ -1,6 +1,6 @@
 // A verb implements one kind of step with a check and an action. The check runs before and after the action, so an interrupted verb can
 // simply run again.
-import type { StepKind, StepOf } from '../../../shared/model/step.ts';
+import type { StepKind, StepOf } from '../../../shared/model/plan/step.ts';
 import type { DirectoryGuard } from '../directories/directory-guard.ts';
 import type { DiskEdges } from '../disks/disk-edges.ts';
 import type { GlusterCli } from '../gluster-cli.ts';

@@ -1,6 +1,6 @@
 // Detects whether an entry of a brick was written directly, bypassing Gluster, or left by an interrupted move. PURE. A single sign is only a
 // suspicion, because entries that Gluster is creating, healing or moving look the same for a moment.
-import { tamperKinds } from '../../../shared/model/brick-walk.ts';
+import { tamperKinds } from '../../../shared/model/report/brick-walk.ts';
 
 export const signs = [...tamperKinds, 'half-moved'] as const;
 export type Sign = (typeof signs)[number];

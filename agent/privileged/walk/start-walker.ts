@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { AssertionError } from '../../../shared/lib/assert.ts';
 import { describeError } from '../../../shared/lib/errors.ts';
-import type { BrickWalk } from '../../../shared/model/brick-walk.ts';
+import type { BrickWalk } from '../../../shared/model/report/brick-walk.ts';
 import type { BrickWalkConfig } from '../../../shared/protocol/agent-config.ts';
 import type { Timer } from '../../../shared/runtime/clock.ts';
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';

@@ -1,6 +1,6 @@
 // Walks one brick in turns: suspects that are due for another look, and the next entries of the current pass. After a completed pass and a
 // pause, the next pass starts.
-import type { BrickWalk } from '../../../shared/model/brick-walk.ts';
+import type { BrickWalk } from '../../../shared/model/report/brick-walk.ts';
 import type { Clock } from '../../../shared/runtime/clock.ts';
 import { type Entry, judgeEntry } from './judge-entry.ts';
 import type { BrickKey, WalkState, WalkStore } from './walk-store.ts';

@@ -7,7 +7,7 @@ import {
   foundFiles,
   mostWatched,
   tamperKinds,
-} from '../../../shared/model/brick-walk.ts';
+} from '../../../shared/model/report/brick-walk.ts';
 import { OneOf } from '../../../shared/model/schema.ts';
 import { type Entry, type Sign, signs } from './judge-entry.ts';
 

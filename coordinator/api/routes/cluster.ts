@@ -2,10 +2,10 @@
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { Type } from 'typebox';
 import { MortarError } from '../../../shared/lib/errors.ts';
-import { ClusterIntent, ClusterRequest } from '../../../shared/model/cluster-intent.ts';
-import { defaultPolicy, policyProblems } from '../../../shared/model/policy.ts';
-import { changedPolicy, PolicyChange } from '../../../shared/model/policy-change.ts';
-import { changedSettings } from '../../../shared/model/policy-settings.ts';
+import { ClusterIntent, ClusterRequest } from '../../../shared/model/policy/cluster-intent.ts';
+import { defaultPolicy, policyProblems } from '../../../shared/model/policy/policy.ts';
+import { changedPolicy, PolicyChange } from '../../../shared/model/policy/policy-change.ts';
+import { changedSettings } from '../../../shared/model/policy/policy-settings.ts';
 import { Strict } from '../../../shared/model/schema.ts';
 import type { Coordination } from '../../loop/coordination.ts';
 import { refuseUnknownPlaces } from '../known-names.ts';

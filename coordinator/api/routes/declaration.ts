@@ -5,8 +5,8 @@ import type { FastifyRequest } from 'fastify';
 import { type Static, Type } from 'typebox';
 import { Value } from 'typebox/value';
 import { MortarError } from '../../../shared/lib/errors.ts';
-import { declarationProblems } from '../../../shared/model/declaration-problems.ts';
-import { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
+import { declarationProblems } from '../../../shared/model/declared/declaration-problems.ts';
+import { DeclaredCluster } from '../../../shared/model/declared/declared-cluster.ts';
 import { Strict } from '../../../shared/model/schema.ts';
 import {
   type ClusterToml,

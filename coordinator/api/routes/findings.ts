@@ -1,12 +1,12 @@
 // Findings, most severe first, and their mutes.
 import { Type } from 'typebox';
-import { findingCodes, ListedFinding } from '../../../shared/model/finding.ts';
-import { longestMuteMs } from '../../../shared/model/longest-mute.ts';
-import { Mute } from '../../../shared/model/mute.ts';
+import { findingCodes, ListedFinding } from '../../../shared/model/findings/finding.ts';
+import { longestMuteMs } from '../../../shared/model/findings/longest-mute.ts';
+import { Mute } from '../../../shared/model/findings/mute.ts';
+import { causesAmong } from '../../../shared/model/findings/root-causes.ts';
+import { severities } from '../../../shared/model/findings/severity.ts';
 import { ServerName } from '../../../shared/model/names.ts';
-import { causesAmong } from '../../../shared/model/root-causes.ts';
 import { OneOf, Strict } from '../../../shared/model/schema.ts';
-import { severities } from '../../../shared/model/severity.ts';
 import { serverIn } from '../../core/health/trouble-by-server.ts';
 import type { Coordination } from '../../loop/coordination.ts';
 import { foundBy, refuseMisspeltSubject } from '../known-names.ts';

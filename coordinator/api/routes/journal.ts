@@ -1,8 +1,8 @@
 // The journal: decisions, orders and requests with their results. It is append-only.
 import { Type } from 'typebox';
 import { MortarError } from '../../../shared/lib/errors.ts';
-import { journalEvents } from '../../../shared/model/journal-events.ts';
 import { PlanId, ServerName, VolumeName } from '../../../shared/model/names.ts';
+import { journalEvents } from '../../../shared/model/plan/journal-events.ts';
 import { OneOf, Strict } from '../../../shared/model/schema.ts';
 import type { Coordination } from '../../loop/coordination.ts';
 import type { JournalEvent, JournalQuery } from '../../store/store.ts';

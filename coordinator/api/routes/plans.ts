@@ -2,10 +2,10 @@
 import type { FastifyRequest } from 'fastify';
 import { Type } from 'typebox';
 import { MortarError } from '../../../shared/lib/errors.ts';
-import { volumesOf } from '../../../shared/model/goal.ts';
 import { PlanId, ServerName, VolumeName } from '../../../shared/model/names.ts';
-import { isUnderWay, Plan, type PlanRecord, type PlanStatus } from '../../../shared/model/plan.ts';
-import { planStatuses } from '../../../shared/model/plan-statuses.ts';
+import { volumesOf } from '../../../shared/model/plan/goal.ts';
+import { isUnderWay, Plan, type PlanRecord, type PlanStatus } from '../../../shared/model/plan/plan.ts';
+import { planStatuses } from '../../../shared/model/plan/plan-statuses.ts';
 import { OneOf, Strict } from '../../../shared/model/schema.ts';
 import type { PlanRequest } from '../../core/plans/plan-request.ts';
 import type { Coordination } from '../../loop/coordination.ts';

@@ -1,6 +1,6 @@
 // What a policy form needs: all settings with their explanations, and the effect of a change before it is saved.
 import { Type } from 'typebox';
-import { policyFields } from '../../../shared/model/policy-fields.ts';
+import { policyFields } from '../../../shared/model/policy/policy-fields.ts';
 import { Strict } from '../../../shared/model/schema.ts';
 import type { Coordination } from '../../loop/coordination.ts';
 import { nextTurn } from '../take-turns.ts';

@@ -3,7 +3,7 @@ import { Type } from 'typebox';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
 import { ServerName, Zone } from '../../../shared/model/names.ts';
-import type { Report } from '../../../shared/model/report.ts';
+import type { Report } from '../../../shared/model/report/report.ts';
 import { OneOf, Strict } from '../../../shared/model/schema.ts';
 import { type Cluster, type ClusterServer, serverNamed } from '../../core/cluster/cluster.ts';
 import { spaceOn } from '../../core/cluster/server-space.ts';

@@ -6,7 +6,7 @@ import { didYouMean } from '../../../shared/lib/did-you-mean.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { VolumeName } from '../../../shared/model/names.ts';
 import { Strict } from '../../../shared/model/schema.ts';
-import { mostShareClients, Share, ShareKey, ShareName } from '../../../shared/model/share.ts';
+import { mostShareClients, Share, ShareKey, ShareName } from '../../../shared/model/share/share.ts';
 import type { Refusal, ShareChange } from '../../core/declared/change-shares.ts';
 import type { SharePreview } from '../../core/declared/preview-share.ts';
 import type { Coordination } from '../../loop/coordination.ts';

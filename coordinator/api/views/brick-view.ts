@@ -1,10 +1,10 @@
 // A brick as the API returns it, PURE: its position in the volume and the state from its own server.
 import { type Static, Type } from 'typebox';
-import { Brick } from '../../../shared/model/brick.ts';
-import { BrickWalk } from '../../../shared/model/brick-walk.ts';
 import { ServerName, VolumeName } from '../../../shared/model/names.ts';
+import { Brick } from '../../../shared/model/report/brick.ts';
+import { BrickWalk } from '../../../shared/model/report/brick-walk.ts';
 import { Nullable } from '../../../shared/model/schema.ts';
-import { VolumeBrick } from '../../../shared/model/volume.ts';
+import { VolumeBrick } from '../../../shared/model/volume/volume.ts';
 import type { ClusterVolume, Subvolume } from '../../core/cluster/cluster.ts';
 import { Amount, Count } from './page.ts';
 

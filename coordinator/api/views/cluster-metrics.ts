@@ -1,9 +1,9 @@
 // Prometheus metrics of the cluster, PURE. Labels are only servers, slots, bricks, subvolumes, volumes and open plans, never texts, times
 // or users. This limits the number of series.
-import type { Notified } from '../../../shared/model/notification.ts';
-import type { PlanRecord } from '../../../shared/model/plan.ts';
-import { reaches } from '../../../shared/model/view.ts';
-import type { Volume } from '../../../shared/model/volume.ts';
+import type { Notified } from '../../../shared/model/findings/notification.ts';
+import { reaches } from '../../../shared/model/mesh/view.ts';
+import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
+import type { Volume } from '../../../shared/model/volume/volume.ts';
 import {
   bricksOf,
   type ClusterBrick,

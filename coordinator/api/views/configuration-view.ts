@@ -1,14 +1,14 @@
 // The configuration of a server as the API returns it, PURE: the desired state, the reported state and the differences.
 import { type Static, Type } from 'typebox';
-import { BundleContent, Generation } from '../../../shared/model/bundle.ts';
-import { ConfigurationState, stateWords } from '../../../shared/model/configuration-state.ts';
-import type { Finding } from '../../../shared/model/finding.ts';
+import { BundleContent, Generation } from '../../../shared/model/configuration/bundle.ts';
+import { ConfigurationState, stateWords } from '../../../shared/model/configuration/configuration-state.ts';
+import { partKinds } from '../../../shared/model/configuration/part-kinds.ts';
+import { withoutSecrets } from '../../../shared/model/configuration/s3-content.ts';
+import type { ServerConfiguration } from '../../../shared/model/configuration/server-configuration.ts';
+import type { Finding } from '../../../shared/model/findings/finding.ts';
 import { ServerName } from '../../../shared/model/names.ts';
-import { partKinds } from '../../../shared/model/part-kinds.ts';
-import { withoutSecrets } from '../../../shared/model/s3-content.ts';
+import { seen } from '../../../shared/model/report/section.ts';
 import { Nullable, OneOf } from '../../../shared/model/schema.ts';
-import { seen } from '../../../shared/model/section.ts';
-import type { ServerConfiguration } from '../../../shared/model/server-configuration.ts';
 import { type Cluster, type ClusterServer, serverNamed } from '../../core/cluster/cluster.ts';
 import type { State } from '../../core/cluster/state.ts';
 import { isConfigured, wantedContent } from '../../core/configuration/compile-bundles.ts';

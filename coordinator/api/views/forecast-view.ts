@@ -3,7 +3,7 @@ import { type Static, Type } from 'typebox';
 import { hourMs } from '../../../shared/lib/time.ts';
 import { VolumeName } from '../../../shared/model/names.ts';
 import { Nullable } from '../../../shared/model/schema.ts';
-import { type Share, ShareName } from '../../../shared/model/share.ts';
+import { type Share, ShareName } from '../../../shared/model/share/share.ts';
 import type { ClusterVolume, Subvolume } from '../../core/cluster/cluster.ts';
 import { shareUseOf } from '../../core/cluster/share-use.ts';
 import { quotaKey, type SubvolumeKey, shareKey, subvolumeKey } from '../../core/cluster/subvolume-key.ts';

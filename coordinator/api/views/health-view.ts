@@ -3,10 +3,10 @@
 import { type Static, Type } from 'typebox';
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import { counted } from '../../../shared/lib/counted.ts';
-import { type Finding, ListedFinding } from '../../../shared/model/finding.ts';
-import { causesAmong, fewOfEachCode } from '../../../shared/model/root-causes.ts';
+import { type Finding, ListedFinding } from '../../../shared/model/findings/finding.ts';
+import { causesAmong, fewOfEachCode } from '../../../shared/model/findings/root-causes.ts';
+import { type Severity, severities } from '../../../shared/model/findings/severity.ts';
 import { OneOf } from '../../../shared/model/schema.ts';
-import { type Severity, severities } from '../../../shared/model/severity.ts';
 import { bricksOf, type Cluster } from '../../core/cluster/cluster.ts';
 import { openPlans } from '../../core/cluster/plan-index.ts';
 import type { Role } from '../../core/cluster/role.ts';

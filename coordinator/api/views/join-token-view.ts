@@ -2,7 +2,7 @@
 import { type Static, Type } from 'typebox';
 import { ServerName } from '../../../shared/model/names.ts';
 import { Nullable } from '../../../shared/model/schema.ts';
-import type { JoinToken } from '../../core/membership/admit-member.ts';
+import type { JoinToken } from '../../core/pool/admit-member.ts';
 
 export const JoinTokenView = Type.Object({
   id: Type.String(),

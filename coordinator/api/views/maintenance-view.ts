@@ -1,7 +1,7 @@
 // The current maintenance as the API returns it, PURE: what it waits for, its effects, and the findings that it explains.
 import { type Static, Type } from 'typebox';
 import { atTime } from '../../../shared/lib/time.ts';
-import { Consequence } from '../../../shared/model/finding.ts';
+import { Consequence } from '../../../shared/model/findings/finding.ts';
 import { Maintenance, maintenancePhases } from '../../../shared/model/maintenance.ts';
 import { ServerName } from '../../../shared/model/names.ts';
 import { OneOf } from '../../../shared/model/schema.ts';

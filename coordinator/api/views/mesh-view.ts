@@ -1,12 +1,12 @@
 // Connectivity between servers as the API returns it, PURE: the probe results of each server, and the conclusions from all of them.
 import { type Static, Type } from 'typebox';
-import { findingCodes } from '../../../shared/model/finding.ts';
+import { findingCodes } from '../../../shared/model/findings/finding.ts';
+import { Reading } from '../../../shared/model/mesh/view.ts';
 import { ServerName } from '../../../shared/model/names.ts';
 import { Nullable, OneOf } from '../../../shared/model/schema.ts';
-import { Reading } from '../../../shared/model/view.ts';
 import type { Cluster, ClusterServer } from '../../core/cluster/cluster.ts';
-import { concludeMesh } from '../../core/membership/mesh/conclude-mesh.ts';
-import { gatherEvidence } from '../../core/membership/mesh/evidence.ts';
+import { concludeMesh } from '../../core/pool/mesh/conclude-mesh.ts';
+import { gatherEvidence } from '../../core/pool/mesh/evidence.ts';
 import { Amount, Count } from './page.ts';
 
 const { server, address, reach, result, helpers, open, closed } = Reading.properties;

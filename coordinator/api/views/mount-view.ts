@@ -1,11 +1,11 @@
 // Mounts of volumes as the API returns them, PURE: the declared mounts of a host with their reported state, and its other Gluster mounts.
 import { type Static, Type } from 'typebox';
-import type { MountsState } from '../../../shared/model/configuration-state.ts';
-import { GlusterMount } from '../../../shared/model/gluster-mount.ts';
-import { mountAnswers, mountStates } from '../../../shared/model/mount-words.ts';
+import type { MountsState } from '../../../shared/model/configuration/configuration-state.ts';
 import { AbsolutePath, ServerName } from '../../../shared/model/names.ts';
+import { GlusterMount } from '../../../shared/model/report/gluster-mount.ts';
+import { mountAnswers, mountStates } from '../../../shared/model/report/mount-words.ts';
+import { seen } from '../../../shared/model/report/section.ts';
 import { Nullable, OneOf } from '../../../shared/model/schema.ts';
-import { seen } from '../../../shared/model/section.ts';
 import type { ClusterServer } from '../../core/cluster/cluster.ts';
 
 const { mended } = GlusterMount.properties;

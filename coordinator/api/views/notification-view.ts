@@ -1,6 +1,6 @@
 // A notification target in a list.
 import { type Static, Type } from 'typebox';
-import { Notified } from '../../../shared/model/notification.ts';
+import { Notified } from '../../../shared/model/findings/notification.ts';
 
 export type { ShownTarget, TargetChange } from '../../notify/target-settings.ts';
 

@@ -2,11 +2,11 @@
 // check which fields a goal needs.
 import { type Static, Type } from 'typebox';
 import { MortarError } from '../../../shared/lib/errors.ts';
-import { BrickName } from '../../../shared/model/goal.ts';
 import { AbsolutePath, ServerName, type VolumeName } from '../../../shared/model/names.ts';
-import { ReplicaTarget } from '../../../shared/model/replication.ts';
+import { BrickName } from '../../../shared/model/plan/goal.ts';
+import { ReplicaTarget } from '../../../shared/model/report/replication.ts';
 import { OneOf, Strict } from '../../../shared/model/schema.ts';
-import { throttles } from '../../../shared/model/throttles.ts';
+import { throttles } from '../../../shared/model/volume/throttles.ts';
 import type { PlanRequest } from '../../core/plans/plan-request.ts';
 
 export const PlanRequestBody = Strict({

@@ -1,12 +1,12 @@
 // A plan as the API returns it, PURE: its goal and progress. The full view adds the steps, all slots considered, and the journal.
 import { type Static, Type } from 'typebox';
-import { Verdict } from '../../../shared/model/decision.ts';
-import { describeStep } from '../../../shared/model/describe-step.ts';
-import { describeGoal, goalKinds, volumeOf } from '../../../shared/model/goal.ts';
 import { VolumeName } from '../../../shared/model/names.ts';
-import { Balance, Plan, PlanRecord, StepProgress, stepsOf } from '../../../shared/model/plan.ts';
+import { describeStep } from '../../../shared/model/plan/describe-step.ts';
+import { describeGoal, goalKinds, volumeOf } from '../../../shared/model/plan/goal.ts';
+import { Balance, Plan, PlanRecord, StepProgress, stepsOf } from '../../../shared/model/plan/plan.ts';
+import { Step } from '../../../shared/model/plan/step.ts';
+import { Verdict } from '../../../shared/model/policy/decision.ts';
 import { Nullable, OneOf } from '../../../shared/model/schema.ts';
-import { Step } from '../../../shared/model/step.ts';
 import { whyNotStarted } from '../../core/decisions/approve-plan.ts';
 import { progressOf } from '../../core/execution/job-progress.ts';
 import { currentRisks, recordedRisks, withCurrentRisks } from '../../core/plans/find-risks.ts';

@@ -1,11 +1,11 @@
 // The settings of a policy for a form, and the effect of changed settings on the decisions about volumes, PURE.
 import { type Static, Type } from 'typebox';
 import { VolumeName } from '../../../shared/model/names.ts';
-import { policyProblems } from '../../../shared/model/policy.ts';
-import { changeIn, PolicyChange } from '../../../shared/model/policy-change.ts';
-import { readPolicyTable } from '../../../shared/model/policy-table.ts';
+import { policyProblems } from '../../../shared/model/policy/policy.ts';
+import { changeIn, PolicyChange } from '../../../shared/model/policy/policy-change.ts';
+import { readPolicyTable } from '../../../shared/model/policy/policy-table.ts';
 import { Nullable, OneOf } from '../../../shared/model/schema.ts';
-import { decisionKinds } from '../../../shared/model/volume-words.ts';
+import { decisionKinds } from '../../../shared/model/volume/volume-words.ts';
 import type { ClusterVolume } from '../../core/cluster/cluster.ts';
 import type { State } from '../../core/cluster/state.ts';
 import { decideGrowth } from '../../core/decisions/decide-growth.ts';

@@ -1,8 +1,8 @@
 // The warning in the response to a changed policy, PURE.
 import { Type } from 'typebox';
 import type { VolumeName } from '../../../shared/model/names.ts';
-import type { Policy } from '../../../shared/model/policy.ts';
-import { warningOfMoves } from '../../../shared/model/unattended-moves.ts';
+import type { Policy } from '../../../shared/model/policy/policy.ts';
+import { warningOfMoves } from '../../../shared/model/policy/unattended-moves.ts';
 
 export const PolicyWarning = {
   warning: Type.Optional(

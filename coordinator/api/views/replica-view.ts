@@ -1,7 +1,7 @@
 // A geo-replication session of a volume as the API returns it, PURE, with the findings about it.
 import { type Static, Type } from 'typebox';
-import { ListedFinding } from '../../../shared/model/finding.ts';
-import { ReplicaCheck } from '../../../shared/model/replication.ts';
+import { ListedFinding } from '../../../shared/model/findings/finding.ts';
+import { ReplicaCheck } from '../../../shared/model/report/replication.ts';
 import { Nullable, OneOf } from '../../../shared/model/schema.ts';
 import type { ClusterVolume } from '../../core/cluster/cluster.ts';
 import { replicaStates, replicasOf } from '../../core/cluster/volume-replicas.ts';

@@ -1,10 +1,10 @@
 // The objects of a share and their keys as the API returns them, PURE. The secret of a key is only in the response that creates it.
 import { type Static, Type } from 'typebox';
 import { memoize } from '../../../shared/lib/memoize.ts';
-import { s3Commands, s3Endpoint } from '../../../shared/model/declared-s3.ts';
+import { s3Commands, s3Endpoint } from '../../../shared/model/declared/declared-s3.ts';
+import { seen } from '../../../shared/model/report/section.ts';
 import { Nullable } from '../../../shared/model/schema.ts';
-import { seen } from '../../../shared/model/section.ts';
-import { type Share, ShareKey, ShareName } from '../../../shared/model/share.ts';
+import { type Share, ShareKey, ShareName } from '../../../shared/model/share/share.ts';
 import { serverNamed } from '../../core/cluster/cluster.ts';
 import { wantedContent } from '../../core/configuration/compile-bundles.ts';
 import { mountableVolumes } from '../../core/configuration/compile-mounts.ts';

@@ -1,14 +1,14 @@
 // A server as the API returns it, PURE: its reported state and the age of each part.
 
 import { type Static, Type } from 'typebox';
-import type { Brick } from '../../../shared/model/brick.ts';
-import { Filesystem, isSilent, SilentFilesystem } from '../../../shared/model/filesystem.ts';
-import { Peer } from '../../../shared/model/gluster.ts';
 import { PeerUuid, ServerName, Zone } from '../../../shared/model/names.ts';
-import { ListeningPort, NameResolution } from '../../../shared/model/network.ts';
-import { type Report, type SectionName, sectionValues } from '../../../shared/model/report.ts';
+import type { Brick } from '../../../shared/model/report/brick.ts';
+import { Filesystem, isSilent, SilentFilesystem } from '../../../shared/model/report/filesystem.ts';
+import { Peer } from '../../../shared/model/report/gluster.ts';
+import { ListeningPort, NameResolution } from '../../../shared/model/report/network.ts';
+import { type Report, type SectionName, sectionValues } from '../../../shared/model/report/report.ts';
+import { type FailedSection, hasFailed, type Section, seen } from '../../../shared/model/report/section.ts';
 import { Nullable, OneOf } from '../../../shared/model/schema.ts';
-import { type FailedSection, hasFailed, type Section, seen } from '../../../shared/model/section.ts';
 import type { ClusterServer } from '../../core/cluster/cluster.ts';
 import { slotsOfServer } from '../../core/cluster/cluster-index.ts';
 import { roles } from '../../core/cluster/role.ts';

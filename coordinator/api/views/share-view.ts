@@ -1,13 +1,14 @@
 // Shares as the API returns them, PURE: with their use, their state and the commands for their clients.
 import { type Static, Type } from 'typebox';
 import { memoize } from '../../../shared/lib/memoize.ts';
-import { mostMissingExports } from '../../../shared/model/configuration-state.ts';
-import { nfsMount } from '../../../shared/model/declared-nfs.ts';
-import { describeStep } from '../../../shared/model/describe-step.ts';
-import { Risk } from '../../../shared/model/risk.ts';
+import { mostMissingExports } from '../../../shared/model/configuration/configuration-state.ts';
+import { nfsMount } from '../../../shared/model/declared/declared-nfs.ts';
+import { describeStep } from '../../../shared/model/plan/describe-step.ts';
+import { Risk } from '../../../shared/model/plan/risk.ts';
+import { seen } from '../../../shared/model/report/section.ts';
 import { Nullable, OneOf } from '../../../shared/model/schema.ts';
-import { seen } from '../../../shared/model/section.ts';
-import { filesOfShare, Share, type ShareName } from '../../../shared/model/share.ts';
+import { filesOfShare, Share, type ShareName } from '../../../shared/model/share/share.ts';
+import { admits } from '../../core/clients/share-access.ts';
 import { bricksOf, type ClusterVolume, serverNamed } from '../../core/cluster/cluster.ts';
 import { shareUseOf } from '../../core/cluster/share-use.ts';
 import { listed } from '../../core/cluster/wording.ts';
@@ -16,7 +17,6 @@ import { mountableVolumes } from '../../core/configuration/compile-mounts.ts';
 import { blockedClients } from '../../core/configuration/firewall-allow-list.ts';
 import type { SharePreview } from '../../core/declared/preview-share.ts';
 import { describeFailure, shareFailures } from '../../core/declared/why-shares-wait.ts';
-import { admits } from '../../core/membership/share-access.ts';
 import type { Snapshot } from '../../loop/coordination.ts';
 import { FullAt, shareFullAt } from './forecast-view.ts';
 import { S3View, viewS3 } from './s3-view.ts';

@@ -1,10 +1,10 @@
 // A slot as the API returns it, PURE: its filesystem, its bricks, and why it is unusable, if it is.
 import { type Static, Type } from 'typebox';
-import { SlotDisk } from '../../../shared/model/disk.ts';
 import { AbsolutePath, ServerName, VolumeName } from '../../../shared/model/names.ts';
+import { SlotDisk } from '../../../shared/model/report/disk.ts';
+import { isBlankDisk, Slot } from '../../../shared/model/report/slot.ts';
 import { Nullable } from '../../../shared/model/schema.ts';
-import { isBlankDisk, Slot } from '../../../shared/model/slot.ts';
-import type { Volume } from '../../../shared/model/volume.ts';
+import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { brickSpace } from '../../core/cluster/brick-space.ts';
 import type { ClusterSlot } from '../../core/cluster/cluster.ts';
 import { openPlans } from '../../core/cluster/plan-index.ts';

@@ -1,11 +1,11 @@
 // A volume as the API returns it, PURE: its type, its space by the fullest subvolume, its policy, and the current decision.
 import { type Static, Type } from 'typebox';
-import { Decision, ExplainedDecision } from '../../../shared/model/decision.ts';
 import { ServerName, VolumeName } from '../../../shared/model/names.ts';
-import { Policy } from '../../../shared/model/policy.ts';
-import { Risk } from '../../../shared/model/risk.ts';
+import { Risk } from '../../../shared/model/plan/risk.ts';
+import { Decision, ExplainedDecision } from '../../../shared/model/policy/decision.ts';
+import { Policy } from '../../../shared/model/policy/policy.ts';
 import { Nullable, OneOf } from '../../../shared/model/schema.ts';
-import { Volume } from '../../../shared/model/volume.ts';
+import { Volume } from '../../../shared/model/volume/volume.ts';
 import { bricksOf, type ClusterVolume, type Subvolume } from '../../core/cluster/cluster.ts';
 import { decideGrowth } from '../../core/decisions/decide-growth.ts';
 import { conditionOf, conditions } from '../../core/health/volume-condition.ts';

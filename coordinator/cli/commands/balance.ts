@@ -1,6 +1,6 @@
 // The effect of a rebalance: the usage of each subvolume before and after it, the data to move, and the duration.
 import { formatDuration } from '../../../shared/lib/duration.ts';
-import type { Balance } from '../../../shared/model/plan.ts';
+import type { Balance } from '../../../shared/model/plan/plan.ts';
 import { renderTable } from '../table.ts';
 import { ordinal, size } from '../wording.ts';
 

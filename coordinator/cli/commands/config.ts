@@ -1,8 +1,8 @@
 // `mortar config SERVER` shows the configuration of a server and whether it is applied. `mortar diff` shows all differences in the cluster.
 // Both exit with 2 if there are any.
 import { formatDuration } from '../../../shared/lib/duration.ts';
-import { describePart, driftWords } from '../../../shared/model/describe-part.ts';
-import { partKinds } from '../../../shared/model/part-kinds.ts';
+import { describePart, driftWords } from '../../../shared/model/configuration/describe-part.ts';
+import { partKinds } from '../../../shared/model/configuration/part-kinds.ts';
 import type { ConfigurationView, DifferencesView } from '../../api/views/configuration-view.ts';
 import type { MortarCommand } from '../mortar-command.ts';
 import { printable } from '../table.ts';

@@ -1,6 +1,6 @@
 // `mortar describe VOLUME`: shows everything about a volume: its state, findings, mounts, policy, options and last events.
-import type { ListedFinding } from '../../../shared/model/finding.ts';
-import { settingsOf } from '../../../shared/model/policy-settings.ts';
+import type { ListedFinding } from '../../../shared/model/findings/finding.ts';
+import { settingsOf } from '../../../shared/model/policy/policy-settings.ts';
 import type { JournalView } from '../../api/views/journal-view.ts';
 import type { MountView } from '../../api/views/mount-view.ts';
 import type { VolumeView } from '../../api/views/volume-view.ts';

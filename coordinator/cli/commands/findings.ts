@@ -2,11 +2,11 @@
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { shellWord } from '../../../shared/lib/shell-word.ts';
 import { atTime } from '../../../shared/lib/time.ts';
-import type { FindingCode, FindingName, ListedFinding } from '../../../shared/model/finding.ts';
-import type { FindingKind } from '../../../shared/model/finding-catalogue/finding-kind.ts';
-import { longestMuteMs } from '../../../shared/model/longest-mute.ts';
-import type { Mute } from '../../../shared/model/mute.ts';
-import { severities } from '../../../shared/model/severity.ts';
+import type { FindingKind } from '../../../shared/model/findings/catalogue/finding-kind.ts';
+import type { FindingCode, FindingName, ListedFinding } from '../../../shared/model/findings/finding.ts';
+import { longestMuteMs } from '../../../shared/model/findings/longest-mute.ts';
+import type { Mute } from '../../../shared/model/findings/mute.ts';
+import { severities } from '../../../shared/model/findings/severity.ts';
 import type { List } from '../list/list.ts';
 import type { MortarCommand } from '../mortar-command.ts';
 import { readDuration } from '../read-option.ts';
@@ -105,7 +105,7 @@ export const findingList: List<ListedFinding> = {
 /** Returns the explanation of a code that no current finding has. */
 async function adviceFor(code: string): Promise<string> {
   // Imported here because its schemas take longer to load than most commands to run.
-  const { findingCatalogue } = await import('../../../shared/model/finding.ts');
+  const { findingCatalogue } = await import('../../../shared/model/findings/finding.ts');
   const kind: FindingKind | undefined = findingCatalogue[code as FindingCode];
   if (kind === undefined) return '';
   return `If this finding appears:\n  Cause: ${kind.cause}\n${renderRemedy(kind.remedy, 'Remedy: ')}`;

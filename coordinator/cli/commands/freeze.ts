@@ -1,5 +1,5 @@
 // `mortar freeze` and `mortar thaw`: suspend and resume all changes. A frozen cluster receives no orders at all.
-import type { ClusterIntent } from '../../../shared/model/cluster-intent.ts';
+import type { ClusterIntent } from '../../../shared/model/policy/cluster-intent.ts';
 import type { MortarCommand } from '../mortar-command.ts';
 import type { Run } from '../run.ts';
 import { printable } from '../table.ts';

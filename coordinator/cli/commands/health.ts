@@ -1,9 +1,9 @@
 // `mortar health`: shows the status in one line, and the findings. The exit code contains the status for monitoring.
 import { counted } from '../../../shared/lib/counted.ts';
 import { atTime } from '../../../shared/lib/time.ts';
-import type { ListedFinding } from '../../../shared/model/finding.ts';
-import { causesAmong, fewOfEachCode } from '../../../shared/model/root-causes.ts';
-import { splitRemedy } from '../../../shared/model/split-remedy.ts';
+import type { ListedFinding } from '../../../shared/model/findings/finding.ts';
+import { causesAmong, fewOfEachCode } from '../../../shared/model/findings/root-causes.ts';
+import { splitRemedy } from '../../../shared/model/findings/split-remedy.ts';
 import type { HealthView } from '../../api/views/health-view.ts';
 import { unbroken } from '../fold.ts';
 import type { MortarCommand } from '../mortar-command.ts';

@@ -1,7 +1,7 @@
 // `mortar journal` shows the journal, newest last as in a log. `mortar events` follows it.
 import { atTime } from '../../../shared/lib/time.ts';
-import { endOfFinding } from '../../../shared/model/end-of-finding.ts';
-import { journalEvents } from '../../../shared/model/journal-events.ts';
+import { endOfFinding } from '../../../shared/model/findings/end-of-finding.ts';
+import { journalEvents } from '../../../shared/model/plan/journal-events.ts';
 import type { JournalView } from '../../api/views/journal-view.ts';
 import { pageLimit } from '../client.ts';
 import type { List } from '../list/list.ts';

@@ -1,5 +1,5 @@
 // `mortar mounts`: lists the mounts of volumes with their host and state.
-import { mountAnswers, mountStates } from '../../../shared/model/mount-words.ts';
+import { mountAnswers, mountStates } from '../../../shared/model/report/mount-words.ts';
 import type { MountView } from '../../api/views/mount-view.ts';
 import type { Query } from '../client.ts';
 import type { List } from '../list/list.ts';

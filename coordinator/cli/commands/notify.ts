@@ -1,5 +1,5 @@
 // `mortar notify list|test`: shows and tests the notification targets.
-import type { Notified, Tested } from '../../../shared/model/notification.ts';
+import type { Notified, Tested } from '../../../shared/model/findings/notification.ts';
 import type { List } from '../list/list.ts';
 import type { MortarCommand } from '../mortar-command.ts';
 import { printable } from '../table.ts';

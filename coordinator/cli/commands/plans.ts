@@ -1,7 +1,7 @@
 // `mortar plans [ID]`: lists the plans, or shows one with its events.
 import { formatDuration } from '../../../shared/lib/duration.ts';
 import { atTime } from '../../../shared/lib/time.ts';
-import { planStatuses, planWords } from '../../../shared/model/plan-statuses.ts';
+import { planStatuses, planWords } from '../../../shared/model/plan/plan-statuses.ts';
 import type { PlanSummary, PlanView } from '../../api/views/plan-view.ts';
 import { type List, shareField } from '../list/list.ts';
 import type { MortarCommand } from '../mortar-command.ts';

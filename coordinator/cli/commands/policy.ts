@@ -3,10 +3,10 @@
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { formatDuration } from '../../../shared/lib/duration.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
-import type { ClusterIntent } from '../../../shared/model/cluster-intent.ts';
-import type { Policy } from '../../../shared/model/policy.ts';
-import type { PolicyChange } from '../../../shared/model/policy-change.ts';
-import { settingsOf } from '../../../shared/model/policy-settings.ts';
+import type { ClusterIntent } from '../../../shared/model/policy/cluster-intent.ts';
+import type { Policy } from '../../../shared/model/policy/policy.ts';
+import type { PolicyChange } from '../../../shared/model/policy/policy-change.ts';
+import { settingsOf } from '../../../shared/model/policy/policy-settings.ts';
 import type { PolicyView } from '../../api/views/volume-view.ts';
 import type { MortarCommand } from '../mortar-command.ts';
 import type { Run } from '../run.ts';
@@ -85,7 +85,7 @@ async function wantedChange(present: Policy, { file, set }: Options): Promise<Po
 /** Returns only the given settings, because other users may change the rest at the same time. */
 async function changeOf(present: Policy, settings: readonly string[]): Promise<PolicyChange> {
   // Imported here, as the explanations are, because the schemas are the largest part of what this program would load.
-  const { changeIn } = await import('../../../shared/model/policy-change.ts');
+  const { changeIn } = await import('../../../shared/model/policy/policy-change.ts');
   return changeIn(present, settings);
 }
 
@@ -99,7 +99,7 @@ async function changeFromFile(
   settings: readonly string[] = [],
 ): Promise<PolicyChange> {
   const { readPolicyFile } = await import('../policy-file.ts');
-  const { changedPolicy } = await import('../../../shared/model/policy-change.ts');
+  const { changedPolicy } = await import('../../../shared/model/policy/policy-change.ts');
   const { patchBetween } = await import('../../../shared/lib/merge-patch.ts');
   const wanted = changedPolicy(await readPolicyFile(file, present), await changeOf(present, settings));
   return patchBetween(present, wanted);
@@ -120,7 +120,7 @@ function renderPolicy(
 }
 
 async function explanations(): Promise<string> {
-  const { policyFields } = await import('../../../shared/model/policy-fields.ts');
+  const { policyFields } = await import('../../../shared/model/policy/policy-fields.ts');
   return policyFields()
     .map(({ key, fallback, description }) => `${key} (default ${fallback})\n  ${description}.\n`)
     .join('');

@@ -1,8 +1,8 @@
 // Shows the preview of a plan: the decision, the plan, then the slots considered. All goals share it.
 import { Option } from 'commander';
-import type { Verdict } from '../../../shared/model/decision.ts';
-import type { Plan } from '../../../shared/model/plan.ts';
-import { describeDecision, furtherReasons } from '../../../shared/model/volume-words.ts';
+import type { Plan } from '../../../shared/model/plan/plan.ts';
+import type { Verdict } from '../../../shared/model/policy/decision.ts';
+import { describeDecision, furtherReasons } from '../../../shared/model/volume/volume-words.ts';
 import type { PreviewView } from '../../api/views/plan-view.ts';
 import { renderCandidates } from '../candidates.ts';
 import { followPlan } from '../follow-plan.ts';

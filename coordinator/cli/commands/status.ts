@@ -2,7 +2,7 @@
 // their remaining time.
 import { counted } from '../../../shared/lib/counted.ts';
 import { atTime } from '../../../shared/lib/time.ts';
-import { causesAmong } from '../../../shared/model/root-causes.ts';
+import { causesAmong } from '../../../shared/model/findings/root-causes.ts';
 import type { HealthView } from '../../api/views/health-view.ts';
 import type { PlanSummary, PlanView } from '../../api/views/plan-view.ts';
 import type { ServerSummary } from '../../api/views/server-view.ts';

@@ -2,8 +2,8 @@
 // change is not possible now.
 import { Option } from 'commander';
 import { MortarError } from '../../../shared/lib/errors.ts';
-import type { ReplicaTarget } from '../../../shared/model/replication.ts';
-import { throttles } from '../../../shared/model/throttles.ts';
+import type { ReplicaTarget } from '../../../shared/model/report/replication.ts';
+import { throttles } from '../../../shared/model/volume/throttles.ts';
 import { type MortarCommand, oneOf } from '../mortar-command.ts';
 import { planCommand, showPreview } from './preview.ts';
 
@@ -77,7 +77,7 @@ function indexIn(text: string): number {
 
 async function targetIn(text: string): Promise<ReplicaTarget> {
   // Loads the schemas, which most commands do not need.
-  const { parseTarget } = await import('../../../shared/model/replication.ts');
+  const { parseTarget } = await import('../../../shared/model/report/replication.ts');
   const target = parseTarget(text);
   if (target !== null) return target;
   throw new MortarError(

@@ -1,14 +1,14 @@
 // `mortar volumes [NAME]`: shows the usage of each volume by its fullest subvolume, and the current decision.
 import { counted } from '../../../shared/lib/counted.ts';
 import { atTime } from '../../../shared/lib/time.ts';
-import { isUnbalanced } from '../../../shared/model/is-unbalanced.ts';
-import { describeCheck, replicaWords } from '../../../shared/model/replica-words.ts';
+import { isUnbalanced } from '../../../shared/model/policy/is-unbalanced.ts';
+import { describeCheck, replicaWords } from '../../../shared/model/report/replica-words.ts';
 import {
   decisionKinds,
   decisionWords,
   policyModes,
   volumeKinds,
-} from '../../../shared/model/volume-words.ts';
+} from '../../../shared/model/volume/volume-words.ts';
 import type { VolumeSummary, VolumeView } from '../../api/views/volume-view.ts';
 import { renderCandidates } from '../candidates.ts';
 import { type Field, type List, renderList, shareField, usageField } from '../list/list.ts';

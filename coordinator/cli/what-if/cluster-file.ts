@@ -1,10 +1,10 @@
 // The schema of the TOML file that describes a cluster for `mortar what-if`. The description of a field is also its error message.
 import { type Static, Type } from 'typebox';
 import { NewVolumeName, type VolumeName } from '../../../shared/model/names.ts';
+import { Tag } from '../../../shared/model/report/slot.ts';
 import { Strict } from '../../../shared/model/schema.ts';
-import { mostShares, ShareName } from '../../../shared/model/share.ts';
-import { Tag } from '../../../shared/model/slot.ts';
-import { typeWords } from '../../../shared/model/volume-type.ts';
+import { mostShares, ShareName } from '../../../shared/model/share/share.ts';
+import { typeWords } from '../../../shared/model/volume/volume-type.ts';
 
 /** A size or a percentage, which `describeCluster` reads. */
 const Amount = (description: string) => Type.String({ maxLength: 32, description });

@@ -3,7 +3,7 @@
 import { withByteUnit } from '../../../shared/lib/bytes.ts';
 import { didYouMean } from '../../../shared/lib/did-you-mean.ts';
 import type { ServerName, Zone } from '../../../shared/model/names.ts';
-import { parseVolumeType } from '../../../shared/model/volume-type.ts';
+import { parseVolumeType } from '../../../shared/model/volume/volume-type.ts';
 import { withKey } from '../../../shared/runtime/config-file.ts';
 import type { ConfigProblem } from '../../../shared/runtime/config-problems.ts';
 import type {

@@ -1,7 +1,7 @@
 // Runs the coordinator's decision code on the simulated cluster in a file.
 import { didYouMean } from '../../../shared/lib/did-you-mean.ts';
 import { describeError, MortarError } from '../../../shared/lib/errors.ts';
-import { riskOfMoves, unattendedMoves } from '../../../shared/model/unattended-moves.ts';
+import { riskOfMoves, unattendedMoves } from '../../../shared/model/policy/unattended-moves.ts';
 import { checkConfig, configError } from '../../../shared/runtime/config-file.ts';
 import { readWrittenText } from '../../../shared/runtime/files.ts';
 import { systemFilesystem } from '../../../shared/runtime/filesystem.ts';

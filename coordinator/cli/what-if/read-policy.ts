@@ -1,6 +1,6 @@
 // Reads a policy from a table that contains only its differences from another policy.
-import { defaultPolicy, type Policy, policyProblems } from '../../../shared/model/policy.ts';
-import { readPolicyTable } from '../../../shared/model/policy-table.ts';
+import { defaultPolicy, type Policy, policyProblems } from '../../../shared/model/policy/policy.ts';
+import { readPolicyTable } from '../../../shared/model/policy/policy-table.ts';
 import type { Refuse } from './describe-cluster.ts';
 
 /** Returns `base`, or the default policy, with the settings of `table` at `pointer`. Returns `base` if a setting is invalid. */

@@ -1,5 +1,5 @@
 // The limits of a simulation. A few lines can describe millions of disks, so they are counted before they are created.
-import { parseVolumeType } from '../../../shared/model/volume-type.ts';
+import { parseVolumeType } from '../../../shared/model/volume/volume-type.ts';
 import type { ConfigProblem } from '../../../shared/runtime/config-problems.ts';
 import type { ClusterFile } from './cluster-file.ts';
 import { expandNames } from './expand-names.ts';

@@ -1,7 +1,7 @@
 // Decides when to mark the directories of a volume ahead of its first expansion. That can take hours, which a volume that is filling up does
 // not have. It is repeated daily for the new directories.
 import { hourMs } from '../../../shared/lib/time.ts';
-import { isUnderWay } from '../../../shared/model/plan.ts';
+import { isUnderWay } from '../../../shared/model/plan/plan.ts';
 import { type Chore, type ChoreStep, type Chores, usualRestMs } from '../cluster/chore.ts';
 import { bricksOf, type Cluster, type ClusterVolume, serverNamed } from '../cluster/cluster.ts';
 import { directoryJobsIn } from '../cluster/directory-jobs.ts';

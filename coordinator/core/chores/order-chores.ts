@@ -1,7 +1,7 @@
 // Orders the chores that are due (cluster/chore.ts), one at a time on each server. A freeze stops them, and so does `mode=off` for its volume.
 import { sha256Hex } from '../../../shared/lib/hash.ts';
 import { dayMs } from '../../../shared/lib/time.ts';
-import { type Order, ticketLifeMs } from '../../../shared/model/order.ts';
+import { type Order, ticketLifeMs } from '../../../shared/model/plan/order.ts';
 import {
   type Chore,
   type ChoreStep,

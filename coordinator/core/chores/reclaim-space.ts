@@ -1,9 +1,9 @@
 // Decides when to free the blocks that XFS allocates ahead of growing files. A few appends can make a brick look full, and then writes fail
 // or the volume is expanded for nothing.
 import { hourMs } from '../../../shared/lib/time.ts';
-import { answering, type Filesystem } from '../../../shared/model/filesystem.ts';
-import type { Policy } from '../../../shared/model/policy.ts';
-import { seen } from '../../../shared/model/section.ts';
+import type { Policy } from '../../../shared/model/policy/policy.ts';
+import { answering, type Filesystem } from '../../../shared/model/report/filesystem.ts';
+import { seen } from '../../../shared/model/report/section.ts';
 import { type Chore, type ChoreStep, type Chores, subjectOf, usualRestMs } from '../cluster/chore.ts';
 import {
   bricksOf,

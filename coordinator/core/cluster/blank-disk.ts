@@ -1,9 +1,9 @@
 // Estimates the filesystem of a blank disk after formatting, so it can be compared with existing ones. Measured with mkfs.xfs 6.1 and 6.13
 // on disks of 320 MiB to 8 TiB. The size is that of the device without the log: 1/2048 of the device, at least 64 MiB and at most 2 GiB. Of
 // that, 0.7 % (6.1) to 1.9 % (6.13) is reserved at once for growing trees, plus about 30 MiB on small disks.
-import type { SlotDisk } from '../../../shared/model/disk.ts';
-import type { Filesystem } from '../../../shared/model/filesystem.ts';
-import { isBlankDisk, type Slot } from '../../../shared/model/slot.ts';
+import type { SlotDisk } from '../../../shared/model/report/disk.ts';
+import type { Filesystem } from '../../../shared/model/report/filesystem.ts';
+import { isBlankDisk, type Slot } from '../../../shared/model/report/slot.ts';
 
 const mebibyte = 1024 ** 2;
 /** The overhead of a GPT: 1 MiB before its only partition, and up to 1 MiB after it. */

@@ -1,6 +1,6 @@
 // Finds a brick and its volume by a name such as `gluster1:/bricks/b1/films`, without reading all bricks each time.
 import { keepLast, memoize } from '../../../shared/lib/memoize.ts';
-import { subvolumesOf, type Volume } from '../../../shared/model/volume.ts';
+import { subvolumesOf, type Volume } from '../../../shared/model/volume/volume.ts';
 import { brickSpec, type Cluster, type ClusterBrick, type ClusterVolume } from './cluster.ts';
 
 export interface PlacedBrick {

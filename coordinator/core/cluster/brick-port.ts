@@ -1,7 +1,7 @@
 // The listening port of a brick, as its own server reports it.
 import { memoize } from '../../../shared/lib/memoize.ts';
-import type { ListeningPort } from '../../../shared/model/network.ts';
-import { seen } from '../../../shared/model/section.ts';
+import type { ListeningPort } from '../../../shared/model/report/network.ts';
+import { seen } from '../../../shared/model/report/section.ts';
 import type { ClusterBrick } from './cluster.ts';
 
 /** Undefined without recent data. */

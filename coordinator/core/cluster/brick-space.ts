@@ -1,8 +1,8 @@
 // The space that a brick reports to clients, computed as in Gluster (posix_statfs): storage.reserve is subtracted from the free space, and
 // the bricks of one volume on one filesystem share its space evenly. A mount shows the sum.
 import { memoize } from '../../../shared/lib/memoize.ts';
-import type { Filesystem } from '../../../shared/model/filesystem.ts';
-import type { Volume } from '../../../shared/model/volume.ts';
+import type { Filesystem } from '../../../shared/model/report/filesystem.ts';
+import type { Volume } from '../../../shared/model/volume/volume.ts';
 import type { ClusterSlot } from './cluster.ts';
 
 export interface BrickSpace {

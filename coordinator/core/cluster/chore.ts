@@ -3,8 +3,8 @@
 
 import { minuteMs } from '../../../shared/lib/time.ts';
 import type { PlanId } from '../../../shared/model/names.ts';
-import { type Order, type Outcome, ticketLifeMs } from '../../../shared/model/order.ts';
-import type { StepOf } from '../../../shared/model/step.ts';
+import { type Order, type Outcome, ticketLifeMs } from '../../../shared/model/plan/order.ts';
+import type { StepOf } from '../../../shared/model/plan/step.ts';
 
 export type ChoreStep = StepOf<'reclaim-space' | 'mark-directories'>;
 

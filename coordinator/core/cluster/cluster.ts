@@ -1,12 +1,13 @@
 // The combined view of all reports: the bricks of each server, the fill of each subvolume, the free space of each slot. It is derived again
 // at each activation and never stored; the API shows the same values.
-import type { Brick } from '../../../shared/model/brick.ts';
-import type { Filesystem } from '../../../shared/model/filesystem.ts';
-import type { Gluster } from '../../../shared/model/gluster.ts';
+
 import type { ServerName, VolumeId, VolumeName, Zone } from '../../../shared/model/names.ts';
-import type { Space } from '../../../shared/model/plan.ts';
-import type { Slot } from '../../../shared/model/slot.ts';
-import type { Volume, VolumeBrick } from '../../../shared/model/volume.ts';
+import type { Space } from '../../../shared/model/plan/plan.ts';
+import type { Brick } from '../../../shared/model/report/brick.ts';
+import type { Filesystem } from '../../../shared/model/report/filesystem.ts';
+import type { Gluster } from '../../../shared/model/report/gluster.ts';
+import type { Slot } from '../../../shared/model/report/slot.ts';
+import type { Volume, VolumeBrick } from '../../../shared/model/volume/volume.ts';
 import type { SpaceIfKnown } from './brick-space.ts';
 import { placesByName, volumesById, volumesByName } from './cluster-index.ts';
 import type { Role } from './role.ts';

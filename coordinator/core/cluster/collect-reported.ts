@@ -1,8 +1,8 @@
 // Derives lists from the reports of the servers. A server sends thirty beats for each report, and none of them changes these lists.
 import { memoizeLast } from '../../../shared/lib/memoize.ts';
-import type { Gluster } from '../../../shared/model/gluster.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
-import type { Report } from '../../../shared/model/report.ts';
+import type { Gluster } from '../../../shared/model/report/gluster.ts';
+import type { Report } from '../../../shared/model/report/report.ts';
 import type { ClusterServer } from './cluster.ts';
 import { collectChanged, searchChanged } from './collect-changed.ts';
 import type { Role } from './role.ts';

@@ -1,6 +1,7 @@
 // What an activation concludes about the space of a volume.
-import type { ExplainedDecision } from '../../../shared/model/decision.ts';
-import type { Plan } from '../../../shared/model/plan.ts';
+
+import type { Plan } from '../../../shared/model/plan/plan.ts';
+import type { ExplainedDecision } from '../../../shared/model/policy/decision.ts';
 
 /** Since when the threshold and the emergency threshold have been crossed, ms since 1970; null if they are not. */
 export interface Crossings {

@@ -1,5 +1,5 @@
 // Volumes with bricks on the same filesystems each show the whole size and usage of these. In sums, a filesystem counts for only one of them.
-import { dataBricksPerSubvolume, subvolumeSize } from '../../../shared/model/volume.ts';
+import { dataBricksPerSubvolume, subvolumeSize } from '../../../shared/model/volume/volume.ts';
 import { type ClusterVolume, dataFilesystemsOf, type Subvolume } from './cluster.ts';
 import type { State } from './state.ts';
 import { subvolumeKey } from './subvolume-key.ts';

@@ -4,10 +4,14 @@
 
 import { compareText, sortedByText } from '../../../shared/lib/compare-text.ts';
 import { memoizeLast } from '../../../shared/lib/memoize.ts';
-import { type DeclaredCluster, machinesOf, namesOf } from '../../../shared/model/declared-cluster.ts';
-import { type DeclaredVolume, typeOf } from '../../../shared/model/declared-volumes.ts';
-import { whyNeverSet } from '../../../shared/model/unsettable-options.ts';
-import { storedValue } from '../../../shared/model/volume-options.ts';
+import {
+  type DeclaredCluster,
+  machinesOf,
+  namesOf,
+} from '../../../shared/model/declared/declared-cluster.ts';
+import { type DeclaredVolume, typeOf } from '../../../shared/model/declared/declared-volumes.ts';
+import { whyNeverSet } from '../../../shared/model/volume/unsettable-options.ts';
+import { storedValue } from '../../../shared/model/volume/volume-options.ts';
 
 export interface WantedOption {
   readonly option: string;

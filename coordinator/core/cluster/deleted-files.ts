@@ -2,8 +2,8 @@
 // client cannot open them again, so all further reads and writes fail.
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { counted } from '../../../shared/lib/counted.ts';
-import { type DeletedFiles, mostDeletedFiles } from '../../../shared/model/brick.ts';
-import { dataBricksPerSubvolume } from '../../../shared/model/volume.ts';
+import { type DeletedFiles, mostDeletedFiles } from '../../../shared/model/report/brick.ts';
+import { dataBricksPerSubvolume } from '../../../shared/model/volume/volume.ts';
 import type { ClusterVolume } from './cluster.ts';
 import { collectSubvolumes } from './search-subvolumes.ts';
 

@@ -1,6 +1,7 @@
 // Finds the work of servers on the directories of a volume.
-import type { DirectoryJob } from '../../../shared/model/directory-job.ts';
+
 import type { ServerName } from '../../../shared/model/names.ts';
+import type { DirectoryJob } from '../../../shared/model/report/directory-job.ts';
 import type { Cluster } from './cluster.ts';
 import { collectReported, type ReportedServer } from './collect-reported.ts';
 

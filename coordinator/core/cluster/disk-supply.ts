@@ -1,5 +1,5 @@
 // The disk provider as the core sees it: what it may create, and what it has reported last.
-import type { ProvidedDisk } from '../../../shared/model/provided-disk.ts';
+import type { ProvidedDisk } from '../../../shared/model/plan/provided-disk.ts';
 import type { State } from './state.ts';
 
 /** The highest value of disks.per_server. */

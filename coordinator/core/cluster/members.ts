@@ -2,8 +2,8 @@
 // follows from them is found only once.
 
 import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
-import type { Gluster } from '../../../shared/model/gluster.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
+import type { Gluster } from '../../../shared/model/report/gluster.ts';
 import type { ClusterServer } from './cluster.ts';
 import { collectReported, type ReportedServer } from './collect-reported.ts';
 

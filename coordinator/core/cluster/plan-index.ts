@@ -1,9 +1,9 @@
 // Finds plans without reading all of them: thousands of ended plans are kept, and an activation asks several times for each volume.
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import { haveSameItems, memoize } from '../../../shared/lib/memoize.ts';
-import { volumeOf, volumesOf } from '../../../shared/model/goal.ts';
-import { isUnderWay, type PlanRecord } from '../../../shared/model/plan.ts';
-import type { Volume } from '../../../shared/model/volume.ts';
+import { volumeOf, volumesOf } from '../../../shared/model/plan/goal.ts';
+import { isUnderWay, type PlanRecord } from '../../../shared/model/plan/plan.ts';
+import type { Volume } from '../../../shared/model/volume/volume.ts';
 import type { State } from './state.ts';
 
 type Plans = State['plans'];

@@ -1,9 +1,9 @@
 // The role of a machine in the cluster: a server, or a client that only mounts volumes. Existing bricks and slots take precedence over the
 // declaration, so no declaration can hide bricks.
 import { memoize } from '../../../shared/lib/memoize.ts';
-import type { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
-import type { Report } from '../../../shared/model/report.ts';
-import { seen } from '../../../shared/model/section.ts';
+import type { DeclaredCluster } from '../../../shared/model/declared/declared-cluster.ts';
+import type { Report } from '../../../shared/model/report/report.ts';
+import { seen } from '../../../shared/model/report/section.ts';
 
 export const roles = ['server', 'client'] as const;
 export type Role = (typeof roles)[number];

@@ -1,7 +1,7 @@
 // Finds subvolumes whose root directory lacks the ACL or the quota limit that others have. `gluster volume add-brick` copies neither.
 import { memoize } from '../../../shared/lib/memoize.ts';
-import type { Brick } from '../../../shared/model/brick.ts';
-import { hasQuota } from '../../../shared/model/volume.ts';
+import type { Brick } from '../../../shared/model/report/brick.ts';
+import { hasQuota } from '../../../shared/model/volume/volume.ts';
 import type { ClusterBrick, ClusterVolume } from './cluster.ts';
 import { collectSubvolumes } from './search-subvolumes.ts';
 import { listed } from './wording.ts';

@@ -1,6 +1,6 @@
 // Searches the subvolumes of a volume. In a large cluster most of them have no news between two activations, so each is searched only once
 // for each state of its bricks.
-import type { Volume } from '../../../shared/model/volume.ts';
+import type { Volume } from '../../../shared/model/volume/volume.ts';
 import type { ClusterVolume, Subvolume } from './cluster.ts';
 import { collectChanged, searchChanged } from './collect-changed.ts';
 import { memoizeVolume } from './volume-cache.ts';

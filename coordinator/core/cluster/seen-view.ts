@@ -1,7 +1,8 @@
 // Stores what one agent reports about the servers that it probes, in the coordinator's own time. The size is bounded by the agent, because
 // a full view replaces all earlier ones.
+
+import type { Reading, View } from '../../../shared/model/mesh/view.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
-import type { Reading, View } from '../../../shared/model/view.ts';
 
 export type SeenReading = Omit<Reading, 'probedAgoMs' | 'answeredAgoMs'> & {
   /** ms since 1970 by the coordinator's clock. */

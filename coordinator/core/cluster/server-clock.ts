@@ -1,6 +1,6 @@
 // Converts the times of servers to the coordinator's clock. The sections of a report may be older than the report.
 import { minuteMs } from '../../../shared/lib/time.ts';
-import type { Section } from '../../../shared/model/section.ts';
+import type { Section } from '../../../shared/model/report/section.ts';
 import type { ServerState } from './state.ts';
 
 /** How long before `sentAt` the section was read, ms, by the same clock. Limited to a minute in case that clock was changed. */

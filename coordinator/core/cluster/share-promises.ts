@@ -1,7 +1,7 @@
 // The space that shares may still take on the filesystems of a volume. Volumes with bricks on the same filesystem use the same free space, so
 // the shares of all of them count.
-import type { Share } from '../../../shared/model/share.ts';
-import { dataBricksPerSubvolume } from '../../../shared/model/volume.ts';
+import type { Share } from '../../../shared/model/share/share.ts';
+import { dataBricksPerSubvolume } from '../../../shared/model/volume/volume.ts';
 import { type ClusterVolume, dataFilesystemsOf, type Promises } from './cluster.ts';
 import { sharesIn, shareUseOf } from './share-use.ts';
 

@@ -1,8 +1,8 @@
 // The limit and the use of a share, from the quota of its directory on each brick.
 import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
-import type { BrickShare } from '../../../shared/model/brick.ts';
-import type { Share } from '../../../shared/model/share.ts';
-import { dataBricksPerSubvolume, hasQuota, type Volume } from '../../../shared/model/volume.ts';
+import type { BrickShare } from '../../../shared/model/report/brick.ts';
+import type { Share } from '../../../shared/model/share/share.ts';
+import { dataBricksPerSubvolume, hasQuota, type Volume } from '../../../shared/model/volume/volume.ts';
 import type { ClusterVolume } from './cluster.ts';
 
 export interface ShareUse {

@@ -1,21 +1,21 @@
 // The input of the core (everything the coordinator knows, as plain values) and the result of one activation. All times are ms since 1970
 // on the coordinator's clock, so a wrong clock on a server cannot make old data look recent.
-import type { Bundle } from '../../../shared/model/bundle.ts';
-import type { ClusterIntent } from '../../../shared/model/cluster-intent.ts';
-import type { Decision } from '../../../shared/model/decision.ts';
-import type { Declaration } from '../../../shared/model/declared-cluster.ts';
-import type { Dropped } from '../../../shared/model/dropped.ts';
-import type { Finding } from '../../../shared/model/finding.ts';
+import type { Bundle } from '../../../shared/model/configuration/bundle.ts';
+import type { ServerConfiguration } from '../../../shared/model/configuration/server-configuration.ts';
+import type { Declaration } from '../../../shared/model/declared/declared-cluster.ts';
+import type { Finding } from '../../../shared/model/findings/finding.ts';
+import type { Notified } from '../../../shared/model/findings/notification.ts';
 import type { PlanId, ServerName, VolumeId, VolumeName } from '../../../shared/model/names.ts';
-import type { Notified } from '../../../shared/model/notification.ts';
-import type { Order, Outcome } from '../../../shared/model/order.ts';
-import type { PlanRecord } from '../../../shared/model/plan.ts';
-import type { Policy } from '../../../shared/model/policy.ts';
-import type { ProvidedDisk } from '../../../shared/model/provided-disk.ts';
-import type { Beat, Report } from '../../../shared/model/report.ts';
-import type { ServerConfiguration } from '../../../shared/model/server-configuration.ts';
-import type { Share } from '../../../shared/model/share.ts';
-import type { ShareChanges, ShareIntents } from '../../../shared/model/share-intents.ts';
+import type { Order, Outcome } from '../../../shared/model/plan/order.ts';
+import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
+import type { ProvidedDisk } from '../../../shared/model/plan/provided-disk.ts';
+import type { ClusterIntent } from '../../../shared/model/policy/cluster-intent.ts';
+import type { Decision } from '../../../shared/model/policy/decision.ts';
+import type { Policy } from '../../../shared/model/policy/policy.ts';
+import type { Dropped } from '../../../shared/model/report/dropped.ts';
+import type { Beat, Report } from '../../../shared/model/report/report.ts';
+import type { Share } from '../../../shared/model/share/share.ts';
+import type { ShareChanges, ShareIntents } from '../../../shared/model/share/share-intents.ts';
 import type { History } from '../forecast/fold-history.ts';
 import type { MissingSince } from './brick-up.ts';
 import type { Chores } from './chore.ts';
@@ -74,7 +74,7 @@ export interface State {
   readonly missingSince: MissingSince;
   /** Since when bricks lack most files of their set. */
   readonly unfilledSince?: MissingSince;
-  /** The same for clients that miss a brick (membership/cut-off-clients.ts). */
+  /** The same for clients that miss a brick (clients/cut-off-clients.ts). */
   readonly cutOffSince?: MissingSince;
   /**
    * The use of each subvolume: one sample per minute for the current hour, and one value per hour for the four weeks before. Histories are

@@ -1,8 +1,8 @@
 // The keys of stored histories: one for each subvolume of a volume, one for its quota and one for each of its shares.
 import { memoize } from '../../../shared/lib/memoize.ts';
 import type { VolumeId } from '../../../shared/model/names.ts';
-import { pathOfShare, type Share } from '../../../shared/model/share.ts';
-import { subvolumeSize, type Volume } from '../../../shared/model/volume.ts';
+import { pathOfShare, type Share } from '../../../shared/model/share/share.ts';
+import { subvolumeSize, type Volume } from '../../../shared/model/volume/volume.ts';
 import { brickSpec } from './cluster.ts';
 
 /**

@@ -1,6 +1,6 @@
 // Which volumes are declared, and the messages for volumes and servers that do not exist.
 import { didYouMean } from '../../../shared/lib/did-you-mean.ts';
-import { ownerOfAlias } from '../../../shared/model/declared-cluster.ts';
+import { ownerOfAlias } from '../../../shared/model/declared/declared-cluster.ts';
 import { describeAlias } from '../../../shared/model/names.ts';
 import type { Cluster } from './cluster.ts';
 import type { State } from './state.ts';

@@ -1,7 +1,7 @@
 // Tells a volume or peer that is gone from one that no server can report at the moment.
 
-import { glusterdNeverRan } from '../../../shared/model/brick.ts';
-import { hasFailed } from '../../../shared/model/section.ts';
+import { glusterdNeverRan } from '../../../shared/model/report/brick.ts';
+import { hasFailed } from '../../../shared/model/report/section.ts';
 import { bricksOf, type Cluster, type ClusterServer, serverNamed, volumeById } from './cluster.ts';
 import { collectReported, type ReportedServer } from './collect-reported.ts';
 import { freshReportMs, type State } from './state.ts';

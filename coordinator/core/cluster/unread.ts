@@ -1,8 +1,8 @@
 // Peers and volumes that exist in a glusterd but could not be read. They are not treated as missing, and nothing that may be one of them is
 // changed. Half-added bricks are reported in the same way, beside the rest of their volume.
 import { memoize } from '../../../shared/lib/memoize.ts';
-import type { Unread } from '../../../shared/model/gluster.ts';
-import type { Volume } from '../../../shared/model/volume.ts';
+import type { Unread } from '../../../shared/model/report/gluster.ts';
+import type { Volume } from '../../../shared/model/volume/volume.ts';
 import type { Cluster, ClusterServer } from './cluster.ts';
 
 export interface UnreadEntry {

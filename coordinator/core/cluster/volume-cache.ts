@@ -1,7 +1,7 @@
 // Caches results that refer to servers, for the volumes of the newest cluster. A volume itself must not be their key: it would keep the
 // servers in memory, their reports would keep newer volumes, and so on.
 import { memoizeGroups, memoizeLast } from '../../../shared/lib/memoize.ts';
-import type { Volume } from '../../../shared/model/volume.ts';
+import type { Volume } from '../../../shared/model/volume/volume.ts';
 
 interface Key {
   readonly volume: Volume;

@@ -1,6 +1,11 @@
 // The quota on the root of a volume, which limits all client data regardless of the number of bricks. Each brick reports the limit and its
 // own use. The use of the volume is the sum over its subvolumes, as in Gluster's quotad.
-import { dataBricksPerSubvolume, hasQuota, isOptionOn, type Volume } from '../../../shared/model/volume.ts';
+import {
+  dataBricksPerSubvolume,
+  hasQuota,
+  isOptionOn,
+  type Volume,
+} from '../../../shared/model/volume/volume.ts';
 import type { ClusterBrick, Subvolume } from './cluster.ts';
 
 export interface SetQuota {

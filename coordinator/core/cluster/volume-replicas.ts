@@ -3,7 +3,7 @@
 import { memoize } from '../../../shared/lib/memoize.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';
 import type { PeerUuid } from '../../../shared/model/names.ts';
-import type { BrickReplica, ReplicaCheck } from '../../../shared/model/replication.ts';
+import type { BrickReplica, ReplicaCheck } from '../../../shared/model/report/replication.ts';
 import type { ClusterBrick, ClusterVolume, Subvolume } from './cluster.ts';
 import { collectSubvolumes } from './search-subvolumes.ts';
 

@@ -4,9 +4,9 @@
 
 import { compareText } from '../../../shared/lib/compare-text.ts';
 import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
-import type { Unread } from '../../../shared/model/gluster.ts';
 import type { ServerName, VolumeId } from '../../../shared/model/names.ts';
-import type { Volume } from '../../../shared/model/volume.ts';
+import type { Unread } from '../../../shared/model/report/gluster.ts';
+import type { Volume } from '../../../shared/model/volume/volume.ts';
 import type { ClusterServer, ClusterVolume } from './cluster.ts';
 import { allMembersAmong, type Member } from './members.ts';
 import { findUnread } from './unread.ts';

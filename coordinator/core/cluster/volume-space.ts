@@ -1,8 +1,8 @@
 // The space of a volume from the values of its bricks: for each subvolume, for all together, and as a mount shows it.
 
 import { haveSameItems, memoize } from '../../../shared/lib/memoize.ts';
-import type { Space } from '../../../shared/model/plan.ts';
-import { dataBricksPerSubvolume, type Volume } from '../../../shared/model/volume.ts';
+import type { Space } from '../../../shared/model/plan/plan.ts';
+import { dataBricksPerSubvolume, type Volume } from '../../../shared/model/volume/volume.ts';
 import { unknownSpace } from './brick-space.ts';
 import type { ClusterBrick, ClusterVolume, MountedSpace, Subvolume } from './cluster.ts';
 import { collectSubvolumes } from './search-subvolumes.ts';

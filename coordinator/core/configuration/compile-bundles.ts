@@ -5,17 +5,21 @@
 import { canonicalJson } from '../../../shared/lib/canonical-json.ts';
 import { compareText, sortedByText } from '../../../shared/lib/compare-text.ts';
 import { keepLast, memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
-import { type BundleContent, hashOfContent } from '../../../shared/model/bundle.ts';
-import type { ConfigurationState } from '../../../shared/model/configuration-state.ts';
-import { type DeclaredCluster, machinesOf, namesOf } from '../../../shared/model/declared-cluster.ts';
-import { slotsOf } from '../../../shared/model/declared-disks.ts';
-import { mostMountsOnOne } from '../../../shared/model/declared-mounts.ts';
+import { type BundleContent, hashOfContent } from '../../../shared/model/configuration/bundle.ts';
+import type { ConfigurationState } from '../../../shared/model/configuration/configuration-state.ts';
+import type { ServerConfiguration } from '../../../shared/model/configuration/server-configuration.ts';
+import {
+  type DeclaredCluster,
+  machinesOf,
+  namesOf,
+} from '../../../shared/model/declared/declared-cluster.ts';
+import { slotsOf } from '../../../shared/model/declared/declared-disks.ts';
+import { mostMountsOnOne } from '../../../shared/model/declared/declared-mounts.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
-import { withDeclared } from '../../../shared/model/offered-slot.ts';
-import { type ProvidedDisk, slotOfDisk } from '../../../shared/model/provided-disk.ts';
-import { seen } from '../../../shared/model/section.ts';
-import type { ServerConfiguration } from '../../../shared/model/server-configuration.ts';
-import type { Share } from '../../../shared/model/share.ts';
+import { type ProvidedDisk, slotOfDisk } from '../../../shared/model/plan/provided-disk.ts';
+import { withDeclared } from '../../../shared/model/report/offered-slot.ts';
+import { seen } from '../../../shared/model/report/section.ts';
+import type { Share } from '../../../shared/model/share/share.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { placesByName } from '../cluster/cluster-index.ts';
 import { keepEqual } from '../cluster/collect-changed.ts';

@@ -5,11 +5,15 @@ import { compareText } from '../../../shared/lib/compare-text.ts';
 import { counted } from '../../../shared/lib/counted.ts';
 import { misspeltFor } from '../../../shared/lib/did-you-mean.ts';
 import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
-import { type BundleMount, mostVolfileServers } from '../../../shared/model/bundle.ts';
-import { type DeclaredCluster, type Machine, namesOf } from '../../../shared/model/declared-cluster.ts';
+import { type BundleMount, mostVolfileServers } from '../../../shared/model/configuration/bundle.ts';
+import { mountPointForS3 } from '../../../shared/model/configuration/s3-content.ts';
+import {
+  type DeclaredCluster,
+  type Machine,
+  namesOf,
+} from '../../../shared/model/declared/declared-cluster.ts';
 import { isServerName, type ServerName } from '../../../shared/model/names.ts';
-import { mountPointForS3 } from '../../../shared/model/s3-content.ts';
-import { hasQuota, subvolumesOf, type Volume } from '../../../shared/model/volume.ts';
+import { hasQuota, subvolumesOf, type Volume } from '../../../shared/model/volume/volume.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import { keepEqual } from '../cluster/collect-changed.ts';
 import { searchSubvolumes } from '../cluster/search-subvolumes.ts';

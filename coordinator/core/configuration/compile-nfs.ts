@@ -1,11 +1,15 @@
 // Compiles the NFS exports of a gateway from the shares.
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
-import type { BundleContent } from '../../../shared/model/bundle.ts';
-import type { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
-import { exportIdOf } from '../../../shared/model/export-ids.ts';
-import type { FloatingContent, NfsContent, NfsExport } from '../../../shared/model/nfs-content.ts';
-import { filesOfShare, mostShareClients, type Share } from '../../../shared/model/share.ts';
-import { clientsForGanesha } from '../../../shared/model/share-clients.ts';
+import type { BundleContent } from '../../../shared/model/configuration/bundle.ts';
+import type {
+  FloatingContent,
+  NfsContent,
+  NfsExport,
+} from '../../../shared/model/configuration/nfs-content.ts';
+import type { DeclaredCluster } from '../../../shared/model/declared/declared-cluster.ts';
+import { exportIdOf } from '../../../shared/model/share/export-ids.ts';
+import { filesOfShare, mostShareClients, type Share } from '../../../shared/model/share/share.ts';
+import { clientsForGanesha } from '../../../shared/model/share/share-clients.ts';
 import { type MountableVolumes, unknownVolumes, volumeForGateway, volumeNamed } from './compile-mounts.ts';
 import { outermost } from './firewall-allow-list.ts';
 

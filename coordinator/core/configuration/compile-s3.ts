@@ -1,12 +1,16 @@
 // Compiles the configuration of the S3 gateway from the shares with objects: their keys, their clients, and the mounts of their volumes.
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
-import type { BundleContent } from '../../../shared/model/bundle.ts';
-import type { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
-import { mostMountsOnOne } from '../../../shared/model/declared-mounts.ts';
+import type { BundleContent } from '../../../shared/model/configuration/bundle.ts';
+import {
+  mountPointForS3,
+  type S3Content,
+  type S3Share,
+} from '../../../shared/model/configuration/s3-content.ts';
+import type { DeclaredCluster } from '../../../shared/model/declared/declared-cluster.ts';
+import { mostMountsOnOne } from '../../../shared/model/declared/declared-mounts.ts';
 import type { VolumeName } from '../../../shared/model/names.ts';
-import { mountPointForS3, type S3Content, type S3Share } from '../../../shared/model/s3-content.ts';
-import type { Share } from '../../../shared/model/share.ts';
-import { whyUnsafeForObjects } from '../membership/whole-volume.ts';
+import type { Share } from '../../../shared/model/share/share.ts';
+import { whyUnsafeForObjects } from '../clients/whole-volume.ts';
 import { charsOfMount, type MountableVolumes, volumeForGateway } from './compile-mounts.ts';
 import { fittingIn } from './compile-nfs.ts';
 import { outermost } from './firewall-allow-list.ts';

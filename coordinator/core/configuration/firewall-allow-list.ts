@@ -3,8 +3,8 @@
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import { formatNetwork, type Network, networkAround, parseNetwork } from '../../../shared/lib/ip-network.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
-import type { FirewallContent } from '../../../shared/model/bundle.ts';
-import { type DeclaredCluster, machinesOf } from '../../../shared/model/declared-cluster.ts';
+import type { FirewallContent } from '../../../shared/model/configuration/bundle.ts';
+import { type DeclaredCluster, machinesOf } from '../../../shared/model/declared/declared-cluster.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 
 /** The firewall of each machine; undefined if Mortar does not manage it. */

@@ -3,11 +3,11 @@
 
 import { present } from '../../../shared/lib/assert.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
-import type { Bundle } from '../../../shared/model/bundle.ts';
+import type { Bundle } from '../../../shared/model/configuration/bundle.ts';
+import type { ServerConfiguration } from '../../../shared/model/configuration/server-configuration.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
-import type { Report } from '../../../shared/model/report.ts';
-import { isWithoutRoot, seen } from '../../../shared/model/section.ts';
-import type { ServerConfiguration } from '../../../shared/model/server-configuration.ts';
+import type { Report } from '../../../shared/model/report/report.ts';
+import { isWithoutRoot, seen } from '../../../shared/model/report/section.ts';
 import { type Cluster, serverNamed } from '../cluster/cluster.ts';
 import { collectReported, type ReportedServer } from '../cluster/collect-reported.ts';
 import type { State } from '../cluster/state.ts';

@@ -3,9 +3,9 @@
 
 import { normalizeAddress } from '../../../shared/lib/ip-address.ts';
 import { keepLast, memoizeLast } from '../../../shared/lib/memoize.ts';
-import type { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
+import type { DeclaredCluster } from '../../../shared/model/declared/declared-cluster.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
-import { seen } from '../../../shared/model/section.ts';
+import { seen } from '../../../shared/model/report/section.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { collectReported, type ReportedServer } from '../cluster/collect-reported.ts';
 import { listed } from '../cluster/wording.ts';

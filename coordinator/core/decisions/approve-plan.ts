@@ -2,7 +2,7 @@
 // written now. Otherwise the answer says what has changed, and the newer plan must be reviewed first.
 
 import type { PlanId } from '../../../shared/model/names.ts';
-import type { Plan, PlanRecord } from '../../../shared/model/plan.ts';
+import type { Plan, PlanRecord } from '../../../shared/model/plan/plan.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { openPlans } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';

@@ -1,18 +1,18 @@
 // Gives a volume more space on bricks: by growing the filesystems under them, or by new ones. The plan is proposed, or runs automatically if
 // the policy allows it.
 
-import type { Space } from '../../../shared/model/plan.ts';
+import type { Space } from '../../../shared/model/plan/plan.ts';
 import { whyOpenFilesLost } from '../cluster/deleted-files.ts';
 import { mayLoseOpenFiles } from '../execution/protect-clients.ts';
 import { type Wait, waitAfterLast, waitForWindow } from '../growth/hold-and-cooldown.ts';
 import { plansOfKind, refusalsAmong } from '../growth/past-growths.ts';
 import { type NoGrowth, type PlannedGrowth, planGrowth, planInPlace } from '../growth/plan-growth.ts';
 import type { Growth } from '../growth/size-growth.ts';
-import { poolOf } from '../membership/pool.ts';
 import { awaitedServers, describeAwaited, isSlotAwaited } from '../placement/awaited-servers.ts';
 import type { RecordFor } from '../plans/goal-rule.ts';
 import { bricksToAdd } from '../plans/plan-validity.ts';
 import { newestOpen } from '../plans/stored-plans.ts';
+import { poolOf } from '../pool/pool.ts';
 import { decideDisks, decideEnlargement } from './decide-disks.ts';
 import { noDeviceGrown, withRelief } from './decide-rebalance.ts';
 import {

@@ -2,7 +2,7 @@
 // have a fixed order, and the first obstacle gives the decision its sentence.
 
 import { counted } from '../../../shared/lib/counted.ts';
-import { policyObstacles } from '../../../shared/model/policy.ts';
+import { policyObstacles } from '../../../shared/model/policy/policy.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import type { GrowthConclusion } from '../cluster/conclusion.ts';
 import type { State } from '../cluster/state.ts';

@@ -1,6 +1,6 @@
 // Moves files off a subvolume that needs space while others have some. The plan is proposed, or runs automatically if the policy allows it.
 
-import { balanceWindowOf, type Policy } from '../../../shared/model/policy.ts';
+import { balanceWindowOf, type Policy } from '../../../shared/model/policy/policy.ts';
 import { isRetirement } from '../execution/concurrent-plans.ts';
 import { whyHalfMoved } from '../gates/half-moved.ts';
 import { whyRepairFirst } from '../gates/volume-gates.ts';

@@ -1,8 +1,9 @@
 // Decides about the space of all volumes, and adopts the plans. A pool makes one change at a time and may have too few slots for all, so the
 // most urgent volume is decided first.
-import { volumeOf } from '../../../shared/model/goal.ts';
+
 import type { VolumeId } from '../../../shared/model/names.ts';
-import type { Plan, PlanRecord } from '../../../shared/model/plan.ts';
+import { volumeOf } from '../../../shared/model/plan/goal.ts';
+import type { Plan, PlanRecord } from '../../../shared/model/plan/plan.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { GrowthConclusion, StandingDecision } from '../cluster/conclusion.ts';
 import { openPlansFor, withRecords } from '../cluster/plan-index.ts';

@@ -1,10 +1,10 @@
 // The input of the decision about a volume's space, and the answer to each of its questions.
 
 import { atTime } from '../../../shared/lib/time.ts';
-import type { DecisionKind } from '../../../shared/model/decision.ts';
 import type { PlanId } from '../../../shared/model/names.ts';
-import type { Candidate, Plan, PlanRecord } from '../../../shared/model/plan.ts';
-import type { Volume } from '../../../shared/model/volume.ts';
+import type { Candidate, Plan, PlanRecord } from '../../../shared/model/plan/plan.ts';
+import type { DecisionKind } from '../../../shared/model/policy/decision.ts';
+import type { Volume } from '../../../shared/model/volume/volume.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import type { CrossedVolume, Wait } from '../growth/hold-and-cooldown.ts';
 import type { Balancing } from '../growth/judge-balance.ts';

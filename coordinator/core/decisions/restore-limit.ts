@@ -1,8 +1,8 @@
 // Restores cluster.min-free-disk after a plan that has failed to do so, for example because a server was offline for too long. This is a
 // plan of its own, which needs no approval: the approved plan contained the step.
 import { dayMs } from '../../../shared/lib/time.ts';
-import { type PlanRecord, stepsOf } from '../../../shared/model/plan.ts';
-import type { Volume } from '../../../shared/model/volume.ts';
+import { type PlanRecord, stepsOf } from '../../../shared/model/plan/plan.ts';
+import type { Volume } from '../../../shared/model/volume/volume.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { plansFor } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';

@@ -1,9 +1,9 @@
 // The first questions of the decision about a volume's space. They need only the volume itself, its history and its plans.
 
-import { describeStep } from '../../../shared/model/describe-step.ts';
-import { describeGoal } from '../../../shared/model/goal.ts';
-import { isUnderWay, type PlanRecord, stepsOf } from '../../../shared/model/plan.ts';
-import type { Policy } from '../../../shared/model/policy.ts';
+import { describeStep } from '../../../shared/model/plan/describe-step.ts';
+import { describeGoal } from '../../../shared/model/plan/goal.ts';
+import { isUnderWay, type PlanRecord, stepsOf } from '../../../shared/model/plan/plan.ts';
+import type { Policy } from '../../../shared/model/policy/policy.ts';
 import { waitForReclaim } from '../chores/reclaim-space.ts';
 import type { ClusterVolume } from '../cluster/cluster.ts';
 import { openPlansFor } from '../cluster/plan-index.ts';

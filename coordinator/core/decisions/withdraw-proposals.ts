@@ -1,6 +1,6 @@
 // Withdraws the policy's own proposals for a volume that needs nothing. The goals do that only above the threshold, to which an old
 // subvolume never returns.
-import type { PlanRecord } from '../../../shared/model/plan.ts';
+import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
 import { openPlansFor } from '../cluster/plan-index.ts';
 import { endPlan } from '../execution/cancel-plan.ts';
 import { fillRateOf, lastsForLeadTime } from '../growth/fill-rate.ts';

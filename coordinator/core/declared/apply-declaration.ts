@@ -1,9 +1,10 @@
 // Implements the declaration, one plan at a time. Applying the declaration is the approval. Pieces without a choice run automatically, and
 // a new volume and its disks are created as previewed. Failed plans are retried only when the declaration is applied again, except those for
 // shares.
-import { volumeOf } from '../../../shared/model/goal.ts';
+
 import type { VolumeName } from '../../../shared/model/names.ts';
-import type { PlanRecord } from '../../../shared/model/plan.ts';
+import { volumeOf } from '../../../shared/model/plan/goal.ts';
+import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { openPlans } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';

@@ -4,8 +4,8 @@ import { formatBytes, formatExactBytes } from '../../../shared/lib/bytes.ts';
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import { didYouMean } from '../../../shared/lib/did-you-mean.ts';
 import type { ErrorCode } from '../../../shared/lib/errors.ts';
-import { withFreeId } from '../../../shared/model/export-ids.ts';
 import type { VolumeId } from '../../../shared/model/names.ts';
+import { withFreeId } from '../../../shared/model/share/export-ids.ts';
 import {
   filesOfShare,
   mostShareClients,
@@ -15,18 +15,18 @@ import {
   type Share,
   type ShareKey,
   type ShareName,
-} from '../../../shared/model/share.ts';
-import { clientProblems, isUnspecified, sortedClients } from '../../../shared/model/share-clients.ts';
-import { noShares, type ShareIntents } from '../../../shared/model/share-intents.ts';
-import { longestOptionValue } from '../../../shared/model/volume-options.ts';
+} from '../../../shared/model/share/share.ts';
+import { clientProblems, isUnspecified, sortedClients } from '../../../shared/model/share/share-clients.ts';
+import { noShares, type ShareIntents } from '../../../shared/model/share/share-intents.ts';
+import { longestOptionValue } from '../../../shared/model/volume/volume-options.ts';
+import { allowOption, readAllowList } from '../clients/allow-list.ts';
+import { accessToSet, admits } from '../clients/share-access.ts';
 import { type Cluster, type ClusterVolume, volumeByName } from '../cluster/cluster.ts';
 import { isUseKnown, shareUseOf } from '../cluster/share-use.ts';
 import type { State } from '../cluster/state.ts';
 import { isDeclaredVolume, noSuchVolume } from '../cluster/unknown-names.ts';
 import { hadTimeToReport, whyVolumesUnknown } from '../cluster/unknown-volumes.ts';
 import { whyTooMuch } from '../growth/promised-space.ts';
-import { allowOption, readAllowList } from '../membership/allow-list.ts';
-import { accessToSet, admits } from '../membership/share-access.ts';
 import { whyNoShare } from './why-no-share.ts';
 
 export type ShareChange =

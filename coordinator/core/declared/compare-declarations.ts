@@ -2,16 +2,20 @@
 import { present } from '../../../shared/lib/assert.ts';
 import { compareText, sortedByText } from '../../../shared/lib/compare-text.ts';
 import { isSameJson } from '../../../shared/lib/same-json.ts';
-import { type DeclaredCluster, type Machine, machinesOf } from '../../../shared/model/declared-cluster.ts';
+import {
+  type DeclaredCluster,
+  type Machine,
+  machinesOf,
+} from '../../../shared/model/declared/declared-cluster.ts';
 import {
   type DeclaredDisk,
   describeDisk,
   slotsOf,
   type WithSlots,
-} from '../../../shared/model/declared-disks.ts';
-import type { DeclaredFirewall } from '../../../shared/model/declared-firewall.ts';
-import { type DeclaredVolume, sizeOf } from '../../../shared/model/declared-volumes.ts';
-import { parseVolumeType } from '../../../shared/model/volume-type.ts';
+} from '../../../shared/model/declared/declared-disks.ts';
+import type { DeclaredFirewall } from '../../../shared/model/declared/declared-firewall.ts';
+import { type DeclaredVolume, sizeOf } from '../../../shared/model/declared/declared-volumes.ts';
+import { parseVolumeType } from '../../../shared/model/volume/volume-type.ts';
 import { listed } from '../cluster/wording.ts';
 import { compareNfs } from './compare-nfs.ts';
 import { compareS3 } from './compare-s3.ts';

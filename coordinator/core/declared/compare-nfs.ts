@@ -1,5 +1,5 @@
 // Compares the NFS gateways of two declarations, for the review before the new one is applied.
-import type { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
+import type { DeclaredCluster } from '../../../shared/model/declared/declared-cluster.ts';
 import { listed } from '../cluster/wording.ts';
 import type { DeclarationChange } from './compare-declarations.ts';
 

@@ -3,13 +3,17 @@
 
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import { memoizeLast } from '../../../shared/lib/memoize.ts';
-import { type DeclaredCluster, type Machine, machinesOf } from '../../../shared/model/declared-cluster.ts';
-import { slotsOf } from '../../../shared/model/declared-disks.ts';
-import { declaresAnother } from '../../../shared/model/disk.ts';
-import type { Finding, FindingCode } from '../../../shared/model/finding.ts';
-import type { OfferedSlot } from '../../../shared/model/offered-slot.ts';
-import { seen } from '../../../shared/model/section.ts';
-import type { Slot } from '../../../shared/model/slot.ts';
+import {
+  type DeclaredCluster,
+  type Machine,
+  machinesOf,
+} from '../../../shared/model/declared/declared-cluster.ts';
+import { slotsOf } from '../../../shared/model/declared/declared-disks.ts';
+import type { Finding, FindingCode } from '../../../shared/model/findings/finding.ts';
+import { declaresAnother } from '../../../shared/model/report/disk.ts';
+import type { OfferedSlot } from '../../../shared/model/report/offered-slot.ts';
+import { seen } from '../../../shared/model/report/section.ts';
+import type { Slot } from '../../../shared/model/report/slot.ts';
 import { type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { listed } from '../cluster/wording.ts';

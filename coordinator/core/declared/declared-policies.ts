@@ -2,11 +2,15 @@
 // keep it in the declaration, so a later `mortar policy` takes precedence.
 import { didYouMean } from '../../../shared/lib/did-you-mean.ts';
 import type { PlacedProblem } from '../../../shared/lib/json-pointer.ts';
-import { type DeclaredCluster, machinesOf, ownerOfAlias } from '../../../shared/model/declared-cluster.ts';
+import {
+  type DeclaredCluster,
+  machinesOf,
+  ownerOfAlias,
+} from '../../../shared/model/declared/declared-cluster.ts';
 import { describeAlias, type VolumeName } from '../../../shared/model/names.ts';
-import { type Policy, policyProblems } from '../../../shared/model/policy.ts';
-import { changedSettings } from '../../../shared/model/policy-settings.ts';
-import { readPolicyTable, writePolicyTable } from '../../../shared/model/policy-table.ts';
+import { type Policy, policyProblems } from '../../../shared/model/policy/policy.ts';
+import { changedSettings } from '../../../shared/model/policy/policy-settings.ts';
+import { readPolicyTable, writePolicyTable } from '../../../shared/model/policy/policy-table.ts';
 import type { State } from '../cluster/state.ts';
 import { policyOf } from '../plans/policy-of.ts';
 import type { DeclarationChange } from './compare-declarations.ts';

@@ -3,12 +3,12 @@
 import { formatExactBytes, formatSizes } from '../../../shared/lib/bytes.ts';
 import type { PlacedProblem } from '../../../shared/lib/json-pointer.ts';
 import { isSameJson } from '../../../shared/lib/same-json.ts';
-import type { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
-import { type DeclaredShare, shareOf } from '../../../shared/model/declared-shares.ts';
-import { exportIdOf } from '../../../shared/model/export-ids.ts';
-import { changedSettings } from '../../../shared/model/policy-settings.ts';
-import type { Share } from '../../../shared/model/share.ts';
-import type { ShareIntents } from '../../../shared/model/share-intents.ts';
+import type { DeclaredCluster } from '../../../shared/model/declared/declared-cluster.ts';
+import { type DeclaredShare, shareOf } from '../../../shared/model/declared/declared-shares.ts';
+import { changedSettings } from '../../../shared/model/policy/policy-settings.ts';
+import { exportIdOf } from '../../../shared/model/share/export-ids.ts';
+import type { Share } from '../../../shared/model/share/share.ts';
+import type { ShareIntents } from '../../../shared/model/share/share-intents.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { changeShares } from './change-shares.ts';

@@ -3,7 +3,7 @@
 
 import type { PlacedProblem } from '../../../shared/lib/json-pointer.ts';
 import { pointerOf } from '../../../shared/lib/json-pointer.ts';
-import type { Declaration } from '../../../shared/model/declared-cluster.ts';
+import type { Declaration } from '../../../shared/model/declared/declared-cluster.ts';
 import { type Cluster, volumesNamed } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { compareVolume } from '../goals/compare-volume.ts';

@@ -2,10 +2,10 @@
 // declaration, and a volume that has to wait chooses its slots later.
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { isSameJson } from '../../../shared/lib/same-json.ts';
-import type { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
-import { describeDisk } from '../../../shared/model/declared-disks.ts';
-import { seen } from '../../../shared/model/section.ts';
-import { isBlankDisk } from '../../../shared/model/slot.ts';
+import type { DeclaredCluster } from '../../../shared/model/declared/declared-cluster.ts';
+import { describeDisk } from '../../../shared/model/declared/declared-disks.ts';
+import { seen } from '../../../shared/model/report/section.ts';
+import { isBlankDisk } from '../../../shared/model/report/slot.ts';
 import { type Cluster, serverNamed } from '../cluster/cluster.ts';
 import { slotsOfServer } from '../cluster/cluster-index.ts';
 import { listed } from '../cluster/wording.ts';

@@ -4,15 +4,19 @@
 import { compareText, sortedByText } from '../../../shared/lib/compare-text.ts';
 import { isLoopbackAddress, whyUnreachable } from '../../../shared/lib/ip-address.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
-import { type DeclaredCluster, machinesOf, namesOf } from '../../../shared/model/declared-cluster.ts';
+import {
+  type DeclaredCluster,
+  machinesOf,
+  namesOf,
+} from '../../../shared/model/declared/declared-cluster.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
-import type { NameResolution } from '../../../shared/model/network.ts';
-import { hasFailed } from '../../../shared/model/section.ts';
+import type { NameResolution } from '../../../shared/model/report/network.ts';
+import { hasFailed } from '../../../shared/model/report/section.ts';
 import type { Cluster, ClusterServer } from '../cluster/cluster.ts';
 import { whyVolumesUnknown } from '../cluster/unknown-volumes.ts';
 import { listed } from '../cluster/wording.ts';
-import { namesInGluster } from '../membership/known-names.ts';
-import { commonAddresses, resolvedNames } from '../membership/resolved-names.ts';
+import { namesInGluster } from '../pool/known-names.ts';
+import { commonAddresses, resolvedNames } from '../pool/resolved-names.ts';
 import { exportMounts } from './export-mounts.ts';
 import { slotsToDeclare } from './export-slots.ts';
 import { exportVolumes } from './export-volumes.ts';

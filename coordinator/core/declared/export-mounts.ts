@@ -2,13 +2,13 @@
 // allows it. Of their options, only those that the kernel shows are known.
 import { compareText, sortedByText } from '../../../shared/lib/compare-text.ts';
 import { isWithin } from '../../../shared/lib/mount-table.ts';
-import { type DeclaredCluster, machinesOf } from '../../../shared/model/declared-cluster.ts';
-import type { DeclaredMount } from '../../../shared/model/declared-mounts.ts';
-import { type GlusterMount, knownOptions } from '../../../shared/model/gluster-mount.ts';
-import { namesDirectory, whyNotMountPoint } from '../../../shared/model/mount-rules.ts';
+import { mountPointForS3 } from '../../../shared/model/configuration/s3-content.ts';
+import { type DeclaredCluster, machinesOf } from '../../../shared/model/declared/declared-cluster.ts';
+import type { DeclaredMount } from '../../../shared/model/declared/declared-mounts.ts';
+import { namesDirectory, whyNotMountPoint } from '../../../shared/model/declared/mount-rules.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
-import { mountPointForS3 } from '../../../shared/model/s3-content.ts';
-import { seen } from '../../../shared/model/section.ts';
+import { type GlusterMount, knownOptions } from '../../../shared/model/report/gluster-mount.ts';
+import { seen } from '../../../shared/model/report/section.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { mountObstacles } from './mount-obstacles.ts';
 

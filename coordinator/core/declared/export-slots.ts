@@ -1,12 +1,12 @@
 // Exports the slots of an undeclared server as a declaration. A blank disk is reported but left out, because declaring it would format it
 // at once.
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
-import type { DeclaredServer } from '../../../shared/model/declared-cluster.ts';
-import type { DeclaredDisk } from '../../../shared/model/declared-disks.ts';
-import type { SlotDisk } from '../../../shared/model/disk.ts';
-import { whyNoBrickPath } from '../../../shared/model/mount-rules.ts';
+import type { DeclaredServer } from '../../../shared/model/declared/declared-cluster.ts';
+import type { DeclaredDisk } from '../../../shared/model/declared/declared-disks.ts';
+import { whyNoBrickPath } from '../../../shared/model/declared/mount-rules.ts';
 import type { AbsolutePath } from '../../../shared/model/names.ts';
-import type { Slot } from '../../../shared/model/slot.ts';
+import type { SlotDisk } from '../../../shared/model/report/disk.ts';
+import type { Slot } from '../../../shared/model/report/slot.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { slotsOfServer } from '../cluster/cluster-index.ts';
 

@@ -1,15 +1,19 @@
 // Exports the existing volumes as declarations. Declared volumes stay as declared. Others are exported with their type, their number of
 // subvolumes and the options that were set manually.
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
-import { type DeclaredVolume, longestValue, mostSubvolumes } from '../../../shared/model/declared-volumes.ts';
+import {
+  type DeclaredVolume,
+  longestValue,
+  mostSubvolumes,
+} from '../../../shared/model/declared/declared-volumes.ts';
 import { longestNewName } from '../../../shared/model/names.ts';
-import { whyNeverSet } from '../../../shared/model/unsettable-options.ts';
-import { isVolumeOption, whyNoValue } from '../../../shared/model/volume-options.ts';
-import { describeVolumeType, parseVolumeType } from '../../../shared/model/volume-type.ts';
+import { whyNeverSet } from '../../../shared/model/volume/unsettable-options.ts';
+import { isVolumeOption, whyNoValue } from '../../../shared/model/volume/volume-options.ts';
+import { describeVolumeType, parseVolumeType } from '../../../shared/model/volume/volume-type.ts';
+import { allowOption } from '../clients/allow-list.ts';
+import { withoutShareAccess } from '../clients/share-access.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import { whyUnsupported } from '../gates/unsupported-volume.ts';
-import { allowOption } from '../membership/allow-list.ts';
-import { withoutShareAccess } from '../membership/share-access.ts';
 
 /** Options that Gluster itself sets when it creates a volume. */
 const ownOptions = new Set([

@@ -1,19 +1,19 @@
 // The clients of NFS and S3 that a change cuts off. A gateway reports its NFS connections, but not their shares. S3 clients do not stay
 // connected, so their allowed networks are named instead.
 import { isWithinNetwork, parseNetwork } from '../../../shared/lib/ip-network.ts';
-import { nfsPort } from '../../../shared/model/declared-nfs.ts';
-import { mostConnected } from '../../../shared/model/network.ts';
-import { type Risk, riskOf } from '../../../shared/model/risk.ts';
-import { seen } from '../../../shared/model/section.ts';
-import { mostShareClients, type Share } from '../../../shared/model/share.ts';
+import { nfsPort } from '../../../shared/model/declared/declared-nfs.ts';
+import { type Risk, riskOf } from '../../../shared/model/plan/risk.ts';
+import { mostConnected } from '../../../shared/model/report/network.ts';
+import { seen } from '../../../shared/model/report/section.ts';
+import { mostShareClients, type Share } from '../../../shared/model/share/share.ts';
+import { allowOption } from '../clients/allow-list.ts';
+import { directoriesBehind, exportedShares } from '../clients/exported-shares.ts';
+import { isInNetwork } from '../clients/volume-access.ts';
+import { whyUnsafeForObjects } from '../clients/whole-volume.ts';
 import { type Cluster, serverNamed, volumeByName } from '../cluster/cluster.ts';
 import { asDeclared } from '../cluster/declared-options.ts';
 import type { State } from '../cluster/state.ts';
 import { listed } from '../cluster/wording.ts';
-import { allowOption } from '../membership/allow-list.ts';
-import { directoriesBehind, exportedShares } from '../membership/exported-shares.ts';
-import { isInNetwork } from '../membership/volume-access.ts';
-import { whyUnsafeForObjects } from '../membership/whole-volume.ts';
 
 /** `cluster` is the view of `before`. */
 export function gatewayRisks(before: State, after: State, cluster: Cluster): Risk[] {

@@ -1,11 +1,11 @@
 // Refuses declared tags that differ by a few letters from one that slots have. Others may belong to servers that have not joined yet.
 import { misspeltFor } from '../../../shared/lib/did-you-mean.ts';
 import type { PlacedProblem } from '../../../shared/lib/json-pointer.ts';
-import type { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
-import { defaultPolicy } from '../../../shared/model/policy.ts';
-import { readPolicyTable } from '../../../shared/model/policy-table.ts';
-import { hasFailed } from '../../../shared/model/section.ts';
-import { noSuchTag } from '../../../shared/model/unknown-tag.ts';
+import type { DeclaredCluster } from '../../../shared/model/declared/declared-cluster.ts';
+import { noSuchTag } from '../../../shared/model/declared/unknown-tag.ts';
+import { defaultPolicy } from '../../../shared/model/policy/policy.ts';
+import { readPolicyTable } from '../../../shared/model/policy/policy-table.ts';
+import { hasFailed } from '../../../shared/model/report/section.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 
 /** The misspelt tags of the volumes in `declared`, for their first bricks and in their policies. */

@@ -3,9 +3,9 @@
 
 import type { PlacedProblem } from '../../../shared/lib/json-pointer.ts';
 import { isWithin } from '../../../shared/lib/mount-table.ts';
-import type { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
-import { slotsOf } from '../../../shared/model/declared-disks.ts';
-import { seen } from '../../../shared/model/section.ts';
+import type { DeclaredCluster } from '../../../shared/model/declared/declared-cluster.ts';
+import { slotsOf } from '../../../shared/model/declared/declared-disks.ts';
+import { seen } from '../../../shared/model/report/section.ts';
 import { type Cluster, serverNamed } from '../cluster/cluster.ts';
 
 export function mountObstacles(declared: DeclaredCluster, cluster: Cluster): PlacedProblem[] {

@@ -1,6 +1,10 @@
 // Finds names that Gluster itself uses for peers or bricks. Removing such a name from a declaration would break the volume, so it is
 // refused. It is also refused while it is unknown which names are in use.
-import { type DeclaredCluster, machinesOf, namesOf } from '../../../shared/model/declared-cluster.ts';
+import {
+  type DeclaredCluster,
+  machinesOf,
+  namesOf,
+} from '../../../shared/model/declared/declared-cluster.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { whyVolumesUnknown } from '../cluster/unknown-volumes.ts';
 

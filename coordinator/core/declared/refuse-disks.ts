@@ -5,10 +5,10 @@
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { canonicalJson } from '../../../shared/lib/canonical-json.ts';
 import type { PlacedProblem } from '../../../shared/lib/json-pointer.ts';
-import type { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
-import { type DeclaredDisk, describeDisk, slotsOf } from '../../../shared/model/declared-disks.ts';
-import { hasMarksOf, type SeenDisk } from '../../../shared/model/disk.ts';
-import { seen } from '../../../shared/model/section.ts';
+import type { DeclaredCluster } from '../../../shared/model/declared/declared-cluster.ts';
+import { type DeclaredDisk, describeDisk, slotsOf } from '../../../shared/model/declared/declared-disks.ts';
+import { hasMarksOf, type SeenDisk } from '../../../shared/model/report/disk.ts';
+import { seen } from '../../../shared/model/report/section.ts';
 import { type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
 import { listed } from '../cluster/wording.ts';

@@ -1,18 +1,12 @@
 // Finds declared mounts that the access list of their volume does not admit. This is checked when a declaration is submitted, so a stored one
 // still opens. A client passes if any of its addresses, or a name that Mortar cannot resolve, may admit it.
 import { type PlacedProblem, pointerOf } from '../../../shared/lib/json-pointer.ts';
-import type { DeclaredCluster, Machine } from '../../../shared/model/declared-cluster.ts';
-import { seen } from '../../../shared/model/section.ts';
+import type { DeclaredCluster, Machine } from '../../../shared/model/declared/declared-cluster.ts';
+import { seen } from '../../../shared/model/report/section.ts';
+import { allowOption } from '../clients/allow-list.ts';
+import { accessOf, type KnownNames, knownNames, mayMount, rejectOption } from '../clients/volume-access.ts';
 import { type Cluster, serverNamed } from '../cluster/cluster.ts';
 import { asDeclared } from '../cluster/declared-options.ts';
-import { allowOption } from '../membership/allow-list.ts';
-import {
-  accessOf,
-  type KnownNames,
-  knownNames,
-  mayMount,
-  rejectOption,
-} from '../membership/volume-access.ts';
 
 /** The mounts that `declared` itself shuts out, each with the position of the list. */
 export function refusedMounts(declared: DeclaredCluster, cluster: Cluster): PlacedProblem[] {

@@ -1,8 +1,8 @@
 // What is left to do for shares, as pieces of work like those of the declaration, and what remains when it is done.
 
 import type { VolumeName } from '../../../shared/model/names.ts';
-import type { DeletedShare, ShareIntents } from '../../../shared/model/share-intents.ts';
-import type { Step } from '../../../shared/model/step.ts';
+import type { Step } from '../../../shared/model/plan/step.ts';
+import type { DeletedShare, ShareIntents } from '../../../shared/model/share/share-intents.ts';
 import {
   type Cluster,
   type ClusterServer,

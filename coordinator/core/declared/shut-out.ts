@@ -5,12 +5,16 @@
 import { isLoopbackAddress } from '../../../shared/lib/ip-address.ts';
 import { isWithinNetwork, parseNetwork } from '../../../shared/lib/ip-network.ts';
 import type { PlacedProblem } from '../../../shared/lib/json-pointer.ts';
-import { type DeclaredCluster, machinesOf, namesOf } from '../../../shared/model/declared-cluster.ts';
-import { hasFailed, seen } from '../../../shared/model/section.ts';
+import {
+  type DeclaredCluster,
+  machinesOf,
+  namesOf,
+} from '../../../shared/model/declared/declared-cluster.ts';
+import { hasFailed, seen } from '../../../shared/model/report/section.ts';
 import { type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
 import { listed, listNames } from '../cluster/wording.ts';
 import { compileFirewall } from '../configuration/firewall-allow-list.ts';
-import { answersByName } from '../membership/resolved-names.ts';
+import { answersByName } from '../pool/resolved-names.ts';
 import type { DeclarationChange } from './compare-declarations.ts';
 
 export interface ShutOut {

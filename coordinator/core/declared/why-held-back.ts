@@ -1,7 +1,7 @@
 // Why a piece of the declaration is not worked on now: its last plan failed or has just ended, or the difference is a manual change that is
 // only to be reported.
-import { volumeOf } from '../../../shared/model/goal.ts';
-import type { Plan, PlanRecord } from '../../../shared/model/plan.ts';
+import { volumeOf } from '../../../shared/model/plan/goal.ts';
+import type { Plan, PlanRecord } from '../../../shared/model/plan/plan.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { plansNaming } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';

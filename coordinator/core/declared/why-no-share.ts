@@ -1,15 +1,16 @@
 // Why a volume cannot get a new share, whatever its name and size.
-import { describeSecondQuota, servesOneQuota } from '../../../shared/model/quota-daemon.ts';
-import type { Share } from '../../../shared/model/share.ts';
-import { hasQuota } from '../../../shared/model/volume.ts';
+
+import type { Share } from '../../../shared/model/share/share.ts';
+import { describeSecondQuota, servesOneQuota } from '../../../shared/model/volume/quota-daemon.ts';
+import { hasQuota } from '../../../shared/model/volume/volume.ts';
+import { allowOption } from '../clients/allow-list.ts';
+import { whyUnsafeForObjects } from '../clients/whole-volume.ts';
 import { type Cluster, type ClusterVolume, serverNamed } from '../cluster/cluster.ts';
 import { declaredOptions } from '../cluster/declared-options.ts';
 import type { State } from '../cluster/state.ts';
 import { isDeclaredVolume } from '../cluster/unknown-names.ts';
 import { whyUnsupported } from '../gates/unsupported-volume.ts';
-import { allowOption } from '../membership/allow-list.ts';
-import { poolOf } from '../membership/pool.ts';
-import { whyUnsafeForObjects } from '../membership/whole-volume.ts';
+import { poolOf } from '../pool/pool.ts';
 
 /** One sentence, or null if it can. `real` is undefined while the volume is only declared. */
 export function whyNoShare(

@@ -3,14 +3,14 @@
 import { formatExactBytes } from '../../../shared/lib/bytes.ts';
 import { atTime } from '../../../shared/lib/time.ts';
 import type { VolumeName } from '../../../shared/model/names.ts';
-import type { ShareName } from '../../../shared/model/share.ts';
-import type { Step } from '../../../shared/model/step.ts';
+import type { Step } from '../../../shared/model/plan/step.ts';
+import type { ShareName } from '../../../shared/model/share/share.ts';
+import { allowOption } from '../clients/allow-list.ts';
 import { type Cluster, volumeByName } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { dueShareSteps, shareSteps } from '../goals/set-shares-goal.ts';
 import { type Attempts, mostAttempts, shareAttempts, sharePlans } from '../goals/share-attempts.ts';
 import { aggregateOption } from '../goals/share-options.ts';
-import { allowOption } from '../membership/allow-list.ts';
 import { whyNotConsented } from '../plans/access-risks.ts';
 
 export type Held =

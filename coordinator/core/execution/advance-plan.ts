@@ -2,9 +2,9 @@
 // done. At most one order is in flight, except for brick directories. A sent order proves nothing, so a coordinator that was killed at any
 // point resumes with the same result.
 
-import type { Order } from '../../../shared/model/order.ts';
-import { type PlanRecord, type StepProgress, stepsOf } from '../../../shared/model/plan.ts';
-import type { Step } from '../../../shared/model/step.ts';
+import type { Order } from '../../../shared/model/plan/order.ts';
+import { type PlanRecord, type StepProgress, stepsOf } from '../../../shared/model/plan/plan.ts';
+import type { Step } from '../../../shared/model/plan/step.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { movesFiles } from '../plans/check-move.ts';

@@ -2,10 +2,10 @@
 // nothing.
 
 import { atTime } from '../../../shared/lib/time.ts';
-import type { Plan, StepProgress } from '../../../shared/model/plan.ts';
-import { balanceWindowOf } from '../../../shared/model/policy.ts';
-import type { Step, StepKind, StepOf } from '../../../shared/model/step.ts';
-import { nextOpening } from '../../../shared/model/window.ts';
+import type { Plan, StepProgress } from '../../../shared/model/plan/plan.ts';
+import type { Step, StepKind, StepOf } from '../../../shared/model/plan/step.ts';
+import { balanceWindowOf } from '../../../shared/model/policy/policy.ts';
+import { nextOpening } from '../../../shared/model/policy/window.ts';
 import { type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { listsWholePool } from '../cluster/unknown-volumes.ts';

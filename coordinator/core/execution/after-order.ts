@@ -1,9 +1,9 @@
 // Decides what follows an order, as a table of its result and of what the reports show. An order without an outcome may still be running,
 // so the pool is not changed meanwhile. A missing effect counts only if every witness has looked since the order ended.
 import { assert, present } from '../../../shared/lib/assert.ts';
-import type { Outcome } from '../../../shared/model/order.ts';
-import type { StepProgress } from '../../../shared/model/plan.ts';
-import type { StepKind } from '../../../shared/model/step.ts';
+import type { Outcome } from '../../../shared/model/plan/order.ts';
+import type { StepProgress } from '../../../shared/model/plan/plan.ts';
+import type { StepKind } from '../../../shared/model/plan/step.ts';
 import { changesSeenAt } from '../cluster/server-clock.ts';
 import { listed } from '../cluster/wording.ts';
 import type { ObservedStep } from './advance-step.ts';

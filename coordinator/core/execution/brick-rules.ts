@@ -1,16 +1,16 @@
 // The rules of the steps that create a volume, add bricks to it or replace one of them. They are done when every server that must show the
 // change shows it, with one configuration. If the volume has other bricks than the plan expects, the plan fails.
-import { type BrickName, includesBrick } from '../../../shared/model/goal.ts';
-import type { StepOf } from '../../../shared/model/step.ts';
-import type { Volume } from '../../../shared/model/volume.ts';
+import { type BrickName, includesBrick } from '../../../shared/model/plan/goal.ts';
+import type { StepOf } from '../../../shared/model/plan/step.ts';
+import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { brickSpec, type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
 import { whyNoNewBricks } from '../gates/new-bricks.ts';
 import { whyBrickOutdated } from '../gates/outdated-brick.ts';
 import { closedCreationGates } from '../gates/pool-gates.ts';
 import { closedReplacementGates } from '../gates/replacement-gates.ts';
 import { closedGrowthGates } from '../gates/volume-gates.ts';
-import { findBrick } from '../membership/brick-in-set.ts';
-import { livingMembers, offlineMembers, type PoolMember, poolOf, poolWith } from '../membership/pool.ts';
+import { livingMembers, offlineMembers, type PoolMember, poolOf, poolWith } from '../pool/pool.ts';
+import { findBrick } from '../redundancy/brick-in-set.ts';
 import { byOthers, observeChange } from './observe-change.ts';
 import { observeBeforeAdding } from './observe-new-bricks.ts';
 import { whyFilesAwaited, withDirectoryJob } from './protect-clients.ts';

@@ -2,7 +2,7 @@
 // avoid the directories, and only the layout of old directories may lack the bricks. Long work is stopped first, and orders in flight are
 // withdrawn.
 import type { PlanId } from '../../../shared/model/names.ts';
-import { isUnderWay, type PlanRecord } from '../../../shared/model/plan.ts';
+import { isUnderWay, type PlanRecord } from '../../../shared/model/plan/plan.ts';
 import type { State } from '../cluster/state.ts';
 import { changePlan, type PlanChange } from '../plans/change-plan.ts';
 import { mayRunUntil } from './latest-possible-end.ts';

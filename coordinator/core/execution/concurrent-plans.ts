@@ -5,9 +5,9 @@
 // A retirement moves the bricks of many volumes one after the other, so it does not hold back the expansion of its own volumes either: it
 // waits for that before it changes the volume again. Only a volume whose cluster.min-free-disk it has lowered has to wait for it.
 import { minuteMs } from '../../../shared/lib/time.ts';
-import { concerns, volumeOf } from '../../../shared/model/goal.ts';
-import { type PlanRecord, type StepProgress, stepsOf } from '../../../shared/model/plan.ts';
-import type { Step, StepKind } from '../../../shared/model/step.ts';
+import { concerns, volumeOf } from '../../../shared/model/plan/goal.ts';
+import { type PlanRecord, type StepProgress, stepsOf } from '../../../shared/model/plan/plan.ts';
+import type { Step, StepKind } from '../../../shared/model/plan/step.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { whyHalfAdded } from '../cluster/unread.ts';

@@ -1,12 +1,12 @@
 // The rule of a detach-peer step. It is done when no online member of the pool lists the server as a peer. It may run once no volume has a
 // brick on the server.
-import type { StepOf } from '../../../shared/model/step.ts';
+import type { StepOf } from '../../../shared/model/plan/step.ts';
 import { brickSpec, type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
 import { describeUnread, unreadOn } from '../cluster/unread.ts';
 import { listed, listNames } from '../cluster/wording.ts';
 import { whyNotDetachable } from '../gates/detach-gate.ts';
 import { closedPoolGates, hiddenFrom } from '../gates/pool-gates.ts';
-import { hasPeer, poolWith } from '../membership/pool.ts';
+import { hasPeer, poolWith } from '../pool/pool.ts';
 import { changeByCommand, partial, type StepRule, unknown } from './step-rule.ts';
 
 type DetachPeer = StepOf<'detach-peer'>;

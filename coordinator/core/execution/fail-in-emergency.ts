@@ -1,6 +1,6 @@
 // Ends a move that cannot restart because of half-moved files, if its volume must grow: no bricks are added while its plan is in progress.
-import type { StepProgress } from '../../../shared/model/plan.ts';
-import type { Step } from '../../../shared/model/step.ts';
+import type { StepProgress } from '../../../shared/model/plan/plan.ts';
+import type { Step } from '../../../shared/model/plan/step.ts';
 import { type Cluster, volumeById } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { describeHalfMoved, whyHalfMoved } from '../gates/half-moved.ts';

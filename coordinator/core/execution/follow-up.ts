@@ -1,5 +1,5 @@
 // Repairs a side effect of a step whose own effect was seen. From then on the step cannot fail, whatever the orders and reports say.
-import type { StepKind } from '../../../shared/model/step.ts';
+import type { StepKind } from '../../../shared/model/plan/step.ts';
 import { serverNamed } from '../cluster/cluster.ts';
 import type { ObservedStep } from './advance-step.ts';
 import { mayRunUntil, onThisClock } from './latest-possible-end.ts';

@@ -1,7 +1,8 @@
 // Notices that a heal has filled the disk of its new brick. GlusterFS then retries forever, and the plan would hold back an expansion.
-import { answering, type Filesystem, lacksInodes } from '../../../shared/model/filesystem.ts';
-import { seen } from '../../../shared/model/section.ts';
-import type { StepOf } from '../../../shared/model/step.ts';
+
+import type { StepOf } from '../../../shared/model/plan/step.ts';
+import { answering, type Filesystem, lacksInodes } from '../../../shared/model/report/filesystem.ts';
+import { seen } from '../../../shared/model/report/section.ts';
 import { brickSpec, type ClusterBrick } from '../cluster/cluster.ts';
 import { failed, running, type StepObservation } from './step-rule.ts';
 

@@ -1,10 +1,10 @@
 // Notices that a heal makes no progress. GlusterFS retries some files forever, such as those in split-brain, and reports no error.
 import { minuteMs } from '../../../shared/lib/time.ts';
-import { estimateFiles, mostPendingHeals } from '../../../shared/model/brick.ts';
-import type { HealProgress, StepProgress } from '../../../shared/model/plan.ts';
-import type { Step, StepOf } from '../../../shared/model/step.ts';
+import type { HealProgress, StepProgress } from '../../../shared/model/plan/plan.ts';
+import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
+import { estimateFiles, mostPendingHeals } from '../../../shared/model/report/brick.ts';
 import type { Cluster, ClusterBrick } from '../cluster/cluster.ts';
-import { isHealingOff } from '../membership/heal-daemons.ts';
+import { isHealingOff } from '../redundancy/heal-daemons.ts';
 import { findSet, isSeenUp } from './heal-rule.ts';
 import { onThisClock } from './latest-possible-end.ts';
 

@@ -3,18 +3,18 @@
 // as the others.
 
 import { minuteMs } from '../../../shared/lib/time.ts';
-import { estimateFiles, lingeringMs } from '../../../shared/model/brick.ts';
-import { includesBrick } from '../../../shared/model/goal.ts';
-import type { StepProgress } from '../../../shared/model/plan.ts';
-import type { StepOf } from '../../../shared/model/step.ts';
-import type { Volume } from '../../../shared/model/volume.ts';
+import { includesBrick } from '../../../shared/model/plan/goal.ts';
+import type { StepProgress } from '../../../shared/model/plan/plan.ts';
+import type { StepOf } from '../../../shared/model/plan/step.ts';
+import { estimateFiles, lingeringMs } from '../../../shared/model/report/brick.ts';
+import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { brickSpec, type Cluster, type ClusterBrick, serverNamed, volumeById } from '../cluster/cluster.ts';
 import { ageOf, changesSeenAt } from '../cluster/server-clock.ts';
 import { listBricks } from '../cluster/wording.ts';
 import { startsFullHeal, unhealed } from '../gates/heal-backlog.ts';
-import { type BrickInSet, findBrick } from '../membership/brick-in-set.ts';
-import { whyHealingOff } from '../membership/heal-daemons.ts';
-import { holdsUnderHalf, lastCounted } from '../membership/unfilled-bricks.ts';
+import { type BrickInSet, findBrick } from '../redundancy/brick-in-set.ts';
+import { whyHealingOff } from '../redundancy/heal-daemons.ts';
+import { holdsUnderHalf, lastCounted } from '../redundancy/unfilled-bricks.ts';
 import { observeFullDisk } from './full-heal-disk.ts';
 import { latestPossibleEnd } from './latest-possible-end.ts';
 import { failed, running, type StepObservation, type StepRule, unknown, type WorkDone } from './step-rule.ts';

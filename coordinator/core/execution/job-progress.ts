@@ -6,8 +6,8 @@ import {
   type PlanRecord,
   type StepProgress,
   stepsOf,
-} from '../../../shared/model/plan.ts';
-import type { Step } from '../../../shared/model/step.ts';
+} from '../../../shared/model/plan/plan.ts';
+import type { Step } from '../../../shared/model/plan/step.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { stuckSince } from './heal-progress.ts';
 import type { WorkDone } from './step-rule.ts';

@@ -3,8 +3,8 @@
 // earlier coordinator, is an unknown time ago, so it counts from when the clock became steady. This way no plan waits for a time that lies a
 // month ahead, and none times out because the clock has jumped.
 import { minuteMs } from '../../../shared/lib/time.ts';
-import type { Outcome } from '../../../shared/model/order.ts';
-import type { StepProgress } from '../../../shared/model/plan.ts';
+import type { Outcome } from '../../../shared/model/plan/order.ts';
+import type { StepProgress } from '../../../shared/model/plan/plan.ts';
 import type { State } from '../cluster/state.ts';
 
 /** The longest run of any step on its server, with all its commands: at most four gluster commands of 150 s each. */

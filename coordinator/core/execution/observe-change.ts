@@ -3,12 +3,12 @@
 // and the same configuration.
 
 import { counted } from '../../../shared/lib/counted.ts';
-import type { Volume } from '../../../shared/model/volume.ts';
+import type { Volume } from '../../../shared/model/volume/volume.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import { whyHalfAdded } from '../cluster/unread.ts';
 import { freshReportsOf, type VolumeReport } from '../cluster/volume-reports.ts';
 import { listNames } from '../cluster/wording.ts';
-import { offlineMembers, type PoolMember, poolOf } from '../membership/pool.ts';
+import { offlineMembers, type PoolMember, poolOf } from '../pool/pool.ts';
 import {
   failed,
   partial,

@@ -1,10 +1,10 @@
 // Checks the servers and filesystems of new bricks right before they join a volume. A plan can be paused or wait for days, and a brick that an operator replaces
 // meanwhile does not change the number of bricks.
-import { placeOf, slotPathOf } from '../../../shared/model/goal.ts';
-import type { StepOf } from '../../../shared/model/step.ts';
+import { placeOf, slotPathOf } from '../../../shared/model/plan/goal.ts';
+import type { StepOf } from '../../../shared/model/plan/step.ts';
 import { brickSpec, bricksOf, type Cluster, type ClusterVolume } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
-import { findBrick } from '../membership/brick-in-set.ts';
+import { findBrick } from '../redundancy/brick-in-set.ts';
 import { byOthers, observeAbsent } from './observe-change.ts';
 import { failed, type StepObservation } from './step-rule.ts';
 

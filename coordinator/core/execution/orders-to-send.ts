@@ -1,8 +1,8 @@
 // The orders that are sent to the servers. Each is repeated until its outcome is known, because the bus may lose messages. An order that is
 // no longer wanted is withdrawn, and the server answers that it never began, or with its outcome.
 
-import type { Order } from '../../../shared/model/order.ts';
-import type { PlanRecord } from '../../../shared/model/plan.ts';
+import type { Order } from '../../../shared/model/plan/order.ts';
+import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
 import type { State } from '../cluster/state.ts';
 import { runningPlans } from '../plans/stored-plans.ts';
 import { latestPossibleEnd, mayRunUntil } from './latest-possible-end.ts';

@@ -1,7 +1,7 @@
 // Repeats the search for remaining files if the commit of a removal had to wait. A client that has missed the removal still creates
 // files on the leaving bricks, and the commit would drop them.
-import type { PlanRecord, StepProgress } from '../../../shared/model/plan.ts';
-import type { Step } from '../../../shared/model/step.ts';
+import type { PlanRecord, StepProgress } from '../../../shared/model/plan/plan.ts';
+import type { Step } from '../../../shared/model/plan/step.ts';
 import type { State } from '../cluster/state.ts';
 import { epochOf, withRedone, withStep } from './step-progress.ts';
 

@@ -1,8 +1,8 @@
 // Creates the directories of new bricks on several servers at the same time. They change nothing in the pool and do not depend on each other.
 // A directory can only time out or fail its plan as the current step (advance-plan.ts).
-import type { Order, Outcome } from '../../../shared/model/order.ts';
-import type { PlanRecord, StepProgress } from '../../../shared/model/plan.ts';
-import type { Step } from '../../../shared/model/step.ts';
+import type { Order, Outcome } from '../../../shared/model/plan/order.ts';
+import type { PlanRecord, StepProgress } from '../../../shared/model/plan/plan.ts';
+import type { Step } from '../../../shared/model/plan/step.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { nextTransition } from './advance-step.ts';

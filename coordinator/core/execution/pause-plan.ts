@@ -1,7 +1,7 @@
 // Pauses and resumes a plan. A paused plan gives no orders, but the result of an order in flight is still recorded. Its change may be half
 // done, so it prevents the same changes of its volumes as before (concurrent-plans.ts).
 import type { PlanId } from '../../../shared/model/names.ts';
-import type { PlanRecord } from '../../../shared/model/plan.ts';
+import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
 import type { State } from '../cluster/state.ts';
 import { describeFreeze, describeMaintenance } from '../gates/pool-gates.ts';
 import { changePlan, type PlanChange } from '../plans/change-plan.ts';

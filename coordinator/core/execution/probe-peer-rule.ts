@@ -1,14 +1,15 @@
 // The rule of a probe-peer step. It is done when both servers list each other as connected members, and the server that ran it lists the
 // new one by its canonical name.
-import type { Gluster, Peer } from '../../../shared/model/gluster.ts';
-import type { StepOf } from '../../../shared/model/step.ts';
+
+import type { StepOf } from '../../../shared/model/plan/step.ts';
+import type { Gluster, Peer } from '../../../shared/model/report/gluster.ts';
 import { type ClusterServer, serverNamed } from '../cluster/cluster.ts';
 import { describeUnread, unreadOn } from '../cluster/unread.ts';
 import { closedPoolGates } from '../gates/pool-gates.ts';
-import { describePeerState } from '../membership/disconnected.ts';
-import { findClones } from '../membership/find-clones.ts';
-import { whyTooNewToJoin } from '../membership/mixed-versions.ts';
-import { knowsAs } from '../membership/peer-names.ts';
+import { describePeerState } from '../pool/disconnected.ts';
+import { findClones } from '../pool/find-clones.ts';
+import { whyTooNewToJoin } from '../pool/mixed-versions.ts';
+import { knowsAs } from '../pool/peer-names.ts';
 import {
   changeByCommand,
   failed,

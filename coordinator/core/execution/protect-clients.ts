@@ -1,7 +1,8 @@
 // What an add-brick waits for, so that it harms nothing that clients have: the work on the directories, and deleted files that are still open.
-import { describeDirectoryJob } from '../../../shared/model/directory-job.ts';
-import type { Plan, PlanRecord, StepProgress } from '../../../shared/model/plan.ts';
-import type { StepOf } from '../../../shared/model/step.ts';
+
+import type { Plan, PlanRecord, StepProgress } from '../../../shared/model/plan/plan.ts';
+import type { StepOf } from '../../../shared/model/plan/step.ts';
+import { describeDirectoryJob } from '../../../shared/model/report/directory-job.ts';
 import { type Cluster, type ClusterVolume, volumeById } from '../cluster/cluster.ts';
 import { whyOpenFilesLost } from '../cluster/deleted-files.ts';
 import { directoryJobsIn } from '../cluster/directory-jobs.ts';

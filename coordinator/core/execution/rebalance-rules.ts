@@ -3,9 +3,9 @@
 // without a brick. So the task's id identifies our task, and servers without bricks are ignored.
 
 import { counted } from '../../../shared/lib/counted.ts';
-import type { StepProgress } from '../../../shared/model/plan.ts';
-import type { Step, StepOf } from '../../../shared/model/step.ts';
-import { isTaskActive, type RebalanceStatus, type Volume } from '../../../shared/model/volume.ts';
+import type { StepProgress } from '../../../shared/model/plan/plan.ts';
+import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
+import { isTaskActive, type RebalanceStatus, type Volume } from '../../../shared/model/volume/volume.ts';
 import { brickSpec, bricksOf, type Cluster, type ClusterServer, volumeById } from '../cluster/cluster.ts';
 import { changesSeenAt } from '../cluster/server-clock.ts';
 import { freshReportsOf, type VolumeReport } from '../cluster/volume-reports.ts';

@@ -2,17 +2,17 @@
 // others always show its id and "not started". Gluster reports a removal as complete even if some files could not be moved, so failures end
 // the plan and the removal is stopped: the bricks stay and accept files again. A task that fails without a failed file is started again.
 import { isSameJson } from '../../../shared/lib/same-json.ts';
-import { includesBrick } from '../../../shared/model/goal.ts';
-import type { StepProgress } from '../../../shared/model/plan.ts';
-import type { StepOf } from '../../../shared/model/step.ts';
-import { isTaskActive, type Volume } from '../../../shared/model/volume.ts';
+import { includesBrick } from '../../../shared/model/plan/goal.ts';
+import type { StepProgress } from '../../../shared/model/plan/plan.ts';
+import type { StepOf } from '../../../shared/model/plan/step.ts';
+import { isTaskActive, type Volume } from '../../../shared/model/volume/volume.ts';
 import { bricksOf, type ClusterVolume, volumeById } from '../cluster/cluster.ts';
 import { freshReportsOf, type VolumeReport } from '../cluster/volume-reports.ts';
 import { listed, listNames } from '../cluster/wording.ts';
 import { describeSearch, noteRestart } from '../gates/half-moved.ts';
 import { whyFilesHidden } from '../gates/rebalance-gates.ts';
 import { closedShrinkGates } from '../gates/shrink-gates.ts';
-import { offlineMembers, poolOf } from '../membership/pool.ts';
+import { offlineMembers, poolOf } from '../pool/pool.ts';
 import { filesMoved } from './files-moved.ts';
 import { listServers, observeAbsent, observeAgreement, observeVolume } from './observe-change.ts';
 import { whySessionRuns } from './session-rules.ts';

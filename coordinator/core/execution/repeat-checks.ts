@@ -1,18 +1,18 @@
 // Repeats the checks of an approval that prevent harm and are not gates, right before the order. The checks of a whole plan cannot be
 // repeated, because its earlier steps have changed what they expect.
-import { placeOf } from '../../../shared/model/goal.ts';
-import type { Plan } from '../../../shared/model/plan.ts';
-import type { Step, StepOf } from '../../../shared/model/step.ts';
+import { placeOf } from '../../../shared/model/plan/goal.ts';
+import type { Plan } from '../../../shared/model/plan/plan.ts';
+import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
-import { findBrick } from '../membership/brick-in-set.ts';
-import { poolOf } from '../membership/pool.ts';
 import { checkLimit, movesFiles } from '../plans/check-move.ts';
 import { checkPlace, sharesFilesystem } from '../plans/check-place.ts';
 import { checkSlot, type SlotContext } from '../plans/check-slot.ts';
 import { contextOf } from '../plans/policy-of.ts';
 import { whyOntoItself } from '../plans/session-steps.ts';
 import { describeViolation, type Violation } from '../plans/violation.ts';
+import { poolOf } from '../pool/pool.ts';
+import { findBrick } from '../redundancy/brick-in-set.ts';
 import { volumeOfStep } from './step-rule.ts';
 
 /** Why `step` of `plan` would not be approved now, in one sentence; null if it would. */

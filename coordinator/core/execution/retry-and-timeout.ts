@@ -2,8 +2,8 @@
 
 import { sha256Hex } from '../../../shared/lib/hash.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';
-import type { Outcome } from '../../../shared/model/order.ts';
-import type { StepProgress } from '../../../shared/model/plan.ts';
+import type { Outcome } from '../../../shared/model/plan/order.ts';
+import type { StepProgress } from '../../../shared/model/plan/plan.ts';
 import type { State } from '../cluster/state.ts';
 import { onThisClock } from './latest-possible-end.ts';
 import type { StepObservation, Transition } from './step-rule.ts';

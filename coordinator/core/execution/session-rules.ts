@@ -3,8 +3,8 @@
 
 import { atTime } from '../../../shared/lib/time.ts';
 import type { VolumeId } from '../../../shared/model/names.ts';
-import { targetSpec } from '../../../shared/model/replication.ts';
-import type { StepOf } from '../../../shared/model/step.ts';
+import type { StepOf } from '../../../shared/model/plan/step.ts';
+import { targetSpec } from '../../../shared/model/report/replication.ts';
 import { type Cluster, volumeById } from '../cluster/cluster.ts';
 import { type ReplicaState, replicasOf, shortDelayMs } from '../cluster/volume-replicas.ts';
 import { listed } from '../cluster/wording.ts';

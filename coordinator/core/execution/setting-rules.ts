@@ -1,8 +1,8 @@
 // The rules of steps that set an option or the throttle of a volume, or start it. They are done when every server shows the change, with
 // one configuration. Bricks that do not come up are reported as findings. A running task adopts a new throttle at once.
-import type { StepOf } from '../../../shared/model/step.ts';
-import type { Volume } from '../../../shared/model/volume.ts';
-import { isSameValue } from '../../../shared/model/volume-options.ts';
+import type { StepOf } from '../../../shared/model/plan/step.ts';
+import type { Volume } from '../../../shared/model/volume/volume.ts';
+import { isSameValue } from '../../../shared/model/volume/volume-options.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import { closedGates, gatesWithoutOptions, type VolumeGateName } from '../gates/volume-gates.ts';
 import { observeChange } from './observe-change.ts';

@@ -1,10 +1,10 @@
 // Completes a step with what was unknown when its plan was written.
-import type { PlanRecord, StepProgress } from '../../../shared/model/plan.ts';
-import type { Step, StepOf } from '../../../shared/model/step.ts';
+import type { PlanRecord, StepProgress } from '../../../shared/model/plan/plan.ts';
+import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
+import { allowOption } from '../clients/allow-list.ts';
+import { withPresentAccess } from '../clients/share-access.ts';
 import { type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
-import { allowOption } from '../membership/allow-list.ts';
-import { withPresentAccess } from '../membership/share-access.ts';
 import { withAddedBricks } from './added-bricks.ts';
 import { restartsHeal } from './heal-rule.ts';
 import { sparingOpenFiles } from './protect-clients.ts';

@@ -1,8 +1,8 @@
 // Updates a plan's record when steps are ordered, done or redone. Records are immutable: each function returns a new record, or the same
 // object if nothing changes, so an activation saves only changes.
-import { type Order, ticketLifeMs } from '../../../shared/model/order.ts';
-import type { PlanRecord, StepProgress } from '../../../shared/model/plan.ts';
-import type { Step } from '../../../shared/model/step.ts';
+import { type Order, ticketLifeMs } from '../../../shared/model/plan/order.ts';
+import type { PlanRecord, StepProgress } from '../../../shared/model/plan/plan.ts';
+import type { Step } from '../../../shared/model/plan/step.ts';
 import { type Cluster, serverNamed } from '../cluster/cluster.ts';
 import { lateBy } from '../cluster/server-clock.ts';
 import { movesFiles } from '../plans/check-move.ts';

@@ -1,10 +1,10 @@
 // What each kind of step defines: how its effect is detected, when it may be ordered, what its outcome proves and how it is stopped. All
 // other code asks here, so a new kind needs only one file.
 
-import type { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
+import type { DeclaredCluster } from '../../../shared/model/declared/declared-cluster.ts';
 import type { VolumeId } from '../../../shared/model/names.ts';
-import type { StepProgress } from '../../../shared/model/plan.ts';
-import type { Step, StepKind, StepOf } from '../../../shared/model/step.ts';
+import type { StepProgress } from '../../../shared/model/plan/plan.ts';
+import type { Step, StepKind, StepOf } from '../../../shared/model/plan/step.ts';
 import {
   type Cluster,
   type ClusterServer,
@@ -13,7 +13,7 @@ import {
   volumeById,
 } from '../cluster/cluster.ts';
 import { closedGates, type VolumeGateName } from '../gates/volume-gates.ts';
-import { poolOf } from '../membership/pool.ts';
+import { poolOf } from '../pool/pool.ts';
 
 /** What the reports show of a step's effect. */
 export type StepObservation =

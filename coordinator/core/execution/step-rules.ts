@@ -1,5 +1,5 @@
 // The rule of each kind of step, and the only source of their progress. The compiler checks that the table is complete.
-import type { Step, StepKind, StepOf } from '../../../shared/model/step.ts';
+import type { Step, StepKind, StepOf } from '../../../shared/model/plan/step.ts';
 import { lowersLimit } from '../plans/free-disk-limit.ts';
 import { addBrickRule, createVolumeRule, replaceBrickRule } from './brick-rules.ts';
 import { detachPeerRule } from './detach-peer-rule.ts';

@@ -1,8 +1,8 @@
 // Finds work of a plan that does not end automatically, and the steps that stop it. A removal that is neither committed nor stopped keeps
 // new files off its bricks forever, and a rebalance blocks every other change of its volume.
 import { present } from '../../../shared/lib/assert.ts';
-import type { PlanRecord, StepProgress } from '../../../shared/model/plan.ts';
-import type { Step } from '../../../shared/model/step.ts';
+import type { PlanRecord, StepProgress } from '../../../shared/model/plan/plan.ts';
+import type { Step } from '../../../shared/model/plan/step.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { changesSeenAt } from '../cluster/server-clock.ts';
 import type { State } from '../cluster/state.ts';

@@ -1,8 +1,8 @@
 // Replacing a brick of a volume without a quota stops the quota daemons of all servers. On GlusterFS 10 it can also crash a self-heal
 // daemon. Each serves all volumes, so the heal after a replacement starts them again, also for the other volumes of the pool.
-import type { StepProgress } from '../../../shared/model/plan.ts';
-import { mostDaemonsToStart, type StepOf } from '../../../shared/model/step.ts';
-import { hasQuota } from '../../../shared/model/volume.ts';
+import type { StepProgress } from '../../../shared/model/plan/plan.ts';
+import { mostDaemonsToStart, type StepOf } from '../../../shared/model/plan/step.ts';
+import { hasQuota } from '../../../shared/model/volume/volume.ts';
 import {
   bricksOf,
   type Cluster,
@@ -13,7 +13,7 @@ import {
 } from '../cluster/cluster.ts';
 import { whyHalfAdded } from '../cluster/unread.ts';
 import { listBricks } from '../cluster/wording.ts';
-import { bricksWithoutDaemon, describeDaemonsDown, needsHealDaemon } from '../membership/heal-daemons.ts';
+import { bricksWithoutDaemon, describeDaemonsDown, needsHealDaemon } from '../redundancy/heal-daemons.ts';
 
 type Heal = StepOf<'heal'>;
 

@@ -1,8 +1,8 @@
 // The rebalance or removal that a step has started, told apart from others by its ID.
 import type { VolumeId } from '../../../shared/model/names.ts';
-import type { StepProgress } from '../../../shared/model/plan.ts';
-import type { StepOf } from '../../../shared/model/step.ts';
-import type { Volume } from '../../../shared/model/volume.ts';
+import type { StepProgress } from '../../../shared/model/plan/plan.ts';
+import type { StepOf } from '../../../shared/model/plan/step.ts';
+import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { type Cluster, volumeById } from '../cluster/cluster.ts';
 import { changesSeenAt } from '../cluster/server-clock.ts';
 import { freshReportsOf, type VolumeReport } from '../cluster/volume-reports.ts';

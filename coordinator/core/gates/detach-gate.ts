@@ -3,7 +3,7 @@
 import type { PeerUuid } from '../../../shared/model/names.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { listed } from '../cluster/wording.ts';
-import { deadMembers, poolWith } from '../membership/pool.ts';
+import { deadMembers, poolWith } from '../pool/pool.ts';
 import { hiddenFrom } from './pool-gates.ts';
 import { whyUnsupported } from './unsupported-volume.ts';
 

@@ -7,10 +7,10 @@ import {
   isSilent,
   lacksInodes,
   type SilentFilesystem,
-} from '../../../shared/model/filesystem.ts';
-import { glusterdStore } from '../../../shared/model/gluster.ts';
-import type { Report } from '../../../shared/model/report.ts';
-import { seen } from '../../../shared/model/section.ts';
+} from '../../../shared/model/report/filesystem.ts';
+import { glusterdStore } from '../../../shared/model/report/gluster.ts';
+import type { Report } from '../../../shared/model/report/report.ts';
+import { seen } from '../../../shared/model/report/section.ts';
 import type { ClusterServer } from '../cluster/cluster.ts';
 import { listed } from '../cluster/wording.ts';
 

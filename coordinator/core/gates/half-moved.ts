@@ -1,9 +1,9 @@
 // Files whose move to another subvolume was interrupted. Another move can overwrite such a file with its old copy.
 import { counted } from '../../../shared/lib/counted.ts';
-import type { FoundFiles } from '../../../shared/model/brick-walk.ts';
-import type { InterruptedMove } from '../../../shared/model/gluster.ts';
-import type { StepProgress } from '../../../shared/model/plan.ts';
-import { isTaskActive, type Volume } from '../../../shared/model/volume.ts';
+import type { StepProgress } from '../../../shared/model/plan/plan.ts';
+import type { FoundFiles } from '../../../shared/model/report/brick-walk.ts';
+import type { InterruptedMove } from '../../../shared/model/report/gluster.ts';
+import { isTaskActive, type Volume } from '../../../shared/model/volume/volume.ts';
 import { brickSpec, type ClusterBrick, type ClusterVolume, type Subvolume } from '../cluster/cluster.ts';
 import { searchSubvolumes } from '../cluster/search-subvolumes.ts';
 import { freshReportsOf } from '../cluster/volume-reports.ts';

@@ -1,6 +1,6 @@
 // GlusterFS 11 can delete names of files with hard links during a removal, without an error. Operators must list the names first.
-import { isAtLeast11 } from '../../../shared/model/gluster.ts';
-import { isOptionOn } from '../../../shared/model/volume.ts';
+import { isAtLeast11 } from '../../../shared/model/report/gluster.ts';
+import { isOptionOn } from '../../../shared/model/volume/volume.ts';
 import { bricksOf, type ClusterBrick, type ClusterVolume } from '../cluster/cluster.ts';
 
 /** Operators turn it off once they have their list. */

@@ -1,12 +1,12 @@
 // Finds the bricks with pending heals, which block most changes, from the number of marks in their heal indices.
 
-import { mostPendingHeals } from '../../../shared/model/brick.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
-import type { VolumeKind } from '../../../shared/model/volume.ts';
+import { mostPendingHeals } from '../../../shared/model/report/brick.ts';
+import type { VolumeKind } from '../../../shared/model/volume/volume.ts';
 import type { ClusterBrick, ClusterVolume } from '../cluster/cluster.ts';
 import { type Cluster, serverNamed } from '../cluster/cluster.ts';
 import { listBricks } from '../cluster/wording.ts';
-import { describeUnfilled, unfilledBricks } from '../membership/unfilled-bricks.ts';
+import { describeUnfilled, unfilledBricks } from '../redundancy/unfilled-bricks.ts';
 
 /** The difference between the indices of such a set that is normal without pending heals. */
 const marksInFlight = 64;

@@ -3,8 +3,8 @@
 
 import { counted } from '../../../shared/lib/counted.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
-import { estimateFiles } from '../../../shared/model/brick.ts';
-import { lacksInodes } from '../../../shared/model/filesystem.ts';
+import { estimateFiles } from '../../../shared/model/report/brick.ts';
+import { lacksInodes } from '../../../shared/model/report/filesystem.ts';
 import { brickSpec, type Subvolume } from '../cluster/cluster.ts';
 import { sumSpace } from '../cluster/volume-space.ts';
 

@@ -1,7 +1,7 @@
 // The settings of a volume with which add-brick does harm. Previews, approvals and orders all ask here.
-import type { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
+import type { DeclaredCluster } from '../../../shared/model/declared/declared-cluster.ts';
+import { whyAddCrashes, whyAddDiverges } from '../clients/allow-list.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
-import { whyAddCrashes, whyAddDiverges } from '../membership/allow-list.ts';
 import { whyOptionBreaksLayout } from './unsafe-options.ts';
 
 /** Why no bricks may be added to `volume`, in one sentence; null if they may. */

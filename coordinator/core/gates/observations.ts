@@ -2,18 +2,18 @@
 // missing and what an operator can do. For an offline server only the first observation reports that; the others skip it.
 import { normalizeAddress } from '../../../shared/lib/ip-address.ts';
 import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
-import { isSilent } from '../../../shared/model/filesystem.ts';
-import { glusterdStore, type Peer } from '../../../shared/model/gluster.ts';
-import { type NewBrick, placeOf } from '../../../shared/model/goal.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
-import type { NameResolution } from '../../../shared/model/network.ts';
-import { mostNames, type Report, type SectionName } from '../../../shared/model/report.ts';
-import { seen } from '../../../shared/model/section.ts';
-import type { Volume } from '../../../shared/model/volume.ts';
+import { type NewBrick, placeOf } from '../../../shared/model/plan/goal.ts';
+import { isSilent } from '../../../shared/model/report/filesystem.ts';
+import { glusterdStore, type Peer } from '../../../shared/model/report/gluster.ts';
+import type { NameResolution } from '../../../shared/model/report/network.ts';
+import { mostNames, type Report, type SectionName } from '../../../shared/model/report/report.ts';
+import { seen } from '../../../shared/model/report/section.ts';
+import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { type Cluster, type ClusterBrick, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
 import { listed } from '../cluster/wording.ts';
-import { whyReachUnknown } from '../membership/mesh/unreachable-pairs.ts';
-import type { PoolMember } from '../membership/pool.ts';
+import { whyReachUnknown } from '../pool/mesh/unreachable-pairs.ts';
+import type { PoolMember } from '../pool/pool.ts';
 import { storeOf } from './glusterd-store.ts';
 
 /** The servers and bricks that observations are needed for. */

@@ -2,7 +2,7 @@
 // changes, newer directories can be reset to mode 000, and an old ACL comes back.
 import type { ServerName } from '../../../shared/model/names.ts';
 import { brickSpec, bricksOf, type ClusterBrick, type ClusterVolume } from '../cluster/cluster.ts';
-import { unfilledBricks } from '../membership/unfilled-bricks.ts';
+import { unfilledBricks } from '../redundancy/unfilled-bricks.ts';
 import { serversOf } from '../view/view-volumes.ts';
 import { healSources } from './heal-backlog.ts';
 

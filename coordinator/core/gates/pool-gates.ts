@@ -1,20 +1,21 @@
 // The gates of a pool: conditions for any change in it. They apply to the remaining members, not to dead servers that are given up.
-import type { ClusterIntent } from '../../../shared/model/cluster-intent.ts';
-import { followUpgradeGuide } from '../../../shared/model/finding-catalogue/mixed-versions.ts';
-import { placeOf } from '../../../shared/model/goal.ts';
+
+import { followUpgradeGuide } from '../../../shared/model/findings/catalogue/mixed-versions.ts';
 import type { Maintenance } from '../../../shared/model/maintenance.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
-import type { PlanRecord } from '../../../shared/model/plan.ts';
+import { placeOf } from '../../../shared/model/plan/goal.ts';
+import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
+import type { ClusterIntent } from '../../../shared/model/policy/cluster-intent.ts';
 import { type ClusterServer, serverNamed } from '../cluster/cluster.ts';
 import { describeUnread, hiddenVolumes, unreadOn } from '../cluster/unread.ts';
 import { listed } from '../cluster/wording.ts';
-import { describeDisconnected } from '../membership/disconnected.ts';
-import { describePortShortage, freePortsOn } from '../membership/free-ports.ts';
-import { relevantEvidence } from '../membership/mesh/relevant-evidence.ts';
-import { describeUnreachable, unreachablePairs } from '../membership/mesh/unreachable-pairs.ts';
-import { inMixedPools } from '../membership/mixed-versions.ts';
-import { findNameProblems } from '../membership/name-problems.ts';
-import type { PoolMember } from '../membership/pool.ts';
+import { describeDisconnected } from '../pool/disconnected.ts';
+import { describePortShortage, freePortsOn } from '../pool/free-ports.ts';
+import { relevantEvidence } from '../pool/mesh/relevant-evidence.ts';
+import { describeUnreachable, unreachablePairs } from '../pool/mesh/unreachable-pairs.ts';
+import { inMixedPools } from '../pool/mixed-versions.ts';
+import { findNameProblems } from '../pool/name-problems.ts';
+import type { PoolMember } from '../pool/pool.ts';
 import { closedOf, type GateName, type Gates, gateTable } from './gate-table.ts';
 import { describeFullStores, isStoreFull } from './glusterd-store.ts';
 import type { Asked } from './observations.ts';

@@ -2,14 +2,14 @@
 // while they move.
 
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
-import type { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
-import { losesDataInRebalance } from '../../../shared/model/gluster.ts';
-import { isOptionOn, isSharded, type Volume } from '../../../shared/model/volume.ts';
+import type { DeclaredCluster } from '../../../shared/model/declared/declared-cluster.ts';
+import { losesDataInRebalance } from '../../../shared/model/report/gluster.ts';
+import { isOptionOn, isSharded, type Volume } from '../../../shared/model/volume/volume.ts';
+import { hasDirectoryMounts } from '../clients/directory-mounts.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import { asDeclared } from '../cluster/declared-options.ts';
 import { searchSubvolumes } from '../cluster/search-subvolumes.ts';
 import { listed } from '../cluster/wording.ts';
-import { hasDirectoryMounts } from '../membership/directory-mounts.ts';
 import { closedOf, type GateName, type Gates, gateTable } from './gate-table.ts';
 import { whyHalfMoved } from './half-moved.ts';
 import { whyNoInodesToBalance } from './inode-room.ts';

@@ -1,5 +1,6 @@
 // The gates of a brick replacement, in addition to those of every change. A replacement removes a copy before it creates the new one.
 
+import { allowCommand, allowOption, withPeerNames } from '../clients/allow-list.ts';
 import {
   brickSpec,
   bricksOf,
@@ -8,11 +9,10 @@ import {
   type ClusterVolume,
 } from '../cluster/cluster.ts';
 import { listBricks } from '../cluster/wording.ts';
-import { allowCommand, allowOption, withPeerNames } from '../membership/allow-list.ts';
-import { type BrickInSet, livenessOf, toleratedLosses } from '../membership/brick-in-set.ts';
-import { whyNotHealed } from '../membership/heal-daemons.ts';
-import { deadMembers, poolOf } from '../membership/pool.ts';
-import { describeUnfilled, hasAllFiles, unfilledBricks } from '../membership/unfilled-bricks.ts';
+import { deadMembers, poolOf } from '../pool/pool.ts';
+import { type BrickInSet, livenessOf, toleratedLosses } from '../redundancy/brick-in-set.ts';
+import { whyNotHealed } from '../redundancy/heal-daemons.ts';
+import { describeUnfilled, hasAllFiles, unfilledBricks } from '../redundancy/unfilled-bricks.ts';
 import { closedOf, type GateName, type Gates, gateTable } from './gate-table.ts';
 import {
   describeUnknownBacklog,

@@ -1,10 +1,10 @@
 // The gates of shrinking a volume, in addition to those of every change: the moved files must fit elsewhere, and Gluster must not damage
 // them.
 import { formatBytes } from '../../../shared/lib/bytes.ts';
-import type { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
-import type { BrickName } from '../../../shared/model/goal.ts';
-import type { Policy } from '../../../shared/model/policy.ts';
-import { isSharded } from '../../../shared/model/volume.ts';
+import type { DeclaredCluster } from '../../../shared/model/declared/declared-cluster.ts';
+import type { BrickName } from '../../../shared/model/plan/goal.ts';
+import type { Policy } from '../../../shared/model/policy/policy.ts';
+import { isSharded } from '../../../shared/model/volume/volume.ts';
 import { brickSpec, type Subvolume } from '../cluster/cluster.ts';
 import { missingAcl, missingQuota } from '../cluster/root-attributes.ts';
 import { inPercent } from '../cluster/wording.ts';

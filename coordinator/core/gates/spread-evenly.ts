@@ -1,6 +1,6 @@
 // Estimates how full the subvolumes of a volume are after a rebalance. Gluster gives each subvolume a share of the files by its size, and
 // moves a file only to a subvolume with a larger free share. At best all have the same free share.
-import type { Balance } from '../../../shared/model/plan.ts';
+import type { Balance } from '../../../shared/model/plan/plan.ts';
 import type { Subvolume } from '../cluster/cluster.ts';
 import { freeInodesPercentOf, sumSpace } from '../cluster/volume-space.ts';
 import { inPercent } from '../cluster/wording.ts';

@@ -1,6 +1,6 @@
 // Volume options with which GlusterFS damages files when subvolumes change. All are off by default. guide/unsafe-options.md has what was seen.
-import type { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
-import { isOptionOn, type Volume } from '../../../shared/model/volume.ts';
+import type { DeclaredCluster } from '../../../shared/model/declared/declared-cluster.ts';
+import { isOptionOn, type Volume } from '../../../shared/model/volume/volume.ts';
 import { asDeclared } from '../cluster/declared-options.ts';
 
 interface UnsafeOption {

@@ -1,5 +1,5 @@
 // Volumes that Mortar shows but never changes, because they use unsupported features.
-import type { Volume } from '../../../shared/model/volume.ts';
+import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { listed } from '../cluster/wording.ts';
 
 /** Why the volume is never changed, in one sentence; null if it may be. */

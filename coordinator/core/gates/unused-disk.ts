@@ -1,10 +1,10 @@
 // Whether a disk that Mortar has created may be removed: nothing is mounted from it, and no brick belongs on it.
 import { isWithin } from '../../../shared/lib/mount-table.ts';
 import { mountUnitName } from '../../../shared/lib/mount-unit-name.ts';
-import { mostFilesystems } from '../../../shared/model/filesystem.ts';
 import type { AbsolutePath, ServerName } from '../../../shared/model/names.ts';
-import { seen } from '../../../shared/model/section.ts';
-import type { Slot } from '../../../shared/model/slot.ts';
+import { mostFilesystems } from '../../../shared/model/report/filesystem.ts';
+import { seen } from '../../../shared/model/report/section.ts';
+import type { Slot } from '../../../shared/model/report/slot.ts';
 import { bricksOf, type Cluster, serverNamed } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
 import { whyVolumesUnknown } from '../cluster/unknown-volumes.ts';

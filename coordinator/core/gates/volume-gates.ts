@@ -3,11 +3,13 @@
 // volume look busy.
 
 import { memoize } from '../../../shared/lib/memoize.ts';
-import { placeOf, slotPathOf } from '../../../shared/model/goal.ts';
-import { seen } from '../../../shared/model/section.ts';
-import { isBlankDisk } from '../../../shared/model/slot.ts';
-import { isTaskActive, type Volume } from '../../../shared/model/volume.ts';
-import { describeVolumeType } from '../../../shared/model/volume-type.ts';
+import { placeOf, slotPathOf } from '../../../shared/model/plan/goal.ts';
+import { seen } from '../../../shared/model/report/section.ts';
+import { isBlankDisk } from '../../../shared/model/report/slot.ts';
+import { isTaskActive, type Volume } from '../../../shared/model/volume/volume.ts';
+import { describeVolumeType } from '../../../shared/model/volume/volume-type.ts';
+import { differInAllowListAlone } from '../clients/allow-list.ts';
+import { areClientsChecked, whyStranded } from '../clients/stranded-clients.ts';
 import {
   brickSpec,
   bricksOf,
@@ -20,11 +22,9 @@ import { slotAt } from '../cluster/cluster-index.ts';
 import { describeUnread, findUnread } from '../cluster/unread.ts';
 import { freshReportsOf } from '../cluster/volume-reports.ts';
 import { listBricks, listed } from '../cluster/wording.ts';
-import { differInAllowListAlone } from '../membership/allow-list.ts';
-import { whyPoolVersionsDiffer } from '../membership/mixed-versions.ts';
-import { type PoolMember, poolOf } from '../membership/pool.ts';
-import { areClientsChecked, whyStranded } from '../membership/stranded-clients.ts';
-import { canRepairTls, whyTlsFails } from '../membership/tls.ts';
+import { whyPoolVersionsDiffer } from '../pool/mixed-versions.ts';
+import { type PoolMember, poolOf } from '../pool/pool.ts';
+import { canRepairTls, whyTlsFails } from '../pool/tls.ts';
 import { serversOf } from '../view/view-volumes.ts';
 import { closedOf, type GateName, type Gates, gateTable } from './gate-table.ts';
 import { whyHalfMoved } from './half-moved.ts';

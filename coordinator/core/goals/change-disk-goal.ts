@@ -1,8 +1,8 @@
 // Enlarges or removes a disk that Mortar has created. Only operators request this. A disk is removed only if nothing is mounted from it and
 // no brick belongs on it.
 import { formatBytes } from '../../../shared/lib/bytes.ts';
-import type { GoalOf } from '../../../shared/model/goal.ts';
-import type { ProvidedDisk } from '../../../shared/model/provided-disk.ts';
+import type { GoalOf } from '../../../shared/model/plan/goal.ts';
+import type { ProvidedDisk } from '../../../shared/model/plan/provided-disk.ts';
 import { type Cluster, serverNamed } from '../cluster/cluster.ts';
 import { existingDisks } from '../cluster/disk-supply.ts';
 import type { State } from '../cluster/state.ts';

@@ -1,8 +1,9 @@
 // Checks a plan that creates a volume: whole sets on separate servers and zones, enough space for the declared size, and no disk with two
 // bricks of the volume. It shares no code with placement.
-import type { Policy } from '../../../shared/model/policy.ts';
-import type { StepOf } from '../../../shared/model/step.ts';
-import { subvolumeSize } from '../../../shared/model/volume.ts';
+
+import type { StepOf } from '../../../shared/model/plan/step.ts';
+import type { Policy } from '../../../shared/model/policy/policy.ts';
+import { subvolumeSize } from '../../../shared/model/volume/volume.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { checkNewSubvolumes } from '../plans/check-growth.ts';
 import { capacityOf, checkSpace, filesystemOf, sizeWith } from '../plans/check-space.ts';

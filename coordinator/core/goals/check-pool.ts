@@ -1,6 +1,6 @@
 // Checks a plan that forms a pool. No server may be probed that is a clone, is in another pool, is not the server that the plan was written
 // for, or whose glusterd was not started before.
-import type { StepOf } from '../../../shared/model/step.ts';
+import type { StepOf } from '../../../shared/model/plan/step.ts';
 import { type Cluster, serverNamed } from '../cluster/cluster.ts';
 import { checkSteps } from '../plans/check-steps.ts';
 import type { PlanFor } from '../plans/goal-rule.ts';

@@ -1,11 +1,10 @@
 // Checks the replacement of one brick, in a plan of its own or when a server is retired.
-import { isSameBrick, placeOf } from '../../../shared/model/goal.ts';
+
 import type { ServerName } from '../../../shared/model/names.ts';
-import type { Step, StepOf } from '../../../shared/model/step.ts';
-import { dataBricksPerSubvolume } from '../../../shared/model/volume.ts';
+import { isSameBrick, placeOf } from '../../../shared/model/plan/goal.ts';
+import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
+import { dataBricksPerSubvolume } from '../../../shared/model/volume/volume.ts';
 import { brickSpec, type ClusterVolume, serverNamed } from '../cluster/cluster.ts';
-import { type BrickInSet, findBrick } from '../membership/brick-in-set.ts';
-import { livingMembers, poolOf } from '../membership/pool.ts';
 import { checkAllowed, checkHostNames, checkZones, offeringServers } from '../plans/check-allowed.ts';
 import { checkDisks } from '../plans/check-disks.ts';
 import { checkPlace, holesToFit, mostHeld } from '../plans/check-place.ts';
@@ -16,6 +15,8 @@ import type { Exchange } from '../plans/exchanges.ts';
 import type { PlanFor } from '../plans/goal-rule.ts';
 import type { VolumeInCluster } from '../plans/policy-of.ts';
 import { broken, brokenIf, type Violation } from '../plans/violation.ts';
+import { livingMembers, poolOf } from '../pool/pool.ts';
+import { type BrickInSet, findBrick } from '../redundancy/brick-in-set.ts';
 
 type ReplaceBrick = StepOf<'replace-brick'>;
 

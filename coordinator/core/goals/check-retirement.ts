@@ -1,10 +1,9 @@
 // Checks the retirement of a server. Each replacement must satisfy the policy of its volume, all must fit on their shared filesystems, and
 // no filesystem may get two bricks of one volume. All bricks of the server must be included, and it must leave the pool last.
-import { type GoalOf, includesBrick, placeOf, slotPathOf } from '../../../shared/model/goal.ts';
-import type { Step, StepOf } from '../../../shared/model/step.ts';
+import { type GoalOf, includesBrick, placeOf, slotPathOf } from '../../../shared/model/plan/goal.ts';
+import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
 import { brickSpec, type Cluster, type ClusterVolume, serverNamed, volumeById } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
-import { findBrick, sourceOf } from '../membership/brick-in-set.ts';
 import { checkDisks } from '../plans/check-disks.ts';
 import {
   checkRemovalOptions,
@@ -19,6 +18,7 @@ import { exchangesOf, leavingBricks } from '../plans/exchanges.ts';
 import type { PlanFor } from '../plans/goal-rule.ts';
 import type { PolicyOf } from '../plans/policy-of.ts';
 import { broken, brokenIf, type Violation } from '../plans/violation.ts';
+import { findBrick, sourceOf } from '../redundancy/brick-in-set.ts';
 import { bytesBrought, checkReplaceStep, wholeReplacement } from './check-replace-step.ts';
 import { checkResumed, checkSuccession, wholeRemoval, wholeSuccession } from './check-succession.ts';
 

@@ -1,10 +1,9 @@
 // Checks a subvolume that moves to new bricks: the new one is complete before the old one begins to leave, each old brick is checked for
 // remaining files before the commit, and the new places are allowed.
-import { includesBrick, placeOf } from '../../../shared/model/goal.ts';
-import type { Step, StepOf } from '../../../shared/model/step.ts';
+import { includesBrick, placeOf } from '../../../shared/model/plan/goal.ts';
+import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
 import { brickSpec, type ClusterVolume, type Subvolume } from '../cluster/cluster.ts';
 import { whyNoRoom } from '../gates/shrink-gates.ts';
-import { livingMembers, poolOf } from '../membership/pool.ts';
 import { checkAllowed, checkHostNames } from '../plans/check-allowed.ts';
 import { checkSets } from '../plans/check-growth.ts';
 import { areAllChecked, setsLimit } from '../plans/check-move.ts';
@@ -12,6 +11,7 @@ import { mostHeld } from '../plans/check-place.ts';
 import { checkSlot } from '../plans/check-slot.ts';
 import { checkBrickCount } from '../plans/check-steps.ts';
 import { broken, brokenIf, type Violation } from '../plans/violation.ts';
+import { livingMembers, poolOf } from '../pool/pool.ts';
 import type { MoveContext } from './check-replace-step.ts';
 
 interface Removal {

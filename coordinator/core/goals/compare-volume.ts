@@ -2,22 +2,22 @@
 // if it never was. Differences in type or size, and a manual stop, are only reported.
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { counted } from '../../../shared/lib/counted.ts';
-import type { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
-import { type DeclaredVolume, sizeOf, typeOf } from '../../../shared/model/declared-volumes.ts';
+import type { DeclaredCluster } from '../../../shared/model/declared/declared-cluster.ts';
+import { type DeclaredVolume, sizeOf, typeOf } from '../../../shared/model/declared/declared-volumes.ts';
 import {
   whyNeverSet,
   whyNotAfterStart,
   whyNotWithoutQuota,
-} from '../../../shared/model/unsettable-options.ts';
-import { hasQuota } from '../../../shared/model/volume.ts';
-import { isSameValue } from '../../../shared/model/volume-options.ts';
-import { describeVolumeType } from '../../../shared/model/volume-type.ts';
+} from '../../../shared/model/volume/unsettable-options.ts';
+import { hasQuota } from '../../../shared/model/volume/volume.ts';
+import { isSameValue } from '../../../shared/model/volume/volume-options.ts';
+import { describeVolumeType } from '../../../shared/model/volume/volume-type.ts';
+import { allowOption, isSameAllowList, withPeerNames } from '../clients/allow-list.ts';
+import { withShareAccess } from '../clients/share-access.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import { declaredOptions, type WantedOption } from '../cluster/declared-options.ts';
 import { variantsOf } from '../cluster/volume-reports.ts';
-import { allowOption, isSameAllowList, withPeerNames } from '../membership/allow-list.ts';
-import { whyBrickVersionsDiffer } from '../membership/mixed-versions.ts';
-import { withShareAccess } from '../membership/share-access.ts';
+import { whyBrickVersionsDiffer } from '../pool/mixed-versions.ts';
 
 export interface VolumeDifferences {
   readonly options: readonly WantedOption[];

@@ -1,21 +1,21 @@
 // Creates a volume that is declared but does not exist yet. Before the servers form a pool, it is placed as if they did, so the result of a
 // declaration can be previewed as a whole.
-import type { DeclaredVolume } from '../../../shared/model/declared-volumes.ts';
-import type { GoalOf } from '../../../shared/model/goal.ts';
+import type { DeclaredVolume } from '../../../shared/model/declared/declared-volumes.ts';
 import type { ServerName, VolumeName } from '../../../shared/model/names.ts';
+import type { GoalOf } from '../../../shared/model/plan/goal.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { unreadOn } from '../cluster/unread.ts';
 import { ongoing } from '../execution/concurrent-plans.ts';
 import { closedCreationGates } from '../gates/pool-gates.ts';
-import { poolOf } from '../membership/pool.ts';
-import { pooled } from '../membership/pooled.ts';
 import { isSlotAwaited } from '../placement/awaited-servers.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
 import { checkAllowed } from '../plans/check-allowed.ts';
 import type { GoalRule, PlanFor } from '../plans/goal-rule.ts';
 import { policyOf } from '../plans/policy-of.ts';
 import { validProposal } from '../plans/stored-plans.ts';
+import { poolOf } from '../pool/pool.ts';
+import { pooled } from '../pool/pooled.ts';
 import { checkCreation } from './check-creation.ts';
 import { unsettledSlots } from './disks-to-prepare.ts';
 import {

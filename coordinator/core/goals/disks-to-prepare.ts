@@ -1,11 +1,11 @@
 // The declared disks that are not formatted or not mounted. A disk that must not be touched is reported as a finding instead.
 
-import type { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
-import { slotsOf } from '../../../shared/model/declared-disks.ts';
-import { declaresAnother } from '../../../shared/model/disk.ts';
+import type { DeclaredCluster } from '../../../shared/model/declared/declared-cluster.ts';
+import { slotsOf } from '../../../shared/model/declared/declared-disks.ts';
 import type { VolumeName } from '../../../shared/model/names.ts';
-import { hasFailed, seen } from '../../../shared/model/section.ts';
-import type { Slot } from '../../../shared/model/slot.ts';
+import { declaresAnother } from '../../../shared/model/report/disk.ts';
+import { hasFailed, seen } from '../../../shared/model/report/section.ts';
+import type { Slot } from '../../../shared/model/report/slot.ts';
 import { type Cluster, serverNamed } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
 import { collectReported, type ReportedServer } from '../cluster/collect-reported.ts';

@@ -1,7 +1,7 @@
 // The plans that have ended since a request. Times in the future were recorded before the clock was set back, so they are earlier than all
 // others since that moment.
 import { minuteMs } from '../../../shared/lib/time.ts';
-import type { PlanRecord } from '../../../shared/model/plan.ts';
+import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
 import type { State } from '../cluster/state.ts';
 import { isFromClockAhead } from '../growth/past-growths.ts';
 

@@ -2,17 +2,17 @@
 
 import { normalizeAddress } from '../../../shared/lib/ip-address.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
-import { seen } from '../../../shared/model/section.ts';
+import { seen } from '../../../shared/model/report/section.ts';
 import type { Cluster, ClusterServer } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { hasTaken } from '../configuration/pending-bundles.ts';
 import { ongoing } from '../execution/concurrent-plans.ts';
 import { closedPoolGates } from '../gates/pool-gates.ts';
-import { answersByName } from '../membership/resolved-names.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
 import type { GoalRule } from '../plans/goal-rule.ts';
 import { proposedBefore } from '../plans/stored-plans.ts';
 import { writePlan } from '../plans/write-plan.ts';
+import { answersByName } from '../pool/resolved-names.ts';
 import { checkPool } from './check-pool.ts';
 import { hasBricks, type PoolToForm, poolToForm } from './plan-pool.ts';
 

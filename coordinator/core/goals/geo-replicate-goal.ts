@@ -1,12 +1,12 @@
 // Copies all changes of a volume to a volume of another cluster, with geo-replication of GlusterFS. Also adds new servers to a session, and
 // starts a stopped one.
-import { targetSpec } from '../../../shared/model/replication.ts';
-import type { Step } from '../../../shared/model/step.ts';
+
+import type { Step } from '../../../shared/model/plan/step.ts';
+import { targetSpec } from '../../../shared/model/report/replication.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { replicasOf } from '../cluster/volume-replicas.ts';
 import { gatesWithoutSession } from '../execution/session-rules.ts';
 import { closedGates } from '../gates/volume-gates.ts';
-import { poolOf } from '../membership/pool.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
 import { checkSteps } from '../plans/check-steps.ts';
 import type { GoalRule, NotFound, PlanFor, Preview } from '../plans/goal-rule.ts';
@@ -16,6 +16,7 @@ import { creatorOf, sessionSteps, whyOntoItself } from '../plans/session-steps.t
 import { proposedBefore } from '../plans/stored-plans.ts';
 import { brokenIf, type Violation } from '../plans/violation.ts';
 import { serverFor, spaceNow, writePlan } from '../plans/write-plan.ts';
+import { poolOf } from '../pool/pool.ts';
 import { gateInputOf, obstacleOfVolume, previewOfVolume, whyAmbiguous } from './rule-parts.ts';
 
 export const geoReplicateGoal: GoalRule<'geo-replicate'> = {

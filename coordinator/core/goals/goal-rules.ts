@@ -1,7 +1,7 @@
 // The rules of all kinds of goals. The compiler reports a new kind that is missing in this table.
-import { type GoalKind, includesBrick, volumesOf } from '../../../shared/model/goal.ts';
-import type { Plan } from '../../../shared/model/plan.ts';
-import type { Step } from '../../../shared/model/step.ts';
+import { type GoalKind, includesBrick, volumesOf } from '../../../shared/model/plan/goal.ts';
+import type { Plan } from '../../../shared/model/plan/plan.ts';
+import type { Step } from '../../../shared/model/plan/step.ts';
 import { brickSpec, type Cluster, type ClusterVolume, volumeById, volumeByName } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { isPoolKnown } from '../cluster/unknown-volumes.ts';

@@ -1,6 +1,6 @@
 // The rule of the goal that expands a volume. The decision when to expand is in core/growth.
-import type { Space } from '../../../shared/model/plan.ts';
-import { type Policy, policyObstacles } from '../../../shared/model/policy.ts';
+import type { Space } from '../../../shared/model/plan/plan.ts';
+import { type Policy, policyObstacles } from '../../../shared/model/policy/policy.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { noSuchVolume } from '../cluster/unknown-names.ts';

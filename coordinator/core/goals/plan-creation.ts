@@ -2,19 +2,18 @@
 // between two steps leaves empty directories, or a volume that clients cannot mount yet.
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { counted } from '../../../shared/lib/counted.ts';
-import { type DeclaredVolume, sizeOf, typeOf } from '../../../shared/model/declared-volumes.ts';
-import type { GoalOf } from '../../../shared/model/goal.ts';
+import { type DeclaredVolume, sizeOf, typeOf } from '../../../shared/model/declared/declared-volumes.ts';
 import type { ServerName, VolumeName } from '../../../shared/model/names.ts';
-import type { Candidate } from '../../../shared/model/plan.ts';
-import type { Step } from '../../../shared/model/step.ts';
-import { whyNotWithoutQuota } from '../../../shared/model/unsettable-options.ts';
-import { describeVolumeType } from '../../../shared/model/volume-type.ts';
+import type { GoalOf } from '../../../shared/model/plan/goal.ts';
+import type { Candidate } from '../../../shared/model/plan/plan.ts';
+import type { Step } from '../../../shared/model/plan/step.ts';
+import { whyNotWithoutQuota } from '../../../shared/model/volume/unsettable-options.ts';
+import { describeVolumeType } from '../../../shared/model/volume/volume-type.ts';
+import { allowOption, joinAllowLists } from '../clients/allow-list.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { declaredOptions, type WantedOption } from '../cluster/declared-options.ts';
 import { openPlans } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';
-import { allowOption, joinAllowLists } from '../membership/allow-list.ts';
-import { poolOf } from '../membership/pool.ts';
 import { type BrickSet, shapeOf } from '../placement/brick-set.ts';
 import { placeLargest, placeVolume, type Sized } from '../placement/place-bricks.ts';
 import { rulesOf } from '../placement/placement-request.ts';
@@ -22,6 +21,7 @@ import { reservationsFor } from '../placement/reservations.ts';
 import type { PlanFor } from '../plans/goal-rule.ts';
 import { contextOf, type VolumeContext } from '../plans/policy-of.ts';
 import { placeSteps, writePlan } from '../plans/write-plan.ts';
+import { poolOf } from '../pool/pool.ts';
 import { volumeToBe } from './volume-to-be.ts';
 
 type NoRoom = { readonly missing: string; readonly candidates: Candidate[] };

@@ -1,12 +1,12 @@
 // Plans the disks for a declared volume that does not exist yet and fits on no slot. Applying the declaration approves them. The volume is
 // created when they have appeared.
-import type { DeclaredVolume } from '../../../shared/model/declared-volumes.ts';
+import type { DeclaredVolume } from '../../../shared/model/declared/declared-volumes.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { type ChosenDisks, chooseDisks, type NoDisks, whyNoSupply } from '../growth/choose-disks.ts';
-import { pooled } from '../membership/pooled.ts';
 import type { PlanFor } from '../plans/goal-rule.ts';
 import { writePlan } from '../plans/write-plan.ts';
+import { pooled } from '../pool/pooled.ts';
 import { unsettledSlots } from './disks-to-prepare.ts';
 import { creationOf, describeDeclared, planCreation } from './plan-creation.ts';
 import { poolToForm } from './plan-pool.ts';

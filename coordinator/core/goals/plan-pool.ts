@@ -2,17 +2,17 @@
 // probes: a member probes a new server, and probing a member by another name adds that name.
 
 import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
-import type { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
+import type { DeclaredCluster } from '../../../shared/model/declared/declared-cluster.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
-import { seen } from '../../../shared/model/section.ts';
-import type { Step } from '../../../shared/model/step.ts';
+import type { Step } from '../../../shared/model/plan/step.ts';
+import { seen } from '../../../shared/model/report/section.ts';
 import { type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
 import { collectReported, type ReportedServer } from '../cluster/collect-reported.ts';
 import type { State } from '../cluster/state.ts';
 import { listed } from '../cluster/wording.ts';
-import { findClones } from '../membership/find-clones.ts';
-import { whyTooNewToJoin } from '../membership/mixed-versions.ts';
-import { findMisnamed, type Misnamed, type PoolServer } from '../membership/peer-names.ts';
+import { findClones } from '../pool/find-clones.ts';
+import { whyTooNewToJoin } from '../pool/mixed-versions.ts';
+import { findMisnamed, type Misnamed, type PoolServer } from '../pool/peer-names.ts';
 
 export interface PoolObstacle {
   readonly server: ServerName;

@@ -2,9 +2,9 @@
 // and moved files stay where they are.
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { formatDuration } from '../../../shared/lib/duration.ts';
-import type { GoalOf } from '../../../shared/model/goal.ts';
-import type { Balance } from '../../../shared/model/plan.ts';
-import type { Step } from '../../../shared/model/step.ts';
+import type { GoalOf } from '../../../shared/model/plan/goal.ts';
+import type { Balance } from '../../../shared/model/plan/plan.ts';
+import type { Step } from '../../../shared/model/plan/step.ts';
 import type { ClusterVolume } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { inPercent } from '../cluster/wording.ts';

@@ -3,13 +3,11 @@
 
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
-import { type Risk, riskOf } from '../../../shared/model/risk.ts';
-import type { Step } from '../../../shared/model/step.ts';
+import { type Risk, riskOf } from '../../../shared/model/plan/risk.ts';
+import type { Step } from '../../../shared/model/plan/step.ts';
 import { brickSpec, type ClusterSlot } from '../cluster/cluster.ts';
 import { openPlans } from '../cluster/plan-index.ts';
 import { inPercent, listed } from '../cluster/wording.ts';
-import { brickHost } from '../membership/brick-host.ts';
-import { type BrickInSet, filledHoleBytes, livenessOf } from '../membership/brick-in-set.ts';
 import type { ChosenBrick } from '../placement/brick-set.ts';
 import { type Placement, placeReplacement } from '../placement/place-bricks.ts';
 import { type PlacementInput, requestReplacement } from '../placement/placement-request.ts';
@@ -19,6 +17,8 @@ import type { Target } from '../plans/plan-request.ts';
 import type { VolumeContext } from '../plans/policy-of.ts';
 import { sessionNote } from '../plans/session-steps.ts';
 import { newBrick, placeSteps } from '../plans/write-plan.ts';
+import { brickHost } from '../pool/brick-host.ts';
+import { type BrickInSet, filledHoleBytes, livenessOf } from '../redundancy/brick-in-set.ts';
 
 export interface ReplacementInput extends VolumeContext {
   readonly found: BrickInSet;

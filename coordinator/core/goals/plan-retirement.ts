@@ -2,24 +2,24 @@
 // A crash between two steps leaves an intact pool that still includes the server.
 
 import { counted } from '../../../shared/lib/counted.ts';
-import { concerns, type GoalOf } from '../../../shared/model/goal.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
-import type { Candidate } from '../../../shared/model/plan.ts';
-import type { Step } from '../../../shared/model/step.ts';
+import { concerns, type GoalOf } from '../../../shared/model/plan/goal.ts';
+import type { Candidate } from '../../../shared/model/plan/plan.ts';
+import type { Step } from '../../../shared/model/plan/step.ts';
 import { type Cluster, type ClusterVolume, type Subvolume, serverNamed } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
-import {
-  type BrickInSet,
-  filledHoleBytes,
-  isNeededWhileAlive,
-  sourceOf,
-} from '../membership/brick-in-set.ts';
 import { type Reservation, sharingSources } from '../placement/reservations.ts';
 import { contentOf } from '../placement/slot-eligibility.ts';
 import { lowersLimit, restoresLimit } from '../plans/free-disk-limit.ts';
 import type { PlanFor } from '../plans/goal-rule.ts';
 import { contextOf } from '../plans/policy-of.ts';
 import { writePlan } from '../plans/write-plan.ts';
+import {
+  type BrickInSet,
+  filledHoleBytes,
+  isNeededWhileAlive,
+  sourceOf,
+} from '../redundancy/brick-in-set.ts';
 import { type Move, planReplacement } from './plan-replacement.ts';
 import { planSuccession, resumeSuccession } from './plan-succession.ts';
 import { spaceWith } from './space-with.ts';

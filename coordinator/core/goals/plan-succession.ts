@@ -1,11 +1,11 @@
 // Moves a whole subvolume to new bricks without ever reducing the number of copies: a new subvolume joins the volume, the files move, and
 // only then the old one leaves. Replacing a live brick would drop its copy at once.
 import { formatBytes } from '../../../shared/lib/bytes.ts';
-import { includesBrick, isSameBrick } from '../../../shared/model/goal.ts';
 import type { PlanId, ServerName } from '../../../shared/model/names.ts';
-import type { PlanRecord, Space } from '../../../shared/model/plan.ts';
-import type { Step } from '../../../shared/model/step.ts';
-import type { Volume } from '../../../shared/model/volume.ts';
+import { includesBrick, isSameBrick } from '../../../shared/model/plan/goal.ts';
+import type { PlanRecord, Space } from '../../../shared/model/plan/plan.ts';
+import type { Step } from '../../../shared/model/plan/step.ts';
+import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { brickSpec, type ClusterVolume, type Subvolume } from '../cluster/cluster.ts';
 import { type Room, whyNoRoom } from '../gates/shrink-gates.ts';
 import { plansOfKind } from '../growth/past-growths.ts';

@@ -1,7 +1,7 @@
 // Formats and mounts one disk of a server before it is needed, or mounts it again if Mortar has formatted it and its mount is lost.
 // Declaring a disk requests this. Only blank disks and those that Mortar began to format are touched.
 import { misspeltFor } from '../../../shared/lib/did-you-mean.ts';
-import type { DiskState } from '../../../shared/model/disk.ts';
+import type { DiskState } from '../../../shared/model/report/disk.ts';
 import { type Cluster, serverNamed } from '../cluster/cluster.ts';
 import { slotAt, slotsOfServer } from '../cluster/cluster-index.ts';
 import { noSuchServer } from '../cluster/unknown-names.ts';

@@ -1,8 +1,8 @@
 // Balances a volume whose subvolumes are unequally full, for example after a growth. Either its files are spread over all of them, or only
 // the layout is fixed, so new files go where there is space.
 
-import type { GoalOf } from '../../../shared/model/goal.ts';
-import type { Step } from '../../../shared/model/step.ts';
+import type { GoalOf } from '../../../shared/model/plan/goal.ts';
+import type { Step } from '../../../shared/model/plan/step.ts';
 import { type Subvolume, volumeById } from '../cluster/cluster.ts';
 import { closedRebalanceGates } from '../gates/rebalance-gates.ts';
 import { areInodesEven, describeFill, isEven, spreadEvenly } from '../gates/spread-evenly.ts';

@@ -1,17 +1,17 @@
 // Replaces one brick. A proposal is kept while its place is usable, even if a new placement would prefer another one.
 import { misspeltFor } from '../../../shared/lib/did-you-mean.ts';
-import { slotPathOf } from '../../../shared/model/goal.ts';
-import type { Plan } from '../../../shared/model/plan.ts';
+import { slotPathOf } from '../../../shared/model/plan/goal.ts';
+import type { Plan } from '../../../shared/model/plan/plan.ts';
 import { brickSpec, bricksOf, volumeById } from '../cluster/cluster.ts';
 import { noSuchServer } from '../cluster/unknown-names.ts';
 import { closedReplacementGates } from '../gates/replacement-gates.ts';
-import { findBrick } from '../membership/brick-in-set.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
 import type { GoalRule, PlanFor } from '../plans/goal-rule.ts';
 import type { Target } from '../plans/plan-request.ts';
 import { contextOf } from '../plans/policy-of.ts';
 import { validProposal } from '../plans/stored-plans.ts';
 import { writePlan } from '../plans/write-plan.ts';
+import { findBrick } from '../redundancy/brick-in-set.ts';
 import { checkReplacement } from './check-replace-step.ts';
 import { planReplacement, type ReplacementInput } from './plan-replacement.ts';
 import { checkOfVolume, gateInputOf, previewOfVolume } from './rule-parts.ts';

@@ -3,8 +3,8 @@
 // volumes must first be shrunk by that brick.
 
 import { counted } from '../../../shared/lib/counted.ts';
-import type { GoalOf } from '../../../shared/model/goal.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
+import type { GoalOf } from '../../../shared/model/plan/goal.ts';
 import { brickSpec, type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { noSuchServer } from '../cluster/unknown-names.ts';
@@ -15,14 +15,14 @@ import { closedGatesOfPoolItself, hiddenFrom } from '../gates/pool-gates.ts';
 import { closedReplacementGates } from '../gates/replacement-gates.ts';
 import { closedSuccessionGates } from '../gates/shrink-gates.ts';
 import { whyUnsupported } from '../gates/unsupported-volume.ts';
-import { findBrick, isNeededWhileAlive } from '../membership/brick-in-set.ts';
-import { knownNames } from '../membership/known-names.ts';
-import { deadMembers, poolWith } from '../membership/pool.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
 import { leavingBricks } from '../plans/exchanges.ts';
 import type { GoalRule, PlanFor } from '../plans/goal-rule.ts';
 import { policiesOf } from '../plans/policy-of.ts';
 import { validProposal } from '../plans/stored-plans.ts';
+import { knownNames } from '../pool/known-names.ts';
+import { deadMembers, poolWith } from '../pool/pool.ts';
+import { findBrick, isNeededWhileAlive } from '../redundancy/brick-in-set.ts';
 import { checkRetirement } from './check-retirement.ts';
 import { candidatesOf, type PlacedBrick, placeMoves, planRetirement } from './plan-retirement.ts';
 

@@ -1,12 +1,11 @@
 // Sets the declared options of a volume. Also starts it if the plan that created it ended before the start.
 import { canonicalJson } from '../../../shared/lib/canonical-json.ts';
 import type { VolumeName } from '../../../shared/model/names.ts';
-import type { Step } from '../../../shared/model/step.ts';
-import { isVolumeOption } from '../../../shared/model/volume-options.ts';
+import type { Step } from '../../../shared/model/plan/step.ts';
+import { isVolumeOption } from '../../../shared/model/volume/volume-options.ts';
 import { type Cluster, type ClusterVolume, volumesNamed } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { closedGates, gatesWithoutOptions } from '../gates/volume-gates.ts';
-import { canRepairTls } from '../membership/tls.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
 import { checkSteps } from '../plans/check-steps.ts';
 import type { GoalRule, PlanFor } from '../plans/goal-rule.ts';
@@ -14,6 +13,7 @@ import { contextOf, type VolumeContext } from '../plans/policy-of.ts';
 import { proposedBefore } from '../plans/stored-plans.ts';
 import { broken, brokenIf, type Violation } from '../plans/violation.ts';
 import { serverFor, spaceNow, writePlan } from '../plans/write-plan.ts';
+import { canRepairTls } from '../pool/tls.ts';
 import { compareVolume } from './compare-volume.ts';
 import { declaredVolume } from './create-volume-goal.ts';
 import { gateInputOf, obstacleOfVolume } from './rule-parts.ts';

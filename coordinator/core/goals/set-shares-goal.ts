@@ -1,15 +1,16 @@
 // Gives the shares of a volume their directories, limits and clients, as operators requested them. Clients are admitted after their share has
 // its limit, and refused before the limit of a deleted share is removed.
-import type { Share } from '../../../shared/model/share.ts';
-import type { Step } from '../../../shared/model/step.ts';
+
+import type { Step } from '../../../shared/model/plan/step.ts';
+import type { Share } from '../../../shared/model/share/share.ts';
+import { allowOption } from '../clients/allow-list.ts';
+import { accessToSet } from '../clients/share-access.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import { sharesIn, shareUseOf } from '../cluster/share-use.ts';
 import type { State } from '../cluster/state.ts';
 import { gatesWithoutShares } from '../execution/set-share-rule.ts';
 import { lookupOption } from '../gates/rebalance-gates.ts';
 import { closedGates } from '../gates/volume-gates.ts';
-import { allowOption } from '../membership/allow-list.ts';
-import { accessToSet } from '../membership/share-access.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
 import { turnsLookupOptimizeOff } from '../plans/check-move.ts';
 import { checkSteps } from '../plans/check-steps.ts';

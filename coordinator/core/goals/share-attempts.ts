@@ -2,12 +2,12 @@
 // up does not hold back the others.
 import { minuteMs } from '../../../shared/lib/time.ts';
 import type { VolumeName } from '../../../shared/model/names.ts';
-import type { PlanRecord } from '../../../shared/model/plan.ts';
-import type { Step } from '../../../shared/model/step.ts';
+import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
+import type { Step } from '../../../shared/model/plan/step.ts';
+import { allowOption } from '../clients/allow-list.ts';
+import { shareAccessIn } from '../clients/share-access.ts';
 import { plansNaming } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';
-import { allowOption } from '../membership/allow-list.ts';
-import { shareAccessIn } from '../membership/share-access.ts';
 import { endedSince } from './ended-since.ts';
 
 /** The pause after a failure doubles from one minute to four hours. */

@@ -2,8 +2,8 @@
 // committed. Until then it can be stopped, and a crash loses nothing.
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { counted } from '../../../shared/lib/counted.ts';
-import type { BrickName, GoalOf } from '../../../shared/model/goal.ts';
-import type { Space } from '../../../shared/model/plan.ts';
+import type { BrickName, GoalOf } from '../../../shared/model/plan/goal.ts';
+import type { Space } from '../../../shared/model/plan/plan.ts';
 import type { ClusterVolume, Subvolume } from '../cluster/cluster.ts';
 import { closedShrinkGates } from '../gates/shrink-gates.ts';
 import { coversShares, describePromised } from '../growth/promised-space.ts';

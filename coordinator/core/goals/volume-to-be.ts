@@ -1,8 +1,8 @@
 // Represents a volume that does not exist yet as one without bricks in the pool of a server. This way the checks and placement for growing
 // volumes work for it too.
 import type { ServerName, VolumeId, VolumeName } from '../../../shared/model/names.ts';
-import type { VolumeKind } from '../../../shared/model/volume.ts';
-import type { VolumeCounts } from '../../../shared/model/volume-type.ts';
+import type { VolumeKind } from '../../../shared/model/volume/volume.ts';
+import type { VolumeCounts } from '../../../shared/model/volume/volume-type.ts';
 import type { ClusterVolume } from '../cluster/cluster.ts';
 import type { WantedOption } from '../cluster/declared-options.ts';
 

@@ -3,7 +3,7 @@
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import { counted } from '../../../shared/lib/counted.ts';
-import type { Plan } from '../../../shared/model/plan.ts';
+import type { Plan } from '../../../shared/model/plan/plan.ts';
 import type { Cluster, ClusterServer, ClusterSlot } from '../cluster/cluster.ts';
 import { slotAt, slotsOfServer } from '../cluster/cluster-index.ts';
 import { type DiskSupply, mostDisksPerServer, offeredDisks } from '../cluster/disk-supply.ts';

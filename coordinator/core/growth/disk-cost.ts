@@ -1,5 +1,5 @@
 // The monthly cost of provided disks, by the price that the provider reports, and its limit.
-import type { ProvidedDisk } from '../../../shared/model/provided-disk.ts';
+import type { ProvidedDisk } from '../../../shared/model/plan/provided-disk.ts';
 import { type DiskSupply, existingDisks, type Listing } from '../cluster/disk-supply.ts';
 import type { State } from '../cluster/state.ts';
 

@@ -1,9 +1,9 @@
 // The disks that a provider could create for each server, and the cluster as it would be with them.
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import type { AbsolutePath } from '../../../shared/model/names.ts';
-import type { ProvidedDisk } from '../../../shared/model/provided-disk.ts';
-import type { Slot } from '../../../shared/model/slot.ts';
-import type { Step, StepOf } from '../../../shared/model/step.ts';
+import type { ProvidedDisk } from '../../../shared/model/plan/provided-disk.ts';
+import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
+import type { Slot } from '../../../shared/model/report/slot.ts';
 import { filesystemToBe } from '../cluster/blank-disk.ts';
 import type { Cluster, ClusterServer, ClusterSlot } from '../cluster/cluster.ts';
 import { slotsOfServer } from '../cluster/cluster-index.ts';

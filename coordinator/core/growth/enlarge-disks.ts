@@ -4,9 +4,9 @@ import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import { counted } from '../../../shared/lib/counted.ts';
 import { dayMs, minuteMs } from '../../../shared/lib/time.ts';
-import type { Filesystem } from '../../../shared/model/filesystem.ts';
-import { aimPercentOf, type Policy } from '../../../shared/model/policy.ts';
-import type { ProvidedDisk } from '../../../shared/model/provided-disk.ts';
+import type { ProvidedDisk } from '../../../shared/model/plan/provided-disk.ts';
+import { aimPercentOf, type Policy } from '../../../shared/model/policy/policy.ts';
+import type { Filesystem } from '../../../shared/model/report/filesystem.ts';
 import {
   brickSpec,
   bricksOf,

@@ -3,9 +3,9 @@
 
 import { memoizeLast } from '../../../shared/lib/memoize.ts';
 import { dayMs, hourMs } from '../../../shared/lib/time.ts';
-import type { Space } from '../../../shared/model/plan.ts';
-import type { Policy } from '../../../shared/model/policy.ts';
-import type { Volume } from '../../../shared/model/volume.ts';
+import type { Space } from '../../../shared/model/plan/plan.ts';
+import type { Policy } from '../../../shared/model/policy/policy.ts';
+import type { Volume } from '../../../shared/model/volume/volume.ts';
 import type { ClusterVolume, Subvolume } from '../cluster/cluster.ts';
 import { collectSubvolumes } from '../cluster/search-subvolumes.ts';
 import type { State } from '../cluster/state.ts';

@@ -1,10 +1,10 @@
 // Grows filesystems whose devices have grown (a larger virtual disk, an extended logical volume) before new bricks are added. This uses no
 // slot, moves no files and needs no new layout.
 import { formatBytes } from '../../../shared/lib/bytes.ts';
-import type { Filesystem } from '../../../shared/model/filesystem.ts';
 import type { AbsolutePath } from '../../../shared/model/names.ts';
-import { growableTypes, type Step, type StepOf } from '../../../shared/model/step.ts';
-import { dataBricksPerSubvolume } from '../../../shared/model/volume.ts';
+import { growableTypes, type Step, type StepOf } from '../../../shared/model/plan/step.ts';
+import type { Filesystem } from '../../../shared/model/report/filesystem.ts';
+import { dataBricksPerSubvolume } from '../../../shared/model/volume/volume.ts';
 import { xfsOverheadBytes } from '../cluster/blank-disk.ts';
 import { brickSpace } from '../cluster/brick-space.ts';
 import { bricksOf, type ClusterBrick, type ClusterVolume, type Subvolume } from '../cluster/cluster.ts';

@@ -2,10 +2,10 @@
 // maintenance window. An emergency shortens the hold and may skip the cooldown once.
 import { formatDuration } from '../../../shared/lib/duration.ts';
 import { atTime, hourMs, minuteMs } from '../../../shared/lib/time.ts';
-import type { PlanRecord } from '../../../shared/model/plan.ts';
-import type { Policy } from '../../../shared/model/policy.ts';
-import type { Volume } from '../../../shared/model/volume.ts';
-import { nextOpening } from '../../../shared/model/window.ts';
+import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
+import type { Policy } from '../../../shared/model/policy/policy.ts';
+import { nextOpening } from '../../../shared/model/policy/window.ts';
+import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { type Cluster, filesystemAt } from '../cluster/cluster.ts';
 import type { Crossings } from '../cluster/conclusion.ts';
 import { emergencyHoldMs, type State } from '../cluster/state.ts';

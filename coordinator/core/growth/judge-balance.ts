@@ -2,8 +2,8 @@
 // mkdir while the others have space, and more bricks do not empty it.
 import { formatDuration } from '../../../shared/lib/duration.ts';
 import { dayMs } from '../../../shared/lib/time.ts';
-import type { Space } from '../../../shared/model/plan.ts';
-import type { Policy } from '../../../shared/model/policy.ts';
+import type { Space } from '../../../shared/model/plan/plan.ts';
+import type { Policy } from '../../../shared/model/policy/policy.ts';
 import type { Subvolume } from '../cluster/cluster.ts';
 import { inPercent } from '../cluster/wording.ts';
 import { whyUnmovable } from '../gates/rebalance-gates.ts';

@@ -3,7 +3,7 @@
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { formatDuration } from '../../../shared/lib/duration.ts';
 import { dayMs, hourMs, minuteMs } from '../../../shared/lib/time.ts';
-import { isSharded } from '../../../shared/model/volume.ts';
+import { isSharded } from '../../../shared/model/volume/volume.ts';
 import type { Subvolume } from '../cluster/cluster.ts';
 import { mostHours } from '../forecast/fold-history.ts';
 import { horizonMs } from '../forecast/forecast-full.ts';

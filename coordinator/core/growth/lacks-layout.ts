@@ -1,6 +1,6 @@
 // New files in existing directories only reach new bricks after a fix-layout. Until then, an empty subvolume does not relieve a full one.
-import type { StepKind } from '../../../shared/model/step.ts';
-import type { Volume } from '../../../shared/model/volume.ts';
+import type { StepKind } from '../../../shared/model/plan/step.ts';
+import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { plansFor } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';
 

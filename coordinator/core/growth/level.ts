@@ -2,8 +2,8 @@
 // subvolume already fails writes and mkdir while `df` on the mount still shows space.
 
 import { formatBytes } from '../../../shared/lib/bytes.ts';
-import type { Policy } from '../../../shared/model/policy.ts';
-import type { Volume } from '../../../shared/model/volume.ts';
+import type { Policy } from '../../../shared/model/policy/policy.ts';
+import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { brickSpec, type ClusterVolume, type Subvolume } from '../cluster/cluster.ts';
 import { collectSubvolumes } from '../cluster/search-subvolumes.ts';
 import { freeInodesPercentOf, knownPartOf } from '../cluster/volume-space.ts';

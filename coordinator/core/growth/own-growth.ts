@@ -1,7 +1,7 @@
 // How fast the existing files of a subvolume grow. Its trend does not show that: after an expansion, an old subvolume gets its share of new
 // files until it reaches cluster.min-free-disk. Only the growth of its own files continues from there, and can fill it.
 import { dayMs } from '../../../shared/lib/time.ts';
-import type { PlanRecord } from '../../../shared/model/plan.ts';
+import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
 import { parseSpaceLimit } from '../cluster/brick-space.ts';
 import type { Subvolume } from '../cluster/cluster.ts';
 import { subvolumeKeyAt } from '../cluster/subvolume-key.ts';

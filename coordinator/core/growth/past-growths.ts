@@ -3,10 +3,10 @@
 
 import { compareText } from '../../../shared/lib/compare-text.ts';
 import { dayMs } from '../../../shared/lib/time.ts';
-import type { GoalKind } from '../../../shared/model/goal.ts';
-import type { PlanRecord } from '../../../shared/model/plan.ts';
-import type { StepKind } from '../../../shared/model/step.ts';
-import type { Volume } from '../../../shared/model/volume.ts';
+import type { GoalKind } from '../../../shared/model/plan/goal.ts';
+import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
+import type { StepKind } from '../../../shared/model/plan/step.ts';
+import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { openPlansFor, plansFor } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';
 import type { RecordFor } from '../plans/goal-rule.ts';

@@ -1,8 +1,8 @@
 // Finds earlier moves of files between the subvolumes of a volume, and proposals for new ones.
 
 import { formatBytes } from '../../../shared/lib/bytes.ts';
-import type { PlanRecord, Space } from '../../../shared/model/plan.ts';
-import type { Volume } from '../../../shared/model/volume.ts';
+import type { PlanRecord, Space } from '../../../shared/model/plan/plan.ts';
+import type { Volume } from '../../../shared/model/volume/volume.ts';
 import type { ClusterVolume } from '../cluster/cluster.ts';
 import { plansFor } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';

@@ -1,11 +1,11 @@
 // Plans disks for a volume that cannot be expanded because no slot is free: new ones, or more space on those under its bricks, whichever takes
 // less from the provider. The expansion itself follows when the servers report the result.
 import { formatBytes } from '../../../shared/lib/bytes.ts';
-import { poolOf } from '../membership/pool.ts';
 import { awaitedServers, describeAwaited } from '../placement/awaited-servers.ts';
 import type { PlanFor } from '../plans/goal-rule.ts';
 import { proposedBefore } from '../plans/stored-plans.ts';
 import { writePlan } from '../plans/write-plan.ts';
+import { poolOf } from '../pool/pool.ts';
 import { type ChosenDisks, chooseDisks, lateDisks, type NoDisks, whyNoSupply } from './choose-disks.ts';
 import { chooseEnlargement } from './enlarge-disks.ts';
 import { planGrowth } from './plan-growth.ts';

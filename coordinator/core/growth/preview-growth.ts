@@ -1,8 +1,9 @@
 // Previews the growth of a volume for an operator. It shows the plan that an activation would write, regardless of the policy's mode,
 // threshold, hold and cooldown. The plan is shown even if gates are closed.
-import { isUnbalanced } from '../../../shared/model/is-unbalanced.ts';
+
 import type { VolumeName } from '../../../shared/model/names.ts';
-import { policyObstacles } from '../../../shared/model/policy.ts';
+import { isUnbalanced } from '../../../shared/model/policy/is-unbalanced.ts';
+import { policyObstacles } from '../../../shared/model/policy/policy.ts';
 import { type Cluster, volumeByName } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { whyNeverMoved } from '../gates/rebalance-gates.ts';

@@ -1,9 +1,9 @@
 // The space that is promised to shares: their clients may write it at any time. By default, all of it must be free.
 import { formatBytes } from '../../../shared/lib/bytes.ts';
-import { sizeOf } from '../../../shared/model/declared-volumes.ts';
-import type { Space } from '../../../shared/model/plan.ts';
-import { mostPromisedPercent, type Policy } from '../../../shared/model/policy.ts';
-import type { Share } from '../../../shared/model/share.ts';
+import { sizeOf } from '../../../shared/model/declared/declared-volumes.ts';
+import type { Space } from '../../../shared/model/plan/plan.ts';
+import { mostPromisedPercent, type Policy } from '../../../shared/model/policy/policy.ts';
+import type { Share } from '../../../shared/model/share/share.ts';
 import { type Cluster, type ClusterVolume, type Promises, volumeByName } from '../cluster/cluster.ts';
 import { promisesAmong } from '../cluster/share-promises.ts';
 import type { State } from '../cluster/state.ts';

@@ -3,8 +3,8 @@
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { counted } from '../../../shared/lib/counted.ts';
 import { atTime, dayMs } from '../../../shared/lib/time.ts';
-import type { Space } from '../../../shared/model/plan.ts';
-import { aimPercentOf, type Policy } from '../../../shared/model/policy.ts';
+import type { Space } from '../../../shared/model/plan/plan.ts';
+import { aimPercentOf, type Policy } from '../../../shared/model/policy/policy.ts';
 import type { ClusterSlot } from '../cluster/cluster.ts';
 import { addSpace, shapeOf } from '../placement/brick-set.ts';
 import { type Placement, placeSubvolumes } from '../placement/place-bricks.ts';

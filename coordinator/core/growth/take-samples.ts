@@ -1,8 +1,8 @@
 // Samples every subvolume of a cluster, every quota and every share. The bricks of a subvolume hold the same data, so the online ones also represent an
 // offline one. Unknown values give no sample: the forecast handles gaps, but a zero would look like a deletion or a full disk.
 import type { VolumeId } from '../../../shared/model/names.ts';
-import type { Share } from '../../../shared/model/share.ts';
-import { dataBricksPerSubvolume } from '../../../shared/model/volume.ts';
+import type { Share } from '../../../shared/model/share/share.ts';
+import { dataBricksPerSubvolume } from '../../../shared/model/volume/volume.ts';
 import { bricksOf, type Cluster, type ClusterVolume, type Subvolume } from '../cluster/cluster.ts';
 import { shareUseOf } from '../cluster/share-use.ts';
 import { quotaKey, type SubvolumeKey, shareKey, subvolumeKey } from '../cluster/subvolume-key.ts';

@@ -2,8 +2,8 @@
 // space or inodes, or its history may show that a growth can wait. Each threshold is evaluated separately.
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { formatDuration } from '../../../shared/lib/duration.ts';
-import type { Space } from '../../../shared/model/plan.ts';
-import { aimPercentOf, type Policy } from '../../../shared/model/policy.ts';
+import type { Space } from '../../../shared/model/plan/plan.ts';
+import { aimPercentOf, type Policy } from '../../../shared/model/policy/policy.ts';
 import type { ClusterVolume, Subvolume } from '../cluster/cluster.ts';
 import { freeInodesPercentOf } from '../cluster/volume-space.ts';
 import { inPercent } from '../cluster/wording.ts';

@@ -1,7 +1,7 @@
 // A quota on the root limits what clients can write, however much space the bricks have. If the quota is the tighter limit, more bricks do
 // not help clients, unless inodes run out.
 import { formatBytes } from '../../../shared/lib/bytes.ts';
-import type { Policy } from '../../../shared/model/policy.ts';
+import type { Policy } from '../../../shared/model/policy/policy.ts';
 import type { ClusterVolume } from '../cluster/cluster.ts';
 import type { SetQuota } from '../cluster/volume-quota.ts';
 import { freeInodesPercentOf } from '../cluster/volume-space.ts';

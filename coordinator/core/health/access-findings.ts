@@ -1,12 +1,12 @@
 // Findings about access lists that do not admit the intended clients. Such lists are refused now, but may be stored or set by hand.
-import type { MountsState } from '../../../shared/model/configuration-state.ts';
-import type { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
-import type { Finding } from '../../../shared/model/finding.ts';
-import type { Share } from '../../../shared/model/share.ts';
-import { isUnspecified } from '../../../shared/model/share-clients.ts';
+import type { MountsState } from '../../../shared/model/configuration/configuration-state.ts';
+import type { DeclaredCluster } from '../../../shared/model/declared/declared-cluster.ts';
+import type { Finding } from '../../../shared/model/findings/finding.ts';
+import type { Share } from '../../../shared/model/share/share.ts';
+import { isUnspecified } from '../../../shared/model/share/share-clients.ts';
+import type { KnownNames } from '../clients/volume-access.ts';
 import { type Cluster, volumeByName } from '../cluster/cluster.ts';
 import { refusingOption } from '../declared/refused-mounts.ts';
-import type { KnownNames } from '../membership/volume-access.ts';
 import { makeFinding } from './make-finding.ts';
 
 /** The `missing` mounts of the host `name` that their volumes refuse. */

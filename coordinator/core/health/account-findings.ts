@@ -2,18 +2,18 @@
 
 import { compareText } from '../../../shared/lib/compare-text.ts';
 import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
-import type { Account } from '../../../shared/model/account.ts';
-import type { Finding } from '../../../shared/model/finding.ts';
-import type { GlusterMount } from '../../../shared/model/gluster-mount.ts';
+import { mountPointForS3 } from '../../../shared/model/configuration/s3-content.ts';
+import type { Finding } from '../../../shared/model/findings/finding.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
-import type { NfsMount } from '../../../shared/model/nfs-mount.ts';
-import { mountPointForS3 } from '../../../shared/model/s3-content.ts';
-import { seen } from '../../../shared/model/section.ts';
+import type { Account } from '../../../shared/model/report/account.ts';
+import type { GlusterMount } from '../../../shared/model/report/gluster-mount.ts';
+import type { NfsMount } from '../../../shared/model/report/nfs-mount.ts';
+import { seen } from '../../../shared/model/report/section.ts';
+import { directoriesBehind, type ExportedShares, exportedShares } from '../clients/exported-shares.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { collectReported, type ReportedServer } from '../cluster/collect-reported.ts';
 import type { State } from '../cluster/state.ts';
 import { listed } from '../cluster/wording.ts';
-import { directoriesBehind, type ExportedShares, exportedShares } from '../membership/exported-shares.ts';
 import { makeFinding } from './make-finding.ts';
 
 interface Machine {

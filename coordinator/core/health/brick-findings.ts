@@ -3,16 +3,16 @@
 
 import { counted } from '../../../shared/lib/counted.ts';
 import { isWithin } from '../../../shared/lib/mount-table.ts';
-import type { Brick } from '../../../shared/model/brick.ts';
-import type { BrickWalk, TamperKind } from '../../../shared/model/brick-walk.ts';
-import type { Finding } from '../../../shared/model/finding.ts';
-import { seen as seenIn } from '../../../shared/model/section.ts';
-import type { Slot } from '../../../shared/model/slot.ts';
-import type { Volume } from '../../../shared/model/volume.ts';
+import type { Finding } from '../../../shared/model/findings/finding.ts';
+import type { Brick } from '../../../shared/model/report/brick.ts';
+import type { BrickWalk, TamperKind } from '../../../shared/model/report/brick-walk.ts';
+import { seen as seenIn } from '../../../shared/model/report/section.ts';
+import type { Slot } from '../../../shared/model/report/slot.ts';
+import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { brickSpec, type ClusterBrick, type ClusterServer, type Subvolume } from '../cluster/cluster.ts';
 import { searchSubvolumes } from '../cluster/search-subvolumes.ts';
 import { halfMovedOn, interruptedMoveOf } from '../gates/half-moved.ts';
-import { lostQuorumFor } from '../membership/server-quorum.ts';
+import { lostQuorumFor } from '../pool/server-quorum.ts';
 import { makeFinding } from './make-finding.ts';
 import { findDivertedShards } from './option-findings.ts';
 import { setFindings } from './redundancy-findings.ts';

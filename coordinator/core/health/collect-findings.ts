@@ -1,6 +1,6 @@
 // Finds all problems and notable facts at each activation from the newest reports. A finding disappears when its cause does. Old reports of
 // offline servers are not treated as current.
-import type { Finding } from '../../../shared/model/finding.ts';
+import type { Finding } from '../../../shared/model/findings/finding.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { GrowthConclusion } from '../cluster/conclusion.ts';
 import type { State } from '../cluster/state.ts';

@@ -11,20 +11,21 @@ import type {
   HostsConflict,
   HostsState,
   PartState,
-} from '../../../shared/model/configuration-state.ts';
+} from '../../../shared/model/configuration/configuration-state.ts';
+import { type PartKind, partKinds } from '../../../shared/model/configuration/part-kinds.ts';
 import {
   type DeclaredCluster,
   type Machine,
   machinesOf,
   namesOf,
-} from '../../../shared/model/declared-cluster.ts';
-import type { Finding } from '../../../shared/model/finding.ts';
+} from '../../../shared/model/declared/declared-cluster.ts';
+import type { Finding } from '../../../shared/model/findings/finding.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
-import type { NameResolution } from '../../../shared/model/network.ts';
-import { type PartKind, partKinds } from '../../../shared/model/part-kinds.ts';
-import type { Report } from '../../../shared/model/report.ts';
-import { seen } from '../../../shared/model/section.ts';
-import type { Share } from '../../../shared/model/share.ts';
+import type { NameResolution } from '../../../shared/model/report/network.ts';
+import type { Report } from '../../../shared/model/report/report.ts';
+import { seen } from '../../../shared/model/report/section.ts';
+import type { Share } from '../../../shared/model/share/share.ts';
+import { knownNames } from '../clients/volume-access.ts';
 import { type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
 import { collectReported, type ReportedServer } from '../cluster/collect-reported.ts';
 import type { State } from '../cluster/state.ts';
@@ -33,7 +34,6 @@ import { contentFor } from '../configuration/compile-bundles.ts';
 import { mountableVolumes } from '../configuration/compile-mounts.ts';
 import { unservedVolumes } from '../configuration/compile-s3.ts';
 import { undeclaredAddresses } from '../configuration/undeclared-addresses.ts';
-import { knownNames } from '../membership/volume-access.ts';
 import { findShutOutMounts, findUnspecifiedClients } from './access-findings.ts';
 import { makeFinding } from './make-finding.ts';
 

@@ -3,12 +3,12 @@
 import { compareText, sortedByText } from '../../../shared/lib/compare-text.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
 import { isWithin } from '../../../shared/lib/mount-table.ts';
-import { isSilent } from '../../../shared/model/filesystem.ts';
-import type { Finding } from '../../../shared/model/finding.ts';
+import type { Finding } from '../../../shared/model/findings/finding.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
-import type { Report } from '../../../shared/model/report.ts';
-import { seen } from '../../../shared/model/section.ts';
-import type { Slot } from '../../../shared/model/slot.ts';
+import { isSilent } from '../../../shared/model/report/filesystem.ts';
+import type { Report } from '../../../shared/model/report/report.ts';
+import { seen } from '../../../shared/model/report/section.ts';
+import type { Slot } from '../../../shared/model/report/slot.ts';
 import {
   brickSpec,
   bricksOf,

@@ -1,9 +1,9 @@
 // Findings about the disk provider: its failures, its cost, and disks that have not appeared or that no volume uses.
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { dayMs } from '../../../shared/lib/time.ts';
-import type { Finding } from '../../../shared/model/finding.ts';
-import type { ProvidedDisk } from '../../../shared/model/provided-disk.ts';
-import { seen } from '../../../shared/model/section.ts';
+import type { Finding } from '../../../shared/model/findings/finding.ts';
+import type { ProvidedDisk } from '../../../shared/model/plan/provided-disk.ts';
+import { seen } from '../../../shared/model/report/section.ts';
 import { type Cluster, serverNamed } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
 import { existingDisks } from '../cluster/disk-supply.ts';

@@ -1,6 +1,7 @@
 // Findings about what an expansion can harm: deleted files that are still open, and the owners and modes of directories.
-import { describeDirectoryJob } from '../../../shared/model/directory-job.ts';
-import type { Finding } from '../../../shared/model/finding.ts';
+
+import type { Finding } from '../../../shared/model/findings/finding.ts';
+import { describeDirectoryJob } from '../../../shared/model/report/directory-job.ts';
 import { type Cluster, type ClusterVolume, volumeById } from '../cluster/cluster.ts';
 import { describeDeletedFiles } from '../cluster/deleted-files.ts';
 import { directoryJobsIn, type ReportedJob } from '../cluster/directory-jobs.ts';

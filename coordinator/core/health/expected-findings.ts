@@ -1,6 +1,6 @@
 // Marks the findings that the maintenance of a server explains. They are listed but do not count as problems. Loss of access to files is
 // never expected, because the check before the outage has excluded it.
-import type { Finding, FindingCode } from '../../../shared/model/finding.ts';
+import type { Finding, FindingCode } from '../../../shared/model/findings/finding.ts';
 import type { Maintenance } from '../../../shared/model/maintenance.ts';
 import { brickSpec, type Cluster } from '../cluster/cluster.ts';
 import { subvolumesOn } from '../cluster/search-subvolumes.ts';

@@ -2,8 +2,8 @@
 // while. The functions have no state: the known findings are passed in and returned.
 import { formatDuration } from '../../../shared/lib/duration.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';
-import { type Finding, type FindingCode, findingCatalogue } from '../../../shared/model/finding.ts';
-import type { FindingKind } from '../../../shared/model/finding-catalogue/finding-kind.ts';
+import type { FindingKind } from '../../../shared/model/findings/catalogue/finding-kind.ts';
+import { type Finding, type FindingCode, findingCatalogue } from '../../../shared/model/findings/finding.ts';
 
 export interface KnownFinding {
   readonly code: FindingCode;

@@ -2,16 +2,16 @@
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import { counted } from '../../../shared/lib/counted.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
-import type { Finding } from '../../../shared/model/finding.ts';
-import { type Gluster, losesDataInRebalance, type TlsProblem } from '../../../shared/model/gluster.ts';
-import { unsafeQuotasOn } from '../../../shared/model/quota-daemon.ts';
-import type { Volume } from '../../../shared/model/volume.ts';
+import type { Finding } from '../../../shared/model/findings/finding.ts';
+import { type Gluster, losesDataInRebalance, type TlsProblem } from '../../../shared/model/report/gluster.ts';
+import { unsafeQuotasOn } from '../../../shared/model/volume/quota-daemon.ts';
+import type { Volume } from '../../../shared/model/volume/volume.ts';
+import { hasDirectoryMounts } from '../clients/directory-mounts.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { type Member, membersAmong } from '../cluster/members.ts';
 import type { State } from '../cluster/state.ts';
 import { listed, listNames } from '../cluster/wording.ts';
 import { areFilesHidden } from '../gates/rebalance-gates.ts';
-import { hasDirectoryMounts } from '../membership/directory-mounts.ts';
 import { makeFinding } from './make-finding.ts';
 import { isBeingChanged } from './plan-findings.ts';
 

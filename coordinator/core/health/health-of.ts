@@ -1,5 +1,5 @@
 // The cluster's health in one word: the highest severity of all findings.
-import type { Finding } from '../../../shared/model/finding.ts';
+import type { Finding } from '../../../shared/model/findings/finding.ts';
 
 export type Health = 'ok' | 'warning' | 'critical';
 

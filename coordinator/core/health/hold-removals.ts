@@ -1,6 +1,6 @@
 // Some remedies remove the configuration of the one server that disagrees with its pool. A server that cannot be read might agree with it.
-import { type Finding, findingCatalogue } from '../../../shared/model/finding.ts';
-import { hasFailed } from '../../../shared/model/section.ts';
+import { type Finding, findingCatalogue } from '../../../shared/model/findings/finding.ts';
+import { hasFailed } from '../../../shared/model/report/section.ts';
 import type { Cluster, ClusterServer } from '../cluster/cluster.ts';
 import { isKnownToPeer } from '../cluster/unknown-volumes.ts';
 import { makeFinding } from './make-finding.ts';

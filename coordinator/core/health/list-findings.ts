@@ -1,7 +1,7 @@
 // Findings as shown to users: the most severe first, with their age and the end of their mute.
-import type { Finding, ListedFinding } from '../../../shared/model/finding.ts';
-import type { Mute } from '../../../shared/model/mute.ts';
-import { severities } from '../../../shared/model/severity.ts';
+import type { Finding, ListedFinding } from '../../../shared/model/findings/finding.ts';
+import type { Mute } from '../../../shared/model/findings/mute.ts';
+import { severities } from '../../../shared/model/findings/severity.ts';
 import { damp, findingId, type KnownFindings, withAdviceToWait } from './follow-findings.ts';
 import { sortFindings } from './make-finding.ts';
 

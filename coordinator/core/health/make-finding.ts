@@ -3,11 +3,11 @@
 import { assert } from '../../../shared/lib/assert.ts';
 import { compareText } from '../../../shared/lib/compare-text.ts';
 import { shellWord } from '../../../shared/lib/shell-word.ts';
-import { type Finding, type FindingCode, findingCatalogue } from '../../../shared/model/finding.ts';
-import type { FindingKind } from '../../../shared/model/finding-catalogue/finding-kind.ts';
-import { aboutVolumes } from '../../../shared/model/finding-catalogue/volumes.ts';
-import { severities } from '../../../shared/model/severity.ts';
-import type { Volume } from '../../../shared/model/volume.ts';
+import type { FindingKind } from '../../../shared/model/findings/catalogue/finding-kind.ts';
+import { aboutVolumes } from '../../../shared/model/findings/catalogue/volumes.ts';
+import { type Finding, type FindingCode, findingCatalogue } from '../../../shared/model/findings/finding.ts';
+import { severities } from '../../../shared/model/findings/severity.ts';
+import type { Volume } from '../../../shared/model/volume/volume.ts';
 
 /** The words in capitals in a remedy that stand for a value. */
 type Placeholder =

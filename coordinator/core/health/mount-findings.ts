@@ -1,16 +1,16 @@
 // Findings about mounted volumes and declared mounts: not responding, cut off from bricks or glusterd, missing, waiting, or mounted again.
 
 import { atTime } from '../../../shared/lib/time.ts';
-import type { MountsState } from '../../../shared/model/configuration-state.ts';
-import type { Finding } from '../../../shared/model/finding.ts';
-import { type GlusterMount, knownOptions } from '../../../shared/model/gluster-mount.ts';
-import type { Report } from '../../../shared/model/report.ts';
-import { seen } from '../../../shared/model/section.ts';
+import type { MountsState } from '../../../shared/model/configuration/configuration-state.ts';
+import type { Finding } from '../../../shared/model/findings/finding.ts';
+import { type GlusterMount, knownOptions } from '../../../shared/model/report/gluster-mount.ts';
+import type { Report } from '../../../shared/model/report/report.ts';
+import { seen } from '../../../shared/model/report/section.ts';
+import { lastingMissed } from '../clients/cut-off-clients.ts';
+import { whyStranded } from '../clients/stranded-clients.ts';
 import { brickSpec, type Cluster, type ClusterVolume } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { listed } from '../cluster/wording.ts';
-import { lastingMissed } from '../membership/cut-off-clients.ts';
-import { whyStranded } from '../membership/stranded-clients.ts';
 import { makeFinding } from './make-finding.ts';
 
 export function mountFindings({ server, sections }: Report): Finding[] {

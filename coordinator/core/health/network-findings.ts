@@ -3,18 +3,18 @@
 
 import { normalizeAddress } from '../../../shared/lib/ip-address.ts';
 import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
-import { machinesOf } from '../../../shared/model/declared-cluster.ts';
-import type { Finding } from '../../../shared/model/finding.ts';
-import type { FirewallBlock } from '../../../shared/model/firewall.ts';
-import type { NameResolution } from '../../../shared/model/network.ts';
-import { seen } from '../../../shared/model/section.ts';
+import { machinesOf } from '../../../shared/model/declared/declared-cluster.ts';
+import type { Finding } from '../../../shared/model/findings/finding.ts';
+import type { FirewallBlock } from '../../../shared/model/report/firewall.ts';
+import type { NameResolution } from '../../../shared/model/report/network.ts';
+import { seen } from '../../../shared/model/report/section.ts';
 import { type Cluster, serverNamed } from '../cluster/cluster.ts';
 import { collectReported, type ReportedServer } from '../cluster/collect-reported.ts';
 import type { State } from '../cluster/state.ts';
 import { listed } from '../cluster/wording.ts';
-import { describeBlock } from '../membership/mesh/blocking-rules.ts';
-import { concludeMesh } from '../membership/mesh/conclude-mesh.ts';
-import { findNameProblems, type NameProblem } from '../membership/name-problems.ts';
+import { describeBlock } from '../pool/mesh/blocking-rules.ts';
+import { concludeMesh } from '../pool/mesh/conclude-mesh.ts';
+import { findNameProblems, type NameProblem } from '../pool/name-problems.ts';
 import { makeFinding } from './make-finding.ts';
 
 /**

@@ -1,6 +1,6 @@
 // Findings about volume options that make clients fail while all bricks are healthy.
-import type { Finding } from '../../../shared/model/finding.ts';
-import { isOptionOn, isSharded, subvolumeSize, type Volume } from '../../../shared/model/volume.ts';
+import type { Finding } from '../../../shared/model/findings/finding.ts';
+import { isOptionOn, isSharded, subvolumeSize, type Volume } from '../../../shared/model/volume/volume.ts';
 import { hasNoReserve, parseSpaceLimit } from '../cluster/brick-space.ts';
 import type { ClusterVolume, Subvolume } from '../cluster/cluster.ts';
 import { forcedMode } from '../gates/unsafe-options.ts';

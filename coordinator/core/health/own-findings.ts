@@ -3,7 +3,7 @@ import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { isDueForRenewal } from '../../../shared/lib/due-for-renewal.ts';
 import { formatDuration } from '../../../shared/lib/duration.ts';
 import { atTime, dayMs } from '../../../shared/lib/time.ts';
-import type { Finding, FindingCode } from '../../../shared/model/finding.ts';
+import type { Finding, FindingCode } from '../../../shared/model/findings/finding.ts';
 import type { LeftOut, OwnCondition } from '../cluster/own-condition.ts';
 import type { State } from '../cluster/state.ts';
 import { unreadOutUntil } from '../execution/orders-to-send.ts';

@@ -2,16 +2,16 @@
 // were removed, and those without an agent.
 import { compareText } from '../../../shared/lib/compare-text.ts';
 import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
-import type { Finding } from '../../../shared/model/finding.ts';
+import type { Finding } from '../../../shared/model/findings/finding.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import { type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
 import { allMembersAmong, type Member, membersAmong } from '../cluster/members.ts';
 import { listed } from '../cluster/wording.ts';
-import { describePeerState } from '../membership/disconnected.ts';
-import { findClones } from '../membership/find-clones.ts';
-import { inMixedPools } from '../membership/mixed-versions.ts';
-import { describeDoubt, doubtsOf, hasPeer, membersListedBy } from '../membership/pool.ts';
-import { type UnclaimedPeers, unclaimedPeers } from '../membership/unclaimed-peers.ts';
+import { describePeerState } from '../pool/disconnected.ts';
+import { findClones } from '../pool/find-clones.ts';
+import { inMixedPools } from '../pool/mixed-versions.ts';
+import { describeDoubt, doubtsOf, hasPeer, membersListedBy } from '../pool/pool.ts';
+import { type UnclaimedPeers, unclaimedPeers } from '../pool/unclaimed-peers.ts';
 import { makeFinding } from './make-finding.ts';
 
 export interface DoubtedPeer {

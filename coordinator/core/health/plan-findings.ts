@@ -1,11 +1,11 @@
 // Findings about plans: the last plan of a volume failed recently, a plan is stuck, a freeze blocks all plans, or too many proposals wait.
 import { memoize } from '../../../shared/lib/memoize.ts';
 import { atTime, dayMs, minuteMs } from '../../../shared/lib/time.ts';
-import type { Finding } from '../../../shared/model/finding.ts';
-import { includesBrick } from '../../../shared/model/goal.ts';
-import { isUnderWay, type PlanRecord, type StepProgress } from '../../../shared/model/plan.ts';
-import type { Step, StepOf } from '../../../shared/model/step.ts';
-import type { Volume } from '../../../shared/model/volume.ts';
+import type { Finding } from '../../../shared/model/findings/finding.ts';
+import { includesBrick } from '../../../shared/model/plan/goal.ts';
+import { isUnderWay, type PlanRecord, type StepProgress } from '../../../shared/model/plan/plan.ts';
+import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
+import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { brickSpec, type Cluster, serverNamed } from '../cluster/cluster.ts';
 import type { GrowthConclusion } from '../cluster/conclusion.ts';
 import { openPlansFor, plansFor } from '../cluster/plan-index.ts';

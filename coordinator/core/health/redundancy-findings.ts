@@ -1,7 +1,7 @@
 // Findings about the redundancy of volumes: sets that have lost too many bricks, copies on one server, and pending heals.
 
-import type { Finding } from '../../../shared/model/finding.ts';
-import type { Volume } from '../../../shared/model/volume.ts';
+import type { Finding } from '../../../shared/model/findings/finding.ts';
+import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { isHanging } from '../cluster/brick-port.ts';
 import { brickSpec, type Cluster, type ClusterVolume, type Subvolume } from '../cluster/cluster.ts';
 import { searchSubvolumes } from '../cluster/search-subvolumes.ts';
@@ -9,15 +9,15 @@ import type { State } from '../cluster/state.ts';
 import { listBricks } from '../cluster/wording.ts';
 import { describeUnknownBacklog, healBacklog } from '../gates/heal-backlog.ts';
 import { whyUnsupported } from '../gates/unsupported-volume.ts';
+import { whyBrickVersionsDiffer } from '../pool/mixed-versions.ts';
 import {
   bricksWithoutDaemon,
   describeDaemonsDown,
   isHealingOff,
   needsHealDaemon,
   volumesWithoutDaemon,
-} from '../membership/heal-daemons.ts';
-import { whyBrickVersionsDiffer } from '../membership/mixed-versions.ts';
-import { hasAllFiles, unevenSets, unfilledBricks } from '../membership/unfilled-bricks.ts';
+} from '../redundancy/heal-daemons.ts';
+import { hasAllFiles, unevenSets, unfilledBricks } from '../redundancy/unfilled-bricks.ts';
 import { makeFinding, subvolumeSubject } from './make-finding.ts';
 import { hasAdvancingPlan, newlyHealing } from './plan-findings.ts';
 import { neededBricks, quorumOfSet } from './volume-condition.ts';

@@ -1,7 +1,7 @@
 // Findings about geo-replication: sessions that do not work, changes that are not copied in time, and copies that differ.
 import { formatDuration } from '../../../shared/lib/duration.ts';
-import type { Finding, FindingCode } from '../../../shared/model/finding.ts';
-import { parseTarget } from '../../../shared/model/replication.ts';
+import type { Finding, FindingCode } from '../../../shared/model/findings/finding.ts';
+import { parseTarget } from '../../../shared/model/report/replication.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import {
   type ReplicaState,

@@ -1,5 +1,5 @@
 // Findings about the root directory of a volume, whose permissions and quota GlusterFS can lose when bricks are added.
-import type { Finding } from '../../../shared/model/finding.ts';
+import type { Finding } from '../../../shared/model/findings/finding.ts';
 import type { ClusterVolume } from '../cluster/cluster.ts';
 import { missingAcl, missingQuota } from '../cluster/root-attributes.ts';
 import { collectSubvolumes } from '../cluster/search-subvolumes.ts';

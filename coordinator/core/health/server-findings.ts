@@ -3,8 +3,8 @@
 import { formatDuration } from '../../../shared/lib/duration.ts';
 import { atTime } from '../../../shared/lib/time.ts';
 import { version } from '../../../shared/lib/version.ts';
-import type { Finding } from '../../../shared/model/finding.ts';
-import { mostRosterServers } from '../../../shared/model/roster.ts';
+import type { Finding } from '../../../shared/model/findings/finding.ts';
+import { mostRosterServers } from '../../../shared/model/mesh/roster.ts';
 import type { Cluster, ClusterServer } from '../cluster/cluster.ts';
 import { collectChanged } from '../cluster/collect-changed.ts';
 import { collectReported, type ReportedServer } from '../cluster/collect-reported.ts';

@@ -2,13 +2,13 @@
 
 import { compareText, valuesByKey } from '../../../shared/lib/compare-text.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
-import type { FindingCode, FindingName } from '../../../shared/model/finding.ts';
+import type { FindingCode, FindingName } from '../../../shared/model/findings/finding.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { PlacedBrick } from '../cluster/brick-by-spec.ts';
 import { type Cluster, serverNamed } from '../cluster/cluster.ts';
-import { concludeMesh } from '../membership/mesh/conclude-mesh.ts';
-import { relevantEvidence } from '../membership/mesh/relevant-evidence.ts';
-import { lostQuorumFor } from '../membership/server-quorum.ts';
+import { concludeMesh } from '../pool/mesh/conclude-mesh.ts';
+import { relevantEvidence } from '../pool/mesh/relevant-evidence.ts';
+import { lostQuorumFor } from '../pool/server-quorum.ts';
 import { type DoubtedPeer, findDoubtedPeers } from './peer-findings.ts';
 
 /** The first existing finding of each list is a cause. If several causes must occur together, each has its own list. */

@@ -1,10 +1,10 @@
 // Findings about low space in volumes, their quotas and their shares, and about expansions that are not possible.
 
 import { formatBytes } from '../../../shared/lib/bytes.ts';
-import type { Finding } from '../../../shared/model/finding.ts';
-import { isUnbalanced } from '../../../shared/model/is-unbalanced.ts';
+import type { Finding } from '../../../shared/model/findings/finding.ts';
 import type { PlanId } from '../../../shared/model/names.ts';
-import type { Share } from '../../../shared/model/share.ts';
+import { isUnbalanced } from '../../../shared/model/policy/is-unbalanced.ts';
+import type { Share } from '../../../shared/model/share/share.ts';
 import { type Cluster, type ClusterVolume, volumeByName } from '../cluster/cluster.ts';
 import type { GrowthConclusion } from '../cluster/conclusion.ts';
 import { describeDeletedFiles } from '../cluster/deleted-files.ts';

@@ -1,11 +1,12 @@
 // The possible causes of each finding code, the most direct first. A new kind of consequence is a new entry here. trace-causes.ts checks
 // whether a possible cause was really found.
 
-import type { FindingCode, FindingName } from '../../../shared/model/finding.ts';
+import type { FindingCode, FindingName } from '../../../shared/model/findings/finding.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
-import { unsafeQuotasOn } from '../../../shared/model/quota-daemon.ts';
-import { isWithoutRoot, seen } from '../../../shared/model/section.ts';
-import { hasQuota } from '../../../shared/model/volume.ts';
+import { isWithoutRoot, seen } from '../../../shared/model/report/section.ts';
+import { unsafeQuotasOn } from '../../../shared/model/volume/quota-daemon.ts';
+import { hasQuota } from '../../../shared/model/volume/volume.ts';
+import { missedBricks } from '../clients/cut-off-clients.ts';
 import { brickBySpec } from '../cluster/brick-by-spec.ts';
 import { isDownOrHanging, isHanging } from '../cluster/brick-port.ts';
 import {
@@ -19,9 +20,8 @@ import {
   volumeByName,
   volumesNamed,
 } from '../cluster/cluster.ts';
-import { missedBricks } from '../membership/cut-off-clients.ts';
-import { bricksWithoutDaemon, volumesWithoutDaemon } from '../membership/heal-daemons.ts';
-import { concludeMesh, type MeshConclusion } from '../membership/mesh/conclude-mesh.ts';
+import { concludeMesh, type MeshConclusion } from '../pool/mesh/conclude-mesh.ts';
+import { bricksWithoutDaemon, volumesWithoutDaemon } from '../redundancy/heal-daemons.ts';
 import { subvolumeSubject } from './make-finding.ts';
 import { findDoubtedPeers } from './peer-findings.ts';
 import {

@@ -1,7 +1,7 @@
 // Links findings to their causes. A consequence remains a separate finding that names its cause, so it can still be found by its code.
 
 import { present } from '../../../shared/lib/assert.ts';
-import type { Finding, FindingCode, FindingName } from '../../../shared/model/finding.ts';
+import type { Finding, FindingCode, FindingName } from '../../../shared/model/findings/finding.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { findingId } from './follow-findings.ts';
 import { suspectsOf } from './suspects.ts';

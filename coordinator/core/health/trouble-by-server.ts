@@ -1,5 +1,5 @@
 // Counts the findings about each server and its parts: `gluster1`, `gluster1:/bricks/b1` and `gluster1/gluster2` all belong to gluster1.
-import type { ListedFinding } from '../../../shared/model/finding.ts';
+import type { ListedFinding } from '../../../shared/model/findings/finding.ts';
 
 export interface Trouble {
   readonly critical: number;

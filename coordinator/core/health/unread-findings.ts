@@ -1,11 +1,11 @@
 // Findings about parts of Gluster's state that could not be read, or only from the fallback source. All other parts stay visible.
 import { memoize } from '../../../shared/lib/memoize.ts';
-import type { Finding } from '../../../shared/model/finding.ts';
+import type { Finding } from '../../../shared/model/findings/finding.ts';
 import type { Cluster, ClusterServer } from '../cluster/cluster.ts';
 import { type Member, membersAmong } from '../cluster/members.ts';
 import { describeUnread, halfAddedOn, type UnreadEntry, unreadOn } from '../cluster/unread.ts';
 import { listed } from '../cluster/wording.ts';
-import { inMixedPools } from '../membership/mixed-versions.ts';
+import { inMixedPools } from '../pool/mixed-versions.ts';
 import { makeFinding } from './make-finding.ts';
 
 export function unreadFindings(cluster: Cluster): Finding[] {

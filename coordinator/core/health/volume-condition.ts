@@ -1,5 +1,5 @@
 // The condition of a volume: whether all bricks of each subvolume are up, and if not, whether it can still be used.
-import { dataBricksPerSubvolume, type Volume } from '../../../shared/model/volume.ts';
+import { dataBricksPerSubvolume, type Volume } from '../../../shared/model/volume/volume.ts';
 import { isDownOrHanging } from '../cluster/brick-port.ts';
 import type { ClusterBrick, ClusterVolume, Subvolume } from '../cluster/cluster.ts';
 import { listed } from '../cluster/wording.ts';

@@ -3,10 +3,17 @@
 import { counted } from '../../../shared/lib/counted.ts';
 import { sha256Hex } from '../../../shared/lib/hash.ts';
 import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
-import type { Finding } from '../../../shared/model/finding.ts';
-import type { PlanRecord } from '../../../shared/model/plan.ts';
-import { unattendedMoves } from '../../../shared/model/unattended-moves.ts';
-import type { Volume } from '../../../shared/model/volume.ts';
+import type { Finding } from '../../../shared/model/findings/finding.ts';
+import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
+import { unattendedMoves } from '../../../shared/model/policy/unattended-moves.ts';
+import type { Volume } from '../../../shared/model/volume/volume.ts';
+import {
+  allowCommand,
+  allowListToSet,
+  allowOption,
+  differInAllowListAlone,
+  whyAddCrashes,
+} from '../clients/allow-list.ts';
 import { brickSpec, type Cluster, type ClusterVolume, serverNamed } from '../cluster/cluster.ts';
 import type { GrowthConclusion } from '../cluster/conclusion.ts';
 import { type Member, membersAmong } from '../cluster/members.ts';
@@ -18,16 +25,9 @@ import { freshReportsOf } from '../cluster/volume-reports.ts';
 import { listed } from '../cluster/wording.ts';
 import { whyUnsupported } from '../gates/unsupported-volume.ts';
 import { whyRemovalOpen } from '../gates/volume-gates.ts';
-import {
-  allowCommand,
-  allowListToSet,
-  allowOption,
-  differInAllowListAlone,
-  whyAddCrashes,
-} from '../membership/allow-list.ts';
-import { inMixedPools } from '../membership/mixed-versions.ts';
-import { reportingMembersOf } from '../membership/pool.ts';
 import { policyOf } from '../plans/policy-of.ts';
+import { inMixedPools } from '../pool/mixed-versions.ts';
+import { reportingMembersOf } from '../pool/pool.ts';
 import { makeFinding } from './make-finding.ts';
 import { hasAdvancingPlan, isBeingChanged } from './plan-findings.ts';
 import { spaceFindings } from './space-findings.ts';

@@ -3,18 +3,18 @@
 
 import { isSameJson } from '../../../shared/lib/same-json.ts';
 import { atTime, minuteMs } from '../../../shared/lib/time.ts';
-import type { ClusterIntent } from '../../../shared/model/cluster-intent.ts';
 import type { Maintenance, MaintenancePhase } from '../../../shared/model/maintenance.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
+import type { ClusterIntent } from '../../../shared/model/policy/cluster-intent.ts';
 import { brickKey } from '../cluster/brick-up.ts';
 import { brickSpec, type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
 import { freshBeatMs, type State } from '../cluster/state.ts';
-import { findDisconnected } from '../membership/disconnected.ts';
-import { isServing } from '../membership/mesh/find-gone.ts';
-import { relevantEvidence } from '../membership/mesh/relevant-evidence.ts';
-import { describeUnreachable, unreachablePairs } from '../membership/mesh/unreachable-pairs.ts';
-import { poolWith } from '../membership/pool.ts';
-import { describeUnfilled } from '../membership/unfilled-bricks.ts';
+import { findDisconnected } from '../pool/disconnected.ts';
+import { isServing } from '../pool/mesh/find-gone.ts';
+import { relevantEvidence } from '../pool/mesh/relevant-evidence.ts';
+import { describeUnreachable, unreachablePairs } from '../pool/mesh/unreachable-pairs.ts';
+import { poolWith } from '../pool/pool.ts';
+import { describeUnfilled } from '../redundancy/unfilled-bricks.ts';
 import { findObstacles, pendingHeals } from './foresee-outage.ts';
 import { setsOn } from './lost-access.ts';
 

@@ -1,8 +1,8 @@
 // Predicts the effects of shutting down a server now: inaccessible files, interrupted operations, and clients that mount volumes from it.
 // Unknown state counts as an obstacle.
 
-import { seen } from '../../../shared/model/section.ts';
-import { isTaskActive } from '../../../shared/model/volume.ts';
+import { seen } from '../../../shared/model/report/section.ts';
+import { isTaskActive } from '../../../shared/model/volume/volume.ts';
 import { isHanging } from '../cluster/brick-port.ts';
 import { type Cluster, type ClusterServer, type ClusterVolume, serverNamed } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
@@ -18,12 +18,12 @@ import {
   whyNotCompared,
 } from '../gates/heal-backlog.ts';
 import { neededBricks } from '../health/volume-condition.ts';
-import { toleratedLosses } from '../membership/brick-in-set.ts';
-import { knownNames } from '../membership/known-names.ts';
-import { whyReachUnknown } from '../membership/mesh/unreachable-pairs.ts';
-import { upgradeWarning, whyBrickVersionsDiffer } from '../membership/mixed-versions.ts';
-import { describeUnfilled, unfilledBricks } from '../membership/unfilled-bricks.ts';
 import { runningPlans } from '../plans/stored-plans.ts';
+import { knownNames } from '../pool/known-names.ts';
+import { whyReachUnknown } from '../pool/mesh/unreachable-pairs.ts';
+import { upgradeWarning, whyBrickVersionsDiffer } from '../pool/mixed-versions.ts';
+import { toleratedLosses } from '../redundancy/brick-in-set.ts';
+import { describeUnfilled, unfilledBricks } from '../redundancy/unfilled-bricks.ts';
 import {
   type SharedSet,
   setsOn,

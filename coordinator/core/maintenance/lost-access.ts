@@ -1,8 +1,9 @@
 // Finds the files that clients could not read or write without one server: too few bricks would be up, the remaining ones cannot be
 // reached, or GlusterFS would stop them.
 
-import { lacksInodes } from '../../../shared/model/filesystem.ts';
 import type { PeerUuid } from '../../../shared/model/names.ts';
+import { lacksInodes } from '../../../shared/model/report/filesystem.ts';
+import { missedBricks } from '../clients/cut-off-clients.ts';
 import {
   brickSpec,
   bricksOf,
@@ -16,13 +17,12 @@ import { membersAmong } from '../cluster/members.ts';
 import { subvolumesOn } from '../cluster/search-subvolumes.ts';
 import { listBricks, listed, listNames } from '../cluster/wording.ts';
 import { neededBricks } from '../health/volume-condition.ts';
-import { toleratedLosses } from '../membership/brick-in-set.ts';
-import { missedBricks } from '../membership/cut-off-clients.ts';
-import { blockedToBrick } from '../membership/mesh/unreachable-pairs.ts';
-import { doubtsOf, offlineMembers, type PoolMember, poolWith } from '../membership/pool.ts';
-import { type LostQuorum, lostQuorum, needsServerQuorum } from '../membership/server-quorum.ts';
-import { whyTlsFails } from '../membership/tls.ts';
-import { uuidOf } from '../membership/unclaimed-peers.ts';
+import { blockedToBrick } from '../pool/mesh/unreachable-pairs.ts';
+import { doubtsOf, offlineMembers, type PoolMember, poolWith } from '../pool/pool.ts';
+import { type LostQuorum, lostQuorum, needsServerQuorum } from '../pool/server-quorum.ts';
+import { whyTlsFails } from '../pool/tls.ts';
+import { uuidOf } from '../pool/unclaimed-peers.ts';
+import { toleratedLosses } from '../redundancy/brick-in-set.ts';
 
 /** A subvolume with bricks on the server; `up` are its bricks that are up elsewhere. */
 export interface SharedSet {

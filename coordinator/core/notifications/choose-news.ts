@@ -4,9 +4,9 @@ import {
   type News,
   type NewsEvent,
   type Notification,
-} from '../../../shared/model/notification.ts';
-import { fewOfEachCode } from '../../../shared/model/root-causes.ts';
-import { type Severity, severities } from '../../../shared/model/severity.ts';
+} from '../../../shared/model/findings/notification.ts';
+import { fewOfEachCode } from '../../../shared/model/findings/root-causes.ts';
+import { type Severity, severities } from '../../../shared/model/findings/severity.ts';
 
 export interface Wanted {
   readonly events: readonly NewsEvent[];

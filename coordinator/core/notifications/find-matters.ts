@@ -2,10 +2,10 @@
 // recently. new-notifications.ts filters out what was already sent.
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { hourMs, minuteMs } from '../../../shared/lib/time.ts';
-import type { FindingName, ListedFinding } from '../../../shared/model/finding.ts';
-import { describeGoal } from '../../../shared/model/goal.ts';
-import { mostConsequences, mostRisks, type News } from '../../../shared/model/notification.ts';
-import type { PlanRecord } from '../../../shared/model/plan.ts';
+import type { FindingName, ListedFinding } from '../../../shared/model/findings/finding.ts';
+import { mostConsequences, mostRisks, type News } from '../../../shared/model/findings/notification.ts';
+import { describeGoal } from '../../../shared/model/plan/goal.ts';
+import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
 import { findingId, hasLasted } from '../health/follow-findings.ts';
 import { recordedRisks } from '../plans/find-risks.ts';
 

@@ -1,10 +1,10 @@
 // Selects what is new since the last notification. Nothing is sent again because it disappears for a short time and comes back. The
 // functions have no state: what was sent is passed in and returned.
 import { minuteMs } from '../../../shared/lib/time.ts';
-import type { ListedFinding } from '../../../shared/model/finding.ts';
-import { aboutVolumes } from '../../../shared/model/finding-catalogue/volumes.ts';
-import type { News } from '../../../shared/model/notification.ts';
-import type { PlanRecord } from '../../../shared/model/plan.ts';
+import { aboutVolumes } from '../../../shared/model/findings/catalogue/volumes.ts';
+import type { ListedFinding } from '../../../shared/model/findings/finding.ts';
+import type { News } from '../../../shared/model/findings/notification.ts';
+import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
 import type { Cluster, ClusterServer } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { returnMs } from '../health/follow-findings.ts';

@@ -2,7 +2,7 @@
 
 import { shortenText } from '../../../shared/lib/printed-commands.ts';
 import { atTime } from '../../../shared/lib/time.ts';
-import type { News, Notification } from '../../../shared/model/notification.ts';
+import type { News, Notification } from '../../../shared/model/findings/notification.ts';
 
 /** Mail programs cut off longer ones. */
 const maxSubjectLength = 120;

@@ -1,10 +1,10 @@
 // The servers of a pool whose slots are unknown. Bricks are placed without them, but their zones count for law 3, and no disk is bought
 // instead of a slot that they may have.
-import { type BrickName, slotPathOf } from '../../../shared/model/goal.ts';
+import { type BrickName, slotPathOf } from '../../../shared/model/plan/goal.ts';
 import { type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
 import { listNames } from '../cluster/wording.ts';
-import type { PoolMember } from '../membership/pool.ts';
+import type { PoolMember } from '../pool/pool.ts';
 import type { PlacementGround } from './placement-request.ts';
 import { whyNotAllowed } from './slot-eligibility.ts';
 

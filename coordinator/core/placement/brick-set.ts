@@ -1,7 +1,7 @@
 // The shape of a volume's subvolumes, and planned ones: their bricks in Gluster's order, and the space that they add.
 import type { AbsolutePath, ServerName, VolumeName } from '../../../shared/model/names.ts';
-import type { Space } from '../../../shared/model/plan.ts';
-import { dataBricksPerSubvolume, subvolumeSize, type Volume } from '../../../shared/model/volume.ts';
+import type { Space } from '../../../shared/model/plan/plan.ts';
+import { dataBricksPerSubvolume, subvolumeSize, type Volume } from '../../../shared/model/volume/volume.ts';
 import type { ClusterSlot } from '../cluster/cluster.ts';
 
 /** The composition of a volume's subvolumes. `data` counts the members with whole data or fragments, without arbiters. */

@@ -1,7 +1,7 @@
 // Chooses several subvolumes in turn: each takes the best remaining slots, and its expected content counts for the next. If this gives too
 // few sets (for example with two slots on one server and one each on two others), the search is repeated with the maximum possible number
 // as its goal.
-import type { Space } from '../../../shared/model/plan.ts';
+import type { Space } from '../../../shared/model/plan/plan.ts';
 import { addSpace, noSpace } from './brick-set.ts';
 import { chooseSet, type SlotSet } from './choose-set.ts';
 import { addCopyset } from './copysets.ts';

@@ -1,10 +1,10 @@
 // Explains a placement: why each slot was taken or not, and what was missing for more subvolumes.
 import { counted } from '../../../shared/lib/counted.ts';
-import type { Candidate } from '../../../shared/model/plan.ts';
-import { isBlankDisk } from '../../../shared/model/slot.ts';
+import type { Candidate } from '../../../shared/model/plan/plan.ts';
+import { isBlankDisk } from '../../../shared/model/report/slot.ts';
 import type { ClusterSlot } from '../cluster/cluster.ts';
 import { listed } from '../cluster/wording.ts';
-import { describeDisconnected } from '../membership/disconnected.ts';
+import { describeDisconnected } from '../pool/disconnected.ts';
 import { awaitedServers, describeAwaited } from './awaited-servers.ts';
 import type { Chosen } from './choose-sets.ts';
 import { expectedOn, type Search } from './partial-set.ts';

@@ -1,7 +1,7 @@
 // Places bricks for growths, new volumes and replacements, all with the same search. The hard rules are in slot-eligibility.ts, the ranking in
 // choose-set.ts, the expected bytes in placement-request.ts.
 
-import type { Candidate, Plan, Space } from '../../../shared/model/plan.ts';
+import type { Candidate, Plan, Space } from '../../../shared/model/plan/plan.ts';
 import type { ClusterBrick, ClusterServer } from '../cluster/cluster.ts';
 import { slotsByServer } from '../cluster/cluster-index.ts';
 import { awaitedServers } from './awaited-servers.ts';

@@ -1,7 +1,7 @@
 // The input of the placement algorithm for growths, new volumes and replacements.
 import type { VolumeName } from '../../../shared/model/names.ts';
-import type { Policy } from '../../../shared/model/policy.ts';
-import type { Volume } from '../../../shared/model/volume.ts';
+import type { Policy } from '../../../shared/model/policy/policy.ts';
+import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { brickSpace } from '../cluster/brick-space.ts';
 import {
   bricksOf,
@@ -10,7 +10,7 @@ import {
   type ClusterSlot,
   type ClusterVolume,
 } from '../cluster/cluster.ts';
-import { livingMembers, type PoolMember, poolOf } from '../membership/pool.ts';
+import { livingMembers, type PoolMember, poolOf } from '../pool/pool.ts';
 import { type Shape, shapeOf } from './brick-set.ts';
 import type { Reservation } from './reservations.ts';
 
@@ -52,7 +52,7 @@ export interface NewVolume {
   readonly options?: Volume['options'];
   readonly sizeBytes: number;
   readonly subvolumes?: number;
-  /** The servers that may be used (membership/pool.ts). */
+  /** The servers that may be used (pool/pool.ts). */
   readonly pool: readonly PoolMember[];
 }
 

@@ -2,12 +2,12 @@
 // new plans could choose the same slot.
 
 import { compareText, sortedByText } from '../../../shared/lib/compare-text.ts';
-import { concerns, type NewBrick, placeOf, volumeOf, volumesOf } from '../../../shared/model/goal.ts';
-import { isUnderWay, type Plan, type PlanRecord } from '../../../shared/model/plan.ts';
-import type { Step, StepKind, StepOf } from '../../../shared/model/step.ts';
-import type { Volume } from '../../../shared/model/volume.ts';
+import { concerns, type NewBrick, placeOf, volumeOf, volumesOf } from '../../../shared/model/plan/goal.ts';
+import { isUnderWay, type Plan, type PlanRecord } from '../../../shared/model/plan/plan.ts';
+import type { Step, StepKind, StepOf } from '../../../shared/model/plan/step.ts';
+import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { brickSpec, type Cluster, type ClusterVolume, volumeById } from '../cluster/cluster.ts';
-import { type BrickInSet, findBrick, sourceOf } from '../membership/brick-in-set.ts';
+import { type BrickInSet, findBrick, sourceOf } from '../redundancy/brick-in-set.ts';
 import { shapeOf } from './brick-set.ts';
 import { contentOf } from './slot-eligibility.ts';
 

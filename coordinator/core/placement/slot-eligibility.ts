@@ -1,13 +1,13 @@
 // Decides which slots may take a brick of a volume, with a reason for all others. These are the hard rules; choose-set.ts ranks the usable
 // slots.
 import { formatBytes } from '../../../shared/lib/bytes.ts';
-import { isBlankDisk } from '../../../shared/model/slot.ts';
+import { isBlankDisk } from '../../../shared/model/report/slot.ts';
 import { unusedOverhead } from '../cluster/brick-space.ts';
 import { brickSpec, type ClusterBrick, type ClusterSlot } from '../cluster/cluster.ts';
 import { inPercent } from '../cluster/wording.ts';
-import { findDisconnected } from '../membership/disconnected.ts';
-import { freePortsOn } from '../membership/free-ports.ts';
-import { whyTlsFails } from '../membership/tls.ts';
+import { findDisconnected } from '../pool/disconnected.ts';
+import { freePortsOn } from '../pool/free-ports.ts';
+import { whyTlsFails } from '../pool/tls.ts';
 import { limitToPorts } from './limit-to-ports.ts';
 import {
   freeFor,

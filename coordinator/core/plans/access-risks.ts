@@ -1,14 +1,14 @@
 // The risks of steps that change which clients may mount a volume, and whether an operator has consented to them.
-import { longestCutOff, mostCutOff } from '../../../shared/model/cut-off.ts';
-import { type Risk, riskOf } from '../../../shared/model/risk.ts';
-import { filesOfShare, pathOfShare } from '../../../shared/model/share.ts';
-import type { Step, StepOf } from '../../../shared/model/step.ts';
+import { longestCutOff, mostCutOff } from '../../../shared/model/declared/cut-off.ts';
+import { type Risk, riskOf } from '../../../shared/model/plan/risk.ts';
+import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
+import { filesOfShare, pathOfShare } from '../../../shared/model/share/share.ts';
+import { allowOption } from '../clients/allow-list.ts';
+import { areClientsKnown, clientsOf, type LostClient, lostClients } from '../clients/lost-clients.ts';
+import { type Access, accessOf, entriesFor, knownNames, rejectOption } from '../clients/volume-access.ts';
 import { type Cluster, type ClusterVolume, volumeById } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { listed, listNames } from '../cluster/wording.ts';
-import { allowOption } from '../membership/allow-list.ts';
-import { areClientsKnown, clientsOf, type LostClient, lostClients } from '../membership/lost-clients.ts';
-import { type Access, accessOf, entriesFor, knownNames, rejectOption } from '../membership/volume-access.ts';
 
 interface AccessChange {
   readonly volume: ClusterVolume;

@@ -1,8 +1,9 @@
 // Builds the preview that answers a request, in the same way for all goals.
-import type { Verdict } from '../../../shared/model/decision.ts';
-import { volumeOf } from '../../../shared/model/goal.ts';
+
 import type { VolumeName } from '../../../shared/model/names.ts';
-import type { Candidate, Plan } from '../../../shared/model/plan.ts';
+import { volumeOf } from '../../../shared/model/plan/goal.ts';
+import type { Candidate, Plan } from '../../../shared/model/plan/plan.ts';
+import type { Verdict } from '../../../shared/model/policy/decision.ts';
 import type { Preview } from './goal-rule.ts';
 import { describeViolation, type Violation } from './violation.ts';
 

@@ -1,16 +1,16 @@
 // The risks of plans that change the bricks of a volume or its pool.
 import { compareText } from '../../../shared/lib/compare-text.ts';
-import { includesBrick, placeOf, slotPathOf } from '../../../shared/model/goal.ts';
-import { type Risk, riskOf } from '../../../shared/model/risk.ts';
-import { seen } from '../../../shared/model/section.ts';
-import type { Step, StepOf } from '../../../shared/model/step.ts';
+import { includesBrick, placeOf, slotPathOf } from '../../../shared/model/plan/goal.ts';
+import { type Risk, riskOf } from '../../../shared/model/plan/risk.ts';
+import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
+import { seen } from '../../../shared/model/report/section.ts';
+import { whyStranded } from '../clients/stranded-clients.ts';
 import { bricksOf, type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
 import { whyOpenFilesLost } from '../cluster/deleted-files.ts';
 import { listed } from '../cluster/wording.ts';
 import { linkWarning, mayLoseLinks } from '../gates/hard-links.ts';
-import { whyPoolVersionsDiffer } from '../membership/mixed-versions.ts';
-import { whyStranded } from '../membership/stranded-clients.ts';
+import { whyPoolVersionsDiffer } from '../pool/mixed-versions.ts';
 
 type BrickStep = StepOf<'add-brick' | 'replace-brick' | 'remove-brick-start'>;
 

@@ -1,6 +1,6 @@
 // Changes that operators make to a plan. Each returns the record to save, or the reason why nothing changes.
 import type { PlanId } from '../../../shared/model/names.ts';
-import type { PlanRecord } from '../../../shared/model/plan.ts';
+import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
 import type { State } from '../cluster/state.ts';
 
 export type PlanChange =

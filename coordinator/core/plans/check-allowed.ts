@@ -1,13 +1,14 @@
 // Checks bricks against the placement rules of the policy, and law 3 for zones. It reads the reports directly and shares no code with
 // placement, so it catches errors there.
-import { type BrickName, type NewBrick, slotPathOf } from '../../../shared/model/goal.ts';
+
 import type { HostName, ServerName } from '../../../shared/model/names.ts';
-import type { Policy } from '../../../shared/model/policy.ts';
-import { seen } from '../../../shared/model/section.ts';
-import type { Slot } from '../../../shared/model/slot.ts';
+import { type BrickName, type NewBrick, slotPathOf } from '../../../shared/model/plan/goal.ts';
+import type { Policy } from '../../../shared/model/policy/policy.ts';
+import { seen } from '../../../shared/model/report/section.ts';
+import type { Slot } from '../../../shared/model/report/slot.ts';
 import { brickSpec, type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
-import { whyMisnamed } from '../membership/brick-host.ts';
-import type { PoolMember } from '../membership/pool.ts';
+import { whyMisnamed } from '../pool/brick-host.ts';
+import type { PoolMember } from '../pool/pool.ts';
 import type { VolumeInCluster } from './policy-of.ts';
 import { broken, brokenIf, type Violation } from './violation.ts';
 

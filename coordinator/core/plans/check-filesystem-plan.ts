@@ -1,8 +1,9 @@
 // Checks a plan that only grows existing filesystems: each holds a brick of the volume and is reported as the step describes it, and the
 // volume stays within its limits.
-import type { Filesystem } from '../../../shared/model/filesystem.ts';
-import type { Plan } from '../../../shared/model/plan.ts';
-import type { StepOf } from '../../../shared/model/step.ts';
+
+import type { Plan } from '../../../shared/model/plan/plan.ts';
+import type { StepOf } from '../../../shared/model/plan/step.ts';
+import type { Filesystem } from '../../../shared/model/report/filesystem.ts';
 import { bricksOf, type ClusterVolume, filesystemAt, serverNamed } from '../cluster/cluster.ts';
 import { checkLimits, sizeBy } from './check-space.ts';
 import { checkSteps } from './check-steps.ts';

@@ -1,15 +1,16 @@
 // Checks whether a plan that expands a volume keeps the laws in the current cluster. It shares no code with placement, so it catches
 // placement errors before anything is ordered.
-import { type BrickName, placeOf, slotPathOf } from '../../../shared/model/goal.ts';
+
 import type { ServerName } from '../../../shared/model/names.ts';
-import type { Plan } from '../../../shared/model/plan.ts';
-import type { Step } from '../../../shared/model/step.ts';
-import { subvolumeSize } from '../../../shared/model/volume.ts';
+import { type BrickName, placeOf, slotPathOf } from '../../../shared/model/plan/goal.ts';
+import type { Plan } from '../../../shared/model/plan/plan.ts';
+import type { Step } from '../../../shared/model/plan/step.ts';
+import { subvolumeSize } from '../../../shared/model/volume/volume.ts';
 import { brickSpec, bricksOf, type Cluster, type ClusterVolume, serverNamed } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
 import { areFilesHidden, whyUnmovable } from '../gates/rebalance-gates.ts';
 import { whyRepairFirst } from '../gates/volume-gates.ts';
-import { poolOf } from '../membership/pool.ts';
+import { poolOf } from '../pool/pool.ts';
 import { checkAllowed, checkHostNames, checkZones, offeringServers } from './check-allowed.ts';
 import { checkDisks } from './check-disks.ts';
 import { checkFilesystemPlan } from './check-filesystem-plan.ts';

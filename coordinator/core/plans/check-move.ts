@@ -1,13 +1,13 @@
 // Checks how a plan moves files between subvolumes. Files may move only if Gluster neither loses them nor hides them from clients, and at the
 // speed that is wanted now, which is set right before each move.
 
-import { losesDataInRebalance } from '../../../shared/model/gluster.ts';
-import { type BrickName, isSameBrick } from '../../../shared/model/goal.ts';
 import type { VolumeName } from '../../../shared/model/names.ts';
-import type { Plan } from '../../../shared/model/plan.ts';
-import type { Step } from '../../../shared/model/step.ts';
-import type { Throttle } from '../../../shared/model/throttles.ts';
-import { isOptionOn, type Volume } from '../../../shared/model/volume.ts';
+import { type BrickName, isSameBrick } from '../../../shared/model/plan/goal.ts';
+import type { Plan } from '../../../shared/model/plan/plan.ts';
+import type { Step } from '../../../shared/model/plan/step.ts';
+import { losesDataInRebalance } from '../../../shared/model/report/gluster.ts';
+import type { Throttle } from '../../../shared/model/volume/throttles.ts';
+import { isOptionOn, type Volume } from '../../../shared/model/volume/volume.ts';
 import { bricksOf, type ClusterVolume } from '../cluster/cluster.ts';
 import { broken, brokenIf, type Violation } from './violation.ts';
 

@@ -1,9 +1,9 @@
 // Checks that the place of a replacing brick can hold what the heal copies to it.
-import { placeOf } from '../../../shared/model/goal.ts';
-import type { StepOf } from '../../../shared/model/step.ts';
+import { placeOf } from '../../../shared/model/plan/goal.ts';
+import type { StepOf } from '../../../shared/model/plan/step.ts';
 import type { ClusterBrick, ClusterVolume } from '../cluster/cluster.ts';
-import { type BrickInSet, filledHoleBytes } from '../membership/brick-in-set.ts';
-import { livingMembers, poolOf } from '../membership/pool.ts';
+import { livingMembers, poolOf } from '../pool/pool.ts';
+import { type BrickInSet, filledHoleBytes } from '../redundancy/brick-in-set.ts';
 import { checkSlot, type SlotContext } from './check-slot.ts';
 import type { Violation } from './violation.ts';
 

@@ -1,14 +1,14 @@
 // Checks the place of one new brick, for a growth and for a replacement. The limits repeat those of placement on purpose, which keeps this
 // check independent.
 import { formatBytes } from '../../../shared/lib/bytes.ts';
-import { type BrickName, isSameBrick, slotPathOf } from '../../../shared/model/goal.ts';
-import type { Policy } from '../../../shared/model/policy.ts';
-import { dataBricksPerSubvolume } from '../../../shared/model/volume.ts';
+import { type BrickName, isSameBrick, slotPathOf } from '../../../shared/model/plan/goal.ts';
+import type { Policy } from '../../../shared/model/policy/policy.ts';
+import { dataBricksPerSubvolume } from '../../../shared/model/volume/volume.ts';
 import { brickSpace, unusedOverhead } from '../cluster/brick-space.ts';
 import { brickSpec, bricksOf, type ClusterSlot, type ClusterVolume } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
-import { findDisconnected } from '../membership/disconnected.ts';
-import type { PoolMember } from '../membership/pool.ts';
+import { findDisconnected } from '../pool/disconnected.ts';
+import type { PoolMember } from '../pool/pool.ts';
 import type { VolumeInCluster } from './policy-of.ts';
 import { broken, brokenIf, type Violation } from './violation.ts';
 

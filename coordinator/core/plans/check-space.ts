@@ -2,11 +2,11 @@
 // space computed here, never with the numbers that the plan states.
 import { formatBytes, formatSizes } from '../../../shared/lib/bytes.ts';
 import { counted } from '../../../shared/lib/counted.ts';
-import type { Filesystem } from '../../../shared/model/filesystem.ts';
-import { type BrickName, placeOf, slotPathOf } from '../../../shared/model/goal.ts';
-import type { Plan, Space } from '../../../shared/model/plan.ts';
-import type { Policy } from '../../../shared/model/policy.ts';
-import { dataBricksPerSubvolume, subvolumeSize, type Volume } from '../../../shared/model/volume.ts';
+import { type BrickName, placeOf, slotPathOf } from '../../../shared/model/plan/goal.ts';
+import type { Plan, Space } from '../../../shared/model/plan/plan.ts';
+import type { Policy } from '../../../shared/model/policy/policy.ts';
+import type { Filesystem } from '../../../shared/model/report/filesystem.ts';
+import { dataBricksPerSubvolume, subvolumeSize, type Volume } from '../../../shared/model/volume/volume.ts';
 import {
   brickSpec,
   type Cluster,

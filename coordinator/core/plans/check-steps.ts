@@ -1,14 +1,20 @@
 // Checks for every plan, whatever its goal: the plan is well-formed, and the goal needs each of its steps. A step without a purpose is
 // refused, even if it looks harmless.
 import { counted } from '../../../shared/lib/counted.ts';
-import { type GoalKind, type NewBrick, placeOf, slotPathOf, volumesOf } from '../../../shared/model/goal.ts';
-import { mostSteps, type Plan } from '../../../shared/model/plan.ts';
-import { hasPlanForm } from '../../../shared/model/plan-form.ts';
-import type { Step, StepKind, StepOf } from '../../../shared/model/step.ts';
-import type { Volume } from '../../../shared/model/volume.ts';
+import {
+  type GoalKind,
+  type NewBrick,
+  placeOf,
+  slotPathOf,
+  volumesOf,
+} from '../../../shared/model/plan/goal.ts';
+import { mostSteps, type Plan } from '../../../shared/model/plan/plan.ts';
+import { hasPlanForm } from '../../../shared/model/plan/plan-form.ts';
+import type { Step, StepKind, StepOf } from '../../../shared/model/plan/step.ts';
+import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { brickSpec, type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
-import { poolOf } from '../membership/pool.ts';
+import { poolOf } from '../pool/pool.ts';
 import { hashPlan } from './hash-plan.ts';
 import { broken, brokenIf, type Violation } from './violation.ts';
 

@@ -1,7 +1,7 @@
 // The risks of steps that format or delete a disk. Each disk is named.
 import { formatBytes } from '../../../shared/lib/bytes.ts';
-import { type Risk, riskOf } from '../../../shared/model/risk.ts';
-import type { Step, StepOf } from '../../../shared/model/step.ts';
+import { type Risk, riskOf } from '../../../shared/model/plan/risk.ts';
+import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
 

@@ -1,6 +1,6 @@
 // Finds which new brick replaces which old one in a plan, for single bricks and for whole subvolumes.
-import type { BrickName, NewBrick } from '../../../shared/model/goal.ts';
-import type { Step, StepOf } from '../../../shared/model/step.ts';
+import type { BrickName, NewBrick } from '../../../shared/model/plan/goal.ts';
+import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
 import { brickSpec, type Subvolume } from '../cluster/cluster.ts';
 
 export type Exchange = Pick<StepOf<'replace-brick'>, 'volumeId' | 'old' | 'new'>;

@@ -1,7 +1,7 @@
 // Collects the risks of a plan. They follow from its steps and the cluster, so a proposal that has waited for days shows those of today.
-import type { Plan } from '../../../shared/model/plan.ts';
-import type { Risk } from '../../../shared/model/risk.ts';
-import type { Step } from '../../../shared/model/step.ts';
+import type { Plan } from '../../../shared/model/plan/plan.ts';
+import type { Risk } from '../../../shared/model/plan/risk.ts';
+import type { Step } from '../../../shared/model/plan/step.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { accessRisks } from './access-risks.ts';

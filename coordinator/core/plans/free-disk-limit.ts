@@ -3,9 +3,9 @@
 // have 9% free. With a lower limit, a rebalance still moves files only to emptier subvolumes. The limit is restored afterwards, and also if
 // the plan fails, because it keeps new files of clients off the fullest subvolume.
 import type { ServerName, VolumeId } from '../../../shared/model/names.ts';
-import type { PlanRecord, StepProgress } from '../../../shared/model/plan.ts';
-import type { Step } from '../../../shared/model/step.ts';
-import type { Volume } from '../../../shared/model/volume.ts';
+import type { PlanRecord, StepProgress } from '../../../shared/model/plan/plan.ts';
+import type { Step } from '../../../shared/model/plan/step.ts';
+import type { Volume } from '../../../shared/model/volume/volume.ts';
 import type { Spread } from '../gates/spread-evenly.ts';
 
 const option = 'cluster.min-free-disk';

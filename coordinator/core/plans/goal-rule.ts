@@ -1,8 +1,9 @@
 // What each kind of goal defines: its preview, whether a plan for it may start now, the independent check of the plan, and when a proposal
 // is obsolete.
-import type { Verdict } from '../../../shared/model/decision.ts';
-import type { Goal, GoalKind, GoalOf } from '../../../shared/model/goal.ts';
-import type { Plan, PlanRecord } from '../../../shared/model/plan.ts';
+
+import type { Goal, GoalKind, GoalOf } from '../../../shared/model/plan/goal.ts';
+import type { Plan, PlanRecord } from '../../../shared/model/plan/plan.ts';
+import type { Verdict } from '../../../shared/model/policy/decision.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import type { PlanRequestOf } from './plan-request.ts';

@@ -1,13 +1,13 @@
-// The risks of steps that add subvolumes or fix the layout. Most concern clients that mount a directory (membership/directory-mounts.ts).
-import { type Risk, riskOf } from '../../../shared/model/risk.ts';
-import type { Step } from '../../../shared/model/step.ts';
-import { isSharded, type Volume } from '../../../shared/model/volume.ts';
+// The risks of steps that add subvolumes or fix the layout. Most concern clients that mount a directory (clients/directory-mounts.ts).
+import { type Risk, riskOf } from '../../../shared/model/plan/risk.ts';
+import type { Step } from '../../../shared/model/plan/step.ts';
+import { isSharded, type Volume } from '../../../shared/model/volume/volume.ts';
+import { hasDirectoryMounts } from '../clients/directory-mounts.ts';
 import { type Cluster, volumeById } from '../cluster/cluster.ts';
 import { sharesIn } from '../cluster/share-use.ts';
 import type { State } from '../cluster/state.ts';
 import { areFilesHidden, lookupOption } from '../gates/rebalance-gates.ts';
 import { whatIsNotTold } from '../gates/unsupported-volume.ts';
-import { hasDirectoryMounts } from '../membership/directory-mounts.ts';
 import { movesFiles, turnsLookupOptimizeOff } from './check-move.ts';
 
 export function layoutRisks(steps: readonly Step[], cluster: Cluster, state: State): Risk[] {

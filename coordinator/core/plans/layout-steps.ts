@@ -1,7 +1,8 @@
-// Turns cluster.lookup-optimize off before a fix-layout, for clients that mount a directory (membership/directory-mounts.ts).
+// Turns cluster.lookup-optimize off before a fix-layout, for clients that mount a directory (clients/directory-mounts.ts).
 import type { ServerName } from '../../../shared/model/names.ts';
-import type { Step } from '../../../shared/model/step.ts';
-import { isSharded } from '../../../shared/model/volume.ts';
+import type { Step } from '../../../shared/model/plan/step.ts';
+import { isSharded } from '../../../shared/model/volume/volume.ts';
+import { hasDirectoryMounts } from '../clients/directory-mounts.ts';
 import {
   areFilesHidden,
   lookupOption,
@@ -9,7 +10,6 @@ import {
   whyOlderFilesHidden,
   whyOptionStays,
 } from '../gates/rebalance-gates.ts';
-import { hasDirectoryMounts } from '../membership/directory-mounts.ts';
 import { movesFiles, turnsLookupOptimizeOff } from './check-move.ts';
 import { stepsToFindFiles } from './move-steps.ts';
 import type { VolumeContext, VolumeInCluster } from './policy-of.ts';

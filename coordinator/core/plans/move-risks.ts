@@ -1,6 +1,6 @@
 // The risks of steps that move files between subvolumes. No option of GlusterFS prevents these faults.
-import { type Risk, riskOf } from '../../../shared/model/risk.ts';
-import type { Step } from '../../../shared/model/step.ts';
+import { type Risk, riskOf } from '../../../shared/model/plan/risk.ts';
+import type { Step } from '../../../shared/model/plan/step.ts';
 import { bricksOf, type Cluster, type ClusterVolume, volumeById } from '../cluster/cluster.ts';
 import { listed } from '../cluster/wording.ts';
 import { movesFiles } from './check-move.ts';

@@ -1,9 +1,9 @@
 // The steps that move files between the subvolumes of a volume, or off a subvolume that leaves, with the settings that Gluster needs before.
 // Without a throttle, the speed stays as it is.
 import type { ServerName } from '../../../shared/model/names.ts';
-import type { Step, StepOf } from '../../../shared/model/step.ts';
-import type { Throttle } from '../../../shared/model/throttles.ts';
-import type { Volume } from '../../../shared/model/volume.ts';
+import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
+import type { Throttle } from '../../../shared/model/volume/throttles.ts';
+import type { Volume } from '../../../shared/model/volume/volume.ts';
 import type { Subvolume } from '../cluster/cluster.ts';
 import { areFilesHidden, lookupOption } from '../gates/rebalance-gates.ts';
 import { type Room, spreadOver } from '../gates/shrink-gates.ts';

@@ -1,8 +1,9 @@
 // The goals that operators can request, before it is checked whether they are possible.
-import type { BrickName, GoalKind } from '../../../shared/model/goal.ts';
+
 import type { AbsolutePath, ServerName, VolumeName } from '../../../shared/model/names.ts';
-import type { ReplicaTarget } from '../../../shared/model/replication.ts';
-import type { Throttle } from '../../../shared/model/throttles.ts';
+import type { BrickName, GoalKind } from '../../../shared/model/plan/goal.ts';
+import type { ReplicaTarget } from '../../../shared/model/report/replication.ts';
+import type { Throttle } from '../../../shared/model/volume/throttles.ts';
 
 /** The place for a brick: any slot of a server, or the one at that path. */
 export interface Target {

@@ -3,9 +3,9 @@
 // whenever two slots swap ranks.
 
 import { counted } from '../../../shared/lib/counted.ts';
-import { type BrickName, placeOf, slotPathOf } from '../../../shared/model/goal.ts';
-import type { Plan } from '../../../shared/model/plan.ts';
-import type { Policy } from '../../../shared/model/policy.ts';
+import { type BrickName, placeOf, slotPathOf } from '../../../shared/model/plan/goal.ts';
+import type { Plan } from '../../../shared/model/plan/plan.ts';
+import type { Policy } from '../../../shared/model/policy/policy.ts';
 import { filesystemAt } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
 import { upToDateServer, whyBrickOutdated } from '../gates/outdated-brick.ts';

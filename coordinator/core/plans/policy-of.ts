@@ -1,6 +1,6 @@
 // The policy of a volume (the one that an operator set for it, or else the cluster's default), and a volume together with its policy.
 import type { VolumeName } from '../../../shared/model/names.ts';
-import type { Policy } from '../../../shared/model/policy.ts';
+import type { Policy } from '../../../shared/model/policy/policy.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 

@@ -1,5 +1,5 @@
 // Creates the record of a plan that is not approved yet.
-import type { Plan, PlanRecord, StepProgress } from '../../../shared/model/plan.ts';
+import type { Plan, PlanRecord, StepProgress } from '../../../shared/model/plan/plan.ts';
 
 /** The progress of a step that was never ordered. */
 export const untouchedStep: StepProgress = {

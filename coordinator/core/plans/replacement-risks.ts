@@ -1,11 +1,11 @@
 // The risks of replacing a brick that depend on its subvolume. They close no gate, because a missing copy is worse.
-import { type Risk, riskOf } from '../../../shared/model/risk.ts';
-import type { Step, StepOf } from '../../../shared/model/step.ts';
+import { type Risk, riskOf } from '../../../shared/model/plan/risk.ts';
+import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
 import { brickSpec, type Cluster, type ClusterVolume, volumeById } from '../cluster/cluster.ts';
 import { listBricks } from '../cluster/wording.ts';
 import { hasOnlyCopies, mayStart, startsFullHeal, whyNotCompared } from '../gates/heal-backlog.ts';
-import { type BrickInSet, findBrick } from '../membership/brick-in-set.ts';
-import { hasAllFiles, holdsUnderHalf } from '../membership/unfilled-bricks.ts';
+import { type BrickInSet, findBrick } from '../redundancy/brick-in-set.ts';
+import { hasAllFiles, holdsUnderHalf } from '../redundancy/unfilled-bricks.ts';
 
 type ReplaceBrick = StepOf<'replace-brick'>;
 

@@ -1,12 +1,12 @@
 // The steps that keep the geo-replication of a volume complete when it gets bricks on more servers: GlusterFS itself does not add them to a
 // session.
 import type { ServerName } from '../../../shared/model/names.ts';
-import { parseTarget, type ReplicaTarget, targetSpec } from '../../../shared/model/replication.ts';
-import type { Step, StepOf } from '../../../shared/model/step.ts';
+import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
+import { parseTarget, type ReplicaTarget, targetSpec } from '../../../shared/model/report/replication.ts';
 import { bricksOf, type Cluster, type ClusterVolume } from '../cluster/cluster.ts';
 import { replicasOf, type VolumeReplica } from '../cluster/volume-replicas.ts';
-import { isHostInPool } from '../membership/known-names.ts';
-import { poolOf } from '../membership/pool.ts';
+import { isHostInPool } from '../pool/known-names.ts';
+import { poolOf } from '../pool/pool.ts';
 import type { VolumeInCluster } from './policy-of.ts';
 
 type SessionStep = StepOf<'create-session' | 'start-session'>;

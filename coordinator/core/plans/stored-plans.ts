@@ -2,8 +2,8 @@
 import { canonicalJson } from '../../../shared/lib/canonical-json.ts';
 import { compareText } from '../../../shared/lib/compare-text.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
-import type { Goal } from '../../../shared/model/goal.ts';
-import { isUnderWay, type Plan, type PlanRecord } from '../../../shared/model/plan.ts';
+import type { Goal } from '../../../shared/model/plan/goal.ts';
+import { isUnderWay, type Plan, type PlanRecord } from '../../../shared/model/plan/plan.ts';
 import { openPlans } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';
 import type { PlanWith } from './goal-rule.ts';

@@ -2,16 +2,16 @@
 // of it, so everything that is derived from them can be cached.
 
 import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
-import { type Brick, mostBricks } from '../../../shared/model/brick.ts';
-import type { Filesystem } from '../../../shared/model/filesystem.ts';
-import type { Gluster } from '../../../shared/model/gluster.ts';
 import type { PeerUuid, ServerName } from '../../../shared/model/names.ts';
-import type { Volume, VolumeBrick } from '../../../shared/model/volume.ts';
+import { type Brick, mostBricks } from '../../../shared/model/report/brick.ts';
+import type { Filesystem } from '../../../shared/model/report/filesystem.ts';
+import type { Gluster } from '../../../shared/model/report/gluster.ts';
+import type { Volume, VolumeBrick } from '../../../shared/model/volume/volume.ts';
 import { type ClusterBrick, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
 import { collectChanged } from '../cluster/collect-changed.ts';
 import { collectReported, type ReportedServer } from '../cluster/collect-reported.ts';
 import { findUnread } from '../cluster/unread.ts';
-import { type UnclaimedPeers, unclaimedPeers } from '../membership/unclaimed-peers.ts';
+import { type UnclaimedPeers, unclaimedPeers } from '../pool/unclaimed-peers.ts';
 
 export interface Inventory {
   readonly listed: readonly Brick[];

@@ -1,7 +1,7 @@
 // Finds the servers that may have more slots than they report. An agent that has just started offers only those of agent.toml, until it has
 // read the configuration that was pushed to it.
-import { slotsOf } from '../../../shared/model/declared-disks.ts';
-import { hasFailed, seen } from '../../../shared/model/section.ts';
+import { slotsOf } from '../../../shared/model/declared/declared-disks.ts';
+import { hasFailed, seen } from '../../../shared/model/report/section.ts';
 import { type ClusterServer, serverNamed } from '../cluster/cluster.ts';
 import { offeredDisks } from '../cluster/disk-supply.ts';
 import type { State } from '../cluster/state.ts';

@@ -1,14 +1,14 @@
 // Combines the reports of all servers into a Cluster (cluster.ts). The last data of an offline server is still shown, so code that makes
 // changes must check `isFresh`.
 import { keepLast } from '../../../shared/lib/memoize.ts';
-import { isUnderWay } from '../../../shared/model/plan.ts';
+import { isUnderWay } from '../../../shared/model/plan/plan.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import { openPlans } from '../cluster/plan-index.ts';
 import { promisesAmong } from '../cluster/share-promises.ts';
 import { isUseKnown } from '../cluster/share-use.ts';
 import type { State } from '../cluster/state.ts';
-import { findDead } from '../membership/mesh/find-gone.ts';
-import { lastingUnfilled } from '../membership/unfilled-bricks.ts';
+import { findDead } from '../pool/mesh/find-gone.ts';
+import { lastingUnfilled } from '../redundancy/unfilled-bricks.ts';
 import { ownersAmong } from './brick-places.ts';
 import { findUnknownSlots } from './unknown-slots.ts';
 import { viewServers } from './view-servers.ts';

@@ -1,13 +1,13 @@
 // Combines the last report of a server with its newest beat.
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
-import type { Brick } from '../../../shared/model/brick.ts';
-import type { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
-import { answering } from '../../../shared/model/filesystem.ts';
+import type { DeclaredCluster } from '../../../shared/model/declared/declared-cluster.ts';
 import type { ServerName, Zone } from '../../../shared/model/names.ts';
-import type { ListeningPort } from '../../../shared/model/network.ts';
-import type { Beat } from '../../../shared/model/report.ts';
-import { type Section, seen } from '../../../shared/model/section.ts';
+import type { Brick } from '../../../shared/model/report/brick.ts';
+import { answering } from '../../../shared/model/report/filesystem.ts';
+import type { ListeningPort } from '../../../shared/model/report/network.ts';
+import type { Beat } from '../../../shared/model/report/report.ts';
+import { type Section, seen } from '../../../shared/model/report/section.ts';
 import type { ClusterServer } from '../cluster/cluster.ts';
 import { roleOf } from '../cluster/role.ts';
 import type { SeenView } from '../cluster/seen-view.ts';

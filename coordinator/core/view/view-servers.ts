@@ -1,7 +1,7 @@
 // Lists the servers of a state by name. Online servers without news are taken from the last list without being read.
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import { memoizeLast } from '../../../shared/lib/memoize.ts';
-import type { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
+import type { DeclaredCluster } from '../../../shared/model/declared/declared-cluster.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { ClusterServer } from '../cluster/cluster.ts';
 import { changedPlaces, collectChanged } from '../cluster/collect-changed.ts';

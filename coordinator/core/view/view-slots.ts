@@ -1,11 +1,11 @@
 // Finds the free and used slots of all servers, each with the bricks on its filesystem.
 import { compareText, sortedByText } from '../../../shared/lib/compare-text.ts';
 import { keepLast, memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
-import type { Filesystem } from '../../../shared/model/filesystem.ts';
 import type { PeerUuid, ServerName, VolumeName } from '../../../shared/model/names.ts';
-import { seen } from '../../../shared/model/section.ts';
-import type { Slot } from '../../../shared/model/slot.ts';
-import { subvolumesOf, type Volume, type VolumeBrick } from '../../../shared/model/volume.ts';
+import type { Filesystem } from '../../../shared/model/report/filesystem.ts';
+import { seen } from '../../../shared/model/report/section.ts';
+import type { Slot } from '../../../shared/model/report/slot.ts';
+import { subvolumesOf, type Volume, type VolumeBrick } from '../../../shared/model/volume/volume.ts';
 import { filesystemToBe } from '../cluster/blank-disk.ts';
 import type { ClusterServer, ClusterSlot, ClusterVolume } from '../cluster/cluster.ts';
 import { searchChanged } from '../cluster/collect-changed.ts';

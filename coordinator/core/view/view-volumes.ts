@@ -4,14 +4,14 @@
 
 import { compareText, sortedByText } from '../../../shared/lib/compare-text.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
-import type { Filesystem } from '../../../shared/model/filesystem.ts';
 import type { PeerUuid } from '../../../shared/model/names.ts';
+import type { Filesystem } from '../../../shared/model/report/filesystem.ts';
 import {
   dataBricksPerSubvolume,
   subvolumeSize,
   type Volume,
   type VolumeBrick,
-} from '../../../shared/model/volume.ts';
+} from '../../../shared/model/volume/volume.ts';
 import { brickSpace, unknownSpace } from '../cluster/brick-space.ts';
 import { brickKey, isBrickUp, type PoolCondition } from '../cluster/brick-up.ts';
 import type { ClusterBrick, ClusterServer, ClusterVolume } from '../cluster/cluster.ts';

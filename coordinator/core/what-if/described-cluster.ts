@@ -1,9 +1,9 @@
 // The description of a cluster for a simulation, planned or existing: its initial hardware, later additions, failures, and how fast the
 // volumes fill. Days are counted from 0, the first day.
 import type { ServerName, VolumeName, Zone } from '../../../shared/model/names.ts';
-import type { Policy } from '../../../shared/model/policy.ts';
-import type { ShareName } from '../../../shared/model/share.ts';
-import type { VolumeKind } from '../../../shared/model/volume.ts';
+import type { Policy } from '../../../shared/model/policy/policy.ts';
+import type { ShareName } from '../../../shared/model/share/share.ts';
+import type { VolumeKind } from '../../../shared/model/volume/volume.ts';
 
 export interface DescribedDisk {
   /** The size of its filesystem. */

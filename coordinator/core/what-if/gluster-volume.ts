@@ -1,6 +1,6 @@
 // Converts a described volume to Gluster's format, as `gluster volume info` would show it.
 import type { VolumeId } from '../../../shared/model/names.ts';
-import type { Volume, VolumeBrick } from '../../../shared/model/volume.ts';
+import type { Volume, VolumeBrick } from '../../../shared/model/volume/volume.ts';
 import { type Shape, shapeOf } from '../placement/brick-set.ts';
 import type { DescribedVolume } from './described-cluster.ts';
 

@@ -1,10 +1,10 @@
 // Simulates the effect of orders on a synthetic pool: immediate and always successful. The core decides whether an order is allowed.
 import { present, unreachable } from '../../../shared/lib/assert.ts';
-import { placeOf } from '../../../shared/model/goal.ts';
 import type { VolumeId } from '../../../shared/model/names.ts';
-import type { Order, Outcome } from '../../../shared/model/order.ts';
-import type { PlanRecord } from '../../../shared/model/plan.ts';
-import type { Step } from '../../../shared/model/step.ts';
+import { placeOf } from '../../../shared/model/plan/goal.ts';
+import type { Order, Outcome } from '../../../shared/model/plan/order.ts';
+import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
+import type { Step } from '../../../shared/model/plan/step.ts';
 import type { Advance } from '../execution/advance-plan.ts';
 import { waitsForWindow } from '../execution/step-rules.ts';
 import {

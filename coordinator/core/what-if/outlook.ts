@@ -1,7 +1,7 @@
 // The result of a simulation: the output of `mortar what-if`, with the same fields as its JSON.
 import type { VolumeName } from '../../../shared/model/names.ts';
-import type { Candidate, Space } from '../../../shared/model/plan.ts';
-import type { ShareName } from '../../../shared/model/share.ts';
+import type { Candidate, Space } from '../../../shared/model/plan/plan.ts';
+import type { ShareName } from '../../../shared/model/share/share.ts';
 import type { Balance } from './balance.ts';
 
 export interface PlacedBrick {

@@ -3,11 +3,11 @@
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { counted } from '../../../shared/lib/counted.ts';
 import type { VolumeName } from '../../../shared/model/names.ts';
-import type { Candidate } from '../../../shared/model/plan.ts';
+import type { Candidate } from '../../../shared/model/plan/plan.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import type { PoolMember } from '../membership/pool.ts';
 import { placeLargest, placeVolume, type Sized } from '../placement/place-bricks.ts';
 import type { Reservation } from '../placement/reservations.ts';
+import type { PoolMember } from '../pool/pool.ts';
 import { viewCluster } from '../view/view-cluster.ts';
 import type { DescribedVolume } from './described-cluster.ts';
 import { shapeOfDescribed } from './gluster-volume.ts';

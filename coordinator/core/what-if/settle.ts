@@ -1,9 +1,9 @@
 // Activates the core repeatedly at one moment until it has nothing more to do. Its orders are carried out at once, and proposals are
 // approved after the configured wait.
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
-import type { Decision } from '../../../shared/model/decision.ts';
-import { concerns, slotPathOf } from '../../../shared/model/goal.ts';
-import { isUnderWay, type Plan, type PlanRecord } from '../../../shared/model/plan.ts';
+import { concerns, slotPathOf } from '../../../shared/model/plan/goal.ts';
+import { isUnderWay, type Plan, type PlanRecord } from '../../../shared/model/plan/plan.ts';
+import type { Decision } from '../../../shared/model/policy/decision.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { approvePlan } from '../decisions/approve-plan.ts';
 import { advancePlan } from '../execution/advance-plan.ts';

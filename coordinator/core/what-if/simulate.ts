@@ -3,10 +3,10 @@
 // 6 h. The results are given in days, so this is precise enough.
 import { present } from '../../../shared/lib/assert.ts';
 import { hourMs } from '../../../shared/lib/time.ts';
-import { volumeOf } from '../../../shared/model/goal.ts';
 import type { VolumeName } from '../../../shared/model/names.ts';
-import { type Candidate, isUnderWay, type PlanRecord, type Space } from '../../../shared/model/plan.ts';
-import type { ShareName } from '../../../shared/model/share.ts';
+import { volumeOf } from '../../../shared/model/plan/goal.ts';
+import { type Candidate, isUnderWay, type PlanRecord, type Space } from '../../../shared/model/plan/plan.ts';
+import type { ShareName } from '../../../shared/model/share/share.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { decideGrowth } from '../decisions/decide-growth.ts';
 import { bricksToAdd } from '../plans/plan-validity.ts';

@@ -1,10 +1,10 @@
 // Records the periods in which a volume was blocked. A continuous period is one entry with the sentence of its first day, because the
 // sentence changes with each written byte.
 import { present } from '../../../shared/lib/assert.ts';
-import type { Decision } from '../../../shared/model/decision.ts';
-import { volumeOf } from '../../../shared/model/goal.ts';
 import type { VolumeName } from '../../../shared/model/names.ts';
-import type { Candidate, PlanRecord } from '../../../shared/model/plan.ts';
+import { volumeOf } from '../../../shared/model/plan/goal.ts';
+import type { Candidate, PlanRecord } from '../../../shared/model/plan/plan.ts';
+import type { Decision } from '../../../shared/model/policy/decision.ts';
 import type { Stop } from './outlook.ts';
 import type { Unplaced } from './place-described.ts';
 

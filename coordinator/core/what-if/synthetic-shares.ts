@@ -1,10 +1,10 @@
 // The shares of a synthetic pool: as operators request them, and as bricks report them.
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import { memoizeLast } from '../../../shared/lib/memoize.ts';
-import type { BrickShare } from '../../../shared/model/brick.ts';
 import type { VolumeId } from '../../../shared/model/names.ts';
-import type { Report } from '../../../shared/model/report.ts';
-import type { Share } from '../../../shared/model/share.ts';
+import type { BrickShare } from '../../../shared/model/report/brick.ts';
+import type { Report } from '../../../shared/model/report/report.ts';
+import type { Share } from '../../../shared/model/share/share.ts';
 import type { SyntheticPool, SyntheticVolume } from './synthetic-pool.ts';
 
 /** The shares of all volumes that exist, sorted by name. Nothing depends on their clients. */

@@ -3,11 +3,7 @@
 
 import { memoize, memoizeLast, memoizeList } from '../../../shared/lib/memoize.ts';
 import { version } from '../../../shared/lib/version.ts';
-import type { Brick } from '../../../shared/model/brick.ts';
-import { defaultClusterIntent } from '../../../shared/model/cluster-intent.ts';
-import type { Filesystem } from '../../../shared/model/filesystem.ts';
-import type { Gluster, Peer } from '../../../shared/model/gluster.ts';
-import { slotPathOf } from '../../../shared/model/goal.ts';
+import { mostInFullMesh } from '../../../shared/model/mesh/roster.ts';
 import type {
   AbsolutePath,
   HostName,
@@ -15,11 +11,15 @@ import type {
   VolumeId,
   VolumeName,
 } from '../../../shared/model/names.ts';
-import type { NameResolution } from '../../../shared/model/network.ts';
-import type { Beat, Report } from '../../../shared/model/report.ts';
-import { mostInFullMesh } from '../../../shared/model/roster.ts';
-import type { Slot } from '../../../shared/model/slot.ts';
-import type { Volume, VolumeBrick } from '../../../shared/model/volume.ts';
+import { slotPathOf } from '../../../shared/model/plan/goal.ts';
+import { defaultClusterIntent } from '../../../shared/model/policy/cluster-intent.ts';
+import type { Brick } from '../../../shared/model/report/brick.ts';
+import type { Filesystem } from '../../../shared/model/report/filesystem.ts';
+import type { Gluster, Peer } from '../../../shared/model/report/gluster.ts';
+import type { NameResolution } from '../../../shared/model/report/network.ts';
+import type { Beat, Report } from '../../../shared/model/report/report.ts';
+import type { Slot } from '../../../shared/model/report/slot.ts';
+import type { Volume, VolumeBrick } from '../../../shared/model/volume/volume.ts';
 import { soundCondition } from '../cluster/own-condition.ts';
 import type { SeenReading, SeenView } from '../cluster/seen-view.ts';
 import type { ServerState, State } from '../cluster/state.ts';

@@ -1,7 +1,7 @@
 // The list of required actions, PURE: open findings and plans that need approval. A plan that repairs a finding is part of its entry.
 
-import type { FindingCode, ListedFinding } from '../../../shared/model/finding.ts';
-import { causesAmong } from '../../../shared/model/root-causes.ts';
+import type { FindingCode, ListedFinding } from '../../../shared/model/findings/finding.ts';
+import { causesAmong } from '../../../shared/model/findings/root-causes.ts';
 import type { ListedPlan } from '../../api/views/plan-view.ts';
 
 export interface Problem {

@@ -1,8 +1,8 @@
 // All requests of the dashboard: path, type of the response, and the topics whose changes trigger a new request.
 import type { ChangeTopic } from '../../../shared/model/change.ts';
-import type { ClusterIntent } from '../../../shared/model/cluster-intent.ts';
-import type { ListedFinding } from '../../../shared/model/finding.ts';
-import type { Mute } from '../../../shared/model/mute.ts';
+import type { ListedFinding } from '../../../shared/model/findings/finding.ts';
+import type { Mute } from '../../../shared/model/findings/mute.ts';
+import type { ClusterIntent } from '../../../shared/model/policy/cluster-intent.ts';
 import type { AuditView } from '../../api/views/audit-view.ts';
 import type { BrickView } from '../../api/views/brick-view.ts';
 import type { CallerView } from '../../api/views/caller-view.ts';

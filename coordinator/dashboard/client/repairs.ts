@@ -1,5 +1,5 @@
 // The changes that repair a finding, PURE. Its remedy names the command to run, and the dashboard offers the same as buttons and links.
-import type { ListedFinding } from '../../../shared/model/finding.ts';
+import type { ListedFinding } from '../../../shared/model/findings/finding.ts';
 import type { PlanRequestBody, ServerPlanRequestBody } from '../../api/views/plan-request.ts';
 import { linkTo } from './route.ts';
 

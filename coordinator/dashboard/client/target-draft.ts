@@ -1,6 +1,6 @@
 // The form of a notification target as texts, PURE, and its conversion from and to the settings of the API.
-import type { NewsEvent } from '../../../shared/model/notification.ts';
-import type { Severity } from '../../../shared/model/severity.ts';
+import type { NewsEvent } from '../../../shared/model/findings/notification.ts';
+import type { Severity } from '../../../shared/model/findings/severity.ts';
 import type { ShownTarget, TargetChange } from '../../api/views/notification-view.ts';
 
 type Webhook = NonNullable<ShownTarget['webhook']>;

@@ -11,7 +11,7 @@ import { questions } from '../client/questions.ts';
 import { linkTo, useRoute } from '../client/route.ts';
 import { keptTimeZone, TimeZoneContext } from '../client/time-zone.ts';
 import { useAnswer } from '../client/use-answer.ts';
-import { Answered } from '../components/answered.tsx';
+import { Answered } from '../components/elements/answered.tsx';
 import { screens } from '../screens.ts';
 import { FreezeBanner, FreezeButton } from './freeze.tsx';
 import { Search } from './search.tsx';

@@ -1,12 +1,12 @@
 // The freeze: suspends all changes to the cluster, and a banner for as long as it lasts.
 import { useState } from 'preact/hooks';
-import type { ClusterIntent } from '../../../shared/model/cluster-intent.ts';
+import type { ClusterIntent } from '../../../shared/model/policy/cluster-intent.ts';
 import { useMay } from '../client/caller.ts';
 import { questions } from '../client/questions.ts';
 import { useAnswer } from '../client/use-answer.ts';
-import { Action } from '../components/action.tsx';
-import { ReasonInput } from '../components/controls.tsx';
-import { Ago } from '../components/quantities.tsx';
+import { Ago } from '../components/elements/quantities.tsx';
+import { Action } from '../components/forms/action.tsx';
+import { ReasonInput } from '../components/forms/controls.tsx';
 
 /** The button. Empty while the cluster is frozen, because the banner has the one that ends it. */
 export function FreezeButton() {

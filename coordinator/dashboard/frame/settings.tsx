@@ -1,7 +1,7 @@
 // The settings of the user: the theme, by default that of the system, and the time zone of all times.
 import { useState } from 'preact/hooks';
 import { keepTimeZone, type TimeZone, timeZones } from '../client/time-zone.ts';
-import { Select } from '../components/controls.tsx';
+import { Select } from '../components/forms/controls.tsx';
 
 const key = 'mortar-theme';
 const themes = ['system', 'light', 'dark'] as const;

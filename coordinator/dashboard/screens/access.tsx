@@ -5,12 +5,12 @@ import type { JoinTokenView, NewJoinTokenView } from '../../api/views/join-token
 import type { TokenView } from '../../api/views/token-view.ts';
 import { questions } from '../client/questions.ts';
 import { useAnswer } from '../client/use-answer.ts';
-import { Action, DeleteAction } from '../components/action.tsx';
-import { Answered } from '../components/answered.tsx';
-import { Section, Title } from '../components/headings.tsx';
-import { NewToken } from '../components/new-token.tsx';
-import { Ago } from '../components/quantities.tsx';
-import { Table } from '../components/table.tsx';
+import { NewToken } from '../components/cluster/new-token.tsx';
+import { Answered } from '../components/elements/answered.tsx';
+import { Section, Title } from '../components/elements/headings.tsx';
+import { Ago } from '../components/elements/quantities.tsx';
+import { Table } from '../components/elements/table.tsx';
+import { Action, DeleteAction } from '../components/forms/action.tsx';
 
 export function AccessScreen() {
   return (

@@ -2,12 +2,12 @@
 import type { AuditView } from '../../api/views/audit-view.ts';
 import { questions } from '../client/questions.ts';
 import { useFilters } from '../client/route.ts';
-import { Badge } from '../components/badge.tsx';
-import { TextFilter, TimeFilter, timeRangeOf } from '../components/filter.tsx';
-import { Title } from '../components/headings.tsx';
-import { Listing } from '../components/listing.tsx';
-import { Moment } from '../components/quantities.tsx';
-import { Table } from '../components/table.tsx';
+import { Badge } from '../components/elements/badge.tsx';
+import { Title } from '../components/elements/headings.tsx';
+import { Listing } from '../components/elements/listing.tsx';
+import { Moment } from '../components/elements/quantities.tsx';
+import { Table } from '../components/elements/table.tsx';
+import { TextFilter, TimeFilter, timeRangeOf } from '../components/forms/filter.tsx';
 
 type Entry = AuditView['items'][number];
 

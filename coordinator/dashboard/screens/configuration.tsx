@@ -1,14 +1,14 @@
 // The configuration of one host, part by part, and its differences.
-import { describePart, driftWords } from '../../../shared/model/describe-part.ts';
-import { partKinds } from '../../../shared/model/part-kinds.ts';
+import { describePart, driftWords } from '../../../shared/model/configuration/describe-part.ts';
+import { partKinds } from '../../../shared/model/configuration/part-kinds.ts';
 import type { ConfigurationView } from '../../api/views/configuration-view.ts';
 import { questions } from '../client/questions.ts';
 import { linkTo } from '../client/route.ts';
 import { useAnswer } from '../client/use-answer.ts';
-import { Answered, Nothing } from '../components/answered.tsx';
-import { Section, Title } from '../components/headings.tsx';
-import { Since } from '../components/quantities.tsx';
-import { PartBadge, TakenBadge } from '../components/state-badges.tsx';
+import { Answered, Nothing } from '../components/elements/answered.tsx';
+import { Section, Title } from '../components/elements/headings.tsx';
+import { Since } from '../components/elements/quantities.tsx';
+import { PartBadge, TakenBadge } from '../components/elements/state-badges.tsx';
 
 type Content = NonNullable<ConfigurationView['wanted']>['content'];
 

@@ -1,20 +1,20 @@
 // The declared cluster, differences from it, and hosts that have not applied their configuration.
 import { counted } from '../../../shared/lib/counted.ts';
-import { driftWords } from '../../../shared/model/describe-part.ts';
-import type { PartKind } from '../../../shared/model/part-kinds.ts';
+import { driftWords } from '../../../shared/model/configuration/describe-part.ts';
+import type { PartKind } from '../../../shared/model/configuration/part-kinds.ts';
 import type { ConfigurationSummary } from '../../api/views/configuration-view.ts';
 import { useMay } from '../client/caller.ts';
 import { questions } from '../client/questions.ts';
 import { linkTo, useFilters } from '../client/route.ts';
 import { useAnswer } from '../client/use-answer.ts';
-import { Answered, Nothing } from '../components/answered.tsx';
-import { ClusterFile } from '../components/cluster-file.tsx';
-import { ChoiceFilter } from '../components/filter.tsx';
-import { Section, Title } from '../components/headings.tsx';
-import { Listing } from '../components/listing.tsx';
-import { Ago, Since } from '../components/quantities.tsx';
-import { PartBadge, TakenBadge } from '../components/state-badges.tsx';
-import { Table } from '../components/table.tsx';
+import { ClusterFile } from '../components/cluster/cluster-file.tsx';
+import { Answered, Nothing } from '../components/elements/answered.tsx';
+import { Section, Title } from '../components/elements/headings.tsx';
+import { Listing } from '../components/elements/listing.tsx';
+import { Ago, Since } from '../components/elements/quantities.tsx';
+import { PartBadge, TakenBadge } from '../components/elements/state-badges.tsx';
+import { Table } from '../components/elements/table.tsx';
+import { ChoiceFilter } from '../components/forms/filter.tsx';
 
 const partTitles: Readonly<Record<PartKind, string>> = {
   hosts: '/etc/hosts',

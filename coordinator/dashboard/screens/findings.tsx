@@ -1,18 +1,18 @@
 // All findings, most severe first, and the mutes.
 
-import type { Mute } from '../../../shared/model/mute.ts';
+import type { Mute } from '../../../shared/model/findings/mute.ts';
 import { questions } from '../client/questions.ts';
 import { linkTo, useFilters } from '../client/route.ts';
 import { useAnswer } from '../client/use-answer.ts';
-import { Action } from '../components/action.tsx';
-import { Answered } from '../components/answered.tsx';
-import { ChoiceFilter } from '../components/filter.tsx';
-import { FindingCard } from '../components/finding-card.tsx';
-import { Section, Title } from '../components/headings.tsx';
-import { Listing } from '../components/listing.tsx';
-import { Ago } from '../components/quantities.tsx';
-import { Repairs } from '../components/repairs.tsx';
-import { Table } from '../components/table.tsx';
+import { Answered } from '../components/elements/answered.tsx';
+import { Section, Title } from '../components/elements/headings.tsx';
+import { Listing } from '../components/elements/listing.tsx';
+import { Ago } from '../components/elements/quantities.tsx';
+import { Table } from '../components/elements/table.tsx';
+import { FindingCard } from '../components/findings/finding-card.tsx';
+import { Repairs } from '../components/findings/repairs.tsx';
+import { Action } from '../components/forms/action.tsx';
+import { ChoiceFilter } from '../components/forms/filter.tsx';
 
 const severities = { critical: 'critical', warning: 'warning', info: 'info' };
 

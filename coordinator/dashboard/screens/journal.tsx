@@ -2,10 +2,10 @@
 import type { JournalView } from '../../api/views/journal-view.ts';
 import { questions } from '../client/questions.ts';
 import { linkTo, useFilters } from '../client/route.ts';
-import { ChoiceFilter, TimeFilter, timeRangeOf } from '../components/filter.tsx';
-import { Title } from '../components/headings.tsx';
-import { JournalLines } from '../components/journal-lines.tsx';
-import { Listing } from '../components/listing.tsx';
+import { Title } from '../components/elements/headings.tsx';
+import { Listing } from '../components/elements/listing.tsx';
+import { ChoiceFilter, TimeFilter, timeRangeOf } from '../components/forms/filter.tsx';
+import { JournalLines } from '../components/plans/journal-lines.tsx';
 
 type Event = JournalView['items'][number]['event'];
 

@@ -4,15 +4,15 @@ import type { MeshView, ObserverView } from '../../api/views/mesh-view.ts';
 import { questions } from '../client/questions.ts';
 import { linkTo } from '../client/route.ts';
 import { useAnswer } from '../client/use-answer.ts';
-import { Answered, Nothing } from '../components/answered.tsx';
-import { Badge } from '../components/badge.tsx';
-import { Section, Title } from '../components/headings.tsx';
-import { HowToJoin } from '../components/how-to-join.tsx';
-import { Listing } from '../components/listing.tsx';
-import { MeshMatrix, reachOf } from '../components/mesh-matrix.tsx';
-import { Ago } from '../components/quantities.tsx';
-import { Table } from '../components/table.tsx';
-import { Linked, Sentence } from '../components/text.tsx';
+import { Answered, Nothing } from '../components/elements/answered.tsx';
+import { Badge } from '../components/elements/badge.tsx';
+import { Section, Title } from '../components/elements/headings.tsx';
+import { Listing } from '../components/elements/listing.tsx';
+import { Ago } from '../components/elements/quantities.tsx';
+import { Table } from '../components/elements/table.tsx';
+import { Linked, Sentence } from '../components/elements/text.tsx';
+import { HowToJoin } from '../components/servers/how-to-join.tsx';
+import { MeshMatrix, reachOf } from '../components/servers/mesh-matrix.tsx';
 
 /** With more columns, the table is unreadable. */
 const mostInMatrix = 40;

@@ -1,17 +1,17 @@
 // The notification targets: their delivery status, a test, and changes.
 import { useState } from 'preact/hooks';
-import type { Notified, Tested } from '../../../shared/model/notification.ts';
+import type { Notified, Tested } from '../../../shared/model/findings/notification.ts';
 import type { ListedTarget } from '../../api/views/notification-view.ts';
 import { useMay } from '../client/caller.ts';
 import { questions } from '../client/questions.ts';
 import { useAnswer } from '../client/use-answer.ts';
-import { Action, DeleteAction } from '../components/action.tsx';
-import { Answered } from '../components/answered.tsx';
-import { Badge } from '../components/badge.tsx';
-import { Title } from '../components/headings.tsx';
-import { Ago, Since } from '../components/quantities.tsx';
-import { Table } from '../components/table.tsx';
-import { TargetForm } from '../components/target-form.tsx';
+import { TargetForm } from '../components/cluster/target-form.tsx';
+import { Answered } from '../components/elements/answered.tsx';
+import { Badge } from '../components/elements/badge.tsx';
+import { Title } from '../components/elements/headings.tsx';
+import { Ago, Since } from '../components/elements/quantities.tsx';
+import { Table } from '../components/elements/table.tsx';
+import { Action, DeleteAction } from '../components/forms/action.tsx';
 
 export function NotificationsScreen() {
   /** The target in the form. Empty for a new one. */

@@ -3,19 +3,19 @@ import type { PlanView } from '../../api/views/plan-view.ts';
 import { questions } from '../client/questions.ts';
 import { linkTo } from '../client/route.ts';
 import { useAnswer } from '../client/use-answer.ts';
-import { Answered } from '../components/answered.tsx';
-import type { Tone } from '../components/badge.tsx';
-import { BalanceTable } from '../components/balance-table.tsx';
-import { Candidates } from '../components/candidates.tsx';
-import { Section, Title } from '../components/headings.tsx';
-import { JournalLines } from '../components/journal-lines.tsx';
-import { Listing } from '../components/listing.tsx';
-import { PlanActions } from '../components/plan-actions.tsx';
-import { PlanEffect } from '../components/plan-effect.tsx';
-import { JobFacts, Progress } from '../components/progress.tsx';
-import { Ago, Duration, Since } from '../components/quantities.tsx';
-import { PlanBadge } from '../components/state-badges.tsx';
-import { Reasons } from '../components/text.tsx';
+import { Answered } from '../components/elements/answered.tsx';
+import type { Tone } from '../components/elements/badge.tsx';
+import { Section, Title } from '../components/elements/headings.tsx';
+import { Listing } from '../components/elements/listing.tsx';
+import { Ago, Duration, Since } from '../components/elements/quantities.tsx';
+import { PlanBadge } from '../components/elements/state-badges.tsx';
+import { Reasons } from '../components/elements/text.tsx';
+import { BalanceTable } from '../components/plans/balance-table.tsx';
+import { Candidates } from '../components/plans/candidates.tsx';
+import { JournalLines } from '../components/plans/journal-lines.tsx';
+import { PlanActions } from '../components/plans/plan-actions.tsx';
+import { PlanEffect } from '../components/plans/plan-effect.tsx';
+import { JobFacts, Progress } from '../components/plans/progress.tsx';
 
 export function PlanScreen({ name }: { name: string }) {
   return (

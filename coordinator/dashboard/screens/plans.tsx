@@ -1,18 +1,18 @@
 // All plans, newest first.
-import { planWords } from '../../../shared/model/plan-statuses.ts';
+import { planWords } from '../../../shared/model/plan/plan-statuses.ts';
 import type { ListedPlan } from '../../api/views/plan-view.ts';
 import { questions } from '../client/questions.ts';
 import { linkTo, useFilters } from '../client/route.ts';
-import { Action } from '../components/action.tsx';
-import { ChoiceFilter } from '../components/filter.tsx';
-import { Title } from '../components/headings.tsx';
-import { Listing } from '../components/listing.tsx';
-import { Progress } from '../components/progress.tsx';
-import { Ago, Duration } from '../components/quantities.tsx';
-import { Risks } from '../components/risks.tsx';
-import { PlanBadge } from '../components/state-badges.tsx';
-import { Table } from '../components/table.tsx';
-import { Linked } from '../components/text.tsx';
+import { Title } from '../components/elements/headings.tsx';
+import { Listing } from '../components/elements/listing.tsx';
+import { Ago, Duration } from '../components/elements/quantities.tsx';
+import { PlanBadge } from '../components/elements/state-badges.tsx';
+import { Table } from '../components/elements/table.tsx';
+import { Linked } from '../components/elements/text.tsx';
+import { Action } from '../components/forms/action.tsx';
+import { ChoiceFilter } from '../components/forms/filter.tsx';
+import { Progress } from '../components/plans/progress.tsx';
+import { Risks } from '../components/plans/risks.tsx';
 
 export function PlansScreen() {
   const [{ status = '' }] = useFilters();

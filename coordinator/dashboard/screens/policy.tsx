@@ -2,9 +2,9 @@
 import { questions } from '../client/questions.ts';
 import { linkTo } from '../client/route.ts';
 import { useAnswer } from '../client/use-answer.ts';
-import { Answered } from '../components/answered.tsx';
-import { Title } from '../components/headings.tsx';
-import { PolicyForm } from '../components/policy-form.tsx';
+import { Answered } from '../components/elements/answered.tsx';
+import { Title } from '../components/elements/headings.tsx';
+import { PolicyForm } from '../components/volumes/policy-form.tsx';
 
 export function DefaultPolicyScreen() {
   const settings = useAnswer(questions.policySettings());

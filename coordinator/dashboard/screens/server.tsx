@@ -1,25 +1,25 @@
 // One server: findings, slots, bricks, mounts, and the age of its data.
-import { causesAmong } from '../../../shared/model/root-causes.ts';
+import { causesAmong } from '../../../shared/model/findings/root-causes.ts';
 import type { BrickView } from '../../api/views/brick-view.ts';
 import type { MountView } from '../../api/views/mount-view.ts';
 import type { ServerView } from '../../api/views/server-view.ts';
 import { questions } from '../client/questions.ts';
 import { linkTo } from '../client/route.ts';
 import { useAnswer } from '../client/use-answer.ts';
-import { Answered, Nothing } from '../components/answered.tsx';
-import { Badge } from '../components/badge.tsx';
-import { Figures } from '../components/figures.tsx';
-import { FindingCard } from '../components/finding-card.tsx';
-import { Section, Title } from '../components/headings.tsx';
-import { Listing } from '../components/listing.tsx';
-import { Ago, OutOf, Size } from '../components/quantities.tsx';
-import { ServerChanges } from '../components/server-changes.tsx';
-import { SlotTable } from '../components/slot-table.tsx';
-import { FreePercent } from '../components/space-bar.tsx';
-import { ServerState } from '../components/state-badges.tsx';
-import { Table } from '../components/table.tsx';
-import { Path } from '../components/text.tsx';
-import { IfVolumesKnown } from '../components/volume-table.tsx';
+import { Answered, Nothing } from '../components/elements/answered.tsx';
+import { Badge } from '../components/elements/badge.tsx';
+import { Figures } from '../components/elements/figures.tsx';
+import { Section, Title } from '../components/elements/headings.tsx';
+import { Listing } from '../components/elements/listing.tsx';
+import { Ago, OutOf, Size } from '../components/elements/quantities.tsx';
+import { ServerState } from '../components/elements/state-badges.tsx';
+import { Table } from '../components/elements/table.tsx';
+import { Path } from '../components/elements/text.tsx';
+import { FindingCard } from '../components/findings/finding-card.tsx';
+import { ServerChanges } from '../components/servers/server-changes.tsx';
+import { SlotTable } from '../components/servers/slot-table.tsx';
+import { FreePercent } from '../components/space/space-bar.tsx';
+import { IfVolumesKnown } from '../components/volumes/volume-table.tsx';
 
 export function ServerScreen({ name }: { name: string }) {
   const findings = useAnswer(questions.findings({ server: name })).value?.items ?? [];

@@ -3,15 +3,15 @@ import type { ServerSummary } from '../../api/views/server-view.ts';
 import { questions } from '../client/questions.ts';
 import { linkTo, useFilters } from '../client/route.ts';
 import { useAnswer } from '../client/use-answer.ts';
-import { ChoiceFilter, TextFilter } from '../components/filter.tsx';
-import { Section, Title } from '../components/headings.tsx';
-import { HowToJoin } from '../components/how-to-join.tsx';
-import { Listing } from '../components/listing.tsx';
-import { Ago, OutOf } from '../components/quantities.tsx';
-import { spaceColumns } from '../components/space-bar.tsx';
-import { ServerState } from '../components/state-badges.tsx';
-import { Table } from '../components/table.tsx';
-import { ZoneTable } from '../components/zone-table.tsx';
+import { Section, Title } from '../components/elements/headings.tsx';
+import { Listing } from '../components/elements/listing.tsx';
+import { Ago, OutOf } from '../components/elements/quantities.tsx';
+import { ServerState } from '../components/elements/state-badges.tsx';
+import { Table } from '../components/elements/table.tsx';
+import { ChoiceFilter, TextFilter } from '../components/forms/filter.tsx';
+import { HowToJoin } from '../components/servers/how-to-join.tsx';
+import { ZoneTable } from '../components/servers/zone-table.tsx';
+import { spaceColumns } from '../components/space/space-bar.tsx';
 
 const orders = { fullest: 'Fullest first', name: 'By name' };
 

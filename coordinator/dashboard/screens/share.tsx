@@ -5,14 +5,14 @@ import { useMay } from '../client/caller.ts';
 import { questions } from '../client/questions.ts';
 import { linkTo } from '../client/route.ts';
 import { useAnswer } from '../client/use-answer.ts';
-import { Answered } from '../components/answered.tsx';
-import { Section, Title } from '../components/headings.tsx';
-import { FullWhen, Size } from '../components/quantities.tsx';
-import { ShareAction } from '../components/share-action.tsx';
-import { ShareForm } from '../components/share-form.tsx';
-import { ShareKeys } from '../components/share-keys.tsx';
-import { ShareState, ShareUse } from '../components/state-badges.tsx';
-import { Sentence } from '../components/text.tsx';
+import { Answered } from '../components/elements/answered.tsx';
+import { Section, Title } from '../components/elements/headings.tsx';
+import { FullWhen, Size } from '../components/elements/quantities.tsx';
+import { ShareState, ShareUse } from '../components/elements/state-badges.tsx';
+import { Sentence } from '../components/elements/text.tsx';
+import { ShareAction } from '../components/shares/share-action.tsx';
+import { ShareForm } from '../components/shares/share-form.tsx';
+import { ShareKeys } from '../components/shares/share-keys.tsx';
 
 const protocols: Readonly<Record<string, string>> = { glusterfs: 'GlusterFS', nfs: 'NFS' };
 

@@ -4,12 +4,12 @@ import type { ShareView } from '../../api/views/share-view.ts';
 import { useMay } from '../client/caller.ts';
 import { questions } from '../client/questions.ts';
 import { linkTo } from '../client/route.ts';
-import { Title } from '../components/headings.tsx';
-import { Listing } from '../components/listing.tsx';
-import { ShareForm } from '../components/share-form.tsx';
-import { sizeColumn } from '../components/space-bar.tsx';
-import { ShareState, ShareUse } from '../components/state-badges.tsx';
-import { Table } from '../components/table.tsx';
+import { Title } from '../components/elements/headings.tsx';
+import { Listing } from '../components/elements/listing.tsx';
+import { ShareState, ShareUse } from '../components/elements/state-badges.tsx';
+import { Table } from '../components/elements/table.tsx';
+import { ShareForm } from '../components/shares/share-form.tsx';
+import { sizeColumn } from '../components/space/space-bar.tsx';
 
 export function SharesScreen() {
   const [isOpen, setOpen] = useState(false);

@@ -1,22 +1,22 @@
 // One volume: space and forecast, the current decision with its reasons, and its subvolumes.
 import { counted } from '../../../shared/lib/counted.ts';
-import { furtherReasons } from '../../../shared/model/volume-words.ts';
+import { furtherReasons } from '../../../shared/model/volume/volume-words.ts';
 import type { VolumeView } from '../../api/views/volume-view.ts';
 import { questions } from '../client/questions.ts';
 import { linkTo } from '../client/route.ts';
 import { useAnswer } from '../client/use-answer.ts';
-import { Answered } from '../components/answered.tsx';
-import { Candidates } from '../components/candidates.tsx';
-import { Section, Title } from '../components/headings.tsx';
-import { PlanActions } from '../components/plan-actions.tsx';
-import { JobFacts } from '../components/progress.tsx';
-import { Replicas } from '../components/replicas.tsx';
-import { ConditionBadge, DecisionBadge } from '../components/state-badges.tsx';
-import { SubvolumeTable } from '../components/subvolume-table.tsx';
-import { Reasons, Sentence } from '../components/text.tsx';
-import { UseChart } from '../components/use-chart.tsx';
-import { VolumeChanges } from '../components/volume-changes.tsx';
-import { VolumeSpace } from '../components/volume-space.tsx';
+import { Answered } from '../components/elements/answered.tsx';
+import { Section, Title } from '../components/elements/headings.tsx';
+import { ConditionBadge, DecisionBadge } from '../components/elements/state-badges.tsx';
+import { Reasons, Sentence } from '../components/elements/text.tsx';
+import { Candidates } from '../components/plans/candidates.tsx';
+import { PlanActions } from '../components/plans/plan-actions.tsx';
+import { JobFacts } from '../components/plans/progress.tsx';
+import { UseChart } from '../components/space/use-chart.tsx';
+import { VolumeSpace } from '../components/space/volume-space.tsx';
+import { Replicas } from '../components/volumes/replicas.tsx';
+import { SubvolumeTable } from '../components/volumes/subvolume-table.tsx';
+import { VolumeChanges } from '../components/volumes/volume-changes.tsx';
 
 export function VolumeScreen({ name }: { name: string }) {
   return (

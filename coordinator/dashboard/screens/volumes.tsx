@@ -1,10 +1,10 @@
 // All volumes. By default, the one that will be full first is at the top.
 import { questions } from '../client/questions.ts';
 import { useFilters } from '../client/route.ts';
-import { TextFilter } from '../components/filter.tsx';
-import { Title } from '../components/headings.tsx';
-import { Listing } from '../components/listing.tsx';
-import { NoVolumes, VolumeTable } from '../components/volume-table.tsx';
+import { Title } from '../components/elements/headings.tsx';
+import { Listing } from '../components/elements/listing.tsx';
+import { TextFilter } from '../components/forms/filter.tsx';
+import { NoVolumes, VolumeTable } from '../components/volumes/volume-table.tsx';
 
 export function VolumesScreen() {
   const [{ search = '', order = 'full-in' }] = useFilters();

@@ -1,8 +1,8 @@
 // Rules on trial are confirmed when the coordinator and neighbours have answered, and not before.
 import { expect, test } from 'vitest';
 import { createRulesConfirmer } from '../../../agent/link/confirm-rules.ts';
+import type { ProbeResult } from '../../../shared/model/mesh/view.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
-import type { ProbeResult } from '../../../shared/model/view.ts';
 import { decodeMessage, encodeMessage } from '../../../shared/protocol/messages.ts';
 import { everyServer, subjects } from '../../../shared/protocol/subjects.ts';
 import { createMemoryBus } from '../../support/bus/memory-bus.ts';

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { takeOrders } from '../../../agent/link/orders.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import type { AbsolutePath, PlanId, ServerName } from '../../../shared/model/names.ts';
-import type { Order, Outcome } from '../../../shared/model/order.ts';
+import type { Order, Outcome } from '../../../shared/model/plan/order.ts';
 import { decodeMessage, encodeMessage, type SignedOrder } from '../../../shared/protocol/messages.ts';
 import { everyServer, subjects } from '../../../shared/protocol/subjects.ts';
 import { createDroppedMessages } from '../../../shared/runtime/dropped-messages.ts';

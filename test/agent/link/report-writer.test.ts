@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { writeReport } from '../../../agent/link/report-writer.ts';
 import type { Zone } from '../../../shared/model/names.ts';
-import type { NameResolution } from '../../../shared/model/network.ts';
+import type { NameResolution } from '../../../shared/model/report/network.ts';
 import { decodeMessage, maxMessageBytes } from '../../../shared/protocol/messages.ts';
 import { noise } from '../../support/random/noise.ts';
 import { sampleReport } from '../../support/reports/sample-report.ts';

@@ -1,9 +1,9 @@
 // What is a change, and what only moves.
 import { expect, test } from 'vitest';
 import { steadyContent } from '../../../agent/link/steady-content.ts';
-import type { Brick } from '../../../shared/model/brick.ts';
-import type { Filesystem } from '../../../shared/model/filesystem.ts';
 import type { AbsolutePath } from '../../../shared/model/names.ts';
+import type { Brick } from '../../../shared/model/report/brick.ts';
+import type { Filesystem } from '../../../shared/model/report/filesystem.ts';
 import { sampleBrick } from '../../support/reports/sample-sections.ts';
 
 const filesystem: Filesystem = {

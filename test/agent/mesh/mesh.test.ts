@@ -2,9 +2,9 @@
 import { describe, expect, test } from 'vitest';
 import { createMesh, type MeshAction, probeTimeoutMs } from '../../../agent/mesh/mesh.ts';
 import { tickMs } from '../../../agent/mesh/pace.ts';
+import { glusterdPort, type Roster } from '../../../shared/model/mesh/roster.ts';
+import { mostReadings, type ProbeResult, type Reading } from '../../../shared/model/mesh/view.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
-import { glusterdPort, type Roster } from '../../../shared/model/roster.ts';
-import { mostReadings, type ProbeResult, type Reading } from '../../../shared/model/view.ts';
 import { named, rosterOf, rosterServer } from './rosters.ts';
 
 interface World {

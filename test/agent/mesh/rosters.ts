@@ -1,6 +1,7 @@
 // Rosters for tests of the mesh.
+
+import type { Roster, RosterServer } from '../../../shared/model/mesh/roster.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
-import type { Roster, RosterServer } from '../../../shared/model/roster.ts';
 
 /** The name of the server with that number. */
 export function named(index: number): ServerName {

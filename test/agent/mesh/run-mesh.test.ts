@@ -1,9 +1,9 @@
 // The meshes of three agents over a bus in memory and a clock that the test moves: roster in, views out, questions between.
 import { expect, test } from 'vitest';
 import { type RunningMesh, runMesh } from '../../../agent/mesh/run-mesh.ts';
+import type { Roster } from '../../../shared/model/mesh/roster.ts';
+import type { ProbeResult, View } from '../../../shared/model/mesh/view.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
-import type { Roster } from '../../../shared/model/roster.ts';
-import type { ProbeResult, View } from '../../../shared/model/view.ts';
 import { decodeMessage, encodeMessage } from '../../../shared/protocol/messages.ts';
 import { everyServer, subjects } from '../../../shared/protocol/subjects.ts';
 import { createDroppedMessages } from '../../../shared/runtime/dropped-messages.ts';

@@ -6,7 +6,7 @@ import { systemFiles } from '../../../agent/observe/files.ts';
 import { chooseMounts, observeFilesystems } from '../../../agent/observe/filesystems.ts';
 import { createMounts } from '../../../agent/observe/mounts.ts';
 import { createMountTable } from '../../../shared/lib/mount-table.ts';
-import { isSilent, mostFilesystems } from '../../../shared/model/filesystem.ts';
+import { isSilent, mostFilesystems } from '../../../shared/model/report/filesystem.ts';
 import { createOneAtATime } from '../../../shared/runtime/one-at-a-time.ts';
 import { createFakeServer, type FakeServer } from '../../support/agent/fake-server.ts';
 import { createManualClock } from '../../support/runtime/manual-clock.ts';

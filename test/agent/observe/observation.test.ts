@@ -3,8 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { createObservation } from '../../../agent/observe/observation.ts';
 import type { Observer, Observers } from '../../../agent/observe/observer.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
-import type { NameResolution } from '../../../shared/model/network.ts';
-import type { SectionName } from '../../../shared/model/report.ts';
+import type { NameResolution } from '../../../shared/model/report/network.ts';
+import type { SectionName } from '../../../shared/model/report/report.ts';
 import { createManualClock } from '../../support/runtime/manual-clock.ts';
 
 const name = (text: string): NameResolution => ({

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { admitOrder, verifyOrder } from '../../../agent/privileged/admit.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
-import type { Order } from '../../../shared/model/order.ts';
+import type { Order } from '../../../shared/model/plan/order.ts';
 import { generateSigningKeys, signOrder } from '../../../shared/protocol/signing.ts';
 import { makeOrder, self } from './orders/make-order.ts';
 

@@ -3,7 +3,7 @@ import { cpSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { readStore } from '../../../agent/privileged/read-store.ts';
-import { glusterdNeverRan } from '../../../shared/model/brick.ts';
+import { glusterdNeverRan } from '../../../shared/model/report/brick.ts';
 import { systemClock } from '../../../shared/runtime/clock.ts';
 import { systemFilesystem } from '../../../shared/runtime/filesystem.ts';
 import { makeGlusterdStore, peers } from './glusterd-store.ts';

@@ -10,10 +10,10 @@ import { takeSamples } from '../../../coordinator/core/growth/take-samples.ts';
 import { proposePlan } from '../../../coordinator/core/plans/propose-plan.ts';
 import { viewCluster } from '../../../coordinator/core/view/view-cluster.ts';
 import { viewsOf } from '../../../coordinator/core/what-if/synthetic-state.ts';
-import { defaultClusterIntent } from '../../../shared/model/cluster-intent.ts';
 import type { PlanId, VolumeName } from '../../../shared/model/names.ts';
-import type { PlanRecord } from '../../../shared/model/plan.ts';
-import { defaultPolicy } from '../../../shared/model/policy.ts';
+import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
+import { defaultClusterIntent } from '../../../shared/model/policy/cluster-intent.ts';
+import { defaultPolicy } from '../../../shared/model/policy/policy.ts';
 import { buildState } from '../../support/clusters/cluster-builder.ts';
 import type { NamedRule, Seen } from './rules.ts';
 

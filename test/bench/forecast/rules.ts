@@ -1,7 +1,7 @@
 // The rules that the backtest compares Mortar with. Each sees what an observer sees, step by step, and says when to grow,
 // by looking at `df` of the volume, as their authors have it. They are all given Mortar's target, so that a growth of theirs
 // is as large as one of Mortar's, and the same day until it is there.
-import { defaultPolicy } from '../../../shared/model/policy.ts';
+import { defaultPolicy } from '../../../shared/model/policy/policy.ts';
 
 const hourMs = 3_600_000;
 

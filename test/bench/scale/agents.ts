@@ -1,7 +1,7 @@
 // A process that says what many agents say: of each a beat a second and a report every 30 s, spread evenly over both.
 // Usage: agents.ts ADDRESS COUNT
 import { present } from '../../../shared/lib/assert.ts';
-import type { Beat } from '../../../shared/model/report.ts';
+import type { Beat } from '../../../shared/model/report/report.ts';
 import { encodeMessage } from '../../../shared/protocol/messages.ts';
 import { subjects } from '../../../shared/protocol/subjects.ts';
 import { connectNatsBus } from '../../../shared/runtime/nats-bus.ts';

@@ -3,7 +3,7 @@
 
 import { receiveFromServers } from '../../../coordinator/link/receive.ts';
 import { openReportCache } from '../../../coordinator/store/report-cache.ts';
-import type { Beat } from '../../../shared/model/report.ts';
+import type { Beat } from '../../../shared/model/report/report.ts';
 import { connectNatsBus } from '../../../shared/runtime/nats-bus.ts';
 import { whenConnected } from '../../support/bus/when-connected.ts';
 import { quiet } from './quiet.ts';

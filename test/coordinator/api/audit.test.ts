@@ -1,6 +1,6 @@
 // What the audit log remembers, and what it does not.
 import { beforeEach, describe, expect, test } from 'vitest';
-import { defaultPolicy } from '../../../shared/model/policy.ts';
+import { defaultPolicy } from '../../../shared/model/policy/policy.ts';
 import { alikeServers, buildState } from '../../support/clusters/cluster-builder.ts';
 import { type Guarded, serveGuarded } from './holders.ts';
 import { serveState } from './served-state.ts';

@@ -3,7 +3,7 @@
 import { Compile } from 'typebox/compile';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { Problem } from '../../../coordinator/api/errors.ts';
-import { defaultPolicy } from '../../../shared/model/policy.ts';
+import { defaultPolicy } from '../../../shared/model/policy/policy.ts';
 import { alikeServers, buildState } from '../../support/clusters/cluster-builder.ts';
 import { type ServedState, serveState, stored } from './served-state.ts';
 

@@ -1,7 +1,7 @@
 // Parts of a setting can be changed alone, and a client that replaces all of it can name the version that it has read.
 import { expect, test } from 'vitest';
 import { buildApi } from '../../../coordinator/api/build-api.ts';
-import { defaultPolicy } from '../../../shared/model/policy.ts';
+import { defaultPolicy } from '../../../shared/model/policy/policy.ts';
 import { alikeServers, buildState, policyWith } from '../../support/clusters/cluster-builder.ts';
 import { serveState } from './served-state.ts';
 

@@ -1,6 +1,6 @@
 // A cluster.toml as a text: written for the existing cluster, and read with a preview, or with the place of each mistake.
 import { beforeEach, expect, test } from 'vitest';
-import { mostEntries } from '../../../shared/model/gluster.ts';
+import { mostEntries } from '../../../shared/model/report/gluster.ts';
 import { alikeServers, buildState } from '../../support/clusters/cluster-builder.ts';
 import { type ServedState, serveState } from './served-state.ts';
 

@@ -1,7 +1,7 @@
 // The cluster's own policy and the freeze, and a plan that is held, over the API: what holds is what is stored.
 import { describe, expect, test } from 'vitest';
-import { defaultClusterIntent } from '../../../shared/model/cluster-intent.ts';
-import { defaultPolicy } from '../../../shared/model/policy.ts';
+import { defaultClusterIntent } from '../../../shared/model/policy/cluster-intent.ts';
+import { defaultPolicy } from '../../../shared/model/policy/policy.ts';
 import { alikeServers, buildState, morning, policyWith } from '../../support/clusters/cluster-builder.ts';
 import { type ServedState, serveState } from './served-state.ts';
 

@@ -14,7 +14,7 @@ import type { Api } from '../../../coordinator/api/typed-instance.ts';
 import { ownCertificate } from '../../../coordinator/certificate.ts';
 import type { ChangeListener } from '../../../coordinator/loop/change-feed.ts';
 import { changeTopics } from '../../../shared/model/change.ts';
-import { defaultClusterIntent } from '../../../shared/model/cluster-intent.ts';
+import { defaultClusterIntent } from '../../../shared/model/policy/cluster-intent.ts';
 import { buildState } from '../../support/clusters/cluster-builder.ts';
 import { serveGuarded } from './holders.ts';
 import { serveState } from './served-state.ts';

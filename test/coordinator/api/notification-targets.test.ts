@@ -3,7 +3,7 @@ import { createServer, type IncomingMessage, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { createNotifier } from '../../../coordinator/loop/notifier.ts';
-import { newsEvents } from '../../../shared/model/notification.ts';
+import { newsEvents } from '../../../shared/model/findings/notification.ts';
 import { buildState } from '../../support/clusters/cluster-builder.ts';
 import { type ServedState, serveState } from './served-state.ts';
 

@@ -1,6 +1,6 @@
 // What the routes do: a policy that is set, a plan that is previewed, proposed, approved, cancelled.
 import { describe, expect, test } from 'vitest';
-import { defaultPolicy } from '../../../shared/model/policy.ts';
+import { defaultPolicy } from '../../../shared/model/policy/policy.ts';
 import { alikeServers, buildState, policyWith } from '../../support/clusters/cluster-builder.ts';
 import { type ServedState, serveState, stored } from './served-state.ts';
 

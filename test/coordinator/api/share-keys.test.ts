@@ -6,9 +6,9 @@ import { wantedContent } from '../../../coordinator/core/configuration/compile-b
 import { mountableVolumes } from '../../../coordinator/core/configuration/compile-mounts.ts';
 import { viewCluster } from '../../../coordinator/core/view/view-cluster.ts';
 import { present } from '../../../shared/lib/assert.ts';
-import type { Declaration } from '../../../shared/model/declared-cluster.ts';
+import type { Declaration } from '../../../shared/model/declared/declared-cluster.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
-import type { Share, ShareName } from '../../../shared/model/share.ts';
+import type { Share, ShareName } from '../../../shared/model/share/share.ts';
 import { morning } from '../../support/clusters/cluster-builder.ts';
 import { declare } from '../../support/clusters/declare.ts';
 import { photos, stateWith } from '../../support/clusters/shared-volume.ts';

@@ -1,7 +1,7 @@
 // The summary of the slots that were considered.
 import { expect, test } from 'vitest';
 import { describeSlots } from '../../../coordinator/cli/candidates.ts';
-import type { Candidate } from '../../../shared/model/plan.ts';
+import type { Candidate } from '../../../shared/model/plan/plan.ts';
 
 const refused = (server: string, reason: string) =>
   ({ server, slot: '/bricks/b1', verdict: 'refused', reason }) as Candidate;

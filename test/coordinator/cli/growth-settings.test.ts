@@ -3,7 +3,7 @@
 import type { AddressInfo } from 'node:net';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { SubvolumeKey } from '../../../coordinator/core/cluster/subvolume-key.ts';
-import { policyFields } from '../../../shared/model/policy-fields.ts';
+import { policyFields } from '../../../shared/model/policy/policy-fields.ts';
 import { volumeIdOf } from '../../support/clusters/build-gluster.ts';
 import {
   alikeServers,

@@ -1,6 +1,6 @@
 // `mortar notify` as an operator uses it to test notifications.
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { newsEvents } from '../../../shared/model/notification.ts';
+import { newsEvents } from '../../../shared/model/findings/notification.ts';
 import { buildState } from '../../support/clusters/cluster-builder.ts';
 import { type ServedState, serveOnPort } from '../api/served-state.ts';
 import { runMortar } from './run-mortar.ts';

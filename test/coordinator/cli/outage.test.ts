@@ -1,7 +1,7 @@
 // What a person sees of an outage: its cause first and once, with what follows from it, whatever the size of the cluster.
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { defaultClusterIntent } from '../../../shared/model/cluster-intent.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
+import { defaultClusterIntent } from '../../../shared/model/policy/cluster-intent.ts';
 import { alikeServers, buildState, onServer, seenValue } from '../../support/clusters/cluster-builder.ts';
 import { meshViews, unreachable } from '../../support/reports/mesh-views.ts';
 import { failed } from '../../support/reports/section-changes.ts';

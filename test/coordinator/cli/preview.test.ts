@@ -2,9 +2,9 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { renderCandidates } from '../../../coordinator/cli/candidates.ts';
 import { fold } from '../../../coordinator/cli/fold.ts';
-import { defaultClusterIntent } from '../../../shared/model/cluster-intent.ts';
 import type { AbsolutePath, ServerName } from '../../../shared/model/names.ts';
-import type { Candidate } from '../../../shared/model/plan.ts';
+import type { Candidate } from '../../../shared/model/plan/plan.ts';
+import { defaultClusterIntent } from '../../../shared/model/policy/cluster-intent.ts';
 import { alikeServers, buildState } from '../../support/clusters/cluster-builder.ts';
 import { type ServedState, serveOnPort } from '../api/served-state.ts';
 import { runMortar } from './run-mortar.ts';

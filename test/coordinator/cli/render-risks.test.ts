@@ -5,8 +5,8 @@ import { findMatters } from '../../../coordinator/core/notifications/find-matter
 import { textOf } from '../../../coordinator/core/notifications/write-text.ts';
 import { proposePlan } from '../../../coordinator/core/plans/propose-plan.ts';
 import { hourMs } from '../../../shared/lib/time.ts';
-import type { Notification } from '../../../shared/model/notification.ts';
-import type { Plan } from '../../../shared/model/plan.ts';
+import type { Notification } from '../../../shared/model/findings/notification.ts';
+import type { Plan } from '../../../shared/model/plan/plan.ts';
 import { alikeServers, buildState, morning, onServer } from '../../support/clusters/cluster-builder.ts';
 import { preview, uneven } from '../../support/plans/rebalance-in-flight.ts';
 import { quiet } from '../../support/plans/replacement-cases.ts';

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
 import { buildApi } from '../../../coordinator/api/build-api.ts';
 import type { VolumeName } from '../../../shared/model/names.ts';
-import { defaultPolicy } from '../../../shared/model/policy.ts';
+import { defaultPolicy } from '../../../shared/model/policy/policy.ts';
 import { alikeServers, buildState } from '../../support/clusters/cluster-builder.ts';
 import { type ServedState, serveOnPort } from '../api/served-state.ts';
 import { runMortar } from './run-mortar.ts';

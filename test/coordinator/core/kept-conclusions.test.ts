@@ -7,10 +7,10 @@ import type { Reconciliation, State } from '../../../coordinator/core/cluster/st
 import { reconcile } from '../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../coordinator/core/view/view-cluster.ts';
 import { present } from '../../../shared/lib/assert.ts';
-import type { DeclaredMount } from '../../../shared/model/declared-mounts.ts';
+import type { ServerConfiguration } from '../../../shared/model/configuration/server-configuration.ts';
+import type { DeclaredMount } from '../../../shared/model/declared/declared-mounts.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
-import type { Report } from '../../../shared/model/report.ts';
-import type { ServerConfiguration } from '../../../shared/model/server-configuration.ts';
+import type { Report } from '../../../shared/model/report/report.ts';
 import {
   alikeServers,
   buildState,

@@ -8,7 +8,7 @@ import { viewCluster } from '../../../coordinator/core/view/view-cluster.ts';
 import { present } from '../../../shared/lib/assert.ts';
 import { canonicalJson } from '../../../shared/lib/canonical-json.ts';
 import type { VolumeName } from '../../../shared/model/names.ts';
-import { isUnderWay } from '../../../shared/model/plan.ts';
+import { isUnderWay } from '../../../shared/model/plan/plan.ts';
 import { autoPolicy, buildState, morning } from '../../support/clusters/cluster-builder.ts';
 import { countChanges, orderedSteps } from '../../support/plans/count-changes.ts';
 import { fillingCluster } from '../../support/plans/plan-in-flight.ts';

@@ -3,10 +3,10 @@ import { describe, expect, test } from 'vitest';
 import { soundCondition } from '../../../coordinator/core/cluster/own-condition.ts';
 import { unreadOutUntil } from '../../../coordinator/core/execution/orders-to-send.ts';
 import { reconcile } from '../../../coordinator/core/reconcile.ts';
-import { describeStep } from '../../../shared/model/describe-step.ts';
 import type { PlanId, VolumeName } from '../../../shared/model/names.ts';
-import type { PlanRecord } from '../../../shared/model/plan.ts';
-import type { Policy } from '../../../shared/model/policy.ts';
+import { describeStep } from '../../../shared/model/plan/describe-step.ts';
+import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
+import type { Policy } from '../../../shared/model/policy/policy.ts';
 import {
   alikeServers,
   autoPolicy,

@@ -3,9 +3,9 @@ import { expect, test } from 'vitest';
 import { createDisks, type DiskSetup } from '../../../coordinator/disks/create-disks.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import type { AbsolutePath, PlanId, ServerName } from '../../../shared/model/names.ts';
-import type { Order, Outcome } from '../../../shared/model/order.ts';
-import type { ProvidedDisk } from '../../../shared/model/provided-disk.ts';
-import type { StepOf } from '../../../shared/model/step.ts';
+import type { Order, Outcome } from '../../../shared/model/plan/order.ts';
+import type { ProvidedDisk } from '../../../shared/model/plan/provided-disk.ts';
+import type { StepOf } from '../../../shared/model/plan/step.ts';
 import { createManualClock } from '../../support/runtime/manual-clock.ts';
 
 const limits = {

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type Certificate, ownCertificate } from '../../../coordinator/certificate.ts';
-import type { Member } from '../../../coordinator/core/membership/admit-member.ts';
+import type { Member } from '../../../coordinator/core/pool/admit-member.ts';
 import { createBusAuthority, createBusKeys, tlsLine } from '../../../coordinator/link/bus-authority.ts';
 import { type NatsServer, startNatsServer } from '../../../coordinator/link/nats-server.ts';
 import { findNatsServer } from '../../../packaging/nats-server.ts';

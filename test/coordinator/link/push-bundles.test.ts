@@ -1,7 +1,7 @@
 // When bundles go out: at once, then ever more rarely, and at once again when something is new.
 import { expect, test } from 'vitest';
 import { createBundlePusher } from '../../../coordinator/link/push-bundles.ts';
-import type { Bundle } from '../../../shared/model/bundle.ts';
+import type { Bundle } from '../../../shared/model/configuration/bundle.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import { decodeMessage } from '../../../shared/protocol/messages.ts';
 import { generateSigningKeys, isSignedBy, signBundle } from '../../../shared/protocol/signing.ts';

@@ -1,8 +1,8 @@
 // Long reports of one pool: what comes out is what went in, and the volumes that all of them list are there once.
 import { expect, test } from 'vitest';
 import { createReportReader } from '../../../coordinator/link/read-report.ts';
-import { seen } from '../../../shared/model/section.ts';
-import type { Volume } from '../../../shared/model/volume.ts';
+import { seen } from '../../../shared/model/report/section.ts';
+import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { type Decoded, encodeMessage, type Message } from '../../../shared/protocol/messages.ts';
 import { largeState, tebibyte } from '../../support/clusters/large-cluster.ts';
 

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { receiveFromServers } from '../../../coordinator/link/receive.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
-import type { Beat } from '../../../shared/model/report.ts';
+import type { Beat } from '../../../shared/model/report/report.ts';
 import { encodeMessage } from '../../../shared/protocol/messages.ts';
 import { subjects } from '../../../shared/protocol/subjects.ts';
 import { createMemoryBus } from '../../support/bus/memory-bus.ts';

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { createOrderSender } from '../../../coordinator/link/send-orders.ts';
 import type { PlanId, ServerName } from '../../../shared/model/names.ts';
-import type { Order } from '../../../shared/model/order.ts';
+import type { Order } from '../../../shared/model/plan/order.ts';
 import { decodeMessage } from '../../../shared/protocol/messages.ts';
 import { generateSigningKeys, isSignedBy, signOrder } from '../../../shared/protocol/signing.ts';
 import { createDroppedMessages } from '../../../shared/runtime/dropped-messages.ts';

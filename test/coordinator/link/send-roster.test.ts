@@ -1,9 +1,9 @@
 // When the roster goes out, to whom, and when it does not.
 import { expect, test } from 'vitest';
 import { createRosterSender } from '../../../coordinator/link/send-roster.ts';
+import type { Roster } from '../../../shared/model/mesh/roster.ts';
+import type { View } from '../../../shared/model/mesh/view.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
-import type { Roster } from '../../../shared/model/roster.ts';
-import type { View } from '../../../shared/model/view.ts';
 import { named, rosterOf } from '../../agent/mesh/rosters.ts';
 import { createMemoryBus } from '../../support/bus/memory-bus.ts';
 import { noise } from '../../support/random/noise.ts';

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { createActivation } from '../../../coordinator/loop/activate.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { hourMs } from '../../../shared/lib/time.ts';
-import type { Order } from '../../../shared/model/order.ts';
+import type { Order } from '../../../shared/model/plan/order.ts';
 import type { Clock } from '../../../shared/runtime/clock.ts';
 import { buildState } from '../../support/clusters/cluster-builder.ts';
 import { removalApproved } from '../../support/plans/removal-in-flight.ts';

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { makeFinding } from '../../../coordinator/core/health/make-finding.ts';
 import { createFindingTracker } from '../../../coordinator/loop/finding-tracker.ts';
 import { openStore } from '../../../coordinator/store/open-store.ts';
-import type { Mute } from '../../../shared/model/mute.ts';
+import type { Mute } from '../../../shared/model/findings/mute.ts';
 import { createManualClock } from '../../support/runtime/manual-clock.ts';
 import { inNewStateDirectory, recordingLog } from '../store/samples.ts';
 

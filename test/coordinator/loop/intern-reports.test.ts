@@ -2,10 +2,10 @@
 import { expect, test } from 'vitest';
 import { createInterning, internBeat } from '../../../coordinator/loop/intern-reports.ts';
 import { present } from '../../../shared/lib/assert.ts';
-import type { Gluster } from '../../../shared/model/gluster.ts';
 import type { AbsolutePath } from '../../../shared/model/names.ts';
-import type { NameResolution } from '../../../shared/model/network.ts';
-import type { Beat, Report } from '../../../shared/model/report.ts';
+import type { Gluster } from '../../../shared/model/report/gluster.ts';
+import type { NameResolution } from '../../../shared/model/report/network.ts';
+import type { Beat, Report } from '../../../shared/model/report/report.ts';
 import { alikeServers, buildState, seenValue } from '../../support/clusters/cluster-builder.ts';
 import { sampleBeat } from '../../support/reports/sample-report.ts';
 

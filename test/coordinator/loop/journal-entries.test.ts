@@ -1,9 +1,9 @@
 // What an activation writes into the journal of what it decided; the lines of plans are read in the API's tests.
 import { expect, test } from 'vitest';
 import { journalEntries } from '../../../coordinator/loop/journal-entries.ts';
-import type { Decision, DecisionKind } from '../../../shared/model/decision.ts';
 import type { VolumeName } from '../../../shared/model/names.ts';
-import { decisionWords } from '../../../shared/model/volume-words.ts';
+import type { Decision, DecisionKind } from '../../../shared/model/policy/decision.ts';
+import { decisionWords } from '../../../shared/model/volume/volume-words.ts';
 
 const conclusion = {
   findings: [],

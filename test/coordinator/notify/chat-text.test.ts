@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { subjectOf, textOf } from '../../../coordinator/core/notifications/write-text.ts';
 import { chatText, mostChatChars } from '../../../coordinator/notify/chat-text.ts';
-import type { News, Notification } from '../../../shared/model/notification.ts';
-import { splitRemedy } from '../../../shared/model/split-remedy.ts';
+import type { News, Notification } from '../../../shared/model/findings/notification.ts';
+import { splitRemedy } from '../../../shared/model/findings/split-remedy.ts';
 import { awkwardValues, findingsWith } from '../core/health/awkward-remedies.ts';
 import { sampleNotification } from './sample-notification.ts';
 

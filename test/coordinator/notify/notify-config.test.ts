@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { CoordinatorConfig } from '../../../coordinator/config.ts';
 import { createTargets } from '../../../coordinator/notify/create-targets.ts';
-import { newsEvents } from '../../../shared/model/notification.ts';
+import { newsEvents } from '../../../shared/model/findings/notification.ts';
 import { parseConfig } from '../../../shared/runtime/config-file.ts';
 
 const read = (...lines: string[]) =>

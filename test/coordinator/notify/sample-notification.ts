@@ -1,5 +1,5 @@
 // A notification as the loop hands it over.
-import { type Notification, newsEvents } from '../../../shared/model/notification.ts';
+import { type Notification, newsEvents } from '../../../shared/model/findings/notification.ts';
 
 export const sampleNotification: Notification = {
   id: 'msg_1',

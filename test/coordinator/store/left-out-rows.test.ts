@@ -8,7 +8,7 @@ import { collectFindings } from '../../../coordinator/core/health/collect-findin
 import { viewCluster } from '../../../coordinator/core/view/view-cluster.ts';
 import { openStore } from '../../../coordinator/store/open-store.ts';
 import type { StoredIntents } from '../../../coordinator/store/store.ts';
-import { defaultPolicy, type Policy } from '../../../shared/model/policy.ts';
+import { defaultPolicy, type Policy } from '../../../shared/model/policy/policy.ts';
 import { buildState, morning } from '../../support/clusters/cluster-builder.ts';
 import {
   change,

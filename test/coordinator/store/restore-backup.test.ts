@@ -13,14 +13,14 @@ import {
 import { basename, join } from 'node:path';
 import Database from 'better-sqlite3';
 import { describe, expect, test } from 'vitest';
-import type { Member } from '../../../coordinator/core/membership/admit-member.ts';
+import type { Member } from '../../../coordinator/core/pool/admit-member.ts';
 import { keptCertificate } from '../../../coordinator/link/kept-certificate.ts';
 import { knownPlace } from '../../../coordinator/link/known-place.ts';
 import { openStore } from '../../../coordinator/store/open-store.ts';
 import { restoreBackup } from '../../../coordinator/store/restore-backup.ts';
 import { describeError } from '../../../shared/lib/errors.ts';
-import type { GoalOf } from '../../../shared/model/goal.ts';
-import type { ShareName } from '../../../shared/model/share.ts';
+import type { GoalOf } from '../../../shared/model/plan/goal.ts';
+import type { ShareName } from '../../../shared/model/share/share.ts';
 import { generateSigningKeys } from '../../../shared/protocol/signing.ts';
 import {
   change,

@@ -6,10 +6,10 @@ import { join } from 'node:path';
 import type { JournalEntry, StoreChange } from '../../../coordinator/store/store.ts';
 import { version } from '../../../shared/lib/version.ts';
 import type { AbsolutePath, PlanId, ServerName, VolumeId, VolumeName } from '../../../shared/model/names.ts';
-import type { Order, Outcome } from '../../../shared/model/order.ts';
-import type { PlanRecord, PlanStatus } from '../../../shared/model/plan.ts';
-import { defaultPolicy, type Policy } from '../../../shared/model/policy.ts';
-import type { Report } from '../../../shared/model/report.ts';
+import type { Order, Outcome } from '../../../shared/model/plan/order.ts';
+import type { PlanRecord, PlanStatus } from '../../../shared/model/plan/plan.ts';
+import { defaultPolicy, type Policy } from '../../../shared/model/policy/policy.ts';
+import type { Report } from '../../../shared/model/report/report.ts';
 import type { Log } from '../../../shared/runtime/log.ts';
 
 export const volume = 'vol1' as VolumeName;

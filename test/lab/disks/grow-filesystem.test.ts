@@ -5,7 +5,7 @@ import { isStepDone, runStep } from '../../../agent/privileged/verbs/run-step.ts
 import type { StepEdges } from '../../../agent/privileged/verbs/verb.ts';
 import { createMountTable } from '../../../shared/lib/mount-table.ts';
 import type { AbsolutePath, ServerName, VolumeId, VolumeName } from '../../../shared/model/names.ts';
-import type { StepOf } from '../../../shared/model/step.ts';
+import type { StepOf } from '../../../shared/model/plan/step.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { distributions } from '../machinery/host/lab-record.ts';
 import { createLab } from '../machinery/lab.ts';

@@ -2,7 +2,7 @@
 // Mortar no call fails. In the same run with bricks added by hand, calls fail although the volume has space, which proves the test.
 
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { defaultPolicy, type Policy } from '../../../shared/model/policy.ts';
+import { defaultPolicy, type Policy } from '../../../shared/model/policy/policy.ts';
 import type { Written } from '../machinery/clients/busy-client.ts';
 import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { eagerPolicy } from '../machinery/cluster/eager-policy.ts';

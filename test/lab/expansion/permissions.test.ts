@@ -1,7 +1,7 @@
 // GlusterFS resets the root of a volume to mode 000 at its first expansion, and leaves new bricks without the ACL and quota of the root.
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { defaultPolicy } from '../../../shared/model/policy.ts';
+import { defaultPolicy } from '../../../shared/model/policy/policy.ts';
 import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { skipLinkCheck } from '../machinery/cluster/volume.ts';
 import { describeLab } from '../machinery/describe-lab.ts';

@@ -3,7 +3,7 @@
 import { spawnSync } from 'node:child_process';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { present } from '../../../shared/lib/assert.ts';
-import { defaultPolicy, type Policy } from '../../../shared/model/policy.ts';
+import { defaultPolicy, type Policy } from '../../../shared/model/policy/policy.ts';
 import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { makeVolume, spaceOf } from '../machinery/cluster/volume.ts';
 import { describeLab } from '../machinery/describe-lab.ts';

@@ -1,9 +1,9 @@
 // The agent on real servers with real bricks: the content and delay of its reports, and that it does not disturb Gluster.
 import { afterAll, expect, onTestFinished } from 'vitest';
 import { present } from '../../../shared/lib/assert.ts';
-import type { Brick } from '../../../shared/model/brick.ts';
-import { seen } from '../../../shared/model/section.ts';
-import type { VolumeKind } from '../../../shared/model/volume.ts';
+import type { Brick } from '../../../shared/model/report/brick.ts';
+import { seen } from '../../../shared/model/report/section.ts';
+import type { VolumeKind } from '../../../shared/model/volume/volume.ts';
 import { encodeMessage, maxMessageBytes } from '../../../shared/protocol/messages.ts';
 import { subjects } from '../../../shared/protocol/subjects.ts';
 import { type BusListener, listenToBus } from '../machinery/cluster/bus-listener.ts';

@@ -1,7 +1,7 @@
 // Mortar and `df` on a mount must agree on size, free and used space, whatever Gluster reserves, shares or limits. Tests volumes of each
 // type on the same disks with various settings.
 import { expect } from 'vitest';
-import { splitRemedy } from '../../../shared/model/split-remedy.ts';
+import { splitRemedy } from '../../../shared/model/findings/split-remedy.ts';
 import { test } from '../machinery/cluster/shared-pool.ts';
 import { makeVolume, type Shape, spaceOf } from '../machinery/cluster/volume.ts';
 import { describeLab } from '../machinery/describe-lab.ts';

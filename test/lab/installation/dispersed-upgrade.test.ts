@@ -1,6 +1,6 @@
 // A dispersed volume is written during an upgrade to GlusterFS 11. Mortar reports it, does not change it, and the guide repairs its file.
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { stopGlusterd } from '../../../shared/model/glusterd-commands.ts';
+import { stopGlusterd } from '../../../shared/model/findings/glusterd-commands.ts';
 import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { readHealth } from '../machinery/operator/follow-remedy.ts';

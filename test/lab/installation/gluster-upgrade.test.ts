@@ -1,6 +1,6 @@
 // One of two servers is upgraded from GlusterFS 10 to 11 without preparation. Mortar refers to the guide, whose commands repair the pool.
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { restartGlusterd, stopGlusterd } from '../../../shared/model/glusterd-commands.ts';
+import { restartGlusterd, stopGlusterd } from '../../../shared/model/findings/glusterd-commands.ts';
 import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { scriptsUnder } from '../machinery/operator/read-guide.ts';

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { findMarked, stillMarked } from '../../../agent/privileged/half-moved/marked-files.ts';
 import { runInUnit } from '../../../agent/privileged/run-in-unit.ts';
 import { allMoved, findUnmoved } from '../../../agent/privileged/verbs/find-unmoved.ts';
-import type { StepOf } from '../../../shared/model/step.ts';
+import type { StepOf } from '../../../shared/model/plan/step.ts';
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';
 import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { describeLab } from '../machinery/describe-lab.ts';

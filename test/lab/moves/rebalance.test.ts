@@ -3,7 +3,7 @@
 // space for a plain rebalance.
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { defaultPolicy } from '../../../shared/model/policy.ts';
+import { defaultPolicy } from '../../../shared/model/policy/policy.ts';
 import { expectIntact, expectVerified } from '../machinery/clients/expect-intact.ts';
 import { makeVolume } from '../machinery/cluster/volume.ts';
 import { describeLab } from '../machinery/describe-lab.ts';

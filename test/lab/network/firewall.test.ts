@@ -9,7 +9,7 @@ import {
 } from '../../../agent/privileged/configuration/firewall/firewall-rules.ts';
 import { compileFirewall } from '../../../coordinator/core/configuration/firewall-allow-list.ts';
 import { present } from '../../../shared/lib/assert.ts';
-import type { DeclaredFirewall } from '../../../shared/model/declared-firewall.ts';
+import type { DeclaredFirewall } from '../../../shared/model/declared/declared-firewall.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import { createRandom } from '../../simulation/random.ts';
 import { declare } from '../../support/clusters/declare.ts';

@@ -2,7 +2,7 @@
 
 import { setTimeout } from 'node:timers/promises';
 import { expect } from 'vitest';
-import { unfilledLimitMs } from '../../../coordinator/core/membership/unfilled-bricks.ts';
+import { unfilledLimitMs } from '../../../coordinator/core/redundancy/unfilled-bricks.ts';
 import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { makeVolume } from '../machinery/cluster/volume.ts';
 import { followCommand } from '../machinery/operator/follow-remedy.ts';

@@ -1,6 +1,6 @@
 // An interrupted expansion on real servers must be finished by the same plan, without manual work.
 import { expect } from 'vitest';
-import { defaultPolicy } from '../../../shared/model/policy.ts';
+import { defaultPolicy } from '../../../shared/model/policy/policy.ts';
 import { eagerPolicy } from '../machinery/cluster/eager-policy.ts';
 import { test } from '../machinery/cluster/shared-pool.ts';
 import { makeVolume, spaceOf } from '../machinery/cluster/volume.ts';

@@ -4,7 +4,7 @@ import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { present } from '../../../shared/lib/assert.ts';
-import { type Report, ReportedSections } from '../../../shared/model/report.ts';
+import { type Report, ReportedSections } from '../../../shared/model/report/report.ts';
 import { encodeMessage } from '../../../shared/protocol/messages.ts';
 import { subjects } from '../../../shared/protocol/subjects.ts';
 import { type BusListener, listenToBus } from '../machinery/cluster/bus-listener.ts';

@@ -1,6 +1,6 @@
 // Tests the oracle with handmade views: it must report each kind of difference, and nothing else.
 import { expect, test } from 'vitest';
-import type { ListedFinding } from '../../../shared/model/finding.ts';
+import type { ListedFinding } from '../../../shared/model/findings/finding.ts';
 import { createRandom } from '../../simulation/random.ts';
 import { foundCluster, type Volume, type Wound } from '../machinery/histories/cluster-model.ts';
 import { compareViews, type Views } from '../machinery/histories/compare-views.ts';

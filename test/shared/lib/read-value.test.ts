@@ -5,13 +5,13 @@ import { Value } from 'typebox/value';
 import { expect, test } from 'vitest';
 import { invalidPlaces } from '../../../shared/lib/invalid-places.ts';
 import { readValue } from '../../../shared/lib/read-value.ts';
-import { DeclaredFirewall } from '../../../shared/model/declared-firewall.ts';
+import { DeclaredFirewall } from '../../../shared/model/declared/declared-firewall.ts';
 import { AbsolutePath, HostName, PlanId, ServerName, VolumeName, Zone } from '../../../shared/model/names.ts';
-import { Plan } from '../../../shared/model/plan.ts';
-import { Policy } from '../../../shared/model/policy.ts';
+import { Plan } from '../../../shared/model/plan/plan.ts';
+import { Policy } from '../../../shared/model/policy/policy.ts';
+import { MaintenanceWindow } from '../../../shared/model/policy/window.ts';
+import { Tag } from '../../../shared/model/report/slot.ts';
 import { Nullable, OneOf } from '../../../shared/model/schema.ts';
-import { Tag } from '../../../shared/model/slot.ts';
-import { MaintenanceWindow } from '../../../shared/model/window.ts';
 
 const { freePercent, freeBytes } = Policy.properties.level.properties;
 const { days, from, to } = MaintenanceWindow.properties;

@@ -1,6 +1,6 @@
 // What is kept of a report of a newer agent: all but the smallest part that holds what is not known here.
 import { expect, test } from 'vitest';
-import { seen } from '../../../shared/model/section.ts';
+import { seen } from '../../../shared/model/report/section.ts';
 import { decodeMessage } from '../../../shared/protocol/messages.ts';
 import { makeReport } from '../../support/reports/make-report.ts';
 

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { writeReport } from '../../../agent/link/report-writer.ts';
 import { createReportReader } from '../../../coordinator/link/read-report.ts';
 import type { HostName, VolumeName } from '../../../shared/model/names.ts';
-import type { Report } from '../../../shared/model/report.ts';
+import type { Report } from '../../../shared/model/report/report.ts';
 import { decodeMessage } from '../../../shared/protocol/messages.ts';
 import { sampleReport } from '../../support/reports/sample-report.ts';
 import { sampleBrick, sampleGluster, sampleVolume } from '../../support/reports/sample-sections.ts';

@@ -1,7 +1,7 @@
 // What root obeys: exactly the text that was signed, with exactly this key.
 import { describe, expect, test } from 'vitest';
 import type { PlanId, ServerName, VolumeId, VolumeName } from '../../../shared/model/names.ts';
-import type { Order } from '../../../shared/model/order.ts';
+import type { Order } from '../../../shared/model/plan/order.ts';
 import { generateSigningKeys, isSignedBy, signOrder } from '../../../shared/protocol/signing.ts';
 
 const order: Order = {

@@ -2,7 +2,7 @@
 // /etc/hosts must be complete at any time, an accepted bundle must persist, and the rest must complete when the bundle is sent again.
 import { describe, expect, test } from 'vitest';
 import { renderBlock } from '../../../agent/privileged/configuration/hosts-block.ts';
-import { type Bundle, hashOfContent } from '../../../shared/model/bundle.ts';
+import { type Bundle, hashOfContent } from '../../../shared/model/configuration/bundle.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import { signBundle } from '../../../shared/protocol/signing.ts';
 import { readTextFile } from '../../../shared/runtime/files.ts';

@@ -4,7 +4,7 @@
 import { describe, expect, test } from 'vitest';
 import { renderRules, rulesOf } from '../../../agent/privileged/configuration/firewall/firewall-rules.ts';
 import { parseGlusterdPorts } from '../../../agent/privileged/glusterd-ports.ts';
-import type { Bundle, FirewallContent } from '../../../shared/model/bundle.ts';
+import type { Bundle, FirewallContent } from '../../../shared/model/configuration/bundle.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import { signBundle } from '../../../shared/protocol/signing.ts';
 import { createFakeNft } from '../../support/agent/fake-nft.ts';

@@ -3,8 +3,8 @@
 import type { Coordination } from '../../../coordinator/loop/coordination.ts';
 import type { PlanAnswer } from '../../../coordinator/loop/plan-requests.ts';
 import type { VolumeName } from '../../../shared/model/names.ts';
-import type { PlanRecord } from '../../../shared/model/plan.ts';
-import { defaultPolicy } from '../../../shared/model/policy.ts';
+import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
+import { defaultPolicy } from '../../../shared/model/policy/policy.ts';
 import { GiB, morning } from '../../support/clusters/cluster-builder.ts';
 import { createWorld } from '../create-world.ts';
 import { createHistory, type Happening } from '../history.ts';

@@ -2,8 +2,8 @@
 // its actions, with or without a power failure. After the coordinator repeats the order, the result must be the same as without a fault.
 import { expect } from 'vitest';
 import type { PlanId } from '../../../shared/model/names.ts';
-import type { Order, Outcome } from '../../../shared/model/order.ts';
-import type { Step } from '../../../shared/model/step.ts';
+import type { Order, Outcome } from '../../../shared/model/plan/order.ts';
+import type { Step } from '../../../shared/model/plan/step.ts';
 import { signOrder } from '../../../shared/protocol/signing.ts';
 import { spreadCases } from '../../support/random/random-cases.ts';
 import { settle } from '../scheduler.ts';

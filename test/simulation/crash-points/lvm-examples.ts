@@ -1,6 +1,6 @@
 // Examples of the step that changes a logical volume.
 import type { AbsolutePath } from '../../../shared/model/names.ts';
-import type { StepOf } from '../../../shared/model/step.ts';
+import type { StepOf } from '../../../shared/model/plan/step.ts';
 import { self } from './crash-world.ts';
 import type { VerbExample } from './verb-examples.ts';
 

@@ -1,8 +1,8 @@
 // The examples of the step for shares: a new one, and a deleted one with its files.
 import { present } from '../../../shared/lib/assert.ts';
 import type { VolumeId, VolumeName } from '../../../shared/model/names.ts';
-import type { ShareName } from '../../../shared/model/share.ts';
-import type { StepOf } from '../../../shared/model/step.ts';
+import type { StepOf } from '../../../shared/model/plan/step.ts';
+import type { ShareName } from '../../../shared/model/share/share.ts';
 import type { SimulatedPool } from '../gluster/pool.ts';
 import { names, self } from './crash-world.ts';
 import type { VerbExample } from './verb-examples.ts';

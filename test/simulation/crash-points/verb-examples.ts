@@ -2,7 +2,7 @@
 // example, so every verb is tested with crashes.
 import { present } from '../../../shared/lib/assert.ts';
 import type { AbsolutePath, PeerUuid, VolumeId, VolumeName } from '../../../shared/model/names.ts';
-import type { StepKind, StepOf } from '../../../shared/model/step.ts';
+import type { StepKind, StepOf } from '../../../shared/model/plan/step.ts';
 import { choreExamples } from './chore-examples.ts';
 import { blankDisk, type CrashWorld, names, self, stranger, volumeIn } from './crash-world.ts';
 import { logicalVolumeExamples } from './lvm-examples.ts';

@@ -5,7 +5,7 @@ import { writeMountUnit } from '../../../agent/privileged/disks/mount-unit.ts';
 import { renderMountUnit } from '../../../agent/privileged/mounts/mount-unit-text.ts';
 import { readMounts } from '../../../agent/privileged/read-mounts.ts';
 import { createSystemctl } from '../../../agent/privileged/systemctl.ts';
-import type { BundleMount } from '../../../shared/model/bundle.ts';
+import type { BundleMount } from '../../../shared/model/configuration/bundle.ts';
 import type { AbsolutePath } from '../../../shared/model/names.ts';
 import { writeFileDurably } from '../../../shared/runtime/files.ts';
 import { createManualClock } from '../../support/runtime/manual-clock.ts';

@@ -3,7 +3,7 @@
 import type { Files } from '../../../agent/observe/files.ts';
 import type { Devices } from '../../../agent/privileged/disks/devices.ts';
 import { present } from '../../../shared/lib/assert.ts';
-import type { ListeningPort } from '../../../shared/model/network.ts';
+import type { ListeningPort } from '../../../shared/model/report/network.ts';
 import type { Clock } from '../../../shared/runtime/clock.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';

@@ -1,8 +1,8 @@
 // Law 6: no action is based on unknown or stale state. When an order is issued, the coordinator must have received recent messages from
 // every affected server. This is measured in true time, whatever the coordinator's clock shows.
 import { freshBeatMs, freshReportMs } from '../../../coordinator/core/cluster/state.ts';
-import type { Order } from '../../../shared/model/order.ts';
-import type { StepKind } from '../../../shared/model/step.ts';
+import type { Order } from '../../../shared/model/plan/order.ts';
+import type { StepKind } from '../../../shared/model/plan/step.ts';
 import { isNewCoordinator, newOrdersIn } from '../history.ts';
 import type { LawMaker } from './law.ts';
 

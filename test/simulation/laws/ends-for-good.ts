@@ -1,6 +1,6 @@
 // Law 12: an ended plan starts nothing on any server, however late an order arrives. Judged by the actions of the servers, not by the
 // coordinator's saved state.
-import type { Order } from '../../../shared/model/order.ts';
+import type { Order } from '../../../shared/model/plan/order.ts';
 import type { LawMaker } from './law.ts';
 
 export const endsForGood: LawMaker = ({ plans }) => {

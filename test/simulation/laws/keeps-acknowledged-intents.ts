@@ -3,7 +3,7 @@
 
 import type { StoredIntents } from '../../../coordinator/store/store.ts';
 import { canonicalJson } from '../../../shared/lib/canonical-json.ts';
-import type { PlanRecord, PlanStatus } from '../../../shared/model/plan.ts';
+import type { PlanRecord, PlanStatus } from '../../../shared/model/plan/plan.ts';
 import type { Intent } from '../history.ts';
 import type { LawMaker } from './law.ts';
 

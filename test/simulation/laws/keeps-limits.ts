@@ -1,7 +1,7 @@
 // The limits of a policy are kept: no automatic plan makes a volume larger than allowed, or starts more often per day than allowed.
 import { dayMs } from '../../../shared/lib/time.ts';
-import type { PlanRecord } from '../../../shared/model/plan.ts';
-import type { Policy } from '../../../shared/model/policy.ts';
+import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
+import type { Policy } from '../../../shared/model/policy/policy.ts';
 import { isByHand } from '../add-by-hand.ts';
 import type { LawMaker } from './law.ts';
 

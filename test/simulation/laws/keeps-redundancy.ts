@@ -1,7 +1,7 @@
 // Law 10: Mortar never reduces redundancy. Its commands only remove bricks from a volume if an order replaces or removes them. In the end,
 // every acknowledged file must be readable, whatever happened.
 import { brickSpec } from '../../../coordinator/core/cluster/cluster.ts';
-import type { Order } from '../../../shared/model/order.ts';
+import type { Order } from '../../../shared/model/plan/order.ts';
 import type { LawMaker } from './law.ts';
 
 export const keepsRedundancy: LawMaker = ({ truth, scenario }) => {

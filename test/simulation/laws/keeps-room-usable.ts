@@ -1,8 +1,8 @@
 // Law 14: in `auto`, new files can be written while the volume has room, and old files can grow while their subvolume has; the operator is
 // told in time when that will end. No file has to move for this, so a full subvolume beside an empty one is allowed, with a finding.
 import { brickSpec } from '../../../coordinator/core/cluster/cluster.ts';
-import type { Finding } from '../../../shared/model/finding.ts';
-import type { PlanRecord } from '../../../shared/model/plan.ts';
+import type { Finding } from '../../../shared/model/findings/finding.ts';
+import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
 import type { LawMaker } from './law.ts';
 
 /** cluster.min-free-disk, which is half of the threshold of all simulated policies. */

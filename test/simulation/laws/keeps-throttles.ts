@@ -1,8 +1,8 @@
 // Files are moved at the speed set by the policy, or by the operator who requested the rebalance. A plan uses the setting at the time of
 // its approval, and the volume must have it when the move starts. The setting remains after the plan, and a plan is only done if it does.
-import { type PlanRecord, stepsOf } from '../../../shared/model/plan.ts';
-import type { Policy } from '../../../shared/model/policy.ts';
-import type { Step } from '../../../shared/model/step.ts';
+import { type PlanRecord, stepsOf } from '../../../shared/model/plan/plan.ts';
+import type { Step } from '../../../shared/model/plan/step.ts';
+import type { Policy } from '../../../shared/model/policy/policy.ts';
 import type { LawMaker } from './law.ts';
 
 const option = 'cluster.rebal-throttle';

@@ -1,11 +1,11 @@
 // Maintenance windows are kept: outside of them no automatic expansion starts, and no long work starts for any plan, unless its policy
 // allows it. Policies with an emergency threshold are not judged, because long work does not wait in an emergency. Times are those of the
 // coordinator's clock, which may be wrong, and of the order. The window is calculated here independently of Mortar.
-import type { Order } from '../../../shared/model/order.ts';
-import type { PlanRecord } from '../../../shared/model/plan.ts';
-import type { Policy } from '../../../shared/model/policy.ts';
-import type { StepKind } from '../../../shared/model/step.ts';
-import type { MaintenanceWindow } from '../../../shared/model/window.ts';
+import type { Order } from '../../../shared/model/plan/order.ts';
+import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
+import type { StepKind } from '../../../shared/model/plan/step.ts';
+import type { Policy } from '../../../shared/model/policy/policy.ts';
+import type { MaintenanceWindow } from '../../../shared/model/policy/window.ts';
 import type { LawMaker } from './law.ts';
 
 const longWork: readonly StepKind[] = ['fix-layout', 'rebalance', 'remove-brick-start'];

@@ -2,9 +2,9 @@
 // state and the coordinator's saved state, never the in-memory state of a process.
 
 import type { StoredIntents } from '../../../coordinator/store/store.ts';
-import type { Decision } from '../../../shared/model/decision.ts';
-import type { Finding } from '../../../shared/model/finding.ts';
-import type { PlanRecord } from '../../../shared/model/plan.ts';
+import type { Finding } from '../../../shared/model/findings/finding.ts';
+import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
+import type { Decision } from '../../../shared/model/policy/decision.ts';
 import type { Happening } from '../history.ts';
 import type { Scenario } from '../scenario.ts';
 import type { Truth } from '../truth.ts';

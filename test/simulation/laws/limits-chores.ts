@@ -1,8 +1,8 @@
 // Orders without a plan need no approval, so they have limits instead: only harmless kinds of steps, in the modes that allow them, never
 // during a freeze, and each only after its entry in the journal is saved.
 import type { JournalEntry } from '../../../coordinator/store/store.ts';
-import type { Policy } from '../../../shared/model/policy.ts';
-import type { StepKind } from '../../../shared/model/step.ts';
+import type { StepKind } from '../../../shared/model/plan/step.ts';
+import type { Policy } from '../../../shared/model/policy/policy.ts';
 import type { LawMaker } from './law.ts';
 
 const modesOf: { readonly [K in StepKind]?: readonly Policy['mode'][] } = {

@@ -1,7 +1,7 @@
 // Law 15: files only move for a plan that an operator has approved, or that started under a policy in which an operator has allowed moves.
 // A default is no consent. Judged by the requests of operators and the commands of servers, not by what a plan says about its approval.
-import { volumeOf } from '../../../shared/model/goal.ts';
-import type { Policy } from '../../../shared/model/policy.ts';
+import { volumeOf } from '../../../shared/model/plan/goal.ts';
+import type { Policy } from '../../../shared/model/policy/policy.ts';
 import { hasChosenBalance } from '../write-policy.ts';
 import type { LawMaker } from './law.ts';
 

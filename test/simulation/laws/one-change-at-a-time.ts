@@ -3,9 +3,9 @@
 // starts a changing command while any server still runs one for another step. An order is repeated only after the previous one has
 // ended or timed out, or in a new epoch, in which servers refuse the orders of the old one.
 import { longestRunMs } from '../../../coordinator/core/execution/latest-possible-end.ts';
-import { concerns, type GoalKind, volumesOf } from '../../../shared/model/goal.ts';
-import type { Order } from '../../../shared/model/order.ts';
-import { isUnderWay, type PlanRecord, stepsOf } from '../../../shared/model/plan.ts';
+import { concerns, type GoalKind, volumesOf } from '../../../shared/model/plan/goal.ts';
+import type { Order } from '../../../shared/model/plan/order.ts';
+import { isUnderWay, type PlanRecord, stepsOf } from '../../../shared/model/plan/plan.ts';
 import type { LawMaker } from './law.ts';
 
 export const oneChangeAtATime: LawMaker = ({ plans, now }) => {

@@ -2,9 +2,9 @@
 // a plan that was approved by its hash.
 import { hashPlan } from '../../../coordinator/core/plans/hash-plan.ts';
 import { canonicalJson } from '../../../shared/lib/canonical-json.ts';
-import type { Order } from '../../../shared/model/order.ts';
-import { type PlanRecord, stepsOf } from '../../../shared/model/plan.ts';
-import type { Step } from '../../../shared/model/step.ts';
+import type { Order } from '../../../shared/model/plan/order.ts';
+import { type PlanRecord, stepsOf } from '../../../shared/model/plan/plan.ts';
+import type { Step } from '../../../shared/model/plan/step.ts';
 import type { Intent } from '../history.ts';
 import type { LawMaker } from './law.ts';
 

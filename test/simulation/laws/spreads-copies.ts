@@ -1,7 +1,7 @@
 // Law 3: no subvolume ever has two bricks on one server, and no volume has two bricks on one filesystem. This is checked in the store of
 // every glusterd after each command that may have changed it. Subvolumes added by Mortar also have no two bricks in one zone, if the pool
 // has enough zones.
-import type { Order } from '../../../shared/model/order.ts';
+import type { Order } from '../../../shared/model/plan/order.ts';
 import { isByHand } from '../add-by-hand.ts';
 import type { TrueVolume } from '../truth.ts';
 import type { LawMaker } from './law.ts';

@@ -1,6 +1,7 @@
 // The faults of the mesh simulation, with their effects and the expected conclusions.
+
+import { glusterdPort } from '../../../shared/model/mesh/roster.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
-import { glusterdPort } from '../../../shared/model/roster.ts';
 import type { MeshWorld } from './mesh-world.ts';
 
 export interface MeshFault {

@@ -4,15 +4,12 @@ import { createMesh, type Mesh, type MeshAction } from '../../../agent/mesh/mesh
 import { quietTickMs, tickMs } from '../../../agent/mesh/pace.ts';
 import { mergeView, type SeenView } from '../../../coordinator/core/cluster/seen-view.ts';
 import type { State } from '../../../coordinator/core/cluster/state.ts';
-import {
-  concludeMesh,
-  type MeshConclusion,
-} from '../../../coordinator/core/membership/mesh/conclude-mesh.ts';
-import { makeRoster } from '../../../coordinator/core/membership/mesh/make-roster.ts';
-import { missedServers } from '../../../coordinator/core/membership/mesh/missed-servers.ts';
+import { concludeMesh, type MeshConclusion } from '../../../coordinator/core/pool/mesh/conclude-mesh.ts';
+import { makeRoster } from '../../../coordinator/core/pool/mesh/make-roster.ts';
+import { missedServers } from '../../../coordinator/core/pool/mesh/missed-servers.ts';
 import { viewCluster } from '../../../coordinator/core/view/view-cluster.ts';
+import type { Roster } from '../../../shared/model/mesh/roster.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
-import type { Roster } from '../../../shared/model/roster.ts';
 import { encodeMessage, type Message, type MessageKind } from '../../../shared/protocol/messages.ts';
 import {
   alikeServers,

@@ -4,9 +4,9 @@
 import { expect, test } from 'vitest';
 import { renderBlock } from '../../../agent/privileged/configuration/hosts-block.ts';
 import { contentFor } from '../../../coordinator/core/configuration/compile-bundles.ts';
-import type { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
+import type { DeclaredCluster } from '../../../shared/model/declared/declared-cluster.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
-import { seen } from '../../../shared/model/section.ts';
+import { seen } from '../../../shared/model/report/section.ts';
 import { readTextFile, writeFileDurably } from '../../../shared/runtime/files.ts';
 import { morning } from '../../support/clusters/cluster-builder.ts';
 import { declare } from '../../support/clusters/declare.ts';

@@ -1,8 +1,8 @@
 // Tests one declaration in a world of bare servers where messages are lost, glusterd and all of Mortar's programs are killed, and power
 // fails. In the end there is one pool with the declared volumes, started, and each created once.
 import { expect, test } from 'vitest';
-import type { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
-import type { DeclaredVolume } from '../../../shared/model/declared-volumes.ts';
+import type { DeclaredCluster } from '../../../shared/model/declared/declared-cluster.ts';
+import type { DeclaredVolume } from '../../../shared/model/declared/declared-volumes.ts';
 import type { VolumeName } from '../../../shared/model/names.ts';
 import { writeFileDurably } from '../../../shared/runtime/files.ts';
 import { morning } from '../../support/clusters/cluster-builder.ts';

@@ -1,5 +1,5 @@
 // Builds the glusterd sections of a described cluster: the part of cluster-builder.ts for peers and volumes.
-import type { Gluster } from '../../../shared/model/gluster.ts';
+
 import type {
   AbsolutePath,
   PeerUuid,
@@ -7,7 +7,8 @@ import type {
   VolumeId,
   VolumeName,
 } from '../../../shared/model/names.ts';
-import type { Volume } from '../../../shared/model/volume.ts';
+import type { Gluster } from '../../../shared/model/report/gluster.ts';
+import type { Volume } from '../../../shared/model/volume/volume.ts';
 import type { ClusterSpec } from './cluster-builder.ts';
 
 export function volumeIdOf(name: string): VolumeId {

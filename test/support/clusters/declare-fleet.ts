@@ -3,8 +3,8 @@ import { compileBundles } from '../../../coordinator/core/configuration/compile-
 import { exportCluster } from '../../../coordinator/core/declared/export-cluster.ts';
 import { viewCluster } from '../../../coordinator/core/view/view-cluster.ts';
 import type { LiveState } from '../../../coordinator/loop/live-state.ts';
-import type { PlainPath } from '../../../shared/model/disk.ts';
-import type { Report } from '../../../shared/model/report.ts';
+import type { PlainPath } from '../../../shared/model/report/disk.ts';
+import type { Report } from '../../../shared/model/report/report.ts';
 import { seenAt } from '../reports/seen-at.ts';
 
 const applied = { state: 'applied' as const, problem: null, difference: [], repaired: null };

@@ -1,6 +1,6 @@
 // Short form of a declared cluster: `{ alpha: '10.0.0.1 gluster1' }` is a server with an alias; a value that starts with "client:" is a
 // client.
-import type { DeclaredCluster } from '../../../shared/model/declared-cluster.ts';
+import type { DeclaredCluster } from '../../../shared/model/declared/declared-cluster.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 
 export function declare(

@@ -4,8 +4,8 @@ import {
   type Declaration,
   type DeclaredCluster,
   machinesOf,
-} from '../../../shared/model/declared-cluster.ts';
-import type { Report } from '../../../shared/model/report.ts';
+} from '../../../shared/model/declared/declared-cluster.ts';
+import type { Report } from '../../../shared/model/report/report.ts';
 import { seenAt } from '../reports/seen-at.ts';
 import type { StateSpec } from './cluster-builder.ts';
 

@@ -1,7 +1,8 @@
 // The disk of a described server: the state of its slot and, for a whole disk, the data from the privileged process.
-import type { SlotDisk } from '../../../shared/model/disk.ts';
+
 import type { AbsolutePath } from '../../../shared/model/names.ts';
-import type { Slot } from '../../../shared/model/slot.ts';
+import type { SlotDisk } from '../../../shared/model/report/disk.ts';
+import type { Slot } from '../../../shared/model/report/slot.ts';
 
 export interface DiskSpec {
   sizeGiB?: number;

@@ -1,7 +1,7 @@
 // A disk provider that works, and disks that it has created.
 import type { DiskSupply } from '../../../coordinator/core/cluster/disk-supply.ts';
 import type { AbsolutePath, ServerName } from '../../../shared/model/names.ts';
-import type { ProvidedDisk } from '../../../shared/model/provided-disk.ts';
+import type { ProvidedDisk } from '../../../shared/model/plan/provided-disk.ts';
 import { GiB, morning } from './cluster-builder.ts';
 
 /** Creates disks of 100 GiB for 10 EUR a month. */

@@ -1,7 +1,7 @@
 // The live state of a coordinator that has not received any reports.
 import { soundCondition } from '../../../coordinator/core/cluster/own-condition.ts';
 import { createLiveState, type LiveState } from '../../../coordinator/loop/live-state.ts';
-import { defaultClusterIntent } from '../../../shared/model/cluster-intent.ts';
+import { defaultClusterIntent } from '../../../shared/model/policy/cluster-intent.ts';
 
 /** `start` sets initial values. */
 export function emptyLiveState(start: Partial<Parameters<typeof createLiveState>[0]> = {}): LiveState {

@@ -1,8 +1,8 @@
 // What agents of a large cluster say: a pool as large as Gluster's get, and machines that mount its volumes around it.
 
 import type { ServerName } from '../../../shared/model/names.ts';
-import type { NameResolution } from '../../../shared/model/network.ts';
-import type { Report } from '../../../shared/model/report.ts';
+import type { NameResolution } from '../../../shared/model/report/network.ts';
+import type { Report } from '../../../shared/model/report/report.ts';
 import { withClients } from '../reports/pool-conditions.ts';
 import { seenAt } from '../reports/seen-at.ts';
 import { seenValue } from './cluster-builder.ts';

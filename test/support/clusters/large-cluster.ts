@@ -4,9 +4,6 @@
 import type { State } from '../../../coordinator/core/cluster/state.ts';
 import { viewsOf } from '../../../coordinator/core/what-if/synthetic-state.ts';
 import { version } from '../../../shared/lib/version.ts';
-import type { Brick } from '../../../shared/model/brick.ts';
-import type { Filesystem } from '../../../shared/model/filesystem.ts';
-import type { Gluster } from '../../../shared/model/gluster.ts';
 import type {
   AbsolutePath,
   PeerUuid,
@@ -15,10 +12,13 @@ import type {
   VolumeName,
   Zone,
 } from '../../../shared/model/names.ts';
-import type { NameResolution } from '../../../shared/model/network.ts';
-import type { Report, Sections } from '../../../shared/model/report.ts';
-import type { Slot } from '../../../shared/model/slot.ts';
-import type { Volume, VolumeBrick, VolumeKind } from '../../../shared/model/volume.ts';
+import type { Brick } from '../../../shared/model/report/brick.ts';
+import type { Filesystem } from '../../../shared/model/report/filesystem.ts';
+import type { Gluster } from '../../../shared/model/report/gluster.ts';
+import type { NameResolution } from '../../../shared/model/report/network.ts';
+import type { Report, Sections } from '../../../shared/model/report/report.ts';
+import type { Slot } from '../../../shared/model/report/slot.ts';
+import type { Volume, VolumeBrick, VolumeKind } from '../../../shared/model/volume/volume.ts';
 import { beatOf } from '../reports/beat-of.ts';
 import { seenAt } from '../reports/seen-at.ts';
 import { buildState, rootFilesystem } from './cluster-builder.ts';

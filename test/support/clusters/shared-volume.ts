@@ -1,10 +1,10 @@
 // States with a volume `films` of three servers and its shares, for tests.
 import type { State } from '../../../coordinator/core/cluster/state.ts';
-import type { BrickShare } from '../../../shared/model/brick.ts';
-import type { Gluster } from '../../../shared/model/gluster.ts';
 import type { VolumeName } from '../../../shared/model/names.ts';
-import type { Share, ShareName } from '../../../shared/model/share.ts';
-import type { ShareChanges } from '../../../shared/model/share-intents.ts';
+import type { BrickShare } from '../../../shared/model/report/brick.ts';
+import type { Gluster } from '../../../shared/model/report/gluster.ts';
+import type { Share, ShareName } from '../../../shared/model/share/share.ts';
+import type { ShareChanges } from '../../../shared/model/share/share-intents.ts';
 import { gluster } from '../reports/section-changes.ts';
 import { alikeServers, buildState, GiB, onServer } from './cluster-builder.ts';
 

@@ -1,6 +1,6 @@
 // Counts the changes that are in flight together. Brick directories on different servers count as one.
-import { type PlanRecord, stepsOf } from '../../../shared/model/plan.ts';
-import type { Step } from '../../../shared/model/step.ts';
+import { type PlanRecord, stepsOf } from '../../../shared/model/plan/plan.ts';
+import type { Step } from '../../../shared/model/plan/step.ts';
 
 export function countChanges(orders: readonly { readonly step: Step }[]): number {
   const servers = orders.flatMap(({ step }) => (step.kind === 'make-brick-directory' ? step.server : []));

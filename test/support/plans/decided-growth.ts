@@ -4,7 +4,7 @@ import type { GrowthConclusion } from '../../../coordinator/core/cluster/conclus
 import type { State } from '../../../coordinator/core/cluster/state.ts';
 import { decideGrowth } from '../../../coordinator/core/decisions/decide-growth.ts';
 import { viewCluster } from '../../../coordinator/core/view/view-cluster.ts';
-import type { Policy } from '../../../shared/model/policy.ts';
+import type { Policy } from '../../../shared/model/policy/policy.ts';
 import {
   alikeServers,
   buildState,

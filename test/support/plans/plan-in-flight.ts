@@ -1,8 +1,8 @@
 // A running plan that is stopped at any of its steps with an order in flight, to test the effects of outcomes and time.
 import { type Advance, advancePlan } from '../../../coordinator/core/execution/advance-plan.ts';
 import { viewCluster } from '../../../coordinator/core/view/view-cluster.ts';
-import type { Order, Outcome } from '../../../shared/model/order.ts';
-import type { PlanRecord } from '../../../shared/model/plan.ts';
+import type { Order, Outcome } from '../../../shared/model/plan/order.ts';
+import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
 import {
   alikeServers,
   autoPolicy,

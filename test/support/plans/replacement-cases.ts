@@ -3,11 +3,11 @@
 import { previewRequest } from '../../../coordinator/core/goals/goal-rules.ts';
 import type { Preview } from '../../../coordinator/core/plans/goal-rule.ts';
 import type { Target } from '../../../coordinator/core/plans/plan-request.ts';
-import type { BrickName } from '../../../shared/model/goal.ts';
 import type { AbsolutePath, ServerName, VolumeName } from '../../../shared/model/names.ts';
-import type { Plan } from '../../../shared/model/plan.ts';
-import type { Report } from '../../../shared/model/report.ts';
-import type { StepOf } from '../../../shared/model/step.ts';
+import type { BrickName } from '../../../shared/model/plan/goal.ts';
+import type { Plan } from '../../../shared/model/plan/plan.ts';
+import type { StepOf } from '../../../shared/model/plan/step.ts';
+import type { Report } from '../../../shared/model/report/report.ts';
 import {
   alikeServers,
   buildState,

@@ -1,7 +1,7 @@
 // An approved replacement in a simulated pool, and the reports during its heal.
 import { approvePlan } from '../../../coordinator/core/decisions/approve-plan.ts';
 import { proposePlan } from '../../../coordinator/core/plans/propose-plan.ts';
-import type { PlanRecord } from '../../../shared/model/plan.ts';
+import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
 import type { ClusterSpec, StateSpec } from '../clusters/cluster-builder.ts';
 import { bricksOn, planFor, quiet, third, withDeadDisk } from './replacement-cases.ts';
 import { activate, createPool, type SimulatedPool, stateOf } from './simulated-pool.ts';

@@ -3,9 +3,9 @@
 
 import type { Reconciliation, State } from '../../../coordinator/core/cluster/state.ts';
 import { reconcile } from '../../../coordinator/core/reconcile.ts';
-import { type BrickName, type NewBrick, placeOf } from '../../../shared/model/goal.ts';
-import type { Order, Outcome } from '../../../shared/model/order.ts';
-import type { PlanRecord } from '../../../shared/model/plan.ts';
+import { type BrickName, type NewBrick, placeOf } from '../../../shared/model/plan/goal.ts';
+import type { Order, Outcome } from '../../../shared/model/plan/order.ts';
+import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
 import {
   buildState,
   type ClusterSpec,

@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { bricksOf } from '../../../coordinator/core/cluster/cluster.ts';
 import type { State } from '../../../coordinator/core/cluster/state.ts';
 import { viewCluster } from '../../../coordinator/core/view/view-cluster.ts';
-import { subvolumesOf } from '../../../shared/model/volume.ts';
+import { subvolumesOf } from '../../../shared/model/volume/volume.ts';
 import type { ClusterSpec, VolumeSpec } from '../clusters/cluster-builder.ts';
 import type { DiskSpec } from '../clusters/disk-spec.ts';
 

@@ -1,6 +1,6 @@
 // Creates the beat that an agent would send with a report, with the same changing numbers.
-import { answering } from '../../../shared/model/filesystem.ts';
-import type { Beat, Report } from '../../../shared/model/report.ts';
+import { answering } from '../../../shared/model/report/filesystem.ts';
+import type { Beat, Report } from '../../../shared/model/report/report.ts';
 
 /** Returns the beat that follows `report`, from the same run and time. */
 export function beatOf(report: Report): Beat {

@@ -1,7 +1,7 @@
 // A machine that only mounts volumes, as its agent reports it: no glusterd, no slots.
 import type { State } from '../../../coordinator/core/cluster/state.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
-import type { ReportedSections } from '../../../shared/model/report.ts';
+import type { ReportedSections } from '../../../shared/model/report/report.ts';
 import { buildState, morning } from '../clusters/cluster-builder.ts';
 import { beatOf } from './beat-of.ts';
 

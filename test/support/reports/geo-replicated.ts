@@ -1,7 +1,7 @@
 // Reports of a volume that is geo-replicated to another cluster.
 import type { PeerUuid } from '../../../shared/model/names.ts';
-import type { BrickReplica } from '../../../shared/model/replication.ts';
-import type { Report } from '../../../shared/model/report.ts';
+import type { BrickReplica } from '../../../shared/model/report/replication.ts';
+import type { Report } from '../../../shared/model/report/report.ts';
 import { morning } from '../clusters/cluster-builder.ts';
 
 export const target = 'root@backup1::copy';

@@ -1,7 +1,7 @@
 // A report in which every section has a value, for tests of the bus protocol.
 import { version } from '../../../shared/lib/version.ts';
 import type { AbsolutePath, PeerUuid, ServerName } from '../../../shared/model/names.ts';
-import type { Report } from '../../../shared/model/report.ts';
+import type { Report } from '../../../shared/model/report/report.ts';
 import { makeVolume } from './make-volume.ts';
 import { seenAt } from './seen-at.ts';
 

@@ -6,7 +6,7 @@ import type {
   VolumeId,
   VolumeName,
 } from '../../../shared/model/names.ts';
-import type { Volume, VolumeKind } from '../../../shared/model/volume.ts';
+import type { Volume, VolumeKind } from '../../../shared/model/volume/volume.ts';
 
 export interface VolumeShape {
   kind: VolumeKind;

@@ -1,7 +1,7 @@
 // The mesh views of all servers. All servers reach each other unless a test changes that.
 import type { SeenReading, SeenView } from '../../../coordinator/core/cluster/seen-view.ts';
+import type { View } from '../../../shared/model/mesh/view.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
-import type { View } from '../../../shared/model/view.ts';
 import { morning } from '../clusters/cluster-builder.ts';
 
 /** Returns the differences in the reading of `to` by `from`; null removes the reading. */

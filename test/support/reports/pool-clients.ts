@@ -1,8 +1,9 @@
 // Changes of reports that connect clients to the glusterds and bricks of a pool. Server N gets the address 10.0.0.N.
-import type { MountConnections } from '../../../shared/model/gluster-mount.ts';
+
 import type { VolumeName } from '../../../shared/model/names.ts';
-import type { ListeningPort } from '../../../shared/model/network.ts';
-import type { Report } from '../../../shared/model/report.ts';
+import type { MountConnections } from '../../../shared/model/report/gluster-mount.ts';
+import type { ListeningPort } from '../../../shared/model/report/network.ts';
+import type { Report } from '../../../shared/model/report/report.ts';
 import { morning, onServer, seenValue } from '../clusters/cluster-builder.ts';
 import { sampleMount } from './sample-mount.ts';
 import { seenAt } from './seen-at.ts';

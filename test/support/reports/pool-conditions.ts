@@ -1,9 +1,9 @@
 // Lasting conditions of real pools, as changes to the reports of a healthy one (fleet-of.ts).
 
-import { answering } from '../../../shared/model/filesystem.ts';
-import type { Gluster } from '../../../shared/model/gluster.ts';
-import type { Report } from '../../../shared/model/report.ts';
-import type { Volume } from '../../../shared/model/volume.ts';
+import { answering } from '../../../shared/model/report/filesystem.ts';
+import type { Gluster } from '../../../shared/model/report/gluster.ts';
+import type { Report } from '../../../shared/model/report/report.ts';
+import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { onServer, seenValue } from '../clusters/cluster-builder.ts';
 import { largeNow, serverName } from '../clusters/large-cluster.ts';
 import { seenAt } from './seen-at.ts';

@@ -1,6 +1,7 @@
 // A mounted volume as an agent reports it; tests change the fields that they need.
-import type { GlusterMount } from '../../../shared/model/gluster-mount.ts';
+
 import type { AbsolutePath, VolumeName } from '../../../shared/model/names.ts';
+import type { GlusterMount } from '../../../shared/model/report/gluster-mount.ts';
 import { morning } from '../clusters/cluster-builder.ts';
 
 export function sampleMount(over: Partial<GlusterMount> = {}): GlusterMount {

@@ -1,8 +1,8 @@
 // A minimal report and a minimal beat, for tests in which the content does not matter.
 import { version } from '../../../shared/lib/version.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
-import type { Beat, Report } from '../../../shared/model/report.ts';
-import type { FailedSection } from '../../../shared/model/section.ts';
+import type { Beat, Report } from '../../../shared/model/report/report.ts';
+import type { FailedSection } from '../../../shared/model/report/section.ts';
 
 /** Returns a report of `server` in which every section has failed; `over` replaces fields. */
 export function sampleReport(server: string, over: Partial<Report> = {}): Report {

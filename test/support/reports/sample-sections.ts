@@ -1,6 +1,5 @@
 // Sample sections of a server with one volume and one brick.
-import type { Brick } from '../../../shared/model/brick.ts';
-import type { Gluster } from '../../../shared/model/gluster.ts';
+
 import type {
   AbsolutePath,
   PeerUuid,
@@ -8,9 +7,11 @@ import type {
   VolumeId,
   VolumeName,
 } from '../../../shared/model/names.ts';
-import type { SectionName, Sections, SectionValue } from '../../../shared/model/report.ts';
-import type { FailedSection, Section } from '../../../shared/model/section.ts';
-import type { Volume } from '../../../shared/model/volume.ts';
+import type { Brick } from '../../../shared/model/report/brick.ts';
+import type { Gluster } from '../../../shared/model/report/gluster.ts';
+import type { SectionName, Sections, SectionValue } from '../../../shared/model/report/report.ts';
+import type { FailedSection, Section } from '../../../shared/model/report/section.ts';
+import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { sampleReport } from './sample-report.ts';
 
 const id = (digit: number) => `00000000-0000-4000-8000-${String(digit).padStart(12, '0')}`;

@@ -1,11 +1,11 @@
 // Changes of a server's report, by section, for `onServer` of cluster-builder.ts.
 
-import type { Brick } from '../../../shared/model/brick.ts';
-import type { InterruptedMove, TlsProblem } from '../../../shared/model/gluster.ts';
 import type { VolumeName } from '../../../shared/model/names.ts';
-import type { Report } from '../../../shared/model/report.ts';
-import type { Section } from '../../../shared/model/section.ts';
-import type { Volume } from '../../../shared/model/volume.ts';
+import type { Brick } from '../../../shared/model/report/brick.ts';
+import type { InterruptedMove, TlsProblem } from '../../../shared/model/report/gluster.ts';
+import type { Report } from '../../../shared/model/report/report.ts';
+import type { Section } from '../../../shared/model/report/section.ts';
+import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { morning, onServer, seenValue } from '../clusters/cluster-builder.ts';
 
 export const bricks =

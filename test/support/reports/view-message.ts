@@ -1,7 +1,7 @@
 // The message with which an agent reports what it sees of the other servers.
 import type { State } from '../../../coordinator/core/cluster/state.ts';
-import type { Report } from '../../../shared/model/report.ts';
-import type { View } from '../../../shared/model/view.ts';
+import type { View } from '../../../shared/model/mesh/view.ts';
+import type { Report } from '../../../shared/model/report/report.ts';
 
 /** Returns the view of the agent that wrote `report`, by the readings in `views`. */
 export function viewOf({ server, run, sentAt }: Report, views: State['views'], sequence: number): View {

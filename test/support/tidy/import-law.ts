@@ -11,7 +11,8 @@ type Law = { folder: string; except?: string[]; only?: string[]; never?: string[
 
 /** The folders of the core from the bottom to the top. Each may import those before it, and no other folder of the core. */
 const coreFolders = [
-  ...['forecast', 'cluster', 'membership', 'view', 'gates', 'placement', 'plans', 'execution', 'growth'],
+  ...['forecast', 'cluster', 'pool', 'redundancy', 'clients', 'view'],
+  ...['hazards', 'gates', 'placement', 'plans', 'execution', 'growth'],
   ...['chores', 'configuration', 'goals', 'decisions', 'declared', 'health', 'maintenance', 'notifications'],
   ...['reconcile.ts', 'what-if'],
 ].map((name) => `coordinator/core/${name}`);
@@ -56,15 +57,15 @@ const laws: Law[] = [
       ...['types of coordinator/api', 'types of shared/model', 'shared/lib', 'preact', 'uplot'],
       ...[
         'access-roles',
-        'root-causes',
-        'describe-part',
-        'end-of-finding',
-        'part-kinds',
-        'plan-statuses',
-        'policy-settings',
-        'replica-words',
-        'split-remedy',
-        'volume-words',
+        'findings/root-causes',
+        'configuration/describe-part',
+        'findings/end-of-finding',
+        'configuration/part-kinds',
+        'plan/plan-statuses',
+        'policy/policy-settings',
+        'report/replica-words',
+        'findings/split-remedy',
+        'volume/volume-words',
       ].map((name) => `shared/model/${name}.ts`),
     ],
   },

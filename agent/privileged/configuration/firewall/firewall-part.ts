@@ -3,8 +3,8 @@
 // works after a crash or reboot.
 import { describeError, errorCodeOf, MortarError } from '../../../../shared/lib/errors.ts';
 import { sha256Hex } from '../../../../shared/lib/hash.ts';
-import type { BundleContent } from '../../../../shared/model/bundle.ts';
-import type { FirewallState, PartFacts } from '../../../../shared/model/configuration-state.ts';
+import type { BundleContent } from '../../../../shared/model/configuration/bundle.ts';
+import type { FirewallState, PartFacts } from '../../../../shared/model/configuration/configuration-state.ts';
 import type { Timer } from '../../../../shared/runtime/clock.ts';
 import { type PortEdges, readGlusterdPorts } from '../../glusterd-ports.ts';
 import type { HostEdges } from '../../host-edges.ts';

@@ -1,8 +1,8 @@
 // Generates Mortar's nftables table. PURE. It filters only the first packet of TCP connections to the protected ports. Broader rules would
 // have to know what else runs here, and stateful rules would make the kernel track all connections. Blocked packets are dropped, not
 // rejected, because the mesh counts a rejection as a response.
-import type { FirewallContent } from '../../../../shared/model/bundle.ts';
-import { nfsPort } from '../../../../shared/model/declared-nfs.ts';
+import type { FirewallContent } from '../../../../shared/model/configuration/bundle.ts';
+import { nfsPort } from '../../../../shared/model/declared/declared-nfs.ts';
 import type { PortRange } from '../../glusterd-ports.ts';
 
 export interface FirewallRules {

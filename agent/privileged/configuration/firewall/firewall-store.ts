@@ -3,9 +3,9 @@
 import { join } from 'node:path';
 import { type Static, Type } from 'typebox';
 import { MortarError } from '../../../../shared/lib/errors.ts';
-import { Generation } from '../../../../shared/model/bundle.ts';
 import { Compile } from '../../../../shared/model/compile.ts';
-import { Reverted } from '../../../../shared/model/configuration-state.ts';
+import { Generation } from '../../../../shared/model/configuration/bundle.ts';
+import { Reverted } from '../../../../shared/model/configuration/configuration-state.ts';
 import { Nullable } from '../../../../shared/model/schema.ts';
 import { parseIfValid } from '../../../../shared/protocol/valid-json.ts';
 import { readTextOrNull, writeFileDurably } from '../../../../shared/runtime/files.ts';

@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { observeFirewall } from '../../../../agent/observe/firewall/firewall.ts';
 import type { Look } from '../../../../agent/observe/observer.ts';
-import type { NameResolution } from '../../../../shared/model/network.ts';
-import type { Sections } from '../../../../shared/model/report.ts';
+import type { NameResolution } from '../../../../shared/model/report/network.ts';
+import type { Sections } from '../../../../shared/model/report/report.ts';
 import { sampleGluster, sampleSections } from '../../../support/reports/sample-sections.ts';
 
 const resolution = (name: string, address: string, isLocal: boolean): NameResolution => ({

@@ -1,9 +1,9 @@
 // Which bundle may be taken, and why not.
 import { expect, test } from 'vitest';
 import { verifyBundle, whyNotTaken } from '../../../../agent/privileged/configuration/admit-bundle.ts';
-import type { Bundle, BundleMount } from '../../../../shared/model/bundle.ts';
+import type { Bundle, BundleMount } from '../../../../shared/model/configuration/bundle.ts';
 import type { AbsolutePath, ServerName } from '../../../../shared/model/names.ts';
-import type { OfferedSlot } from '../../../../shared/model/offered-slot.ts';
+import type { OfferedSlot } from '../../../../shared/model/report/offered-slot.ts';
 import { generateSigningKeys, signBundle, signOrder } from '../../../../shared/protocol/signing.ts';
 import { makeOrder } from '../orders/make-order.ts';
 import { entries, keys, makeBundle, self, signed } from './make-bundle.ts';

@@ -4,8 +4,8 @@ import { createFirewallPart } from '../../../../agent/privileged/configuration/f
 import { createHostsFile } from '../../../../agent/privileged/configuration/hosts-file.ts';
 import type { Part } from '../../../../agent/privileged/configuration/part.ts';
 import type { HostEdges } from '../../../../agent/privileged/host-edges.ts';
-import type { PartFacts } from '../../../../shared/model/configuration-state.ts';
-import type { PartKind } from '../../../../shared/model/part-kinds.ts';
+import type { PartFacts } from '../../../../shared/model/configuration/configuration-state.ts';
+import type { PartKind } from '../../../../shared/model/configuration/part-kinds.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 
 export function idle<K extends PartKind>(name: string, facts: PartFacts<K>): Part<K> {

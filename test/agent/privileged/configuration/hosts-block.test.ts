@@ -7,7 +7,7 @@ import {
   renderBlock,
   splitHosts,
 } from '../../../../agent/privileged/configuration/hosts-block.ts';
-import type { HostsEntry } from '../../../../shared/model/bundle.ts';
+import type { HostsEntry } from '../../../../shared/model/configuration/bundle.ts';
 import { entries, two } from './make-bundle.ts';
 
 function place(text: string, hosts: readonly HostsEntry[]): string {

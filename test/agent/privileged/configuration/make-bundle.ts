@@ -1,5 +1,5 @@
 // Bundles for tests: signed ones for gluster1, of which a test changes what it is about.
-import type { Bundle, BundleContent, HostsEntry } from '../../../../shared/model/bundle.ts';
+import type { Bundle, BundleContent, HostsEntry } from '../../../../shared/model/configuration/bundle.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
 import type { SignedBundle } from '../../../../shared/protocol/messages.ts';
 import { generateSigningKeys, signBundle } from '../../../../shared/protocol/signing.ts';

@@ -9,7 +9,7 @@ import {
   startConfigurationReconciler,
 } from '../../../../agent/privileged/configuration/reconciler.ts';
 import { openEpochStore } from '../../../../agent/privileged/orders/epoch-store.ts';
-import { type Bundle, hashOfContent } from '../../../../shared/model/bundle.ts';
+import { type Bundle, hashOfContent } from '../../../../shared/model/configuration/bundle.ts';
 import type { AbsolutePath } from '../../../../shared/model/names.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { createFakeNft, type FakeNft } from '../../../support/agent/fake-nft.ts';

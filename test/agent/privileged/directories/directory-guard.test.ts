@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { createDirectoryGuard } from '../../../../agent/privileged/directories/directory-guard.ts';
 import type { VolumeInfo } from '../../../../agent/privileged/gluster/parse-volume-info.ts';
-import type { Gluster } from '../../../../shared/model/gluster.ts';
+import type { Gluster } from '../../../../shared/model/report/gluster.ts';
 import { wait } from '../../../../shared/runtime/clock.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import type { RunCommand } from '../../../../shared/runtime/run-command.ts';

@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { parseGetState } from '../../../../agent/privileged/gluster/parse-get-state.ts';
 import { parsePeerStatus } from '../../../../agent/privileged/gluster/parse-peer-status.ts';
 import { parseVolumeInfo } from '../../../../agent/privileged/gluster/parse-volume-info.ts';
-import type { Unread } from '../../../../shared/model/gluster.ts';
+import type { Unread } from '../../../../shared/model/report/gluster.ts';
 import { randomCases } from '../../../support/random/random-cases.ts';
 import { fixtureNames, readFixture, versions } from './fixtures.ts';
 

@@ -5,7 +5,7 @@ import { createMountsPart, type MountsPart } from '../../../../agent/privileged/
 import type { ProbeAnswer } from '../../../../agent/privileged/mounts/probe-mount.ts';
 import { createMountWatch } from '../../../../agent/privileged/mounts/watch-mounts.ts';
 import { createSystemctl } from '../../../../agent/privileged/systemctl.ts';
-import type { BundleMount } from '../../../../shared/model/bundle.ts';
+import type { BundleMount } from '../../../../shared/model/configuration/bundle.ts';
 import { type Filesystem, systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { createOneAtATime } from '../../../../shared/runtime/one-at-a-time.ts';
 import type { RunCommand } from '../../../../shared/runtime/run-command.ts';

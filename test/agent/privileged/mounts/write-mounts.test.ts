@@ -1,7 +1,7 @@
 // The mounts of a machine whose privileged process is killed around any of its deeds, half of the time with the machine: whatever was
 // under way comes to the same end when it is continued.
 import { describe, expect, test } from 'vitest';
-import type { BundleMount } from '../../../../shared/model/bundle.ts';
+import type { BundleMount } from '../../../../shared/model/configuration/bundle.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import type { CrashPoint } from '../../../simulation/crash-points/deed-gate.ts';
 import { killAt } from '../kill-at.ts';

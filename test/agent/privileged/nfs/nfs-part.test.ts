@@ -1,8 +1,8 @@
 // The exports of a gateway: written, kept while the services restart, refused with the command that helps, and finished after a kill at any
 // point.
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import type { NfsContent } from '../../../../shared/model/configuration/nfs-content.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
-import type { NfsContent } from '../../../../shared/model/nfs-content.ts';
 import { killAt } from '../kill-at.ts';
 import { createGateway, exportOf, floating, type Gateway, keep, ownPath } from './gateway-stand-in.ts';
 

@@ -1,6 +1,6 @@
 // Orders that come too late: what may begin goes by the tickets of this server and by what was withdrawn.
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { ticketLifeMs } from '../../../../shared/model/order.ts';
+import { ticketLifeMs } from '../../../../shared/model/plan/order.ts';
 import { createManualClock } from '../../../support/runtime/manual-clock.ts';
 import { createObeyerWorld, type ObeyerWorld, order, sign } from './obeyer-world.ts';
 

@@ -6,7 +6,7 @@ import type {
   VolumeId,
   VolumeName,
 } from '../../../../shared/model/names.ts';
-import type { Order } from '../../../../shared/model/order.ts';
+import type { Order } from '../../../../shared/model/plan/order.ts';
 
 export const self = 'gluster1' as ServerName;
 

@@ -1,6 +1,6 @@
 // Outcomes for tests.
 import type { PlanId } from '../../../../shared/model/names.ts';
-import type { Outcome } from '../../../../shared/model/order.ts';
+import type { Outcome } from '../../../../shared/model/plan/order.ts';
 import { self } from './make-order.ts';
 
 /** The outcome of the order `orderId`: done, unless `fields` say otherwise. */

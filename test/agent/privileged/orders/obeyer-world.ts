@@ -8,7 +8,7 @@ import { openJournal } from '../../../../agent/privileged/orders/journal.ts';
 import { createObeyer, type Obeyer } from '../../../../agent/privileged/orders/obey-order.ts';
 import { createTickets, type Tickets } from '../../../../agent/privileged/orders/tickets.ts';
 import { createMountTable } from '../../../../shared/lib/mount-table.ts';
-import type { Order } from '../../../../shared/model/order.ts';
+import type { Order } from '../../../../shared/model/plan/order.ts';
 import { generateSigningKeys, signOrder } from '../../../../shared/protocol/signing.ts';
 import { systemClock } from '../../../../shared/runtime/clock.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';

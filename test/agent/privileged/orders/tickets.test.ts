@@ -1,7 +1,7 @@
 // How long a ticket is good: by the time that passes, and not by what a clock shows.
 import { expect, test } from 'vitest';
 import { createTickets } from '../../../../agent/privileged/orders/tickets.ts';
-import { ticketLifeMs } from '../../../../shared/model/order.ts';
+import { ticketLifeMs } from '../../../../shared/model/plan/order.ts';
 import { createManualClock } from '../../../support/runtime/manual-clock.ts';
 
 function setUp() {

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { createPortCounter } from '../../../../agent/privileged/root-observers/free-brick-ports.ts';
-import type { ListeningPort } from '../../../../shared/model/network.ts';
+import type { ListeningPort } from '../../../../shared/model/report/network.ts';
 import { systemFilesystem as filesystem } from '../../../../shared/runtime/filesystem.ts';
 import { recordLog } from '../../../support/runtime/log-recorder.ts';
 

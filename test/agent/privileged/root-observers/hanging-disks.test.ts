@@ -3,7 +3,7 @@ import { appendFileSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { watchHangingDisks } from '../../../../agent/privileged/root-observers/hanging-disks.ts';
-import type { Brick } from '../../../../shared/model/brick.ts';
+import type { Brick } from '../../../../shared/model/report/brick.ts';
 import { type FileStats, systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { createOneAtATime } from '../../../../shared/runtime/one-at-a-time.ts';
 import { createManualClock } from '../../../support/runtime/manual-clock.ts';

@@ -9,7 +9,7 @@ import { readMounts } from '../../../../agent/privileged/read-mounts.ts';
 import { countHeld } from '../../../../agent/privileged/root-observers/count-held.ts';
 import { createHealMarks } from '../../../../agent/privileged/root-observers/heal-marks.ts';
 import { type BrickEdges, lookAtBricks } from '../../../../agent/privileged/root-observers/look-at-bricks.ts';
-import { type Brick, mostBricks } from '../../../../shared/model/brick.ts';
+import { type Brick, mostBricks } from '../../../../shared/model/report/brick.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { createOneAtATime } from '../../../../shared/runtime/one-at-a-time.ts';
 import { type CommandResult, runCommand } from '../../../../shared/runtime/run-command.ts';

@@ -9,7 +9,7 @@ import {
   chooseDisks,
   createInventory,
 } from '../../../../agent/privileged/root-observers/look-at-inventory.ts';
-import type { SeenDisk } from '../../../../shared/model/disk.ts';
+import type { SeenDisk } from '../../../../shared/model/report/disk.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { createOneAtATime } from '../../../../shared/runtime/one-at-a-time.ts';
 import { runCommand } from '../../../../shared/runtime/run-command.ts';

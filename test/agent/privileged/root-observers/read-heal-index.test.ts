@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { readHealIndex } from '../../../../agent/privileged/root-observers/read-heal-index.ts';
-import { mostPendingHeals } from '../../../../shared/model/brick.ts';
+import { mostPendingHeals } from '../../../../shared/model/report/brick.ts';
 import { systemFilesystem as filesystem } from '../../../../shared/runtime/filesystem.ts';
 import { type RunCommand, runCommand } from '../../../../shared/runtime/run-command.ts';
 

@@ -1,7 +1,7 @@
 // New bricks are synced once, before they are reported.
 import { expect, test } from 'vitest';
 import { createBrickSync } from '../../../../agent/privileged/root-observers/sync-new-bricks.ts';
-import type { Brick } from '../../../../shared/model/brick.ts';
+import type { Brick } from '../../../../shared/model/report/brick.ts';
 import { systemClock } from '../../../../shared/runtime/clock.ts';
 import { type Filesystem, systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { createOneAtATime } from '../../../../shared/runtime/one-at-a-time.ts';

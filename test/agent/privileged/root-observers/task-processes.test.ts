@@ -3,7 +3,7 @@ import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { watchTaskProcesses } from '../../../../agent/privileged/root-observers/task-processes.ts';
-import type { Gluster } from '../../../../shared/model/gluster.ts';
+import type { Gluster } from '../../../../shared/model/report/gluster.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { createManualClock } from '../../../support/runtime/manual-clock.ts';
 import { makeGlusterdStore } from '../glusterd-store.ts';

@@ -7,7 +7,7 @@ import { pino } from 'pino';
 import { expect, onTestFinished, test } from 'vitest';
 import { watchTls } from '../../../../agent/privileged/root-observers/tls-problems.ts';
 import { dayMs, minuteMs } from '../../../../shared/lib/time.ts';
-import type { Gluster } from '../../../../shared/model/gluster.ts';
+import type { Gluster } from '../../../../shared/model/report/gluster.ts';
 import { type Clock, systemClock } from '../../../../shared/runtime/clock.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { runCommand } from '../../../../shared/runtime/run-command.ts';

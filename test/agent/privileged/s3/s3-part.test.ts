@@ -6,7 +6,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { createS3Part, type S3Part } from '../../../../agent/privileged/s3/s3-part.ts';
 import { settingsPath } from '../../../../agent/privileged/s3/s3-settings.ts';
 import type { Systemctl } from '../../../../agent/privileged/systemctl.ts';
-import type { S3Content } from '../../../../shared/model/s3-content.ts';
+import type { S3Content } from '../../../../shared/model/configuration/s3-content.ts';
 import { createRootedFilesystem } from '../../../support/agent/rooted-filesystem.ts';
 import { createManualClock } from '../../../support/runtime/manual-clock.ts';
 

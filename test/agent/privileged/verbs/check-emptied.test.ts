@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { checkEmptied } from '../../../../agent/privileged/verbs/check-emptied.ts';
 import type { StepEdges } from '../../../../agent/privileged/verbs/verb.ts';
-import type { StepOf } from '../../../../shared/model/step.ts';
+import type { StepOf } from '../../../../shared/model/plan/step.ts';
 import { type RunCommand, runCommand } from '../../../../shared/runtime/run-command.ts';
 import { diskAt } from './verbs-on-stand-in.ts';
 

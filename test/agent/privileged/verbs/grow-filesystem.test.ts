@@ -5,7 +5,7 @@ import { isStepDone, runStep } from '../../../../agent/privileged/verbs/run-step
 import type { StepEdges } from '../../../../agent/privileged/verbs/verb.ts';
 import { createMountTable } from '../../../../shared/lib/mount-table.ts';
 import type { AbsolutePath, VolumeId, VolumeName } from '../../../../shared/model/names.ts';
-import type { StepOf } from '../../../../shared/model/step.ts';
+import type { StepOf } from '../../../../shared/model/plan/step.ts';
 import { self } from '../orders/make-order.ts';
 
 const MiB = 1024 ** 2;

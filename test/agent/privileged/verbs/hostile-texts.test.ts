@@ -2,7 +2,7 @@
 // value is refused before any verb sees it.
 import { expect, test } from 'vitest';
 import { verifyOrder } from '../../../../agent/privileged/admit.ts';
-import type { Order } from '../../../../shared/model/order.ts';
+import type { Order } from '../../../../shared/model/plan/order.ts';
 import { signOrder } from '../../../../shared/protocol/signing.ts';
 import { createCrashWorld, self, signingKeys } from '../../../simulation/crash-points/crash-world.ts';
 import { verbExamples } from '../../../simulation/crash-points/verb-examples.ts';

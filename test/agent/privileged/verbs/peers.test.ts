@@ -4,7 +4,7 @@ import { parseGetState } from '../../../../agent/privileged/gluster/parse-get-st
 import { runStep } from '../../../../agent/privileged/verbs/run-step.ts';
 import type { StepEdges } from '../../../../agent/privileged/verbs/verb.ts';
 import type { PeerUuid, ServerName } from '../../../../shared/model/names.ts';
-import type { StepOf } from '../../../../shared/model/step.ts';
+import type { StepOf } from '../../../../shared/model/plan/step.ts';
 import { type GlusterStandIn, glusterFixture } from '../gluster-stand-in.ts';
 import { self } from '../orders/make-order.ts';
 import { openVerbs } from './verbs-on-stand-in.ts';

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { runStep } from '../../../../agent/privileged/verbs/run-step.ts';
 import type { StepEdges } from '../../../../agent/privileged/verbs/verb.ts';
 import type { AbsolutePath, ServerName, VolumeId, VolumeName } from '../../../../shared/model/names.ts';
-import type { StepOf } from '../../../../shared/model/step.ts';
+import type { StepOf } from '../../../../shared/model/plan/step.ts';
 import type { CommandResult } from '../../../../shared/runtime/run-command.ts';
 import { type GlusterStandIn, glusterFixture } from '../gluster-stand-in.ts';
 import { self } from '../orders/make-order.ts';

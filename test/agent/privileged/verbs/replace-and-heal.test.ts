@@ -12,7 +12,7 @@ import type {
   VolumeId,
   VolumeName,
 } from '../../../../shared/model/names.ts';
-import type { StepOf } from '../../../../shared/model/step.ts';
+import type { StepOf } from '../../../../shared/model/plan/step.ts';
 import { type Clock, systemClock } from '../../../../shared/runtime/clock.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { type GlusterStandIn, glusterFixture } from '../gluster-stand-in.ts';

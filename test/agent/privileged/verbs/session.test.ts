@@ -2,7 +2,7 @@
 import { beforeEach, expect, test } from 'vitest';
 import { createSession, startSession } from '../../../../agent/privileged/verbs/session.ts';
 import type { StepEdges } from '../../../../agent/privileged/verbs/verb.ts';
-import type { StepOf } from '../../../../shared/model/step.ts';
+import type { StepOf } from '../../../../shared/model/plan/step.ts';
 
 const uuid = '3f76bd6e-ae3c-4db1-93c9-e52c9f4b0cc4';
 const target = { user: 'root', host: 'backup1', volume: 'copy' };

@@ -4,7 +4,7 @@ import { runStep } from '../../../../agent/privileged/verbs/run-step.ts';
 import { setShare } from '../../../../agent/privileged/verbs/set-share.ts';
 import { finished } from '../../../../agent/privileged/verbs/share-directory.ts';
 import type { StepEdges } from '../../../../agent/privileged/verbs/verb.ts';
-import type { StepOf } from '../../../../shared/model/step.ts';
+import type { StepOf } from '../../../../shared/model/plan/step.ts';
 
 const GiB = 1024 ** 3;
 const of = { server: 'gluster1', volume: 'films', volumeId: 'id', share: 'photos' };

@@ -17,7 +17,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { changeShareDirectory } from '../../../../agent/privileged/verbs/share-directory.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
-import type { ShareName } from '../../../../shared/model/share.ts';
+import type { ShareName } from '../../../../shared/model/share/share.ts';
 import type { RunCommand } from '../../../../shared/runtime/run-command.ts';
 
 let directory: string;

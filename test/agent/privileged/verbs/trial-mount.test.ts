@@ -1,7 +1,7 @@
 // No brick of a volume is changed while its server cannot mount it. The lab tries real mounts.
 import { expect, onTestFinished, test } from 'vitest';
 import { runStep } from '../../../../agent/privileged/verbs/run-step.ts';
-import type { Step, StepOf } from '../../../../shared/model/step.ts';
+import type { Step, StepOf } from '../../../../shared/model/plan/step.ts';
 import { runCommand } from '../../../../shared/runtime/run-command.ts';
 import { glusterFixture } from '../gluster-stand-in.ts';
 import { openVerbs } from './verbs-on-stand-in.ts';

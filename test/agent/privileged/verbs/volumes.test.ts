@@ -4,7 +4,7 @@ import { parseVolumeInfo } from '../../../../agent/privileged/gluster/parse-volu
 import { runStep } from '../../../../agent/privileged/verbs/run-step.ts';
 import type { StepEdges } from '../../../../agent/privileged/verbs/verb.ts';
 import type { AbsolutePath, ServerName, VolumeId, VolumeName } from '../../../../shared/model/names.ts';
-import type { StepOf } from '../../../../shared/model/step.ts';
+import type { StepOf } from '../../../../shared/model/plan/step.ts';
 import { type GlusterStandIn, glusterFixture } from '../gluster-stand-in.ts';
 import { self } from '../orders/make-order.ts';
 import { openVerbs } from './verbs-on-stand-in.ts';

@@ -8,7 +8,7 @@ import {
   summarize,
   type Watched,
 } from '../../../../agent/privileged/walk/watch-list.ts';
-import { mostExamples, mostWatched, type TamperKind } from '../../../../shared/model/brick-walk.ts';
+import { mostExamples, mostWatched, type TamperKind } from '../../../../shared/model/report/brick-walk.ts';
 
 const entryOf = (path: string, over: Partial<Entry> = {}) =>
   ({ path, type: 'file', inode: 7, links: 1, modifiedAt: 5, place: 'links', ...over }) as Entry;

@@ -11,7 +11,7 @@ import type { RequestLimits } from '../../../../coordinator/api/limit-requests.t
 import { createCoordinator } from '../../../../coordinator/coordinator.ts';
 import { createMeters } from '../../../../coordinator/meters.ts';
 import { openStore } from '../../../../coordinator/store/open-store.ts';
-import type { Report } from '../../../../shared/model/report.ts';
+import type { Report } from '../../../../shared/model/report/report.ts';
 import { encodeMessage } from '../../../../shared/protocol/messages.ts';
 import { subjects } from '../../../../shared/protocol/subjects.ts';
 import { systemClock } from '../../../../shared/runtime/clock.ts';

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import type { Example } from '../../../../coordinator/api/document.ts';
 import type { SubvolumeKey } from '../../../../coordinator/core/cluster/subvolume-key.ts';
 import { dayMs, hourMs } from '../../../../shared/lib/time.ts';
-import { newsEvents } from '../../../../shared/model/notification.ts';
+import { newsEvents } from '../../../../shared/model/findings/notification.ts';
 import { volumeIdOf } from '../../../support/clusters/build-gluster.ts';
 import {
   alikeServers,

@@ -9,7 +9,7 @@ import { settle } from '../../../../coordinator/core/what-if/settle.ts';
 import { createPool, usedBytesOf, write } from '../../../../coordinator/core/what-if/synthetic-pool.ts';
 import { noMemory } from '../../../../coordinator/core/what-if/synthetic-state.ts';
 import { present } from '../../../../shared/lib/assert.ts';
-import { defaultPolicy, type Policy } from '../../../../shared/model/policy.ts';
+import { defaultPolicy, type Policy } from '../../../../shared/model/policy/policy.ts';
 import { cluster, monday, servers, TiB, volume } from '../what-if/describe.ts';
 
 const hourMs = 3_600_000;

@@ -4,10 +4,10 @@ import type { Chores } from '../../../../coordinator/core/cluster/chore.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { journalEntries } from '../../../../coordinator/loop/journal-entries.ts';
 import { dayMs, hourMs, minuteMs } from '../../../../shared/lib/time.ts';
-import { defaultClusterIntent } from '../../../../shared/model/cluster-intent.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
-import type { OutcomeKind } from '../../../../shared/model/order.ts';
-import type { Report } from '../../../../shared/model/report.ts';
+import type { OutcomeKind } from '../../../../shared/model/plan/order.ts';
+import { defaultClusterIntent } from '../../../../shared/model/policy/cluster-intent.ts';
+import type { Report } from '../../../../shared/model/report/report.ts';
 import {
   autoPolicy,
   buildState,

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { filesystemToBe } from '../../../../coordinator/core/cluster/blank-disk.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
-import type { Slot } from '../../../../shared/model/slot.ts';
+import type { Slot } from '../../../../shared/model/report/slot.ts';
 import {
   alikeServers,
   autoPolicy,

@@ -1,8 +1,8 @@
 // How views add up to what the coordinator knows.
 import { expect, test } from 'vitest';
 import { mergeView } from '../../../../coordinator/core/cluster/seen-view.ts';
+import type { Reading, View } from '../../../../shared/model/mesh/view.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
-import type { Reading, View } from '../../../../shared/model/view.ts';
 
 function view(sequence: number, readings: [string, Reading['reach']][], rest: Partial<View> = {}): View {
   return {

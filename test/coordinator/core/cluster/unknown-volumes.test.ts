@@ -15,7 +15,7 @@ import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { present } from '../../../../shared/lib/assert.ts';
 import { hourMs } from '../../../../shared/lib/time.ts';
 import type { AbsolutePath, ServerName } from '../../../../shared/model/names.ts';
-import type { DeletedShare } from '../../../../shared/model/share-intents.ts';
+import type { DeletedShare } from '../../../../shared/model/share/share-intents.ts';
 import {
   alikeServers,
   buildState,

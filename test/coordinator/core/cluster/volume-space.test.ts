@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import type { ClusterVolume } from '../../../../coordinator/core/cluster/cluster.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
-import type { Brick } from '../../../../shared/model/brick.ts';
+import type { Brick } from '../../../../shared/model/report/brick.ts';
 import {
   alikeServers,
   buildState,

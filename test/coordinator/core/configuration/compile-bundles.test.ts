@@ -3,8 +3,8 @@ import { describe, expect, test } from 'vitest';
 import type { Reconciliation, State } from '../../../../coordinator/core/cluster/state.ts';
 import { contentFor, whyTooLarge } from '../../../../coordinator/core/configuration/compile-bundles.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
-import { hashOfContent } from '../../../../shared/model/bundle.ts';
-import type { DeclaredCluster } from '../../../../shared/model/declared-cluster.ts';
+import { hashOfContent } from '../../../../shared/model/configuration/bundle.ts';
+import type { DeclaredCluster } from '../../../../shared/model/declared/declared-cluster.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
 import {
   alikeServers,

@@ -12,11 +12,11 @@ import {
 import { exportCluster } from '../../../../coordinator/core/declared/export-cluster.ts';
 import { mountObstacles } from '../../../../coordinator/core/declared/mount-obstacles.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
-import { declarationProblems } from '../../../../shared/model/declaration-problems.ts';
-import type { DeclaredCluster } from '../../../../shared/model/declared-cluster.ts';
-import type { DeclaredMount } from '../../../../shared/model/declared-mounts.ts';
+import { declarationProblems } from '../../../../shared/model/declared/declaration-problems.ts';
+import type { DeclaredCluster } from '../../../../shared/model/declared/declared-cluster.ts';
+import type { DeclaredMount } from '../../../../shared/model/declared/declared-mounts.ts';
 import type { HostName } from '../../../../shared/model/names.ts';
-import type { Report } from '../../../../shared/model/report.ts';
+import type { Report } from '../../../../shared/model/report/report.ts';
 import {
   alikeServers,
   buildState,

@@ -8,8 +8,8 @@ import {
   whyTooLarge,
 } from '../../../../coordinator/core/configuration/compile-bundles.ts';
 import { compareNfs, leftOutNfs } from '../../../../coordinator/core/declared/compare-nfs.ts';
-import type { DeclaredCluster } from '../../../../shared/model/declared-cluster.ts';
-import type { Share } from '../../../../shared/model/share.ts';
+import type { DeclaredCluster } from '../../../../shared/model/declared/declared-cluster.ts';
+import type { Share } from '../../../../shared/model/share/share.ts';
 import { declare } from '../../../support/clusters/declare.ts';
 
 const machines = declare({ alpha: '10.0.0.1', beta: '10.0.0.2', gamma: '10.0.0.3' });

@@ -8,10 +8,10 @@ import {
 import { unservedVolumes } from '../../../../coordinator/core/configuration/compile-s3.ts';
 import { compareS3, leftOutS3 } from '../../../../coordinator/core/declared/compare-s3.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
-import type { DeclaredCluster } from '../../../../shared/model/declared-cluster.ts';
+import { withoutSecrets } from '../../../../shared/model/configuration/s3-content.ts';
+import type { DeclaredCluster } from '../../../../shared/model/declared/declared-cluster.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
-import { withoutSecrets } from '../../../../shared/model/s3-content.ts';
-import type { Share } from '../../../../shared/model/share.ts';
+import type { Share } from '../../../../shared/model/share/share.ts';
 import { morning } from '../../../support/clusters/cluster-builder.ts';
 import { declare } from '../../../support/clusters/declare.ts';
 import { stateWith } from '../../../support/clusters/shared-volume.ts';

@@ -9,7 +9,7 @@ import {
   type Network,
   parseNetwork,
 } from '../../../../shared/lib/ip-network.ts';
-import type { DeclaredFirewall } from '../../../../shared/model/declared-firewall.ts';
+import type { DeclaredFirewall } from '../../../../shared/model/declared/declared-firewall.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
 import { declare } from '../../../support/clusters/declare.ts';
 

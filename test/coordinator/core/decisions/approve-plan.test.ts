@@ -9,9 +9,9 @@ import { hashPlan } from '../../../../coordinator/core/plans/hash-plan.ts';
 import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts';
 import { hourMs } from '../../../../shared/lib/time.ts';
 import type { PlanId } from '../../../../shared/model/names.ts';
-import type { PlanRecord } from '../../../../shared/model/plan.ts';
-import type { Policy } from '../../../../shared/model/policy.ts';
-import type { Step } from '../../../../shared/model/step.ts';
+import type { PlanRecord } from '../../../../shared/model/plan/plan.ts';
+import type { Step } from '../../../../shared/model/plan/step.ts';
+import type { Policy } from '../../../../shared/model/policy/policy.ts';
 import { volumeIdOf } from '../../../support/clusters/build-gluster.ts';
 import {
   alikeServers,

@@ -5,8 +5,8 @@ import { subvolumeKey } from '../../../../coordinator/core/cluster/subvolume-key
 import { decideGrowth } from '../../../../coordinator/core/decisions/decide-growth.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { hourMs } from '../../../../shared/lib/time.ts';
-import { answering } from '../../../../shared/model/filesystem.ts';
-import type { Policy } from '../../../../shared/model/policy.ts';
+import type { Policy } from '../../../../shared/model/policy/policy.ts';
+import { answering } from '../../../../shared/model/report/filesystem.ts';
 import {
   alikeServers,
   autoPolicy,

@@ -4,7 +4,7 @@ import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { cancelPlan, endPlan } from '../../../../coordinator/core/execution/cancel-plan.ts';
 import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
-import { defaultPolicy, type Policy } from '../../../../shared/model/policy.ts';
+import { defaultPolicy, type Policy } from '../../../../shared/model/policy/policy.ts';
 import {
   alikeServers,
   buildState,

@@ -5,9 +5,9 @@ import { hashPlan } from '../../../../coordinator/core/plans/hash-plan.ts';
 import type { Violation } from '../../../../coordinator/core/plans/violation.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { AbsolutePath, ServerName, VolumeId, VolumeName } from '../../../../shared/model/names.ts';
-import type { Plan } from '../../../../shared/model/plan.ts';
-import type { Policy } from '../../../../shared/model/policy.ts';
-import type { Step, StepOf } from '../../../../shared/model/step.ts';
+import type { Plan } from '../../../../shared/model/plan/plan.ts';
+import type { Step, StepOf } from '../../../../shared/model/plan/step.ts';
+import type { Policy } from '../../../../shared/model/policy/policy.ts';
 import {
   alikeServers,
   autoPolicy,

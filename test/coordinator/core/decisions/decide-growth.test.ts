@@ -3,8 +3,8 @@ import { describe, expect, test } from 'vitest';
 import type { GrowthConclusion } from '../../../../coordinator/core/cluster/conclusion.ts';
 import { startPlan } from '../../../../coordinator/core/decisions/approve-plan.ts';
 import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts';
-import type { PlanRecord } from '../../../../shared/model/plan.ts';
-import type { Policy } from '../../../../shared/model/policy.ts';
+import type { PlanRecord } from '../../../../shared/model/plan/plan.ts';
+import type { Policy } from '../../../../shared/model/policy/policy.ts';
 import { alikeServers, type ClusterSpec, morning } from '../../../support/clusters/cluster-builder.ts';
 import { cluster, crossing, decide } from '../../../support/plans/decided-growth.ts';
 

@@ -4,9 +4,9 @@ import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts
 import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts';
 import { present } from '../../../../shared/lib/assert.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
-import type { PlanRecord } from '../../../../shared/model/plan.ts';
-import type { Policy } from '../../../../shared/model/policy.ts';
-import type { Step } from '../../../../shared/model/step.ts';
+import type { PlanRecord } from '../../../../shared/model/plan/plan.ts';
+import type { Step } from '../../../../shared/model/plan/step.ts';
+import type { Policy } from '../../../../shared/model/policy/policy.ts';
 import {
   alikeServers,
   autoBalance,

@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { withRecords } from '../../../../coordinator/core/cluster/plan-index.ts';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
-import { describeGoal } from '../../../../shared/model/goal.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
+import { describeGoal } from '../../../../shared/model/plan/goal.ts';
 import {
   autoPolicy,
   buildState,

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { cancelPlan } from '../../../../coordinator/core/execution/cancel-plan.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
-import type { PlanRecord } from '../../../../shared/model/plan.ts';
+import type { PlanRecord } from '../../../../shared/model/plan/plan.ts';
 import {
   autoBalance,
   autoPolicy,

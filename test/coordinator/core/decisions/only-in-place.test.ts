@@ -4,7 +4,7 @@ import { subvolumeKeyAt } from '../../../../coordinator/core/cluster/subvolume-k
 import { approvePlan } from '../../../../coordinator/core/decisions/approve-plan.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { hourMs } from '../../../../shared/lib/time.ts';
-import { defaultPolicy } from '../../../../shared/model/policy.ts';
+import { defaultPolicy } from '../../../../shared/model/policy/policy.ts';
 import {
   alikeServers,
   buildState,

@@ -9,8 +9,8 @@ import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { hourMs } from '../../../../shared/lib/time.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
-import type { PlanRecord } from '../../../../shared/model/plan.ts';
-import { defaultPolicy, type Policy } from '../../../../shared/model/policy.ts';
+import type { PlanRecord } from '../../../../shared/model/plan/plan.ts';
+import { defaultPolicy, type Policy } from '../../../../shared/model/policy/policy.ts';
 import {
   alikeServers,
   autoPolicy,

@@ -5,11 +5,11 @@ import { declaredShares, withShares } from '../../../../coordinator/core/declare
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { present } from '../../../../shared/lib/assert.ts';
-import type { DeclaredCluster } from '../../../../shared/model/declared-cluster.ts';
-import { exportIdOf } from '../../../../shared/model/export-ids.ts';
+import type { DeclaredCluster } from '../../../../shared/model/declared/declared-cluster.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
-import type { Share, ShareName } from '../../../../shared/model/share.ts';
-import type { ShareChanges } from '../../../../shared/model/share-intents.ts';
+import { exportIdOf } from '../../../../shared/model/share/export-ids.ts';
+import type { Share, ShareName } from '../../../../shared/model/share/share.ts';
+import type { ShareChanges } from '../../../../shared/model/share/share-intents.ts';
 import { GiB, morning } from '../../../support/clusters/cluster-builder.ts';
 import { declare } from '../../../support/clusters/declare.ts';
 import { photos, stateWith } from '../../../support/clusters/shared-volume.ts';

@@ -5,11 +5,11 @@ import { compareWithReality } from '../../../../coordinator/core/declared/compar
 import { exportCluster } from '../../../../coordinator/core/declared/export-cluster.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
-import { declarationProblems } from '../../../../shared/model/declaration-problems.ts';
-import type { DeclaredCluster, DeclaredServer } from '../../../../shared/model/declared-cluster.ts';
-import type { SlotDisk } from '../../../../shared/model/disk.ts';
+import { declarationProblems } from '../../../../shared/model/declared/declaration-problems.ts';
+import type { DeclaredCluster, DeclaredServer } from '../../../../shared/model/declared/declared-cluster.ts';
 import type { AbsolutePath } from '../../../../shared/model/names.ts';
-import type { Slot } from '../../../../shared/model/slot.ts';
+import type { SlotDisk } from '../../../../shared/model/report/disk.ts';
+import type { Slot } from '../../../../shared/model/report/slot.ts';
 import { buildState, morning, seenValue } from '../../../support/clusters/cluster-builder.ts';
 import { declare } from '../../../support/clusters/declare.ts';
 

@@ -1,7 +1,7 @@
 // What a person reads before disks are declared: what is formatted, and that nothing is taken off a disk.
 import { expect, test } from 'vitest';
 import { differencesOfSlots } from '../../../../coordinator/core/declared/compare-declarations.ts';
-import type { WithSlots } from '../../../../shared/model/declared-disks.ts';
+import type { WithSlots } from '../../../../shared/model/declared/declared-disks.ts';
 import type { AbsolutePath } from '../../../../shared/model/names.ts';
 
 const path = (text: string) => text as AbsolutePath;

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { compareWithReality } from '../../../../coordinator/core/declared/compare-with-reality.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
-import type { MountsState } from '../../../../shared/model/configuration-state.ts';
+import type { MountsState } from '../../../../shared/model/configuration/configuration-state.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
 import { alikeServers, buildState, morning, onServer } from '../../../support/clusters/cluster-builder.ts';
 import { declare } from '../../../support/clusters/declare.ts';

@@ -4,8 +4,8 @@ import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { changeShares } from '../../../../coordinator/core/declared/change-shares.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
-import type { Report } from '../../../../shared/model/report.ts';
-import type { Share } from '../../../../shared/model/share.ts';
+import type { Report } from '../../../../shared/model/report/report.ts';
+import type { Share } from '../../../../shared/model/share/share.ts';
 import {
   alikeServers,
   buildState,

@@ -3,11 +3,11 @@ import { expect, test } from 'vitest';
 import { exportCluster } from '../../../../coordinator/core/declared/export-cluster.ts';
 import { namesStillInUse } from '../../../../coordinator/core/declared/names-in-use.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
-import { declarationProblems } from '../../../../shared/model/declaration-problems.ts';
-import type { DeclaredCluster } from '../../../../shared/model/declared-cluster.ts';
+import { declarationProblems } from '../../../../shared/model/declared/declaration-problems.ts';
+import type { DeclaredCluster } from '../../../../shared/model/declared/declared-cluster.ts';
 import type { AbsolutePath, VolumeName } from '../../../../shared/model/names.ts';
-import type { NameResolution } from '../../../../shared/model/network.ts';
-import type { Report } from '../../../../shared/model/report.ts';
+import type { NameResolution } from '../../../../shared/model/report/network.ts';
+import type { Report } from '../../../../shared/model/report/report.ts';
 import {
   alikeServers,
   buildState,

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { gatewayRisks } from '../../../../coordinator/core/declared/gateway-risks.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
-import type { Share } from '../../../../shared/model/share.ts';
+import type { Share } from '../../../../shared/model/share/share.ts';
 import { morning, onServer } from '../../../support/clusters/cluster-builder.ts';
 import { hosts, seen, withReports, withWeb } from '../../../support/clusters/connected-clients.ts';
 import { photos, stateWith } from '../../../support/clusters/shared-volume.ts';

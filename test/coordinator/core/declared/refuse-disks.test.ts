@@ -2,10 +2,10 @@
 import { expect, test } from 'vitest';
 import { refusedDisks } from '../../../../coordinator/core/declared/refuse-disks.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
-import type { DeclaredCluster } from '../../../../shared/model/declared-cluster.ts';
-import type { DeclaredDisk } from '../../../../shared/model/declared-disks.ts';
-import type { SeenDisk } from '../../../../shared/model/disk.ts';
+import type { DeclaredCluster } from '../../../../shared/model/declared/declared-cluster.ts';
+import type { DeclaredDisk } from '../../../../shared/model/declared/declared-disks.ts';
 import type { AbsolutePath } from '../../../../shared/model/names.ts';
+import type { SeenDisk } from '../../../../shared/model/report/disk.ts';
 import { buildState, morning } from '../../../support/clusters/cluster-builder.ts';
 import { declare } from '../../../support/clusters/declare.ts';
 

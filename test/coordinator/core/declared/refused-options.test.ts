@@ -1,9 +1,9 @@
 // Options that Gluster refuses for a volume: all of them, or once it was started.
 import { expect, test } from 'vitest';
 import { previewDeclared } from '../../../../coordinator/core/declared/preview-declared.ts';
-import type { DeclaredCluster } from '../../../../shared/model/declared-cluster.ts';
-import { describeStep } from '../../../../shared/model/describe-step.ts';
+import type { DeclaredCluster } from '../../../../shared/model/declared/declared-cluster.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
+import { describeStep } from '../../../../shared/model/plan/describe-step.ts';
 import {
   alikeServers,
   buildState,

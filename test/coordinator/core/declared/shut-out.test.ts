@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { findShutOut } from '../../../../coordinator/core/declared/shut-out.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
-import type { DeclaredCluster } from '../../../../shared/model/declared-cluster.ts';
+import type { DeclaredCluster } from '../../../../shared/model/declared/declared-cluster.ts';
 import {
   alikeServers,
   buildState,

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { changeShares } from '../../../../coordinator/core/declared/change-shares.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
-import type { Share } from '../../../../shared/model/share.ts';
+import type { Share } from '../../../../shared/model/share/share.ts';
 import { morning } from '../../../support/clusters/cluster-builder.ts';
 import { declare } from '../../../support/clusters/declare.ts';
 import { declaring } from '../../../support/clusters/declaring.ts';

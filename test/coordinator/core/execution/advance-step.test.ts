@@ -2,10 +2,10 @@
 import { describe, expect, test } from 'vitest';
 import { nextTransition } from '../../../../coordinator/core/execution/advance-step.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
-import type { Dropped } from '../../../../shared/model/dropped.ts';
 import type { ServerName, VolumeName } from '../../../../shared/model/names.ts';
-import { defaultPolicy } from '../../../../shared/model/policy.ts';
-import type { MaintenanceWindow } from '../../../../shared/model/window.ts';
+import { defaultPolicy } from '../../../../shared/model/policy/policy.ts';
+import type { MaintenanceWindow } from '../../../../shared/model/policy/window.ts';
+import type { Dropped } from '../../../../shared/model/report/dropped.ts';
 import { autoPolicy, morning, type StateSpec } from '../../../support/clusters/cluster-builder.ts';
 import { photos, stateWith } from '../../../support/clusters/shared-volume.ts';
 import { addBrick, advance, fixLayout, poolAt } from '../../../support/plans/plan-in-flight.ts';

@@ -11,8 +11,8 @@ import { withStep } from '../../../../coordinator/core/execution/step-progress.t
 import type { StepObservation } from '../../../../coordinator/core/execution/step-rule.ts';
 import { ruleOf } from '../../../../coordinator/core/execution/step-rules.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
-import type { OutcomeKind } from '../../../../shared/model/order.ts';
-import type { PlanRecord } from '../../../../shared/model/plan.ts';
+import type { OutcomeKind } from '../../../../shared/model/plan/order.ts';
+import type { PlanRecord } from '../../../../shared/model/plan/plan.ts';
 import { morning, onServer } from '../../../support/clusters/cluster-builder.ts';
 import {
   addBrick,

@@ -4,8 +4,8 @@ import { cancelPlan } from '../../../../coordinator/core/execution/cancel-plan.t
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
 import type { PlanRequest } from '../../../../coordinator/core/plans/plan-request.ts';
 import type { ServerName, VolumeName } from '../../../../shared/model/names.ts';
-import type { PlanRecord } from '../../../../shared/model/plan.ts';
-import type { Policy } from '../../../../shared/model/policy.ts';
+import type { PlanRecord } from '../../../../shared/model/plan/plan.ts';
+import type { Policy } from '../../../../shared/model/policy/policy.ts';
 import {
   alikeServers,
   autoBalance,

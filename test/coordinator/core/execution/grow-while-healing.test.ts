@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { approvePlan } from '../../../../coordinator/core/decisions/approve-plan.ts';
 import { present } from '../../../../shared/lib/assert.ts';
-import type { Policy } from '../../../../shared/model/policy.ts';
-import type { Report } from '../../../../shared/model/report.ts';
+import type { Policy } from '../../../../shared/model/policy/policy.ts';
+import type { Report } from '../../../../shared/model/report/report.ts';
 import {
   alikeServers,
   autoBalance,

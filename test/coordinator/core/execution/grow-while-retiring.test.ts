@@ -5,7 +5,7 @@ import { approvePlan } from '../../../../coordinator/core/decisions/approve-plan
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
 import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts';
 import type { ServerName, VolumeName } from '../../../../shared/model/names.ts';
-import type { PlanRecord } from '../../../../shared/model/plan.ts';
+import type { PlanRecord } from '../../../../shared/model/plan/plan.ts';
 import {
   alikeServers,
   autoBalance,

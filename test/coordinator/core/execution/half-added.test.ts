@@ -4,7 +4,7 @@ import { whyVolumesUnknown } from '../../../../coordinator/core/cluster/unknown-
 import { isChangingPool } from '../../../../coordinator/core/execution/concurrent-plans.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { minuteMs } from '../../../../shared/lib/time.ts';
-import type { Outcome } from '../../../../shared/model/order.ts';
+import type { Outcome } from '../../../../shared/model/plan/order.ts';
 import { addBrick, advance, poolAt } from '../../../support/plans/plan-in-flight.ts';
 import { stateOf } from '../../../support/plans/simulated-pool.ts';
 import { listsBricks } from '../../../support/reports/section-changes.ts';

@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { progressOf } from '../../../../coordinator/core/execution/job-progress.ts';
 import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
-import type { PlanRecord, StepProgress } from '../../../../shared/model/plan.ts';
-import type { Step } from '../../../../shared/model/step.ts';
+import type { PlanRecord, StepProgress } from '../../../../shared/model/plan/plan.ts';
+import type { Step } from '../../../../shared/model/plan/step.ts';
 import {
   alikeServers,
   buildState,

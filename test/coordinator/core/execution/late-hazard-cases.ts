@@ -1,7 +1,8 @@
 // The plans and the hazards of late-hazards.test.ts.
-import type { Filesystem } from '../../../../shared/model/filesystem.ts';
-import type { Report } from '../../../../shared/model/report.ts';
-import type { StepKind } from '../../../../shared/model/step.ts';
+
+import type { StepKind } from '../../../../shared/model/plan/step.ts';
+import type { Filesystem } from '../../../../shared/model/report/filesystem.ts';
+import type { Report } from '../../../../shared/model/report/report.ts';
 import {
   alikeServers,
   type ClusterSpec,

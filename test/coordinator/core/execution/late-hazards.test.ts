@@ -4,7 +4,7 @@ import { startPlan, whyNotStarted } from '../../../../coordinator/core/decisions
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
 import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
-import type { PlanRecord } from '../../../../shared/model/plan.ts';
+import type { PlanRecord } from '../../../../shared/model/plan/plan.ts';
 import type { StateSpec } from '../../../support/clusters/cluster-builder.ts';
 import {
   activate,

@@ -1,7 +1,7 @@
 // How long an order is taken to be under way: what no server can outlast, or what its outcome says.
 import { expect, test } from 'vitest';
 import { latestPossibleEnd } from '../../../../coordinator/core/execution/latest-possible-end.ts';
-import type { Outcome } from '../../../../shared/model/order.ts';
+import type { Outcome } from '../../../../shared/model/plan/order.ts';
 
 const deadline = 1_000_000;
 

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { cancelPlan } from '../../../../coordinator/core/execution/cancel-plan.ts';
 import { ordersToSend } from '../../../../coordinator/core/execution/orders-to-send.ts';
 import { assert } from '../../../../shared/lib/assert.ts';
-import { defaultClusterIntent } from '../../../../shared/model/cluster-intent.ts';
+import { defaultClusterIntent } from '../../../../shared/model/policy/cluster-intent.ts';
 import { alikeServers, autoPolicy, type StateSpec } from '../../../support/clusters/cluster-builder.ts';
 import { fillingCluster, policies, recordOf } from '../../../support/plans/plan-in-flight.ts';
 import {

@@ -2,9 +2,9 @@
 import { describe, expect, test } from 'vitest';
 import { cancelPlan } from '../../../../coordinator/core/execution/cancel-plan.ts';
 import { pausePlan, resumePlan } from '../../../../coordinator/core/execution/pause-plan.ts';
-import { defaultClusterIntent } from '../../../../shared/model/cluster-intent.ts';
 import type { PlanId } from '../../../../shared/model/names.ts';
-import type { PlanRecord } from '../../../../shared/model/plan.ts';
+import type { PlanRecord } from '../../../../shared/model/plan/plan.ts';
+import { defaultClusterIntent } from '../../../../shared/model/policy/cluster-intent.ts';
 import {
   addBrick,
   fillingCluster,

@@ -4,8 +4,8 @@ import { approvePlan } from '../../../../coordinator/core/decisions/approve-plan
 import { isChangingPool } from '../../../../coordinator/core/execution/concurrent-plans.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { hourMs } from '../../../../shared/lib/time.ts';
-import type { DirectoryJob } from '../../../../shared/model/directory-job.ts';
-import type { Report } from '../../../../shared/model/report.ts';
+import type { DirectoryJob } from '../../../../shared/model/report/directory-job.ts';
+import type { Report } from '../../../../shared/model/report/report.ts';
 import { GiB, onServer, type StateSpec } from '../../../support/clusters/cluster-builder.ts';
 import { cluster, uneven } from '../../../support/plans/decided-growth.ts';
 import {

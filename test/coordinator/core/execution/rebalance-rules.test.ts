@@ -1,8 +1,8 @@
 // When a fix-layout is over: by the reports of every server with a brick, and by a task of its own time.
 import { expect, test } from 'vitest';
 import { cancelPlan } from '../../../../coordinator/core/execution/cancel-plan.ts';
-import type { Report } from '../../../../shared/model/report.ts';
-import type { Volume } from '../../../../shared/model/volume.ts';
+import type { Report } from '../../../../shared/model/report/report.ts';
+import type { Volume } from '../../../../shared/model/volume/volume.ts';
 import {
   type ClusterSpec,
   morning,

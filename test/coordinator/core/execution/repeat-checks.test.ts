@@ -8,7 +8,7 @@ import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts
 import type { Preview } from '../../../../coordinator/core/plans/goal-rule.ts';
 import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
-import type { PlanRecord } from '../../../../shared/model/plan.ts';
+import type { PlanRecord } from '../../../../shared/model/plan/plan.ts';
 import { alikeServers, buildState, morning } from '../../../support/clusters/cluster-builder.ts';
 import { hosts, withConnected } from '../../../support/clusters/connected-clients.ts';
 import { photos, stateWith } from '../../../support/clusters/shared-volume.ts';

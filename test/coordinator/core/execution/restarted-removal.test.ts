@@ -1,7 +1,7 @@
 // A removal whose task fails without a failed file is started again.
 import { expect, test } from 'vitest';
-import { seen } from '../../../../shared/model/section.ts';
-import type { Volume } from '../../../../shared/model/volume.ts';
+import { seen } from '../../../../shared/model/report/section.ts';
+import type { Volume } from '../../../../shared/model/volume/volume.ts';
 import type { StateSpec } from '../../../support/clusters/cluster-builder.ts';
 import { ordered, removalApproved, run } from '../../../support/plans/removal-in-flight.ts';
 import { answer, finishRebalances, type SimulatedPool } from '../../../support/plans/simulated-pool.ts';

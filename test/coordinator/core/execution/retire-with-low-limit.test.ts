@@ -6,8 +6,8 @@ import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts
 import type { PlanRequest } from '../../../../coordinator/core/plans/plan-request.ts';
 import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts';
 import type { ServerName, VolumeName } from '../../../../shared/model/names.ts';
-import type { PlanRecord } from '../../../../shared/model/plan.ts';
-import { defaultPolicy, type Policy } from '../../../../shared/model/policy.ts';
+import type { PlanRecord } from '../../../../shared/model/plan/plan.ts';
+import { defaultPolicy, type Policy } from '../../../../shared/model/policy/policy.ts';
 import {
   alikeServers,
   type ClusterSpec,

@@ -6,8 +6,8 @@ import { stepRules } from '../../../../coordinator/core/execution/step-rules.ts'
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
-import { type BrickReplica, parseTarget } from '../../../../shared/model/replication.ts';
-import type { Step } from '../../../../shared/model/step.ts';
+import type { Step } from '../../../../shared/model/plan/step.ts';
+import { type BrickReplica, parseTarget } from '../../../../shared/model/report/replication.ts';
 import { uuidOf } from '../../../support/clusters/build-gluster.ts';
 import {
   alikeServers,

@@ -5,9 +5,9 @@ import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts
 import { hashPlan } from '../../../../coordinator/core/plans/hash-plan.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
-import type { Plan } from '../../../../shared/model/plan.ts';
-import type { Policy } from '../../../../shared/model/policy.ts';
-import type { StepOf } from '../../../../shared/model/step.ts';
+import type { Plan } from '../../../../shared/model/plan/plan.ts';
+import type { StepOf } from '../../../../shared/model/plan/step.ts';
+import type { Policy } from '../../../../shared/model/policy/policy.ts';
 import { autoPolicy, buildState, morning } from '../../../support/clusters/cluster-builder.ts';
 import { fillingCluster, recordOf } from '../../../support/plans/plan-in-flight.ts';
 import { wide } from '../../../support/plans/removal-in-flight.ts';

@@ -1,8 +1,8 @@
 // For how long a plan waits for others: from when its step was last seen at work, on the watch of one coordinator.
 import { describe, expect, test } from 'vitest';
 import { beginMaintenance } from '../../../../coordinator/core/maintenance/follow-maintenance.ts';
-import { defaultClusterIntent } from '../../../../shared/model/cluster-intent.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
+import { defaultClusterIntent } from '../../../../shared/model/policy/cluster-intent.ts';
 import type { StateSpec } from '../../../support/clusters/cluster-builder.ts';
 import { addBrick, advance, fixLayout, poolAt, recordOf } from '../../../support/plans/plan-in-flight.ts';
 import { apply } from '../../../support/plans/simulated-pool.ts';

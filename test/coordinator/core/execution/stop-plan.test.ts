@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { stepsToStop } from '../../../../coordinator/core/execution/stop-plan.ts';
 import { untouchedStep } from '../../../../coordinator/core/plans/propose-plan.ts';
 import type { VolumeId } from '../../../../shared/model/names.ts';
-import type { Step, StepOf } from '../../../../shared/model/step.ts';
+import type { Step, StepOf } from '../../../../shared/model/plan/step.ts';
 import { onServer, seenValue } from '../../../support/clusters/cluster-builder.ts';
 import { recordOf } from '../../../support/plans/plan-in-flight.ts';
 import {

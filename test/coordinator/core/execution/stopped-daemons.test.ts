@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { daemonsToStart } from '../../../../coordinator/core/execution/stopped-daemons.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
-import type { Report } from '../../../../shared/model/report.ts';
-import type { StepOf } from '../../../../shared/model/step.ts';
+import type { StepOf } from '../../../../shared/model/plan/step.ts';
+import type { Report } from '../../../../shared/model/report/report.ts';
 import {
   alikeServers,
   onServer,

@@ -5,8 +5,8 @@ import { unhealed, whyHealsPending } from '../../../../coordinator/core/gates/he
 import { closedGrowthGates } from '../../../../coordinator/core/gates/volume-gates.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { present } from '../../../../shared/lib/assert.ts';
-import type { Brick } from '../../../../shared/model/brick.ts';
-import type { Report } from '../../../../shared/model/report.ts';
+import type { Brick } from '../../../../shared/model/report/brick.ts';
+import type { Report } from '../../../../shared/model/report/report.ts';
 import { alikeServers, buildState, morning } from '../../../support/clusters/cluster-builder.ts';
 import { bricks } from '../../../support/reports/section-changes.ts';
 

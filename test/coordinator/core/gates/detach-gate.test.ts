@@ -5,7 +5,7 @@ import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts
 import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
-import type { Report } from '../../../../shared/model/report.ts';
+import type { Report } from '../../../../shared/model/report/report.ts';
 import { uuidOf } from '../../../support/clusters/build-gluster.ts';
 import {
   alikeServers,

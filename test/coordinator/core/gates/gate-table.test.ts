@@ -18,13 +18,13 @@ import {
   type VolumeQuestion,
   volumeGates,
 } from '../../../../coordinator/core/gates/volume-gates.ts';
-import { findBrick } from '../../../../coordinator/core/membership/brick-in-set.ts';
+import { findBrick } from '../../../../coordinator/core/redundancy/brick-in-set.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { present } from '../../../../shared/lib/assert.ts';
-import type { NewBrick } from '../../../../shared/model/goal.ts';
 import type { AbsolutePath, ServerName } from '../../../../shared/model/names.ts';
-import type { Report } from '../../../../shared/model/report.ts';
-import type { VolumeKind } from '../../../../shared/model/volume.ts';
+import type { NewBrick } from '../../../../shared/model/plan/goal.ts';
+import type { Report } from '../../../../shared/model/report/report.ts';
+import type { VolumeKind } from '../../../../shared/model/volume/volume.ts';
 import {
   alikeServers,
   buildState,

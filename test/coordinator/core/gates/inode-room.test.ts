@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { closedRebalanceGates } from '../../../../coordinator/core/gates/rebalance-gates.ts';
 import { closedShrinkGates } from '../../../../coordinator/core/gates/shrink-gates.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
-import { defaultPolicy } from '../../../../shared/model/policy.ts';
+import { defaultPolicy } from '../../../../shared/model/policy/policy.ts';
 import {
   alikeServers,
   buildState,

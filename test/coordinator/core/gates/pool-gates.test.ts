@@ -1,10 +1,10 @@
 // The gates that are about the servers of a pool alone; those that a volume's tests reach are not repeated here.
 import { expect, test } from 'vitest';
 import { closedPoolGates } from '../../../../coordinator/core/gates/pool-gates.ts';
-import { poolWith } from '../../../../coordinator/core/membership/pool.ts';
+import { poolWith } from '../../../../coordinator/core/pool/pool.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
-import type { Filesystem } from '../../../../shared/model/filesystem.ts';
 import type { AbsolutePath, PeerUuid } from '../../../../shared/model/names.ts';
+import type { Filesystem } from '../../../../shared/model/report/filesystem.ts';
 import {
   alikeServers,
   buildState,

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { approvePlan } from '../../../../coordinator/core/decisions/approve-plan.ts';
 import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts';
-import type { Report } from '../../../../shared/model/report.ts';
+import type { Report } from '../../../../shared/model/report/report.ts';
 import {
   alikeServers,
   type ClusterSpec,

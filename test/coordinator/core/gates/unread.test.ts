@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { closedGates } from '../../../../coordinator/core/gates/volume-gates.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
-import type { Gluster, Unread } from '../../../../shared/model/gluster.ts';
+import type { Gluster, Unread } from '../../../../shared/model/report/gluster.ts';
 import { alikeServers, buildState, morning, onServer } from '../../../support/clusters/cluster-builder.ts';
 import { gluster } from '../../../support/reports/section-changes.ts';
 

@@ -5,7 +5,7 @@ import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { closedGates } from '../../../../coordinator/core/gates/volume-gates.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
-import type { Report } from '../../../../shared/model/report.ts';
+import type { Report } from '../../../../shared/model/report/report.ts';
 import {
   alikeServers,
   autoPolicy,

@@ -7,12 +7,12 @@ import { hashPlan } from '../../../../coordinator/core/plans/hash-plan.ts';
 import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { present } from '../../../../shared/lib/assert.ts';
-import type { DeclaredCluster } from '../../../../shared/model/declared-cluster.ts';
-import type { DeclaredVolume } from '../../../../shared/model/declared-volumes.ts';
-import { describeStep } from '../../../../shared/model/describe-step.ts';
+import type { DeclaredCluster } from '../../../../shared/model/declared/declared-cluster.ts';
+import type { DeclaredVolume } from '../../../../shared/model/declared/declared-volumes.ts';
 import type { AbsolutePath, VolumeName } from '../../../../shared/model/names.ts';
-import { defaultPolicy } from '../../../../shared/model/policy.ts';
-import type { Step } from '../../../../shared/model/step.ts';
+import { describeStep } from '../../../../shared/model/plan/describe-step.ts';
+import type { Step } from '../../../../shared/model/plan/step.ts';
+import { defaultPolicy } from '../../../../shared/model/policy/policy.ts';
 import {
   alikeServers,
   buildState,

@@ -5,11 +5,11 @@ import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts
 import { hashPlan } from '../../../../coordinator/core/plans/hash-plan.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { present } from '../../../../shared/lib/assert.ts';
-import type { DeclaredCluster } from '../../../../shared/model/declared-cluster.ts';
-import { describeStep } from '../../../../shared/model/describe-step.ts';
+import type { DeclaredCluster } from '../../../../shared/model/declared/declared-cluster.ts';
 import type { PeerUuid, ServerName } from '../../../../shared/model/names.ts';
-import { defaultPolicy } from '../../../../shared/model/policy.ts';
-import type { Step } from '../../../../shared/model/step.ts';
+import { describeStep } from '../../../../shared/model/plan/describe-step.ts';
+import type { Step } from '../../../../shared/model/plan/step.ts';
+import { defaultPolicy } from '../../../../shared/model/policy/policy.ts';
 import {
   alikeServers,
   buildState,

@@ -7,9 +7,9 @@ import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts
 import type { PlanRequest } from '../../../../coordinator/core/plans/plan-request.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { AbsolutePath, HostName, ServerName, VolumeName } from '../../../../shared/model/names.ts';
-import { Plan } from '../../../../shared/model/plan.ts';
-import { defaultPolicy } from '../../../../shared/model/policy.ts';
-import type { Report } from '../../../../shared/model/report.ts';
+import { Plan } from '../../../../shared/model/plan/plan.ts';
+import { defaultPolicy } from '../../../../shared/model/policy/policy.ts';
+import type { Report } from '../../../../shared/model/report/report.ts';
 import { alikeServers, buildState, morning, seenValue } from '../../../support/clusters/cluster-builder.ts';
 
 const long = 'x'.repeat(255) as VolumeName;

@@ -2,11 +2,11 @@
 import { expect, test } from 'vitest';
 import type { DiskSupply } from '../../../../coordinator/core/cluster/disk-supply.ts';
 import { consentsIn, previewDeclared } from '../../../../coordinator/core/declared/preview-declared.ts';
-import type { DeclaredCluster } from '../../../../shared/model/declared-cluster.ts';
-import type { DeclaredVolume } from '../../../../shared/model/declared-volumes.ts';
-import { describeStep } from '../../../../shared/model/describe-step.ts';
+import type { DeclaredCluster } from '../../../../shared/model/declared/declared-cluster.ts';
+import type { DeclaredVolume } from '../../../../shared/model/declared/declared-volumes.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
-import type { ProvidedDisk } from '../../../../shared/model/provided-disk.ts';
+import { describeStep } from '../../../../shared/model/plan/describe-step.ts';
+import type { ProvidedDisk } from '../../../../shared/model/plan/provided-disk.ts';
 import {
   alikeServers,
   buildState,

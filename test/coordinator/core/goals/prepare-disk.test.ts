@@ -6,13 +6,13 @@ import { previewDeclared } from '../../../../coordinator/core/declared/preview-d
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
 import { hashPlan } from '../../../../coordinator/core/plans/hash-plan.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
-import type { DeclaredCluster, DeclaredServer } from '../../../../shared/model/declared-cluster.ts';
-import { describeStep } from '../../../../shared/model/describe-step.ts';
-import type { SlotDisk } from '../../../../shared/model/disk.ts';
+import type { DeclaredCluster, DeclaredServer } from '../../../../shared/model/declared/declared-cluster.ts';
 import type { AbsolutePath, ServerName, VolumeName } from '../../../../shared/model/names.ts';
-import { defaultPolicy } from '../../../../shared/model/policy.ts';
-import type { Report } from '../../../../shared/model/report.ts';
-import type { Step } from '../../../../shared/model/step.ts';
+import { describeStep } from '../../../../shared/model/plan/describe-step.ts';
+import type { Step } from '../../../../shared/model/plan/step.ts';
+import { defaultPolicy } from '../../../../shared/model/policy/policy.ts';
+import type { SlotDisk } from '../../../../shared/model/report/disk.ts';
+import type { Report } from '../../../../shared/model/report/report.ts';
 import {
   buildState,
   type ClusterSpec,

@@ -7,9 +7,9 @@ import type { Preview } from '../../../../coordinator/core/plans/goal-rule.ts';
 import { policiesOf } from '../../../../coordinator/core/plans/policy-of.ts';
 import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
-import type { Order } from '../../../../shared/model/order.ts';
-import type { Plan } from '../../../../shared/model/plan.ts';
-import { dataBricksPerSubvolume } from '../../../../shared/model/volume.ts';
+import type { Order } from '../../../../shared/model/plan/order.ts';
+import type { Plan } from '../../../../shared/model/plan/plan.ts';
+import { dataBricksPerSubvolume } from '../../../../shared/model/volume/volume.ts';
 import { buildState, morning, type StateSpec } from '../../../support/clusters/cluster-builder.ts';
 import { quiet } from '../../../support/plans/replacement-cases.ts';
 import {

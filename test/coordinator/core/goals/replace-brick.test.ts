@@ -4,11 +4,11 @@ import { checkPlan } from '../../../../coordinator/core/decisions/approve-plan.t
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
 import { hashPlan } from '../../../../coordinator/core/plans/hash-plan.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
-import { type NewBrick, placeOf } from '../../../../shared/model/goal.ts';
 import type { AbsolutePath, ServerName, VolumeName } from '../../../../shared/model/names.ts';
-import type { Plan } from '../../../../shared/model/plan.ts';
-import { defaultPolicy } from '../../../../shared/model/policy.ts';
-import type { Step } from '../../../../shared/model/step.ts';
+import { type NewBrick, placeOf } from '../../../../shared/model/plan/goal.ts';
+import type { Plan } from '../../../../shared/model/plan/plan.ts';
+import type { Step } from '../../../../shared/model/plan/step.ts';
+import { defaultPolicy } from '../../../../shared/model/policy/policy.ts';
 import {
   alikeServers,
   buildState,

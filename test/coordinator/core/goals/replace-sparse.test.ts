@@ -4,7 +4,7 @@ import { checkPlan } from '../../../../coordinator/core/decisions/approve-plan.t
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
-import { defaultPolicy } from '../../../../shared/model/policy.ts';
+import { defaultPolicy } from '../../../../shared/model/policy/policy.ts';
 import {
   alikeServers,
   buildState,

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { approvePlan } from '../../../../coordinator/core/decisions/approve-plan.ts';
 import { cancelPlan } from '../../../../coordinator/core/execution/cancel-plan.ts';
 import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts';
-import type { Step } from '../../../../shared/model/step.ts';
+import type { Step } from '../../../../shared/model/plan/step.ts';
 import { morning, type StateSpec } from '../../../support/clusters/cluster-builder.ts';
 import {
   bricksOn,

@@ -6,7 +6,7 @@ import { plannedPlaces } from '../../../../coordinator/core/placement/reservatio
 import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
-import { defaultPolicy } from '../../../../shared/model/policy.ts';
+import { defaultPolicy } from '../../../../shared/model/policy/policy.ts';
 import { alikeServers, buildState, morning } from '../../../support/clusters/cluster-builder.ts';
 
 /** Ten volumes take turns on two disks, and each new copy has one disk. With two copies, the whole subvolume moves. */

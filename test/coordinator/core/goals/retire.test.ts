@@ -5,12 +5,12 @@ import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts
 import { hashPlan } from '../../../../coordinator/core/plans/hash-plan.ts';
 import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
-import { defaultClusterIntent } from '../../../../shared/model/cluster-intent.ts';
 import type { AbsolutePath, ServerName } from '../../../../shared/model/names.ts';
-import type { Plan } from '../../../../shared/model/plan.ts';
-import { defaultPolicy } from '../../../../shared/model/policy.ts';
-import type { Report } from '../../../../shared/model/report.ts';
-import type { Step } from '../../../../shared/model/step.ts';
+import type { Plan } from '../../../../shared/model/plan/plan.ts';
+import type { Step } from '../../../../shared/model/plan/step.ts';
+import { defaultClusterIntent } from '../../../../shared/model/policy/cluster-intent.ts';
+import { defaultPolicy } from '../../../../shared/model/policy/policy.ts';
+import type { Report } from '../../../../shared/model/report/report.ts';
 import { uuidOf } from '../../../support/clusters/build-gluster.ts';
 import {
   alikeServers,

@@ -1,18 +1,18 @@
 // The plan that gives a volume its shares: its steps and their order, what of auth.allow stays, and what remains of deleted shares.
 import { describe, expect, test } from 'vitest';
+import { accessToSet } from '../../../../coordinator/core/clients/share-access.ts';
 import { startPlan } from '../../../../coordinator/core/decisions/approve-plan.ts';
 import { settleShares } from '../../../../coordinator/core/declared/share-work.ts';
 import { advancePlan } from '../../../../coordinator/core/execution/advance-plan.ts';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
-import { accessToSet } from '../../../../coordinator/core/membership/share-access.ts';
 import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { present } from '../../../../shared/lib/assert.ts';
-import type { Declaration } from '../../../../shared/model/declared-cluster.ts';
-import { describeStep } from '../../../../shared/model/describe-step.ts';
+import type { Declaration } from '../../../../shared/model/declared/declared-cluster.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
-import type { ShareName } from '../../../../shared/model/share.ts';
+import { describeStep } from '../../../../shared/model/plan/describe-step.ts';
+import type { ShareName } from '../../../../shared/model/share/share.ts';
 import { alikeServers, buildState, GiB, morning } from '../../../support/clusters/cluster-builder.ts';
 import { declare } from '../../../support/clusters/declare.ts';
 import { photos, stateWith } from '../../../support/clusters/shared-volume.ts';

@@ -6,10 +6,10 @@ import { hashPlan } from '../../../../coordinator/core/plans/hash-plan.ts';
 import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
-import type { Plan } from '../../../../shared/model/plan.ts';
-import { defaultPolicy } from '../../../../shared/model/policy.ts';
-import type { Report } from '../../../../shared/model/report.ts';
-import type { Step } from '../../../../shared/model/step.ts';
+import type { Plan } from '../../../../shared/model/plan/plan.ts';
+import type { Step } from '../../../../shared/model/plan/step.ts';
+import { defaultPolicy } from '../../../../shared/model/policy/policy.ts';
+import type { Report } from '../../../../shared/model/report/report.ts';
 import {
   alikeServers,
   buildState,

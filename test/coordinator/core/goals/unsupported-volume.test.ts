@@ -3,9 +3,9 @@ import { expect, test } from 'vitest';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
 import type { PlanRequest } from '../../../../coordinator/core/plans/plan-request.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
-import type { BrickName } from '../../../../shared/model/goal.ts';
 import type { ServerName, VolumeName } from '../../../../shared/model/names.ts';
-import type { Report } from '../../../../shared/model/report.ts';
+import type { BrickName } from '../../../../shared/model/plan/goal.ts';
+import type { Report } from '../../../../shared/model/report/report.ts';
 import {
   alikeServers,
   autoPolicy,

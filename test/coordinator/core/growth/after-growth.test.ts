@@ -1,6 +1,6 @@
 // What follows add-brick: a fix of the layout, or a rebalance where it is needed and safe.
 import { describe, expect, test } from 'vitest';
-import type { Policy } from '../../../../shared/model/policy.ts';
+import type { Policy } from '../../../../shared/model/policy/policy.ts';
 import { autoBalance, autoPolicy, onServer, seenValue } from '../../../support/clusters/cluster-builder.ts';
 import { fillingCluster } from '../../../support/plans/plan-in-flight.ts';
 import { createPool, runToEnd } from '../../../support/plans/simulated-pool.ts';

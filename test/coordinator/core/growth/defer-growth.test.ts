@@ -5,7 +5,7 @@ import { decideGrowth } from '../../../../coordinator/core/decisions/decide-grow
 import { noHistory } from '../../../../coordinator/core/forecast/fold-history.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { hourMs } from '../../../../shared/lib/time.ts';
-import type { Decision } from '../../../../shared/model/decision.ts';
+import type { Decision } from '../../../../shared/model/policy/decision.ts';
 import {
   buildState,
   GiB,

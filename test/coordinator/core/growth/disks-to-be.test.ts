@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { DiskSupply } from '../../../../coordinator/core/cluster/disk-supply.ts';
 import { disksFor } from '../../../../coordinator/core/growth/disks-to-be.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
-import type { ProvidedDisk } from '../../../../shared/model/provided-disk.ts';
+import type { ProvidedDisk } from '../../../../shared/model/plan/provided-disk.ts';
 import { buildState, GiB, morning } from '../../../support/clusters/cluster-builder.ts';
 import { diskSupply, providedDisk } from '../../../support/clusters/disk-supply.ts';
 import { cluster as clusterSpec } from '../../../support/plans/decided-growth.ts';

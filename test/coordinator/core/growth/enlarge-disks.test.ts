@@ -12,11 +12,11 @@ import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts'
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { present } from '../../../../shared/lib/assert.ts';
 import { dayMs, hourMs } from '../../../../shared/lib/time.ts';
-import { describeStep } from '../../../../shared/model/describe-step.ts';
-import { describeGoal } from '../../../../shared/model/goal.ts';
 import type { AbsolutePath, VolumeName } from '../../../../shared/model/names.ts';
-import { defaultPolicy, type Policy } from '../../../../shared/model/policy.ts';
-import type { ProvidedDisk } from '../../../../shared/model/provided-disk.ts';
+import { describeStep } from '../../../../shared/model/plan/describe-step.ts';
+import { describeGoal } from '../../../../shared/model/plan/goal.ts';
+import type { ProvidedDisk } from '../../../../shared/model/plan/provided-disk.ts';
+import { defaultPolicy, type Policy } from '../../../../shared/model/policy/policy.ts';
 import { autoPolicy, buildState, GiB, morning } from '../../../support/clusters/cluster-builder.ts';
 import type { DiskSpec } from '../../../support/clusters/disk-spec.ts';
 import { diskSupply, providedDisk } from '../../../support/clusters/disk-supply.ts';

@@ -5,7 +5,7 @@ import { type SubvolumeKey, shareKey } from '../../../../coordinator/core/cluste
 import type { Forecast } from '../../../../coordinator/core/forecast/forecast-full.ts';
 import { forecastPromise, forecastShare } from '../../../../coordinator/core/growth/forecast-shares.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
-import { defaultPolicy } from '../../../../shared/model/policy.ts';
+import { defaultPolicy } from '../../../../shared/model/policy/policy.ts';
 import { volumeIdOf } from '../../../support/clusters/build-gluster.ts';
 import { GiB, morning } from '../../../support/clusters/cluster-builder.ts';
 import { historyOf } from '../../../support/clusters/history-of.ts';

@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts';
 import type { PlanId, VolumeName } from '../../../../shared/model/names.ts';
-import type { PlanRecord } from '../../../../shared/model/plan.ts';
-import type { StepKind } from '../../../../shared/model/step.ts';
+import type { PlanRecord } from '../../../../shared/model/plan/plan.ts';
+import type { StepKind } from '../../../../shared/model/plan/step.ts';
 import { alikeServers, buildState, morning } from '../../../support/clusters/cluster-builder.ts';
 import { uneven } from '../../../support/plans/decided-growth.ts';
 import { previewGrowthAt } from '../../../support/plans/preview-growth-at.ts';

@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
-import { describeStep } from '../../../../shared/model/describe-step.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
+import { describeStep } from '../../../../shared/model/plan/describe-step.ts';
 import {
   alikeServers,
   autoPolicy,

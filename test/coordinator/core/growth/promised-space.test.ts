@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { changeShares } from '../../../../coordinator/core/declared/change-shares.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
-import type { Share, ShareName } from '../../../../shared/model/share.ts';
+import type { Share, ShareName } from '../../../../shared/model/share/share.ts';
 import { alikeServers, buildState, GiB, morning } from '../../../support/clusters/cluster-builder.ts';
 import { photos } from '../../../support/clusters/shared-volume.ts';
 

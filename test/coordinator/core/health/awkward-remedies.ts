@@ -1,7 +1,7 @@
 // Every remedy of the catalogue, with values that a shell, a terminal or a chat could misread.
 import { makeFinding } from '../../../../coordinator/core/health/make-finding.ts';
-import { type Finding, findingCatalogue, findingCodes } from '../../../../shared/model/finding.ts';
-import type { FindingKind } from '../../../../shared/model/finding-catalogue/finding-kind.ts';
+import type { FindingKind } from '../../../../shared/model/findings/catalogue/finding-kind.ts';
+import { type Finding, findingCatalogue, findingCodes } from '../../../../shared/model/findings/finding.ts';
 
 export const awkwardValues = [
   '/mnt/team files',

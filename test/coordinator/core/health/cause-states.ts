@@ -2,9 +2,9 @@
 
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
-import type { Brick } from '../../../../shared/model/brick.ts';
 import type { PeerUuid, ServerName } from '../../../../shared/model/names.ts';
-import type { Report } from '../../../../shared/model/report.ts';
+import type { Brick } from '../../../../shared/model/report/brick.ts';
+import type { Report } from '../../../../shared/model/report/report.ts';
 import {
   alikeServers,
   type ClusterSpec,

@@ -4,10 +4,10 @@ import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { healthOf } from '../../../../coordinator/core/health/health-of.ts';
 import { makeFinding } from '../../../../coordinator/core/health/make-finding.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
-import { type Finding, findingCatalogue, findingCodes } from '../../../../shared/model/finding.ts';
+import { type Finding, findingCatalogue, findingCodes } from '../../../../shared/model/findings/finding.ts';
 import type { PlanId, VolumeName } from '../../../../shared/model/names.ts';
-import type { PlanRecord } from '../../../../shared/model/plan.ts';
-import type { Report } from '../../../../shared/model/report.ts';
+import type { PlanRecord } from '../../../../shared/model/plan/plan.ts';
+import type { Report } from '../../../../shared/model/report/report.ts';
 import {
   autoPolicy,
   buildState,

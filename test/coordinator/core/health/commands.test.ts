@@ -2,10 +2,10 @@
 import { expect, test } from 'vitest';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
-import { findingCatalogue } from '../../../../shared/model/finding.ts';
-import type { Gluster, Unread } from '../../../../shared/model/gluster.ts';
-import type { Report } from '../../../../shared/model/report.ts';
-import { splitRemedy } from '../../../../shared/model/split-remedy.ts';
+import { findingCatalogue } from '../../../../shared/model/findings/finding.ts';
+import { splitRemedy } from '../../../../shared/model/findings/split-remedy.ts';
+import type { Gluster, Unread } from '../../../../shared/model/report/gluster.ts';
+import type { Report } from '../../../../shared/model/report/report.ts';
 import { buildState, morning, onServer, seenValue } from '../../../support/clusters/cluster-builder.ts';
 import { listsBricks } from '../../../support/reports/section-changes.ts';
 import { all, bricks, type Change } from './cause-states.ts';

@@ -7,10 +7,10 @@ import type {
   ConfigurationState,
   FirewallState,
   HostsState,
-} from '../../../../shared/model/configuration-state.ts';
-import type { DeclaredCluster } from '../../../../shared/model/declared-cluster.ts';
+} from '../../../../shared/model/configuration/configuration-state.ts';
+import type { DeclaredCluster } from '../../../../shared/model/declared/declared-cluster.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
-import type { Report } from '../../../../shared/model/report.ts';
+import type { Report } from '../../../../shared/model/report/report.ts';
 import { buildState, morning, seenValue } from '../../../support/clusters/cluster-builder.ts';
 import { declare } from '../../../support/clusters/declare.ts';
 import { clusterWith, found, seen } from './finding-cases.ts';

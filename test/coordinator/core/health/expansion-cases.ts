@@ -1,5 +1,5 @@
 // What is found about deleted files that are still open, and about the protection of directories.
-import type { DirectoryJob } from '../../../../shared/model/directory-job.ts';
+import type { DirectoryJob } from '../../../../shared/model/report/directory-job.ts';
 import { buildState, GiB, onServer } from '../../../support/clusters/cluster-builder.ts';
 import { bricks, gluster } from '../../../support/reports/section-changes.ts';
 import { clusterWith, type findingCases, found } from './finding-cases.ts';

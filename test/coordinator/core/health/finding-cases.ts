@@ -3,9 +3,9 @@
 import { expect } from 'vitest';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
-import { defaultClusterIntent } from '../../../../shared/model/cluster-intent.ts';
-import type { NameResolution } from '../../../../shared/model/network.ts';
-import type { Report } from '../../../../shared/model/report.ts';
+import { defaultClusterIntent } from '../../../../shared/model/policy/cluster-intent.ts';
+import type { NameResolution } from '../../../../shared/model/report/network.ts';
+import type { Report } from '../../../../shared/model/report/report.ts';
 import {
   alikeServers,
   autoPolicy,

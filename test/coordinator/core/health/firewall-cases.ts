@@ -1,7 +1,7 @@
 // Cases of collect-findings.test.ts about rules of firewalls of any origin: those that surely drop what Gluster needs, and those
 // that only may, which are named where the mesh finds a way blocked and nowhere else.
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
-import type { FirewallBlock } from '../../../../shared/model/firewall.ts';
+import type { FirewallBlock } from '../../../../shared/model/report/firewall.ts';
 import { buildState, onServer } from '../../../support/clusters/cluster-builder.ts';
 import { type ChangeReading, meshViews, unreachable } from '../../../support/reports/mesh-views.ts';
 import { clusterWith, found, seen } from './finding-cases.ts';

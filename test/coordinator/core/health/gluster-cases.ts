@@ -1,6 +1,6 @@
 // What each finding about GlusterFS itself, and about the clocks that it works by, follows from.
-import type { Gluster } from '../../../../shared/model/gluster.ts';
-import type { Volume } from '../../../../shared/model/volume.ts';
+import type { Gluster } from '../../../../shared/model/report/gluster.ts';
+import type { Volume } from '../../../../shared/model/volume/volume.ts';
 import { buildState, morning, onServer, seenValue } from '../../../support/clusters/cluster-builder.ts';
 import { freePorts, tlsProblem } from '../../../support/reports/section-changes.ts';
 import { clusterWith, type findingCases, found, seen, withChange } from './finding-cases.ts';

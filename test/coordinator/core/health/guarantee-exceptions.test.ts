@@ -4,9 +4,9 @@ import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { previewGrowth } from '../../../../coordinator/core/growth/preview-growth.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
-import { defaultClusterIntent } from '../../../../shared/model/cluster-intent.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
-import type { Policy } from '../../../../shared/model/policy.ts';
+import { defaultClusterIntent } from '../../../../shared/model/policy/cluster-intent.ts';
+import type { Policy } from '../../../../shared/model/policy/policy.ts';
 import {
   alikeServers,
   autoBalance,

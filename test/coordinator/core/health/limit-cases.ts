@@ -1,9 +1,9 @@
 // What each finding about a list that is as long as it may be follows from.
 import { serverFindings } from '../../../../coordinator/core/health/server-findings.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
-import { mostBricks } from '../../../../shared/model/brick.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
-import type { ListeningPort } from '../../../../shared/model/network.ts';
+import { mostBricks } from '../../../../shared/model/report/brick.ts';
+import type { ListeningPort } from '../../../../shared/model/report/network.ts';
 import {
   alikeServers,
   buildState,

@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { followFindings } from '../../../../coordinator/core/health/follow-findings.ts';
 import { listFindings } from '../../../../coordinator/core/health/list-findings.ts';
 import { makeFinding } from '../../../../coordinator/core/health/make-finding.ts';
-import type { Finding } from '../../../../shared/model/finding.ts';
-import type { Mute } from '../../../../shared/model/mute.ts';
+import type { Finding } from '../../../../shared/model/findings/finding.ts';
+import type { Mute } from '../../../../shared/model/findings/mute.ts';
 
 const down = makeFinding('brick-down', 'gluster1:/b', 'it is down');
 const muteOf = (subject: string | null, until: number, code: Mute['code'] = 'brick-down'): Mute => {

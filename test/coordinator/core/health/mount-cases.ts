@@ -1,9 +1,10 @@
 // Cases of collect-findings.test.ts about volumes that are mounted, or should be.
+
+import { cutOffLimitMs } from '../../../../coordinator/core/clients/cut-off-clients.ts';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
-import { cutOffLimitMs } from '../../../../coordinator/core/membership/cut-off-clients.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
-import type { MountsState } from '../../../../shared/model/configuration-state.ts';
-import type { GlusterMount } from '../../../../shared/model/gluster-mount.ts';
+import type { MountsState } from '../../../../shared/model/configuration/configuration-state.ts';
+import type { GlusterMount } from '../../../../shared/model/report/gluster-mount.ts';
 import { buildState, morning } from '../../../support/clusters/cluster-builder.ts';
 import { withClients } from '../../../support/reports/pool-clients.ts';
 import { sampleMount } from '../../../support/reports/sample-mount.ts';

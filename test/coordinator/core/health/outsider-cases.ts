@@ -1,7 +1,7 @@
 // A server that was dead when it was taken out of its pool, and is back; pools that only look like it; a copied machine; and members
 // without an agent.
 import type { PeerUuid, ServerName } from '../../../../shared/model/names.ts';
-import type { Report } from '../../../../shared/model/report.ts';
+import type { Report } from '../../../../shared/model/report/report.ts';
 import {
   alikeServers,
   buildState,

@@ -6,14 +6,14 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { renderRemedy } from '../../../../coordinator/cli/commands/health.ts';
 import { fold } from '../../../../coordinator/cli/fold.ts';
+import { allowCommand } from '../../../../coordinator/core/clients/allow-list.ts';
 import { makeFinding } from '../../../../coordinator/core/health/make-finding.ts';
-import { allowCommand } from '../../../../coordinator/core/membership/allow-list.ts';
 import { recoveryAdvice } from '../../../../coordinator/store/open-intents.ts';
 import { printedCommands } from '../../../../shared/lib/printed-commands.ts';
 import { shellWord } from '../../../../shared/lib/shell-word.ts';
-import { findingCatalogue } from '../../../../shared/model/finding.ts';
-import { splitRemedy } from '../../../../shared/model/split-remedy.ts';
-import { whyNeverSet, whyNotAfterStart } from '../../../../shared/model/unsettable-options.ts';
+import { findingCatalogue } from '../../../../shared/model/findings/finding.ts';
+import { splitRemedy } from '../../../../shared/model/findings/split-remedy.ts';
+import { whyNeverSet, whyNotAfterStart } from '../../../../shared/model/volume/unsettable-options.ts';
 import { awkwardValues, findingsWith } from './awkward-remedies.ts';
 
 const directory = mkdtempSync(join(tmpdir(), 'mortar-paste-'));

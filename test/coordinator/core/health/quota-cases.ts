@@ -1,5 +1,5 @@
 // What is found of a volume or a share whose quota stops clients before its disks do.
-import type { Report } from '../../../../shared/model/report.ts';
+import type { Report } from '../../../../shared/model/report/report.ts';
 import { buildState, GiB } from '../../../support/clusters/cluster-builder.ts';
 import { photos, stateWith, withQuotas } from '../../../support/clusters/shared-volume.ts';
 import { clusterWith, type findingCases, found } from './finding-cases.ts';

@@ -1,5 +1,5 @@
 // What the workers of a geo-replicated volume report, and what is found.
-import type { BrickReplica } from '../../../../shared/model/replication.ts';
+import type { BrickReplica } from '../../../../shared/model/report/replication.ts';
 import { buildState, morning } from '../../../support/clusters/cluster-builder.ts';
 import { target, withWorkers } from '../../../support/reports/geo-replicated.ts';
 import { clusterWith, found } from './finding-cases.ts';

@@ -1,6 +1,6 @@
 // What is found about the root directory of a volume.
-import type { Brick } from '../../../../shared/model/brick.ts';
-import type { Report } from '../../../../shared/model/report.ts';
+import type { Brick } from '../../../../shared/model/report/brick.ts';
+import type { Report } from '../../../../shared/model/report/report.ts';
 import { buildState, GiB, seenValue } from '../../../support/clusters/cluster-builder.ts';
 import { wide } from '../../../support/plans/removal-in-flight.ts';
 import { type findingCases, found, seen } from './finding-cases.ts';

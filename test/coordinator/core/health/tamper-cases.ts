@@ -1,7 +1,7 @@
 // What the walk of a brick has found, and what is said of it.
-import type { Brick } from '../../../../shared/model/brick.ts';
-import type { BrickWalk } from '../../../../shared/model/brick-walk.ts';
-import type { RebalanceStatus } from '../../../../shared/model/volume.ts';
+import type { Brick } from '../../../../shared/model/report/brick.ts';
+import type { BrickWalk } from '../../../../shared/model/report/brick-walk.ts';
+import type { RebalanceStatus } from '../../../../shared/model/volume/volume.ts';
 import { buildState, onServer } from '../../../support/clusters/cluster-builder.ts';
 import { bricks, interruptedOn, taskOn } from '../../../support/reports/section-changes.ts';
 import { clusterWith, found, withChange } from './finding-cases.ts';

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import type { AbsolutePath, VolumeName } from '../../../../shared/model/names.ts';
-import type { Report } from '../../../../shared/model/report.ts';
+import type { Report } from '../../../../shared/model/report/report.ts';
 import { buildState, morning, onServer, seenValue } from '../../../support/clusters/cluster-builder.ts';
 import { meshViews, unreachable } from '../../../support/reports/mesh-views.ts';
 import { sampleMount } from '../../../support/reports/sample-mount.ts';

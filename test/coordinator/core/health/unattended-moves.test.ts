@@ -1,10 +1,10 @@
 // A volume has the warning exactly if the core moves its files without approval, and the command of the warning ends that.
 import { expect, test } from 'vitest';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
-import { balanceModes, type Policy, rebalanceKinds } from '../../../../shared/model/policy.ts';
-import { changedPolicy, changeIn } from '../../../../shared/model/policy-change.ts';
-import { warningOfMoves } from '../../../../shared/model/unattended-moves.ts';
-import { policyModes } from '../../../../shared/model/volume-words.ts';
+import { balanceModes, type Policy, rebalanceKinds } from '../../../../shared/model/policy/policy.ts';
+import { changedPolicy, changeIn } from '../../../../shared/model/policy/policy-change.ts';
+import { warningOfMoves } from '../../../../shared/model/policy/unattended-moves.ts';
+import { policyModes } from '../../../../shared/model/volume/volume-words.ts';
 import { autoBalance, autoPolicy, buildState, morning } from '../../../support/clusters/cluster-builder.ts';
 import { cluster, uneven } from '../../../support/plans/decided-growth.ts';
 

@@ -1,5 +1,5 @@
 // What is found where a glusterd has something that cannot be read there, or not where it is read first.
-import type { Gluster, Unread } from '../../../../shared/model/gluster.ts';
+import type { Gluster, Unread } from '../../../../shared/model/report/gluster.ts';
 import { buildState, seenValue } from '../../../support/clusters/cluster-builder.ts';
 import { clusterWith, type findingCases, found, seen, withChange } from './finding-cases.ts';
 

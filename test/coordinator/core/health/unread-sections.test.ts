@@ -6,12 +6,12 @@ import { whyDiskNeeded } from '../../../../coordinator/core/gates/unused-disk.ts
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { dayMs } from '../../../../shared/lib/time.ts';
-import type { DeclaredCluster } from '../../../../shared/model/declared-cluster.ts';
-import { mostFilesystems } from '../../../../shared/model/filesystem.ts';
-import type { Finding } from '../../../../shared/model/finding.ts';
+import type { DeclaredCluster } from '../../../../shared/model/declared/declared-cluster.ts';
+import type { Finding } from '../../../../shared/model/findings/finding.ts';
 import type { AbsolutePath } from '../../../../shared/model/names.ts';
-import { sectionValues } from '../../../../shared/model/report.ts';
-import { slotProblems } from '../../../../shared/model/slot.ts';
+import { mostFilesystems } from '../../../../shared/model/report/filesystem.ts';
+import { sectionValues } from '../../../../shared/model/report/report.ts';
+import { slotProblems } from '../../../../shared/model/report/slot.ts';
 import { buildState, morning, onServer, seenValue } from '../../../support/clusters/cluster-builder.ts';
 import { declare } from '../../../support/clusters/declare.ts';
 import { declaring } from '../../../support/clusters/declaring.ts';

@@ -6,8 +6,8 @@ import {
   unseenMs,
 } from '../../../../coordinator/core/maintenance/follow-maintenance.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
-import { type ClusterIntent, defaultClusterIntent } from '../../../../shared/model/cluster-intent.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
+import { type ClusterIntent, defaultClusterIntent } from '../../../../shared/model/policy/cluster-intent.ts';
 import {
   alikeServers,
   autoPolicy,

@@ -4,9 +4,9 @@ import { serverNamed } from '../../../../coordinator/core/cluster/cluster.ts';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { foreseeOutage } from '../../../../coordinator/core/maintenance/foresee-outage.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
-import type { DeclaredCluster } from '../../../../shared/model/declared-cluster.ts';
+import type { DeclaredCluster } from '../../../../shared/model/declared/declared-cluster.ts';
 import type { HostName, ServerName } from '../../../../shared/model/names.ts';
-import type { Share } from '../../../../shared/model/share.ts';
+import type { Share } from '../../../../shared/model/share/share.ts';
 import {
   alikeServers,
   buildState,

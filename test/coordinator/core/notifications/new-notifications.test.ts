@@ -8,10 +8,10 @@ import {
   type ToldMatters,
 } from '../../../../coordinator/core/notifications/new-notifications.ts';
 import { hourMs, minuteMs } from '../../../../shared/lib/time.ts';
-import type { FindingCode, ListedFinding } from '../../../../shared/model/finding.ts';
+import type { FindingCode, ListedFinding } from '../../../../shared/model/findings/finding.ts';
+import type { News } from '../../../../shared/model/findings/notification.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
-import type { News } from '../../../../shared/model/notification.ts';
-import type { PlanRecord } from '../../../../shared/model/plan.ts';
+import type { PlanRecord } from '../../../../shared/model/plan/plan.ts';
 import { randomCases } from '../../../support/random/random-cases.ts';
 import { samplePlan } from '../../store/samples.ts';
 

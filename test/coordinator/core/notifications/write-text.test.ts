@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { chooseNews } from '../../../../coordinator/core/notifications/choose-news.ts';
 import { subjectOf, textOf } from '../../../../coordinator/core/notifications/write-text.ts';
-import { mostNews, type News, newsEvents } from '../../../../shared/model/notification.ts';
+import { mostNews, type News, newsEvents } from '../../../../shared/model/findings/notification.ts';
 
 const low: News = {
   event: 'finding',

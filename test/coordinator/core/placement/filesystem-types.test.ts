@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
-import type { Plan } from '../../../../shared/model/plan.ts';
+import type { Plan } from '../../../../shared/model/plan/plan.ts';
 import { alikeServers, buildState, morning } from '../../../support/clusters/cluster-builder.ts';
 import type { DiskSpec } from '../../../support/clusters/disk-spec.ts';
 import { policies } from '../../../support/plans/plan-in-flight.ts';

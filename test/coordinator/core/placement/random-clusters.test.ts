@@ -2,9 +2,9 @@
 // same answer for shuffled input.
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { poolOf } from '../../../../coordinator/core/membership/pool.ts';
 import { placeSubvolumes, placeVolume } from '../../../../coordinator/core/placement/place-bricks.ts';
 import type { Reservation } from '../../../../coordinator/core/placement/reservations.ts';
+import { poolOf } from '../../../../coordinator/core/pool/pool.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { canonicalJson } from '../../../../shared/lib/canonical-json.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';

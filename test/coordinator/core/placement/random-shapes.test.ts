@@ -11,9 +11,9 @@ import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts'
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { canonicalJson } from '../../../../shared/lib/canonical-json.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
-import type { Plan, PlanRecord } from '../../../../shared/model/plan.ts';
-import { defaultPolicy, type Policy } from '../../../../shared/model/policy.ts';
-import type { StepOf } from '../../../../shared/model/step.ts';
+import type { Plan, PlanRecord } from '../../../../shared/model/plan/plan.ts';
+import type { StepOf } from '../../../../shared/model/plan/step.ts';
+import { defaultPolicy, type Policy } from '../../../../shared/model/policy/policy.ts';
 import { GiB } from '../../../support/clusters/cluster-builder.ts';
 import { type LargeSpec, largeNow, largeState, serverName } from '../../../support/clusters/large-cluster.ts';
 import { createPoolMembers } from '../../../support/clusters/pool-members.ts';

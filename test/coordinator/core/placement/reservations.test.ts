@@ -12,9 +12,9 @@ import type {
   VolumeId,
   VolumeName,
 } from '../../../../shared/model/names.ts';
-import type { PlanRecord, PlanStatus } from '../../../../shared/model/plan.ts';
-import type { Step } from '../../../../shared/model/step.ts';
-import type { Volume } from '../../../../shared/model/volume.ts';
+import type { PlanRecord, PlanStatus } from '../../../../shared/model/plan/plan.ts';
+import type { Step } from '../../../../shared/model/plan/step.ts';
+import type { Volume } from '../../../../shared/model/volume/volume.ts';
 import {
   alikeServers,
   buildState,

@@ -9,7 +9,7 @@ import { policiesOf } from '../../../../coordinator/core/plans/policy-of.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
-import type { Plan } from '../../../../shared/model/plan.ts';
+import type { Plan } from '../../../../shared/model/plan/plan.ts';
 import {
   autoBalance,
   autoPolicy,

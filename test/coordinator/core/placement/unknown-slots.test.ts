@@ -10,7 +10,7 @@ import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { present } from '../../../../shared/lib/assert.ts';
 import { hourMs } from '../../../../shared/lib/time.ts';
 import type { AbsolutePath, ServerName, VolumeName } from '../../../../shared/model/names.ts';
-import type { Report, SectionName } from '../../../../shared/model/report.ts';
+import type { Report, SectionName } from '../../../../shared/model/report/report.ts';
 import {
   alikeServers,
   autoPolicy,

@@ -4,7 +4,7 @@ import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { applyDeclaration } from '../../../../coordinator/core/declared/apply-declaration.ts';
 import { accessRisks } from '../../../../coordinator/core/plans/access-risks.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
-import type { Step } from '../../../../shared/model/step.ts';
+import type { Step } from '../../../../shared/model/plan/step.ts';
 import { morning } from '../../../support/clusters/cluster-builder.ts';
 import { hosts, withConnected } from '../../../support/clusters/connected-clients.ts';
 import { photos, stateWith } from '../../../support/clusters/shared-volume.ts';

@@ -5,9 +5,9 @@ import { checkPlan } from '../../../../coordinator/core/decisions/approve-plan.t
 import { hashPlan } from '../../../../coordinator/core/plans/hash-plan.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
-import type { Plan } from '../../../../shared/model/plan.ts';
-import type { Slot } from '../../../../shared/model/slot.ts';
-import type { Step, StepOf } from '../../../../shared/model/step.ts';
+import type { Plan } from '../../../../shared/model/plan/plan.ts';
+import type { Step, StepOf } from '../../../../shared/model/plan/step.ts';
+import type { Slot } from '../../../../shared/model/report/slot.ts';
 import {
   alikeServers,
   autoPolicy,

@@ -5,8 +5,8 @@ import { checkPlan } from '../../../../coordinator/core/decisions/approve-plan.t
 import { hashPlan } from '../../../../coordinator/core/plans/hash-plan.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { AbsolutePath, ServerName, VolumeName } from '../../../../shared/model/names.ts';
-import type { Plan } from '../../../../shared/model/plan.ts';
-import type { Step } from '../../../../shared/model/step.ts';
+import type { Plan } from '../../../../shared/model/plan/plan.ts';
+import type { Step } from '../../../../shared/model/plan/step.ts';
 import {
   alikeServers,
   buildState,

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { checkSteps } from '../../../../coordinator/core/plans/check-steps.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
-import { mostSteps } from '../../../../shared/model/plan.ts';
+import { mostSteps } from '../../../../shared/model/plan/plan.ts';
 import { alikeServers, buildState, morning } from '../../../support/clusters/cluster-builder.ts';
 import { samplePlan } from '../../store/samples.ts';
 

@@ -1,6 +1,6 @@
 // A rebalance of a nearly full volume lowers cluster.min-free-disk for as long as files move, and the limit is restored whatever happens.
 import { expect, test } from 'vitest';
-import type { MaintenanceWindow } from '../../../../shared/model/window.ts';
+import type { MaintenanceWindow } from '../../../../shared/model/policy/window.ts';
 import { approved, nearlyFull } from '../../../support/plans/rebalance-in-flight.ts';
 import { cancel, run } from '../../../support/plans/removal-in-flight.ts';
 import { finishRebalances, type SimulatedPool } from '../../../support/plans/simulated-pool.ts';

@@ -1,7 +1,7 @@
 // A proposal that a limit or a missing slot prevents is ended, so no finding advises its approval.
 import { expect, test } from 'vitest';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
-import { defaultPolicy, type Policy } from '../../../../shared/model/policy.ts';
+import { defaultPolicy, type Policy } from '../../../../shared/model/policy/policy.ts';
 import {
   alikeServers,
   buildState,

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts';
 import type { AbsolutePath, ServerName } from '../../../../shared/model/names.ts';
-import type { Candidate } from '../../../../shared/model/plan.ts';
+import type { Candidate } from '../../../../shared/model/plan/plan.ts';
 import { samplePlan } from '../../store/samples.ts';
 
 const { plan } = samplePlan(1, 'proposed');

@@ -5,7 +5,7 @@ import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts'
 import { mostAskedProposals, whyTooManyProposals } from '../../../../coordinator/core/plans/stored-plans.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { PlanId } from '../../../../shared/model/names.ts';
-import type { Plan, PlanRecord } from '../../../../shared/model/plan.ts';
+import type { Plan, PlanRecord } from '../../../../shared/model/plan/plan.ts';
 import { buildState, morning } from '../../../support/clusters/cluster-builder.ts';
 import { brick, healthy, preview, third } from '../../../support/plans/replacement-cases.ts';
 import { serveState } from '../../api/served-state.ts';

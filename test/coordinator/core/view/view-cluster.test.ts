@@ -4,7 +4,7 @@ import { bricksOf, type ClusterVolume } from '../../../../coordinator/core/clust
 import type { ServerState, State } from '../../../../coordinator/core/cluster/state.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { PeerUuid, ServerName } from '../../../../shared/model/names.ts';
-import type { Volume } from '../../../../shared/model/volume.ts';
+import type { Volume } from '../../../../shared/model/volume/volume.ts';
 import {
   alikeServers,
   buildState,

@@ -6,8 +6,8 @@ import type {
   DescribedVolume,
 } from '../../../../coordinator/core/what-if/described-cluster.ts';
 import type { ServerName, VolumeName, Zone } from '../../../../shared/model/names.ts';
-import { defaultPolicy } from '../../../../shared/model/policy.ts';
-import type { ShareName } from '../../../../shared/model/share.ts';
+import { defaultPolicy } from '../../../../shared/model/policy/policy.ts';
+import type { ShareName } from '../../../../shared/model/share/share.ts';
 
 export const TiB = 1024 ** 4;
 /** 2024-01-01, a Monday. */

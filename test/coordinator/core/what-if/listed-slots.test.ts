@@ -7,7 +7,7 @@ import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { placeDescribed } from '../../../../coordinator/core/what-if/place-described.ts';
 import { createPool } from '../../../../coordinator/core/what-if/synthetic-pool.ts';
 import { stateOf } from '../../../../coordinator/core/what-if/synthetic-state.ts';
-import { defaultPolicy as policy } from '../../../../shared/model/policy.ts';
+import { defaultPolicy as policy } from '../../../../shared/model/policy/policy.ts';
 import { cluster, monday, servers, volume } from './describe.ts';
 
 test.each([6, 15, 60])('with %d servers, its plan has the same record as one that lists all', (count) => {

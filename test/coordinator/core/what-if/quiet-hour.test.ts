@@ -12,7 +12,7 @@ import { samplePool } from '../../../../coordinator/core/what-if/sample-pool.ts'
 import { type Settled, settle } from '../../../../coordinator/core/what-if/settle.ts';
 import { createPool, type SyntheticPool } from '../../../../coordinator/core/what-if/synthetic-pool.ts';
 import { noMemory, stateOf } from '../../../../coordinator/core/what-if/synthetic-state.ts';
-import { defaultPolicy } from '../../../../shared/model/policy.ts';
+import { defaultPolicy } from '../../../../shared/model/policy/policy.ts';
 import { cluster, monday, servers, share, volume } from './describe.ts';
 
 const hourMs = 3_600_000;

@@ -7,7 +7,7 @@ import type {
   DescribedVolume,
 } from '../../../../coordinator/core/what-if/described-cluster.ts';
 import { simulate } from '../../../../coordinator/core/what-if/simulate.ts';
-import { defaultPolicy } from '../../../../shared/model/policy.ts';
+import { defaultPolicy } from '../../../../shared/model/policy/policy.ts';
 import { randomCases } from '../../../support/random/random-cases.ts';
 import { cluster, servers, TiB, volume } from './describe.ts';
 

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { simulate } from '../../../../coordinator/core/what-if/simulate.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
-import { defaultPolicy } from '../../../../shared/model/policy.ts';
+import { defaultPolicy } from '../../../../shared/model/policy/policy.ts';
 import { cluster, monday, servers, share, TiB, volume } from './describe.ts';
 
 const dayMs = 86_400_000;

@@ -5,7 +5,7 @@ import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { placeDescribed } from '../../../../coordinator/core/what-if/place-described.ts';
 import { createPool } from '../../../../coordinator/core/what-if/synthetic-pool.ts';
 import { stateOf } from '../../../../coordinator/core/what-if/synthetic-state.ts';
-import { Beat, Report } from '../../../../shared/model/report.ts';
+import { Beat, Report } from '../../../../shared/model/report/report.ts';
 import { cluster, monday, servers, volume } from './describe.ts';
 
 const described = cluster({

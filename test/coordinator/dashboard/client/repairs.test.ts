@@ -1,7 +1,7 @@
 // What the dashboard offers to repair a finding.
 import { describe, expect, test } from 'vitest';
 import { repairsOf } from '../../../../coordinator/dashboard/client/repairs.ts';
-import type { ListedFinding } from '../../../../shared/model/finding.ts';
+import type { ListedFinding } from '../../../../shared/model/findings/finding.ts';
 
 const finding = (code: string, subject: string, remedy: string) =>
   ({

@@ -1,5 +1,5 @@
 // Causes one fault in the middle of one change, and measures the time until the plan has ended and the cluster is healthy again.
-import { defaultPolicy, type Policy } from '../../../../shared/model/policy.ts';
+import { defaultPolicy, type Policy } from '../../../../shared/model/policy/policy.ts';
 import type { Server } from '../servers/server.ts';
 import { type ChaosLab, chaosVolume } from './chaos-lab.ts';
 import { type FaultName, faults } from './faults.ts';

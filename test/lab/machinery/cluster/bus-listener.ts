@@ -1,6 +1,6 @@
 // Receives the agents' messages from the bus, as the coordinator does: the newest report of each server, and all beats. Messages that
 // violate the protocol are stored as problems, so tests can check that there are none.
-import type { Beat, Report } from '../../../../shared/model/report.ts';
+import type { Beat, Report } from '../../../../shared/model/report/report.ts';
 import { decodeMessage } from '../../../../shared/protocol/messages.ts';
 import { everyServer } from '../../../../shared/protocol/subjects.ts';
 import type { Bus } from '../../../../shared/runtime/bus.ts';

@@ -1,6 +1,6 @@
 // A policy under which a volume grows as soon as its disk is half full, for tests, benchmarks and the demo, which fill disks within
 // seconds.
-import { defaultPolicy, type Policy } from '../../../../shared/model/policy.ts';
+import { defaultPolicy, type Policy } from '../../../../shared/model/policy/policy.ts';
 
 /** Grows automatically up to `maxBricks`. */
 export function eagerPolicy(maxBricks: number): Policy {

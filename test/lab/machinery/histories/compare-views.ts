@@ -1,5 +1,5 @@
 // The oracle, PURE: compares Mortar's view of a cluster with those of Gluster and a client at the same time.
-import type { ListedFinding } from '../../../../shared/model/finding.ts';
+import type { ListedFinding } from '../../../../shared/model/findings/finding.ts';
 import type { ClientSight } from './client.ts';
 import { type Cluster, spell } from './cluster-model.ts';
 

@@ -2,7 +2,7 @@
 // reports and clients may take to follow a change.
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { SubvolumeView, VolumeView } from '../../../../coordinator/api/views/volume-view.ts';
-import type { ListedFinding } from '../../../../shared/model/finding.ts';
+import type { ListedFinding } from '../../../../shared/model/findings/finding.ts';
 import type { MortarLab } from '../../mortar.ts';
 import type { Server } from '../servers/server.ts';
 import { lookAtMount } from './client.ts';

@@ -8,7 +8,7 @@ import {
   type FirewallPart,
   trialMs,
 } from '../../../../../agent/privileged/configuration/firewall/firewall-part.ts';
-import type { FirewallContent } from '../../../../../shared/model/bundle.ts';
+import type { FirewallContent } from '../../../../../shared/model/configuration/bundle.ts';
 import { systemFilesystem } from '../../../../../shared/runtime/filesystem.ts';
 import { createFakeNft, type FakeNft } from '../../../../support/agent/fake-nft.ts';
 import { createManualClock } from '../../../../support/runtime/manual-clock.ts';

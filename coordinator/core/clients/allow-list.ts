@@ -1,0 +1,145 @@
+// Keeps auth.allow, the list of hosts that may mount a volume, equal on all servers. Before adding or replacing a brick, each glusterd adds
+// the missing names of its own peers, which differ between servers, unless the list already contains all names.
+
+import { canonicalJson } from '../../../shared/lib/canonical-json.ts';
+import { sortedByText } from '../../../shared/lib/compare-text.ts';
+import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
+import { quotedWord } from '../../../shared/lib/shell-word.ts';
+import { restartGlusterd } from '../../../shared/model/findings/glusterd-commands.ts';
+import type { Gluster } from '../../../shared/model/report/gluster.ts';
+import type { Volume } from '../../../shared/model/volume/volume.ts';
+import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
+import type { Member } from '../cluster/members.ts';
+import { freshReportsOf, variantsOf } from '../cluster/volume-reports.ts';
+import { listed } from '../cluster/wording.ts';
+import { reportingMembersOf } from '../pool/pool.ts';
+
+/** The option, and the key under which glusterd keeps its value from before the peers were added, in memory only. */
+export const allowOption = 'auth.allow';
+const oldOption = 'old.auth.allow';
+
+/** `value` plus all names by which members of the volume's pool know each other; unchanged if it contains them. */
+export function withPeerNames(cluster: Cluster, volume: ClusterVolume, value: string): string {
+  return withNames(volume.volume, value, peerNamesAmong(reportingMembersOf(cluster, volume)));
+}
+
+/** Searches like glusterd does: a plain text search in the whole value. */
+const withNames = memoizeLast((_cacheKey: Volume, value: string, names: readonly string[]): string => {
+  const missing = names.filter((name) => !value.includes(name));
+  return missing.length === 0 ? value : joinAllowLists([value, missing.join(',')]);
+});
+
+/** Sorted. The first member knows nearly all of them, so the peers of another one are read again only if one of the two has news. */
+const peerNamesAmong = memoize((members: readonly Member[]): readonly string[] => {
+  const [first] = members;
+  if (first === undefined) return [];
+  const usual = peerNameSet(first.gluster);
+  return sortedByText(
+    new Set([...usual, ...members.flatMap(({ gluster }) => peerNamesBeside(gluster, usual))]),
+    (name) => name,
+  );
+});
+
+const peerNameSet = memoize(
+  (gluster: Gluster): ReadonlySet<string> => new Set(peerNamesBeside(gluster, new Set())),
+);
+
+const peerNamesBeside = memoizeLast(({ peers }: Gluster, known: ReadonlySet<string>): readonly string[] => {
+  const names: string[] = [];
+  for (const { hostNames, writtenAs } of peers) {
+    for (const name of hostNames) if (!known.has(name)) names.push(name);
+    if (writtenAs !== undefined && !known.has(writtenAs)) names.push(writtenAs);
+  }
+  return names;
+});
+
+/**
+ * The value to set because the servers have different values in the same version of the volume, or soon will; null if it is the same on all
+ * of them. glusterd does not revert the list after a replacement. The servers then have different configurations with the same version, and
+ * the next one whose glusterd restarts is rejected by its peers.
+ */
+export function allowListToSet(cluster: Cluster, clusterVolume: ClusterVolume): string | null {
+  const { volume } = clusterVolume;
+  if (volume.options[allowOption] === undefined) return null;
+  const variants = variantsOf(cluster.servers, volume);
+  const values = new Set(variants.flatMap(({ options }) => options[allowOption] ?? []));
+  if (new Set(variants.map(({ version }) => version)).size > 1) return null;
+  const isTouched = variants.some(({ options }) => options[oldOption] !== undefined);
+  if (values.size <= 1 && !isTouched) return null;
+  const complete = withPeerNames(cluster, clusterVolume, joinAllowLists([...values]));
+  return values.size > 1 || !values.has(complete) ? complete : null;
+}
+
+/** Whether the servers differ only in this option of the volume. Setting it then makes them equal again. */
+export function differInAllowListAlone(cluster: Cluster, { volume, isConsistent }: ClusterVolume): boolean {
+  if (isConsistent !== false || volume.options[allowOption] === undefined) return false;
+  const variants = variantsOf(cluster.servers, volume);
+  const values = new Set(variants.map(({ options }) => options[allowOption]));
+  return (
+    values.size > 1 && new Set(variants.map((variant) => canonicalJson(withoutAllowList(variant)))).size === 1
+  );
+}
+
+function withoutAllowList({ version, status, bricks, options }: Volume) {
+  const { [allowOption]: _, [oldOption]: __, ...others } = options;
+  return { version, status, bricks, options: others };
+}
+
+/**
+ * Why no brick may be added, in one sentence; null if one may. After an add-brick each glusterd restores the older value from its memory,
+ * but one that was restarted since has none.
+ */
+export function whyAddDiverges({ servers }: Cluster, { volume }: ClusterVolume): string | null {
+  if (volume.options[allowOption] === undefined) return null;
+  const reports = freshReportsOf(servers, volume);
+  if (new Set(reports.map((report) => report.volume.options[oldOption])).size < 2) return null;
+  const holders = reports.filter((report) => report.volume.options[oldOption] !== undefined);
+  const names = listed(holders.map(({ server }) => server.name));
+  return `glusterd on ${names} has an older ${allowOption} of ${volume.name} in memory, which is not the same on all servers, and adding bricks would bring it back: restart glusterd there first, one server at a time (${restartGlusterd}). Its bricks stop for a moment`;
+}
+
+/** Why an add-brick would crash the bricks; null if it would not. They cannot read the plain names that glusterd appends to `/dir(…)`. */
+export function whyAddCrashes(cluster: Cluster, volume: ClusterVolume): string | null {
+  const { name, options } = volume.volume;
+  const value = options[allowOption] ?? '';
+  const complete = value.includes('(') ? withPeerNames(cluster, volume, value) : value;
+  return complete === value
+    ? null
+    : `${allowOption} of ${name} has directories and does not list all servers, so an expansion would crash its bricks. To list them: ${allowCommand(name, complete)}`;
+}
+
+/** `gluster volume set films auth.allow '10.0.0.1,gluster1'`, for a shell. */
+export function allowCommand(volume: string, value: string): string {
+  return `gluster volume set ${volume} ${allowOption} ${quotedWord(value)}`;
+}
+
+export function joinAllowLists(values: readonly string[]): string {
+  return writeAllowList(readAllowList(values.join(',')));
+}
+
+/** Whether both admit the same clients to the same directories. */
+export function isSameAllowList(one: string, other: string): boolean {
+  const [first, second] = [readAllowList(one), readAllowList(other)];
+  return (
+    first.size === second.size &&
+    [...first].every(([directory, names]) => second.get(directory)?.symmetricDifference(names).size === 0)
+  );
+}
+
+/** The clients of each directory: `/sub(10.0.0.9|web)` applies to one, and names without a directory to the whole volume (`/`). */
+export function readAllowList(value: string): Map<string, Set<string>> {
+  const directories = new Map<string, Set<string>>();
+  for (const entry of value.split(',').filter((each) => each !== '')) {
+    const [, directory = '/', names = entry] = /^(\/[^(]*)\((.*)\)$/.exec(entry) ?? [];
+    const clients = directories.get(directory) ?? new Set<string>();
+    for (const name of names.split('|')) clients.add(name);
+    directories.set(directory, clients);
+  }
+  return directories;
+}
+
+export function writeAllowList(directories: ReadonlyMap<string, ReadonlySet<string>>): string {
+  const whole = directories.get('/');
+  if (whole !== undefined && directories.size === 1) return [...whole].join(',');
+  return [...directories].map(([directory, names]) => `${directory}(${[...names].join('|')})`).join(',');
+}

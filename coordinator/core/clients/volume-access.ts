@@ -1,0 +1,100 @@
+// Who may mount a directory of a volume, as its bricks decide by auth.allow and auth.reject. A plain list applies to every directory. A list
+// with directories applies only to exactly those, so its entry for `/` admits no client to any other directory.
+import { normalizeAddress } from '../../../shared/lib/ip-address.ts';
+import { isWithinNetwork, networkAround, parseNetwork } from '../../../shared/lib/ip-network.ts';
+import {
+  type DeclaredCluster,
+  machinesOf,
+  namesOf,
+} from '../../../shared/model/declared/declared-cluster.ts';
+import type { Cluster } from '../cluster/cluster.ts';
+import { resolvedNames } from '../pool/resolved-names.ts';
+import { allowOption, readAllowList } from './allow-list.ts';
+
+export const rejectOption = 'auth.reject';
+
+interface HostList {
+  readonly isPlain: boolean;
+  readonly directories: ReadonlyMap<string, ReadonlySet<string>>;
+}
+
+export interface Access {
+  readonly allow: HostList;
+  readonly reject: HostList;
+}
+
+export function accessOf(options: Readonly<Record<string, string>>): Access {
+  const read = (value: string): HostList => ({
+    isPlain: !value.includes('('),
+    directories: readAllowList(value),
+  });
+  return { allow: read(options[allowOption] || '*'), reject: read(options[rejectOption] ?? '') };
+}
+
+export function entriesFor({ isPlain, directories }: HostList, directory: string): ReadonlySet<string> {
+  return directories.get(isPlain ? '/' : directory) ?? new Set();
+}
+
+/** `mayBe` decides for the names in auth.allow whose addresses are not in `known`. */
+export function mayMount(
+  { allow, reject }: Access,
+  directory: string,
+  address: string,
+  known: KnownNames,
+  mayBe: (name: string) => boolean = () => false,
+): boolean {
+  const isIn = (list: HostList, otherwise: (name: string) => boolean): boolean =>
+    entriesFor(list, directory)
+      .values()
+      .some((entry) => matches(entry.trim(), address, known) ?? otherwise(entry));
+  return isIn(allow, mayBe) && !isIn(reject, () => false);
+}
+
+/** Null for an unknown name. */
+function matches(entry: string, address: string, known: KnownNames): boolean | null {
+  if (entry.startsWith('!')) return matches(entry.slice(1), address, known) === false;
+  if (/[*?]/.test(entry)) return matchesPattern(entry, address);
+  if (entry.includes('/')) return isInNetwork(entry, address);
+  const normal = normalizeAddress(entry);
+  if (normal !== null) return normal === normalizeAddress(address);
+  return known.get(entry.toLowerCase())?.includes(address) ?? null;
+}
+
+/** Follows all positions in the address at once. A regular expression would take too long for a pattern with many stars. */
+function matchesPattern(pattern: string, address: string): boolean {
+  let ends = [0];
+  for (const char of pattern) {
+    const [first] = ends;
+    if (first === undefined) return false;
+    ends =
+      char === '*'
+        ? Array.from({ length: address.length - first + 1 }, (_, at) => first + at)
+        : ends.flatMap((at) => (at < address.length && (char === '?' || char === address[at]) ? at + 1 : []));
+  }
+  return ends.includes(address.length);
+}
+
+/** `network` may be a single address, and may have bits beyond its prefix. */
+export function isInNetwork(network: string, address: string): boolean {
+  const [first = '', length] = network.split('/');
+  const [outer, inner] = [parseNetwork(first), parseNetwork(address)];
+  if (outer === null || inner === null) return false;
+  const bits = length === undefined ? outer.length : Number.parseInt(length, 10);
+  return bits >= 0 && bits <= outer.length && isWithinNetwork(inner, networkAround(outer, bits));
+}
+
+/** The addresses of each host name. */
+export type KnownNames = ReadonlyMap<string, readonly string[]>;
+
+/** The names that are declared, or that the servers resolve. */
+export function knownNames(declared: DeclaredCluster | undefined, cluster: Cluster): KnownNames {
+  const known = new Map<string, readonly string[]>([['localhost', []]]);
+  for (const [name, answers] of resolvedNames(cluster).distinct)
+    known.set(
+      name,
+      answers.flatMap(({ addresses }) => addresses),
+    );
+  for (const machine of declared === undefined ? [] : machinesOf(declared))
+    for (const name of namesOf(machine)) known.set(name, [machine.address]);
+  return known;
+}

@@ -1,0 +1,66 @@
+// Draws conclusions from the views of all servers, in sentences. Larger causes come first and include their consequences: a connection is
+// not reported as blocked if a dead server or a split network explains it.
+import { memoize } from '../../../../shared/lib/memoize.ts';
+import type { FindingCode } from '../../../../shared/model/findings/finding.ts';
+import type { ServerName } from '../../../../shared/model/names.ts';
+import type { Cluster, ClusterServer } from '../../cluster/cluster.ts';
+import { collectChanged } from '../../cluster/collect-changed.ts';
+import { withRules } from './blocking-rules.ts';
+import { type Evidence, gatherEvidence } from './evidence.ts';
+import { findBlocks } from './find-blocks.ts';
+import { findClosedBricks } from './find-closed-bricks.ts';
+import { findGone } from './find-gone.ts';
+import type { Misled } from './find-misled.ts';
+import { findSplit } from './find-split.ts';
+import { relevantEvidence } from './relevant-evidence.ts';
+
+export interface MeshConclusion {
+  readonly code: FindingCode;
+  readonly subject: string;
+  /** Every server involved. */
+  readonly servers: readonly ServerName[];
+  readonly sentence: string;
+}
+
+export const concludeMesh = memoize((cluster: Cluster): readonly MeshConclusion[] => {
+  const evidence = relevantEvidence(cluster);
+  return evidence === null ? [] : concludeFrom(cluster, evidence);
+});
+
+/** An agent without readings has just started. After a reboot, the others have not probed its server again yet. */
+const startingAmong = collectChanged(({ name, view }: ClusterServer) =>
+  view?.readings.size === 0 ? name : null,
+);
+
+export function concludeFrom(cluster: Cluster, evidence: Evidence): MeshConclusion[] {
+  const gone = findGone(evidence);
+  const starting = new Set(startingAmong(cluster.servers));
+  const suspected = findSplit(evidence, starting);
+  // Views that were not selected may connect the parts of a suspected split.
+  const split = suspected.conclusions.length === 0 ? suspected : findSplit(gatherEvidence(cluster), starting);
+  const isExplained = (observer: ServerName, target: ServerName): boolean => {
+    const [one, other] = [split.partOf.get(observer), split.partOf.get(target)];
+    return gone.dead.has(target) || (one !== undefined && other !== undefined && one !== other);
+  };
+  // While a server is offline without a conclusion yet, it is unknown whether the connection is blocked or the server is dead.
+  const isOpen = (target: ServerName): boolean =>
+    evidence.silentSince.has(target) &&
+    !gone.conclusions.some(({ code, subject }) => code === 'server-off-bus' && subject === target);
+  const conclusions = [
+    ...gone.conclusions,
+    ...split.conclusions,
+    ...findBlocks(
+      evidence,
+      (observer, target) => isExplained(observer, target) || isOpen(target) || starting.has(target),
+    ),
+    ...findClosedBricks(cluster, evidence),
+    ...evidence.misled.map(describeMisled),
+  ];
+  return conclusions.map((conclusion) => withRules(conclusion, cluster));
+}
+
+function describeMisled({ observer, name, address, expected, leadsTo }: Misled): MeshConclusion {
+  const whose = leadsTo === null ? '' : ` (${leadsTo})`;
+  const sentence = `on ${observer}, the name ${name} resolves to ${address}${whose} instead of ${expected}`;
+  return { code: 'name-disagrees', subject: name, servers: [name, observer], sentence };
+}

@@ -1,0 +1,57 @@
+// The names by which the members of a pool know each other.
+import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
+import type { PeerUuid, ServerName } from '../../../shared/model/names.ts';
+import type { Gluster } from '../../../shared/model/report/gluster.ts';
+import type { ClusterServer } from '../cluster/cluster.ts';
+import { keepEqual } from '../cluster/collect-changed.ts';
+
+/** Whether `observer` lists the other server as a peer under its canonical name. */
+export function knowsAs({ gluster }: ClusterServer, other: ClusterServer): boolean {
+  const peer = gluster?.peers.find(({ uuid }) => uuid === other.gluster?.uuid);
+  return peer?.hostNames.includes(other.name) === true;
+}
+
+/** A server without the parts that beats change. */
+export type PoolServer = Pick<ClusterServer, 'name' | 'gluster'>;
+
+export interface Misnamed {
+  readonly by: PoolServer;
+  readonly of: PoolServer;
+}
+
+/** Each member that another one does not know by its canonical name, with the first such other one. Both need a glusterd. */
+export function findMisnamed(members: readonly PoolServer[]): Misnamed[] {
+  const identities = sameIdentities(
+    members.flatMap(({ name, gluster }) => (gluster === null ? [] : { name, uuid: gluster.uuid })),
+  );
+  const observers = new Map<ServerName, PoolServer>();
+  for (const observer of members) {
+    for (const { name } of observer.gluster === null ? [] : unknownTo(observer.gluster, identities)) {
+      if (name !== observer.name && !observers.has(name)) observers.set(name, observer);
+    }
+  }
+  return members.flatMap((of) => {
+    const by = observers.get(of.name);
+    return by === undefined ? [] : { by, of };
+  });
+}
+
+interface Identity {
+  readonly name: ServerName;
+  readonly uuid: PeerUuid;
+}
+
+const sameIdentities = keepEqual<Identity>();
+
+/** Cached, because a thousand servers each list a thousand peers. */
+const unknownTo = memoizeLast(({ peers }: Gluster, identities: readonly Identity[]): readonly Identity[] => {
+  const places = placesByUuid(identities);
+  const unknown: (Identity | null)[] = [...identities];
+  for (const { uuid, hostNames } of peers)
+    for (const [at, { name }] of places.get(uuid) ?? []) if (hostNames.includes(name)) unknown[at] = null;
+  return unknown.filter((identity) => identity !== null);
+});
+
+const placesByUuid = memoize((identities: readonly Identity[]) =>
+  Map.groupBy(identities.entries(), ([, { uuid }]) => uuid),
+);

@@ -1,0 +1,103 @@
+// Finds bricks that lack most files of their set. Pending heals do not show them if GlusterFS has forgotten the heal
+// (execution/heal-rule.ts), or if a brick was wiped or added to a stopped volume.
+import { memoize } from '../../../shared/lib/memoize.ts';
+import { minuteMs } from '../../../shared/lib/time.ts';
+import type { Volume } from '../../../shared/model/volume/volume.ts';
+import { followBricks, type MissingSince } from '../cluster/brick-up.ts';
+import type { Cluster, ClusterBrick, ClusterVolume } from '../cluster/cluster.ts';
+import { searchSubvolumes } from '../cluster/search-subvolumes.ts';
+import { listBricks } from '../cluster/wording.ts';
+import { toleratedLosses } from './brick-in-set.ts';
+
+/** The servers count up to a minute apart, and a small volume can double in that time. */
+export const unfilledLimitMs = 2 * minuteMs;
+
+/** Leftovers of deleted files can cause a smaller difference. */
+const leastMissing = 8;
+
+/** The unfilled members of one set. A new brick, whose root directory is dirty, and an emptied one count at once. */
+export function unfilledBricks(set: readonly ClusterBrick[]): ClusterBrick[] {
+  // A brick that is down may only have missed deletions.
+  const isReference = ({ isUp, seen }: ClusterBrick) => isUp === true || seen?.isRootDirty === false;
+  return set.filter(
+    (member) =>
+      (member.staysUnfilled || member.seen?.isRootDirty || member.seen?.isRootEmpty) &&
+      set.some((other) => isReference(other) && holdsUnderHalf(member, other)),
+  );
+}
+
+export function holdsUnderHalf(member: ClusterBrick, other: ClusterBrick): boolean {
+  const { count = 0, wanted = 0 } = lastCounted(member, other);
+  return 2 * count < wanted;
+}
+
+/** Since when each brick of `cluster` has looked unfilled without a break. */
+export function followUnfilled(since: MissingSince, cluster: Cluster): MissingSince {
+  return followBricks(since, cluster, behindIn);
+}
+
+export function lastingUnfilled(since: MissingSince, now: number): string[] {
+  return Object.entries(since).flatMap(([key, at]) => (now - at >= unfilledLimitMs ? key : []));
+}
+
+/** The subvolumes that may have an unfilled brick. Nearly all volumes have none, so this check is cheap and cached. */
+export const unevenSets = memoize(
+  searchSubvolumes((set) => {
+    const isUneven = set.bricks.some(
+      (member) => member.staysUnfilled || set.bricks.some((other) => holdsUnderHalf(member, other)),
+    );
+    return isUneven ? [set] : [];
+  }),
+);
+
+function behindIn(volume: ClusterVolume): ClusterBrick[] {
+  return unevenSets(volume).flatMap(({ bricks }) =>
+    bricks.filter((member) =>
+      member.staysUnfilled ? !hasCaughtUp(member, bricks) : isBehind(member, bricks),
+    ),
+  );
+}
+
+/** A fuller brick may only have missed deletions: while it is down, before its heal, or in a power failure. So a single one must be far ahead. */
+function isBehind(member: ClusterBrick, set: readonly ClusterBrick[]): boolean {
+  const isAhead = (other: ClusterBrick, factor: number): boolean => {
+    const { count = 0, wanted = 0 } = lastCounted(member, other);
+    return other.isUp === true && wanted > factor * count && wanted >= count + leastMissing;
+  };
+  if (member.seen?.pendingHeals !== 0) return false;
+  const ahead = set.filter((other) => isAhead(other, 2));
+  return ahead.length >= 2 || ahead.some((other) => !other.brick.isArbiter && isAhead(other, 10));
+}
+
+/** Only a comparison proves it. */
+function hasCaughtUp(member: ClusterBrick, set: readonly ClusterBrick[]): boolean {
+  const counted = set.filter((other) => other !== member && lastCounted(member, other).count !== undefined);
+  return counted.length > 0 && !counted.some((other) => holdsUnderHalf(member, other));
+}
+
+/** Whether `bricks` of one set have all its files without the `excluded` ones. */
+export function hasAllFiles(
+  volume: Volume,
+  bricks: readonly ClusterBrick[],
+  excluded: readonly ClusterBrick[],
+): boolean {
+  return (
+    toleratedLosses(
+      volume,
+      bricks.filter((member) => !excluded.includes(member)),
+    ) >= 0
+  );
+}
+
+/** Null if `unfilled` is empty. */
+export function describeUnfilled(unfilled: readonly ClusterBrick[]): string | null {
+  if (unfilled.length === 0) return null;
+  return `most files are missing on ${listBricks(unfilled)} (to see why: mortar health)`;
+}
+
+/** The last part that was counted on both: on the brick, and on `other`. */
+export function lastCounted({ seen: own }: ClusterBrick, { seen: other }: ClusterBrick) {
+  const last = Math.min(own?.held?.length ?? 0, other?.held?.length ?? 0) - 1;
+  const isEmptied = own?.isRootEmpty === true && other?.isRootEmpty === false;
+  return last < 0 ? {} : { count: isEmptied ? 0 : own?.held?.[last], wanted: other?.held?.[last] };
+}

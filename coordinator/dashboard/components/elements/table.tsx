@@ -1,0 +1,102 @@
+// A table. Columns with `isExtra` are hidden on phones, because the screen of the item shows the same data.
+import type { ComponentChildren } from 'preact';
+import { useState } from 'preact/hooks';
+import { useFilters } from '../../client/route.ts';
+import { Nothing } from './answered.tsx';
+
+export interface Column<T> {
+  readonly title: string;
+  readonly cell: (item: T) => ComponentChildren;
+  /** Aligns the column to the right. */
+  readonly isNumber?: boolean;
+  readonly isExtra?: boolean;
+  /** The order of the list when the title is selected. Without it, the column cannot be sorted. */
+  readonly order?: string;
+}
+
+interface Props<T> {
+  /** Describes the table for screen readers. */
+  readonly caption: string;
+  readonly columns: readonly Column<T>[];
+  readonly items: readonly T[];
+  /** Shown instead of a table without items. */
+  readonly nothing?: ComponentChildren;
+  readonly keyOf: (item: T) => string;
+  /** The number of rows before "show more". Default: all. */
+  readonly atOnce?: number;
+  /** The current order of a sortable list. */
+  readonly order?: string;
+}
+
+export function Table<T>({
+  caption,
+  columns,
+  items,
+  nothing,
+  keyOf,
+  atOnce = items.length,
+  order,
+}: Props<T>) {
+  const [more, setMore] = useState(0);
+  if (items.length === 0 && nothing !== undefined) return <Nothing>{nothing}</Nothing>;
+  const shown = atOnce + more;
+  return (
+    <>
+      <div class="table">
+        <table>
+          <caption class="unseen">{caption}</caption>
+          <thead>
+            <tr>
+              {columns.map((column) => (
+                <th
+                  key={column.title}
+                  scope="col"
+                  class={classOf(column)}
+                  aria-sort={order !== undefined && column.order === order ? 'ascending' : undefined}
+                >
+                  {order === undefined || column.order === undefined ? (
+                    column.title
+                  ) : (
+                    <SortButton order={column.order}>{column.title}</SortButton>
+                  )}
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {items.slice(0, shown).map((item) => (
+              <tr key={keyOf(item)}>
+                {columns.map((column) => (
+                  <td key={column.title} class={classOf(column)}>
+                    {column.cell(item)}
+                  </td>
+                ))}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </div>
+      {items.length > shown && (
+        <p class="actions">
+          <button type="button" onClick={() => setMore(more + 100)}>
+            Show {Math.min(100, items.length - shown)} more
+          </button>
+        </p>
+      )}
+    </>
+  );
+}
+
+/** The order is in the URL, and the server applies it. */
+function SortButton({ order, children }: { order: string; children: string }) {
+  const [, change] = useFilters();
+  return (
+    <button type="button" class="sort" onClick={() => change({ order })}>
+      {children}
+    </button>
+  );
+}
+
+function classOf<T>({ isNumber, isExtra }: Column<T>): string {
+  return `${isNumber ? 'number' : ''} ${isExtra ? 'extra' : ''}`.trim();
+}

@@ -1,0 +1,96 @@
+// The required actions, each with the buttons that resolve it.
+import type { ListedFinding } from '../../../../shared/model/findings/finding.ts';
+import { splitRemedy } from '../../../../shared/model/findings/split-remedy.ts';
+import type { ListedPlan } from '../../../api/views/plan-view.ts';
+import type { Problem } from '../../client/problems.ts';
+import { repairsOf, withoutCommand } from '../../client/repairs.ts';
+import { linkTo } from '../../client/route.ts';
+import { Badge } from '../elements/badge.tsx';
+import { Since, Size } from '../elements/quantities.tsx';
+import { Linked, Sentence } from '../elements/text.tsx';
+import { PlanActions } from '../plans/plan-actions.tsx';
+import { Consequences } from './finding-card.tsx';
+import { Repairs } from './repairs.tsx';
+
+export function ProblemList({ problems }: { problems: readonly Problem[] }) {
+  return (
+    <>
+      {problems.map(({ finding, plan }) =>
+        finding === null ? (
+          plan !== null && <Approval key={plan.id} plan={plan} />
+        ) : (
+          <OpenFinding
+            key={`${finding.code} ${finding.subject} ${finding.sentence}`}
+            finding={finding}
+            plan={plan}
+          />
+        ),
+      )}
+    </>
+  );
+}
+
+function Approval({ plan }: { plan: ListedPlan }) {
+  return (
+    <article class="row problem">
+      <Badge tone="warning">approval</Badge>
+      <div>
+        <p class="sentence">
+          <a href={linkTo('plans', plan.id)}>{plan.purpose}</a>
+        </p>
+        <p class="remedy">
+          <Linked text={plan.reasons[0] ?? ''} />
+        </p>
+        <Effect plan={plan} />
+        <PlanActions plan={plan} />
+      </div>
+    </article>
+  );
+}
+
+function OpenFinding({ finding, plan }: { finding: ListedFinding; plan: ListedPlan | null }) {
+  const { code, severity, sentence, since, consequences, remedy } = finding;
+  const { words, command } = splitRemedy(remedy);
+  const { plans, links } = repairsOf(finding);
+  // A command of Mortar is a button here.
+  const isButton = plans.length + links.length > 0 && command?.text.startsWith('mortar ') !== false;
+  return (
+    <article class="row problem">
+      <Badge tone={severity === 'critical' ? 'critical' : 'warning'}>{severity}</Badge>
+      <div>
+        <Sentence text={sentence} />
+        <p class="remedy">
+          <Since at={since} /> · <a href={linkTo('findings', null, { code })}>{code}</a>
+        </p>
+        {plan === null ? (
+          <p class="remedy">
+            {isButton ? withoutCommand(words) : words}{' '}
+            {command !== null && !isButton && (
+              <>
+                {command.where} <code>{command.text}</code>
+              </>
+            )}
+          </p>
+        ) : (
+          <Effect plan={plan} />
+        )}
+        <Consequences of={consequences} most={3} />
+        <div class="actions">
+          {plan !== null && <PlanActions plan={plan} />}
+          <Repairs finding={finding} hasPlan={plan !== null} />
+        </div>
+      </div>
+    </article>
+  );
+}
+
+/** Shows `the plan adds 7.8 TiB with 3 bricks`. Empty for a plan that adds no space. */
+function Effect({ plan: { before, after } }: { plan: ListedPlan }) {
+  const addedBytes = after.sizeBytes - before.sizeBytes;
+  if (addedBytes <= 0) return null;
+  return (
+    <p class="remedy">
+      the plan adds <Size bytes={addedBytes} /> with {after.bricks - before.bricks} bricks
+    </p>
+  );
+}

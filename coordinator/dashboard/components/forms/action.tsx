@@ -1,0 +1,141 @@
+// Buttons that send requests, and show the reason if one is refused.
+import type { ComponentChildren } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import type { AccessRole } from '../../../../shared/model/access-roles.ts';
+import { useMay } from '../../client/caller.ts';
+import { asRefusal, change } from '../../client/client.ts';
+import { mostRows, save } from '../../client/csv.ts';
+
+interface Props<T> {
+  readonly method?: 'POST' | 'PUT' | 'PATCH' | 'DELETE';
+  readonly path: string;
+  readonly body?: object;
+  /** The required role. Other callers do not see the button. */
+  readonly needs?: AccessRole;
+  /** `main` for the usual action, `grave` for one that cannot be undone. */
+  readonly weight?: 'main' | 'grave';
+  /** Asks this question before the change, for one that cannot be undone. */
+  readonly question?: string;
+  /** Receives the response. */
+  readonly onDone?: (answer: T) => void;
+  readonly children: ComponentChildren;
+}
+
+/** Requests a change. */
+export function Action<T>({
+  method = 'POST',
+  path,
+  body,
+  needs = 'operator',
+  weight,
+  question,
+  onDone,
+  children,
+}: Props<T>) {
+  const { isBusy, alert, setProblem, attempt } = useAttempt();
+  const [isOpen, setOpen] = useState(false);
+  // The reason was about another request.
+  useEffect(() => setProblem(null), [path, JSON.stringify(body)]);
+  if (!useMay(needs)) return null;
+
+  function act(): void {
+    setOpen(false);
+    void attempt(async () => {
+      const answer = await change<T>(method, path, body);
+      onDone?.(answer);
+    });
+  }
+
+  if (isOpen)
+    return (
+      <span class="action">
+        {question}
+        <button type="button" class={weight} onClick={act}>
+          {children}
+        </button>
+        <button type="button" onClick={() => setOpen(false)}>
+          Keep
+        </button>
+      </span>
+    );
+  return (
+    <span class="action">
+      <button
+        type="button"
+        class={weight}
+        disabled={isBusy}
+        onClick={() => (question === undefined ? act() : setOpen(true))}
+      >
+        {children}
+      </button>
+      {alert}
+    </span>
+  );
+}
+
+/** Deletes the object at `path` after a question. */
+export function DeleteAction({ label, ...props }: Omit<Props<unknown>, 'children'> & { label: string }) {
+  return (
+    <Action method="DELETE" weight="grave" {...props}>
+      {label}
+    </Action>
+  );
+}
+
+interface CsvProps {
+  /** The name of the file, without `.csv`. */
+  readonly name: string;
+  readonly rows: () => Promise<readonly object[]> | readonly object[];
+}
+
+/** Saves the data of a list or a chart as CSV. */
+export function CsvButton({ name, rows }: CsvProps) {
+  const { isBusy, alert, setProblem, attempt } = useAttempt();
+
+  async function saveRows(): Promise<void> {
+    const saved = await rows();
+    save(name, saved);
+    if (saved.length >= mostRows)
+      setProblem(`The file has only the first ${saved.length} rows. For all, use the API.`);
+  }
+
+  return (
+    <span class="action">
+      <button
+        type="button"
+        class="small"
+        disabled={isBusy}
+        title="Save as CSV"
+        onClick={() => void attempt(saveRows)}
+      >
+        CSV
+      </button>
+      {alert}
+    </span>
+  );
+}
+
+/** The state of a button whose work may be refused. `alert` shows the problem of the last attempt. */
+export function useAttempt() {
+  const [problem, setProblem] = useState<string | null>(null);
+  const [isBusy, setBusy] = useState(false);
+
+  async function attempt(work: () => Promise<void>): Promise<void> {
+    setBusy(true);
+    setProblem(null);
+    try {
+      await work();
+    } catch (error) {
+      setProblem(asRefusal(error).message);
+    } finally {
+      setBusy(false);
+    }
+  }
+
+  const alert = problem !== null && (
+    <span class="refusal" role="alert">
+      {problem}
+    </span>
+  );
+  return { isBusy, alert, setProblem, attempt };
+}

@@ -1,0 +1,60 @@
+// The effect of a rebalance: the usage of each subvolume before and after it, the data to move, and the expected duration.
+import type { Balance } from '../../../../shared/model/plan/plan.ts';
+import { Figures } from '../elements/figures.tsx';
+import { Duration, Size } from '../elements/quantities.tsx';
+import { Table } from '../elements/table.tsx';
+import { barColumn, FreePercent, sizeColumn } from '../space/space-bar.tsx';
+
+const shownAtOnce = 25;
+
+export function BalanceTable({ balance: { subvolumes, movingBytes, expectedMs } }: { balance: Balance }) {
+  return (
+    <>
+      <Figures
+        of={[
+          { name: 'Data to move', value: <Size bytes={movingBytes} /> },
+          {
+            name: 'Expected duration',
+            value: <Duration ms={expectedMs} />,
+            note:
+              expectedMs === null
+                ? 'unknown until enough data has been moved on this volume'
+                : 'at the rate measured on this volume',
+          },
+        ]}
+      />
+      <Table<Balance['subvolumes'][number]>
+        caption="Subvolumes before and after the rebalance"
+        items={subvolumes}
+        atOnce={shownAtOnce}
+        keyOf={({ index }) => String(index)}
+        columns={[
+          { title: '#', cell: ({ index }) => index + 1 },
+          {
+            title: '% free before',
+            isNumber: true,
+            cell: ({ sizeBytes, freeBytesBefore }) => (
+              <FreePercent value={percentOf(freeBytesBefore, sizeBytes)} />
+            ),
+          },
+          barColumn('Used after', ({ sizeBytes, freeBytesAfter }) => ({
+            sizeBytes,
+            freeBytes: freeBytesAfter,
+          })),
+          {
+            title: '% free after',
+            isNumber: true,
+            cell: ({ sizeBytes, freeBytesAfter }) => (
+              <FreePercent value={percentOf(freeBytesAfter, sizeBytes)} />
+            ),
+          },
+          sizeColumn('Size', ({ sizeBytes }) => sizeBytes, { isExtra: true }),
+        ]}
+      />
+    </>
+  );
+}
+
+function percentOf(bytes: number, sizeBytes: number): number | null {
+  return sizeBytes === 0 ? null : (100 * bytes) / sizeBytes;
+}

@@ -1,0 +1,103 @@
+// Buttons that preview plans, and the preview. Nothing is stored until a plan is created.
+import { useState } from 'preact/hooks';
+import { furtherReasons } from '../../../../shared/model/volume/volume-words.ts';
+import type { PreviewView } from '../../../api/views/plan-view.ts';
+import { useMay } from '../../client/caller.ts';
+import { asRefusal, change, Refusal } from '../../client/client.ts';
+import type { PlanChoice } from '../../client/repairs.ts';
+import { linkTo } from '../../client/route.ts';
+import { Reasons, Sentence, StepList } from '../elements/text.tsx';
+import { Action } from '../forms/action.tsx';
+import { BalanceTable } from './balance-table.tsx';
+import { Candidates } from './candidates.tsx';
+import { PlanEffect } from './plan-effect.tsx';
+import { Risks } from './risks.tsx';
+
+interface Shown {
+  readonly choice: PlanChoice;
+  /** Null while it is computed. */
+  readonly answer: PreviewView | Refusal | null;
+}
+
+export function PlanPreview({ choices }: { choices: readonly PlanChoice[] }) {
+  const [shown, setShown] = useState<Shown | null>(null);
+  if (!useMay('operator') || choices.length === 0) return null;
+
+  async function look(choice: PlanChoice): Promise<void> {
+    setShown({ choice, answer: null });
+    const answer = await change<PreviewView>('POST', choice.path, choice.wanted).catch(asRefusal);
+    setShown({ choice, answer });
+  }
+
+  return (
+    <div class="preview">
+      {choices.map((choice) => (
+        <button
+          type="button"
+          key={choice.label}
+          disabled={shown?.answer === null}
+          aria-expanded={shown?.choice.label === choice.label}
+          onClick={() => void look(choice)}
+        >
+          {choice.label}
+        </button>
+      ))}
+      {shown?.answer instanceof Refusal && (
+        <p class="refusal" role="alert">
+          {shown.answer.message}
+        </p>
+      )}
+      {shown !== null && shown.answer !== null && !(shown.answer instanceof Refusal) && (
+        <PreviewCard choice={shown.choice} preview={shown.answer} onClose={() => setShown(null)} />
+      )}
+    </div>
+  );
+}
+
+interface CardProps {
+  readonly choice: PlanChoice;
+  readonly preview: PreviewView;
+  readonly onClose: () => void;
+}
+
+function PreviewCard({ choice: { path, wanted }, preview, onClose }: CardProps) {
+  const { decision, timeToFull, descriptions } = preview;
+  // A plan that cannot run now is only an example, and cannot be created.
+  const plan = decision.kind === 'proposed' ? preview.plan : null;
+  return (
+    <article class="preview-card">
+      <Sentence text={decision.sentence} />
+      {plan === null ? (
+        <Reasons of={furtherReasons(decision)} isLinked />
+      ) : (
+        <>
+          {plan.balance === undefined ? (
+            <PlanEffect {...plan} timeToFull={timeToFull} />
+          ) : (
+            <BalanceTable balance={plan.balance} />
+          )}
+          <StepList of={descriptions} />
+        </>
+      )}
+      {/* If something else blocks the change, the slots do not matter. */}
+      {decision.kind !== 'blocked' && <Candidates candidates={plan?.candidates ?? decision.candidates} />}
+      <Risks of={plan?.risks} />
+      <p class="actions">
+        {plan !== null && (
+          <Action<PreviewView>
+            path={path}
+            body={{ ...wanted, propose: true }}
+            weight="main"
+            onDone={({ proposed }) => location.assign(linkTo('plans', proposed?.id ?? null))}
+          >
+            Create plan
+          </Action>
+        )}
+        <button type="button" onClick={onClose}>
+          Close
+        </button>
+        {plan !== null && <small>It starts after its approval.</small>}
+      </p>
+    </article>
+  );
+}

@@ -1,0 +1,55 @@
+// The changes of a server: its maintenance, and its removal from the pool.
+import { useState } from 'preact/hooks';
+import type { ServerView } from '../../../api/views/server-view.ts';
+import { useMay } from '../../client/caller.ts';
+import { questions } from '../../client/questions.ts';
+import { retirePlanFor } from '../../client/repairs.ts';
+import { useAnswer } from '../../client/use-answer.ts';
+import { Section } from '../elements/headings.tsx';
+import { Reasons } from '../elements/text.tsx';
+import { Action } from '../forms/action.tsx';
+import { ReasonInput } from '../forms/controls.tsx';
+import { PlanPreview } from '../plans/plan-preview.tsx';
+
+export function ServerChanges({ server: { name } }: { server: ServerView }) {
+  const maintenance = useAnswer(questions.maintenance()).value?.maintenance ?? null;
+  if (!useMay('operator')) return null;
+  return (
+    <>
+      <Section title="Maintenance">
+        {maintenance?.server === name && (
+          <>
+            <p class="sentence">{maintenance.sentence}</p>
+            <Reasons of={maintenance.effects} />
+          </>
+        )}
+        <div class="actions">
+          {maintenance === null && <StartMaintenance name={name} />}
+          {maintenance?.server === name && (
+            <Action method="DELETE" path="/v1/maintenance">
+              End maintenance
+            </Action>
+          )}
+        </div>
+      </Section>
+      <Section title="Remove from the pool">
+        <PlanPreview choices={[retirePlanFor(name)]} />
+      </Section>
+    </>
+  );
+}
+
+function StartMaintenance({ name }: { name: string }) {
+  const [reason, setReason] = useState('');
+  return (
+    <>
+      <ReasonInput label="Reason for the maintenance" value={reason} onInput={setReason} />
+      <Action
+        path="/v1/maintenance"
+        body={{ servers: [name], ...(reason.trim() !== '' && { reason: reason.trim() }) }}
+      >
+        Start maintenance
+      </Action>
+    </>
+  );
+}

@@ -1,0 +1,80 @@
+// The form for a new share, and for the size and the clients of an existing one.
+import { useState } from 'preact/hooks';
+import { formatBytes } from '../../../../shared/lib/bytes.ts';
+import type { ShareView } from '../../../api/views/share-view.ts';
+import { questions } from '../../client/questions.ts';
+import { useAnswer } from '../../client/use-answer.ts';
+import { ChoiceField, TextField } from '../forms/field.tsx';
+import { ShareAction } from './share-action.tsx';
+
+const yesNo = { no: 'No', yes: 'Yes' } as const;
+
+interface Props {
+  /** The share to change. Null to create one. */
+  readonly existing: ShareView | null;
+  readonly onClose: () => void;
+}
+
+export function ShareForm({ existing, onClose }: Props) {
+  const volumes = useAnswer(questions.names()).value?.volumes ?? [];
+  const [name, setName] = useState('');
+  const [chosen, choose] = useState<string | null>(null);
+  const [before] = useState({
+    size: existing === null ? '' : formatBytes(existing.sizeBytes),
+    clients: existing?.allow.join(', ') ?? '',
+    nfs: existing?.nfs === true ? ('yes' as const) : ('no' as const),
+  });
+  const [size, setSize] = useState(before.size);
+  const [clients, setClients] = useState(before.clients);
+  const [objects, setObjects] = useState<'no' | 'yes'>('no');
+  const [nfs, setNfs] = useState<'no' | 'yes'>(before.nfs);
+  const volume = chosen ?? volumes[0] ?? '';
+  const settings = {
+    sizeBytes: size.trim(),
+    allow: clients.split(/[\s,;]+/).filter((each) => each !== ''),
+    nfs: nfs === 'yes',
+  };
+  // Others may have changed the rest meanwhile.
+  const changes = {
+    ...(size !== before.size && { sizeBytes: settings.sizeBytes }),
+    ...(clients !== before.clients && { allow: settings.allow }),
+    ...(nfs !== before.nfs && { nfs: settings.nfs }),
+  };
+  const request =
+    existing === null
+      ? {
+          kind: 'create' as const,
+          name: name.trim(),
+          settings: { ...settings, volume, s3: objects === 'yes' },
+        }
+      : { kind: 'change' as const, name: existing.name, settings: changes };
+  return (
+    <form class="entries" onSubmit={(event) => event.preventDefault()}>
+      <h2>{existing === null ? 'Create share' : `Change ${existing.name}`}</h2>
+      {existing === null && (
+        <>
+          <TextField label="Name" hint="Lower-case letters, digits and “-”" value={name} onInput={setName} />
+          <ChoiceField label="Volume" value={volume} choices={volumes} onChange={choose} />
+          <ChoiceField label="S3 and Swift" value={objects} choices={yesNo} onChange={setObjects} />
+        </>
+      )}
+      <TextField label="Size" placeholder="200 GiB" value={size} onInput={setSize} />
+      <TextField
+        label="Clients"
+        hint="Addresses and networks, separated by commas"
+        placeholder="10.0.5.0/24"
+        value={clients}
+        onInput={setClients}
+      />
+      <ChoiceField label="NFS" value={nfs} choices={yesNo} onChange={setNfs} />
+      <div class="actions">
+        <ShareAction {...request} onDone={onClose}>
+          {existing === null ? 'Create share' : 'Save share'}
+        </ShareAction>
+        <button type="button" onClick={onClose}>
+          Close
+        </button>
+      </div>
+    </form>
+  );
+}

@@ -1,0 +1,69 @@
+// The lines of a subvolume's chart, PURE: past usage, and the forecast with its range.
+import { dayMs } from '../../../../shared/lib/time.ts';
+import type { ForecastView, HistoryView } from '../../../api/views/forecast-view.ts';
+import type { Line } from './chart.tsx';
+
+type Points = HistoryView['subvolumes'][number]['points'];
+type Forecast = ForecastView['subvolumes'][number];
+
+/** Selectable time ranges in ms. */
+export const ranges = { day: dayMs, week: 7 * dayMs, month: 30 * dayMs, year: 365 * dayMs };
+export type Range = keyof typeof ranges;
+
+/** Returns the default range. For a volume with less than a day of history, a month would be almost empty. */
+export function usualRange(historyMs: number | null): Range {
+  return historyMs !== null && historyMs < ranges.day ? 'day' : 'month';
+}
+
+/** The number of future points. The lines are straight until they reach the size. */
+const futurePoints = 60;
+
+/**
+ * `points` are the past, oldest first. The forecast covers `futureMs` from the newest point. The lines therefore change only with a new
+ * point: redrawing the chart every second would reset the cursor of the user.
+ */
+export function linesOfUse(
+  points: Points,
+  forecast: Pick<Forecast, 'fullAt'> | undefined,
+  futureMs: number,
+): { times: number[]; lines: Line[] } {
+  const newest = points.at(-1);
+  const fullAt = forecast?.fullAt ?? null;
+  const future = newest === undefined || fullAt === null ? [] : stepsFrom(newest.at, futureMs);
+  const past = points.map(() => null);
+  /** Returns a straight line from the newest usage to the size at the time `at`. If `at` is null, the line stays at the current usage. */
+  const towards = (at: number | null) => [
+    ...past,
+    ...future.map((time) => {
+      if (newest === undefined) return null;
+      const { usedBytes, sizeBytes } = newest;
+      if (at === null) return usedBytes;
+      const share = at <= newest.at ? 1 : Math.min(1, (time - newest.at) / (at - newest.at));
+      return usedBytes + share * (sizeBytes - usedBytes);
+    }),
+  ];
+  const sizes = [...points.map(({ sizeBytes }) => sizeBytes), ...future.map(() => newest?.sizeBytes ?? null)];
+  return {
+    times: [...points.map(({ at }) => at), ...future],
+    lines: [
+      { label: 'Size', colour: '--line-strong', values: sizes },
+      {
+        label: 'Used',
+        colour: '--accent',
+        values: [...points.map(({ usedBytes }) => usedBytes), ...future.map(() => null)],
+      },
+      ...(fullAt === null
+        ? []
+        : ([
+            { label: 'At the earliest', colour: '--busy', look: 'edge', values: towards(fullAt.early) },
+            { label: 'At the latest', colour: '--busy', look: 'edge', values: towards(fullAt.late) },
+            { label: 'Forecast', colour: '--busy', look: 'dashed', values: towards(fullAt.likely) },
+          ] satisfies Line[])),
+    ],
+  };
+}
+
+function stepsFrom(start: number, lengthMs: number): number[] {
+  const stepMs = lengthMs / futurePoints;
+  return Array.from({ length: futurePoints }, (_, index) => Math.round(start + (index + 1) * stepMs));
+}

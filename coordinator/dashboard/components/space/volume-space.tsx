@@ -1,0 +1,68 @@
+// The space of a volume: free, reserved by Gluster, quota, added by a plan, and the time until it is full.
+import { planWords } from '../../../../shared/model/plan/plan-statuses.ts';
+import type { VolumeView } from '../../../api/views/volume-view.ts';
+import { questions } from '../../client/questions.ts';
+import { useAnswer } from '../../client/use-answer.ts';
+import { type Figure, Figures } from '../elements/figures.tsx';
+import { FullRange, FullWhen, Percent, Size } from '../elements/quantities.tsx';
+
+export function VolumeSpace({ volume }: { volume: VolumeView }) {
+  const { value: plans } = useAnswer(questions.plans({ volume: volume.name, open: true }));
+  const growth = plans?.items.find(({ before, after }) => after.sizeBytes > before.sizeBytes);
+  const { space, quota, fullest } = volume;
+  const figures: Figure[] = [
+    { name: 'Size', value: <Size bytes={space?.sizeBytes ?? null} />, note: 'usable' },
+    { name: 'Used', value: <Size bytes={space?.usedBytes ?? null} /> },
+    {
+      name: 'Free',
+      value: <Size bytes={space?.freeBytes ?? null} />,
+      note: (
+        <>
+          <Percent value={fullest?.freePercent ?? null} /> on the fullest subvolume
+        </>
+      ),
+    },
+    {
+      name: 'Reserved',
+      value: <Size bytes={space?.reservedBytes ?? null} />,
+      note: 'included in used (storage.reserve)',
+    },
+    ...(quota === null
+      ? []
+      : [
+          {
+            name: 'Quota',
+            value: <Size bytes={quota.limitBytes} />,
+            note: (
+              <>
+                <Size bytes={quota.usedBytes} /> used
+              </>
+            ),
+          },
+        ]),
+    {
+      name: 'Planned expansion',
+      value: growth ? (
+        <>
+          +<Size bytes={growth.after.sizeBytes - growth.before.sizeBytes} />
+        </>
+      ) : (
+        'none'
+      ),
+      note: growth && `plan ${planWords[growth.status]}`,
+    },
+    {
+      name: 'Full in',
+      value: <FullWhen fullAt={volume.fullAt} />,
+      note:
+        volume.fullAt === null ? (
+          'no forecast'
+        ) : (
+          <>
+            <FullRange fullAt={volume.fullAt} /> by forecast
+          </>
+        ),
+    },
+  ];
+  return <Figures of={figures} />;
+}

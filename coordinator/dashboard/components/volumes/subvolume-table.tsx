@@ -1,0 +1,47 @@
+// The subvolumes of a volume with their bricks.
+import { counted } from '../../../../shared/lib/counted.ts';
+import type { SubvolumeView } from '../../../api/views/volume-view.ts';
+import { linkTo } from '../../client/route.ts';
+import { Badge } from '../elements/badge.tsx';
+import { Table } from '../elements/table.tsx';
+import { Path } from '../elements/text.tsx';
+import { barColumn, FreePercent, sizeColumn } from '../space/space-bar.tsx';
+
+const shownAtOnce = 25;
+
+export function SubvolumeTable({ subvolumes }: { subvolumes: readonly SubvolumeView[] }) {
+  return (
+    <Table<SubvolumeView>
+      caption="Subvolumes, fullest first"
+      items={subvolumes}
+      atOnce={shownAtOnce}
+      keyOf={({ index }) => String(index)}
+      columns={[
+        { title: '#', cell: ({ index }) => index + 1 },
+        barColumn('Used', (subvolume) => subvolume),
+        sizeColumn('Free', ({ freeBytes }) => freeBytes),
+        { title: '% free', isNumber: true, cell: ({ freePercent }) => <FreePercent value={freePercent} /> },
+        sizeColumn('Size', ({ sizeBytes }) => sizeBytes, { isExtra: true }),
+        { title: 'Bricks', cell: ({ bricks }) => <Bricks bricks={bricks} /> },
+      ]}
+    />
+  );
+}
+
+function Bricks({ bricks }: { bricks: SubvolumeView['bricks'] }) {
+  return (
+    <ul class="bricks">
+      {bricks.map(({ host, path, server, isUp, isArbiter, pendingHeals }) => (
+        <li key={`${host}:${path}`}>
+          {server === null ? host : <a href={linkTo('servers', server)}>{host}</a>} <Path of={path} />{' '}
+          {isArbiter && <Badge tone="quiet">arbiter</Badge>}
+          {isUp === false && <Badge tone="critical">down</Badge>}
+          {isUp === null && <Badge tone="quiet">unknown</Badge>}
+          {pendingHeals !== null && pendingHeals > 0 && (
+            <Badge tone="warning">{counted(pendingHeals, 'pending heal')}</Badge>
+          )}
+        </li>
+      ))}
+    </ul>
+  );
+}

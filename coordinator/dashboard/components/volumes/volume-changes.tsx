@@ -1,0 +1,43 @@
+// The plans that an operator can request for a volume.
+import { useState } from 'preact/hooks';
+import type { VolumeView } from '../../../api/views/volume-view.ts';
+import { useMay } from '../../client/caller.ts';
+import { planFor, replacementFor } from '../../client/repairs.ts';
+import { Select } from '../forms/controls.tsx';
+import { PlanPreview } from '../plans/plan-preview.tsx';
+
+export function VolumeChanges({ volume: { name, shape, subvolumes } }: { volume: VolumeView }) {
+  const bricks = subvolumes.flatMap((subvolume) => subvolume.bricks);
+  // A brick that is down is the one to replace.
+  const worst = bricks.find(({ isUp }) => isUp === false) ?? bricks[0];
+  const specOf = ({ host, path }: (typeof bricks)[number]) => `${host}:${path}`;
+  const [chosen, choose] = useState<string | null>(null);
+  const brick = chosen ?? (worst === undefined ? '' : specOf(worst));
+  if (!useMay('operator')) return null;
+  const texts = bricks.map((each) => [
+    specOf(each),
+    `${specOf(each)}${each.isUp === false ? ' (down)' : ''}`,
+  ]);
+  return (
+    <>
+      <div class="actions">
+        <PlanPreview
+          choices={[
+            planFor(name, 'Preview expansion', { goal: 'grow' }),
+            ...(shape.subvolumes > 1
+              ? [
+                  planFor(name, 'Preview rebalance', { goal: 'rebalance' }),
+                  planFor(name, 'Preview shrink', { goal: 'shrink' }),
+                ]
+              : []),
+          ]}
+        />
+        <small>A preview makes no changes.</small>
+      </div>
+      <div class="actions">
+        <Select label="Brick" value={brick} choices={Object.fromEntries(texts)} onChange={choose} />
+        <PlanPreview key={brick} choices={[replacementFor(name, brick)]} />
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,163 @@
+// Volumes in cluster.toml: their type, size and options. PURE.
+import { type Static, Type } from 'typebox';
+import { parseByteCount, parseBytes } from '../../lib/bytes.ts';
+import { MortarError } from '../../lib/errors.ts';
+import { normalizeAddress } from '../../lib/ip-address.ts';
+import { type PlacedProblem, pointerOf, problemAt } from '../../lib/json-pointer.ts';
+import { NewVolumeName } from '../names.ts';
+import { defaultPolicy } from '../policy/policy.ts';
+import { readPolicyTable } from '../policy/policy-table.ts';
+import { mostEntries } from '../report/gluster.ts';
+import { mostTags, Tag } from '../report/slot.ts';
+import { Described, Strict } from '../schema.ts';
+import { whyNeverSet } from '../volume/unsettable-options.ts';
+import { nearestOption, whyNoValue } from '../volume/volume-options.ts';
+import { parseVolumeType, typeWords, type VolumeType } from '../volume/volume-type.ts';
+
+/** As many as an agent reports, so the export of a pool can be applied. */
+export const mostVolumes = mostEntries;
+/** More subvolumes than one plan can create. */
+export const mostSubvolumes = 300;
+/** The maximum length of an option's value, in characters. */
+export const longestValue = 4_000;
+
+export const DeclaredVolume = Strict({
+  name: Described(NewVolumeName, 'the volume’s name, such as "vol1": letters, digits, "_" and "-"'),
+  type: Type.String({ minLength: 1, maxLength: 64, description: typeWords }),
+  size: Type.Optional(
+    Type.String({
+      minLength: 1,
+      maxLength: 32,
+      description:
+        'the space that its files have at least, such as "10TiB"; without it subvolumes says how large it is',
+    }),
+  ),
+  subvolumes: Type.Optional(
+    Type.Integer({
+      minimum: 1,
+      maximum: mostSubvolumes,
+      description: `how many subvolumes it begins with, at most ${mostSubvolumes}; without it as few as give it its size`,
+    }),
+  ),
+  tags: Type.Array(Tag, {
+    maxItems: mostTags,
+    default: [],
+    description: 'only slots and servers with one of these tags take its first bricks, such as ["ssd"]',
+  }),
+  allow: Type.Optional(
+    Type.Array(
+      Type.String({ minLength: 1, maxLength: 253, pattern: '^[A-Za-z0-9.:*?_-]+$', 'x-kind': 'client' }),
+      {
+        maxItems: 1_000,
+        description:
+          'who may mount it: declared hosts by name, and addresses or patterns such as "10.0.0.*"; the declared servers always may. It becomes auth.allow, as one value',
+      },
+    ),
+  ),
+  policy: Type.Optional(
+    Type.Record(Type.String(), Type.Unknown(), {
+      description:
+        'a table [volumes.policy] with settings as `mortar policy --set` takes them, such as mode = "auto"; settings that are not in it are left alone',
+    }),
+  ),
+  options: Type.Record(Type.String(), Type.String({ maxLength: longestValue }), {
+    default: {},
+    description:
+      'a table [volumes.options] of what gluster volume set takes, such as "performance.cache-size" = "512MB"; options that are not in it are left alone',
+  }),
+});
+export type DeclaredVolume = Static<typeof DeclaredVolume>;
+
+export const DeclaredVolumes = Type.Array(DeclaredVolume, {
+  maxItems: mostVolumes,
+  default: [],
+  description: 'one [[volumes]] with name, type and size or subvolumes for each volume that there is to be',
+});
+
+/** Returns the type of a volume from a valid declaration. */
+export function typeOf({ type }: DeclaredVolume): VolumeType {
+  const found = parseVolumeType(type);
+  if (typeof found === 'string') throw new MortarError('bad-input', found);
+  return found;
+}
+
+/**
+ * Returns the declared size in bytes. Null if only the number of subvolumes is declared. Earlier versions accepted any number without a unit,
+ * as bytes.
+ */
+export function sizeOf({ size }: DeclaredVolume): number | null {
+  return size === undefined ? null : parseBytes(/^\s*[\d.]+\s*$/.test(size) ? `${size}B` : size);
+}
+
+/** Returns the problems of the declared volumes, each with its JSON pointer. `names` are the declared hosts. */
+export function volumeProblems(
+  volumes: readonly DeclaredVolume[],
+  names: ReadonlySet<string>,
+): PlacedProblem[] {
+  return volumes.flatMap((volume, index) => {
+    const at = `/volumes/${index}`;
+    const first = volumes.findIndex(({ name }) => name === volume.name);
+    const type = parseVolumeType(volume.type);
+    return [
+      ...(first < index
+        ? [{ pointer: `${at}/name`, sentence: `volumes[${first}] is called ${volume.name} already` }]
+        : []),
+      ...(typeof type === 'string' ? [{ pointer: `${at}/type`, sentence: type }] : []),
+      ...sizeProblems(volume, at),
+      ...policyProblems(volume, at),
+      ...optionProblems(volume, at),
+      ...allowProblems(volume, names, at),
+    ];
+  });
+}
+
+/** glusterd accepts any text here, so a misspelt entry would lock out a host. */
+function allowProblems({ allow = [] }: DeclaredVolume, names: ReadonlySet<string>, at: string) {
+  return allow.flatMap((each, index) => {
+    if (names.has(each) || normalizeAddress(each) !== null || /[*?]/.test(each)) return [];
+    const sentence = `${each} is not a declared host, an address, or a pattern with * or ?`;
+    return [{ pointer: `${at}/allow/${index}`, sentence }];
+  });
+}
+
+function sizeProblems({ size, subvolumes }: DeclaredVolume, at: string) {
+  if (size === undefined) {
+    const sentence = 'set its size, its subvolumes, or both';
+    return subvolumes === undefined ? [{ pointer: at, sentence }] : [];
+  }
+  return problemAt(`${at}/size`, whyNoSize(size, parseByteCount));
+}
+
+/** Returns why `size` is not the size of a volume or a share. Null if it is. */
+export function whyNoSize(size: string, parse: (text: string) => number): string | null {
+  try {
+    return parse(size) > 0 ? null : 'size must be greater than 0';
+  } catch (error) {
+    if (!(error instanceof MortarError)) throw error;
+    return error.message;
+  }
+}
+
+/** Checks each setting separately. Whether they fit together depends on the other settings of the volume. */
+function policyProblems({ policy = {} }: DeclaredVolume, at: string) {
+  return readPolicyTable(defaultPolicy, policy).problems.map(({ pointer, sentence }) => ({
+    pointer: `${at}/policy${pointer}`,
+    sentence,
+  }));
+}
+
+function optionProblems({ name: volume, options, allow }: DeclaredVolume, at: string) {
+  return Object.entries(options).flatMap(([name, value]) => {
+    const pointer = `${at}/options${pointerOf([name])}`;
+    const never = whyNeverSet(volume, name, value);
+    const nearest = nearestOption(name);
+    if (nearest !== null && never === null) {
+      const sentence = `Gluster knows no option ${name}; did you mean ${nearest}?`;
+      return [{ pointer, sentence }];
+    }
+    if (name === 'auth.allow' && allow !== undefined) {
+      return [{ pointer, sentence: 'auth.allow is what allow says; leave one of the two out' }];
+    }
+    return problemAt(pointer, whyNoValue(value) ?? never);
+  });
+}

@@ -1,0 +1,216 @@
+// Findings about slots, the disks behind them, and bricks.
+
+import { minuteMs } from '../../../lib/time.ts';
+import { restartGlusterd, stopGlusterd } from '../glusterd-commands.ts';
+import type { FindingKind } from './finding-kind.ts';
+
+/** Disks in fstab also have such a unit. */
+const mountAndStart =
+  'systemctl start "$(systemd-escape --path --suffix=mount MOUNT)" && gluster volume start VOLUME force';
+
+const healEachFile =
+  'A full heal (gluster volume heal VOLUME full) runs in the background, but can miss all files. This command heals each file through a mount, and ends when that is done. On SERVER: (m=$(mktemp -d) && mount -t glusterfs localhost:/VOLUME $m && trap "umount $m && rmdir $m" 0 && find $m -exec getfattr --absolute-names -h -n trusted.ec.heal {} + >/dev/null)';
+const indexLost =
+  'The heal index of the brick was deleted, or its disk is failing or overloaded. Without the index, GlusterFS does not heal the files that other bricks have missed.';
+const restoreIndex =
+  'Check dmesg on SERVER. If SOURCE/.glusterfs/indices lacks the directory xattrop, dirty or entry-changes, create it with mkdir -p. Then heal all files, even if this finding has ended.';
+
+export const aboutBricks = {
+  'slot-unmounted': {
+    severity: 'critical',
+    cause:
+      'The disk was missing at boot, its filesystem needs a repair, or it has neither an fstab entry nor a mount unit.',
+    remedy:
+      'Mount the disk (systemctl status of its mount unit shows the error), or remove the slot from /etc/mortar/agent.toml or cluster.toml. The slot is not used until then.',
+    cases: {
+      'bricks-unknown': {
+        cause: 'The disk was missing at boot, or its filesystem needs a repair.',
+        remedy:
+          'Mount the disk (systemctl status of its mount unit shows the error). Keep the slot: the bricks of SERVER are unknown.',
+      },
+      'with-bricks': {
+        cause: 'The disk was missing at boot, or its filesystem needs a repair.',
+        remedy: `If the disk is lost: mortar replace-brick VOLUME BRICK. Otherwise, mount it and start its bricks. On SERVER: ${mountAndStart}`,
+      },
+    },
+  },
+  'slot-refused': {
+    severity: 'warning',
+    cause:
+      'The slot is on the root filesystem, at a path that Gluster cannot handle, or on a declared disk that cannot be formatted because it is not blank.',
+    remedy:
+      'Correct the slot in /etc/mortar/agent.toml or cluster.toml. Mortar formats only blank disks. The slot is not used until then.',
+    cases: {
+      unreadable: {
+        cause: 'The disk is failing or does not respond, or the agent cannot check it.',
+        remedy:
+          'Fix the problem named in the finding, and check dmesg on SERVER. Keep the disk: its content is unknown. The slot is not used until then.',
+      },
+      'with-bricks': {
+        cause: 'The disk of a brick is failing, missing or not as declared, or the agent cannot check it.',
+        remedy:
+          'Keep the disk: a brick of VOLUME belongs on it. Fix the problem named in the finding, and check dmesg on SERVER. If the disk is lost and other bricks have its files: mortar replace-brick VOLUME BRICK.',
+      },
+      'read-only': {
+        cause: 'The kernel has found errors on the filesystem, or it was mounted read-only.',
+        remedy:
+          'Check dmesg on SERVER. Repair the filesystem if it has errors, then mount it read-write. The slot is not used until then.',
+      },
+    },
+  },
+  'brick-down': {
+    severity: 'critical',
+    // A brick is down for some seconds while it is started, stopped, replaced or removed.
+    quietMs: 10_000,
+    cause: 'The brick process crashed, was killed, or stopped because its disk did not respond.',
+    remedy:
+      'Start the brick again. If it does not stay up, check its disk, its log under /var/log/glusterfs/bricks, and whether glusterd.log reports exhausted ports. Run: gluster volume start VOLUME force',
+    cases: {
+      offline: {
+        cause: 'Its server is offline, or cut off from the network.',
+        remedy: 'Bring SERVER back online. The brick starts with it.',
+      },
+      'no-quorum': {
+        cause:
+          'The volume has cluster.server-quorum-type=server, so a glusterd stops its bricks while it is connected to too few servers.',
+        remedy:
+          'Reconnect the servers that gluster peer status on SERVER shows as disconnected or rejected. The brick then starts automatically. If they will not return, see /usr/share/doc/mortar-cli/guide/server-quorum.md on the coordinator host.',
+      },
+      missing: {
+        cause:
+          'glusterd on its server does not know the brick: its configuration was lost, or a change of the volume failed half-way.',
+        remedy: `Restart glusterd, which copies the configuration of the volume from its peers. The bricks on SERVER stop for a moment. On SERVER: ${restartGlusterd}`,
+      },
+    },
+  },
+  'brick-not-healed': {
+    severity: 'warning',
+    // Between two steps of a heal, the index can be empty for a minute.
+    graceMs: 5 * minuteMs,
+    cause:
+      'The brick was replaced, wiped, or added to a stopped volume, and nothing marks it for a heal. Its subvolume has one copy less than it seems to have.',
+    remedy:
+      'If a server has crashed or lost power, the fuller brick may be the outdated one: follow /usr/share/doc/mortar-cli/guide/missing-copies.md on the coordinator host. Otherwise, restart the heal. If a plan is healing this brick, pause that plan first. The brick stops for a few seconds, which can interrupt the clients of a volume with two copies. On SERVER: gluster volume reset-brick VOLUME BRICK start && gluster volume reset-brick VOLUME BRICK BRICK commit force && sleep 10 && gluster volume heal VOLUME',
+    cases: {
+      dispersed: {
+        cause: 'The brick was replaced or wiped, and its files are not in the heal index.',
+        remedy: healEachFile,
+      },
+      'on-root': {
+        cause: 'The brick has no known disk of its own, so a heal could fill the root filesystem.',
+        remedy: 'Mount its disk, or move the brick with: mortar replace-brick VOLUME BRICK.',
+      },
+      'disk-unknown': {
+        cause: 'The brick was replaced, or its disk is not mounted. Its filesystem is unknown.',
+        remedy: 'Check that its disk is mounted and responds. Run: mortar servers SERVER',
+      },
+      'no-source': {
+        cause: 'Too many bricks of the subvolume were replaced or wiped before they were healed.',
+        remedy: 'Keep the old disks. Copy the files from them, or from a backup, into a mount of VOLUME.',
+      },
+    },
+  },
+  'heals-unknown': {
+    severity: 'warning',
+    // A busy disk can miss the time limit of a few reads.
+    graceMs: 5 * minuteMs,
+    cause: indexLost,
+    remedy: `If a server has crashed or lost power, first follow /usr/share/doc/mortar-cli/guide/missing-copies.md on the coordinator host: a full heal can then overwrite good copies. ${restoreIndex} The command turns off granular heals, which would miss new files. When /var/log/glusterfs/glustershd.log shows the end of the full sweep, turn them on again: gluster volume heal VOLUME granular-entry-heal enable. Run: gluster volume heal VOLUME granular-entry-heal disable && gluster volume heal VOLUME full`,
+    cases: { dispersed: { cause: indexLost, remedy: `${restoreIndex} ${healEachFile}` } },
+  },
+  'brick-unknown': {
+    severity: 'warning',
+    // Covers one late result of a check. The next report arrives within 30 s.
+    graceMs: 45_000,
+    cause:
+      'The brick process hangs, usually on a disk that does not respond, or its file under /run/gluster/vols cannot be read.',
+    remedy:
+      'On that server, check the kernel log (dmesg) and whether the process hangs (state D or T in: ps -C glusterfsd -o pid,stat,args). kill -CONT resumes a process in state T. Otherwise, if the disk works, kill the process, which stops all bricks that it serves, and follow the finding brick-down. VOLUME is not changed until the state of the brick is known.',
+  },
+  'brick-unmounted': {
+    severity: 'critical',
+    cause:
+      'The disk of the brick is not mounted, so the brick directory is missing or on another filesystem, usually the root filesystem.',
+    remedy: `Mount the disk and start the brick. Do not create its directory by hand on the root filesystem. On SERVER: ${mountAndStart}`,
+  },
+  'disk-replaced': {
+    severity: 'critical',
+    cause:
+      'A new disk is mounted where the disk of the brick was, or the directory of the brick was deleted.',
+    remedy:
+      'If the old disk is still good, mount it again. Otherwise replace the brick: its files are healed from the other bricks of its subvolume. Run: mortar replace-brick VOLUME BRICK',
+    cases: {
+      'without-copies': {
+        cause:
+          'A new disk is mounted where the disk of the brick was, or the directory of the brick was deleted.',
+        remedy:
+          'Mount the old disk again. No other brick of VOLUME has its files: if the disk is lost, restore them from a backup.',
+      },
+    },
+  },
+  'brick-tampered': {
+    severity: 'warning',
+    cause:
+      'A user, a backup or another program wrote directly to the brick directory instead of through a mount. A write that failed on a full disk, or was interrupted by a crash of the brick, can leave the same signs.',
+    remedy:
+      'Always write through a mount. To repair the files, follow /usr/share/doc/mortar-cli/guide/tampered-files.md on the coordinator host: compare the copies on all bricks of the subvolume, keep the correct one, delete the wrong one and its hard link in .glusterfs on the same brick, stat the file through a mount, and run: gluster volume heal VOLUME.',
+  },
+  'files-corrupt': {
+    severity: 'critical',
+    cause:
+      'The bit rot detection of GlusterFS has found files that no longer match their checksums: the disk is failing, or a program wrote directly to the brick. GlusterFS does not heal them. Clients use other copies, or get input/output errors.',
+    remedy:
+      'Check the disk on SERVER (dmesg, smartctl -a). Do not disable the detection: clients would read the corrupt copies. To repair the files, follow /usr/share/doc/mortar-cli/guide/corrupt-files.md on the coordinator host. First list them. Run: gluster volume bitrot VOLUME scrub status',
+  },
+  'brick-on-root': {
+    severity: 'warning',
+    cause: 'The volume was created with force, which also accepts a directory on the root filesystem.',
+    remedy:
+      'Move the brick to its own disk. Otherwise a full volume also fills the root filesystem. Run: mortar replace-brick VOLUME BRICK',
+  },
+  'df-too-small': {
+    severity: 'warning',
+    // After a removal of bricks, the number and the volume are reported at different times.
+    graceMs: 40_000,
+    cause:
+      'glusterd has copied the volume from a peer, for example after its server was reinstalled. It then assumes that all its bricks of the volume share one filesystem. Clients can still write to all the space.',
+    remedy: `Let glusterd count the bricks again. This restarts all bricks of the server, so check first that it can go offline: mortar maintenance SERVER --check. On SERVER: ${stopGlusterd} && glusterd --xlator-option '*.upgrade=on' -N || true; systemctl start glusterd`,
+  },
+  'disk-read-only': {
+    severity: 'critical',
+    cause: 'The kernel made the filesystem read-only after a disk error, or it is mounted with ro.',
+    remedy:
+      'Check the kernel log: dmesg. If the disk is healthy, wait until GlusterFS has stopped its bricks. Then unmount it, repair its filesystem (XFS: xfs_repair DEVICE, ext4: fsck DEVICE), and mount it again. Otherwise replace its bricks: mortar replace-brick VOLUME BRICK.',
+    cases: {
+      xfs: {
+        cause: 'The kernel made the filesystem read-only after a disk error, or it is mounted with ro.',
+        remedy: `Check the kernel log: dmesg. If the disk is failing, replace its bricks: mortar replace-brick VOLUME BRICK. If it is healthy, repair its filesystem, mount it and start its bricks. On SERVER: umount MOUNT && xfs_repair DEVICE && ${mountAndStart}`,
+      },
+    },
+  },
+  'disk-not-answering': {
+    severity: 'critical',
+    graceMs: 35_000,
+    cause: 'The disk, its cable or its controller is failing, or its network storage is unreachable.',
+    remedy: 'Check the kernel log (dmesg) and the disk (smartctl -a), and prepare to replace the disk.',
+    cases: {
+      writes: {
+        cause:
+          'A backup or snapshot has left the filesystem frozen, or its disk or network storage is overloaded or does not respond. The bricks stay connected, so clients wait without a time limit.',
+        remedy:
+          'Check the kernel log on SERVER: dmesg. If the disk has failed, follow /usr/share/doc/mortar-cli/guide/hanging-volumes.md on the coordinator host to stop the processes of its bricks (PID NUMBER). If the disk is healthy and no snapshot is being taken, thaw the filesystem. On SERVER: fsfreeze --unfreeze MOUNT',
+      },
+      stopped: {
+        cause: 'The bricks on the disk were stopped, and it still does not respond.',
+        remedy:
+          'Do not start these bricks or restart glusterd on SERVER until the disk responds. To replace them, follow /usr/share/doc/mortar-cli/guide/hanging-volumes.md on the coordinator host.',
+      },
+    },
+  },
+  'store-full': {
+    severity: 'critical',
+    cause: 'Logs, dumps or other files have filled the filesystem of /var, or it is read-only.',
+    remedy:
+      'Free space on that server (du -xh /var | sort -h lists the largest directories), or repair /var if it is read-only. Until then, Mortar changes no volume: the change would fail on that server and succeed on the others.',
+  },
+} as const satisfies Record<string, FindingKind>;

@@ -1,0 +1,40 @@
+// Findings about the quotas of volumes and shares.
+import { minuteMs } from '../../../lib/time.ts';
+import type { FindingKind } from './finding-kind.ts';
+
+export const aboutQuotas = {
+  'quota-full': {
+    severity: 'critical',
+    cause: 'Clients have written as much as the quota on the root of the volume allows.',
+    remedy:
+      'Delete files or raise the quota; more bricks do not help. Run: gluster volume quota VOLUME limit-usage / SIZE',
+  },
+  'quota-low': {
+    severity: 'warning',
+    cause:
+      'The space left in the root quota of the volume is below the policy threshold. The bricks still have space.',
+    remedy:
+      'Raise the quota before it is used up; more bricks do not help. Run: gluster volume quota VOLUME limit-usage / SIZE',
+  },
+  'quota-daemon-down': {
+    severity: 'warning',
+    // glusterd restarts it when the quota of a volume is changed.
+    graceMs: minuteMs,
+    cause:
+      'The quota daemon (quotad) has crashed or was killed. Without it, clients can write more than their quota or share allows, and df can hang or show wrong sizes.',
+    remedy:
+      'Start it again. This does not interrupt the volume, but also starts its stopped bricks. If the daemon stops again, check /var/log/glusterfs/quotad.log on SERVER. Run: gluster volume start VOLUME force',
+  },
+  'share-full': {
+    severity: 'warning',
+    cause: 'The clients of the share have written as much as its size allows.',
+    remedy: 'Delete files in it, or enlarge it; more bricks do not help. Run: mortar share resize NAME SIZE',
+  },
+  'quotas-unsafe': {
+    severity: 'warning',
+    cause:
+      'The quota daemon of GlusterFS 11 crashes or hangs if several volumes have quotas or shares. Starting it again does not help.',
+    remedy:
+      'Keep the quotas of one volume per pool, and turn off the others: follow /usr/share/doc/mortar-cli/guide/quotas.md on the coordinator host.',
+  },
+} as const satisfies Record<string, FindingKind>;

@@ -1,0 +1,70 @@
+// The steps of a plan in words, for previews, the journal and logs.
+import { formatBytes } from '../../lib/bytes.ts';
+import { describeVolumeType } from '../volume/volume-type.ts';
+import type { BrickName } from './goal.ts';
+import { describeSession } from './session-steps.ts';
+import { describeSetShare } from './set-share.ts';
+import type { Step } from './step.ts';
+
+/** Describes the step and its location in one line. */
+export function describeStep(step: Step): string {
+  switch (step.kind) {
+    case 'make-brick-directory':
+      return `create the brick directory ${step.path} on ${step.server}`;
+    case 'add-brick':
+      return `add ${specsOf(step)} to ${step.volume}`;
+    case 'fix-layout':
+      return `fix the layout of ${step.volume}, so that existing directories use the new bricks`;
+    case 'rebalance':
+      return `rebalance ${step.volume}: fix its layout and move files to emptier subvolumes`;
+    case 'grow-filesystem':
+      return `expand the ${step.type} filesystem on ${step.server}:${step.mountPoint} to its device ${step.device}`;
+    case 'replace-brick':
+      return `replace ${step.old.host}:${step.old.path} of ${step.volume} with ${step.new.host}:${step.new.path}`;
+    case 'heal':
+      return `heal ${step.brick.host}:${step.brick.path} of ${step.volume} from the other bricks of its subvolume, and start stopped self-heal and quota daemons in the pool`;
+    case 'remove-brick-start':
+      return `move the files of ${specsOf(step)} to the other bricks of ${step.volume}`;
+    case 'check-emptied':
+      return `check that no file is left on ${step.isRemoved ? 'the removed brick ' : ''}${step.server}:${step.path}`;
+    case 'remove-brick-commit':
+      return `remove ${specsOf(step)} from ${step.volume}`;
+    case 'remove-brick-stop':
+      return `stop the removal of ${specsOf(step)} from ${step.volume}`;
+    case 'rebalance-stop':
+      return `stop the rebalance of ${step.volume}`;
+    case 'set-throttle':
+      return `set cluster.rebal-throttle of ${step.volume} to ${step.throttle}`;
+    case 'format-disk':
+      return `format the blank disk ${step.device} of ${step.server} and mount it on ${step.mountPoint}`;
+    case 'provide-disk':
+      return step.sizeBytes === null
+        ? `remove the disk ${step.name} of ${step.server}`
+        : `provide ${step.server} with the disk ${step.name} of ${formatBytes(step.sizeBytes)}`;
+    case 'detach-peer':
+      return `detach ${step.name} from the pool`;
+    case 'start-glusterd':
+      return `start glusterd on ${step.server}, now and at each boot`;
+    case 'probe-peer':
+      return `add ${step.name} to the pool of ${step.server} (peer probe)`;
+    case 'create-volume':
+      return `create the volume ${step.volume} (${describeVolumeType(step)}) of ${specsOf(step)}`;
+    case 'start-volume':
+      return `start ${step.volume}`;
+    case 'set-option':
+      return `set ${step.option} of ${step.volume} to ${step.value}`;
+    case 'reclaim-space':
+      return `reclaim the space that XFS has preallocated on ${step.server}:${step.mountPoint}`;
+    case 'mark-directories':
+      return `mark the directories of ${step.volume} for its first expansion`;
+    case 'set-share':
+      return describeSetShare(step);
+    case 'create-session':
+    case 'start-session':
+      return describeSession(step);
+  }
+}
+
+function specsOf({ bricks }: { bricks: readonly BrickName[] }): string {
+  return bricks.map(({ host, path }) => `${host}:${path}`).join(', ');
+}

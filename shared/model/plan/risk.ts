@@ -1,0 +1,46 @@
+// A risk is harm that a plan can do even if all its steps succeed. Programs use the code, which is stable. The sentence can change.
+import { type Static, Type } from 'typebox';
+import { OneOf } from '../schema.ts';
+
+export const riskCodes = [
+  'writes-lost-after-chmod',
+  'appends-repeated',
+  'files-lost-in-crash',
+  'files-duplicated-in-crash',
+  'acls-inherited',
+  'hard-links-lost',
+  'older-files-hidden',
+  'directories-missing',
+  'shard-writes-fail',
+  'thin-arbiter-unknown',
+  'deleted-open-files',
+  'mixed-filesystems',
+  'mixed-versions',
+  'locks-lost',
+  'unhealed-data-lost',
+  'heal-incomplete',
+  'heal-overwrites',
+  'heal-fills-disk',
+  'copies-not-compared',
+  'clients-stranded',
+  'clients-cut-off',
+  'clients-unknown',
+  'mounts-unwatched',
+  'disk-formatted',
+  'disk-deleted',
+  'files-deleted',
+  'moves-unattended',
+] as const;
+export type RiskCode = (typeof riskCodes)[number];
+
+export const Risk = Type.Object({
+  code: OneOf(riskCodes),
+  /** The harm, and how to avoid it. */
+  sentence: Type.String(),
+});
+export type Risk = Static<typeof Risk>;
+
+/** Returns a list with one risk, or an empty list if `sentence` is null. */
+export function riskOf(code: RiskCode, sentence: string | null): Risk[] {
+  return sentence === null ? [] : [{ code, sentence }];
+}

@@ -1,0 +1,29 @@
+// The step that gives a share its directory and its limit, or takes them away.
+import { type Static, Type } from 'typebox';
+import { formatBytes } from '../../lib/bytes.ts';
+import { ServerName, VolumeId, VolumeName } from '../names.ts';
+import { Nullable, OneOf } from '../schema.ts';
+import { ShareName } from '../share/share.ts';
+
+export const SetShare = Type.Object({
+  kind: Type.Literal('set-share'),
+  /** A server with a brick of the volume. */
+  server: ServerName,
+  volume: VolumeName,
+  volumeId: VolumeId,
+  share: ShareName,
+  /** The limit of its directory, which is created if it is missing. Null removes the limit. */
+  sizeBytes: Nullable(Type.Integer({ minimum: 1 })),
+  /** Files in the directory: `none` refuses a directory with files that is no share yet, `delete` is for a deleted share. */
+  files: OneOf(['none', 'keep', 'delete'] as const),
+  /** Whether it has objects, too. */
+  s3: Type.Optional(Type.Literal(true)),
+});
+export type SetShare = Static<typeof SetShare>;
+
+export function describeSetShare({ share, volume, sizeBytes, files }: SetShare): string {
+  if (sizeBytes !== null)
+    return `set the size of the share ${share} of ${volume} to ${formatBytes(sizeBytes)}`;
+  const end = files === 'delete' ? 'and delete its files' : 'and keep its files';
+  return `remove the limit of the share ${share} of ${volume}, ${end}`;
+}

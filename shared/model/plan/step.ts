@@ -1,0 +1,256 @@
+// A step is one idempotent change on one server. The compiler ensures that every table over StepKind is complete: the rules in the
+// coordinator, and the verbs in the privileged process.
+import { type Static, Type } from 'typebox';
+import {
+  AbsolutePath,
+  HostName,
+  NewVolumeName,
+  PeerUuid,
+  ServerName,
+  VolumeId,
+  VolumeName,
+} from '../names.ts';
+import { Nullable, OneOf } from '../schema.ts';
+import { throttles } from '../volume/throttles.ts';
+import { longestOptionValue, optionValue } from '../volume/volume-options.ts';
+import { volumeCounts } from '../volume/volume-type.ts';
+import { MarkDirectories, ReclaimSpace } from './chore-steps.ts';
+import { BrickName, NewBrick } from './goal.ts';
+import { ProvideDisk } from './provided-disk.ts';
+import { CreateSession, StartSession } from './session-steps.ts';
+import { SetShare } from './set-share.ts';
+
+/** One order of a heal starts the self-heal daemons of at most this many volumes. */
+export const mostDaemonsToStart = 100;
+
+/** A change to a whole volume runs on one server of its pool. The volume is identified by its ID. */
+const onVolume = { server: ServerName, volume: VolumeName, volumeId: VolumeId };
+
+/** A rebalance task of a volume: for its layout, for its data, or to empty bricks that will be removed. */
+const task = {
+  ...onVolume,
+  /**
+   * The rebalance task on `server` right before the first order of the step, to distinguish it from the new one. Null if there was none,
+   * and in a plan, because later tasks are not known yet.
+   */
+  taskIdBefore: Nullable(Type.String({ maxLength: 64 })),
+};
+
+/** The bricks to remove from a volume, and the number of its bricks before. */
+const removal = {
+  brickCountBefore: Type.Integer({ minimum: 2 }),
+  bricks: Type.Array(BrickName, { minItems: 1, maxItems: 1000 }),
+};
+
+export const MakeBrickDirectory = Type.Object({
+  kind: Type.Literal('make-brick-directory'),
+  /** The server of the new brick, on which the step runs. */
+  server: ServerName,
+  /** The required mount point. It prevents a directory from being created below an unmounted disk. */
+  mountPoint: AbsolutePath,
+  path: AbsolutePath,
+});
+
+export const AddBrick = Type.Object({
+  kind: Type.Literal('add-brick'),
+  ...onVolume,
+  /** The number of bricks of the volume before the step. It prevents a second add-brick. */
+  brickCountBefore: Type.Integer({ minimum: 1 }),
+  /** In Gluster's order: each consecutive set is a subvolume, with an arbiter last. */
+  bricks: Type.Array(NewBrick, { minItems: 1, maxItems: 1000 }),
+  /** Set when the step is ordered. No bricks are added while the volume has deleted files that are still open. Older agents ignore it. */
+  sparesOpenFiles: Type.Optional(Type.Boolean()),
+});
+
+export const FixLayout = Type.Object({ kind: Type.Literal('fix-layout'), ...task });
+
+/** A full rebalance: fixes the layout as fix-layout does, and then moves files to their new subvolume. */
+export const Rebalance = Type.Object({ kind: Type.Literal('rebalance'), ...task });
+
+export const growableTypes = ['xfs', 'ext4', 'ext3'] as const;
+
+/** Grows a mounted filesystem to the size of its enlarged device. */
+export const GrowFilesystem = Type.Object({
+  kind: Type.Literal('grow-filesystem'),
+  ...onVolume,
+  mountPoint: AbsolutePath,
+  /** The device as shown in the mount table. */
+  device: AbsolutePath,
+  type: OneOf(growableTypes),
+  /** The old size of the filesystem and the new size of the device. They prevent the same growth from being planned twice. */
+  sizeBytesBefore: Type.Integer({ minimum: 1 }),
+  deviceBytes: Type.Integer({ minimum: 1 }),
+});
+
+/**
+ * Replaces an old brick with a new, empty one. Gluster supports only `commit force`, which skips the checks of the new directory. The step
+ * runs on the server of the new brick, because only that server can make these checks.
+ */
+export const ReplaceBrick = Type.Object({
+  kind: Type.Literal('replace-brick'),
+  ...onVolume,
+  brickCount: Type.Integer({ minimum: 2 }),
+  old: BrickName,
+  /** The peer of the old brick. If it is offline, only the other servers show the change. */
+  oldPeer: PeerUuid,
+  new: NewBrick,
+  /** The mount point above the new brick. */
+  mountPoint: AbsolutePath,
+  /** The amount of data that the heal will copy to the new brick, which other placements must leave free. */
+  expectedBytes: Type.Integer({ minimum: 0 }),
+});
+
+/** Heals a brick from the others of its set. Done when there are no pending heals and it holds as much as the others. */
+export const Heal = Type.Object({
+  kind: Type.Literal('heal'),
+  ...onVolume,
+  brick: BrickName,
+  /**
+   * Set when the step is ordered. First marks the whole brick as outdated on the others, which takes the brick offline for some seconds.
+   */
+  beginsAnew: Type.Optional(Type.Boolean()),
+  /** Set when the step is ordered. The volumes whose self-heal or quota daemons are started first. Agents of the first release ignore it. */
+  daemonsToStart: Type.Optional(
+    Type.Array(Type.Object({ volume: VolumeName, volumeId: VolumeId }), { maxItems: mostDaemonsToStart }),
+  ),
+  /** Set when the step is ordered. The brick is healed, so the order only starts daemons. */
+  isHealed: Type.Optional(Type.Boolean()),
+});
+
+/** Starts to move the files of whole subvolumes to the others. The subvolumes receive no new files any more. */
+export const RemoveBrickStart = Type.Object({
+  kind: Type.Literal('remove-brick-start'),
+  ...task,
+  ...removal,
+});
+
+/** Searches a leaving brick for remaining files, which its removal takes out of the volume. */
+export const CheckEmptied = Type.Object({
+  kind: Type.Literal('check-emptied'),
+  ...onVolume,
+  path: AbsolutePath,
+  /** Set for the search after the commit, when no client can write to the brick any more. */
+  isRemoved: Type.Optional(Type.Literal(true)),
+});
+
+/** Removes the bricks from the volume after their files have moved. */
+export const RemoveBrickCommit = Type.Object({
+  kind: Type.Literal('remove-brick-commit'),
+  ...onVolume,
+  ...removal,
+});
+
+/** Cancels a started removal. The bricks stay in the volume and receive files again. */
+export const RemoveBrickStop = Type.Object({
+  kind: Type.Literal('remove-brick-stop'),
+  ...onVolume,
+  ...removal,
+});
+
+/** Sets how many files each server moves at the same time in later rebalances of the volume. */
+export const SetThrottle = Type.Object({
+  kind: Type.Literal('set-throttle'),
+  ...onVolume,
+  throttle: OneOf(throttles),
+});
+
+/** Stops a rebalance or fix-layout. Files that were already moved stay at their new location. */
+export const RebalanceStop = Type.Object({
+  kind: Type.Literal('rebalance-stop'),
+  ...onVolume,
+  /** The task before the one to stop, which must not be stopped itself. Missing in records of older versions. */
+  sparedTaskId: Type.Optional(Nullable(Type.String({ maxLength: 64 }))),
+});
+
+/** Creates an XFS filesystem on a declared blank disk, and mounts it now and at each boot. */
+export const FormatDisk = Type.Object({
+  kind: Type.Literal('format-disk'),
+  server: ServerName,
+  mountPoint: AbsolutePath,
+  /** As declared in the server's configuration. */
+  device: AbsolutePath,
+  hasPartition: Type.Boolean(),
+  /** The properties of the disk when the plan was created. A different disk is not formatted. */
+  sizeBytes: Type.Integer({ minimum: 1 }),
+  serial: Nullable(Type.String({ maxLength: 256 })),
+});
+
+/** Detaches a server without bricks from the pool. */
+export const DetachPeer = Type.Object({
+  kind: Type.Literal('detach-peer'),
+  /** Another member, on which the command runs. */
+  server: ServerName,
+  peer: PeerUuid,
+  /** The name of the peer in the pool. */
+  name: HostName,
+});
+
+/** Starts glusterd now and enables it at boot. */
+export const StartGlusterd = Type.Object({ kind: Type.Literal('start-glusterd'), server: ServerName });
+
+/** Adds a server to the pool, or adds another name for an existing member. */
+export const ProbePeer = Type.Object({
+  kind: Type.Literal('probe-peer'),
+  /** A member, on which the command runs. */
+  server: ServerName,
+  /** The canonical name of the other server. */
+  name: ServerName,
+  /** The expected UUID of its glusterd. Another host with the same name is not added. Null in a plan that first starts glusterd. */
+  peer: Nullable(PeerUuid),
+});
+
+/** Creates a volume without starting it. */
+export const CreateVolume = Type.Object({
+  kind: Type.Literal('create-volume'),
+  server: ServerName,
+  volume: NewVolumeName,
+  ...volumeCounts,
+  /** In Gluster's order: each consecutive set is a subvolume, with an arbiter last. */
+  bricks: Type.Array(Type.Object({ host: ServerName, path: AbsolutePath }), { minItems: 1, maxItems: 1000 }),
+  /** The future amount of data on each data brick, which other placements must leave free. */
+  expectedBytes: Type.Integer({ minimum: 0 }),
+});
+
+/** The ID is null in a plan that also creates the volume. The order then contains the new ID. */
+const onNewVolume = { server: ServerName, volume: VolumeName, volumeId: Nullable(VolumeId) };
+
+export const StartVolume = Type.Object({ kind: Type.Literal('start-volume'), ...onNewVolume });
+
+export const SetOption = Type.Object({
+  kind: Type.Literal('set-option'),
+  ...onNewVolume,
+  option: Type.String({ maxLength: 128, pattern: '^[a-z][A-Za-z0-9_-]*(\\.[A-Za-z0-9_-]+)+$' }),
+  value: Type.String({ minLength: 1, maxLength: longestOptionValue, pattern: optionValue }),
+});
+
+export const Step = Type.Union([
+  MakeBrickDirectory,
+  AddBrick,
+  FixLayout,
+  Rebalance,
+  GrowFilesystem,
+  ReplaceBrick,
+  Heal,
+  RemoveBrickStart,
+  CheckEmptied,
+  RemoveBrickCommit,
+  RemoveBrickStop,
+  RebalanceStop,
+  SetThrottle,
+  FormatDisk,
+  ProvideDisk,
+  DetachPeer,
+  StartGlusterd,
+  ProbePeer,
+  CreateVolume,
+  StartVolume,
+  SetOption,
+  SetShare,
+  CreateSession,
+  StartSession,
+  ReclaimSpace,
+  MarkDirectories,
+]);
+export type Step = Static<typeof Step>;
+export type StepKind = Step['kind'];
+export type StepOf<K extends StepKind> = Extract<Step, { kind: K }>;

@@ -1,0 +1,79 @@
+// Reads and writes a policy as a TOML table, PURE. It has the same settings and notation for sizes, durations and "none" as `mortar policy
+// --set`. Keys can have dots or be in nested tables.
+import { Value } from 'typebox/value';
+import { writeBytes } from '../../lib/bytes.ts';
+import { MortarError } from '../../lib/errors.ts';
+import { invalidPlaces } from '../../lib/invalid-places.ts';
+import { type PlacedProblem, pathOf, pointerOf, valueAt } from '../../lib/json-pointer.ts';
+import { isRecord } from '../../lib/merge-patch.ts';
+import { readValue } from '../../lib/read-value.ts';
+import { isSize, schemaAt } from '../../lib/schema-shape.ts';
+import { Policy } from './policy.ts';
+import { changedPolicy, type PolicyChange, readSetting, withSetting } from './policy-change.ts';
+import { entriesOf, isNone } from './policy-settings.ts';
+
+export interface PolicyReading {
+  /** Equals `base` if there are problems. */
+  readonly policy: Policy;
+  /** Problems of single settings, each with its JSON pointer in the table. Conflicts between settings are reported by policyProblems. */
+  readonly problems: readonly PlacedProblem[];
+}
+
+/**
+ * Returns `base` with the settings of `table`. Missing settings keep their value. `known` is a policy of a newer program, which may have
+ * more settings.
+ */
+export function readPolicyTable(base: Policy, table: unknown, known: object = base): PolicyReading {
+  const problems: PlacedProblem[] = [];
+  /** The pointer of each setting in the table, by its pointer in a policy. */
+  const places = new Map<string, string>();
+  let change: PolicyChange = {};
+  for (const { path, value } of settingsIn(table)) {
+    const key = path.join('.');
+    places.set(pointerOf(key.split('.')), pointerOf(path));
+    try {
+      // A policy that was printed can be given back, even with a small size that a program has set.
+      const isSame = value === valueAt(known, key.split('.'));
+      change = withSetting(known, change, key, isSame ? value : meantBy(key, value));
+    } catch (error) {
+      if (!(error instanceof MortarError)) throw error;
+      problems.push({ pointer: pointerOf(path), sentence: error.message });
+    }
+  }
+  const policy = changedPolicy(base, change);
+  const invalid = invalidPlaces(Policy, Value.Errors(Policy, policy), policy);
+  for (const { pointer, detail } of invalid) {
+    // Only the newer program knows the values of its settings.
+    if (schemaAt(Policy, pathOf(pointer)) === undefined) continue;
+    const sentence = `${pointer.slice(1).replaceAll('/', '.')} ${detail}`;
+    problems.push({ pointer: places.get(pointer) ?? pointer, sentence });
+  }
+  return { policy: problems.length === 0 ? policy : base, problems };
+}
+
+/** Returns `policy` as a table for readPolicyTable. It includes every setting, because a missing one would keep its current value. */
+export function writePolicyTable(policy: Policy): Record<string, unknown> {
+  return Object.fromEntries(
+    entriesOf(policy).map(([key, value]) => [
+      key,
+      typeof value === 'number' && isSize(schemaAt(Policy, key.split('.'))) ? writeBytes(value) : value,
+    ]),
+  );
+}
+
+/** Returns the meaning of `value` for a setting. TOML has no null, so an empty list also means "none". */
+function meantBy(key: string, value: unknown): unknown {
+  if (isNone(value)) return readSetting(key, 'none');
+  if (typeof value === 'string') return readSetting(key, value);
+  return readValue(schemaAt(Policy, key.split('.')), Array.isArray(value) ? value.map(String) : value, true);
+}
+
+/** Returns the values of a table with their paths. */
+function settingsIn(
+  value: unknown,
+  path: readonly string[] = [],
+): { path: readonly string[]; value: unknown }[] {
+  return isRecord(value) && !(value instanceof Date)
+    ? Object.entries(value).flatMap(([name, one]) => settingsIn(one, [...path, name]))
+    : [{ path, value }];
+}

@@ -1,0 +1,58 @@
+// The result of a brick walk: files that were created, changed or removed directly on a brick, outside GlusterFS, or whose move was
+// interrupted. Each file was checked twice, some time apart, so files that are just being written are not included.
+import { type Static, Type } from 'typebox';
+import { compareText } from '../../lib/compare-text.ts';
+import { Nullable, OneOf } from '../schema.ts';
+
+export const tamperKinds = [
+  /** Without trusted.gfid, so not created by Gluster. For example a new file, or one that an editor replaced on saving. */
+  'foreign',
+  /** With a GFID, but without a link in .glusterfs: copied here with its attributes. */
+  'unlinked',
+  /** The link of its GFID is another file: the original was replaced by a copy with all attributes. */
+  'replaced',
+  /** Its time on the disk differs from the one that Gluster stored with it: it was written in place. */
+  'changed',
+  /** A link in .glusterfs without its file. */
+  'removed',
+] as const;
+export type TamperKind = (typeof tamperKinds)[number];
+
+/** The number of example paths for each kind, enough to know where to look. */
+export const mostExamples = 3;
+/** Longer paths are truncated; paths below a brick have 4 KiB at most. */
+export const maxExampleChars = 512;
+/** The maximum number of remembered files per brick. If there are more, their number is unknown. */
+export const mostWatched = 256;
+
+export const FoundFiles = Type.Object({
+  count: Type.Integer({ minimum: 1, maximum: mostWatched }),
+  /** Relative to the path of the brick. */
+  examples: Type.Array(Type.String({ maxLength: maxExampleChars }), { maxItems: mostExamples }),
+});
+export type FoundFiles = Static<typeof FoundFiles>;
+
+/** Returns the number of `paths` and the first ones in alphabetical order, or null if there are none. */
+export function foundFiles(paths: readonly string[]): FoundFiles | null {
+  const sorted = paths.map((path) => path.slice(0, maxExampleChars)).sort(compareText);
+  return paths.length === 0 ? null : { count: paths.length, examples: sorted.slice(0, mostExamples) };
+}
+
+export const BrickWalk = Type.Object({
+  /** Start of the last complete pass, in ms since 1970. It covers all files that existed then. Null before the end of the first pass. */
+  passedFrom: Nullable(Type.Integer({ minimum: 0 })),
+  /** Number of entries checked in the current pass, or else in the last one. */
+  entries: Type.Integer({ minimum: 0 }),
+  tampered: Type.Array(Type.Object({ kind: OneOf(tamperKinds), ...FoundFiles.properties }), {
+    maxItems: tamperKinds.length,
+  }),
+  /** Files with the marks of a move to another subvolume. Missing if there are none, and in reports of older agents. */
+  halfMoved: Type.Optional(FoundFiles),
+  /** Whether there were more files than the maximum. */
+  hasMore: Type.Boolean(),
+  /** The holes of sparse files, in the last complete pass or the current one. Missing if none were seen, and in reports of older agents. */
+  holeBytes: Type.Optional(Type.Integer({ minimum: 0 })),
+  /** Whether a file had several names in one of these two passes. Missing if none had, and in reports of older agents. */
+  hasHardLinks: Type.Optional(Type.Boolean()),
+});
+export type BrickWalk = Static<typeof BrickWalk>;

@@ -1,0 +1,127 @@
+// A brick as its own server sees it: its process, its port, and whether its disk is really mounted.
+import { type Static, Type } from 'typebox';
+import { AbsolutePath, VolumeId, VolumeName } from '../names.ts';
+import { inPlace, Nullable } from '../schema.ts';
+import { mostShares } from '../share/share.ts';
+import { BrickWalk } from './brick-walk.ts';
+import { BrickReplica, mostSessions } from './replication.ts';
+
+/** The maximum in a report. */
+export const mostBricks = 1000;
+
+/**
+ * Agents have these words in the error of the section `bricks` if the server is new, and the coordinator relies on them. Agents of the first
+ * release also use them if glusterd has lost its UUID.
+ */
+export const glusterdNeverRan = 'glusterd has never run';
+
+const Port = Type.Integer({ minimum: 1, maximum: 65535 });
+
+/**
+ * The age in ms from which an entry in a heal index counts as pending. A younger one may belong to a file that is just being written, and
+ * Gluster then removes the entry within seconds.
+ */
+export const lingeringMs = 60_000;
+
+/** The quota on the root of the volume, as stored on one brick. */
+export const BrickQuota = Type.Object({
+  /** The limit for the whole volume. Null if there is none. */
+  limitBytes: Nullable(Type.Integer({ minimum: 0 })),
+  /** The usage of this brick as counted by quota. Null until it is counted. */
+  usedBytes: Nullable(Type.Integer({ minimum: 0 })),
+});
+export type BrickQuota = Static<typeof BrickQuota>;
+
+/** A directory below /shares of the volume, as stored on one brick. */
+export const BrickShare = Type.Object({ name: Type.String({ maxLength: 255 }), ...BrickQuota.properties });
+export type BrickShare = Static<typeof BrickShare>;
+
+/** Agents stop counting deleted files here. */
+export const mostDeletedFiles = 1_000;
+
+/** The files of a brick that were deleted while a client has them open, and their space on it. */
+const DeletedFiles = Type.Object({
+  count: Type.Integer({ minimum: 0 }),
+  bytes: Type.Integer({ minimum: 0 }),
+});
+export type DeletedFiles = Static<typeof DeletedFiles>;
+
+export const Brick = Type.Object({
+  volume: VolumeName,
+  volumeId: VolumeId,
+  path: AbsolutePath,
+  /** Whether the brick has a running glusterfsd process. Null if unknown. */
+  isUp: Nullable(Type.Boolean()),
+  pid: Nullable(Type.Integer({ minimum: 1 })),
+  /** Changes at each start of the brick, so it must not be stored. */
+  port: Nullable(Port),
+  /** The mount point of the filesystem that contains `path`. Null if the path is inaccessible. */
+  mountPoint: Nullable(AbsolutePath),
+  /** Whether trusted.glusterfs.volume-id on `path` matches the volume. Null if the attribute is unreadable. */
+  hasVolumeId: Nullable(Type.Boolean()),
+  /** Entries in .glusterfs/indices/xattrop: the pending heals from this brick. Null if unknown. */
+  pendingHeals: Nullable(Type.Integer({ minimum: 0 })),
+  /**
+   * The part of them that is at least a minute old (`lingeringMs`), which excludes files that are written briefly. Null if unknown.
+   * Missing in reports of older agents.
+   */
+  lingeringHeals: Type.Optional(Nullable(Type.Integer({ minimum: 0 }))),
+  /**
+   * Whether all lingering entries belong to files that are in use or were deleted, and show no missed write. Only reported for a
+   * dispersed volume. Null if unknown. Missing without lingering entries, and in reports of older agents.
+   */
+  isOnlyBusy: Type.Optional(Nullable(Type.Boolean())),
+  /** If so, a hash of these files and their state. They need no heal if it is the same on all bricks of the set. */
+  busyHash: Type.Optional(Type.String({ maxLength: 64 })),
+  /**
+   * The number of files and directories whose GFID begins with one of the first 1, 4, 16, 64 and 256 byte values. The list ends at the
+   * first number that is large enough for a comparison. All bricks of a set have equal numbers, so a brick that is not healed yet has lower
+   * ones. Null if unknown. Missing in reports of older agents.
+   */
+  held: Type.Optional(Nullable(Type.Array(Type.Integer({ minimum: 0 }), { maxItems: 5, ...inPlace }))),
+  /** Whether the directory exists without .glusterfs, as on a new disk. Missing if not. */
+  isBlank: Type.Optional(Type.Boolean()),
+  /** Whether the root directory has only hidden entries, as after `rm -r *`. Missing if the brick has hardly any files in `held`, or if unknown. */
+  isRootEmpty: Type.Optional(Type.Boolean()),
+  /** Whether the root directory has mode 000. Missing if not, if unknown, and in reports of older agents. */
+  isRootLocked: Type.Optional(Type.Boolean()),
+  /** How many of the two POSIX ACLs, access and default, the root directory has. Missing if unknown, and in reports of older agents. */
+  rootAclCount: Type.Optional(Type.Integer({ minimum: 0, maximum: 2 })),
+  /** Whether the self-heal daemon of the volume on this server has ended while the brick is up. Missing if not, if unknown, and in reports of older agents. */
+  isHealDaemonDown: Type.Optional(Type.Boolean()),
+  /** Whether writes to its disk hang. That can last after the process was killed. Missing as above. */
+  isDiskHanging: Type.Optional(Type.Boolean()),
+  /** Whether the bit rot detection of GlusterFS has marked files on the brick as corrupt. Missing as above. */
+  hasCorruptFiles: Type.Optional(Type.Boolean()),
+  /** Null if unknown. Missing if there are none, and in reports of older agents. */
+  deletedFiles: Type.Optional(Nullable(DeletedFiles)),
+  /** The number by which the brick divides its space in `df` (shared-brick-count). Missing if it is 1. */
+  sharers: Type.Optional(Type.Integer({ minimum: 2 })),
+  /** Files that were written to the brick outside GlusterFS. Null before the first walk. Missing in reports of older agents. */
+  walk: Type.Optional(Nullable(BrickWalk)),
+  /**
+   * Whether the root directory is dirty (trusted.afr.dirty). On a new brick this lasts until it has been compared with the others; on any
+   * brick it is true for moments while a client creates something there. Null if unknown. Missing in reports of older agents.
+   */
+  isRootDirty: Type.Optional(Nullable(Type.Boolean())),
+  /** Whether the heal index shows that another brick lacks a part of the root directory. Null and missing as above. */
+  isRootMarked: Type.Optional(Nullable(Type.Boolean())),
+  /** The quota data on the root directory. Null if unknown. Missing in reports of older agents. */
+  quota: Type.Optional(Nullable(BrickQuota)),
+  /** Only for volumes with a quota. Null if unknown. */
+  shares: Type.Optional(Nullable(Type.Array(BrickShare, { maxItems: mostShares, ...inPlace }))),
+  /** Only for volumes with geo-replication sessions: the worker of each. Null if unknown. */
+  replicas: Type.Optional(Nullable(Type.Array(BrickReplica, { maxItems: mostSessions }))),
+});
+export type Brick = Static<typeof Brick>;
+
+/** Agents stop counting pending heals here, so the real number may be higher. */
+export const mostPendingHeals = 100_000;
+
+/** For each number in `held`, how many of the 256 first bytes of a GFID it covers. */
+export const heldSteps: readonly number[] = [1, 4, 16, 64, 256];
+
+/** The number of files and directories on a brick, estimated from `held`. */
+export function estimateFiles(held: readonly number[]): number {
+  return (held.at(-1) ?? 0) * (256 / (heldSteps[held.length - 1] ?? 256));
+}

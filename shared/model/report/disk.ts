@@ -1,0 +1,88 @@
+// A whole disk that an operator declared as a slot, as root sees it. The declaration is the permission to format it once, and only while it
+// is blank. After that it is a normal mounted filesystem.
+import { type Static, Type } from 'typebox';
+import { AbsolutePath } from '../names.ts';
+import { Nullable, OneOf } from '../schema.ts';
+
+/**
+ * blank: empty, and may be formatted. begun: Mortar has started to partition or format it, and can continue. unmounted: formatted by
+ * Mortar, but not mounted. mounted: mounted at the slot. refused: anything else, which the sentence describes.
+ */
+export const diskStates = ['blank', 'begun', 'unmounted', 'mounted', 'refused'] as const;
+export type DiskState = (typeof diskStates)[number];
+
+/** A path that needs no escaping in the name of a mount unit. */
+export type PlainPath = AbsolutePath;
+export const PlainPath = Type.Unsafe<AbsolutePath>(
+  Type.Intersect([AbsolutePath, Type.String({ pattern: '^(/[A-Za-z0-9._:+@-]+)+$', maxLength: 200 })]),
+);
+
+/** Identifies a disk. All values except null must match. */
+export const DiskDeclaration = Type.Object({
+  /** Null for any disk with the serial number and the size. */
+  device: Nullable(AbsolutePath),
+  serial: Nullable(Type.String({ minLength: 1, maxLength: 256 })),
+  sizeBytes: Nullable(Type.Integer({ minimum: 1 })),
+  /** Whether the disk first gets a GPT with one partition. */
+  hasPartition: Type.Boolean(),
+});
+export type DiskDeclaration = Static<typeof DiskDeclaration>;
+
+export const SlotDisk = Type.Object({
+  /**
+   * The declared path, which stays the same if kernel names change after a reboot. Without one, the path of the disk that was found, or
+   * null if there is none.
+   */
+  device: Nullable(AbsolutePath),
+  /** Whether the filesystem is in a partition instead of on the whole disk. */
+  hasPartition: Type.Boolean(),
+  state: OneOf(diskStates),
+  /** One sentence about the state of the disk. */
+  sentence: Type.String({ maxLength: 1024 }),
+  /** Whether the server has no such disk. A failed disk that still shows its declared serial number is not missing. */
+  isMissing: Type.Optional(Type.Boolean()),
+  /** Values from the kernel. Null if the disk is missing, is ambiguous or cannot be checked. */
+  deviceNumber: Nullable(Type.String({ pattern: '^[0-9]+:[0-9]+$' })),
+  sizeBytes: Nullable(Type.Integer({ minimum: 0 })),
+  serial: Nullable(Type.String({ maxLength: 256 })),
+});
+export type SlotDisk = Static<typeof SlotDisk>;
+
+/** A whole disk of a server, declared or not. The data is sufficient to preview the effect of a declaration. */
+export const SeenDisk = Type.Object({
+  device: AbsolutePath,
+  /** Further names in /dev/disk/by-id. */
+  links: Type.Array(AbsolutePath, { maxItems: 16 }),
+  sizeBytes: Type.Integer({ minimum: 0 }),
+  serials: Type.Array(Type.String({ maxLength: 256 }), { maxItems: 16 }),
+  /** Whether the disk is empty and unused. Null if unknown. */
+  isBlank: Nullable(Type.Boolean()),
+  /** The content of the disk: `it has ext4 “data”`. */
+  sentence: Type.String({ maxLength: 1024 }),
+  /** Mount points of the disk and its partitions. */
+  mountPoints: Type.Array(AbsolutePath, { maxItems: 16 }),
+});
+export type SeenDisk = Static<typeof SeenDisk>;
+
+/**
+ * Devices on top of other disks, memory or a network. A new LVM volume, or a ZFS volume for a virtual machine, is blank, but is not a disk
+ * that was added for Mortar.
+ */
+const madeByKernel = /^\/dev\/(dm-|md|zram|nbd|rbd|drbd|zd)[^/]*$/;
+
+/** Whether the disk at `path` has the serial number and the size in `declared`. A size alone matches only physical disks. */
+export function hasMarksOf(
+  { device, serial, sizeBytes }: Pick<DiskDeclaration, 'device' | 'serial' | 'sizeBytes'>,
+  disk: { readonly serials: readonly string[]; readonly sizeBytes: number },
+  path: string,
+): boolean {
+  if (device === null && serial === null && madeByKernel.test(path)) return false;
+  return (
+    (serial === null || disk.serials.includes(serial)) && (sizeBytes === null || disk.sizeBytes === sizeBytes)
+  );
+}
+
+/** Whether the disk that the server reports as declared differs from `wanted`. */
+export function declaresAnother(wanted: DiskDeclaration, { device, hasPartition }: SlotDisk): boolean {
+  return hasPartition !== wanted.hasPartition || (wanted.device !== null && wanted.device !== device);
+}

@@ -1,0 +1,52 @@
+// A mounted filesystem that may contain bricks, including ones that do not respond. `freeBytes` is the free space for normal processes
+// (statvfs f_bavail), which excludes blocks reserved for root.
+import { type Static, Type } from 'typebox';
+import { AbsolutePath } from '../names.ts';
+import { Nullable } from '../schema.ts';
+
+/** The maximum in a report. */
+export const mostFilesystems = 1000;
+
+export const Filesystem = Type.Object({
+  mountPoint: AbsolutePath,
+  device: Type.String({ maxLength: 4096 }),
+  /** st_dev as "major:minor", the same for all mounts of a filesystem. */
+  deviceNumber: Type.String({ pattern: '^[0-9]+:[0-9]+$' }),
+  type: Type.String({ maxLength: 64 }),
+  options: Type.Array(Type.String({ maxLength: 256 }), { maxItems: 128 }),
+  isReadOnly: Type.Boolean(),
+  /** Whether this is the root filesystem, which is never used for bricks. */
+  isRoot: Type.Boolean(),
+  sizeBytes: Type.Integer({ minimum: 0 }),
+  /** The size of the underlying block device. Null if there is no single one (btrfs, zfs). Missing in reports of older agents. */
+  deviceBytes: Type.Optional(Nullable(Type.Integer({ minimum: 0 }))),
+  freeBytes: Type.Integer({ minimum: 0 }),
+  /** Additional free space that only root can use. Missing in reports of older agents. */
+  rootFreeBytes: Type.Optional(Type.Integer({ minimum: 0 })),
+  inodes: Type.Integer({ minimum: 0 }),
+  inodesFree: Type.Integer({ minimum: 0 }),
+});
+export type Filesystem = Static<typeof Filesystem>;
+
+/** A mounted filesystem that does not respond, for example on a hanging disk. It has only the data of the mount table and the error. */
+export const SilentFilesystem = Type.Object({
+  mountPoint: AbsolutePath,
+  device: Type.String({ maxLength: 4096 }),
+  type: Type.String({ maxLength: 64 }),
+  error: Type.String({ maxLength: 1024 }),
+});
+export type SilentFilesystem = Static<typeof SilentFilesystem>;
+
+export function isSilent(filesystem: Filesystem | SilentFilesystem): filesystem is SilentFilesystem {
+  return 'error' in filesystem;
+}
+
+/** Returns the filesystems that respond. */
+export function answering(filesystems: readonly (Filesystem | SilentFilesystem)[]): Filesystem[] {
+  return filesystems.filter((filesystem): filesystem is Filesystem => !isSilent(filesystem));
+}
+
+/** Whether fewer than `needed` inodes are free. Filesystems without a fixed number, such as Btrfs, report none and never lack any. */
+export function lacksInodes({ inodes, inodesFree }: Filesystem, needed: number): boolean {
+  return inodes > 0 && inodesFree < needed;
+}

@@ -1,0 +1,121 @@
+// A report contains all data of an agent and is sent after each change and every 30 s. A beat contains the frequently changing numbers and
+// is sent every second. Both have the ID of the agent's run and a sequence number, so late messages can be detected.
+import { type Static, Type } from 'typebox';
+import { ConfigurationState } from '../configuration/configuration-state.ts';
+import { AbsolutePath, ServerName, Zone } from '../names.ts';
+import { Epoch, Ticket } from '../plan/order.ts';
+import { Nullable } from '../schema.ts';
+import { Account, mostAccounts } from './account.ts';
+import { Brick, mostBricks } from './brick.ts';
+import { SeenDisk } from './disk.ts';
+import { Dropped } from './dropped.ts';
+import { Filesystem, mostFilesystems, SilentFilesystem } from './filesystem.ts';
+import { Firewall } from './firewall.ts';
+import { Gluster } from './gluster.ts';
+import { GlusterMount, mostGlusterMounts } from './gluster-mount.ts';
+import { ListeningPort, NameResolution } from './network.ts';
+import { mostNfsMounts, NfsMount } from './nfs-mount.ts';
+import { mostSlots } from './offered-slot.ts';
+import { Section } from './section.ts';
+import { mostTags, Slot } from './slot.ts';
+
+/** The maximum number of resolved names in a report. */
+export const mostNames = 2_000;
+
+/** The schema for the result of each observer, by section. The table of observers has exactly these keys. */
+export const sectionValues = {
+  filesystems: Type.Array(Type.Union([Filesystem, SilentFilesystem]), { maxItems: mostFilesystems }),
+  slots: Type.Array(Slot, { maxItems: mostSlots }),
+  gluster: Gluster,
+  bricks: Type.Array(Brick, { maxItems: mostBricks }),
+  ports: Type.Array(ListeningPort, { maxItems: 2000 }),
+  names: Type.Array(NameResolution, { maxItems: mostNames }),
+  /** Addresses of its interfaces that other hosts could reach. */
+  addresses: Type.Array(Type.String({ maxLength: 64 }), { maxItems: 256 }),
+  configuration: ConfigurationState,
+  firewall: Firewall,
+  mounts: Type.Array(GlusterMount, { maxItems: mostGlusterMounts }),
+  /** All disks, including undeclared ones. */
+  inventory: Type.Array(SeenDisk, { maxItems: 512 }),
+  /** Regular user accounts. Empty on machines without a mounted volume or NFS directory. */
+  accounts: Type.Array(Account, { maxItems: mostAccounts }),
+  nfsMounts: Type.Array(NfsMount, { maxItems: mostNfsMounts }),
+} as const;
+export type SectionName = keyof typeof sectionValues;
+export type SectionValue<K extends SectionName> = Static<(typeof sectionValues)[K]>;
+
+/** The sections of an agent of this version. */
+export type Sections = { [K in SectionName]: Section<SectionValue<K>> };
+
+/** The sections of a report, which may come from an older agent. */
+export const ReportedSections = Type.Object({
+  filesystems: Section(sectionValues.filesystems),
+  slots: Section(sectionValues.slots),
+  gluster: Section(sectionValues.gluster),
+  bricks: Section(sectionValues.bricks),
+  ports: Section(sectionValues.ports),
+  names: Section(sectionValues.names),
+  addresses: Type.Optional(Section(sectionValues.addresses)),
+  configuration: Type.Optional(Section(sectionValues.configuration)),
+  firewall: Type.Optional(Section(sectionValues.firewall)),
+  mounts: Type.Optional(Section(sectionValues.mounts)),
+  inventory: Type.Optional(Section(sectionValues.inventory)),
+  accounts: Type.Optional(Section(sectionValues.accounts)),
+  nfsMounts: Type.Optional(Section(sectionValues.nfsMounts)),
+});
+export type ReportedSections = Static<typeof ReportedSections>;
+
+/** The origin of an agent's message. */
+export const Origin = {
+  server: ServerName,
+  /** A random ID of this run of the agent. With a new one, `sequence` starts again. */
+  run: Type.String({ minLength: 8, maxLength: 64 }),
+  sequence: Type.Integer({ minimum: 0 }),
+  /** ms since 1970 by the agent's clock. It is compared with other clocks only to measure the offset. */
+  sentAt: Type.Integer({ minimum: 0 }),
+};
+
+export const Report = Type.Object({
+  ...Origin,
+  agentVersion: Type.String({ maxLength: 64 }),
+  /** The location of the server. Null if it is not configured. Missing in reports of older agents. */
+  zone: Type.Optional(Nullable(Zone)),
+  /** Tags of the server. Missing in reports of older agents. */
+  tags: Type.Optional(Type.Array(Type.String({ maxLength: 64 }), { maxItems: mostTags })),
+  /** The highest epoch that the privileged process has accepted. 0 before the first order, null if that process did not respond. */
+  epoch: Nullable(Epoch),
+  /** The ticket for the next order. Missing in reports of older agents, and if the privileged process did not respond. */
+  ticket: Type.Optional(Ticket),
+  /** Whether replicated volumes get only an index heal. Missing in reports of older agents, which also start a full heal. */
+  avoidsFullHeal: Type.Optional(Type.Boolean()),
+  /** Whether it knows the steps of chore-steps.ts. Missing in reports of older agents. */
+  doesChores: Type.Optional(Type.Boolean()),
+  /** Messages that the agent dropped within the last hour, newest first. Missing in reports of older agents. */
+  dropped: Type.Optional(Type.Array(Dropped, { maxItems: 16 })),
+  /** Where the agent looks for a coordinator that has moved, as `host:port`. Missing if it has not moved. */
+  coordinator: Type.Optional(Type.String({ maxLength: 300 })),
+  /** The problem of a renewal that is overdue, and how long the credential for the bus is still valid. Missing if there is none. */
+  renewal: Type.Optional(
+    Type.Object({ validMs: Type.Integer({ minimum: 0 }), problem: Type.String({ maxLength: 1024 }) }),
+  ),
+  /** Unknown parts that the coordinator removed, each with its place. Only the coordinator sets this. */
+  lost: Type.Optional(Type.Array(Type.String())),
+  sections: ReportedSections,
+  /** Sections that an earlier coordinator cannot read. In `sections` they are marked as failed (protocol/earlier-coordinators.ts). */
+  newer: Type.Optional(Type.Partial(ReportedSections)),
+});
+export type Report = Static<typeof Report>;
+
+export const Beat = Type.Object({
+  ...Origin,
+  filesystems: Type.Array(
+    Type.Object({
+      mountPoint: AbsolutePath,
+      freeBytes: Type.Integer({ minimum: 0 }),
+      inodesFree: Type.Integer({ minimum: 0 }),
+    }),
+    { maxItems: mostFilesystems },
+  ),
+  bricks: Type.Array(Type.Object({ path: AbsolutePath, isUp: Type.Boolean() }), { maxItems: mostBricks }),
+});
+export type Beat = Static<typeof Beat>;

@@ -1,0 +1,48 @@
+// A location for bricks on a server. Unusable slots are also reported, with the reason.
+import { type Static, Type } from 'typebox';
+import { AbsolutePath } from '../names.ts';
+import { Nullable, OneOf, otherwise, unknownProblem } from '../schema.ts';
+import { SlotDisk } from './disk.ts';
+
+export const slotProblems = [
+  'missing',
+  'not-a-directory',
+  'unmounted',
+  'on-root-filesystem',
+  'read-only',
+  'unsupported-filesystem',
+  'unreadable',
+  'disk-refused',
+] as const;
+export type SlotProblem = (typeof slotProblems)[number];
+
+/**
+ * A word by which policies select slots and servers: `ssd`, `rack-7`. Commas are excluded, because they separate tags on the command line.
+ */
+export const Tag = Type.String({ minLength: 1, maxLength: 64, pattern: '^[^,\\s]+$', 'x-kind': 'tag' });
+export const mostTags = 32;
+
+export const Slot = Type.Object({
+  /** The directory for brick directories. */
+  path: AbsolutePath,
+  /** The required mount point. Default: `path`. */
+  mountPoint: AbsolutePath,
+  tags: Type.Array(Type.String({ maxLength: 64 }), { maxItems: mostTags }),
+  problem: Nullable(
+    Type.Object({
+      code: OneOf(slotProblems, otherwise('unreadable')),
+      sentence: Type.String({ maxLength: 1024 }),
+    }),
+    otherwise({ code: 'unreadable', sentence: unknownProblem }),
+  ),
+  /** Existing entries in `path`, at most 1,000, so no brick is placed over them. Null if the directory is unreadable. */
+  entries: Nullable(Type.Array(Type.String({ maxLength: 255 }), { maxItems: 1000 })),
+  /** The declared disk of the slot. Null or missing if there is none, or if the privileged process did not respond. */
+  disk: Type.Optional(Nullable(SlotDisk)),
+});
+export type Slot = Static<typeof Slot>;
+
+/** Whether the slot is a disk that must be formatted before it can hold a brick. */
+export function isBlankDisk({ disk, problem }: Slot): boolean {
+  return disk?.state === 'blank' && problem === null;
+}
