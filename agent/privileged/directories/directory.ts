@@ -21,18 +21,10 @@ export interface Directory extends Recorded {
   /** Whether this brick has trusted.glusterfs.dht.mds, which says that its subvolume has the true owner and mode. */
   readonly isMarked: boolean;
   readonly parent: Permissions;
-  /** Whether the parent has a default ACL, which can take rights from a new copy. */
-  readonly inheritsAcl: boolean;
 }
 
 const setgid = 0o2000;
 const withoutSetIds = 0o1777;
-
-/** Whether mkdir would not give the copy on a new brick the group and mode of `directory`. */
-export function isAtRisk(directory: Directory): boolean {
-  const { gid, mode } = unfinishedCopy(directory, directory.parent);
-  return gid !== directory.gid || mode !== directory.mode || directory.inheritsAcl;
-}
 
 /**
  * Updates `record`, which is by gfid, with new directories and with the changes of clients. Returns the recorded state of the damaged

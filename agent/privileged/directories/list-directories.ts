@@ -45,12 +45,11 @@ for deep in $(echo "$found" | sed -n 's/^L //p'); do
 done
 [ -z "$direct" ] || { trap 'rm -r $direct' EXIT; links="$links $(find $direct -type l)"; }
 each() { suffix=$1; shift; printf "%s$suffix\\n" $links | xargs "$@" 2>&1; [ $? -lt 124 ] || fail "$1 did not finish"; }
-attributes() { each "$1" getfattr --absolute-names -e hex $2 -m "$3"; }
-attributes /. -d '^trusted.glusterfs.(mdata|dht.mds)$'
+attributes() { each /. getfattr --absolute-names -e hex -d -m "$1"; }
+attributes '^trusted.glusterfs.(mdata|dht.mds)$'
 each /. stat -c '%n %u %g %a'
-attributes /. -d '^trusted.glusterfs.mdata$'
+attributes '^trusted.glusterfs.mdata$'
 each /.. stat -c '%n %u %g %a'
-attributes /.. '' '^system.posix_acl_default$'
 echo end`;
 
 /** Returns how many of the 256 first bytes a slice of `volume` should cover. Throws MortarError. */
@@ -77,7 +76,7 @@ export async function listDirectories(
   const input = [Math.floor(since / 1_000) - 1, ...prefixes].join(' ');
   const text = await readBrick(volume, { script: listScript, input, ...limits }, runCommand);
   const hasTimes = isOptionOn(volume, 'features.ctime', true);
-  return [...parseListing(text)].flatMap(([gfid, { own, parent, times, ...flags }]) => {
+  return [...parseListing(text)].flatMap(([gfid, { own, parent, times, isMarked }]) => {
     if (own === undefined || parent === undefined) return [];
     const steady = hasTimes && times[0] === times[1] ? times[0] : undefined;
     return {
@@ -86,7 +85,7 @@ export async function listDirectories(
       ctime: steady?.slice(0, 32) ?? null,
       mtime: steady?.slice(32) ?? null,
       parent,
-      ...flags,
+      isMarked,
     };
   });
 }
@@ -97,7 +96,6 @@ interface Listed {
   /** ctime and mtime in hexadecimal digits, from each read. */
   times: string[];
   isMarked: boolean;
-  inheritsAcl: boolean;
 }
 
 /** Errors can interrupt a line of the buffered output. */
@@ -113,7 +111,7 @@ function parseListing(text: string): Map<string, Listed> {
   for (const line of text.replaceAll(errorLine, '').split('\n')) {
     const [, gfid, dots, uid, gid, mode] = (line.includes('/') && nameLine.exec(line)) || [];
     if (gfid !== undefined) {
-      entry = listed.get(gfid) ?? { times: [], isMarked: false, inheritsAcl: false };
+      entry = listed.get(gfid) ?? { times: [], isMarked: false };
       listed.set(gfid, entry);
     }
     if (entry === undefined) continue;
@@ -126,7 +124,6 @@ function parseListing(text: string): Map<string, Listed> {
     // The value ends with ctime, mtime and atime, of 16 bytes each.
     if (line.startsWith('trusted.glusterfs.mdata=')) entry.times.push(line.slice(-96, -32));
     entry.isMarked ||= line.startsWith('trusted.glusterfs.dht.mds=');
-    entry.inheritsAcl ||= line === 'system.posix_acl_default';
   }
   return listed;
 }

@@ -1,11 +1,12 @@
-// Compares the directories of a volume with their record after an add-brick, and repairs the damage. Directories at risk are first created
-// on the new bricks one by one. The fix-layout would look them up from all servers at once, and damage about one in twenty.
+// Creates the directories of a volume on its new bricks one by one, compares them with their record, and repairs the damage. The fix-layout
+// would create them from all servers at once. That damages owners and modes, and makes about one mkdir in a thousand fail: such a directory
+// stays missing on the new brick, and disappears from listings if its name belongs there.
 import { AssertionError } from '../../../shared/lib/assert.ts';
 import { counted } from '../../../shared/lib/counted.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
 import { putBack, visit } from './change-directories.ts';
-import { compare, type Directory, isAtRisk, type Recorded } from './directory.ts';
+import { compare, type Directory, type Recorded } from './directory.ts';
 import type { JobEdges } from './jobs.ts';
 import { allGfids, listDirectories, type Slice, slicesOf } from './list-directories.ts';
 import type { RecordStore } from './record-store.ts';
@@ -48,7 +49,7 @@ export async function restoreDirectories(
     await repair(new Map(recent), { ...allGfids, since: listedAt }, ({ isMarked }) => !isMarked);
   let lost = 0;
   for (const slice of slicesOf(sliceWidth)) {
-    lost += await repair(new Map([...(await store.readSlice(slice)), ...recent]), slice, isAtRisk);
+    lost += await repair(new Map([...(await store.readSlice(slice)), ...recent]), slice, () => true);
     edges.advance(slice);
   }
   await store.clear();

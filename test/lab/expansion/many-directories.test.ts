@@ -94,7 +94,7 @@ describeLab(`a volume with ${count} directories`, () => {
     for (const [, server, path = ''] of bricks) {
       const compare = `${listTree(path)} | diff ~/before - | head -n 40`;
       const differences = await mortar.lab.server(Number(server)).sh(compare, { timeoutMs });
-      await expectIntact(() => expect(differences).toBe(''));
+      await expectIntact(() => expect(differences, `gluster${server}:${path}`).toBe(''));
     }
     await clients.verify();
     expect((await mortar.get('/v1/findings?code=directories-unprotected')).items).toEqual([]);

@@ -26,6 +26,7 @@ async function openBrick() {
   const brick = {
     stats: new Map([[team, '12 34 2770']]),
     marked: [] as string[],
+    visited: [] as string[],
     markMs: 0,
     mountError: '',
     end: 'end\n',
@@ -44,6 +45,7 @@ async function openBrick() {
       if (brick.markMs > 0) await wait(clock, brick.markMs);
       brick.marked.push(...input.trim().split('\n'));
     }
+    if (args.join().includes('xargs stat')) brick.visited.push(...input.trim().split('\n'));
     for (const [, gfid = '', uid, gid, mode] of input.matchAll(/(\S+) \+(\d+):\+(\d+) 0+(\d+)/g))
       brick.stats.set(gfid, `${uid} ${gid} ${mode}`);
     return result;
@@ -90,6 +92,14 @@ test('marks before the add-brick, restores after it, and leaves no record', asyn
   expect(brick.stats.get(team)).toBe('12 34 2770');
   expect(jobs()).toMatchObject([{ status: 'done', message: 'restored the owner and mode of 1 directory' }]);
   expect(await records()).toEqual([]);
+});
+
+test('leaves no directory for the fix-layout to create on the new bricks', async () => {
+  const { brick, expand, untilIdle } = await openBrick();
+  brick.stats.set(late, '0 0 755');
+  await expand(() => {});
+  await untilIdle();
+  expect(brick.visited).toEqual([team, late]);
 });
 
 test('an order waits ten seconds for the marks, which go on for as long as they take', async () => {

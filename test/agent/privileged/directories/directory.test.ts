@@ -1,12 +1,12 @@
 // Which differences to the record are undone after an add-brick, and which belong to clients.
 import { expect, test } from 'vitest';
-import { compare, type Directory, isAtRisk } from '../../../../agent/privileged/directories/directory.ts';
+import { compare, type Directory } from '../../../../agent/privileged/directories/directory.ts';
 
 const plain = { uid: 0, gid: 0, mode: 0o755 };
 const shared = { uid: 0, gid: 900, mode: 0o2775 };
 const team: Directory = {
   ...{ gfid: 'a', uid: 12, gid: 34, mode: 0o2770, ctime: '1', mtime: '0' },
-  ...{ isMarked: true, parent: plain, inheritsAcl: false },
+  ...{ isMarked: true, parent: plain },
 };
 const reset = { uid: 0, gid: 0, mode: 0 };
 const byClient = { ctime: '2' };
@@ -33,7 +33,7 @@ test.each<[string, Partial<Directory>]>([
   ['chmod 000', { mode: 0, ...byClient }],
   ['chown', { uid: 1000, ...byClient }],
   ['chown and then new files', { uid: 1000, ...withNewEntries }],
-  ['a narrower mask of its ACL', { mode: 0o2750, inheritsAcl: true }],
+  ['a narrower mask of its ACL', { mode: 0o2750 }],
   ['chmod without features.ctime', { mode: 0o700, ...withoutTimes }],
   ['chmod by a client whose clock is behind', { mode: 0o2700 }],
 ])('keeps and records %s', (_, change) => {
@@ -46,16 +46,4 @@ test('records a new directory, unless it is already reset', () => {
   const record = new Map();
   compare(record, [team, { ...team, gfid: 'b', ...reset }]);
   expect([...record.keys()]).toEqual(['a']);
-});
-
-test.each<[Partial<Directory>, boolean]>([
-  [{ mode: 0o1777 }, false],
-  [{ gid: 900, parent: shared }, false],
-  [{}, true],
-  [{ mode: 0o4755 }, true],
-  [{ parent: shared }, true],
-  [{ gid: 900, mode: 0o770, parent: shared }, true],
-  [{ mode: 0o770, inheritsAcl: true }, true],
-])('%j is at risk: %s', (change, expected) => {
-  expect(isAtRisk({ ...team, ...change })).toBe(expected);
 });
