@@ -1,8 +1,10 @@
 // npm test, test:gate, test:rest and test:all: run.ts main|gate|rest|all [--shard N | FILTER …]. With a filter, which goes to vitest as it
 // is, all tests of the files that it names run, whatever their tier. Exits with 2 if the arguments are invalid.
+
+import { buildTools } from '../packaging/packages/debhelper.ts';
 import { describeError } from '../shared/lib/errors.ts';
 import { missingForBrowser } from './browser/open-browser.ts';
-import { installTools, missingForLab, testTools } from './lab/machinery/host/requirements.ts';
+import { installTools, missingForLab } from './lab/machinery/host/requirements.ts';
 import { checkFigures } from './support/runner/check-figures.ts';
 import { type ChosenRun, chooseRun, readCommit } from './support/runner/choose-run.ts';
 import { listTests } from './support/runner/list-tests.ts';
@@ -16,7 +18,7 @@ async function prepare(): Promise<void> {
   if (noBrowser !== null) say(`tests of the dashboard cannot run: ${noBrowser}`);
   const noLab = missingForLab();
   // If the installation fails, only the tests that need the programs fail.
-  if (noLab === null) await installTools(say, testTools).catch((error) => say(describeError(error)));
+  if (noLab === null) await installTools(say, buildTools).catch((error) => say(describeError(error)));
   else say(`tests on real servers cannot run: ${noLab}`);
 }
 

@@ -10,15 +10,18 @@ import {
   type LabRecord,
   labsLock,
   listLabs,
+  oneTo,
   readRecord,
 } from './machinery/host/lab-record.ts';
 import { clearLeftovers } from './machinery/host/leftovers.ts';
 import { isAlive } from './machinery/host/process-identity.ts';
 import { missingForLab } from './machinery/host/requirements.ts';
-import { createLab } from './machinery/lab.ts';
+import { createLab, type Lab, type LabOptions } from './machinery/lab.ts';
+import { defaultLayout, type Layout, layoutChoices } from './machinery/layout.ts';
 import { enterCommand } from './machinery/servers/run-inside.ts';
 import { openServer, type Server } from './machinery/servers/server.ts';
 import { waitFor } from './machinery/wait.ts';
+import { startMortarLab } from './mortar.ts';
 
 const say = (line: string) => process.stdout.write(`${line}\n`);
 const name = (): string => program.opts<{ lab: string }>().lab;
@@ -28,12 +31,14 @@ const program = new Command('lab')
   .addOption(new Option('--lab <name>', 'which of several labs').default('dev'))
   .enablePositionalOptions();
 
-type UpOptions = {
+type UpOptions = Layout & {
   distribution: (typeof distributions)[number];
   servers: number;
   disks: number;
   diskMb: number;
+  rootMb: number;
   pool?: true;
+  mortar?: true;
 };
 
 program
@@ -43,7 +48,13 @@ program
   .addOption(new Option('--servers <count>').default(3).argParser(count))
   .addOption(new Option('--disks <count>', 'blank disks of each').default(2).argParser(count))
   .addOption(new Option('--disk-mb <megabytes>', 'size of a disk').default(1024).argParser(count))
+  .addOption(layoutOption('bricks', 'root gives all servers a small root disk, mixed every other one'))
+  .addOption(new Option('--root-mb <megabytes>', 'size of a small root disk').default(1024).argParser(count))
+  .addOption(layoutOption('hosts', 'how the servers refer to each other'))
+  .addOption(layoutOption('networks', 'two adds a storage network'))
+  .addOption(layoutOption('family', 'of all addresses'))
   .option('--pool', 'start glusterd and make one pool of them')
+  .option('--mortar', 'make a pool and run Mortar, with each disk as a slot')
   .action(up);
 program
   .command('on <server> <command...>')
@@ -52,11 +63,12 @@ program
   .action(on);
 program
   .command('cut <server>')
-  .description('pull its network cable')
-  .action((at) => server(at).cutNetwork());
+  .description('pull its network cables')
+  .option('--storage', 'only that of the storage network')
+  .action((at, { storage }) => server(at).cutNetwork(storage ? 'storage' : undefined));
 program
   .command('heal <server>')
-  .description('plug it in again')
+  .description('plug them in again')
   .action((at) => server(at).healNetwork());
 program
   .command('kill <server>')
@@ -71,24 +83,39 @@ program.command('down').description('end the lab, wherever it was started').acti
 program.command('clear').description('clear what killed runs left').action(clear);
 
 async function up(options: UpOptions): Promise<void> {
-  const { distribution, servers, disks } = options;
-  const lab = createLab({
+  const { distribution, servers, disks, bricks, hosts, networks, family } = options;
+  const lab = await start(options, {
     name: name(),
     distribution,
     servers,
     disks,
     diskSizeBytes: options.diskMb * 1024 ** 2,
+    rootSizeBytes: options.rootMb * 1024 ** 2,
+    layout: { bricks, hosts, networks, family },
     say,
   });
-  await lab.start();
-  if (options.pool) {
-    await lab.startGluster();
-    await lab.formPool();
-  }
   for (const { name: server, address } of lab.servers) say(`${server} ${address}`);
   say(`lab ${lab.name} is up; this machine is ${lab.hostAddress}; Ctrl-C takes it down`);
   // A timer keeps the process running. The signal ends it together with the lab (clear-at-exit.ts).
   setInterval(() => undefined, 2 ** 30);
+}
+
+async function start({ pool, mortar, disks }: UpOptions, options: LabOptions): Promise<Lab> {
+  if (mortar) {
+    const { lab, url } = await startMortarLab({
+      ...options,
+      slots: oneTo(disks).map((n) => `/bricks/b${n}`),
+    });
+    say(`MORTAR_URL=${url}`);
+    return lab;
+  }
+  const lab = createLab(options);
+  await lab.start();
+  if (pool) {
+    await lab.startGluster();
+    await lab.formPool();
+  }
+  return lab;
 }
 
 async function on(at: string, command: readonly string[]): Promise<void> {
@@ -135,6 +162,10 @@ function mustRecord(): LabRecord {
   if (record === null || !isAlive(record.owner))
     throw new MortarError('not-found', `lab ${name()} is not up`);
   return record;
+}
+
+function layoutOption(key: keyof Layout, description: string): Option {
+  return new Option(`--${key} <choice>`, description).choices(layoutChoices[key]).default(defaultLayout[key]);
 }
 
 function count(text: string): number {

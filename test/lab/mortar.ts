@@ -2,6 +2,7 @@
 // same bundles and units as the packages. Tests, benchmarks and the demo use it.
 import type { ChildProcess } from 'node:child_process';
 import { readFile, realpath } from 'node:fs/promises';
+import { isIPv6 } from 'node:net';
 import { join } from 'node:path';
 import { MortarError } from '../../shared/lib/errors.ts';
 import { type Answer, type Api, createCoordinatorProcess } from '../support/runtime/coordinator-process.ts';
@@ -226,7 +227,7 @@ function mortarOn(
     directory,
     nats: { host: lab.hostAddress, port: natsPort },
     // Each lab has its own subnet, whose number gives a unique port.
-    httpPort: httpPort === 0 ? 17_000 + Number(lab.hostAddress.split('.')[2]) : httpPort,
+    httpPort: httpPort === 0 ? 17_000 + lab.subnet : httpPort,
     ...(httpSocket === undefined ? {} : { socket: httpSocket }),
     environment: lab.environment,
     settings: coordinatorLines,
@@ -234,7 +235,7 @@ function mortarOn(
   return {
     ...coordinator,
     lab,
-    natsUrl: `nats://${lab.hostAddress}:${natsPort}`,
+    natsUrl: `nats://${isIPv6(lab.hostAddress) ? `[${lab.hostAddress}]` : lab.hostAddress}:${natsPort}`,
     directory,
     slots,
     coordinator: coordinator.process,

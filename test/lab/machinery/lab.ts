@@ -3,6 +3,7 @@
 import { assert, present } from '../../../shared/lib/assert.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { formPool, startGluster } from './cluster/gluster-pool.ts';
+import { hostAddress } from './host/addresses.ts';
 import { clearAtExit, forgetAtExit } from './host/clear-at-exit.ts';
 import { clearLab } from './host/clear-lab.ts';
 import { withFileLock } from './host/file-lock.ts';
@@ -18,15 +19,10 @@ import {
   writeRecord,
 } from './host/lab-record.ts';
 import { clearLeftovers } from './host/leftovers.ts';
-import {
-  allocateSubnet,
-  bridgedSubnets,
-  createBridge,
-  hostAddress,
-  machineAddresses,
-} from './host/network.ts';
+import { allocateSubnet, bridgedSubnets, createBridges, machineAddresses } from './host/network.ts';
 import { identifyProcess } from './host/process-identity.ts';
 import { installTools, missingForLab } from './host/requirements.ts';
+import { defaultLayout, type Layout } from './layout.ts';
 import { provideImage } from './servers/image.ts';
 import { labVariable } from './servers/running-servers.ts';
 import { openServer, type Server } from './servers/server.ts';
@@ -35,11 +31,15 @@ export type LabOptions = {
   /** Unique among the labs of the machine: a letter, then letters, digits or dashes, 32 characters at most. */
   name: string;
   distribution?: Distribution;
+  /** The differences from `defaultLayout`. */
+  layout?: Partial<Layout>;
   servers?: number;
   /** Number of blank disks per server: /dev/vdb, /dev/vdc, … */
   disks?: number;
   /** The files are sparse, so only written data takes space. mkfs.xfs refuses less than 300 MB. */
   diskSizeBytes?: number;
+  /** The size of the root disks that hold bricks. The system takes about 20 MB. */
+  rootSizeBytes?: number;
   binds?: readonly Bind[];
   /** Receives a status line before a slow operation. */
   say?: (line: string) => void;
@@ -47,6 +47,8 @@ export type LabOptions = {
 
 export type Lab = {
   readonly name: string;
+  /** Unique among the running labs. */
+  readonly subnet: number;
   /** This machine's address in the lab's network. */
   readonly hostAddress: string;
   /**
@@ -79,7 +81,7 @@ export function createLab(options: LabOptions): Lab {
     const started = record;
     servers = oneTo(started.servers).map((index) => openServer(started, index));
     try {
-      createBridge(started);
+      createBridges(started);
       await allSettled(servers.map((server) => server.boot()));
     } catch (error) {
       await stop();
@@ -90,8 +92,11 @@ export function createLab(options: LabOptions): Lab {
 
   return {
     name: options.name,
+    get subnet() {
+      return mustRecord().subnet;
+    },
     get hostAddress() {
-      return hostAddress(mustRecord().subnet);
+      return hostAddress(mustRecord());
     },
     environment: { [labVariable]: labDirectory(options.name) },
     get servers() {
@@ -127,6 +132,8 @@ async function claim(options: LabOptions): Promise<LabRecord> {
       ...{ name, distribution, image, servers, disks },
       subnet: allocateSubnet([...subnets, ...bridgedSubnets()], machineAddresses()),
       diskSizeBytes: options.diskSizeBytes ?? 1024 ** 3,
+      rootSizeBytes: options.rootSizeBytes ?? 1024 ** 3,
+      layout: { ...defaultLayout, ...options.layout },
       binds: options.binds ?? [],
       owner: present(identifyProcess(process.pid), 'this process'),
     };

@@ -10,14 +10,14 @@ export async function startGluster(servers: readonly Server[]): Promise<void> {
   );
 }
 
-/** Probes all servers into one pool under their canonical names, and waits until each server sees all others connected. */
+/** Probes all servers into one pool under the hosts of their layout, and waits until each server sees all others connected. */
 export async function formPool(servers: readonly Server[]): Promise<void> {
   const [first, second, ...others] = servers;
   if (first === undefined || second === undefined) return;
-  for (const peer of [second, ...others]) await first.sh(`gluster --mode=script peer probe ${peer.name}`);
+  for (const peer of [second, ...others]) await first.sh(`gluster --mode=script peer probe ${peer.host}`);
   await waitUntilConnected(servers);
   // The others know the probing server only by its address until one of them probes it by name.
-  await second.sh(`gluster --mode=script peer probe ${first.name}`);
+  await second.sh(`gluster --mode=script peer probe ${first.host}`);
   await waitUntilConnected(servers);
 }
 

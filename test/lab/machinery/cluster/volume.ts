@@ -12,20 +12,33 @@ export const shapes = {
 } as const;
 export type Shape = keyof typeof shapes;
 
-/** Creates and starts a volume with one brick on `slot` of each of the first servers, and mounts it on the first server. */
+/**
+ * Creates and starts a volume with one brick on each of the first servers, and mounts it on the first server. A brick is on `slot`, or in
+ * /srv if the layout has it on the root.
+ */
 export async function makeVolume(
   servers: readonly Server[],
   { name, shape, slot }: { name: string; shape: Shape; slot: string },
 ): Promise<{ mountPoint: string }> {
   const first = servers[0] as Server;
-  const bricks = servers.slice(0, shapes[shape].bricks).map((server) => `${server.name}:${slot}/${name}-1`);
+  const holders = servers.slice(0, shapes[shape].bricks);
+  const bricks = holders.map(
+    (server) => `${server.host}:${server.hasBricksOnRoot ? '/srv' : slot}/${name}-1`,
+  );
+  const force = holders.some((server) => server.hasBricksOnRoot) ? ['force'] : [];
   const mountPoint = `/mnt/${name}`;
   await first.sh(
-    `gluster --mode=script volume create ${name} ${[...shapes[shape].args, ...bricks].join(' ')}`,
+    `gluster --mode=script volume create ${name} ${[...shapes[shape].args, ...bricks, ...force].join(' ')}`,
   );
   await first.sh(`gluster --mode=script volume start ${name}`);
-  await first.sh(`mkdir -p ${mountPoint}; mount -t glusterfs ${first.name}:/${name} ${mountPoint}`);
+  await first.sh(`mkdir -p ${mountPoint}; ${mountCommand(first, name, mountPoint)}`);
   return { mountPoint };
+}
+
+/** Returns the command that mounts a volume from `source`. */
+export function mountCommand(source: Server, volume: string, mountPoint: string): string {
+  const options = source.layout.family === 'ipv6' ? ' -o xlator-option=transport.address-family=inet6' : '';
+  return `mount -t glusterfs${options} ${source.host}:/${volume} ${mountPoint}`;
 }
 
 /** Returns the output of `df` for a mount point on a server, in bytes. */

@@ -7,7 +7,7 @@ import { detachDisksUnder } from '../servers/disks.ts';
 import { killHelpers, killServers } from '../servers/running-servers.ts';
 import { removeCgroups } from './cgroups.ts';
 import { labDirectory, oneTo, readRecord } from './lab-record.ts';
-import { hasForeignBridge, machineName, removeBridge, removeLink } from './network.ts';
+import { hasForeignBridge, machineName, removeBridges, removeLinks } from './network.ts';
 
 /** Directories in which nspawn creates an entry per machine that remains if nspawn is killed. */
 const nspawnDirectories = ['/run/systemd/nspawn/propagate', '/run/systemd/nspawn/unix-export'];
@@ -21,7 +21,7 @@ export function clearLab(name: string): void {
   killServers(directory);
   if (record !== null && !hasForeignBridge(record)) {
     for (const index of oneTo(record.servers)) clearMachine(record.subnet, index);
-    removeBridge(record.subnet);
+    removeBridges(record.subnet);
   }
   detachDisksUnder(directory);
   for (const entry of existsSync(directory) ? readdirSync(directory) : []) {
@@ -33,7 +33,7 @@ export function clearLab(name: string): void {
 /** Removes what an ended server leaves outside of its directory, so that it or another server can boot in its place. */
 export function clearMachine(subnet: number, index: number): void {
   const machine = machineName(subnet, index);
-  removeLink(subnet, index);
+  removeLinks(subnet, index);
   removeCgroups(machine);
   for (const directory of nspawnDirectories)
     rmSync(join(directory, machine), { recursive: true, force: true });

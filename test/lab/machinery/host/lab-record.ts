@@ -3,6 +3,7 @@
 import { mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { MortarError } from '../../../../shared/lib/errors.ts';
+import type { Layout } from '../layout.ts';
 import type { ProcessIdentity } from './process-identity.ts';
 
 export const distributions = ['bookworm', 'trixie'] as const;
@@ -15,11 +16,13 @@ export type LabRecord = {
   name: string;
   distribution: Distribution;
   image: string;
-  /** The lab's network is 10.77.<subnet>.0/24, its bridge mortar-lab<subnet>. */
+  /** The number in the lab's addresses and in the names of its bridges. */
   subnet: number;
+  layout: Layout;
   servers: number;
   disks: number;
   diskSizeBytes: number;
+  rootSizeBytes: number;
   binds: readonly Bind[];
   owner: ProcessIdentity;
 };

@@ -1,10 +1,11 @@
-// The network of a lab: a bridge on which this machine has the address .254, and server i has .i. nspawn creates the links of the servers,
-// and the kernel removes them with the servers. There is no route to the outside, so servers only reach the lab.
+// The networks of a lab: a bridge for each. nspawn creates the links of the servers, and the kernel removes them with the servers. There
+// is no route to the outside, so servers only reach the lab.
 import { existsSync, readFileSync } from 'node:fs';
 import { networkInterfaces } from 'node:os';
 import { MortarError } from '../../../../shared/lib/errors.ts';
 import { sha256Hex } from '../../../../shared/lib/hash.ts';
-import { waitUntilSync } from '../wait.ts';
+import { waitFor, waitUntilSync } from '../wait.ts';
+import { addressOptions, hostAddress, type Network, networks, networksOf, withPrefix } from './addresses.ts';
 import type { LabRecord } from './lab-record.ts';
 import { mustRunSync, runCommandSync } from './run-command.ts';
 
@@ -27,20 +28,12 @@ export function machineAddresses(): string[] {
 
 /** Returns the subnets that have a bridge. `machineAddresses` omits a bridge without running servers, and its lab may have no record here. */
 export function bridgedSubnets(): number[] {
-  return subnets.filter(hasBridge);
-}
-
-export function hostAddress(subnet: number): string {
-  return `10.77.${subnet}.254`;
-}
-
-export function serverAddress(subnet: number, index: number): string {
-  return `10.77.${subnet}.${index}`;
+  return subnets.filter((subnet) => bridgesOf(subnet).length > 0);
 }
 
 /** An interface name has 15 characters at most. nspawn names the machine's end of a link `vb-` plus the server's machine name. */
-export function bridgeName(subnet: number): string {
-  return `mortar-lab${subnet}`;
+export function bridgeName(subnet: number, network: Network = 'main'): string {
+  return `mortar-${network === 'main' ? 'lab' : 'san'}${subnet}`;
 }
 
 export function machineName(subnet: number, index: number): string {
@@ -48,16 +41,34 @@ export function machineName(subnet: number, index: number): string {
 }
 
 /** Returns the name of the machine's end of a server's link. */
-export function linkName(subnet: number, index: number): string {
-  return `vb-${machineName(subnet, index)}`;
+export function linkName(subnet: number, index: number, network: Network = 'main'): string {
+  return `${network === 'main' ? 'vb' : 'vs'}-${machineName(subnet, index)}`;
 }
 
-export function createBridge(record: LabRecord): void {
-  const { subnet } = record;
-  const bridge = bridgeName(subnet);
-  mustRunSync(['ip', 'link', 'add', bridge, 'address', macAddress(record), 'type', 'bridge']);
-  mustRunSync(['ip', 'address', 'add', `${hostAddress(subnet)}/24`, 'dev', bridge]);
-  mustRunSync(['ip', 'link', 'set', bridge, 'up']);
+export function createBridges(record: LabRecord): void {
+  const { subnet, layout } = record;
+  for (const network of networksOf(layout)) {
+    mustRunSync([
+      'ip',
+      'link',
+      'add',
+      bridgeName(subnet, network),
+      'up',
+      'address',
+      macAddress(record),
+      'type',
+      'bridge',
+    ]);
+  }
+  const address = withPrefix(hostAddress(record));
+  mustRunSync(['ip', 'address', 'add', address, 'dev', bridgeName(subnet), ...addressOptions(layout)]);
+}
+
+/** Connects a starting server to the storage network, because nspawn connects only one link to a bridge. */
+export async function plugStorageLink(subnet: number, index: number): Promise<void> {
+  const link = linkName(subnet, index, 'storage');
+  await waitFor(`${link} to appear`, 30_000, () => hasInterface(link));
+  mustRunSync(['ip', 'link', 'set', link, 'master', bridgeName(subnet, 'storage'), 'up']);
 }
 
 /** Whether another lab has the subnet of this record, for example a lab in a chroot that started after a reboot. */
@@ -66,27 +77,38 @@ export function hasForeignBridge(record: LabRecord): boolean {
   return existsSync(file) && readFileSync(file, 'utf8').trim() !== macAddress(record);
 }
 
-/** Removes the bridge if it exists. */
-export function removeBridge(subnet: number): void {
-  if (hasBridge(subnet)) mustRunSync(['ip', 'link', 'delete', bridgeName(subnet)]);
+export function removeBridges(subnet: number): void {
+  for (const bridge of bridgesOf(subnet)) mustRunSync(['ip', 'link', 'delete', bridge]);
 }
 
-/** Removes the link of an ended server. The kernel does this too, but only some time after the server's last process has ended. */
-export function removeLink(subnet: number, index: number): void {
-  const link = linkName(subnet, index);
-  const isGone = () => !existsSync(`/sys/class/net/${link}`);
-  // Fails if the kernel has removed it in the meantime.
-  if (!isGone()) runCommandSync(['ip', 'link', 'delete', link]);
-  if (!waitUntilSync(isGone, 5_000)) throw new MortarError('conflict', `${link} cannot be removed`);
+/** Removes the links of an ended server. The kernel does this too, but only some time after the server's last process has ended. */
+export function removeLinks(subnet: number, index: number): void {
+  for (const link of linksOf(subnet, index)) {
+    // Fails if the kernel has removed it in the meantime.
+    runCommandSync(['ip', 'link', 'delete', link]);
+    if (!waitUntilSync(() => !hasInterface(link), 5_000))
+      throw new MortarError('conflict', `${link} cannot be removed`);
+  }
 }
 
-/** Disconnects (`down`) or connects (`up`) the link of a running server. */
-export function setLink(subnet: number, index: number, state: 'up' | 'down'): void {
-  mustRunSync(['ip', 'link', 'set', linkName(subnet, index), state]);
+/** Disconnects (`down`) or connects (`up`) the links of a running server: all, or `only` that to one network. */
+export function setLinks(subnet: number, index: number, state: 'up' | 'down', only?: Network): void {
+  const links = only === undefined ? linksOf(subnet, index) : [linkName(subnet, index, only)];
+  for (const link of links) mustRunSync(['ip', 'link', 'set', link, state]);
 }
 
-function hasBridge(subnet: number): boolean {
-  return existsSync(`/sys/class/net/${bridgeName(subnet)}`);
+/** Returns the bridges of a lab that exist. */
+export function bridgesOf(subnet: number): string[] {
+  return networks.map((network) => bridgeName(subnet, network)).filter(hasInterface);
+}
+
+/** Returns the links of a server that exist. */
+export function linksOf(subnet: number, index: number): string[] {
+  return networks.map((network) => linkName(subnet, index, network)).filter(hasInterface);
+}
+
+function hasInterface(name: string): boolean {
+  return existsSync(`/sys/class/net/${name}`);
 }
 
 /** Marks a bridge as this lab's. Addresses that begin with 02 are free for local use. */

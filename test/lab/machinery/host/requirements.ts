@@ -1,7 +1,6 @@
 // Checks the requirements of a lab on this machine. Missing Debian packages are installed; anything else is reported in one sentence.
 import { accessSync, constants, existsSync, readFileSync, statfsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { buildTools } from '../../../../packaging/packages/debhelper.ts';
 import { withFileLock } from './file-lock.ts';
 import { installPackages } from './install-packages.ts';
 import { labRoot } from './lab-record.ts';
@@ -21,9 +20,8 @@ const tools: Tools = {
   chrt: 'util-linux',
   flock: 'util-linux',
   losetup: 'mount',
+  'mkfs.ext4': 'e2fsprogs',
 };
-/** What the tests need for building packages and formatting loop devices. */
-export const testTools: Tools = { ...buildTools, 'mkfs.ext4': 'e2fsprogs' };
 /** Kernel filesystems that servers mount, built in or as modules. */
 const filesystems = ['overlay', 'xfs', 'fuse'];
 /** CAP_SYS_ADMIN (capabilities(7)), without which root cannot mount anything, as in most containers. */

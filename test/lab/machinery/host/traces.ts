@@ -4,13 +4,13 @@ import { loopDevicesUnder } from '../servers/disks.ts';
 import { findHelpers, findNspawns } from '../servers/running-servers.ts';
 import { cgroupsOf } from './cgroups.ts';
 import { type LabRecord, labDirectory, oneTo } from './lab-record.ts';
-import { bridgeName, linkName, machineName } from './network.ts';
+import { bridgesOf, linksOf, machineName } from './network.ts';
 
 /** Returns the parts of the lab with this record: processes, mounts, loop devices, links, cgroups, directories. */
 export function tracesOf(record: LabRecord): string[] {
   const directory = labDirectory(record.name);
   const servers = oneTo(record.servers);
-  const links = [bridgeName(record.subnet), ...servers.map((index) => linkName(record.subnet, index))];
+  const links = [...bridgesOf(record.subnet), ...servers.flatMap((index) => linksOf(record.subnet, index))];
   const machines = servers.map((index) => machineName(record.subnet, index));
   const paths = [
     directory,
@@ -22,7 +22,7 @@ export function tracesOf(record: LabRecord): string[] {
     ...findHelpers(directory).map(({ pid }) => `helper process ${pid}`),
     ...mountsUnder(directory).map((path) => `mount ${path}`),
     ...loopDevicesUnder(directory).map(({ device }) => `loop device ${device}`),
-    ...links.filter((link) => existsSync(`/sys/class/net/${link}`)).map((link) => `link ${link}`),
+    ...links.map((link) => `link ${link}`),
     ...paths.filter(existsSync).map((path) => `directory ${path}`),
   ];
 }

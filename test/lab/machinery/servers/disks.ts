@@ -12,6 +12,7 @@ import {
   truncateSync,
 } from 'node:fs';
 import { basename, join } from 'node:path';
+import { present } from '../../../../shared/lib/assert.ts';
 import { MortarError, systemCodeOf } from '../../../../shared/lib/errors.ts';
 import { mustRunSync, runCommandSync } from '../host/run-command.ts';
 import { waitUntilSync } from '../wait.ts';
@@ -26,10 +27,20 @@ export function diskPath(n: number): string {
 
 /** Creates (the first time) and attaches the disks of the server with this directory. Returns their loop devices in order. */
 export function attachDisks(directory: string, disks: number, sizeBytes: number): string[] {
+  const files = Array.from({ length: disks }, (_, index) => `disk${index + 1}.img`);
+  return attachFiles(directory, files, sizeBytes);
+}
+
+/** The same for the disk of a small root filesystem. */
+export function attachRootDisk(directory: string, sizeBytes: number): string {
+  return present(attachFiles(directory, ['root.img'], sizeBytes)[0], 'the root disk');
+}
+
+function attachFiles(directory: string, names: readonly string[], sizeBytes: number): string[] {
   mkdirSync(join(directory, 'disks'), { recursive: true });
   const attached = loopDevicesUnder(directory);
-  return Array.from({ length: disks }, (_, index) => {
-    const file = join(directory, 'disks', `disk${index + 1}.img`);
+  return names.map((name) => {
+    const file = join(directory, 'disks', name);
     if (!existsSync(file)) createSparseFile(file, sizeBytes);
     const device = attached.find((loop) => loop.file === file)?.device;
     return device ?? mustRunSync(['losetup', '--find', '--show', '--partscan', file]).trim();

@@ -4,9 +4,9 @@ import { randomBytes } from 'node:crypto';
 import { existsSync, globSync, mkdirSync, rmSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { present } from '../../../../shared/lib/assert.ts';
-import { type LabRecord, oneTo, serverDirectory, serverName } from '../host/lab-record.ts';
-import { serverAddress } from '../host/network.ts';
+import { type LabRecord, serverDirectory, serverName } from '../host/lab-record.ts';
 import { savesCpu } from '../shortcuts.ts';
+import { prepareNetwork } from './prepare-network.ts';
 
 /** Creates the directories from which the root of server `index` is mounted: root, upper, work. */
 export function prepareRoot(record: LabRecord, index: number): void {
@@ -18,10 +18,9 @@ export function prepareRoot(record: LabRecord, index: number): void {
   if (existsSync(join(directory, 'upper'))) return;
   const etc = join(directory, 'upper/etc');
   mkdirSync(etc, { recursive: true });
-  writeFileSync(join(etc, 'hosts'), hostsTable(record));
   writeFileSync(join(etc, 'hostname'), `${serverName(index)}\n`);
   writeFileSync(join(etc, 'machine-id'), `${randomBytes(16).toString('hex')}\n`);
-  writeFileSync(join(etc, 'lab-address'), `ADDRESS=${serverAddress(record.subnet, index)}/24\n`);
+  prepareNetwork(record, index, etc);
   maskGenerators(etc);
   maskLogins(etc);
   if (savesCpu()) addVolfileFilter(record.image, join(directory, 'upper'), serverName(index));
@@ -63,14 +62,6 @@ function addVolfileFilter(image: string, upper: string, server: string): void {
   writeFileSync(join(directory, 'lab'), volfileFilter(server), { mode: 0o755 });
   // With a newer /usr than in the image, systemd would rebuild its caches at the first boot.
   utimesSync(join(upper, 'usr'), 0, 0);
-}
-
-/** Lists all servers by their canonical names; none of them has a 127.* address. */
-function hostsTable(record: LabRecord): string {
-  const servers = oneTo(record.servers).map(
-    (server) => `${serverAddress(record.subnet, server)}\t${serverName(server)}\n`,
-  );
-  return `127.0.0.1\tlocalhost\n::1\tlocalhost\n${servers.join('')}`;
 }
 
 /**

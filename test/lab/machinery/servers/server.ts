@@ -3,11 +3,13 @@
 import { join } from 'node:path';
 import { MortarError } from '../../../../shared/lib/errors.ts';
 import { cutPower } from '../faults/power-cut.ts';
+import { addressIn, glusterHost, glusterNetwork, type Network } from '../host/addresses.ts';
 import { clearMachine } from '../host/clear-lab.ts';
 import { type Distribution, type LabRecord, serverDirectory, serverName } from '../host/lab-record.ts';
-import { serverAddress, setLink } from '../host/network.ts';
+import { setLinks } from '../host/network.ts';
 import { isAlive, type ProcessIdentity } from '../host/process-identity.ts';
 import { type CommandResult, mustHaveSucceeded } from '../host/run-command.ts';
+import { hasBricksOnRoot } from '../layout.ts';
 import { bootServer } from './boot-server.ts';
 import { diskPath, growDisk } from './disks.ts';
 import { provideImage } from './image.ts';
@@ -55,7 +57,13 @@ export function openServer(record: LabRecord, index: number) {
   return {
     name,
     index,
-    address: serverAddress(record.subnet, index),
+    layout: record.layout,
+    address: addressIn('main', record, index),
+    /** Its address in the network that GlusterFS uses. */
+    storageAddress: addressIn(glusterNetwork(record.layout), record, index),
+    /** The name or address by which peers and bricks refer to it. */
+    host: glusterHost(record, index),
+    hasBricksOnRoot: hasBricksOnRoot(record.layout, index),
 
     /** Runs a command as root and returns its exit code and output, whatever the code. */
     run,
@@ -95,9 +103,9 @@ export function openServer(record: LabRecord, index: number) {
       await cutPower(directory, mustInit());
       clearMachine(record.subnet, index);
     },
-    /** Disconnects the server's network cable. It is connected again at boot. */
-    cutNetwork: (): void => setLink(record.subnet, index, 'down'),
-    healNetwork: (): void => setLink(record.subnet, index, 'up'),
+    /** Disconnects the server's network cables, or `only` one. They are connected again at boot. */
+    cutNetwork: (only?: Network): void => setLinks(record.subnet, index, 'down', only),
+    healNetwork: (): void => setLinks(record.subnet, index, 'up'),
 
     /** Creates an XFS on disk `n` (from 1) with Gluster's settings, and mounts it at `mountPoint`, now and at each boot. */
     async formatDisk(n: number, mountPoint: string): Promise<void> {
