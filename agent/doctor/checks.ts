@@ -3,6 +3,7 @@
 import { ailing, type Diagnosis, fine } from '../../shared/lib/diagnosis.ts';
 import { shellWord } from '../../shared/lib/shell-word.ts';
 import { findingCatalogue } from '../../shared/model/findings/finding.ts';
+import { writeRemedy } from '../../shared/model/findings/remedy.ts';
 import type { SectionName } from '../../shared/model/report/report.ts';
 import { type FailedSection, hasFailed, seen } from '../../shared/model/report/section.ts';
 import { judgeUnit, runs } from '../../shared/runtime/unit-state.ts';
@@ -62,7 +63,7 @@ function checkGlusterd({ units, sections: { gluster: section } }: Facts): Diagno
     return ailing(
       'wrong',
       `glusterd is ${unit.value.active}`,
-      findingCatalogue['glusterd-down'].remedy.replace('SERVER', 'this host'),
+      writeRemedy({ ...findingCatalogue['glusterd-down'], on: 'this host' }).remedy,
     );
   const gluster = seen(section);
   // Before this server joins, no privileged process runs that could query glusterd.

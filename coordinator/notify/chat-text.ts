@@ -2,15 +2,15 @@
 import { printedCommands } from '../../shared/lib/printed-commands.ts';
 import { chatSyntax } from '../../shared/lib/shell-word.ts';
 import type { Notification } from '../../shared/model/findings/notification.ts';
-import { splitRemedy } from '../../shared/model/findings/split-remedy.ts';
-import { textOf } from '../core/notifications/write-text.ts';
+import { type Remedy, wordsBeforeCommand } from '../../shared/model/findings/remedy.ts';
+import { inOneLine, textOf } from '../core/notifications/write-text.ts';
 
 /** Chats split or cut longer messages at any place, even within a command. */
 export const mostChatChars = 16_000;
 
 /** `page` is the base address for links. */
 export function chatText(notification: Notification, page: string | null): string {
-  return textOf(notification, page, { writeLine, writeRemedy, mostChars: mostChatChars });
+  return textOf(notification, page, { writeLine, showRemedy, mostChars: mostChatChars });
 }
 
 function writeLine(line: string): string {
@@ -20,12 +20,12 @@ function writeLine(line: string): string {
     .join('');
 }
 
-function writeRemedy(remedy: string): string {
-  const { words, command } = splitRemedy(remedy);
-  const advice = `Remedy: ${words}`.trimEnd();
+function showRemedy(remedy: Remedy): string {
+  const { command } = remedy;
+  const advice = `Remedy: ${inOneLine(wordsBeforeCommand(remedy))}`;
   // The advice can have commands of any program, with no mark at their end.
   const isPlain = withoutMarkup(advice) === advice && !/['*\\$]/.test(advice);
-  const end = command === null ? [] : [withoutMarkup(command.where), inBlock(command.text)];
+  const end = command === undefined ? [] : [withoutMarkup(command.where), inBlock(command.text)];
   return [isPlain ? advice : inBlock(advice), ...end].join('\n');
 }
 

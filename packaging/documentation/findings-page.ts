@@ -4,6 +4,7 @@ import { formatDuration } from '../../shared/lib/duration.ts';
 import { version } from '../../shared/lib/version.ts';
 import type { FindingKind } from '../../shared/model/findings/catalogue/finding-kind.ts';
 import { findingCatalogue } from '../../shared/model/findings/finding.ts';
+import { writeRemedy } from '../../shared/model/findings/remedy.ts';
 import { troff } from './troff.ts';
 
 /** Returns the page in man(7) format. */
@@ -38,16 +39,16 @@ export function findingsPage(): string {
   ].join('\n');
 }
 
-function linesOf({ severity, graceMs, cause, remedy, cases = {} }: FindingKind): string[] {
+function linesOf({ severity, graceMs, cases = {}, ...usual }: FindingKind): string[] {
   const grace = graceMs === undefined ? '' : ` after ${formatDuration(graceMs)}`;
-  const advice = [{ cause, remedy }, ...Object.values(cases)];
+  const advice = [usual, ...Object.values(cases)];
   return [
     `.I ${severity}${grace}`,
     ...advice.flatMap((each, index) => {
       const number = advice.length === 1 ? '' : ` ${index + 1}`;
       return [
         ...['.PP', `.B Cause${number}:`, troff(each.cause)],
-        ...['.br', `.B Remedy${number}:`, troff(each.remedy)],
+        ...['.br', `.B Remedy${number}:`, troff(writeRemedy(each).remedy)],
       ];
     }),
   ];

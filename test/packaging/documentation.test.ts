@@ -10,6 +10,7 @@ import { manPage } from '../../packaging/documentation/man-page.ts';
 import { troff } from '../../packaging/documentation/troff.ts';
 import type { FindingKind } from '../../shared/model/findings/catalogue/finding-kind.ts';
 import { findingCatalogue, findingCodes } from '../../shared/model/findings/finding.ts';
+import { writeRemedy } from '../../shared/model/findings/remedy.ts';
 import { AgentConfigFile } from '../../shared/protocol/agent-config.ts';
 
 const program = createProgram({
@@ -39,8 +40,9 @@ test('the manual has every finding once, with its cause and what helps', () => {
     '.SS peer\\-disconnected\n.I critical after 20s\n.PP\n.B Cause 1:\nglusterd is stopped on one of the two servers,',
   );
   for (const kind of Object.values<FindingKind>(findingCatalogue)) {
-    for (const { cause, remedy } of [kind, ...Object.values(kind.cases ?? {})]) {
-      expect(`${cause} ${remedy}`).toMatch(/^.{20,900}$/);
+    for (const advice of [kind, ...Object.values(kind.cases ?? {})]) {
+      const { remedy } = writeRemedy(advice);
+      expect(`${advice.cause} ${remedy}`).toMatch(/^.{20,900}$/);
       // What is typed has no full stop behind it.
       expect(remedy).toMatch(/(\.|(Run|On [^:]+): [^.]+( .+)?[^.])$/);
       expect(page).toContain(troff(remedy));

@@ -6,6 +6,7 @@ import type { FindingKind } from '../../../shared/model/findings/catalogue/findi
 import type { FindingCode, FindingName, ListedFinding } from '../../../shared/model/findings/finding.ts';
 import { longestMuteMs } from '../../../shared/model/findings/longest-mute.ts';
 import type { Mute } from '../../../shared/model/findings/mute.ts';
+import { writeRemedy } from '../../../shared/model/findings/remedy.ts';
 import { severities } from '../../../shared/model/findings/severity.ts';
 import type { List } from '../list/list.ts';
 import type { MortarCommand } from '../mortar-command.ts';
@@ -108,13 +109,24 @@ async function adviceFor(code: string): Promise<string> {
   const { findingCatalogue } = await import('../../../shared/model/findings/finding.ts');
   const kind: FindingKind | undefined = findingCatalogue[code as FindingCode];
   if (kind === undefined) return '';
-  return `If this finding appears:\n  Cause: ${kind.cause}\n${renderRemedy(kind.remedy, 'Remedy: ')}`;
+  return `If this finding appears:\n  Cause: ${kind.cause}\n${renderRemedy(writeRemedy(kind), 'Remedy: ')}`;
 }
 
 function renderInFull(findings: readonly ListedFinding[]): string {
   return findings
     .map(
-      ({ severity, code, subject, sentence, cause, remedy, since, mutedUntil, causedBy, consequences }) => {
+      ({
+        severity,
+        code,
+        subject,
+        sentence,
+        cause,
+        since,
+        mutedUntil,
+        causedBy,
+        consequences,
+        ...remedy
+      }) => {
         const muted = mutedUntil === null ? '' : `, muted until ${atTime(mutedUntil)}`;
         const head = `${severity} ${code} ${printable(subject)}, since ${atTime(since)}${muted}`;
         const origin = causedBy === undefined ? '' : `  Caused by: ${namesOf(causedBy)}\n`;

@@ -2,8 +2,8 @@
 import { counted } from '../../../shared/lib/counted.ts';
 import { atTime } from '../../../shared/lib/time.ts';
 import type { ListedFinding } from '../../../shared/model/findings/finding.ts';
+import { type Remedy, wordsBeforeCommand } from '../../../shared/model/findings/remedy.ts';
 import { causesAmong, fewOfEachCode } from '../../../shared/model/findings/root-causes.ts';
-import { splitRemedy } from '../../../shared/model/findings/split-remedy.ts';
 import type { HealthView } from '../../api/views/health-view.ts';
 import { unbroken } from '../fold.ts';
 import type { MortarCommand } from '../mortar-command.ts';
@@ -43,7 +43,7 @@ function renderFindings({ summary, findings, counts }: HealthView): string {
   const causes = causesAmong(findings);
   const shown = fewOfEachCode(causes);
   const lines = shown.map(
-    ({ severity, code, subject, sentence, since, remedy, consequences }) =>
+    ({ severity, code, subject, sentence, since, consequences, ...remedy }) =>
       `\n${severity} ${code} ${printable(subject)}\n${wordsOf(sentence)}  Found at ${atTime(since)}\n${renderRemedy(remedy)}${renderConsequences(consequences)}`,
   );
   if (counts.muted > 0) lines.push(`\n${counted(counts.muted, 'finding')} muted: mortar findings\n`);
@@ -53,10 +53,11 @@ function renderFindings({ summary, findings, counts }: HealthView): string {
 }
 
 /** Returns the remedy after `label`. Commands get a line of their own, which is never wrapped. */
-export function renderRemedy(remedy: string, label = ''): string {
-  const { words, command } = splitRemedy(printable(remedy));
-  const advice = words === '' ? '' : `  ${label}${words}\n`;
-  return command === null ? advice : `${advice}  ${command.where} ${unbroken(command.text)}\n`;
+export function renderRemedy(remedy: Remedy, label = ''): string {
+  const { command } = remedy;
+  const advice = `  ${label}${printable(wordsBeforeCommand(remedy))}\n`;
+  if (command === undefined) return advice;
+  return `${advice}  ${printable(command.where)} ${unbroken(printable(command.text))}\n`;
 }
 
 /** Returns the consequences of a finding, most severe first, or an empty text. */

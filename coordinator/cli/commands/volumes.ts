@@ -151,7 +151,7 @@ export function renderReplica({ target, state, isFirstCopy, behindSince, check, 
   const delay = isFirstCopy ? 'the first copy is not finished' : describeDelay(behindSince);
   const line = [`geo-replication to ${target}: ${replicaWords[state]}`, delay, describeCheck(check)];
   const problems = (findings ?? []).map(
-    ({ sentence, since, remedy }) =>
+    ({ sentence, since, ...remedy }) =>
       `  since ${atTime(since)}: ${printable(sentence)}\n${renderRemedy(remedy)}`,
   );
   return `${printable(line.join(', '))}\n${problems.join('')}`;

@@ -3,9 +3,11 @@
 import { assert } from '../../../shared/lib/assert.ts';
 import { compareText } from '../../../shared/lib/compare-text.ts';
 import { shellWord } from '../../../shared/lib/shell-word.ts';
+import { actionRules, type FindingAction } from '../../../shared/model/findings/action.ts';
 import type { FindingKind } from '../../../shared/model/findings/catalogue/finding-kind.ts';
 import { aboutVolumes } from '../../../shared/model/findings/catalogue/volumes.ts';
 import { type Finding, type FindingCode, findingCatalogue } from '../../../shared/model/findings/finding.ts';
+import { writeRemedy } from '../../../shared/model/findings/remedy.ts';
 import { severities } from '../../../shared/model/findings/severity.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
 
@@ -47,11 +49,24 @@ export function makeFinding(
   const kind: FindingKind = findingCatalogue[code];
   const advice = as === undefined ? kind : kind.cases?.[as];
   assert(advice !== undefined, `${code} has no case ${as}`);
-  const values: Readonly<Record<string, Value>> = { ...others, VOLUME };
-  const remedy = advice.remedy.replace(/\b[A-Z]{4,}\b/g, (word) =>
-    word === 'PEERS' ? (PEERS ?? word) : [values[word] ?? word].flat().map(shellWord).join(' '),
-  );
-  return { code, severity: kind.severity, subject, sentence, cause: advice.cause, remedy };
+  const values: Readonly<Record<string, Value>> = {
+    ...(code === 'brick-down' && { BRICK: subject }),
+    ...others,
+    VOLUME,
+  };
+  const fill = (text: string): string =>
+    text.replace(/\b[A-Z]{4,}\b/g, (word) =>
+      word === 'PEERS' ? (PEERS ?? word) : [values[word] ?? word].flat().map(shellWord).join(' '),
+    );
+  const actions = (advice.actions ?? []).flatMap((name) => {
+    const { fields, command } = actionRules[name];
+    const entries = fields.map((field) => [field, values[field.toUpperCase()]]);
+    // An operator can replace a placeholder that is left in the text, but a program cannot.
+    if (entries.some(([, value]) => typeof value !== 'string')) return [];
+    return [{ kind: name, command: fill(command), ...Object.fromEntries(entries) } as FindingAction];
+  });
+  const finding = { code, severity: kind.severity, subject, sentence, cause: advice.cause };
+  return { ...finding, ...writeRemedy(advice, fill), ...(actions.length > 0 && { actions }) };
 }
 
 /** `films/2`: the subject for the subvolume with index 1. */

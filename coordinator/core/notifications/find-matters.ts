@@ -42,7 +42,7 @@ export function matterId(finding: FindingName): string {
 }
 
 function matterOfFinding(finding: ListedFinding, isLasting: (finding: FindingName) => boolean): Matter[] {
-  const { code, severity, subject, sentence, remedy, since, mutedUntil, causedBy } = finding;
+  const { code, severity, subject, sentence, remedy, command, since, mutedUntil, causedBy } = finding;
   const consequences = finding.consequences ?? [];
   // Failed plans are reported as plan events instead.
   if (code === 'plan-failed') return [];
@@ -57,6 +57,7 @@ function matterOfFinding(finding: ListedFinding, isLasting: (finding: FindingNam
     subject,
     sentence,
     remedy,
+    ...(command !== undefined && { command }),
     at: since,
     place: `/findings?code=${code}`,
     ...(following.length > 0 && { consequences: following }),

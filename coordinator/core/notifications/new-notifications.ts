@@ -121,6 +121,6 @@ function isOutOfSight({ code, subject }: News, silent: Conclusions['silent']): b
   return silent.some(({ name, role }) => name === machine || (role === 'server' && code in aboutVolumes));
 }
 
-function endOf(news: News, goneAt: number): News {
+function endOf({ command: _, ...news }: News, goneAt: number): News {
   return { ...news, event: 'finding-over', sentence: `resolved: ${news.sentence}`, remedy: null, at: goneAt };
 }

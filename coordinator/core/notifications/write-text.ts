@@ -3,6 +3,7 @@
 import { shortenText } from '../../../shared/lib/printed-commands.ts';
 import { atTime } from '../../../shared/lib/time.ts';
 import type { News, Notification } from '../../../shared/model/findings/notification.ts';
+import { type Remedy, writeRemedy } from '../../../shared/model/findings/remedy.ts';
 
 /** Mail programs cut off longer ones. */
 const maxSubjectLength = 120;
@@ -25,13 +26,13 @@ const mostAlike = 5;
 /** How a medium shows the lines of a message. */
 interface Medium {
   readonly writeLine: (line: string) => string;
-  readonly writeRemedy: (remedy: string) => string;
+  readonly showRemedy: (remedy: Remedy) => string;
   readonly mostChars: number;
 }
 
 const plainText: Medium = {
   writeLine: (line) => line,
-  writeRemedy: (remedy) => `Remedy: ${remedy}`,
+  showRemedy: ({ remedy }) => `Remedy: ${inOneLine(remedy)}`,
   mostChars: Number.POSITIVE_INFINITY,
 };
 
@@ -65,29 +66,26 @@ export function textOf(
 
 /** A remedy is never shortened: its command could lose a part, or the warning before it. */
 function inBrief(news: News): News {
-  const remedy =
-    news.event === 'finding' ? 'It does not fit into this message. Run: mortar health' : news.remedy;
-  return { ...news, sentence: shortenText(news.sentence, maxSubjectLength), consequences: [], remedy };
+  const brief = { ...news, sentence: shortenText(news.sentence, maxSubjectLength), consequences: [] };
+  const instead = writeRemedy({ remedy: 'It does not fit into this message.', command: 'mortar health' });
+  return news.event === 'finding' ? { ...brief, ...instead } : brief;
 }
 
-function describeNews(
-  { event, severity, code, subject, sentence, remedy, at, place, consequences = [], risks = [] }: News,
-  page: string | null,
-  { writeLine, writeRemedy }: Medium,
-): string {
+function describeNews(news: News, page: string | null, { writeLine, showRemedy }: Medium): string {
+  const { event, severity, code, subject, sentence, remedy, at, place, consequences = [], risks = [] } = news;
   const isFinding = event === 'finding' || event === 'finding-over';
   const line = (text: string): string => writeLine(inOneLine(text));
   return [
     line(isFinding ? `${severity}: ${sentence}` : sentence),
     ...(event === 'finding' ? consequences.map((consequence) => line(`- ${consequence}`)) : []),
     ...risks.map((risk) => line(`Risk: ${risk.sentence}`)),
-    ...(remedy === null ? [] : [writeRemedy(inOneLine(remedy))]),
+    ...(remedy === null ? [] : [showRemedy({ ...news, remedy })]),
     line(`${isFinding ? `${code} of ${subject}, ` : ''}${atTime(at)}`),
     ...(page === null ? [] : [line(`${page.replace(/\/+$/, '')}/#${place}`)]),
   ].join('\n');
 }
 
 /** Replaces line breaks and other control characters in `text`, which may contain what operators typed. */
-function inOneLine(text: string): string {
+export function inOneLine(text: string): string {
   return text.replace(/[\p{Cc}\u2028\u2029\u202a-\u202e\u2066-\u2069]+/gu, ' ');
 }

@@ -1,5 +1,7 @@
-// The changes that repair a finding, PURE. Its remedy names the command to run, and the dashboard offers the same as buttons and links.
-import type { ListedFinding } from '../../../shared/model/findings/finding.ts';
+// The buttons and links for the actions of a finding, PURE.
+
+import type { FindingAction } from '../../../shared/model/findings/action.ts';
+import type { Finding } from '../../../shared/model/findings/finding.ts';
 import type { PlanRequestBody, ServerPlanRequestBody } from '../../api/views/plan-request.ts';
 import { linkTo } from './route.ts';
 
@@ -16,9 +18,14 @@ export interface PlanChoice {
   readonly wanted: Body;
 }
 
+interface Link {
+  readonly label: string;
+  readonly href: string;
+}
+
 export interface Repairs {
   readonly plans: readonly PlanChoice[];
-  readonly links: readonly { readonly label: string; readonly href: string }[];
+  readonly links: readonly Link[];
 }
 
 /** Returns the plan that replaces `brick`, written as `HOST:/PATH`. */
@@ -33,70 +40,63 @@ export function planFor(volume: string, label: string, wanted: Body): PlanChoice
 }
 
 export function retirePlanFor(server: string): PlanChoice {
-  const path = `/v1/servers/${encodeURIComponent(server)}/plans`;
-  return { label: 'Retire server …', path, wanted: { goal: 'retire' } };
+  return serverPlanFor(server, 'Retire server …', { goal: 'retire' });
 }
 
-function editPolicy(volume: string): Pick<Repairs, 'links'> {
-  return { links: [{ label: 'Edit policy', href: linkTo('policy', volume) }] };
+function serverPlanFor(server: string, label: string, wanted: Body): PlanChoice {
+  return { label, path: `/v1/servers/${encodeURIComponent(server)}/plans`, wanted };
 }
 
-function withoutQuotes(word: string): string {
-  return word.replace(/'([^']*)'|\\(')/g, '$1$2');
+/** Returns what the dashboard can do about a finding. Both lists are empty if it needs work on the server itself. */
+export function repairsOf({ actions = [] }: Finding): Repairs {
+  const offers = actions.flatMap((action) => offerFor(action) ?? []);
+  const distinct = [...new Map(offers.map((offer) => [offer.label, offer])).values()];
+  return {
+    plans: distinct.filter((offer) => 'wanted' in offer),
+    links: distinct.filter((offer) => 'href' in offer),
+  };
 }
 
-type Words = readonly [string, string, string];
+/** Whether a button or link does the same as the command at the end of the remedy. */
+export function isCommandOffered({ command, actions = [] }: Finding): boolean {
+  return actions.some((action) => action.command === command?.text && offerFor(action) !== null);
+}
 
-/** The commands of remedies. The first match counts. */
-const commands: readonly [RegExp, (words: Words) => Partial<Repairs>][] = [
-  [
-    /\bmortar replace-brick ([\w-]+) ('[^']*'(?:\\''[^']*')*|[^\s']+:\/\S*?)\.?(?:\s|$)/,
-    ([, volume, brick]) => ({ plans: [replacementFor(volume, withoutQuotes(brick))] }),
-  ],
-  [
-    /\bmortar (?:grow|volumes) ([\w-]+)/,
-    ([, volume]) => ({
-      plans: [planFor(volume, 'Expand volume …', { goal: 'grow' })],
-      ...editPolicy(volume),
-    }),
-  ],
-  [/\bmortar findings limit-reached ([\w-]+)/, ([, volume]) => editPolicy(volume)],
-  [
-    /\bmortar rebalance ([\w-]+)/,
-    ([, volume]) => ({ plans: [planFor(volume, 'Rebalance …', { goal: 'rebalance' })] }),
-  ],
-  [
-    /\bmortar plans? (?:\w+ )?(\S+-\d{8}t\d{6}z)/,
-    ([, plan]) => ({ links: [{ label: 'View plan', href: linkTo('plans', plan) }] }),
-  ],
-  [
-    /\bmortar (?:diff|apply|config)\b/,
-    () => ({ links: [{ label: 'View differences', href: linkTo('configuration') }] }),
-  ],
-  [/\bmortar mesh\b/, () => ({ links: [{ label: 'View connections', href: linkTo('mesh') }] })],
-  [/\bmortar join-token\b/, () => ({ links: [{ label: 'Create join token', href: linkTo('access') }] })],
-];
-
-/** Returns what the dashboard can do about `finding`. Both lists are empty if it needs work on the server itself. */
-export function repairsOf({ code, subject, remedy }: ListedFinding): Repairs {
-  const none = { plans: [], links: [] };
-  if (code === 'server-dead') return { ...none, plans: [retirePlanFor(subject)] };
-  // The remedy starts the brick again. If that fails, its disk is lost.
-  const [, volume] = /\bgluster volume start ([\w-]+) force/.exec(remedy) ?? [];
-  if (code === 'brick-down' && volume !== undefined)
-    return { ...none, plans: [replacementFor(volume, subject)] };
-  if (code === 'limit-reached') return { ...none, ...editPolicy(subject) };
-  for (const [command, offer] of commands) {
-    const words = command.exec(remedy);
-    if (words !== null) return { ...none, ...offer([words[0], words[1] ?? '', words[2] ?? '']) };
+/** Null for what only the command line can do. */
+function offerFor(action: FindingAction): PlanChoice | Link | null {
+  switch (action.kind) {
+    case 'grow':
+      return planFor(action.volume, 'Expand volume …', { goal: 'grow' });
+    case 'rebalance':
+      return planFor(action.volume, 'Rebalance …', { goal: 'rebalance' });
+    case 'fix-layout':
+      return planFor(action.volume, 'Fix layout …', { goal: 'rebalance', layoutOnly: true });
+    case 'replace-brick':
+      return replacementFor(action.volume, action.brick);
+    case 'retire':
+      return retirePlanFor(action.server);
+    case 'remove-disk':
+      return serverPlanFor(action.server, 'Remove disk …', { goal: 'remove-disk', mount: action.mount });
+    case 'show-plan':
+    case 'approve-plan':
+    case 'resume-plan':
+    case 'cancel-plan':
+      return { label: 'View plan', href: linkTo('plans', action.plan) };
+    case 'edit-policy':
+      return { label: 'Edit policy', href: linkTo('policy', action.volume) };
+    case 'show-volume':
+      return { label: 'View volume', href: linkTo('volumes', action.volume) };
+    case 'show-server':
+      return { label: 'View server', href: linkTo('servers', action.server) };
+    case 'show-configuration':
+    case 'show-differences':
+    case 'apply-declaration':
+      return { label: 'View differences', href: linkTo('configuration') };
+    case 'show-mesh':
+      return { label: 'View connections', href: linkTo('mesh') };
+    case 'create-join-token':
+      return { label: 'Create join token', href: linkTo('access') };
+    case 'geo-replicate':
+      return null;
   }
-  return none;
-}
-
-/** The sentence at the end of a remedy that only names a command: `To see all connections: mortar mesh.` */
-const commandToFollow = /(^|(?<=\. ))[^.]*: mortar [^:]*$/;
-
-/** Returns the `words` of a remedy without such a sentence, for a place with a button that does the same. */
-export function withoutCommand(words: string): string {
-  return words.replace(commandToFollow, '');
 }

@@ -3,6 +3,7 @@
 import { type Static, Type } from 'typebox';
 import { ServerName } from '../names.ts';
 import { Nullable, OneOf } from '../schema.ts';
+import { FindingAction } from './action.ts';
 import { aboutBricks } from './catalogue/bricks.ts';
 import { aboutConfiguration } from './catalogue/configuration.ts';
 import { aboutCoordinator } from './catalogue/coordinator.ts';
@@ -42,12 +43,19 @@ export type FindingName = Static<typeof FindingName>;
 export const Consequence = Type.Object({ code, severity, subject, sentence });
 export type Consequence = Static<typeof Consequence>;
 
+/** The end of a remedy, for pasting. `where` is a label: `Run:` or `On gluster3:`. */
+export const RemedyCommand = Type.Object({ where: Type.String(), text: Type.String() });
+
 const said = {
   ...Consequence.properties,
   /** The usual cause. */
   cause: Type.String(),
   /** A command, or where to look. */
   remedy: Type.String(),
+  /** Missing if the remedy does not end with a command. */
+  command: Type.Optional(RemedyCommand),
+  /** What Mortar can do of the remedy, the most useful first. Missing if there is nothing. */
+  actions: Type.Optional(Type.Array(FindingAction)),
   /** The findings that cause this one. Their remedies fix it too. Missing if there are none. */
   causedBy: Type.Optional(Type.Array(FindingName)),
   /** The server whose maintenance explains the finding, and the end of that maintenance. Missing if there is none. */

@@ -3,7 +3,7 @@
 import { type Static, Type } from 'typebox';
 import { Risk } from '../plan/risk.ts';
 import { Nullable, OneOf } from '../schema.ts';
-import { FindingName } from './finding.ts';
+import { FindingName, RemedyCommand } from './finding.ts';
 import { severities } from './severity.ts';
 
 /** Chat services cut off long messages. */
@@ -27,6 +27,8 @@ export const News = Type.Object({
   sentence: Type.String(),
   /** A command, or where to look. Null if no action is needed. */
   remedy: Nullable(Type.String()),
+  /** Missing if the remedy does not end with a command. */
+  command: Type.Optional(RemedyCommand),
   /** The time of the event, or the start of a finding, in ms since 1970. */
   at: Type.Integer({ minimum: 0 }),
   /** The link to the dashboard, as the part of the URL after `#`. */

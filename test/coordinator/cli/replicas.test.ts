@@ -36,6 +36,7 @@ test('findings follow with their remedies, and the command on a line of its own'
     since: Date.UTC(2026, 10, 21, 10),
     sentence: 'it is stopped',
     remedy: 'Start the session. Run: gluster volume x',
+    command: { where: 'Run:', text: 'gluster volume x' },
   };
   const shown = { ...replica, state: 'stopped', findings: [finding] } as unknown as Replica;
   expect(renderReplica(shown).replaceAll('\u00a0', ' ').split('\n').slice(1)).toEqual([

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { subjectOf, textOf } from '../../../coordinator/core/notifications/write-text.ts';
 import { chatText, mostChatChars } from '../../../coordinator/notify/chat-text.ts';
 import type { News, Notification } from '../../../shared/model/findings/notification.ts';
-import { splitRemedy } from '../../../shared/model/findings/split-remedy.ts';
+import { wordsBeforeCommand, writeRemedy } from '../../../shared/model/findings/remedy.ts';
 import { awkwardValues, findingsWith } from '../core/health/awkward-remedies.ts';
 import { sampleNotification } from './sample-notification.ts';
 
@@ -18,14 +18,14 @@ const outsideCode = (text: string) => text.replace(/^```\n[^`\n]+\n```$|`[^`\n]+
 const command = "gluster volume set _films auth.allow '/a(10.0.*|web*),/(*)'";
 
 test.each(['films', ...awkwardValues])('chats and mails have every remedy byte for byte with %j', (value) => {
-  for (const { remedy } of findingsWith(value)) {
-    const { words, command } = splitRemedy(remedy);
-    const text = chatText(about({ remedy }), null);
-    expect(text).toContain(words);
-    if (command !== null) expect(text).toContain(`\n\`\`\`\n${command.text}\n\`\`\`\n`);
+  for (const finding of findingsWith(value)) {
+    const { remedy, command } = finding;
+    const text = chatText(about(finding), null);
+    expect(text).toContain(wordsBeforeCommand(finding));
+    if (command !== undefined) expect(text).toContain(`\n\`\`\`\n${command.text}\n\`\`\`\n`);
     expect(text).not.toMatch(/<!|@all|&amp;/);
     expect(outsideCode(text)).not.toMatch(/[`*~\\]|\]\(| _/);
-    expect(textOf(about({ remedy }), null)).toContain(remedy);
+    expect(textOf(about(finding), null)).toContain(remedy);
   }
 });
 
@@ -47,7 +47,10 @@ test.each(['` *b* @ann', '\n```\n[a](http://b)', '<!channel>', '@here', "'`' <@U
 
 test('a full message has whole commands, and accounts for all news', () => {
   const long = `umount /${'a'.repeat(3_000)} && mount -a`;
-  const news = Array.from({ length: 50 }, (_, at) => ({ code: `c${at}`, remedy: `Run: ${long}` }));
+  const news = Array.from({ length: 50 }, (_, at) => ({
+    code: `c${at}`,
+    ...writeRemedy({ remedy: 'Mount it.', command: long }),
+  }));
   const text = chatText(about(...news), null);
   expect(text.length).toBeLessThanOrEqual(mostChatChars);
   expect(new Set(text.match(/^umount.*/gm))).toEqual(new Set([long]));
@@ -55,7 +58,10 @@ test('a full message has whole commands, and accounts for all news', () => {
 });
 
 test('a finding with a command beyond the limit is sent without it', () => {
-  const text = chatText(about({ remedy: `Run: umount /${'a'.repeat(mostChatChars)}` }), null);
+  const text = chatText(
+    about(writeRemedy({ remedy: 'Unmount it.', command: `umount /${'a'.repeat(mostChatChars)}` })),
+    null,
+  );
   expect(text).toMatch(/^critical: vol1 has 2% free\n.*\nmortar health\n/s);
   expect(text).not.toContain('umount');
 });

@@ -1,7 +1,6 @@
 // Mortar and `df` on a mount must agree on size, free and used space, whatever Gluster reserves, shares or limits. Tests volumes of each
 // type on the same disks with various settings.
 import { expect } from 'vitest';
-import { splitRemedy } from '../../../shared/model/findings/split-remedy.ts';
 import { test } from '../machinery/cluster/shared-pool.ts';
 import { makeVolume, type Shape, spaceOf } from '../machinery/cluster/volume.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
@@ -90,12 +89,11 @@ describeLab('what Mortar says of a volume, and what a mount shows', () => {
 
   /** Runs the command of that finding, which must exist, with a larger size. */
   async function typeWith(code: string, size: string): Promise<void> {
-    const remedy = await mortar.until(
+    const command = await mortar.until(
       code,
-      async () => (await mortar.get(`/v1/findings?code=${code}`)).items[0]?.remedy ?? null,
+      async () => (await mortar.get(`/v1/findings?code=${code}`)).items[0]?.command?.text ?? null,
       waitMs,
     );
-    const command = splitRemedy(remedy).command?.text ?? '';
     expect(command).toBe('gluster volume quota copies limit-usage / SIZE');
     await mortar.lab.server(1).sh(command.replace('SIZE', size));
   }

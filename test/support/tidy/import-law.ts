@@ -64,7 +64,7 @@ const laws: Law[] = [
         'plan/plan-statuses',
         'policy/policy-settings',
         'report/replica-words',
-        'findings/split-remedy',
+        'findings/remedy',
         'volume/volume-words',
       ].map((name) => `shared/model/${name}.ts`),
     ],

@@ -1,9 +1,7 @@
 // A finding with its start time and remedy.
 import type { ComponentChildren } from 'preact';
 import type { ListedFinding } from '../../../../shared/model/findings/finding.ts';
-import { splitRemedy } from '../../../../shared/model/findings/split-remedy.ts';
-import { useMay } from '../../client/caller.ts';
-import { repairsOf, withoutCommand } from '../../client/repairs.ts';
+import { wordsBeforeCommand } from '../../../../shared/model/findings/remedy.ts';
 import { linkTo } from '../../client/route.ts';
 import { Badge } from '../elements/badge.tsx';
 import { Ago } from '../elements/quantities.tsx';
@@ -20,11 +18,7 @@ interface Props {
 }
 
 export function FindingCard({ finding, isBrief, children }: Props) {
-  const { code, severity, sentence, cause, remedy, since, mutedUntil, consequences } = finding;
-  const { plans, links } = repairsOf(finding);
-  const hasButton = useMay('operator') && !isBrief && plans.length + links.length > 0;
-  const { words, command } = splitRemedy(remedy);
-  const steps = hasButton ? withoutCommand(words) : words;
+  const { code, severity, sentence, cause, command, since, mutedUntil, consequences } = finding;
   return (
     <article class="card finding">
       <Badge tone={mutedUntil === null ? tones[severity] : 'quiet'}>{severity}</Badge>
@@ -35,12 +29,10 @@ export function FindingCard({ finding, isBrief, children }: Props) {
             <strong>Cause</strong> {cause}
           </p>
         )}
-        {steps !== '' && (
-          <p class="remedy">
-            {!isBrief && <strong>Remedy</strong>} {steps}
-          </p>
-        )}
-        {command !== null && (
+        <p class="remedy">
+          {!isBrief && <strong>Remedy</strong>} {wordsBeforeCommand(finding)}
+        </p>
+        {command !== undefined && (
           <p class="remedy">
             {command.where} <code>{command.text}</code>
           </p>

@@ -1,9 +1,10 @@
 // The required actions, each with the buttons that resolve it.
 import type { ListedFinding } from '../../../../shared/model/findings/finding.ts';
-import { splitRemedy } from '../../../../shared/model/findings/split-remedy.ts';
+import { wordsBeforeCommand } from '../../../../shared/model/findings/remedy.ts';
 import type { ListedPlan } from '../../../api/views/plan-view.ts';
+import { useMay } from '../../client/caller.ts';
 import type { Problem } from '../../client/problems.ts';
-import { repairsOf, withoutCommand } from '../../client/repairs.ts';
+import { isCommandOffered } from '../../client/repairs.ts';
 import { linkTo } from '../../client/route.ts';
 import { Badge } from '../elements/badge.tsx';
 import { Since, Size } from '../elements/quantities.tsx';
@@ -49,11 +50,8 @@ function Approval({ plan }: { plan: ListedPlan }) {
 }
 
 function OpenFinding({ finding, plan }: { finding: ListedFinding; plan: ListedPlan | null }) {
-  const { code, severity, sentence, since, consequences, remedy } = finding;
-  const { words, command } = splitRemedy(remedy);
-  const { plans, links } = repairsOf(finding);
-  // A command of Mortar is a button here.
-  const isButton = plans.length + links.length > 0 && command?.text.startsWith('mortar ') !== false;
+  const { code, severity, sentence, since, consequences, command } = finding;
+  const isButton = useMay('operator') && isCommandOffered(finding);
   return (
     <article class="row problem">
       <Badge tone={severity === 'critical' ? 'critical' : 'warning'}>{severity}</Badge>
@@ -64,8 +62,8 @@ function OpenFinding({ finding, plan }: { finding: ListedFinding; plan: ListedPl
         </p>
         {plan === null ? (
           <p class="remedy">
-            {isButton ? withoutCommand(words) : words}{' '}
-            {command !== null && !isButton && (
+            {wordsBeforeCommand(finding)}{' '}
+            {command !== undefined && !isButton && (
               <>
                 {command.where} <code>{command.text}</code>
               </>

@@ -8,8 +8,13 @@ import type { FindingKind } from './finding-kind.ts';
 const mountAndStart =
   'systemctl start "$(systemd-escape --path --suffix=mount MOUNT)" && gluster volume start VOLUME force';
 
-const healEachFile =
-  'A full heal (gluster volume heal VOLUME full) runs in the background, but can miss all files. This command heals each file through a mount, and ends when that is done. On SERVER: (m=$(mktemp -d) && mount -t glusterfs localhost:/VOLUME $m && trap "umount $m && rmdir $m" 0 && find $m -exec getfattr --absolute-names -h -n trusted.ec.heal {} + >/dev/null)';
+const healEachFile = {
+  remedy:
+    'A full heal (gluster volume heal VOLUME full) runs in the background, but can miss all files. This command heals each file through a mount, and ends when that is done.',
+  on: 'SERVER',
+  command:
+    '(m=$(mktemp -d) && mount -t glusterfs localhost:/VOLUME $m && trap "umount $m && rmdir $m" 0 && find $m -exec getfattr --absolute-names -h -n trusted.ec.heal {} + >/dev/null)',
+} as const;
 const indexLost =
   'The heal index of the brick was deleted, or its disk is failing or overloaded. Without the index, GlusterFS does not heal the files that other bricks have missed.';
 const restoreIndex =
@@ -30,7 +35,11 @@ export const aboutBricks = {
       },
       'with-bricks': {
         cause: 'The disk was missing at boot, or its filesystem needs a repair.',
-        remedy: `If the disk is lost: mortar replace-brick VOLUME BRICK. Otherwise, mount it and start its bricks. On SERVER: ${mountAndStart}`,
+        remedy:
+          'If the disk is lost: mortar replace-brick VOLUME BRICK. Otherwise, mount it and start its bricks.',
+        on: 'SERVER',
+        command: mountAndStart,
+        actions: ['replace-brick'],
       },
     },
   },
@@ -50,6 +59,7 @@ export const aboutBricks = {
         cause: 'The disk of a brick is failing, missing or not as declared, or the agent cannot check it.',
         remedy:
           'Keep the disk: a brick of VOLUME belongs on it. Fix the problem named in the finding, and check dmesg on SERVER. If the disk is lost and other bricks have its files: mortar replace-brick VOLUME BRICK.',
+        actions: ['replace-brick'],
       },
       'read-only': {
         cause: 'The kernel has found errors on the filesystem, or it was mounted read-only.',
@@ -64,7 +74,9 @@ export const aboutBricks = {
     quietMs: 10_000,
     cause: 'The brick process crashed, was killed, or stopped because its disk did not respond.',
     remedy:
-      'Start the brick again. If it does not stay up, check its disk, its log under /var/log/glusterfs/bricks, and whether glusterd.log reports exhausted ports. Run: gluster volume start VOLUME force',
+      'Start the brick again. If it does not stay up, check its disk, its log under /var/log/glusterfs/bricks, and whether glusterd.log reports exhausted ports. If the disk is lost and other bricks have its files: mortar replace-brick VOLUME BRICK.',
+    command: 'gluster volume start VOLUME force',
+    actions: ['replace-brick'],
     cases: {
       offline: {
         cause: 'Its server is offline, or cut off from the network.',
@@ -79,7 +91,10 @@ export const aboutBricks = {
       missing: {
         cause:
           'glusterd on its server does not know the brick: its configuration was lost, or a change of the volume failed half-way.',
-        remedy: `Restart glusterd, which copies the configuration of the volume from its peers. The bricks on SERVER stop for a moment. On SERVER: ${restartGlusterd}`,
+        remedy:
+          'Restart glusterd, which copies the configuration of the volume from its peers. The bricks on SERVER stop for a moment.',
+        on: 'SERVER',
+        command: restartGlusterd,
       },
     },
   },
@@ -90,19 +105,25 @@ export const aboutBricks = {
     cause:
       'The brick was replaced, wiped, or added to a stopped volume, and nothing marks it for a heal. Its subvolume has one copy less than it seems to have.',
     remedy:
-      'If a server has crashed or lost power, the fuller brick may be the outdated one: follow /usr/share/doc/mortar-cli/guide/missing-copies.md on the coordinator host. Otherwise, restart the heal. If a plan is healing this brick, pause that plan first. The brick stops for a few seconds, which can interrupt the clients of a volume with two copies. On SERVER: gluster volume reset-brick VOLUME BRICK start && gluster volume reset-brick VOLUME BRICK BRICK commit force && sleep 10 && gluster volume heal VOLUME',
+      'If a server has crashed or lost power, the fuller brick may be the outdated one: follow /usr/share/doc/mortar-cli/guide/missing-copies.md on the coordinator host. Otherwise, restart the heal. If a plan is healing this brick, pause that plan first. The brick stops for a few seconds, which can interrupt the clients of a volume with two copies.',
+    on: 'SERVER',
+    command:
+      'gluster volume reset-brick VOLUME BRICK start && gluster volume reset-brick VOLUME BRICK BRICK commit force && sleep 10 && gluster volume heal VOLUME',
     cases: {
       dispersed: {
         cause: 'The brick was replaced or wiped, and its files are not in the heal index.',
-        remedy: healEachFile,
+        ...healEachFile,
       },
       'on-root': {
         cause: 'The brick has no known disk of its own, so a heal could fill the root filesystem.',
         remedy: 'Mount its disk, or move the brick with: mortar replace-brick VOLUME BRICK.',
+        actions: ['replace-brick'],
       },
       'disk-unknown': {
         cause: 'The brick was replaced, or its disk is not mounted. Its filesystem is unknown.',
-        remedy: 'Check that its disk is mounted and responds. Run: mortar servers SERVER',
+        remedy: 'Check that its disk is mounted and responds.',
+        command: 'mortar servers SERVER',
+        actions: ['show-server'],
       },
       'no-source': {
         cause: 'Too many bricks of the subvolume were replaced or wiped before they were healed.',
@@ -115,8 +136,11 @@ export const aboutBricks = {
     // A busy disk can miss the time limit of a few reads.
     graceMs: 5 * minuteMs,
     cause: indexLost,
-    remedy: `If a server has crashed or lost power, first follow /usr/share/doc/mortar-cli/guide/missing-copies.md on the coordinator host: a full heal can then overwrite good copies. ${restoreIndex} The command turns off granular heals, which would miss new files. When /var/log/glusterfs/glustershd.log shows the end of the full sweep, turn them on again: gluster volume heal VOLUME granular-entry-heal enable. Run: gluster volume heal VOLUME granular-entry-heal disable && gluster volume heal VOLUME full`,
-    cases: { dispersed: { cause: indexLost, remedy: `${restoreIndex} ${healEachFile}` } },
+    remedy: `If a server has crashed or lost power, first follow /usr/share/doc/mortar-cli/guide/missing-copies.md on the coordinator host: a full heal can then overwrite good copies. ${restoreIndex} The command turns off granular heals, which would miss new files. When /var/log/glusterfs/glustershd.log shows the end of the full sweep, turn them on again: gluster volume heal VOLUME granular-entry-heal enable.`,
+    command: 'gluster volume heal VOLUME granular-entry-heal disable && gluster volume heal VOLUME full',
+    cases: {
+      dispersed: { cause: indexLost, ...healEachFile, remedy: `${restoreIndex} ${healEachFile.remedy}` },
+    },
   },
   'brick-unknown': {
     severity: 'warning',
@@ -131,14 +155,18 @@ export const aboutBricks = {
     severity: 'critical',
     cause:
       'The disk of the brick is not mounted, so the brick directory is missing or on another filesystem, usually the root filesystem.',
-    remedy: `Mount the disk and start the brick. Do not create its directory by hand on the root filesystem. On SERVER: ${mountAndStart}`,
+    remedy: 'Mount the disk and start the brick. Do not create its directory by hand on the root filesystem.',
+    on: 'SERVER',
+    command: mountAndStart,
   },
   'disk-replaced': {
     severity: 'critical',
     cause:
       'A new disk is mounted where the disk of the brick was, or the directory of the brick was deleted.',
     remedy:
-      'If the old disk is still good, mount it again. Otherwise replace the brick: its files are healed from the other bricks of its subvolume. Run: mortar replace-brick VOLUME BRICK',
+      'If the old disk is still good, mount it again. Otherwise replace the brick: its files are healed from the other bricks of its subvolume.',
+    command: 'mortar replace-brick VOLUME BRICK',
+    actions: ['replace-brick'],
     cases: {
       'without-copies': {
         cause:
@@ -160,13 +188,15 @@ export const aboutBricks = {
     cause:
       'The bit rot detection of GlusterFS has found files that no longer match their checksums: the disk is failing, or a program wrote directly to the brick. GlusterFS does not heal them. Clients use other copies, or get input/output errors.',
     remedy:
-      'Check the disk on SERVER (dmesg, smartctl -a). Do not disable the detection: clients would read the corrupt copies. To repair the files, follow /usr/share/doc/mortar-cli/guide/corrupt-files.md on the coordinator host. First list them. Run: gluster volume bitrot VOLUME scrub status',
+      'Check the disk on SERVER (dmesg, smartctl -a). Do not disable the detection: clients would read the corrupt copies. To repair the files, follow /usr/share/doc/mortar-cli/guide/corrupt-files.md on the coordinator host. First list them.',
+    command: 'gluster volume bitrot VOLUME scrub status',
   },
   'brick-on-root': {
     severity: 'warning',
     cause: 'The volume was created with force, which also accepts a directory on the root filesystem.',
-    remedy:
-      'Move the brick to its own disk. Otherwise a full volume also fills the root filesystem. Run: mortar replace-brick VOLUME BRICK',
+    remedy: 'Move the brick to its own disk. Otherwise a full volume also fills the root filesystem.',
+    command: 'mortar replace-brick VOLUME BRICK',
+    actions: ['replace-brick'],
   },
   'df-too-small': {
     severity: 'warning',
@@ -174,17 +204,25 @@ export const aboutBricks = {
     graceMs: 40_000,
     cause:
       'glusterd has copied the volume from a peer, for example after its server was reinstalled. It then assumes that all its bricks of the volume share one filesystem. Clients can still write to all the space.',
-    remedy: `Let glusterd count the bricks again. This restarts all bricks of the server, so check first that it can go offline: mortar maintenance SERVER --check. On SERVER: ${stopGlusterd} && glusterd --xlator-option '*.upgrade=on' -N || true; systemctl start glusterd`,
+    remedy:
+      'Let glusterd count the bricks again. This restarts all bricks of the server, so check first that it can go offline: mortar maintenance SERVER --check.',
+    on: 'SERVER',
+    command: `${stopGlusterd} && glusterd --xlator-option '*.upgrade=on' -N || true; systemctl start glusterd`,
   },
   'disk-read-only': {
     severity: 'critical',
     cause: 'The kernel made the filesystem read-only after a disk error, or it is mounted with ro.',
     remedy:
       'Check the kernel log: dmesg. If the disk is healthy, wait until GlusterFS has stopped its bricks. Then unmount it, repair its filesystem (XFS: xfs_repair DEVICE, ext4: fsck DEVICE), and mount it again. Otherwise replace its bricks: mortar replace-brick VOLUME BRICK.',
+    actions: ['replace-brick'],
     cases: {
       xfs: {
         cause: 'The kernel made the filesystem read-only after a disk error, or it is mounted with ro.',
-        remedy: `Check the kernel log: dmesg. If the disk is failing, replace its bricks: mortar replace-brick VOLUME BRICK. If it is healthy, repair its filesystem, mount it and start its bricks. On SERVER: umount MOUNT && xfs_repair DEVICE && ${mountAndStart}`,
+        remedy:
+          'Check the kernel log: dmesg. If the disk is failing, replace its bricks: mortar replace-brick VOLUME BRICK. If it is healthy, repair its filesystem, mount it and start its bricks.',
+        on: 'SERVER',
+        command: `umount MOUNT && xfs_repair DEVICE && ${mountAndStart}`,
+        actions: ['replace-brick'],
       },
     },
   },
@@ -198,7 +236,9 @@ export const aboutBricks = {
         cause:
           'A backup or snapshot has left the filesystem frozen, or its disk or network storage is overloaded or does not respond. The bricks stay connected, so clients wait without a time limit.',
         remedy:
-          'Check the kernel log on SERVER: dmesg. If the disk has failed, follow /usr/share/doc/mortar-cli/guide/hanging-volumes.md on the coordinator host to stop the processes of its bricks (PID NUMBER). If the disk is healthy and no snapshot is being taken, thaw the filesystem. On SERVER: fsfreeze --unfreeze MOUNT',
+          'Check the kernel log on SERVER: dmesg. If the disk has failed, follow /usr/share/doc/mortar-cli/guide/hanging-volumes.md on the coordinator host to stop the processes of its bricks (PID NUMBER). If the disk is healthy and no snapshot is being taken, thaw the filesystem.',
+        on: 'SERVER',
+        command: 'fsfreeze --unfreeze MOUNT',
       },
       stopped: {
         cause: 'The bricks on the disk were stopped, and it still does not respond.',

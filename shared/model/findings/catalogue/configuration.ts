@@ -9,17 +9,20 @@ export const aboutConfiguration = {
     cause: 'A share or a part of cluster.toml cannot be set up yet, or its setup has failed.',
     remedy:
       'Fix the reason in the finding. To try again after a failure: mortar apply -f cluster.toml, or for a share: mortar share resize NAME SIZE. To see all differences: mortar diff.',
+    actions: ['apply-declaration', 'show-differences'],
   },
   'configuration-drift': {
     severity: 'warning',
     cause: edited,
     remedy:
       'To undo the change, revert it on that server. To keep it, add it to cluster.toml, then run: mortar apply -f cluster.toml.',
+    actions: ['apply-declaration'],
     cases: {
       'put-back': {
         cause: edited,
         remedy:
           'No action required: the declared state was restored. This finding expires after an hour. To keep the change, add it to cluster.toml, then run: mortar apply -f cluster.toml.',
+        actions: ['apply-declaration'],
       },
     },
   },

@@ -38,25 +38,31 @@ export const aboutCoordinator = {
     cause:
       'cache.db in the state directory was written by a newer version, belongs to another user, is in use by another program, or its disk is full or fails.',
     remedy:
-      'Fix the problem shown in the finding, then restart the coordinator. Until then, forecasts only use data since its last start. On the coordinator host: systemctl restart mortar-coordinator',
+      'Fix the problem shown in the finding, then restart the coordinator. Until then, forecasts only use data since its last start.',
+    on: 'the coordinator host',
+    command: 'systemctl restart mortar-coordinator',
   },
   'api-certificate': {
     severity: 'warning',
     cause:
       'The program that renews the certificate of [http.tls] has failed, or has left files that the user mortar-coordinator cannot read.',
     remedy:
-      'Renew the files named under [http.tls] in coordinator.toml. Other hosts refuse an expired certificate. The coordinator uses the new files within a minute. If it cannot read them, its log shows why. On the coordinator host: journalctl -u mortar-coordinator',
+      'Renew the files named under [http.tls] in coordinator.toml. Other hosts refuse an expired certificate. The coordinator uses the new files within a minute. If it cannot read them, its log shows why.',
+    on: 'the coordinator host',
+    command: 'journalctl -u mortar-coordinator',
   },
   'stored-row-unknown': {
     severity: 'warning',
     cause: otherVersion,
     remedy:
       'Install the version that wrote it, or enter the data again: the default policy with mortar policy --set KEY=VALUE, that of a volume with mortar policy VOLUME --set KEY=VALUE, the declared cluster with mortar apply -f cluster.toml. The old data is kept for the version that wrote it; journalctl -u mortar-coordinator shows it.',
+    actions: ['edit-policy', 'apply-declaration'],
     cases: {
       'kept-row': {
         cause: otherVersion,
         remedy:
-          'If you still need the mute or the plan, create it again. This finding does not end, because the old data is kept for the version that wrote it: mute the finding. Run: mortar mute stored-row-unknown NAME --for 90d',
+          'If you still need the mute or the plan, create it again. This finding does not end, because the old data is kept for the version that wrote it: mute the finding.',
+        command: 'mortar mute stored-row-unknown NAME --for 90d',
       },
     },
   },

@@ -22,20 +22,25 @@ export const aboutDisks = {
     cause:
       'The provider has not attached the disk to this server, reports another serial number, or the disk was not blank.',
     remedy:
-      'Attach the disk to SERVER. No further disks are created until then. If the disk is not needed, remove it. Run: mortar remove-disk SERVER MOUNT',
+      'Attach the disk to SERVER. No further disks are created until then. If the disk is not needed, remove it.',
+    command: 'mortar remove-disk SERVER MOUNT',
+    actions: ['remove-disk'],
     cases: {
       needed: {
         cause: 'The disk is detached, not mounted or failing, or it was not blank.',
         remedy:
-          'Keep the disk: it may hold a brick or other data. Check that it is attached to SERVER, and fix the problem named in the finding. No further disks are created until then. Run: mortar servers SERVER',
+          'Keep the disk: it may hold a brick or other data. Check that it is attached to SERVER, and fix the problem named in the finding. No further disks are created until then.',
+        command: 'mortar servers SERVER',
+        actions: ['show-server'],
       },
     },
   },
   'disk-unused': {
     severity: 'info',
     cause: 'An expansion was cancelled or no longer needed after its disks were created.',
-    remedy:
-      'The next expansion uses the disk. If it is not needed, remove it. Run: mortar remove-disk SERVER MOUNT',
+    remedy: 'The next expansion uses the disk. If it is not needed, remove it.',
+    command: 'mortar remove-disk SERVER MOUNT',
+    actions: ['remove-disk'],
     cases: {
       unknown: {
         cause: 'The database of the coordinator was restored from a backup that is older than the disk.',

@@ -1,16 +1,23 @@
 // The type of an entry in the catalogue of findings.
+
+import type { ActionKind } from '../action.ts';
 import type { Severity } from '../severity.ts';
 
 /**
- * Explains a finding. In a remedy, the placeholders VOLUME, BRICK, SERVER, PEER, MOUNT, NAME, NUMBER, TARGET, IDENTITY and OTHER (UUIDs of the server
- * and of the peer) are replaced if the finding has these values. A command is at the end without a full stop, after "Run:" (mortar, or gluster on any
- * server) or "On SERVER:". Values are quoted for the shell, so a placeholder must not be within quotes.
+ * Explains a finding. In all but the cause, placeholders such as VOLUME, BRICK and SERVER are replaced if the finding has these values;
+ * IDENTITY and OTHER are the UUIDs of the server and of its peer. Values are quoted for the shell, so a placeholder must not be within quotes.
  */
 export interface Advice {
   /** The usual cause. */
   readonly cause: string;
-  /** A command, or where to look. */
+  /** What to do or where to look, in whole sentences. */
   readonly remedy: string;
+  /** What to paste after that. */
+  readonly command?: string;
+  /** Where to paste it, such as `SERVER`. Missing for `mortar`, and for `gluster` on any server. */
+  readonly on?: string;
+  /** One for each command of Mortar that the texts name, the most useful first. */
+  readonly actions?: readonly ActionKind[];
 }
 
 export interface FindingKind extends Advice {

@@ -11,7 +11,9 @@ export const aboutMounts = {
       'by-hand': {
         cause: 'The client process of the mount crashed, or waits for bricks that it cannot reach.',
         remedy:
-          'Check its log under /var/log/glusterfs (named after the mount point), then mount it again. Programs that use it have to open their files again. If the mount has a line in fstab or a unit, use that: this command lacks options such as the backup servers. On SERVER: umount -l MOUNT && mount -t glusterfs -o OPTIONS SOURCE MOUNT',
+          'Check its log under /var/log/glusterfs (named after the mount point), then mount it again. Programs that use it have to open their files again. If the mount has a line in fstab or a unit, use that: this command lacks options such as the backup servers.',
+        on: 'SERVER',
+        command: 'umount -l MOUNT && mount -t glusterfs -o OPTIONS SOURCE MOUNT',
       },
       bound: {
         cause:
@@ -48,16 +50,22 @@ export const aboutMounts = {
     cause: 'The directory is not empty, something else is mounted there, or the client package is missing.',
     remedy:
       'Fix the problem named in the finding. Mortar tries again automatically. To see the declared mounts: mortar config SERVER.',
+    actions: ['show-configuration'],
   },
   'mount-hides-files': {
     severity: 'warning',
     cause: 'A program wrote to the mount point while the volume was not mounted.',
-    remedy: `This command moves the files to a new directory beside the mount point, and the volume stays mounted. Copy what you need from there, and restart the programs that wrote them. The finding ends within five minutes. On SERVER: unshare -m sh -c 'umount -nl "$0" && to=$(mktemp -d "$0.hidden.XXXXXX") && { chattr -fi "$0"; find "$0" -mindepth 1 -maxdepth 1 -exec mv -vt "$to" {} +; }' MOUNT`,
+    remedy:
+      'This command moves the files to a new directory beside the mount point, and the volume stays mounted. Copy what you need from there, and restart the programs that wrote them. The finding ends within five minutes.',
+    on: 'SERVER',
+    command: `unshare -m sh -c 'umount -nl "$0" && to=$(mktemp -d "$0.hidden.XXXXXX") && { chattr -fi "$0"; find "$0" -mindepth 1 -maxdepth 1 -exec mv -vt "$to" {} +; }' MOUNT`,
   },
   'mount-outdated': {
     severity: 'warning',
     cause: 'Options apply only when a volume is mounted, and Mortar does not interrupt a working mount.',
-    remedy: 'Stop the programs that use the mount, then mount it again. On SERVER: systemctl restart MOUNT',
+    remedy: 'Stop the programs that use the mount, then mount it again.',
+    on: 'SERVER',
+    command: 'systemctl restart MOUNT',
   },
   'mount-waiting': {
     severity: 'info',
@@ -75,6 +83,8 @@ export const aboutMounts = {
     cause:
       'The account was created separately on each machine. Files store only the ID of their owner, so files of this user belong to another user on the other machines. Machines with an agent are compared if they have the same files mounted, with GlusterFS or with NFS from a gateway.',
     remedy:
-      'Give the user the same ID everywhere. End its processes on SERVER first. Files that it has written from there keep the old ID: change their owner with chown. On SERVER: usermod -u NUMBER NAME',
+      'Give the user the same ID everywhere. End its processes on SERVER first. Files that it has written from there keep the old ID: change their owner with chown.',
+    on: 'SERVER',
+    command: 'usermod -u NUMBER NAME',
   },
 } as const satisfies Record<string, FindingKind>;

@@ -8,7 +8,9 @@ import type { Advice, FindingKind } from './finding-kind.ts';
 function requireApproval({ options }: { readonly options: string }): Advice {
   return {
     cause: 'The policy starts rebalances automatically.',
-    remedy: `${riskOfMoves} Require approval before files move. The volume is still expanded automatically. Run: mortar policy VOLUME ${options}`,
+    remedy: `${riskOfMoves} Require approval before files move. The volume is still expanded automatically.`,
+    command: `mortar policy VOLUME ${options}`,
+    actions: ['edit-policy'],
   };
 }
 
@@ -22,7 +24,9 @@ export const aboutMoves = {
       both: requireApproval(waysToMove.both),
       started: {
         cause: 'A change of the policy does not stop a plan in progress.',
-        remedy: `${riskOfMoves} Let the plan finish, or cancel it. If it has added bricks, fix the layout afterwards: mortar rebalance VOLUME --layout-only. Run: mortar plan cancel PLAN`,
+        remedy: `${riskOfMoves} Let the plan finish, or cancel it. If it has added bricks, fix the layout afterwards: mortar rebalance VOLUME --layout-only.`,
+        command: 'mortar plan cancel PLAN',
+        actions: ['cancel-plan', 'fix-layout'],
       },
     },
   },
@@ -32,7 +36,10 @@ export const aboutMoves = {
     graceMs: minuteMs,
     cause:
       'The process of a rebalance or removal has crashed or was killed, and glusterd has not noticed. The task cannot finish, and the volume cannot be expanded.',
-    remedy: `Check /var/log/glusterfs/VOLUME-rebalance.log on SERVER. If files were being moved, repair the half-moved ones first: follow /usr/share/doc/mortar-cli/guide/half-moved-files.md on the coordinator host. Then restart glusterd on SERVER, which continues the task. The bricks on SERVER stop for a moment, which interrupts volumes without replicas. For the others, make sure that all servers are online and no heals are pending. On SERVER: ${restartGlusterd}`,
+    remedy:
+      'Check /var/log/glusterfs/VOLUME-rebalance.log on SERVER. If files were being moved, repair the half-moved ones first: follow /usr/share/doc/mortar-cli/guide/half-moved-files.md on the coordinator host. Then restart glusterd on SERVER, which continues the task. The bricks on SERVER stop for a moment, which interrupts volumes without replicas. For the others, make sure that all servers are online and no heals are pending.',
+    on: 'SERVER',
+    command: restartGlusterd,
   },
   'rebalance-idle': {
     severity: 'warning',
@@ -56,6 +63,7 @@ export const aboutMoves = {
       'A server or a brick went offline during the rebalance, a disk was full or below cluster.min-free-disk, or clients wrote to files while they were moved. Such files stay intact where they are.',
     remedy:
       'Check /var/log/glusterfs/VOLUME-rebalance.log on these servers, and fix the cause. If it names /.trashcan, list that directory with ls -lR through a mount. Repair any half-moved files that Mortar reports. Then repeat the shrink or retirement if that was what failed, or else start a new rebalance: mortar rebalance VOLUME. If no rebalance is needed any more, end this finding with mortar rebalance VOLUME --layout-only.',
+    actions: ['rebalance', 'fix-layout'],
   },
   'files-half-moved': {
     severity: 'warning',
@@ -72,19 +80,22 @@ export const aboutMoves = {
       'A rebalance or removal was interrupted, and the agent cannot read the whole brick. Its disk may be missing or damaged. Mortar moves no files of the volume until the search succeeds.',
     remedy:
       'Look for disk errors with journalctl --dmesg on SERVER. Mount or repair the filesystem, and the agent searches it again. If the disk is lost and other bricks have its files, use mortar replace-brick VOLUME BRICK instead.',
+    actions: ['replace-brick'],
   },
   'files-hidden': {
     severity: 'warning',
     cause:
       'A rebalance or a removal of bricks was started with a gluster command. The option cluster.lookup-optimize was on, which is the default. With this option, clients do not find some of the moved files. Mortar turns it off before moving files; the gluster command leaves it on.',
     remedy:
-      'GlusterFS 11 may also have deleted files during the move: compare the volume with a backup. To make the hidden files visible again, turn the option off. Run: gluster volume set VOLUME cluster.lookup-optimize off',
+      'GlusterFS 11 may also have deleted files during the move: compare the volume with a backup. To make the hidden files visible again, turn the option off.',
+    command: 'gluster volume set VOLUME cluster.lookup-optimize off',
     cases: {
       'in-directory': {
         cause:
           'A fix-layout ran while cluster.lookup-optimize was on. Clients that mount a directory then look for each file only at its new place.',
         remedy:
-          'A client that wrote to such a file has created a second one with the same name: compare the directory with a backup. If cluster.toml declares the option, change it there. Run: gluster volume set VOLUME cluster.lookup-optimize off',
+          'A client that wrote to such a file has created a second one with the same name: compare the directory with a backup. If cluster.toml declares the option, change it there.',
+        command: 'gluster volume set VOLUME cluster.lookup-optimize off',
       },
     },
   },
@@ -92,6 +103,7 @@ export const aboutMoves = {
     severity: 'warning',
     cause: 'A removal of bricks was started by hand, and neither committed nor stopped.',
     remedy:
-      'To remove the bricks, wait until every file has moved (gluster volume remove-brick VOLUME BRICK status), then commit the removal (gluster volume remove-brick VOLUME BRICK commit). Otherwise, stop the removal: the bricks then stay. If GlusterFS answers "remove-brick not started", start the removal again first (gluster volume remove-brick VOLUME BRICK start). If you stop a removal on a sharded volume, never rebalance that volume again: this can corrupt files. Run: gluster volume remove-brick VOLUME BRICK stop',
+      'To remove the bricks, wait until every file has moved (gluster volume remove-brick VOLUME BRICK status), then commit the removal (gluster volume remove-brick VOLUME BRICK commit). Otherwise, stop the removal: the bricks then stay. If GlusterFS answers "remove-brick not started", start the removal again first (gluster volume remove-brick VOLUME BRICK start). If you stop a removal on a sharded volume, never rebalance that volume again: this can corrupt files.',
+    command: 'gluster volume remove-brick VOLUME BRICK stop',
   },
 } as const satisfies Record<string, FindingKind>;

@@ -30,6 +30,7 @@ export const aboutNetwork = {
     cause: 'A firewall on one of the two servers, or between them, blocks traffic to glusterd.',
     remedy:
       'Compare the firewalls of the servers named (nft list ruleset): every server must reach port 24007 of every other. To see all connections: mortar mesh.',
+    actions: ['show-mesh'],
   },
   'own-address-blocked': {
     severity: 'critical',
@@ -48,7 +49,10 @@ export const aboutNetwork = {
   'no-free-port': {
     severity: 'warning',
     cause: 'The range from base-port to max-port in /etc/glusterfs/glusterd.vol is too small.',
-    remedy: `Raise max-port in /etc/glusterfs/glusterd.vol by at least twice the number of bricks on SERVER: the old ports stay blocked for a minute after a restart. Open the new ones in your firewalls. Then restart glusterd, on one server at a time: its bricks stop for a moment. On SERVER: ${restartGlusterd}`,
+    remedy:
+      'Raise max-port in /etc/glusterfs/glusterd.vol by at least twice the number of bricks on SERVER: the old ports stay blocked for a minute after a restart. Open the new ones in your firewalls. Then restart glusterd, on one server at a time: its bricks stop for a moment.',
+    on: 'SERVER',
+    command: restartGlusterd,
   },
   'tls-expires': {
     severity: 'warning',
@@ -68,7 +72,9 @@ export const aboutNetwork = {
     cause:
       'glusterd was stopped, is not enabled at boot (as Debian installs it), or exits because its configuration conflicts with that of its peers.',
     remedy:
-      'Start glusterd. If systemd refuses because it was started too often, run systemctl reset-failed glusterd first. If it stops again, check the end of /var/log/glusterfs/glusterd.log. No volume can be changed until it runs. On SERVER: systemctl enable --now glusterd',
+      'Start glusterd. If systemd refuses because it was started too often, run systemctl reset-failed glusterd first. If it stops again, check the end of /var/log/glusterfs/glusterd.log. No volume can be changed until it runs.',
+    on: 'SERVER',
+    command: 'systemctl enable --now glusterd',
   },
   'gluster-versions-differ': {
     severity: 'warning',
@@ -94,13 +100,19 @@ export const aboutNetwork = {
       rejected: {
         cause:
           'The two servers can reach each other, but glusterd rejects the peer: the configuration of a volume or of its quota differs, or their versions of GlusterFS do not accept each other.',
-        remedy: `If their versions of GlusterFS differ, update the older one. If not, make sure that all other servers and their bricks are online, then remove the volume configuration on SERVER. glusterd copies the configuration from the other servers again, and the bricks on SERVER stop for a moment. On SERVER: ${stopGlusterd} && mv /var/lib/glusterd/vols "$(mktemp -d -p /var/backups)" && ${acceptPeers}`,
+        remedy:
+          'If their versions of GlusterFS differ, update the older one. If not, make sure that all other servers and their bricks are online, then remove the volume configuration on SERVER. glusterd copies the configuration from the other servers again, and the bricks on SERVER stop for a moment.',
+        on: 'SERVER',
+        command: `${stopGlusterd} && mv /var/lib/glusterd/vols "$(mktemp -d -p /var/backups)" && ${acceptPeers}`,
       },
       'mixed-pool': inMixedPool,
       joining: {
         cause:
           'The two servers can reach each other, but the handshake between their glusterd was interrupted.',
-        remedy: `Mark the peer as accepted and restart glusterd, on one server after the other. The bricks on it stop for a moment. On SERVER and on PEERS: ${stopGlusterd} && ${acceptPeers}`,
+        remedy:
+          'Mark the peer as accepted and restart glusterd, on one server after the other. The bricks on it stop for a moment.',
+        on: 'SERVER and on PEERS',
+        command: `${stopGlusterd} && ${acceptPeers}`,
       },
     },
   },
@@ -110,18 +122,26 @@ export const aboutNetwork = {
     graceMs: 20_000,
     cause:
       'The server was reinstalled or lost /var/lib/glusterd, so glusterd created a new UUID that its peers do not know.',
-    remedy: `Restore the old UUID and the entry of one peer. glusterd copies everything else from that peer. On SERVER: ${stopGlusterd} && sed -i s/^UUID=.*/UUID=IDENTITY/ /var/lib/glusterd/glusterd.info && ${writePeer} && systemctl start glusterd`,
+    remedy: 'Restore the old UUID and the entry of one peer. glusterd copies everything else from that peer.',
+    on: 'SERVER',
+    command: `${stopGlusterd} && sed -i s/^UUID=.*/UUID=IDENTITY/ /var/lib/glusterd/glusterd.info && ${writePeer} && systemctl start glusterd`,
     cases: {
       'without-peers': {
         cause: 'A part of /var/lib/glusterd was lost on that server, or was not restored with the rest.',
-        remedy: `Restore the entry of one peer. glusterd copies everything else from it, and the bricks on SERVER stop for a moment. On SERVER: ${stopGlusterd} && ${writePeer} && systemctl start glusterd`,
+        remedy:
+          'Restore the entry of one peer. glusterd copies everything else from it, and the bricks on SERVER stop for a moment.',
+        on: 'SERVER',
+        command: `${stopGlusterd} && ${writePeer} && systemctl start glusterd`,
       },
     },
   },
   'peer-outside': {
     severity: 'critical',
     cause: 'The server was detached from the pool, or the pool was created again, while it was offline.',
-    remedy: `Remove the configuration of its old pool. The files in its old bricks are kept until you remove them. On SERVER: ${stopGlusterd} && mv /var/lib/glusterd/vols /var/lib/glusterd/peers "$(mktemp -d -p /var/backups)" && systemctl start glusterd`,
+    remedy:
+      'Remove the configuration of its old pool. The files in its old bricks are kept until you remove them.',
+    on: 'SERVER',
+    command: `${stopGlusterd} && mv /var/lib/glusterd/vols /var/lib/glusterd/peers "$(mktemp -d -p /var/backups)" && systemctl start glusterd`,
     cases: { 'unread-pool': inUnreadPool },
   },
   'cloned-glusterd': {
@@ -132,7 +152,9 @@ export const aboutNetwork = {
     cases: {
       known: {
         cause: 'A server was cloned after glusterd had run on it. No peer knows the name of the clone.',
-        remedy: `Remove the copied configuration from SERVER, so that it gets its own UUID. On SERVER: ${stopGlusterd} && mv ${identity} "$(mktemp -d -p /var/backups)" && systemctl start glusterd && gluster system:: uuid get`,
+        remedy: 'Remove the copied configuration from SERVER, so that it gets its own UUID.',
+        on: 'SERVER',
+        command: `${stopGlusterd} && mv ${identity} "$(mktemp -d -p /var/backups)" && systemctl start glusterd && gluster system:: uuid get`,
       },
     },
   },

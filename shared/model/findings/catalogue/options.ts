@@ -8,19 +8,22 @@ export const aboutOptions = {
     severity: 'warning',
     cause:
       'GlusterFS also applies storage.force-create-mode to its pointers between subvolumes, which then look like empty files.',
-    remedy: `${undeclare} Reset it. After the reset, if VOLUME has several subvolumes, follow /usr/share/doc/mortar-cli/guide/unsafe-options.md on the coordinator host. Run: gluster volume reset VOLUME storage.force-create-mode`,
+    remedy: `${undeclare} Reset it. After the reset, if VOLUME has several subvolumes, follow /usr/share/doc/mortar-cli/guide/unsafe-options.md on the coordinator host.`,
+    command: 'gluster volume reset VOLUME storage.force-create-mode',
   },
   'reserve-off': {
     severity: 'warning',
     cause:
       'Without a reserve, a brick stops checking its free space, and does not notice that files were deleted.',
-    remedy: `${undeclare} Restore the default of 1%. Run: gluster volume reset VOLUME storage.reserve`,
+    remedy: `${undeclare} Restore the default of 1%.`,
+    command: 'gluster volume reset VOLUME storage.reserve',
   },
   'layout-unweighted': {
     severity: 'warning',
     cause:
       'Each subvolume gets the same share of the files, whatever its size. The estimates in plans assume shares by size.',
-    remedy: `${undeclare} Turn it on. Existing directories change with the next rebalance. Run: gluster volume set VOLUME cluster.weighted-rebalance on`,
+    remedy: `${undeclare} Turn it on. Existing directories change with the next rebalance.`,
+    command: 'gluster volume set VOLUME cluster.weighted-rebalance on',
   },
   'shards-diverted': {
     severity: 'warning',

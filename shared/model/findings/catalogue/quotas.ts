@@ -6,15 +6,15 @@ export const aboutQuotas = {
   'quota-full': {
     severity: 'critical',
     cause: 'Clients have written as much as the quota on the root of the volume allows.',
-    remedy:
-      'Delete files or raise the quota; more bricks do not help. Run: gluster volume quota VOLUME limit-usage / SIZE',
+    remedy: 'Delete files or raise the quota; more bricks do not help.',
+    command: 'gluster volume quota VOLUME limit-usage / SIZE',
   },
   'quota-low': {
     severity: 'warning',
     cause:
       'The space left in the root quota of the volume is below the policy threshold. The bricks still have space.',
-    remedy:
-      'Raise the quota before it is used up; more bricks do not help. Run: gluster volume quota VOLUME limit-usage / SIZE',
+    remedy: 'Raise the quota before it is used up; more bricks do not help.',
+    command: 'gluster volume quota VOLUME limit-usage / SIZE',
   },
   'quota-daemon-down': {
     severity: 'warning',
@@ -23,12 +23,14 @@ export const aboutQuotas = {
     cause:
       'The quota daemon (quotad) has crashed or was killed. Without it, clients can write more than their quota or share allows, and df can hang or show wrong sizes.',
     remedy:
-      'Start it again. This does not interrupt the volume, but also starts its stopped bricks. If the daemon stops again, check /var/log/glusterfs/quotad.log on SERVER. Run: gluster volume start VOLUME force',
+      'Start it again. This does not interrupt the volume, but also starts its stopped bricks. If the daemon stops again, check /var/log/glusterfs/quotad.log on SERVER.',
+    command: 'gluster volume start VOLUME force',
   },
   'share-full': {
     severity: 'warning',
     cause: 'The clients of the share have written as much as its size allows.',
-    remedy: 'Delete files in it, or enlarge it; more bricks do not help. Run: mortar share resize NAME SIZE',
+    remedy: 'Delete files in it, or enlarge it; more bricks do not help.',
+    command: 'mortar share resize NAME SIZE',
   },
   'quotas-unsafe': {
     severity: 'warning',

@@ -20,16 +20,20 @@ export const aboutReplication = {
     cases: {
       stopped: {
         cause: 'An operator has stopped the session, or has not started it yet.',
-        remedy: `Start the session. GlusterFS then copies what has changed meanwhile. Run: ${commands} start force`,
+        remedy: 'Start the session. GlusterFS then copies what has changed meanwhile.',
+        command: `${commands} start force`,
       },
       paused: {
         cause: 'An operator has paused the session.',
-        remedy: `Resume the session. GlusterFS then copies what has changed meanwhile. Run: ${commands} resume`,
+        remedy: 'Resume the session. GlusterFS then copies what has changed meanwhile.',
+        command: `${commands} resume`,
       },
       missing: {
         cause: 'Bricks were added on a server that the session does not know.',
         remedy:
-          'If the volume is being expanded, wait: the last steps of that plan add the server to the session. If not, create a plan that adds it, then approve it. Run: mortar geo-replicate VOLUME TARGET',
+          'If the volume is being expanded, wait: the last steps of that plan add the server to the session. If not, create a plan that adds it, then approve it.',
+        command: 'mortar geo-replicate VOLUME TARGET',
+        actions: ['geo-replicate'],
       },
     },
   },
@@ -39,13 +43,17 @@ export const aboutReplication = {
     graceMs: 15 * minuteMs,
     cause:
       'The other volume is full, the connection between the clusters is too slow, or a worker has stopped copying although GlusterFS shows it as active.',
-    remedy: `Check the other cluster, then restart the session, which copies everything that is missing. If it falls behind again, the bricks must be restarted too: see "Sessions that stop copying" in the guide. Run: ${restart}`,
+    remedy:
+      'Check the other cluster, then restart the session, which copies everything that is missing. If it falls behind again, the bricks must be restarted too: see "Sessions that stop copying" in the guide.',
+    command: restart,
   },
   'replica-differs': {
     severity: 'critical',
     cause:
       'The other cluster lost power before the copies were on its disks, GlusterFS gave up copying them, or they were changed there. With sync-method rsync, some versions of rsync leave copies empty.',
-    remedy: `Copy all files again that differ in size or time, not only those named in the finding. If copies are empty because of rsync, first stop the session, and run: ${commands} config sync-method tarssh. The next command needs rsync. On SERVER: cd "$(mktemp -d)" && mkdir here there && mount -t glusterfs localhost:/VOLUME here && mount -t glusterfs SOURCE there && ${noteDiffering}; umount here there && ${restart}`,
+    remedy: `Copy all files again that differ in size or time, not only those named in the finding. If copies are empty because of rsync, first stop the session, and run: ${commands} config sync-method tarssh. The next command needs rsync.`,
+    on: 'SERVER',
+    command: `cd "$(mktemp -d)" && mkdir here there && mount -t glusterfs localhost:/VOLUME here && mount -t glusterfs SOURCE there && ${noteDiffering}; umount here there && ${restart}`,
   },
   'replica-unchecked': {
     severity: 'info',

@@ -20,13 +20,16 @@ export const aboutRoots = {
     graceMs,
     cause: `${notCopied} Users who depend on the ACL cannot create some files, and do not see others.`,
     remedy:
-      'Check that the ACL is still wanted: getfacl SOURCE on SERVER shows it (package acl). Then copy it. On SERVER: mkdir -p /run/mortar-acl && mount -t glusterfs -o acl,root-squash=no localhost:/VOLUME /run/mortar-acl && mountpoint -q /run/mortar-acl && (cd SOURCE && getfattr -d -m ^system.posix_acl_ .) | (cd /run/mortar-acl && setfattr --restore=-); umount -l /run/mortar-acl',
+      'Check that the ACL is still wanted: getfacl SOURCE on SERVER shows it (package acl). Then copy it.',
+    on: 'SERVER',
+    command:
+      'mkdir -p /run/mortar-acl && mount -t glusterfs -o acl,root-squash=no localhost:/VOLUME /run/mortar-acl && mountpoint -q /run/mortar-acl && (cd SOURCE && getfattr -d -m ^system.posix_acl_ .) | (cd /run/mortar-acl && setfattr --restore=-); umount -l /run/mortar-acl',
   },
   'root-quota-missing': {
     severity: 'warning',
     graceMs,
     cause: `${notCopied} Clients can write beyond the quota on these subvolumes.`,
-    remedy:
-      'Set the limit again, and also limit-objects if the root has one. Run: gluster volume quota VOLUME limit-usage / NUMBER',
+    remedy: 'Set the limit again, and also limit-objects if the root has one.',
+    command: 'gluster volume quota VOLUME limit-usage / NUMBER',
   },
 } as const satisfies Record<string, FindingKind>;

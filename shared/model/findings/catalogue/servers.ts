@@ -8,28 +8,33 @@ export const aboutServers = {
     // After a start, the coordinator receives beats of all servers within this time.
     graceMs: 5_000,
     cause: 'The server is down, or mortar-agent there is not running or cannot connect to the coordinator.',
-    remedy:
-      'Check that the server is up. If it is, the status of mortar-agent shows the problem. On SERVER: systemctl status mortar-agent',
+    remedy: 'Check that the server is up. If it is, the status of mortar-agent shows the problem.',
+    on: 'SERVER',
+    command: 'systemctl status mortar-agent',
   },
   'client-silent': {
     severity: 'warning',
     graceMs: 5_000,
     cause: 'The client is down, or mortar-agent there is not running or cannot connect to the coordinator.',
-    remedy:
-      'Check that the client is up. If it is, the status of mortar-agent shows the problem. On SERVER: systemctl status mortar-agent',
+    remedy: 'Check that the client is up. If it is, the status of mortar-agent shows the problem.',
+    on: 'SERVER',
+    command: 'systemctl status mortar-agent',
   },
   'server-dead': {
     severity: 'critical',
     cause: 'The server is powered off, has crashed, or has lost its network connection.',
     remedy:
       'Check the power, console and network cable of the server. If it is lost, move its bricks to other servers: mortar retire SERVER.',
+    actions: ['retire'],
   },
   'server-off-bus': {
     severity: 'critical',
     cause:
       'mortar-agent is stopped or has failed, or a firewall or a wrong address blocks its connection to the coordinator.',
     remedy:
-      'The volumes keep working. Start the agent. If it is already running, its status shows the problem: systemctl status mortar-agent. On SERVER: systemctl start mortar-agent',
+      'The volumes keep working. Start the agent. If it is already running, its status shows the problem: systemctl status mortar-agent.',
+    on: 'SERVER',
+    command: 'systemctl start mortar-agent',
   },
   'section-failed': {
     severity: 'warning',
@@ -43,7 +48,9 @@ export const aboutServers = {
         cause:
           'mortar-privileged, which collects the data that only root can read, is stopped or has failed.',
         remedy:
-          'Start mortar-privileged. If it stops again, check journalctl -u mortar-privileged. Mortar changes nothing on that server until it runs. On SERVER: systemctl start mortar-privileged',
+          'Start mortar-privileged. If it stops again, check journalctl -u mortar-privileged. Mortar changes nothing on that server until it runs.',
+        on: 'SERVER',
+        command: 'systemctl start mortar-privileged',
       },
     },
   },
@@ -53,7 +60,9 @@ export const aboutServers = {
     graceMs: 35_000,
     cause: 'mortar-agent was never installed on that server, or has not joined this coordinator.',
     remedy:
-      'Install mortar-agent on that server, then create a join token and run the printed command there. No volume of the pool is changed until then. Run: mortar join-token create',
+      'Install mortar-agent on that server, then create a join token and run the printed command there. No volume of the pool is changed until then.',
+    command: 'mortar join-token create',
+    actions: ['create-join-token'],
   },
   'peer-unreadable': {
     severity: 'warning',
@@ -69,6 +78,7 @@ export const aboutServers = {
     cause: 'A server was cloned with its /var/lib/mortar, so two agents have the same key and name.',
     remedy:
       'First the clone: stop its agent (systemctl stop mortar-agent), and give the host its own name, also in /etc/mortar/agent.toml if that sets one. Then run mortar join-token create on the coordinator host, and the printed command on the clone. Finally the original: run mortar join-token create --server NAME, and the printed command on the original. This revokes the old key.',
+    actions: ['create-join-token'],
   },
   'credential-expires': {
     severity: 'warning',

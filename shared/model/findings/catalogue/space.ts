@@ -6,13 +6,17 @@ import { aboutQuotas } from './quotas.ts';
 
 const unbalanced: Advice = {
   cause: 'Most files are still on the old bricks: subvolumes that were added later only receive new files.',
-  remedy: 'Create a plan to rebalance the volume, then approve it. Run: mortar rebalance VOLUME',
+  remedy: 'Create a plan to rebalance the volume, then approve it.',
+  command: 'mortar rebalance VOLUME',
+  actions: ['rebalance'],
 };
 
 const cancelled: Advice = {
   cause: 'Some subvolumes are fuller than others, and an operator has cancelled the rebalance of the volume.',
   remedy:
-    'Create a new plan to rebalance the volume, then approve it. To see when Mortar plans it without a request: mortar volumes VOLUME. Run: mortar rebalance VOLUME',
+    'Create a new plan to rebalance the volume, then approve it. To see when Mortar plans it without a request: mortar volumes VOLUME.',
+  command: 'mortar rebalance VOLUME',
+  actions: ['rebalance', 'show-volume'],
 };
 
 const withoutMoving =
@@ -21,72 +25,89 @@ const withoutMoving =
 const unmovable: Advice = {
   cause: 'Some subvolumes are fuller than others, and a rebalance could damage or hide files of this volume.',
   remedy: `Remove the obstacle named in the finding, if possible. Otherwise ${withoutMoving}`,
+  actions: ['grow', 'fix-layout'],
 };
 
 const sharded: Advice = {
   cause:
     'Some subvolumes are fuller than others, and a rebalance could damage sharded files. Below cluster.min-free-disk (10% by default), GlusterFS can also fail writes with "Stale file handle", and their data is lost.',
   remedy: `Writes can fail once a subvolume has less than 10% free, so ${withoutMoving}`,
+  actions: ['grow', 'fix-layout'],
 };
 
 const unsupported: Advice = {
   cause:
     'Clients have filled the volume, and Mortar does not change it, because it has an unsupported feature.',
-  remedy:
-    'Delete files, or follow the finding volume-unsupported. Run: mortar findings volume-unsupported VOLUME',
+  remedy: 'Delete files, or follow the finding volume-unsupported.',
+  command: 'mortar findings volume-unsupported VOLUME',
 };
 
 /** Cases of low space for which a plan exists, by its status. */
 const planned = {
   proposed: {
     cause: 'Clients have filled the volume. A plan that gives it space is pending approval.',
-    remedy: 'Approve the plan. To check it first: mortar plan show PLAN. Run: mortar plan approve PLAN',
+    remedy: 'Approve the plan. To check it first: mortar plan show PLAN.',
+    command: 'mortar plan approve PLAN',
+    actions: ['approve-plan', 'show-plan'],
   },
   'move-proposed': {
     cause: `One subvolume needs space, and a rebalance is pending approval. ${riskOfMoves}`,
     remedy:
-      'Delete files, or enlarge the disks of that subvolume. Otherwise read the risks of the plan, pause the programs that write, and approve it. Run: mortar plan show PLAN',
+      'Delete files, or enlarge the disks of that subvolume. Otherwise read the risks of the plan, pause the programs that write, and approve it.',
+    command: 'mortar plan show PLAN',
+    actions: ['show-plan'],
   },
   'risk-proposed': {
     cause: 'Clients have filled the volume. A plan that gives it space has risks, and is pending approval.',
-    remedy: 'Read the risks of the plan, then approve it. Run: mortar plan show PLAN',
+    remedy: 'Read the risks of the plan, then approve it.',
+    command: 'mortar plan show PLAN',
+    actions: ['show-plan'],
   },
   running: {
     cause: 'Clients have filled the volume. A plan that gives it space is in progress.',
     remedy: 'No action required, unless the plan fails. To see its progress: mortar plan show PLAN.',
+    actions: ['show-plan'],
   },
   stalled: {
     cause: 'Clients have filled the volume. A plan that gives it space cannot continue.',
     remedy:
-      'Fix what the plan waits for, or cancel it. It fails after 30 minutes, or when GlusterFS has refused a step 12 times. Run: mortar plan show PLAN',
+      'Fix what the plan waits for, or cancel it. It fails after 30 minutes, or when GlusterFS has refused a step 12 times.',
+    command: 'mortar plan show PLAN',
+    actions: ['show-plan'],
   },
   paused: {
     cause: 'Clients have filled the volume. A plan that gives it space is paused.',
-    remedy: 'Resume the plan. Run: mortar plan resume PLAN',
+    remedy: 'Resume the plan.',
+    command: 'mortar plan resume PLAN',
+    actions: ['resume-plan'],
   },
 } as const satisfies Record<string, Advice>;
 
 const heldBack: Advice = {
   cause: 'The volume needs space, but GlusterFS could damage files if it was expanded or rebalanced now.',
   remedy:
-    'Fix the problem that blocks the expansion. Mortar then starts or proposes the expansion automatically. If it does not, list the remaining problems. Run: mortar volumes VOLUME',
+    'Fix the problem that blocks the expansion. Mortar then starts or proposes the expansion automatically. If it does not, list the remaining problems.',
+  command: 'mortar volumes VOLUME',
+  actions: ['show-volume'],
 };
 
 /** By the code of the finding that names the obstacle and what to do. */
 const stuck = {
   'no-room-to-grow': {
     cause: 'The volume needs space, but there are not enough free slots to expand it.',
-    remedy:
-      'Delete files, or add slots as the finding no-room-to-grow says. Run: mortar findings no-room-to-grow VOLUME',
+    remedy: 'Delete files, or add slots as the finding no-room-to-grow says.',
+    command: 'mortar findings no-room-to-grow VOLUME',
   },
   'limit-reached': {
     cause: 'The volume needs space, but its policy does not allow another expansion.',
     remedy:
-      'Delete files, or raise the limit as the finding limit-reached says. Run: mortar findings limit-reached VOLUME',
+      'Delete files, or raise the limit as the finding limit-reached says. To see all limits: mortar policy VOLUME.',
+    command: 'mortar findings limit-reached VOLUME',
+    actions: ['edit-policy'],
   },
 } as const satisfies Record<string, Advice>;
 
-const casesOfLowSpace = {
+const casesOfLowSpace: Readonly<Record<string, Advice>> = {
   unbalanced,
   cancelled,
   unmovable,
@@ -98,7 +119,9 @@ const casesOfLowSpace = {
   'deleted-files': {
     cause: 'The volume needs space, but new bricks would destroy deleted files that programs still use.',
     remedy:
-      'Restart the programs that keep deleted files open: lsof +L1 on the clients lists them. An automatic expansion waits for that, except in an emergency. Run: mortar volumes VOLUME',
+      'Restart the programs that keep deleted files open: lsof +L1 on the clients lists them. An automatic expansion waits for that, except in an emergency.',
+    command: 'mortar volumes VOLUME',
+    actions: ['show-volume'],
   },
 };
 
@@ -106,6 +129,7 @@ const withoutSlots: Advice = {
   cause: 'The volume should be expanded, but there are not enough free slots on different servers.',
   remedy:
     'If the finding names a fault, repair it. Otherwise mount new disks; mortar health shows how many servers need one. On each of these servers, add a [[slots]] entry to /etc/mortar/agent.toml. Set its path to the mount point. Then restart mortar-privileged and mortar-agent. A new server must also be in the pool: gluster peer probe NEW-SERVER. Or let a disk provider create the disks: see [disks] in man mortar-coordinator.toml. To see why each slot was rejected: mortar grow VOLUME --dry-run -o wide.',
+  actions: ['grow'],
 };
 
 const atLimit: Advice = {
@@ -113,24 +137,36 @@ const atLimit: Advice = {
     'The volume should be expanded, but has reached the size or the number of expansions that its policy allows.',
   remedy:
     'If the volume may be expanded further, raise the limit named in the finding: mortar policy VOLUME --set LIMIT=VALUE.',
+  actions: ['edit-policy'],
 };
 
 /** For volumes that cannot be expanded, but have emptier subvolumes. */
-const rebalanceMeanwhile =
-  'Until the volume can be expanded, use the space of its emptier subvolumes: create a plan to rebalance the volume, then approve it. Run: mortar rebalance VOLUME';
+function withRebalance({ cause, remedy, actions = [] }: Advice): Advice {
+  return {
+    cause,
+    remedy: `${remedy} Until the volume can be expanded, use the space of its emptier subvolumes: create a plan to rebalance the volume, then approve it.`,
+    command: 'mortar rebalance VOLUME',
+    actions: ['rebalance', ...actions],
+  };
+}
 
 export const aboutSpace = {
   'volume-full': {
     severity: 'critical',
     cause: 'The volume filled faster than it could be expanded, or its policy prevents an expansion.',
-    remedy: 'Delete files, or create a plan to expand the volume and approve it. Run: mortar grow VOLUME',
+    remedy:
+      'Delete files, or create a plan to expand the volume and approve it. To check its policy: mortar policy VOLUME.',
+    command: 'mortar grow VOLUME',
+    actions: ['grow', 'edit-policy'],
     cases: casesOfLowSpace,
   },
   'volume-low-on-space': {
     severity: 'warning',
     cause: 'Clients have filled the volume, or one of its subvolumes, faster than it was expanded.',
     remedy:
-      'Create a plan to expand the volume, then approve it. If no expansion is possible, the reasons are shown. Run: mortar grow VOLUME',
+      'Create a plan to expand the volume, then approve it. If no expansion is possible, the reasons are shown. To check its policy: mortar policy VOLUME.',
+    command: 'mortar grow VOLUME',
+    actions: ['grow', 'edit-policy'],
     cases: casesOfLowSpace,
   },
   'subvolume-filled': {
@@ -139,18 +175,17 @@ export const aboutSpace = {
       'An expansion leaves existing files where they are. Below cluster.min-free-disk (10% by default), GlusterFS places new files on the other subvolumes.',
     remedy:
       'No action required. If the files of the subvolume are about to fill it, the finding volume-low-on-space follows. To see all subvolumes: mortar volumes VOLUME.',
+    actions: ['show-volume'],
   },
   ...aboutQuotas,
   'no-room-to-grow': {
     severity: 'critical',
     ...withoutSlots,
-    cases: {
-      unbalanced: { ...withoutSlots, remedy: `${withoutSlots.remedy} ${rebalanceMeanwhile}` },
-    },
+    cases: { unbalanced: withRebalance(withoutSlots) },
   },
   'limit-reached': {
     severity: 'warning',
     ...atLimit,
-    cases: { unbalanced: { ...atLimit, remedy: `${atLimit.remedy} ${rebalanceMeanwhile}` } },
+    cases: { unbalanced: withRebalance(atLimit) },
   },
 } as const satisfies Record<string, FindingKind>;

@@ -12,13 +12,21 @@ import { aboutRoots } from './roots.ts';
 import { aboutSpace } from './space.ts';
 import { inUnreadPool } from './unread-pool.ts';
 
-const takeFromOthers = `Make sure that all other servers and their bricks are online and no heals are pending, then remove the configuration of the volume on SERVER. glusterd copies the configuration from the other servers again, and the bricks on SERVER stop for a moment. Do not change the volume during the next minute. On SERVER: ${stopGlusterd} && mv /var/lib/glusterd/vols/VOLUME "$(mktemp -d -p /var/backups)" && sed -i s/^state=.*/state=3/ /var/lib/glusterd/peers/* && systemctl start glusterd`;
+const takeFromOthers = {
+  remedy:
+    'Make sure that all other servers and their bricks are online and no heals are pending, then remove the configuration of the volume on SERVER. glusterd copies the configuration from the other servers again, and the bricks on SERVER stop for a moment. Do not change the volume during the next minute.',
+  on: 'SERVER',
+  command: `${stopGlusterd} && mv /var/lib/glusterd/vols/VOLUME "$(mktemp -d -p /var/backups)" && sed -i s/^state=.*/state=3/ /var/lib/glusterd/peers/* && systemctl start glusterd`,
+} as const;
 
 const startHealDaemon =
   'Start it again. This does not interrupt clients, but it also starts bricks that you have stopped. If the finding stays or returns, end the old process on that server first (pkill -KILL -f "process-name glustershd"), then start it for each of its volumes. If it stops again, check /var/log/glusterfs/glustershd.log.';
 
-const requestHeal =
-  'If a server has crashed or lost power, follow /usr/share/doc/mortar-cli/guide/missing-copies.md on the coordinator host. Otherwise, request a heal. If that fails because the self-heal daemon is not running, start it (gluster volume start VOLUME force, which also starts stopped bricks) and try again. Run: gluster volume heal VOLUME';
+const requestHeal = {
+  remedy:
+    'If a server has crashed or lost power, follow /usr/share/doc/mortar-cli/guide/missing-copies.md on the coordinator host. Otherwise, request a heal. If that fails because the self-heal daemon is not running, start it (gluster volume start VOLUME force, which also starts stopped bricks) and try again.',
+  command: 'gluster volume heal VOLUME',
+} as const;
 
 export const aboutVolumes = {
   'subvolume-down': {
@@ -33,16 +41,19 @@ export const aboutVolumes = {
     // Enough to heal what a server missed during a restart.
     graceMs: 15 * minuteMs,
     cause: 'A brick was down for a long time, its server lost power, or the self-heal daemon does not work.',
-    remedy: `First, list the files in split-brain: gluster volume heal VOLUME info split-brain. Back up all their copies from the bricks, because the next command deletes the others, and for a directory also the files in them. Then choose the copy to keep, such as the newest: gluster volume heal VOLUME split-brain latest-mtime FILE. ${requestHeal}`,
+    ...requestHeal,
+    remedy: `First, list the files in split-brain: gluster volume heal VOLUME info split-brain. Back up all their copies from the bricks, because the next command deletes the others, and for a directory also the files in them. Then choose the copy to keep, such as the newest: gluster volume heal VOLUME split-brain latest-mtime FILE. ${requestHeal.remedy}`,
     cases: {
       dispersed: {
         cause:
           'A brick of a dispersed volume was down or did not respond, or the self-heal daemon does not work.',
-        remedy: `If files do not heal after an upgrade to GlusterFS 11, ${followUpgradeGuide}. ${requestHeal}`,
+        ...requestHeal,
+        remedy: `If files do not heal after an upgrade to GlusterFS 11, ${followUpgradeGuide}. ${requestHeal.remedy}`,
       },
       disabled: {
         cause: 'The self-heal daemon is turned off for this volume.',
-        remedy: 'Self-heal is turned off. Turn it on. Run: gluster volume heal VOLUME enable',
+        remedy: 'Self-heal is turned off. Turn it on.',
+        command: 'gluster volume heal VOLUME enable',
       },
     },
   },
@@ -52,12 +63,14 @@ export const aboutVolumes = {
     graceMs: minuteMs,
     cause:
       'The self-heal daemon has crashed, hangs or was killed, and GlusterFS does not restart it. Bricks that miss changes can stay incomplete.',
-    remedy: `${startHealDaemon} Run: gluster volume start VOLUME force`,
+    remedy: startHealDaemon,
+    command: 'gluster volume start VOLUME force',
     cases: {
       several: {
         cause:
           'One self-heal daemon serves all volumes of a server. It has crashed or was killed, and GlusterFS does not restart it. Bricks that miss changes can stay incomplete.',
-        remedy: `${startHealDaemon} Run: for v in VOLUME; do gluster volume start "$v" force; done`,
+        remedy: startHealDaemon,
+        command: 'for v in VOLUME; do gluster volume start "$v" force; done',
       },
     },
   },
@@ -65,13 +78,16 @@ export const aboutVolumes = {
     severity: 'warning',
     cause:
       'The volume was created with force, and the order of its bricks puts several copies of the same files on one server.',
-    remedy: 'Move one of these bricks to another server. Run: mortar replace-brick VOLUME BRICK',
+    remedy: 'Move one of these bricks to another server.',
+    command: 'mortar replace-brick VOLUME BRICK',
+    actions: ['replace-brick'],
   },
   'arbiter-full': {
     severity: 'warning',
     cause: 'Its disk is full, or storage.reserve is a size that only suits the larger data bricks.',
     remedy:
       'Keep both data bricks online. Free space on the disk of the arbiter, or set a smaller reserve, also in cluster.toml if it is there: gluster volume set VOLUME storage.reserve 1. Then request a heal: gluster volume heal VOLUME. Or move the arbiter: mortar replace-brick VOLUME BRICK.',
+    actions: ['replace-brick'],
   },
   'brick-versions-differ': {
     severity: 'warning',
@@ -109,11 +125,15 @@ export const aboutVolumes = {
       'one-differs': {
         cause:
           'A change failed half-way or was made while a server was offline; GlusterFS does not roll back changes.',
-        remedy: `Do not change the volume until the servers agree. ${takeFromOthers}`,
+        ...takeFromOthers,
+        remedy: `Do not change the volume until the servers agree. ${takeFromOthers.remedy}`,
       },
       'one-lacks-it': {
         cause: 'The volume was lost from /var/lib/glusterd on that server, or a change failed half-way.',
-        remedy: `Do not change the volume until the servers agree. Make sure that all other servers and their bricks are online, then restart glusterd on SERVER: it copies the missing configuration. Its bricks stop for a moment. Do not change the volume during the next minute. On SERVER: ${stopGlusterd} && sed -i s/^state=.*/state=3/ /var/lib/glusterd/peers/* && systemctl start glusterd`,
+        remedy:
+          'Do not change the volume until the servers agree. Make sure that all other servers and their bricks are online, then restart glusterd on SERVER: it copies the missing configuration. Its bricks stop for a moment. Do not change the volume during the next minute.',
+        on: 'SERVER',
+        command: `${stopGlusterd} && sed -i s/^state=.*/state=3/ /var/lib/glusterd/peers/* && systemctl start glusterd`,
       },
     },
   },
@@ -144,7 +164,8 @@ export const aboutVolumes = {
       'on-all': {
         cause: 'An add-brick failed half-way, after it had reached all servers.',
         remedy:
-          'Make sure that all servers are connected, and that gluster volume status VOLUME shows every brick online. If one is offline, fix the cause in the glusterd.log of its server, and start it with gluster volume start VOLUME force. Then set any option, so that glusterd gives all bricks to the clients. If the bricks form new subvolumes and no plan is waiting, rebalance the volume afterwards. Run: gluster volume set VOLUME user.rewritten yes',
+          'Make sure that all servers are connected, and that gluster volume status VOLUME shows every brick online. If one is offline, fix the cause in the glusterd.log of its server, and start it with gluster volume start VOLUME force. Then set any option, so that glusterd gives all bricks to the clients. If the bricks form new subvolumes and no plan is waiting, rebalance the volume afterwards.',
+        command: 'gluster volume set VOLUME user.rewritten yes',
       },
       'stored-on-some': {
         cause: 'The volume was started or changed after an add-brick had failed half-way.',
@@ -153,7 +174,10 @@ export const aboutVolumes = {
       },
       'on-some': {
         cause: 'An add-brick failed half-way, and only some servers have the new bricks in memory.',
-        remedy: `Do not change or start the volume: that would split its configuration. Fix the cause of the failed add-brick, which is in glusterd.log; if it is an option, set it only after the restart. Make sure that all other servers are online, that their bricks run unless the add-brick has crashed them, and that no heals are pending. Then restart glusterd on SERVER: it forgets the new bricks. Its other bricks stop for a moment. On SERVER: ${restartGlusterd}`,
+        remedy:
+          'Do not change or start the volume: that would split its configuration. Fix the cause of the failed add-brick, which is in glusterd.log; if it is an option, set it only after the restart. Make sure that all other servers are online, that their bricks run unless the add-brick has crashed them, and that no heals are pending. Then restart glusterd on SERVER: it forgets the new bricks. Its other bricks stop for a moment.',
+        on: 'SERVER',
+        command: restartGlusterd,
       },
     },
   },
@@ -170,7 +194,8 @@ export const aboutVolumes = {
       'on-one': {
         cause:
           'A file below /var/lib/glusterd/vols is missing or damaged on that server; the others have it.',
-        remedy: `The volume is not changed until it can be read. ${takeFromOthers}`,
+        ...takeFromOthers,
+        remedy: `The volume is not changed until it can be read. ${takeFromOthers.remedy}`,
       },
     },
   },
@@ -179,7 +204,8 @@ export const aboutVolumes = {
     cause:
       'GlusterFS 10 and 11 cannot print the state of a volume that was rebalanced before one of its bricks was replaced or reset.',
     remedy:
-      'Run a fix-layout. The volume must be started and have at least two subvolumes. Until the fix-layout has run, Mortar cannot show the progress of a rebalance, and other programs that use gluster get-state fail. If clients mount directories of the volume, turn cluster.lookup-optimize off first. Run: gluster volume rebalance VOLUME fix-layout start',
+      'Run a fix-layout. The volume must be started and have at least two subvolumes. Until the fix-layout has run, Mortar cannot show the progress of a rebalance, and other programs that use gluster get-state fail. If clients mount directories of the volume, turn cluster.lookup-optimize off first.',
+    command: 'gluster volume rebalance VOLUME fix-layout start',
     cases: {
       'no-reset': {
         cause:

@@ -5,6 +5,7 @@ import { healthOf } from '../../../../coordinator/core/health/health-of.ts';
 import { makeFinding } from '../../../../coordinator/core/health/make-finding.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { type Finding, findingCatalogue, findingCodes } from '../../../../shared/model/findings/finding.ts';
+import { writeRemedy } from '../../../../shared/model/findings/remedy.ts';
 import type { PlanId, VolumeName } from '../../../../shared/model/names.ts';
 import type { PlanRecord } from '../../../../shared/model/plan/plan.ts';
 import type { Report } from '../../../../shared/model/report/report.ts';
@@ -167,7 +168,9 @@ test('findings come gravest first, then by code and subject, with the remedy of 
     'messages-dropped zebra',
     'volume-low-on-space vol1',
   ]);
-  expect(findings[0]?.remedy).toBe(findingCatalogue['server-silent'].remedy.replace('SERVER', 'gluster2'));
+  expect(findings[0]?.remedy).toBe(
+    writeRemedy(findingCatalogue['server-silent']).remedy.replace('SERVER', 'gluster2'),
+  );
 });
 
 test.each([

@@ -3,7 +3,6 @@ import { expect, test } from 'vitest';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { findingCatalogue } from '../../../../shared/model/findings/finding.ts';
-import { splitRemedy } from '../../../../shared/model/findings/split-remedy.ts';
 import type { Gluster, Unread } from '../../../../shared/model/report/gluster.ts';
 import type { Report } from '../../../../shared/model/report/report.ts';
 import { buildState, morning, onServer, seenValue } from '../../../support/clusters/cluster-builder.ts';
@@ -149,7 +148,7 @@ test.each<[string, string, State, string | null]>([
   ],
 ])('%s', (_, code, state, command) => {
   const finding = reconcile(state, morning).findings.find((each) => each.code === code);
-  const said = splitRemedy(finding?.remedy ?? '').command;
+  const said = finding?.command ?? null;
   expect(said && `${said.where} ${said.text}`).toBe(command);
 });
 

@@ -12,7 +12,7 @@ import { recoveryAdvice } from '../../../../coordinator/store/open-intents.ts';
 import { printedCommands } from '../../../../shared/lib/printed-commands.ts';
 import { shellWord } from '../../../../shared/lib/shell-word.ts';
 import { findingCatalogue } from '../../../../shared/model/findings/finding.ts';
-import { splitRemedy } from '../../../../shared/model/findings/split-remedy.ts';
+import { type Remedy, wordsBeforeCommand } from '../../../../shared/model/findings/remedy.ts';
 import { whyNeverSet, whyNotAfterStart } from '../../../../shared/model/volume/unsettable-options.ts';
 import { awkwardValues, findingsWith } from './awkward-remedies.ts';
 
@@ -42,9 +42,8 @@ function callsOf(commands: readonly string[]): string[] {
   return stdout.trimEnd().split('\n').sort();
 }
 
-function commandsIn(text: string): string[] {
-  const { words, command } = splitRemedy(text);
-  return [...(words.match(printedCommands) ?? []), ...(command === null ? [] : [command.text])];
+function commandsIn(remedy: Remedy): string[] {
+  return [wordsBeforeCommand(remedy).match(printedCommands) ?? [], remedy.command?.text ?? []].flat();
 }
 
 function commandsWith(value: string): string[] {
@@ -55,8 +54,8 @@ function commandsWith(value: string): string[] {
     whyNeverSet('films', 'features.scrub-freq', value),
     whyNotAfterStart('films', 'storage.linux-aio', value),
   ];
-  const texts = [...findingsWith(value).map(({ remedy }) => remedy), ...sentences];
-  return [...new Set(texts.flatMap((text) => commandsIn(text ?? '')))];
+  const remedies = [...findingsWith(value), ...sentences.map((text) => ({ remedy: text ?? '' }))];
+  return [...new Set(remedies.flatMap(commandsIn))];
 }
 
 const plainCalls = callsOf(commandsWith('plain-value'));
@@ -71,22 +70,22 @@ test.each(awkwardValues)('programs get %j where they get a plain value', (value)
 
 test.each(awkwardValues)('a narrow terminal breaks no command and no value with %j', (value) => {
   const count = (text: string) => text.split(shellWord(value)).length;
-  for (const { remedy } of findingsWith(value)) {
-    const shown = fold(renderRemedy(remedy), 30);
-    for (const command of commandsIn(remedy)) expect(shown).toContain(command);
-    expect(count(shown), remedy).toBe(count(remedy));
+  for (const finding of findingsWith(value)) {
+    const shown = fold(renderRemedy(finding), 30);
+    for (const command of commandsIn(finding)) expect(shown).toContain(command);
+    expect(count(shown), finding.remedy).toBe(count(finding.remedy));
   }
 });
 
 test('each value of a list is one argument', () => {
-  const { remedy } = makeFinding('removal-open', 'films', '', { BRICK: ['a:/b 1', 'a:/b2'] });
-  expect(callsOf(commandsIn(remedy))).toContain(
+  const finding = makeFinding('removal-open', 'films', '', { BRICK: ['a:/b 1', 'a:/b2'] });
+  expect(callsOf(commandsIn(finding))).toContain(
     '<gluster><volume><remove-brick><films><a:/b 1><a:/b2><stop>',
   );
 });
 
 test('the command for an option has no alternatives, which a shell takes for a pipe', () => {
-  const commands = commandsIn(whyNeverSet('films', 'features.quota', 'off') ?? '');
+  const commands = commandsIn({ remedy: whyNeverSet('films', 'features.quota', 'off') ?? '' });
   expect(callsOf(commands)).toEqual(['<gluster><volume><quota><films><disable>']);
 });
 

@@ -1,51 +1,55 @@
 // What the dashboard offers to repair a finding.
-import { describe, expect, test } from 'vitest';
-import { repairsOf } from '../../../../coordinator/dashboard/client/repairs.ts';
-import type { ListedFinding } from '../../../../shared/model/findings/finding.ts';
+import { expect, test } from 'vitest';
+import { makeFinding } from '../../../../coordinator/core/health/make-finding.ts';
+import { isCommandOffered, repairsOf } from '../../../../coordinator/dashboard/client/repairs.ts';
+import type { FindingCode } from '../../../../shared/model/findings/finding.ts';
+import { awkwardValues } from '../../core/health/awkward-remedies.ts';
 
-const finding = (code: string, subject: string, remedy: string) =>
-  ({
-    code,
-    subject,
-    remedy,
-    severity: 'critical',
-    sentence: '',
-    cause: '',
-    since: 0,
-    mutedUntil: null,
-  }) as ListedFinding;
+const values = {
+  VOLUME: 'films',
+  SERVER: 'gluster1',
+  BRICK: 'gluster1:/b1',
+  TARGET: 'root@backup1::films',
+  PLAN: 'grow-films-20261121t100000z-2',
+};
 
-describe('the dashboard offers', () => {
-  test.each([
-    [
-      'volume-low-on-space',
-      'films',
-      'Check the next step: mortar volumes films.',
-      ['Expand volume …', 'Edit policy'],
-    ],
-    ['volume-full', 'films', 'Run: mortar rebalance films', ['Rebalance …']],
-    ['server-dead', 'gluster1', 'Check the power.', ['Retire server …']],
-    ['plan-failed', 'films', 'Run: mortar plans grow-films-20261121t100000z', ['View plan']],
-    ['disk-not-answering', 'gluster1:/dev/sda', 'Check the kernel log (dmesg).', []],
-  ])('for %s of %s the command in its remedy', (code, subject, remedy, labels) => {
-    const { plans, links } = repairsOf(finding(code, subject, remedy));
-    expect([...plans, ...links].map(({ label }) => label)).toEqual(labels);
-  });
-
-  test.each(['', '.', '. Then heal it.'])(
-    'the replacement of the brick that the remedy names before "%s"',
-    (end) => {
-      const remedy = `Replace it. Run: mortar replace-brick films gluster1:/data/disk1.5/films${end}`;
-      expect(repairsOf(finding('disk-replaced', 'x', remedy)).plans[0]).toMatchObject({
-        path: '/v1/volumes/films/plans',
-        wanted: { goal: 'replace-brick', brick: { host: 'gluster1', path: '/data/disk1.5/films' } },
-      });
-    },
-  );
+test.each<[FindingCode, string | undefined, string[], boolean]>([
+  ['volume-low-on-space', undefined, ['Expand volume …', 'Edit policy'], true],
+  ['volume-full', 'cancelled', ['Rebalance …', 'View volume'], true],
+  ['volume-full', 'sharded', ['Expand volume …', 'Fix layout …'], false],
+  ['volume-low-on-space', 'unmovable', ['Expand volume …', 'Fix layout …'], false],
+  ['volume-full', 'proposed', ['View plan'], true],
+  ['rebalance-failed', undefined, ['Rebalance …', 'Fix layout …'], false],
+  ['server-dead', undefined, ['Retire server …'], false],
+  ['brick-down', undefined, ['Replace brick …'], false],
+  ['moves-unattended', undefined, ['Edit policy'], false],
+  ['replication-broken', 'missing', [], false],
+  ['disk-not-answering', undefined, [], false],
+])('%s as %s offers %j; in place of its command: %s', (code, as, labels, isOffered) => {
+  const finding = makeFinding(code, 'films', '', { ...values, as });
+  const { plans, links } = repairsOf(finding);
+  expect([...plans, ...links].map(({ label }) => label)).toEqual(labels);
+  expect(isCommandOffered(finding)).toBe(isOffered);
 });
 
-test('the button for a brick in quotes has its real path', () => {
-  const remedy = "Run: mortar replace-brick films 'gluster1:/anna'\\''s disk'";
-  const [plan] = repairsOf(finding('brick-on-root', '', remedy)).plans;
-  expect(plan?.wanted.brick).toEqual({ host: 'gluster1', path: "/anna's disk" });
+test('the button for the layout moves no files', () => {
+  const { plans } = repairsOf(makeFinding('rebalance-failed', 'films', ''));
+  expect(plans[1]?.wanted).toEqual({ goal: 'rebalance', layoutOnly: true });
+});
+
+test('the link to a plan has its whole ID', () => {
+  const { links } = repairsOf(makeFinding('plan-failed', 'films', '', values));
+  expect(links).toEqual([{ label: 'View plan', href: `#/plans/${values.PLAN}` }]);
+});
+
+test.each(awkwardValues)('the button for a brick has its real path: %j', (value) => {
+  const finding = makeFinding('disk-replaced', 'x', '', { ...values, BRICK: `fd00::1:/${value}` });
+  expect(repairsOf(finding).plans[0]).toMatchObject({
+    path: '/v1/volumes/films/plans',
+    wanted: { goal: 'replace-brick', brick: { host: 'fd00::1', path: `/${value}` } },
+  });
+});
+
+test('there is no button for a brick that is unknown', () => {
+  expect(repairsOf(makeFinding('disk-read-only', 'gluster1:/b1', '')).plans).toEqual([]);
 });

@@ -1,0 +1,58 @@
+// What Mortar itself can do about a finding. Programs act on these, never on the words of a remedy.
+import { Type } from 'typebox';
+import { OneOf } from '../schema.ts';
+
+const fields = {
+  volume: Type.Optional(Type.String()),
+  server: Type.Optional(Type.String()),
+  brick: Type.Optional(Type.String({ description: 'HOST:/PATH' })),
+  mount: Type.Optional(Type.String()),
+  target: Type.Optional(Type.String({ description: 'USER@HOST::VOLUME' })),
+  plan: Type.Optional(Type.String()),
+};
+
+interface ActionRule {
+  /** Each gets the value of the placeholder with the same name. */
+  readonly fields: readonly (keyof typeof fields)[];
+  /** A remedy names this command if, and only if, it has the action. */
+  readonly command: string;
+}
+
+export const actionRules = {
+  grow: { fields: ['volume'], command: 'mortar grow VOLUME' },
+  rebalance: { fields: ['volume'], command: 'mortar rebalance VOLUME' },
+  'fix-layout': { fields: ['volume'], command: 'mortar rebalance VOLUME --layout-only' },
+  'replace-brick': { fields: ['volume', 'brick'], command: 'mortar replace-brick VOLUME BRICK' },
+  'geo-replicate': { fields: ['volume', 'target'], command: 'mortar geo-replicate VOLUME TARGET' },
+  retire: { fields: ['server'], command: 'mortar retire SERVER' },
+  'remove-disk': { fields: ['server', 'mount'], command: 'mortar remove-disk SERVER MOUNT' },
+  'show-plan': { fields: ['plan'], command: 'mortar plan show PLAN' },
+  'approve-plan': { fields: ['plan'], command: 'mortar plan approve PLAN' },
+  'resume-plan': { fields: ['plan'], command: 'mortar plan resume PLAN' },
+  'cancel-plan': { fields: ['plan'], command: 'mortar plan cancel PLAN' },
+  'edit-policy': { fields: ['volume'], command: 'mortar policy VOLUME' },
+  'show-volume': { fields: ['volume'], command: 'mortar volumes VOLUME' },
+  'show-server': { fields: ['server'], command: 'mortar servers SERVER' },
+  'show-configuration': { fields: ['server'], command: 'mortar config SERVER' },
+  'show-differences': { fields: [], command: 'mortar diff' },
+  'apply-declaration': { fields: [], command: 'mortar apply -f cluster.toml' },
+  'show-mesh': { fields: [], command: 'mortar mesh' },
+  'create-join-token': { fields: [], command: 'mortar join-token create' },
+} as const satisfies Record<string, ActionRule>;
+
+export type ActionKind = keyof typeof actionRules;
+export const actionKinds = Object.keys(actionRules) as ActionKind[];
+
+type FieldsOf<Kind extends ActionKind> = Record<(typeof actionRules)[Kind]['fields'][number], string>;
+
+export type FindingAction = {
+  [Kind in ActionKind]: { kind: Kind; command: string } & FieldsOf<Kind>;
+}[ActionKind];
+
+export const FindingAction = Type.Unsafe<FindingAction>(
+  Type.Object({
+    kind: OneOf(actionKinds, { description: 'Later versions add kinds: ignore those that you do not know' }),
+    command: Type.String({ description: 'The same on the command line. Each of its values is also a field' }),
+    ...fields,
+  }),
+);
