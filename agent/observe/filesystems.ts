@@ -1,7 +1,7 @@
 // Reports mounted filesystems that can hold bricks, and filesystems of any type that hold a slot, a brick or glusterd's store. If a
 // filesystem is mounted at several places, only the first is listed, unless a slot or a brick is on another.
 import { sortedByText } from '../../shared/lib/compare-text.ts';
-import { memoizeLast } from '../../shared/lib/memoize.ts';
+import { memoize } from '../../shared/lib/memoize.ts';
 import { isReadOnly, type MountTable } from '../../shared/lib/mount-table.ts';
 import type { Mount } from '../../shared/lib/parse-mountinfo.ts';
 import type { AbsolutePath } from '../../shared/model/names.ts';
@@ -109,7 +109,7 @@ function describeMount(mount: Mount) {
  * Returns the mount points in `table` that hold one of `slots` or `bricks`, which are null if unknown. A slot whose disk is not mounted is left
  * out, because its path would return the numbers of the root filesystem.
  */
-export const holdersOf = memoizeLast(findHolders);
+export const holdersOf = memoize(findHolders);
 
 function findHolders(
   table: MountTable,

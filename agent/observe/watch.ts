@@ -3,7 +3,7 @@
 // cheap and read every second: the mount table, the kernel's disks and addresses, the timestamps of glusterd's store, and the processes in
 // the beat.
 import { errorCodeOf } from '../../shared/lib/errors.ts';
-import { memoizeLast } from '../../shared/lib/memoize.ts';
+import { memoize } from '../../shared/lib/memoize.ts';
 import type { MountTable } from '../../shared/lib/mount-table.ts';
 import type { OutcomeKind } from '../../shared/model/plan/order.ts';
 import type { StepKind } from '../../shared/model/plan/step.ts';
@@ -119,7 +119,7 @@ function mountsOfInterest({ slots, mounts, sections }: WatchEdges): string | nul
   return describeMounts(table, holdersOf(table, slots(), seen(sections().bricks)));
 }
 
-const describeMounts = memoizeLast((table: MountTable, holders: ReadonlySet<string>): string =>
+const describeMounts = memoize((table: MountTable, holders: ReadonlySet<string>): string =>
   JSON.stringify(chooseMounts(table, holders)),
 );
 

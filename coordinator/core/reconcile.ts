@@ -3,8 +3,6 @@
 // to its own result it changes nothing, so a quiet cluster stays quiet.
 
 import { sortedByText } from '../../shared/lib/compare-text.ts';
-import { keepLast } from '../../shared/lib/memoize.ts';
-import type { ServerConfiguration } from '../../shared/model/configuration/server-configuration.ts';
 import type { VolumeName } from '../../shared/model/names.ts';
 import type { Order } from '../../shared/model/plan/order.ts';
 import { isUnderWay, type PlanRecord } from '../../shared/model/plan/plan.ts';
@@ -13,7 +11,7 @@ import { followCutOff } from './clients/cut-off-clients.ts';
 import { followMissing } from './cluster/brick-up.ts';
 import type { Cluster } from './cluster/cluster.ts';
 import type { GrowthConclusion } from './cluster/conclusion.ts';
-import { indexed, withRecords } from './cluster/plan-index.ts';
+import { withRecords } from './cluster/plan-index.ts';
 import type { Reconciliation, State } from './cluster/state.ts';
 import { isAnyGlusterdOnline } from './cluster/unknown-volumes.ts';
 import { compileBundles } from './configuration/compile-bundles.ts';
@@ -62,7 +60,7 @@ export function reconcile(state: State, now: number): Reconciliation {
     decisions: conclusions.map((conclusion) => conclusion.decision),
     chores,
     ordersToSend: [...ordersToSend(current, now), ...choresToSend(current, now)],
-    configurations: [...changedAmong(configurations, state.configurations)],
+    configurations: configurations.filter((each) => state.configurations.get(each.server) !== each),
     bundles: pendingBundles(state, cluster, configurations, behind),
     behindSince: behind,
     missingSince: followMissing(state.missingSince, cluster),
@@ -74,21 +72,17 @@ export function reconcile(state: State, now: number): Reconciliation {
   };
 }
 
-const changedAmong = keepLast((all: readonly ServerConfiguration[], before: State['configurations']) =>
-  all.filter((each) => before.get(each.server) !== each),
-);
-
 /**
  * Only the decisions, plans and orders of `reconcile`, for simulations: findings and configurations take most of its time. `cluster` is the view
  * of `state`.
  */
 export function decide(state: State, cluster: Cluster): Decided {
   const { now } = cluster;
-  const plans = indexed(state.plans);
+  const { plans } = state;
   const known = new Map(state.orders);
   const { intent, message, wakeAt } = followMaintenance(state, cluster);
   const emergencySince = lastingEmergencies(state, cluster);
-  let current: State = { ...state, intent, plans, orders: known, emergencySince };
+  let current: State = { ...state, intent, orders: known, emergencySince };
   const adopt = (...records: readonly PlanRecord[]): void => {
     current = { ...current, plans: withRecords(current.plans, records) };
   };

@@ -9,7 +9,7 @@ import type { Beat, Report } from '../../shared/model/report/report.ts';
 import type { Share } from '../../shared/model/share/share.ts';
 import type { ShareIntents } from '../../shared/model/share/share-intents.ts';
 import { type Chore, subjectOf } from '../core/cluster/chore.ts';
-import { indexed, withRecords } from '../core/cluster/plan-index.ts';
+import { withRecords } from '../core/cluster/plan-index.ts';
 import { mergeView, type SeenView } from '../core/cluster/seen-view.ts';
 import {
   type CarriedOver,
@@ -67,7 +67,7 @@ export function createLiveState(start: Start) {
   const views = new Map<ServerName, SeenView>();
   const retiredRuns = new Map<ServerName, Map<string, number>>();
   const policies = new Map(start.policies);
-  let plans = indexed(start.plans);
+  let plans: State['plans'] = new Map(start.plans);
   const orders = new Map(start.outbox.map((order) => [order.id, order]));
   const outcomes = new Map(start.outcomes);
   let { intent, declaration, sharing, configurations, providedDisks } = start;
@@ -123,7 +123,7 @@ export function createLiveState(start: Start) {
     const ended = [...plans.values()].filter(({ endedAt }) => endedAt !== null);
     ended.sort((a, b) => b.plan.writtenAt - a.plan.writtenAt);
     const old = new Set(ended.slice(endedPlansInMemory));
-    if (old.size > 0) plans = indexed(new Map([...plans].filter(([, record]) => !old.has(record))));
+    if (old.size > 0) plans = new Map([...plans].filter(([, record]) => !old.has(record)));
   }
 
   /** Only the newest order of each step in unfinished plans is needed. */

@@ -1,7 +1,7 @@
 // Evaluates the kernel's rules for a packet and returns the rule that drops it or may drop it. PURE. An accept only ends the current base
 // chain, so a packet must pass all of them.
 import type { Network } from '../../../shared/lib/ip-network.ts';
-import { memoizeLast } from '../../../shared/lib/memoize.ts';
+import { memoize } from '../../../shared/lib/memoize.ts';
 import { contains, holds, type Truth } from './match.ts';
 import { fieldOf, type Packet } from './packet.ts';
 import { type Chain, chainKey, isObject, type Json, type JsonObject, type Ruleset } from './ruleset.ts';
@@ -92,7 +92,7 @@ function dropIn(base: Chain, packet: Packet, ruleset: Ruleset): Drop | null {
 }
 
 /** The rules of `chain` that may match with some port. The others, often thousands of banned addresses, are not read again for each brick. */
-const rulesBetween = memoizeLast(
+const rulesBetween = memoize(
   (
     chain: Chain,
     ruleset: Ruleset,

@@ -3,10 +3,9 @@
 
 import { canonicalJson } from '../../../shared/lib/canonical-json.ts';
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
-import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
+import { memoize } from '../../../shared/lib/memoize.ts';
 import { quotedWord } from '../../../shared/lib/shell-word.ts';
 import { restartGlusterd } from '../../../shared/model/findings/glusterd-commands.ts';
-import type { Gluster } from '../../../shared/model/report/gluster.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import type { Member } from '../cluster/members.ts';
@@ -20,37 +19,20 @@ const oldOption = 'old.auth.allow';
 
 /** `value` plus all names by which members of the volume's pool know each other; unchanged if it contains them. */
 export function withPeerNames(cluster: Cluster, volume: ClusterVolume, value: string): string {
-  return withNames(volume.volume, value, peerNamesAmong(reportingMembersOf(cluster, volume)));
+  // Searches like glusterd does: a plain text search in the whole value.
+  const missing = peerNamesAmong(reportingMembersOf(cluster, volume)).filter((name) => !value.includes(name));
+  return missing.length === 0 ? value : joinAllowLists([value, missing.join(',')]);
 }
 
-/** Searches like glusterd does: a plain text search in the whole value. */
-const withNames = memoizeLast((_cacheKey: Volume, value: string, names: readonly string[]): string => {
-  const missing = names.filter((name) => !value.includes(name));
-  return missing.length === 0 ? value : joinAllowLists([value, missing.join(',')]);
-});
-
-/** Sorted. The first member knows nearly all of them, so the peers of another one are read again only if one of the two has news. */
 const peerNamesAmong = memoize((members: readonly Member[]): readonly string[] => {
-  const [first] = members;
-  if (first === undefined) return [];
-  const usual = peerNameSet(first.gluster);
-  return sortedByText(
-    new Set([...usual, ...members.flatMap(({ gluster }) => peerNamesBeside(gluster, usual))]),
-    (name) => name,
-  );
-});
-
-const peerNameSet = memoize(
-  (gluster: Gluster): ReadonlySet<string> => new Set(peerNamesBeside(gluster, new Set())),
-);
-
-const peerNamesBeside = memoizeLast(({ peers }: Gluster, known: ReadonlySet<string>): readonly string[] => {
-  const names: string[] = [];
-  for (const { hostNames, writtenAs } of peers) {
-    for (const name of hostNames) if (!known.has(name)) names.push(name);
-    if (writtenAs !== undefined && !known.has(writtenAs)) names.push(writtenAs);
+  const names = new Set<string>();
+  for (const { gluster } of members) {
+    for (const { hostNames, writtenAs } of gluster.peers) {
+      for (const name of hostNames) names.add(name);
+      if (writtenAs !== undefined) names.add(writtenAs);
+    }
   }
-  return names;
+  return sortedByText(names, (name) => name);
 });
 
 /**

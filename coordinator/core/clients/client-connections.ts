@@ -1,13 +1,13 @@
 // The clients of each brick, from the connections that its server reports. A client has its name if it runs an agent, else its address.
-import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
+
+import { memoize } from '../../../shared/lib/memoize.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { Brick } from '../../../shared/model/report/brick.ts';
 import { seen } from '../../../shared/model/report/section.ts';
 import type { VolumeBrick } from '../../../shared/model/volume/volume.ts';
 import { portOf } from '../cluster/brick-port.ts';
-import type { Cluster, ClusterBrick } from '../cluster/cluster.ts';
-import { collectReported, type ReportedServer } from '../cluster/collect-reported.ts';
-import { collectSubvolumes } from '../cluster/search-subvolumes.ts';
+import type { Cluster, ClusterBrick, ClusterServer, ClusterVolume } from '../cluster/cluster.ts';
+import { stableList } from '../cluster/stable-list.ts';
 
 export interface Connections {
   readonly brick: VolumeBrick;
@@ -17,7 +17,7 @@ export interface Connections {
   readonly isShared: boolean;
 }
 
-export interface Host extends Pick<ReportedServer, 'name' | 'role'> {
+export interface Host extends Pick<ClusterServer, 'name' | 'role'> {
   readonly addresses: readonly string[];
 }
 
@@ -33,12 +33,16 @@ export function networkOf(address: string): string {
   return address.replace(/\w+$/, '');
 }
 
-export const hostsAmong = collectReported(({ name, role, report }: ReportedServer) => {
-  const addresses = seen(report.sections.addresses);
-  return addresses && toHost(addresses, name, role);
-});
+export const hostsAmong = memoize((servers: readonly ClusterServer[]): readonly Host[] =>
+  stableList(
+    servers.flatMap(({ name, role, state }) => {
+      const addresses = seen(state.report.sections.addresses);
+      return addresses === null ? [] : toHost(addresses, name, role);
+    }),
+  ),
+);
 
-const toHost = memoizeLast(
+const toHost = memoize(
   (addresses: readonly string[], name: ServerName, role: Host['role']): Host => ({ addresses, name, role }),
 );
 
@@ -59,12 +63,11 @@ const clientFinder = memoize((hosts: readonly Host[]): ClientAt => {
   };
 });
 
-export const connectionsIn = collectSubvolumes(({ bricks }) => {
-  const [first, ...others] = bricks.map(connectionsOf).filter((each) => each !== null);
-  return first === undefined ? null : toList(first, ...others);
-});
-
-const toList = memoizeLast((first: Connections, ...others: readonly Connections[]) => [first, ...others]);
+export const connectionsIn = memoize(({ subvolumes }: ClusterVolume): readonly (readonly Connections[])[] =>
+  subvolumes
+    .map(({ bricks }) => bricks.map(connectionsOf).filter((each) => each !== null))
+    .filter((set) => set.length > 0),
+);
 
 function connectionsOf(member: ClusterBrick): Connections | null {
   const { brick, server, seen: own, isUp } = member;
@@ -72,22 +75,12 @@ function connectionsOf(member: ClusterBrick): Connections | null {
   if (isUp !== true || server === null || addresses === undefined) return null;
   const neighbours = bricksByPort(server.bricks).get(own?.port ?? null) ?? [];
   const isShared = neighbours.some(({ volumeId }) => volumeId !== own?.volumeId);
-  return toConnections(brick, server.name, addresses, isShared);
+  return { brick, server: server.name, addresses, isShared };
 }
 
 const bricksByPort = memoize((bricks: readonly Brick[]) => Map.groupBy(bricks, ({ port }) => port));
 
-/** The same object until a connection changes, so that beats cause no new comparison. */
-const toConnections = memoizeLast(
-  (brick: VolumeBrick, server: ServerName, addresses: readonly string[], isShared: boolean): Connections => ({
-    brick,
-    server,
-    addresses,
-    isShared,
-  }),
-);
-
-export const clientsAmong = memoizeLast(
+export const clientsAmong = memoize(
   (addresses: readonly string[], clientAt: ClientAt): ReadonlySet<string> =>
     new Set(addresses.map(clientAt).filter((client) => client !== null)),
 );

@@ -1,13 +1,12 @@
 // Finds clients that are connected to only some bricks of a volume. A client needs all of them. The servers report the connections to
 // their brick ports, so this also covers clients without an agent.
-import { memoizeLast } from '../../../shared/lib/memoize.ts';
+import { memoize } from '../../../shared/lib/memoize.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';
 import type { ServerName, VolumeId } from '../../../shared/model/names.ts';
 import { mostConnected } from '../../../shared/model/report/network.ts';
-import type { Volume, VolumeBrick } from '../../../shared/model/volume/volume.ts';
+import type { VolumeBrick } from '../../../shared/model/volume/volume.ts';
 import { followKeys, type MissingSince } from '../cluster/brick-up.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
-import { memoizeVolume } from '../cluster/volume-cache.ts';
 import {
   type ClientAt,
   type Connections,
@@ -24,7 +23,7 @@ export type MissedBricks = ReadonlyMap<string, readonly VolumeBrick[]>;
 
 /** By the newest reports, so it can include a client that is just mounting or unmounting. The mesh covers the servers themselves. */
 export function missedBricks(cluster: Cluster, volume: ClusterVolume): MissedBricks {
-  return compareConnections(volume.volume, clientAtIn(cluster), connectionsIn(volume));
+  return compareConnections(volume, clientAtIn(cluster));
 }
 
 /** Since when each client has missed a brick of a volume without a break. */
@@ -43,37 +42,34 @@ export function lastingMissed(since: MissingSince, cluster: Cluster, volume: Clu
   return new Map([...missed].filter((_, at) => hasLasted[at]));
 }
 
-/** One for each client. Cached, because a new text must be hashed for each lookup. */
-const keysOf = memoizeLast((missed: MissedBricks, id: VolumeId): readonly string[] =>
-  [...missed.keys()].map((client) => `${id} ${client}`),
-);
+/** One for each client. */
+function keysOf(missed: MissedBricks, id: VolumeId): readonly string[] {
+  return [...missed.keys()].map((client) => `${id} ${client}`);
+}
 
-const compareConnections = memoizeVolume(
-  (_volume: Volume, clientAt: ClientAt, sets: readonly (readonly Connections[])[]): MissedBricks => {
-    const clientsOf = ({ addresses }: Connections) => clientsAmong(addresses, clientAt);
-    const all = sets.flat();
-    const witnesses = all.filter(({ isShared }) => !isShared);
-    const known = onSeveralServers(witnesses, clientsOf);
-    const most = witnesses
-      .map(clientsOf)
-      .reduce(
-        (count, clients) =>
-          clients.size > count ? Math.max(count, clients.intersection(known).size) : count,
-        0,
-      );
-    // A client with several addresses is on each brick under one of them, so the numbers are equal. A full list may be cut short.
-    const short = all.filter((each) => clientsOf(each).size < most && each.addresses.length < mostConnected);
-    const gaps = short.flatMap((each) =>
-      [...known.difference(clientsOf(each))].map((client) => ({ client, brick: each.brick })),
+const compareConnections = memoize((volume: ClusterVolume, clientAt: ClientAt): MissedBricks => {
+  const clientsOf = ({ addresses }: Connections) => clientsAmong(addresses, clientAt);
+  const all = connectionsIn(volume).flat();
+  const witnesses = all.filter(({ isShared }) => !isShared);
+  const known = onSeveralServers(witnesses, clientsOf);
+  const most = witnesses
+    .map(clientsOf)
+    .reduce(
+      (count, clients) => (clients.size > count ? Math.max(count, clients.intersection(known).size) : count),
+      0,
     );
-    return new Map(
-      [...Map.groupBy(gaps, ({ client }) => client)].map(([client, own]) => [
-        client,
-        own.map(({ brick }) => brick),
-      ]),
-    );
-  },
-);
+  // A client with several addresses is on each brick under one of them, so the numbers are equal. A full list may be cut short.
+  const short = all.filter((each) => clientsOf(each).size < most && each.addresses.length < mostConnected);
+  const gaps = short.flatMap((each) =>
+    [...known.difference(clientsOf(each))].map((client) => ({ client, brick: each.brick })),
+  );
+  return new Map(
+    [...Map.groupBy(gaps, ({ client }) => client)].map(([client, own]) => [
+      client,
+      own.map(({ brick }) => brick),
+    ]),
+  );
+});
 
 /** A container on a server uses another address for the bricks of that server, so one server proves nothing. */
 function onSeveralServers(

@@ -1,13 +1,13 @@
 // Finds which directories of volumes a machine has mounted over NFS.
 
 import { normalizeAddress } from '../../../shared/lib/ip-address.ts';
-import { memoizeLast } from '../../../shared/lib/memoize.ts';
+import { memoize } from '../../../shared/lib/memoize.ts';
 import type { Declaration } from '../../../shared/model/declared/declared-cluster.ts';
 import type { NfsMount } from '../../../shared/model/report/nfs-mount.ts';
 import { seen } from '../../../shared/model/report/section.ts';
 import { filesOfShare, type Share } from '../../../shared/model/share/share.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import { type ReportedServer, searchReported } from '../cluster/collect-reported.ts';
+import { serverNamed } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 
 export interface ExportedShares {
@@ -22,15 +22,14 @@ export function exportedShares(
   { shares, declaration }: Pick<State, 'shares' | 'declaration'>,
   { servers }: Pick<Cluster, 'servers'>,
 ): ExportedShares {
-  return exportedAt(shares, declaration, gatewayAddresses(servers, declaration).join(' '));
+  const gateways = (declaration?.cluster.nfs?.gateways ?? []).flatMap(
+    (name) => serverNamed({ servers }, name) ?? [],
+  );
+  const reported = gateways.flatMap(({ state }) => seen(state.report.sections.addresses) ?? []);
+  return exportedAt(shares, declaration, reported.join(' '));
 }
 
-const gatewayAddresses = searchReported(
-  ({ name, report }: ReportedServer, declaration: Declaration | null) =>
-    declaration?.cluster.nfs?.gateways.includes(name) ? (seen(report.sections.addresses) ?? []) : [],
-);
-
-const exportedAt = memoizeLast(
+const exportedAt = memoize(
   (shares: readonly Share[], declaration: Declaration | null, reported: string): ExportedShares => {
     const { nfs, servers = [] } = declaration?.cluster ?? {};
     const gateways = servers.filter(({ name }) => nfs?.gateways.includes(name));

@@ -1,26 +1,24 @@
 // Finds clients that use a volume without a connection to any glusterd of its pool, for example because theirs was retired. They work until
 // the bricks change. They miss that change, and then lose writes without an error.
+
 import { compareText } from '../../../shared/lib/compare-text.ts';
 import { isLoopbackAddress, normalizeAddress } from '../../../shared/lib/ip-address.ts';
-import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
+import { memoize } from '../../../shared/lib/memoize.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { GlusterMount } from '../../../shared/model/report/gluster-mount.ts';
 import { mostConnected } from '../../../shared/model/report/network.ts';
 import { seen } from '../../../shared/model/report/section.ts';
 import { isOptionOn, type Volume } from '../../../shared/model/volume/volume.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
-import { collectReported, type ReportedServer } from '../cluster/collect-reported.ts';
+import { onlineServers } from '../cluster/cluster.ts';
 import type { Member } from '../cluster/members.ts';
-import { memoizeVolume } from '../cluster/volume-cache.ts';
 import { listed } from '../cluster/wording.ts';
 import { membersListedBy, reportingMembersOf } from '../pool/pool.ts';
 import {
   type ClientAt,
-  type Connections,
   clientAtIn,
   clientsAmong,
   connectionsIn,
-  type Host,
   hostsAmong,
   networkOf,
 } from './client-connections.ts';
@@ -34,36 +32,29 @@ export function areClientsChecked({ volume }: ClusterVolume): boolean {
 export function whyStranded(cluster: Cluster, volume: ClusterVolume): string | null {
   if (!areClientsChecked(volume)) return null;
   const clientAt = clientAtIn(cluster);
-  const clients = onAllBricks(volume.volume, clientAt, connectionsIn(volume));
-  const mounts = byVolume(mountsAmong(cluster.servers)).get(volume.volume.name);
+  const clients = onAllBricks(volume, clientAt);
+  const mounts = mountsByVolume(cluster).get(volume.volume.name);
   if (clients.size === 0 && mounts === undefined) return null;
-  const pool = viewPool(
-    reportingMembersOf(cluster, volume),
-    hostsAmong(cluster.servers),
-    listenersAmong(cluster.servers),
-    clientAt,
-  );
+  const pool = viewPool(reportingMembersOf(cluster, volume), cluster);
   return pool && describeStranded(volume.volume, pool, clients, mounts);
 }
 
-const describeStranded = memoizeVolume(
-  (
-    { name }: Volume,
-    pool: Pool,
-    clients: ReadonlySet<string>,
-    mounts: readonly HostMount[] | undefined,
-  ): string | null => {
-    const stranded = mounts?.filter((mount) => isStranded(mount, pool)) ?? [];
-    const others = withoutGlusterd(clients, pool).filter(
-      (client) => !stranded.some(({ host }) => host === client),
-    );
-    const all = [...stranded.map(({ host, mountPoint }) => `${host}:${mountPoint}`), ...others].sort(
-      compareText,
-    );
-    if (all.length === 0) return null;
-    return `${listed(all)} ${all.length === 1 ? 'is' : 'are'} not connected to any glusterd of the pool, and can lose writes if the bricks of ${name} change`;
-  },
-);
+function describeStranded(
+  { name }: Volume,
+  pool: Pool,
+  clients: ReadonlySet<string>,
+  mounts: readonly HostMount[] | undefined,
+): string | null {
+  const stranded = mounts?.filter((mount) => isStranded(mount, pool)) ?? [];
+  const others = withoutGlusterd(clients, pool).filter(
+    (client) => !stranded.some(({ host }) => host === client),
+  );
+  const all = [...stranded.map(({ host, mountPoint }) => `${host}:${mountPoint}`), ...others].sort(
+    compareText,
+  );
+  if (all.length === 0) return null;
+  return `${listed(all)} ${all.length === 1 ? 'is' : 'are'} not connected to any glusterd of the pool, and can lose writes if the bricks of ${name} change`;
+}
 
 function isStranded({ host, connections }: HostMount, pool: Pool): boolean {
   const isOfPool = (address: string) =>
@@ -84,32 +75,24 @@ function withoutGlusterd(clients: ReadonlySet<string>, { served, formerPeers }: 
 const isAddress = (client: string): boolean => normalizeAddress(client) !== null;
 
 /** Clients that miss bricks have their own finding. An address that only one server sees may be that of a container on it. */
-const onAllBricks = memoizeVolume(
-  (_volume: Volume, clientAt: ClientAt, sets: readonly (readonly Connections[])[]): ReadonlySet<string> => {
-    const bricks = sets.flat().filter(({ isShared }) => !isShared);
-    if (bricks.every(({ server }) => server === bricks[0]?.server)) return new Set();
-    return bricks
-      .map(({ addresses }) => clientsAmong(addresses, clientAt))
-      .reduce((a, b) => a.intersection(b));
-  },
-);
+function onAllBricks(volume: ClusterVolume, clientAt: ClientAt): ReadonlySet<string> {
+  const bricks = connectionsIn(volume)
+    .flat()
+    .filter(({ isShared }) => !isShared);
+  if (bricks.every(({ server }) => server === bricks[0]?.server)) return new Set();
+  return bricks.map(({ addresses }) => clientsAmong(addresses, clientAt)).reduce((a, b) => a.intersection(b));
+}
 
 interface HostMount extends GlusterMount {
   readonly host: ServerName;
 }
 
-const mountsAmong = collectReported(({ name, isFresh, report }: ReportedServer) => {
-  const mounts = isFresh ? seen(report.sections.mounts) : null;
-  return mounts === null || mounts.length === 0 ? null : withHost(mounts, name);
+const mountsByVolume = memoize((cluster: Cluster): ReadonlyMap<string | null, readonly HostMount[]> => {
+  const mounts = onlineServers(cluster).flatMap(({ name, state }) =>
+    (seen(state.report.sections.mounts) ?? []).map((mount) => ({ ...mount, host: name })),
+  );
+  return Map.groupBy(mounts, ({ volume }) => volume);
 });
-
-const withHost = memoizeLast((mounts: readonly GlusterMount[], host: ServerName): readonly HostMount[] =>
-  mounts.map((mount) => ({ ...mount, host })),
-);
-
-const byVolume = memoize((lists: readonly (readonly HostMount[])[]) =>
-  Map.groupBy(lists.flat(), ({ volume }) => volume),
-);
 
 interface Pool {
   readonly names: ReadonlySet<ServerName>;
@@ -121,40 +104,25 @@ interface Pool {
 }
 
 /** Null unless every glusterd runs and is reported: a client may be waiting for one of them. */
-const viewPool = memoizeLast(
-  (
-    members: readonly Member[],
-    hosts: readonly Host[],
-    listeners: readonly Listener[],
-    clientAt: ClientAt,
-  ): Pool | null => {
-    const names = new Set(members.filter(({ isFresh }) => isFresh).map(({ name }) => name));
-    const servers = hosts.filter(({ name }) => names.has(name));
-    if (members.some(({ gluster }) => membersListedBy(gluster).size > servers.length)) return null;
-    const lists = listeners
-      .filter(({ name }) => names.has(name))
-      .map(({ connected }) => clientsAmong(connected, clientAt));
-    const served = new Set(lists.flatMap((clients) => [...clients]));
-    return {
-      names,
-      addresses: new Set(servers.flatMap(({ addresses }) => addresses)),
-      served: lists.length === servers.length ? served : null,
-      formerPeers: lists.reduce((a, b) => a.intersection(b), served),
-    };
-  },
-);
-
-/** A server, and all addresses that are connected to its glusterd. */
-interface Listener {
-  readonly name: ServerName;
-  readonly connected: readonly string[];
-}
-
-const listenersAmong = collectReported(({ name, report }: ReportedServer) => {
-  const connected = seen(report.sections.ports)?.find((port) => port.process === 'glusterd')?.connected;
-  return connected === undefined || connected.length >= mostConnected ? null : toListener(connected, name);
+const viewPool = memoize((members: readonly Member[], cluster: Cluster): Pool | null => {
+  const names = new Set(members.filter(({ isFresh }) => isFresh).map(({ name }) => name));
+  const servers = hostsAmong(cluster.servers).filter(({ name }) => names.has(name));
+  if (members.some(({ gluster }) => membersListedBy(gluster).size > servers.length)) return null;
+  const lists = cluster.servers
+    .filter(({ name }) => names.has(name))
+    .flatMap(({ state }) => {
+      const connected = seen(state.report.sections.ports)?.find(
+        (port) => port.process === 'glusterd',
+      )?.connected;
+      return connected === undefined || connected.length >= mostConnected
+        ? []
+        : clientsAmong(connected, clientAtIn(cluster));
+    });
+  const served = new Set(lists.flatMap((clients) => [...clients]));
+  return {
+    names,
+    addresses: new Set(servers.flatMap(({ addresses }) => addresses)),
+    served: lists.length === servers.length ? served : null,
+    formerPeers: lists.reduce((a, b) => a.intersection(b), served),
+  };
 });
-
-const toListener = memoizeLast(
-  (connected: readonly string[], name: ServerName): Listener => ({ name, connected }),
-);

@@ -1,7 +1,7 @@
 // Finds a brick and its volume by a name such as `gluster1:/bricks/b1/films`, without reading all bricks each time.
-import { keepLast, memoize } from '../../../shared/lib/memoize.ts';
-import { subvolumesOf, type Volume } from '../../../shared/model/volume/volume.ts';
-import { brickSpec, type Cluster, type ClusterBrick, type ClusterVolume } from './cluster.ts';
+
+import { memoize } from '../../../shared/lib/memoize.ts';
+import { brickSpec, bricksOf, type Cluster, type ClusterBrick, type ClusterVolume } from './cluster.ts';
 
 export interface PlacedBrick {
   readonly volume: ClusterVolume;
@@ -9,21 +9,14 @@ export interface PlacedBrick {
 }
 
 export function brickBySpec(cluster: Cluster, spec: string): PlacedBrick | undefined {
-  const place = placesIn(cluster).get(spec);
-  if (place === undefined) return undefined;
-  const volume = cluster.volumes[place.volume];
-  const member = volume?.subvolumes[place.subvolume]?.bricks[place.member];
-  return volume && member && { volume, member };
+  return bricksBySpec(cluster).get(spec);
 }
 
-const placesIn = memoize(({ volumes }: Cluster) => placesBySpec(...volumes.map(({ volume }) => volume)));
-
-/** Cached with the layouts, which beats do not change. */
-const placesBySpec = keepLast((...layouts: readonly Volume[]) => {
-  const entries = layouts.flatMap((layout, volume) =>
-    subvolumesOf(layout).flatMap((bricks, subvolume) =>
-      bricks.map((brick, member) => [brickSpec(brick), { volume, subvolume, member }] as const),
+const bricksBySpec = memoize(
+  ({ volumes }: Cluster) =>
+    new Map(
+      volumes.flatMap((volume) =>
+        bricksOf(volume).map((member) => [brickSpec(member.brick), { volume, member }] as const),
+      ),
     ),
-  );
-  return new Map(entries);
-});
+);

@@ -1,9 +1,9 @@
 // Whether a brick is up. Its own server reports that while it is online. A brick is down if no server can reach its server, or if its
 // glusterd does not know the brick (lost store, new identity, or a change that failed half-way). Agents report a change within seconds of
 // each other, so a brick counts as down only after it has been missing for longer.
+
 import type { VolumeId } from '../../../shared/model/names.ts';
-import { brickSpec, type Cluster, type ClusterBrick, type ClusterVolume } from './cluster.ts';
-import { searchSubvolumes } from './search-subvolumes.ts';
+import { brickSpec, bricksOf, type Cluster, type ClusterBrick, type ClusterVolume } from './cluster.ts';
 
 /** glusterd may take this long to answer an agent after a change. */
 const missingLimitMs = 10_000;
@@ -34,7 +34,7 @@ export function isBrickUp(
 
 /** Updates `before` with the bricks that are missing in `cluster`, and removes those that are back. */
 export function followMissing(before: MissingSince, cluster: Cluster): MissingSince {
-  return followBricks(before, cluster, missingIn);
+  return followBricks(before, cluster, (volume) => bricksOf(volume).filter(({ isMissing }) => isMissing));
 }
 
 /** Since when `search` has found each brick without a break. */
@@ -54,8 +54,6 @@ export function followKeys(before: MissingSince, keys: readonly string[], now: n
   // Limits the time to now, in case the clock was set back.
   return Object.fromEntries(keys.map((key) => [key, Math.min(before[key] ?? now, now)]));
 }
-
-const missingIn = searchSubvolumes(({ bricks }) => bricks.filter(({ isMissing }) => isMissing));
 
 export function brickKey(id: VolumeId, brick: ClusterBrick['brick']): string {
   return `${id} ${brickSpec(brick)}`;

@@ -1,18 +1,12 @@
 // Finds the parts of a cluster by key. Each index is created on first use and kept, because a Cluster is immutable.
 
 import { memoize } from '../../../shared/lib/memoize.ts';
-import type { ServerName, VolumeId } from '../../../shared/model/names.ts';
+import type { VolumeId } from '../../../shared/model/names.ts';
 import type { Cluster, ClusterServer, ClusterSlot, ClusterVolume } from './cluster.ts';
-import { collectReported, type ReportedServer } from './collect-reported.ts';
 
-/** The place of each name in `servers`. It is the same map while successive calls have the same names. */
-export const placesByName = memoize((servers: readonly ClusterServer[]) => placesOf(namesOf(servers)));
-
-const namesOf = collectReported(({ name }: ReportedServer) => name);
-
-const placesOf = memoize(
-  (names: readonly ServerName[]): ReadonlyMap<ServerName, number> =>
-    new Map(names.map((name, at) => [name, at])),
+export const serversByName = memoize(
+  (servers: readonly ClusterServer[]): ReadonlyMap<string, ClusterServer> =>
+    new Map(servers.map((server) => [server.name, server])),
 );
 
 export const volumesById = memoize(
@@ -31,16 +25,8 @@ export const slotsByServer = memoize(
     Map.groupBy(slots, ({ server }) => server),
 );
 
-/** The slots of one server, sorted by path. A binary search finds them, because an index would read the slots of all servers. */
-export function slotsOfServer({ slots }: Cluster, server: string): readonly ClusterSlot[] {
-  let [from, to] = [0, slots.length];
-  while (from < to) {
-    const middle = (from + to) >>> 1;
-    if ((slots[middle] as ClusterSlot).server < server) from = middle + 1;
-    else to = middle;
-  }
-  while (slots[to]?.server === server) to += 1;
-  return slots.slice(from, to);
+export function slotsOfServer(cluster: Cluster, server: string): readonly ClusterSlot[] {
+  return slotsByServer(cluster).get(server) ?? [];
 }
 
 export function slotAt(cluster: Cluster, server: string, path: string): ClusterSlot | undefined {

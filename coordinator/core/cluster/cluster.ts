@@ -9,7 +9,7 @@ import type { Gluster } from '../../../shared/model/report/gluster.ts';
 import type { Slot } from '../../../shared/model/report/slot.ts';
 import type { Volume, VolumeBrick } from '../../../shared/model/volume/volume.ts';
 import type { SpaceIfKnown } from './brick-space.ts';
-import { placesByName, volumesById, volumesByName } from './cluster-index.ts';
+import { serversByName, volumesById, volumesByName } from './cluster-index.ts';
 import type { Role } from './role.ts';
 import type { SeenView } from './seen-view.ts';
 import type { ServerState } from './state.ts';
@@ -123,7 +123,11 @@ export interface Cluster {
 }
 
 export function serverNamed({ servers }: Pick<Cluster, 'servers'>, name: string): ClusterServer | undefined {
-  return servers[placesByName(servers).get(name as ServerName) ?? -1];
+  return serversByName(servers).get(name);
+}
+
+export function onlineServers({ servers }: Pick<Cluster, 'servers'>): ClusterServer[] {
+  return servers.filter(({ isFresh }) => isFresh);
 }
 
 export function filesystemAt(cluster: Cluster, server: string, mountPoint: string): Filesystem | undefined {
@@ -147,6 +151,11 @@ export function volumeByName(cluster: Cluster, name: string): ClusterVolume | un
 /** All bricks of a volume with their state, in Gluster's order. */
 export function bricksOf(volume: ClusterVolume): ClusterBrick[] {
   return volume.subvolumes.flatMap((subvolume) => subvolume.bricks);
+}
+
+/** The subvolumes that have a brick on the server with this name. */
+export function subvolumesOn({ subvolumes }: ClusterVolume, name: string): Subvolume[] {
+  return subvolumes.filter(({ bricks }) => bricks.some(({ server }) => server?.name === name));
 }
 
 /** `gluster1:/bricks/b1/vol1-1`: a brick in Gluster's notation. */

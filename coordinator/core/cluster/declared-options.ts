@@ -3,7 +3,7 @@
 // volumes too.
 
 import { compareText, sortedByText } from '../../../shared/lib/compare-text.ts';
-import { memoizeLast } from '../../../shared/lib/memoize.ts';
+import { memoize } from '../../../shared/lib/memoize.ts';
 import {
   type DeclaredCluster,
   machinesOf,
@@ -25,7 +25,7 @@ export function declaredOptions(cluster: DeclaredCluster, volume: DeclaredVolume
   return optionsOf(volume, cluster);
 }
 
-const optionsOf = memoizeLast((volume: DeclaredVolume, cluster: DeclaredCluster): readonly WantedOption[] => {
+const optionsOf = memoize((volume: DeclaredVolume, cluster: DeclaredCluster): readonly WantedOption[] => {
   const options = new Map(Object.entries(volume.options));
   if (typeOf(volume).isSharded && !options.has('features.shard')) options.set('features.shard', 'on');
   if (volume.allow !== undefined) options.set('auth.allow', authAllow(cluster, volume.allow));

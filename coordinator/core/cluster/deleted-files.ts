@@ -1,15 +1,15 @@
 // Files that were deleted while a client has them open. They take space that `du` does not show. When the bricks of their volume change, the
 // client cannot open them again, so all further reads and writes fail.
+
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { counted } from '../../../shared/lib/counted.ts';
 import { type DeletedFiles, mostDeletedFiles } from '../../../shared/model/report/brick.ts';
 import { dataBricksPerSubvolume } from '../../../shared/model/volume/volume.ts';
-import type { ClusterVolume } from './cluster.ts';
-import { collectSubvolumes } from './search-subvolumes.ts';
+import type { ClusterVolume, Subvolume } from './cluster.ts';
 
 /** `2 deleted files (1.5 GiB) that clients still have open`; null if none is reported. */
 export function describeDeletedFiles(volume: ClusterVolume): string | null {
-  const parts = deletedIn(volume);
+  const parts = volume.subvolumes.flatMap((subvolume) => deletedIn(subvolume, volume) ?? []);
   if (parts.length === 0) return null;
   const sum = (key: keyof DeletedFiles): number => parts.reduce((total, part) => total + part[key], 0);
   const atLeast = parts.some(({ count }) => count >= mostDeletedFiles) ? 'at least ' : '';
@@ -29,10 +29,10 @@ export function whyOpenFilesLost(volume: ClusterVolume): string | null {
     : null;
 }
 
-const deletedIn = collectSubvolumes(({ bricks }, volume): DeletedFiles | null => {
+function deletedIn({ bricks }: Subvolume, { volume }: ClusterVolume): DeletedFiles | null {
   // A brick that is down keeps its old entries until it starts.
   const reported = bricks.flatMap(({ seen, isUp }) => (isUp === true ? (seen?.deletedFiles ?? []) : []));
   if (reported.length === 0) return null;
   const most = (key: keyof DeletedFiles): number => Math.max(...reported.map((files) => files[key]));
   return { count: most('count'), bytes: most('bytes') * dataBricksPerSubvolume(volume) };
-});
+}

@@ -3,7 +3,7 @@
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { DirectoryJob } from '../../../shared/model/report/directory-job.ts';
 import type { Cluster } from './cluster.ts';
-import { collectReported, type ReportedServer } from './collect-reported.ts';
+import { membersAmong } from './members.ts';
 
 export interface ReportedJob extends DirectoryJob {
   readonly server: ServerName;
@@ -11,9 +11,7 @@ export interface ReportedJob extends DirectoryJob {
 
 /** The jobs of all online servers. */
 export function directoryJobsIn({ servers }: Pick<Cluster, 'servers'>): ReportedJob[] {
-  return jobsOn(servers).flat();
+  return membersAmong(servers).flatMap(
+    ({ name, gluster }) => gluster.directoryJobs?.map((job) => ({ ...job, server: name })) ?? [],
+  );
 }
-
-const jobsOn = collectReported(({ name, isFresh, gluster }: ReportedServer) =>
-  isFresh ? (gluster?.directoryJobs?.map((job) => ({ ...job, server: name })) ?? null) : null,
-);

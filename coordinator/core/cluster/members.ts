@@ -1,20 +1,22 @@
-// The servers with a glusterd, without what beats change. Between two reports they are the same objects in successive clusters, so what
-// follows from them is found only once.
+// The servers with a glusterd. Each lists all peers and volumes, so reading all of them costs the square of the size of the pool. These
+// lists stay the same objects until a glusterd has news, which makes them the key for `memoize` of such work.
 
-import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
+import { memoize } from '../../../shared/lib/memoize.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { Gluster } from '../../../shared/model/report/gluster.ts';
 import type { ClusterServer } from './cluster.ts';
-import { collectReported, type ReportedServer } from './collect-reported.ts';
+import { stableList } from './stable-list.ts';
 
 export interface Member extends Pick<ClusterServer, 'name' | 'role' | 'isFresh'> {
   readonly gluster: Gluster;
 }
 
 /** Those of `servers` that have a glusterd, online or not, in the same order. */
-export const allMembersAmong = memoize(
-  collectReported(
-    ({ gluster, name, role, isFresh }: ReportedServer) => gluster && memberOf(gluster, name, role, isFresh),
+export const allMembersAmong = memoize((servers: readonly ClusterServer[]): readonly Member[] =>
+  stableList(
+    servers.flatMap(({ gluster, name, role, isFresh }) =>
+      gluster === null ? [] : memberOf(gluster, name, role, isFresh),
+    ),
   ),
 );
 
@@ -25,7 +27,7 @@ export function membersAmong(servers: readonly ClusterServer[]): readonly Member
 
 const onlineAmong = memoize((members: readonly Member[]) => members.filter(({ isFresh }) => isFresh));
 
-const memberOf = memoizeLast(
+const memberOf = memoize(
   (gluster: Gluster, name: ServerName, role: ClusterServer['role'], isFresh: boolean): Member => ({
     name,
     role,

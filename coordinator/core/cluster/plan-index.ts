@@ -1,6 +1,6 @@
 // Finds plans without reading all of them: thousands of ended plans are kept, and an activation asks several times for each volume.
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
-import { haveSameItems, memoize } from '../../../shared/lib/memoize.ts';
+import { memoize } from '../../../shared/lib/memoize.ts';
 import { volumeOf, volumesOf } from '../../../shared/model/plan/goal.ts';
 import { isUnderWay, type PlanRecord } from '../../../shared/model/plan/plan.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
@@ -8,39 +8,22 @@ import type { State } from './state.ts';
 
 type Plans = State['plans'];
 
-/** The maps that were made here. Nothing changes them, so they can have an index. */
-const immutable = new WeakSet<Plans>();
-let lastCopy: Plans | undefined;
-
-/** An immutable map of `plans` with `records` added or replaced. */
+/** `plans` with `records` added or replaced. A map of plans must never be changed, because its indexes are cached. */
 export function withRecords(plans: Plans, records: readonly PlanRecord[]): Plans {
-  const changed = records.filter((record) => plans.get(record.plan.id) !== record);
-  return changed.length > 0 ? copyWith(plans, changed) : indexed(plans);
-}
-
-/** `plans` as an immutable map. One from elsewhere may have changed, so it is compared with the last copy at each call. */
-export function indexed(plans: Plans): Plans {
-  if (immutable.has(plans)) return plans;
-  if (lastCopy === undefined || !haveSameItems([...plans.values()], [...lastCopy.values()]))
-    lastCopy = copyWith(plans, []);
-  return lastCopy;
-}
-
-function copyWith(plans: Plans, records: readonly PlanRecord[]): Plans {
+  if (records.every((record) => plans.get(record.plan.id) === record)) return plans;
   const copy = new Map(plans);
   for (const record of records) copy.set(record.plan.id, record);
-  immutable.add(copy);
   return copy;
 }
 
 /** The proposals and the plans in progress, sorted by id. */
 export function openPlans({ plans }: Pick<State, 'plans'>): readonly PlanRecord[] {
-  return openAmong(indexed(plans));
+  return openAmong(plans);
 }
 
 /** All plans that change a volume, whatever their goal, sorted by id. It is the same list until a plan changes. */
 export function plansFor({ plans }: Pick<State, 'plans'>, { id }: Volume): readonly PlanRecord[] {
-  return sortedById(byVolume(indexed(plans)).get(id) ?? none);
+  return sortedById(byVolume(plans).get(id) ?? none);
 }
 
 /** Those of them that are proposed or in progress. */
@@ -50,7 +33,7 @@ export function openPlansFor(state: Pick<State, 'plans'>, volume: Volume): reado
 
 /** The plans whose goal names this volume, which need not exist; with null, those that name none. */
 export function plansNaming({ plans }: Pick<State, 'plans'>, name: string | null): readonly PlanRecord[] {
-  return byName(indexed(plans)).get(name) ?? none;
+  return byName(plans).get(name) ?? none;
 }
 
 const none: readonly PlanRecord[] = [];

@@ -1,9 +1,8 @@
 // Finds subvolumes whose root directory lacks the ACL or the quota limit that others have. `gluster volume add-brick` copies neither.
-import { memoize } from '../../../shared/lib/memoize.ts';
+
 import type { Brick } from '../../../shared/model/report/brick.ts';
 import { hasQuota } from '../../../shared/model/volume/volume.ts';
-import type { ClusterBrick, ClusterVolume } from './cluster.ts';
-import { collectSubvolumes } from './search-subvolumes.ts';
+import type { ClusterBrick, ClusterVolume, Subvolume } from './cluster.ts';
 import { listed } from './wording.ts';
 
 export interface MissingAttribute {
@@ -29,14 +28,15 @@ function findMissing(
 ): (whole: ClusterVolume) => MissingAttribute | null {
   const countOn = ({ seen, server, isUp }: ClusterBrick): number =>
     (isUp && server?.isFresh && seen?.hasVolumeId ? countOf(seen) : null) ?? unknown;
-  const countsOf = collectSubvolumes(({ bricks }) => {
+  const countIn = ({ bricks }: Subvolume): number => {
     const counts = bricks.map(countOn);
     return counts.includes(unknown) ? unknown : Math.max(...counts);
-  });
+  };
   return (whole) => {
     if (whole.subvolumes.length < 2) return null;
-    const counts = countsOf(whole);
-    const { most, lacking } = compare(counts);
+    const counts = whole.subvolumes.map(countIn);
+    const most = Math.max(...counts);
+    const lacking = counts.flatMap((count, at) => (count !== unknown && count < most ? at : []));
     if (lacking.length === 0) return null;
     const source = whole.subvolumes[counts.indexOf(most)]?.bricks.find((brick) => countOn(brick) === most);
     const where = `${lacking.length === 1 ? 'subvolume' : 'subvolumes'} ${listed(lacking.map((at) => `${at + 1}`))}`;
@@ -47,11 +47,3 @@ function findMissing(
 }
 
 const unknown = -1;
-
-const compare = memoize((counts: readonly number[]) => {
-  const most = Math.max(...counts);
-  return {
-    most,
-    lacking: counts.flatMap((count, at) => (count !== unknown && count < most ? at : [])),
-  };
-});

@@ -19,17 +19,6 @@ export interface SeenView {
   readonly slowness: number;
   /** By the probed server, including the agent's own. */
   readonly readings: ReadonlyMap<ServerName, SeenReading>;
-  /** The addresses in `readings`: the same object as in the view before, unless one has changed. Missing if never compared. */
-  readonly addresses?: Addresses;
-}
-
-/** The address of each probed server whose name resolves. */
-export type Addresses = ReadonlyMap<ServerName, string>;
-
-export function addressesIn(readings: SeenView['readings']): Addresses {
-  const addresses = new Map<ServerName, string>();
-  for (const { server, address } of readings.values()) if (address !== null) addresses.set(server, address);
-  return addresses;
 }
 
 /** Merges `view`, which arrived at `now`, into the known one; null if it is older. */
@@ -42,14 +31,5 @@ export function mergeView(before: SeenView | null, view: View, now: number): See
     const answeredAt = answeredAgoMs === null ? null : now - answeredAgoMs;
     readings.set(rest.server, { ...rest, probedAt: now - probedAgoMs, answeredAt });
   }
-  const found = addressesIn(readings);
-  const addresses =
-    before?.addresses !== undefined && isSame(found, before.addresses) ? before.addresses : found;
-  return { server, run, sequence, heardAt: now, roster, slowness, readings, addresses };
-}
-
-function isSame(one: Addresses, other: Addresses): boolean {
-  if (one.size !== other.size) return false;
-  for (const [server, address] of one) if (other.get(server) !== address) return false;
-  return true;
+  return { server, run, sequence, heardAt: now, roster, slowness, readings };
 }

@@ -1,8 +1,8 @@
 // The limit and the use of a share, from the quota of its directory on each brick.
-import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
+import { memoize } from '../../../shared/lib/memoize.ts';
 import type { BrickShare } from '../../../shared/model/report/brick.ts';
 import type { Share } from '../../../shared/model/share/share.ts';
-import { dataBricksPerSubvolume, hasQuota, type Volume } from '../../../shared/model/volume/volume.ts';
+import { dataBricksPerSubvolume, hasQuota } from '../../../shared/model/volume/volume.ts';
 import type { ClusterVolume } from './cluster.ts';
 
 export interface ShareUse {
@@ -26,18 +26,7 @@ export function sharesIn(shares: readonly Share[], volume: string): readonly Sha
 }
 
 /** The share `name` of the volume; null while no brick of a subvolume reports it. */
-export function shareUseOf(volume: ClusterVolume, name: string): ShareUse | null {
-  const known = usesIn(volume.subvolumes, volume.volume);
-  if (!known.has(name)) known.set(name, readUse(volume, name));
-  return known.get(name) ?? null;
-}
-
-/** Cached, because an activation asks several times for each share. */
-const usesIn = memoizeLast(
-  (_subvolumes: ClusterVolume['subvolumes'], _volume: Volume) => new Map<string, ShareUse | null>(),
-);
-
-function readUse({ volume, subvolumes }: ClusterVolume, name: string): ShareUse | null {
+export function shareUseOf({ volume, subvolumes }: ClusterVolume, name: string): ShareUse | null {
   if (!hasQuota(volume)) return { limitBytes: null, usedBytes: null };
   const sets = subvolumes.map(({ bricks }) =>
     bricks.flatMap(({ brick, seen }) => {

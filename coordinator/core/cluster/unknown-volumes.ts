@@ -3,7 +3,7 @@
 import { glusterdNeverRan } from '../../../shared/model/report/brick.ts';
 import { hasFailed } from '../../../shared/model/report/section.ts';
 import { bricksOf, type Cluster, type ClusterServer, serverNamed, volumeById } from './cluster.ts';
-import { collectReported, type ReportedServer } from './collect-reported.ts';
+import { membersAmong } from './members.ts';
 import { freshReportMs, type State } from './state.ts';
 import { describeUnread, hiddenVolumes } from './unread.ts';
 
@@ -39,12 +39,8 @@ export function isKnownToPeer({ servers, volumes }: Cluster, server: ClusterServ
 
 /** Whether a server that knows the volumes is online. Without one, no volume can be considered deleted. */
 export function isAnyGlusterdOnline(cluster: Cluster): boolean {
-  return onlineMembersAmong(cluster.servers).length > 0;
+  return membersAmong(cluster.servers).length > 0;
 }
-
-const onlineMembersAmong = collectReported(({ name, isFresh, gluster }: ReportedServer) =>
-  isFresh && gluster !== null ? name : null,
-);
 
 /** Whether the server called `name` is online and reports all peers and volumes of its pool, so that missing ones are gone. */
 export function listsWholePool(cluster: Cluster, name: string): boolean {

@@ -1,11 +1,9 @@
 // The geo-replication sessions of a volume, combined from the workers of its bricks. One worker of each subvolume copies its files.
 
-import { memoize } from '../../../shared/lib/memoize.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';
 import type { PeerUuid } from '../../../shared/model/names.ts';
 import type { BrickReplica, ReplicaCheck } from '../../../shared/model/report/replication.ts';
 import type { ClusterBrick, ClusterVolume, Subvolume } from './cluster.ts';
-import { collectSubvolumes } from './search-subvolumes.ts';
 
 /** From the best to the worst. `unknown`: no online server of a subvolume reports a worker. */
 export const replicaStates = [
@@ -48,8 +46,9 @@ type Part = VolumeReplica;
 
 /** Returns the sessions of the volume, sorted by their first brick. */
 export function replicasOf(volume: ClusterVolume): VolumeReplica[] {
-  const parts = partsIn(volume);
-  return targetsOf(parts).map((target) => {
+  const parts = volume.subvolumes.map(partsIn);
+  const targets = new Set(parts.flat().map(({ target }) => target));
+  return [...targets].map((target) => {
     // Every subvolume belongs to every session.
     const own = volume.subvolumes.map(
       (subvolume, index) => parts[index]?.find((part) => part.target === target) ?? partOf(subvolume, target),
@@ -72,18 +71,11 @@ export function replicasOf(volume: ClusterVolume): VolumeReplica[] {
   });
 }
 
-/** Shared by all subvolumes without a session. */
-const none: readonly Part[] = [];
-
-const targetsOf = memoize((parts: readonly (readonly Part[])[]): readonly string[] => [
-  ...new Set(parts.flat().map(({ target }) => target)),
-]);
-
-const partsIn = collectSubvolumes((subvolume): readonly Part[] => {
+function partsIn(subvolume: Subvolume): Part[] {
   const workers = subvolume.bricks.flatMap(workersOf);
-  if (workers.length === 0) return none;
+
   return [...new Set(workers.map(({ target }) => target))].map((target) => partOf(subvolume, target));
-});
+}
 
 function partOf({ bricks }: Subvolume, target: string): Part {
   const members = bricks.map((brick) => ({

@@ -3,14 +3,13 @@
 // one view and are processed once, and no objects, lists or sets are created for single reports.
 
 import { compareText } from '../../../shared/lib/compare-text.ts';
-import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
+import { memoize } from '../../../shared/lib/memoize.ts';
 import type { ServerName, VolumeId } from '../../../shared/model/names.ts';
 import type { Unread } from '../../../shared/model/report/gluster.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
 import type { ClusterServer, ClusterVolume } from './cluster.ts';
-import { allMembersAmong, type Member } from './members.ts';
+import { allMembersAmong, type Member, membersAmong } from './members.ts';
 import { findUnread } from './unread.ts';
-import { memoizeVolume } from './volume-cache.ts';
 
 export interface VolumeReport<Server = ClusterServer> {
   readonly server: Server;
@@ -35,14 +34,15 @@ export function freshReportsOf<Server extends Pick<ClusterServer, 'isFresh' | 'g
   });
 }
 
-/** The volume as online servers report it. A value that several servers share is listed once; cached. */
+/** The volume as online servers report it. A value that several servers share is listed once. */
 export function variantsOf(servers: readonly ClusterServer[], volume: Volume): readonly Volume[] {
-  return variantsAmong(volume, allMembersAmong(servers));
+  return variantsById(membersAmong(servers)).get(volume.id) ?? [];
 }
 
-const variantsAmong = memoizeVolume((volume: Volume, members: readonly Member[]) => [
-  ...new Set(freshReportsOf(members, volume).map((report) => report.volume)),
-]);
+const variantsById = memoize(
+  (members: readonly Member[]): ReadonlyMap<VolumeId, readonly Volume[]> =>
+    new Map(collectReports(groupPoolViews(members)).map(({ id, all }) => [id, [...new Set(all)]])),
+);
 
 /** One or more servers that share one list of volumes and are all online or all offline. */
 interface PoolView {
@@ -141,7 +141,7 @@ function newestReport({ all, online }: Reports): Volume {
   return unsupported === undefined ? newest : withUnsupported(newest, unsupported);
 }
 
-const withUnsupported = memoizeLast(
+const withUnsupported = memoize(
   (volume: Volume, unsupported: NonNullable<Volume['unsupported']>): Volume => ({ ...volume, unsupported }),
 );
 

@@ -1,11 +1,9 @@
 // The space of a volume from the values of its bricks: for each subvolume, for all together, and as a mount shows it.
 
-import { haveSameItems, memoize } from '../../../shared/lib/memoize.ts';
 import type { Space } from '../../../shared/model/plan/plan.ts';
 import { dataBricksPerSubvolume, type Volume } from '../../../shared/model/volume/volume.ts';
 import { unknownSpace } from './brick-space.ts';
 import type { ClusterBrick, ClusterVolume, MountedSpace, Subvolume } from './cluster.ts';
-import { collectSubvolumes } from './search-subvolumes.ts';
 import type { VolumeQuota } from './volume-quota.ts';
 
 /** The size is that of the smallest data member, the free space that of the fullest, each times the data bricks. */
@@ -36,12 +34,12 @@ function smallest(values: readonly (number | null)[]): number | null {
  * The share of free inodes on the subvolume's worst brick. Arbiters count too, as they have one inode per file. Null if no filesystem has a
  * fixed number of inodes.
  */
-export const freeInodesPercentOf = memoize(({ bricks }: Subvolume): number | null => {
+export function freeInodesPercentOf({ bricks }: Subvolume): number | null {
   const shares = bricks.flatMap(({ filesystem }) =>
     filesystem === null || filesystem.inodes === 0 ? [] : [(100 * filesystem.inodesFree) / filesystem.inodes],
   );
   return shares.length === 0 ? null : Math.min(...shares);
-});
+}
 
 /** The subvolume with the smallest free percentage, the first of several; null if any is unknown. */
 export function fullestOf(subvolumes: readonly Subvolume[]): Subvolume | null {
@@ -77,21 +75,19 @@ export function sumSpace(
  * `whole` by only those of its bricks whose space is known, for example while a server is offline. Unknown bricks can only reduce the free
  * space, so a subvolume that looks full is full.
  */
-export const knownPartOf = memoize((whole: ClusterVolume): ClusterVolume => {
-  const parts = knownParts(whole);
-  if (haveSameItems(parts, whole.subvolumes)) return whole;
+export function knownPartOf(whole: ClusterVolume): ClusterVolume {
+  const parts = whole.subvolumes.map((subvolume) =>
+    viewWithout(
+      subvolume,
+      dataBricksPerSubvolume(whole.volume),
+      ({ server, sizeBytes }) => server?.isFresh !== true || sizeBytes === null,
+    ),
+  );
+  if (parts.every((part, at) => part === whole.subvolumes[at])) return whole;
   const subvolumes = parts.filter(({ freePercent }) => freePercent !== null);
   const space = subvolumes.length === 0 ? null : spaceOf(whole.volume, subvolumes);
   return { ...whole, subvolumes, space, fullest: fullestOf(subvolumes) };
-});
-
-const knownParts = collectSubvolumes((subvolume, volume) =>
-  viewWithout(
-    subvolume,
-    dataBricksPerSubvolume(volume),
-    ({ server, sizeBytes }) => server?.isFresh !== true || sizeBytes === null,
-  ),
-);
+}
 
 /** A subvolume without its `missing` bricks; the same object if there are none. */
 function viewWithout(

@@ -4,7 +4,7 @@
 
 import { canonicalJson } from '../../../shared/lib/canonical-json.ts';
 import { compareText, sortedByText } from '../../../shared/lib/compare-text.ts';
-import { keepLast, memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
+import { memoize } from '../../../shared/lib/memoize.ts';
 import { type BundleContent, hashOfContent } from '../../../shared/model/configuration/bundle.ts';
 import type { ConfigurationState } from '../../../shared/model/configuration/configuration-state.ts';
 import type { ServerConfiguration } from '../../../shared/model/configuration/server-configuration.ts';
@@ -21,10 +21,9 @@ import { withDeclared } from '../../../shared/model/report/offered-slot.ts';
 import { seen } from '../../../shared/model/report/section.ts';
 import type { Share } from '../../../shared/model/share/share.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import { placesByName } from '../cluster/cluster-index.ts';
-import { keepEqual } from '../cluster/collect-changed.ts';
-import { collectReported, type ReportedServer } from '../cluster/collect-reported.ts';
+import { serverNamed } from '../cluster/cluster.ts';
 import { offeredDisks } from '../cluster/disk-supply.ts';
+import { stableList } from '../cluster/stable-list.ts';
 import type { State } from '../cluster/state.ts';
 import {
   charsOfMount,
@@ -111,17 +110,19 @@ export function wantedContents(view: Cluster, state: State): ReadonlyMap<ServerN
   const cluster = state.declaration?.cluster ?? nothingDeclared;
   const { declared } = compile(cluster);
   // Clients without an agent come and go by the thousand, and nothing can be pushed to them, so they are left out.
-  const former = undeclaredIn(state.configurations, declared).filter((name) => state.servers.has(name));
-  return contentsOf(cluster, mountableVolumes(view), state.shares, sameDisks(offeredDisks(state)), ...former);
+  const former = [...state.configurations.keys()].filter(
+    (name) => !declared.has(name) && state.servers.has(name),
+  );
+  return contentsOf(
+    cluster,
+    mountableVolumes(view),
+    state.shares,
+    stableList(offeredDisks(state)),
+    ...former,
+  );
 }
 
-const undeclaredIn = keepLast((configurations: State['configurations'], declared: ReadonlySetLike<string>) =>
-  [...configurations.keys()].filter((name) => !declared.has(name)),
-);
-
-const sameDisks = keepEqual<ProvidedDisk>();
-
-const contentsOf = memoizeLast(
+const contentsOf = memoize(
   (
     cluster: DeclaredCluster,
     volumes: MountableVolumes,
@@ -141,12 +142,11 @@ const contentsOf = memoizeLast(
 
 /** A few for each machine: for the current and the previous state of its volumes and disks. */
 const mostWithParts = 4_000;
-const withPartsOf = new WeakMap<Content, Map<string, Content>>();
+const variantsOf = memoize((_: Content) => new Map<string, Content>());
 
 /** The names of a thousand machines are hashed only once for all machines with the same `parts`. */
 function withParts(content: Content, parts: Partial<BundleContent>): Content {
-  const variants = withPartsOf.get(content) ?? new Map<string, Content>();
-  withPartsOf.set(content, variants);
+  const variants = variantsOf(content);
   const key = JSON.stringify(parts);
   const known = variants.get(key);
   if (known !== undefined) return known;
@@ -161,29 +161,13 @@ function withParts(content: Content, parts: Partial<BundleContent>): Content {
  * the one that the server has applied if that is newer, as after the coordinator's database was restored from a backup.
  */
 export function compileBundles(state: State, view: Cluster): readonly ServerConfiguration[] {
-  const contents = wantedContents(view, state);
-  if (contents.size === 0) return [];
-  return withGenerations(contents, state.configurations, placesByName(view.servers), appliedOn(view.servers));
+  return [...wantedContents(view, state)].map(([server, { hash }]) => {
+    const known = state.configurations.get(server);
+    const applied = seen(serverNamed(view, server)?.state.report.sections.configuration);
+    const generation = generationOf(hash, known, applied);
+    return known?.hash === hash && known.generation === generation ? known : { server, generation, hash };
+  });
 }
-
-/** One for each server, at its place. Undefined instead of null, which `collectReported` would drop. */
-const appliedOn = collectReported(
-  ({ report }: ReportedServer) => seen(report.sections.configuration) ?? undefined,
-);
-
-const withGenerations = memoizeLast(
-  (
-    contents: ReadonlyMap<ServerName, Content>,
-    before: State['configurations'],
-    places: ReadonlyMap<ServerName, number>,
-    applied: readonly (ConfigurationState | undefined)[],
-  ): readonly ServerConfiguration[] =>
-    [...contents].map(([server, { hash }]): ServerConfiguration => {
-      const known = before.get(server);
-      const generation = generationOf(hash, known, applied[places.get(server) ?? -1] ?? null);
-      return known?.hash === hash && known.generation === generation ? known : { server, generation, hash };
-    }),
-);
 
 function generationOf(
   hash: string,

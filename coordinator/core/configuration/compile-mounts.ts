@@ -4,7 +4,7 @@
 import { compareText } from '../../../shared/lib/compare-text.ts';
 import { counted } from '../../../shared/lib/counted.ts';
 import { misspeltFor } from '../../../shared/lib/did-you-mean.ts';
-import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
+import { memoize } from '../../../shared/lib/memoize.ts';
 import { type BundleMount, mostVolfileServers } from '../../../shared/model/configuration/bundle.ts';
 import { mountPointForS3 } from '../../../shared/model/configuration/s3-content.ts';
 import {
@@ -15,8 +15,8 @@ import {
 import { isServerName, type ServerName } from '../../../shared/model/names.ts';
 import { hasQuota, subvolumesOf, type Volume } from '../../../shared/model/volume/volume.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
-import { keepEqual } from '../cluster/collect-changed.ts';
-import { searchSubvolumes } from '../cluster/search-subvolumes.ts';
+import { bricksOf } from '../cluster/cluster.ts';
+import { stableList } from '../cluster/stable-list.ts';
 
 /** The size of a mount with nine servers of usual names and some options. */
 export const charsOfMount = 600;
@@ -46,38 +46,40 @@ export const unknownVolumes: MountableVolumes = { byName: new Map(), areKnown: f
 /** The volumes of `cluster`, by the last report of each. It is the same object until one of them changes. */
 export const mountableVolumes = memoize((cluster: Cluster): MountableVolumes => {
   const groups = Map.groupBy(cluster.volumes, ({ volume }) => volume.name);
-  const entries = sameEntries([...groups].map(([name, all]) => [name, describe(name, all)]));
+  const entries = stableList(
+    [...groups.values()].flatMap(([first, ...others]) =>
+      first === undefined ? [] : [entryOf(first.volume, others.length + 1, ...replacedHosts(first))],
+    ),
+  );
   return toMountable(entries, groups.size > 0 || cluster.servers.some(({ gluster }) => gluster !== null));
 });
 
 type Entry = readonly [name: string, volume: MountableVolume];
 
-const sameEntries = keepEqual<Entry>();
-const toMountable = memoizeLast((entries: readonly Entry[], areKnown: boolean) => ({
+const toMountable = memoize((entries: readonly Entry[], areKnown: boolean) => ({
   byName: new Map(entries),
   areKnown,
 }));
 
 /** The list of servers of a mount is separated by colons, so it cannot contain IPv6 addresses. The names of their servers replace them. */
-const replacedHosts = searchSubvolumes(({ bricks }) =>
-  bricks.flatMap(({ brick, server }) => (isServerName(brick.host) ? [] : (server?.name ?? []))),
-);
-
-const hostsOf = memoizeLast((volume: Volume, ...replaced: readonly ServerName[]): readonly ServerName[] => {
-  const hosts = subvolumesOf(volume).flatMap((bricks) => bricks.map(({ host }) => host));
-  return [...new Set([...hosts.filter(isServerName), ...replaced])].sort(compareText);
-});
-
-function describe(name: string, all: readonly ClusterVolume[]): MountableVolume {
-  const [first, ...others] = all;
-  if (first === undefined || others.length > 0)
-    return { servers: [], waits: `there are ${counted(all.length, 'volume')} called ${name}` };
-  const servers = hostsOf(first.volume, ...replacedHosts(first));
-  const allow = first.volume.options['auth.allow'];
-  const lacksQuota = !hasQuota(first.volume);
-  if (first.volume.status === 'started') return { servers, waits: null, allow, lacksQuota };
-  return { servers, waits: `the volume ${name} is not started`, allow };
+function replacedHosts(volume: ClusterVolume): ServerName[] {
+  return bricksOf(volume).flatMap(({ brick, server }) =>
+    isServerName(brick.host) ? [] : (server?.name ?? []),
+  );
 }
+
+/** `count` is the number of volumes with its name. */
+const entryOf = memoize((volume: Volume, count: number, ...replaced: readonly ServerName[]): Entry => {
+  const { name } = volume;
+  if (count > 1)
+    return [name, { servers: [], waits: `there are ${counted(count, 'volume')} called ${name}` }];
+  const hosts = subvolumesOf(volume).flatMap((bricks) => bricks.map(({ host }) => host));
+  const servers = [...new Set([...hosts.filter(isServerName), ...replaced])].sort(compareText);
+  const allow = volume.options['auth.allow'];
+  if (volume.status === 'started')
+    return [name, { servers, waits: null, allow, lacksQuota: !hasQuota(volume) }];
+  return [name, { servers, waits: `the volume ${name} is not started`, allow }];
+});
 
 /** The mounts of `machine`, sorted by mount point; undefined if none is declared for it. */
 export function compileMounts(
@@ -102,7 +104,7 @@ export function compileMounts(
 }
 
 const setOf = memoize((names: readonly string[]) => new Set(names));
-const namesByMachine = memoizeLast(
+const namesByMachine = memoize(
   (servers: readonly Machine[], clients: readonly Machine[]): ReadonlyMap<string, readonly ServerName[]> =>
     new Map([...servers, ...clients].map((machine) => [machine.name, namesOf(machine)])),
 );

@@ -2,14 +2,12 @@
 // counted as behind; its first report after its return shows its state.
 
 import { present } from '../../../shared/lib/assert.ts';
-import { memoize } from '../../../shared/lib/memoize.ts';
 import type { Bundle } from '../../../shared/model/configuration/bundle.ts';
 import type { ServerConfiguration } from '../../../shared/model/configuration/server-configuration.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { Report } from '../../../shared/model/report/report.ts';
 import { isWithoutRoot, seen } from '../../../shared/model/report/section.ts';
 import { type Cluster, serverNamed } from '../cluster/cluster.ts';
-import { collectReported, type ReportedServer } from '../cluster/collect-reported.ts';
 import type { State } from '../cluster/state.ts';
 import { wantedContents } from './compile-bundles.ts';
 
@@ -19,19 +17,12 @@ export function behindSince(
   configurations: readonly ServerConfiguration[],
   cluster: Cluster,
 ): Map<ServerName, number> {
-  const behind = configurations.length === 0 ? [] : behindAmong(cluster.servers, byServer(configurations));
-  return new Map(behind.map((server) => [server, before.get(server) ?? cluster.now]));
+  const behind = configurations.filter((wanted) => {
+    const server = serverNamed(cluster, wanted.server);
+    return server?.isFresh === true && !hasTaken(server.state.report, wanted);
+  });
+  return new Map(behind.map(({ server }) => [server, before.get(server) ?? cluster.now]));
 }
-
-const byServer = memoize(
-  (configurations: readonly ServerConfiguration[]) =>
-    new Map(configurations.map((each) => [each.server, each])),
-);
-
-const behindAmong = collectReported((server: ReportedServer, configurations: State['configurations']) => {
-  const wanted = configurations.get(server.name);
-  return server.isFresh && wanted !== undefined && !hasTaken(server.report, wanted) ? server.name : null;
-});
 
 /**
  * The bundles of the servers that are behind; empty if there are none. A server whose privileged process does not run cannot apply one,

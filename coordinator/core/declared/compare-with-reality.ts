@@ -2,7 +2,7 @@
 // machines that do not report, and pending changes in Gluster.
 
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
-import { memoizeLast } from '../../../shared/lib/memoize.ts';
+import { memoize } from '../../../shared/lib/memoize.ts';
 import {
   type DeclaredCluster,
   type Machine,
@@ -54,7 +54,7 @@ export function compareWithReality(
 }
 
 /** Cached for callers that ask about single machines as well as all of them. */
-const compared = memoizeLast((cluster: Cluster, state: State, findings: readonly Finding[]) => {
+const compared = memoize((cluster: Cluster, state: State, findings: readonly Finding[]) => {
   if (state.declaration === null) return [];
   const declared = state.declaration.cluster;
   const slots = new Set(placesIn(declared));

@@ -19,12 +19,10 @@ const leastStoreBytes = 64 * 1024 ** 2;
 const leastStoreInodes = 1_000;
 
 /** The filesystem of the store, which may not respond; null if it is not reported. */
-export const storeOf = memoize(
-  ({ state, filesystems }: ClusterServer): Filesystem | SilentFilesystem | null => {
-    const holder = reportedStore(state.report);
-    return filesystems.find(({ mountPoint }) => mountPoint === holder?.mountPoint) ?? holder;
-  },
-);
+export function storeOf({ state, filesystems }: ClusterServer): Filesystem | SilentFilesystem | null {
+  const holder = reportedStore(state.report);
+  return filesystems.find(({ mountPoint }) => mountPoint === holder?.mountPoint) ?? holder;
+}
 
 const reportedStore = memoize(({ sections }: Report): Filesystem | SilentFilesystem | null => {
   const holders = (seen(sections.filesystems) ?? []).filter(({ mountPoint }) =>

@@ -5,7 +5,6 @@ import type { FoundFiles } from '../../../shared/model/report/brick-walk.ts';
 import type { InterruptedMove } from '../../../shared/model/report/gluster.ts';
 import { isTaskActive, type Volume } from '../../../shared/model/volume/volume.ts';
 import { brickSpec, type ClusterBrick, type ClusterVolume, type Subvolume } from '../cluster/cluster.ts';
-import { searchSubvolumes } from '../cluster/search-subvolumes.ts';
 import { freshReportsOf } from '../cluster/volume-reports.ts';
 
 const advice = 'follow /usr/share/doc/mortar-cli/guide/half-moved-files.md on the coordinator host';
@@ -20,22 +19,26 @@ export function halfMovedOn(subvolume: Subvolume, volume: Volume): { spec: strin
   return [{ spec, sentence }];
 }
 
-const halfMovedIn = searchSubvolumes(halfMovedOn);
+function halfMovedIn({ volume, subvolumes }: ClusterVolume): ReturnType<typeof halfMovedOn> {
+  return subvolumes.flatMap((subvolume) => halfMovedOn(subvolume, volume));
+}
 
-const unsearchedIn = searchSubvolumes(({ bricks }, volume) =>
-  bricks.flatMap((member) => {
-    const move = interruptedMoveOf(member, volume);
-    if (move?.halfMoved !== null) return [];
-    const search = `a move was interrupted, and the search of ${brickSpec(member.brick)} for half-moved files`;
-    const isRunning = move.problem === null;
-    return {
-      isRunning,
-      sentence: isRunning
-        ? `${search} has not ended yet`
-        : `${search} has failed (${move.problem}): ${advice}`,
-    };
-  }),
-);
+function unsearchedIn({ volume, subvolumes }: ClusterVolume): { isRunning: boolean; sentence: string }[] {
+  return subvolumes.flatMap(({ bricks }) =>
+    bricks.flatMap((member) => {
+      const move = interruptedMoveOf(member, volume);
+      if (move?.halfMoved !== null) return [];
+      const search = `a move was interrupted, and the search of ${brickSpec(member.brick)} for half-moved files`;
+      const isRunning = move.problem === null;
+      return {
+        isRunning,
+        sentence: isRunning
+          ? `${search} has not ended yet`
+          : `${search} has failed (${move.problem}): ${advice}`,
+      };
+    }),
+  );
+}
 
 /** Why files of `volume` must be searched for or repaired before others move, in one sentence; null if they need not. */
 export function whyHalfMoved(volume: ClusterVolume): string | null {

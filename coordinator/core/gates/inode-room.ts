@@ -2,7 +2,6 @@
 // and the file then lacks that copy.
 
 import { counted } from '../../../shared/lib/counted.ts';
-import { memoize } from '../../../shared/lib/memoize.ts';
 import { estimateFiles } from '../../../shared/model/report/brick.ts';
 import { lacksInodes } from '../../../shared/model/report/filesystem.ts';
 import { brickSpec, type Subvolume } from '../cluster/cluster.ts';
@@ -55,6 +54,6 @@ function whyTooFew(
 }
 
 /** Includes directories, which do not move. 0 for agents that do not count. */
-const filesOn = memoize(({ bricks }: Receiver): number =>
-  Math.max(0, ...bricks.map(({ seen }) => estimateFiles(seen?.held ?? []))),
-);
+function filesOn({ bricks }: Receiver): number {
+  return Math.max(0, ...bricks.map(({ seen }) => estimateFiles(seen?.held ?? [])));
+}

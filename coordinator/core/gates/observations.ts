@@ -1,7 +1,7 @@
 // The observations that gates need from servers. Each one is checked for all relevant servers. If it is missing, a sentence says what is
 // missing and what an operator can do. For an offline server only the first observation reports that; the others skip it.
 import { normalizeAddress } from '../../../shared/lib/ip-address.ts';
-import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
+import { memoize } from '../../../shared/lib/memoize.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import { type NewBrick, placeOf } from '../../../shared/model/plan/goal.ts';
 import { isSilent } from '../../../shared/model/report/filesystem.ts';
@@ -146,14 +146,14 @@ function missingIn(hosts: Iterable<string>, resolved: ReadonlySet<string>): stri
   return [...hosts].filter((host) => !resolved.has(host) && normalizeAddress(host) === null);
 }
 
-const missingPeers = memoizeLast((peers: readonly Peer[], resolved: ReadonlySet<string>) =>
+const missingPeers = memoize((peers: readonly Peer[], resolved: ReadonlySet<string>) =>
   missingIn(
     peers.flatMap(({ hostNames }) => hostNames),
     resolved,
   ),
 );
 
-const missingHosts = memoizeLast((volumes: readonly Volume[], resolved: ReadonlySet<string>) =>
+const missingHosts = memoize((volumes: readonly Volume[], resolved: ReadonlySet<string>) =>
   missingIn(hostsOf(volumes), resolved),
 );
 

@@ -6,9 +6,8 @@ import type { DeclaredCluster } from '../../../shared/model/declared/declared-cl
 import { losesDataInRebalance } from '../../../shared/model/report/gluster.ts';
 import { isOptionOn, isSharded, type Volume } from '../../../shared/model/volume/volume.ts';
 import { hasDirectoryMounts } from '../clients/directory-mounts.ts';
-import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
+import type { Cluster, ClusterServer, ClusterVolume } from '../cluster/cluster.ts';
 import { asDeclared } from '../cluster/declared-options.ts';
-import { searchSubvolumes } from '../cluster/search-subvolumes.ts';
 import { listed } from '../cluster/wording.ts';
 import { closedOf, type GateName, type Gates, gateTable } from './gate-table.ts';
 import { whyHalfMoved } from './half-moved.ts';
@@ -98,13 +97,15 @@ function whyVersionUnsafe(volume: ClusterVolume): string | null {
   return `${listed(versions)}, and a full rebalance on 11.0 can delete files`;
 }
 
-const unsafeServersIn = searchSubvolumes(({ bricks }) =>
-  bricks.flatMap(({ server }) =>
-    server !== null && (server.gluster === null || losesDataInRebalance(server.gluster.version))
-      ? [server]
-      : [],
-  ),
-);
+function unsafeServersIn({ subvolumes }: ClusterVolume): ClusterServer[] {
+  return subvolumes.flatMap(({ bricks }) =>
+    bricks.flatMap(({ server }) =>
+      server !== null && (server.gluster === null || losesDataInRebalance(server.gluster.version))
+        ? [server]
+        : [],
+    ),
+  );
+}
 
 /**
  * Whether clients would not find some files of `volume` after files have moved. Each command that moves files marks the new layout of a

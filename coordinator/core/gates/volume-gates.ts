@@ -2,7 +2,6 @@
 // operator sees all obstacles at once. Unknown state closes a gate. The sentences contain no ages or counters, which would make a waiting
 // volume look busy.
 
-import { memoize } from '../../../shared/lib/memoize.ts';
 import { placeOf, slotPathOf } from '../../../shared/model/plan/goal.ts';
 import { seen } from '../../../shared/model/report/section.ts';
 import { isBlankDisk } from '../../../shared/model/report/slot.ts';
@@ -287,9 +286,9 @@ function observed({ bricks }: VolumeQuestion): ClusterBrick[] {
 }
 
 /** The unfinished removal of bricks, in one sentence, or null. */
-export const whyRemovalOpen = memoize(({ bricks }: Volume): string | null => {
+export function whyRemovalOpen({ bricks }: Volume): string | null {
   // Gluster accepts an add-brick in this state, and the leaving bricks would never get new files again.
   const leaving = bricks.filter(({ isLeaving }) => isLeaving === true);
   if (leaving.length === 0) return null;
   return `the removal of ${listed(leaving.map(brickSpec))} was started but neither committed nor stopped`;
-});
+}

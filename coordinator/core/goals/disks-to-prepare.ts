@@ -6,9 +6,8 @@ import type { VolumeName } from '../../../shared/model/names.ts';
 import { declaresAnother } from '../../../shared/model/report/disk.ts';
 import { hasFailed, seen } from '../../../shared/model/report/section.ts';
 import type { Slot } from '../../../shared/model/report/slot.ts';
-import { type Cluster, serverNamed } from '../cluster/cluster.ts';
+import { type Cluster, onlineServers, serverNamed } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
-import { collectReported, type ReportedServer } from '../cluster/collect-reported.ts';
 import type { State } from '../cluster/state.ts';
 import { lateDisks } from '../growth/choose-disks.ts';
 import type { PlanRequestOf } from '../plans/plan-request.ts';
@@ -27,7 +26,13 @@ interface DiskToPrepare {
  */
 export function disksToPrepare({ declaration }: State, cluster: Cluster): DiskToPrepare[] {
   const { servers = [], configuration } = declaration?.cluster ?? {};
-  const unprepared = new Set(withUnpreparedDisks(cluster.servers, configuration?.drift));
+  const unprepared = new Set(
+    onlineServers(cluster)
+      .filter(({ state }) =>
+        seen(state.report.sections.slots)?.some(({ disk }) => isUnprepared(disk, configuration?.drift)),
+      )
+      .map(({ name }) => name),
+  );
   return servers
     .filter(({ name }) => unprepared.has(name))
     .flatMap((machine) =>
@@ -45,10 +50,6 @@ export function disksToPrepare({ declaration }: State, cluster: Cluster): DiskTo
 }
 
 type Drift = DeclaredCluster['configuration']['drift'] | undefined;
-
-const withUnpreparedDisks = collectReported(({ name, isFresh, report }: ReportedServer, drift: Drift) =>
-  isFresh && seen(report.sections.slots)?.some(({ disk }) => isUnprepared(disk, drift)) ? name : null,
-);
 
 function isUnprepared(disk: Slot['disk'], drift: Drift): boolean {
   return (

@@ -1,13 +1,11 @@
 // Decides how the declared servers become one pool: which server probes the others, what prevents it, and the steps. Gluster offers only
 // probes: a member probes a new server, and probing a member by another name adds that name.
 
-import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
-import type { DeclaredCluster } from '../../../shared/model/declared/declared-cluster.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
+import type { Report } from '../../../shared/model/report/report.ts';
 import { seen } from '../../../shared/model/report/section.ts';
-import { type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
-import { collectReported, type ReportedServer } from '../cluster/collect-reported.ts';
+import { type Cluster, type ClusterServer, onlineServers, serverNamed } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { listed } from '../cluster/wording.ts';
 import { findClones } from '../pool/find-clones.ts';
@@ -44,22 +42,21 @@ export function poolToForm(state: State, cluster: Cluster): PoolToForm {
   };
 }
 
-/** The part of `poolToForm` that every activation needs; cached. */
-export function poolChanges(state: State, { servers }: Cluster): PoolChanges {
-  return changesAmong(onlineAmong(servers, membersToBe(state)));
+/** The part of `poolToForm` that every activation needs. */
+export function poolChanges(state: State, cluster: Cluster): PoolChanges {
+  const names = membersToBe(state);
+  const online = onlineServers(cluster).filter(({ name }) => names.has(name));
+  return changesAmong(
+    online.map(({ name, gluster, state: { report } }) => ({ name, gluster, isUnread: isUnread(report) })),
+  );
 }
-
-const onlineAmong = collectReported(
-  ({ name, isFresh, gluster, report }: ReportedServer, names: ReadonlySet<ServerName>) =>
-    isFresh && names.has(name) ? toPoolServer(gluster ?? report, name, gluster, isUnread(report)) : null,
-);
 
 interface OnlineServer extends PoolServer {
   readonly isUnread: boolean;
 }
 
 /** A glusterd that has never answered, does not hang and has no bricks is that of a new server. */
-function isUnread(report: ReportedServer['report']): boolean {
+function isUnread(report: Report): boolean {
   const { gluster } = report.sections;
   return (
     gluster.kind === 'failed' &&
@@ -68,20 +65,11 @@ function isUnread(report: ReportedServer['report']): boolean {
 }
 
 /** Bricks are reported without a running glusterd. */
-export function hasBricks({ sections }: ReportedServer['report']): boolean {
+export function hasBricks({ sections }: Report): boolean {
   return (seen(sections.bricks)?.length ?? 0) > 0;
 }
 
-/** Cached with its glusterd, or without one with its report. */
-const toPoolServer = memoizeLast(
-  (_cacheKey: object, name: ServerName, gluster: PoolServer['gluster'], isUnread: boolean): OnlineServer => ({
-    name,
-    gluster,
-    isUnread,
-  }),
-);
-
-const changesAmong = memoize((servers: readonly OnlineServer[]): PoolChanges => {
+function changesAmong(servers: readonly OnlineServer[]): PoolChanges {
   const first = firstOf(servers);
   if (first === undefined || servers.length < 2) return { obstacles: [], differences: [], steps: [] };
   const others = servers.filter((server) => server !== first);
@@ -117,7 +105,7 @@ const changesAmong = memoize((servers: readonly OnlineServer[]): PoolChanges => 
       ...renamed.map(({ by, of }) => probeStep(by, of)),
     ],
   };
-});
+}
 
 function namesOf(servers: readonly Pick<ClusterServer, 'name'>[]): ServerName[] {
   return servers.map(({ name }) => name);
@@ -131,13 +119,8 @@ function membersToBe({ declaration, plans }: State): ReadonlySet<ServerName> {
     const isNewer = Math.max(startedAt ?? 0, endedAt ?? 0) >= declaration.changedAt;
     return goal.kind === 'retire' && isGoing && isNewer ? [goal.server] : [];
   });
-  return serversExcept(declaration.cluster, ...retired);
+  return new Set(namesOf(declaration.cluster.servers)).difference(new Set(retired));
 }
-
-const serversExcept = memoizeLast(
-  ({ servers }: DeclaredCluster, ...retired: readonly ServerName[]): ReadonlySet<ServerName> =>
-    new Set(namesOf(servers).filter((name) => !retired.includes(name))),
-);
 
 /** The server that probes the others: from the largest existing pool, else the first with a glusterd, else the first. */
 function firstOf(servers: readonly PoolServer[]): PoolServer | undefined {

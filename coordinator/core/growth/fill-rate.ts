@@ -1,13 +1,12 @@
 // How fast a volume fills, and how long its space lasts, from the forecasts of its subvolumes. The subvolume that is full first triggers a
 // growth, but its size depends on the whole volume, because new files also go to the new bricks.
 
-import { memoizeLast } from '../../../shared/lib/memoize.ts';
+import { memoize } from '../../../shared/lib/memoize.ts';
 import { dayMs, hourMs } from '../../../shared/lib/time.ts';
 import type { Space } from '../../../shared/model/plan/plan.ts';
 import type { Policy } from '../../../shared/model/policy/policy.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
 import type { ClusterVolume, Subvolume } from '../cluster/cluster.ts';
-import { collectSubvolumes } from '../cluster/search-subvolumes.ts';
 import type { State } from '../cluster/state.ts';
 import { quotaKey, subvolumeKeyAt } from '../cluster/subvolume-key.ts';
 import { type History, noHistory } from '../forecast/fold-history.ts';
@@ -61,16 +60,13 @@ export function lastsForLeadTime(space: Space, policy: Policy, bytesPerDay: numb
   return time === null || policy.forecast === null || time > policy.forecast.leadTimeHours * hourMs;
 }
 
-function forecastsOf({ state, volume, policy }: VolumeFacts): ReturnType<typeof forecastsIn> {
-  return forecastsIn(volume, state.histories, (policy.forecast?.minHistoryHours ?? 24) * hourMs);
+function forecastsOf({ state, volume, policy }: VolumeFacts): { subvolume: Subvolume; forecast: Forecast }[] {
+  const minimumHistoryMs = (policy.forecast?.minHistoryHours ?? 24) * hourMs;
+  return volume.subvolumes.flatMap((subvolume) => {
+    const forecast = forecastSubvolume(state, volume.volume, subvolume, minimumHistoryMs);
+    return forecast === null ? [] : { subvolume, forecast };
+  });
 }
-
-const forecastsIn = collectSubvolumes(
-  (subvolume, volume, histories: State['histories'], minimumHistoryMs: number) => {
-    const forecast = forecastSubvolume({ histories }, volume, subvolume, minimumHistoryMs);
-    return forecast && { subvolume, forecast };
-  },
-);
 
 /**
  * The forecast for `subvolume`, with at least `minimumHistoryMs` of history. Null if its use is flat or shrinks, or if its history is too
@@ -89,7 +85,7 @@ export function forecastSubvolume(
 }
 
 /** Cached, because an activation asks several times for each subvolume. */
-const forecastOf = memoizeLast((history: History, sizeBytes: number, minimumHistoryMs: number) =>
+const forecastOf = memoize((history: History, sizeBytes: number, minimumHistoryMs: number) =>
   forecastFull(history, { sizeBytes, minimumHistoryMs }),
 );
 

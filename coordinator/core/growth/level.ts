@@ -5,7 +5,6 @@ import { formatBytes } from '../../../shared/lib/bytes.ts';
 import type { Policy } from '../../../shared/model/policy/policy.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { brickSpec, type ClusterVolume, type Subvolume } from '../cluster/cluster.ts';
-import { collectSubvolumes } from '../cluster/search-subvolumes.ts';
 import { freeInodesPercentOf, knownPartOf } from '../cluster/volume-space.ts';
 import { inPercent } from '../cluster/wording.ts';
 import { isFromClockAhead } from './past-growths.ts';
@@ -33,7 +32,7 @@ export interface Crossed {
 
 /** Compares the volume's fullest subvolume with the policy's threshold; if unknown, the sentence names the first unknown brick. */
 export function judgeLevel(volume: ClusterVolume, policy: Policy): Level {
-  const [sentence] = reasonsIn(volume);
+  const [sentence] = volume.subvolumes.flatMap((subvolume) => whyUnknown(subvolume, volume.volume) ?? []);
   if (sentence !== undefined) return { kind: 'unknown', sentence };
   const { fullest } = volume;
   if (fullest === null || fullest.freePercent === null) {
@@ -68,7 +67,7 @@ export function isEmergency(volume: ClusterVolume, level: Level, policy: Policy)
 
 /** The least free space of any subvolume, or its free inodes if these are fewer and below their threshold. */
 export function leastFreePercent(volume: ClusterVolume, policy: Policy): number {
-  const inodes = worstOf(shortOfInodes(volume, policy.level.freeInodesPercent));
+  const inodes = worstOf(shortages(volume, freeInodesPercentOf, policy.level.freeInodesPercent));
   return Math.min(volume.fullest?.freePercent ?? 100, inodes?.free ?? 100);
 }
 
@@ -97,7 +96,7 @@ function belowPercent({ fullest }: ClusterVolume, { level }: Policy): Crossed | 
 function belowBytes(volume: ClusterVolume, policy: Policy): Crossed | null {
   const least = policy.level.freeBytes;
   if (least === null) return null;
-  const worst = worstOf(shortOfBytes(volume, least));
+  const worst = worstOf(shortages(volume, ({ freeBytes }) => freeBytes, least));
   if (worst === undefined) return null;
   const words = `${formatBytes(worst.free)} free in subvolume ${worst.subvolume.index + 1}, below ${formatBytes(least)}`;
   return { kind: 'below', fullest: worst.subvolume, by: 'bytes', words };
@@ -105,7 +104,7 @@ function belowBytes(volume: ClusterVolume, policy: Policy): Crossed | null {
 
 function belowInodes(volume: ClusterVolume, policy: Policy): Crossed | null {
   const least = policy.level.freeInodesPercent;
-  const worst = worstOf(shortOfInodes(volume, least));
+  const worst = worstOf(shortages(volume, freeInodesPercentOf, least));
   if (worst === undefined) return null;
   const words = `${inPercent(worst.free)} of its inodes free in subvolume ${worst.subvolume.index + 1}, below ${least}%`;
   return { kind: 'below', fullest: worst.subvolume, by: 'inodes', words };
@@ -124,25 +123,22 @@ interface Shortage {
   readonly free: number;
 }
 
-function collectShortages(
+function shortages(
+  { subvolumes }: ClusterVolume,
   freeOf: (subvolume: Subvolume) => number | null,
-): (volume: ClusterVolume, least: number) => readonly Shortage[] {
-  return collectSubvolumes((subvolume, _volume, least: number) => {
+  least: number,
+): Shortage[] {
+  return subvolumes.flatMap((subvolume) => {
     const free = freeOf(subvolume);
-    return free === null || free >= least ? null : { subvolume, free };
+    return free === null || free >= least ? [] : { subvolume, free };
   });
 }
-
-const shortOfBytes = collectShortages(({ freeBytes }) => freeBytes);
-const shortOfInodes = collectShortages(freeInodesPercentOf);
 
 /** The first of several equal ones. */
 function worstOf(shortages: readonly Shortage[]): Shortage | undefined {
   const least = Math.min(...shortages.map(({ free }) => free));
   return shortages.find(({ free }) => free === least);
 }
-
-const reasonsIn = collectSubvolumes(whyUnknown);
 
 function whyUnknown(subvolume: Subvolume, volume: Volume): string | null {
   const why = whySizeUnknown(subvolume, volume);

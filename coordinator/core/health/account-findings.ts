@@ -1,7 +1,7 @@
 // Finds users that have different numbers on machines that mount the same files. Files store only the number of their owner.
 
 import { compareText } from '../../../shared/lib/compare-text.ts';
-import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
+import { memoize } from '../../../shared/lib/memoize.ts';
 import { mountPointForS3 } from '../../../shared/model/configuration/s3-content.ts';
 import type { Finding } from '../../../shared/model/findings/finding.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
@@ -11,7 +11,8 @@ import type { NfsMount } from '../../../shared/model/report/nfs-mount.ts';
 import { seen } from '../../../shared/model/report/section.ts';
 import { directoriesBehind, type ExportedShares, exportedShares } from '../clients/exported-shares.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import { collectReported, type ReportedServer } from '../cluster/collect-reported.ts';
+import { onlineServers } from '../cluster/cluster.ts';
+import { stableList } from '../cluster/stable-list.ts';
 import type { State } from '../cluster/state.ts';
 import { listed } from '../cluster/wording.ts';
 import { makeFinding } from './make-finding.ts';
@@ -34,17 +35,17 @@ export function accountFindings(
   state: Pick<State, 'declaration' | 'shares'>,
   cluster: Cluster,
 ): readonly Finding[] {
-  return findAmong(machinesOf(cluster.servers, exportedShares(state, cluster)));
+  const exported = exportedShares(state, cluster);
+  const machines = onlineServers(cluster).flatMap(({ name, state: { report } }) => {
+    const { accounts, mounts, nfsMounts } = report.sections;
+    const known = seen(accounts);
+    return known === null ? [] : machineOf(known, name, seen(mounts), seen(nfsMounts), exported);
+  });
+  return findAmong(stableList(machines));
 }
 
-const machinesOf = collectReported(({ name, isFresh, report }: ReportedServer, exported: ExportedShares) => {
-  const { accounts, mounts, nfsMounts } = report.sections;
-  const known = isFresh ? seen(accounts) : null;
-  return known && machineOf(known, name, seen(mounts), seen(nfsMounts), exported);
-});
-
 /** The same object until the accounts, the mounts or the exported shares change. */
-const machineOf = memoizeLast(
+const machineOf = memoize(
   (
     accounts: readonly Account[],
     name: ServerName,

@@ -9,28 +9,30 @@ import type { BrickWalk, TamperKind } from '../../../shared/model/report/brick-w
 import { seen as seenIn } from '../../../shared/model/report/section.ts';
 import type { Slot } from '../../../shared/model/report/slot.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
+import type { ClusterVolume } from '../cluster/cluster.ts';
 import { brickSpec, type ClusterBrick, type ClusterServer, type Subvolume } from '../cluster/cluster.ts';
-import { searchSubvolumes } from '../cluster/search-subvolumes.ts';
 import { halfMovedOn, interruptedMoveOf } from '../gates/half-moved.ts';
 import { lostQuorumFor } from '../pool/server-quorum.ts';
 import { makeFinding } from './make-finding.ts';
 import { findDivertedShards } from './option-findings.ts';
 import { setFindings } from './redundancy-findings.ts';
 
-export const subvolumeFindings = searchSubvolumes((subvolume, volume): Finding[] => [
-  ...subvolume.bricks.flatMap((member) => [
-    ...findDown(volume, member),
-    ...findDisk(volume, member),
-    ...findOnRoot(member),
-    ...findHiddenSpace(volume, member),
-    ...findTampering(volume, subvolume, member),
-    ...findCorruption(volume, member),
-    ...findFailedSearch(volume, member),
-  ]),
-  ...findHalfMoved(volume, subvolume),
-  ...findDivertedShards(volume, subvolume),
-  ...setFindings(volume, subvolume),
-]);
+export function subvolumeFindings({ volume, subvolumes }: ClusterVolume): Finding[] {
+  return subvolumes.flatMap((subvolume): Finding[] => [
+    ...subvolume.bricks.flatMap((member) => [
+      ...findDown(volume, member),
+      ...findDisk(volume, member),
+      ...findOnRoot(member),
+      ...findHiddenSpace(volume, member),
+      ...findTampering(volume, subvolume, member),
+      ...findCorruption(volume, member),
+      ...findFailedSearch(volume, member),
+    ]),
+    ...findHalfMoved(volume, subvolume),
+    ...findDivertedShards(volume, subvolume),
+    ...setFindings(volume, subvolume),
+  ]);
+}
 
 function findDown(volume: Volume, { brick, server, seen, isUp, isMissing }: ClusterBrick): Finding[] {
   // The bricks of a volume that was stopped or never started are down on purpose.

@@ -3,7 +3,7 @@
 
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import { normalizeAddress } from '../../../shared/lib/ip-address.ts';
-import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
+import { memoize } from '../../../shared/lib/memoize.ts';
 import { atTime } from '../../../shared/lib/time.ts';
 import type {
   ConfigurationState,
@@ -26,8 +26,7 @@ import type { Report } from '../../../shared/model/report/report.ts';
 import { seen } from '../../../shared/model/report/section.ts';
 import type { Share } from '../../../shared/model/share/share.ts';
 import { knownNames } from '../clients/volume-access.ts';
-import { type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
-import { collectReported, type ReportedServer } from '../cluster/collect-reported.ts';
+import { type Cluster, type ClusterServer, onlineServers, serverNamed } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { listed } from '../cluster/wording.ts';
 import { contentFor } from '../configuration/compile-bundles.ts';
@@ -53,9 +52,9 @@ export function configurationFindings(state: State, cluster: Cluster): Finding[]
       .flatMap((name) => serverNamed(cluster, name) ?? [])
       .filter(({ name, isFresh }) => isFresh && state.configurations.has(name));
   const gateways = new Set([declared.nfs?.gateways ?? [], declared.s3?.gateway ?? []].flat());
-  const reported = reportedAmong(cluster.servers, declared).filter(({ name }) =>
-    state.configurations.has(name),
-  );
+  const reported = onlineServers(cluster)
+    .filter(({ name }) => state.configurations.has(name))
+    .flatMap((server) => findInReport(server.state.report, declared) ?? []);
   const known = reported.some(({ missing }) => missing.length > 0)
     ? knownNames(declared, cluster)
     : new Map();
@@ -77,12 +76,8 @@ export function configurationFindings(state: State, cluster: Cluster): Finding[]
   ];
 }
 
-const reportedAmong = collectReported(({ isFresh, report }: ReportedServer, declared: DeclaredCluster) =>
-  isFresh ? findInReport(report, declared) : null,
-);
-
 /** The findings that follow from one report; null if there are none. */
-const findInReport = memoizeLast((report: Report, declared: DeclaredCluster) => {
+const findInReport = memoize((report: Report, declared: DeclaredCluster) => {
   const { server: name } = report;
   const said = seen(report.sections.configuration);
   if (said === null) return null;
@@ -246,7 +241,7 @@ function findMisled({ server, sections }: Report, hosts: HostsState, owners: Own
 }
 
 /** Cached, because each server resolves the names of all others. */
-const wrongAnswers = memoizeLast((answers: readonly NameResolution[], owners: Owners) =>
+const wrongAnswers = memoize((answers: readonly NameResolution[], owners: Owners) =>
   answers.flatMap((answer) => {
     const { name, addresses } = answer;
     const owner = owners.get(name);

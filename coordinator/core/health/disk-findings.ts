@@ -1,7 +1,6 @@
 // Findings about disks: the slots of online servers, and the filesystems of their bricks and of glusterd's own files.
 
 import { compareText, sortedByText } from '../../../shared/lib/compare-text.ts';
-import { memoize } from '../../../shared/lib/memoize.ts';
 import { isWithin } from '../../../shared/lib/mount-table.ts';
 import type { Finding } from '../../../shared/model/findings/finding.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
@@ -9,17 +8,9 @@ import { isSilent } from '../../../shared/model/report/filesystem.ts';
 import type { Report } from '../../../shared/model/report/report.ts';
 import { seen } from '../../../shared/model/report/section.ts';
 import type { Slot } from '../../../shared/model/report/slot.ts';
-import {
-  brickSpec,
-  bricksOf,
-  type Cluster,
-  type ClusterBrick,
-  type ClusterServer,
-} from '../cluster/cluster.ts';
-import { collectChanged } from '../cluster/collect-changed.ts';
-import { type ReportedServer, searchReported } from '../cluster/collect-reported.ts';
+import type { ClusterVolume } from '../cluster/cluster.ts';
+import { brickSpec, bricksOf, type Cluster, type ClusterBrick, onlineServers } from '../cluster/cluster.ts';
 import { offeredDisks } from '../cluster/disk-supply.ts';
-import { searchSubvolumes } from '../cluster/search-subvolumes.ts';
 import type { State } from '../cluster/state.ts';
 import { listBricks, listed } from '../cluster/wording.ts';
 import { describeFullStores, isStoreFull } from '../gates/glusterd-store.ts';
@@ -32,28 +23,25 @@ export function diskFindings(state: State, cluster: Cluster): Finding[] {
   const isAwaited = (server: ServerName, { path, problem }: RefusedSlot): boolean =>
     problem.code === 'disk-refused' &&
     provided.some((disk) => disk.server === server && disk.mountPoint === path);
+  const online = onlineServers(cluster);
   return [
-    ...withFullStore(cluster.servers).map((name) =>
-      makeFinding('store-full', name, describeFullStores([name])),
-    ),
+    ...online
+      .filter((server) => server.role === 'server' && isStoreFull(server))
+      .map(({ name }) => makeFinding('store-full', name, describeFullStores([name]))),
     ...findReadOnly(cluster.volumes.flatMap(readOnlyIn)),
-    ...refusedOn(cluster.servers)
-      .filter(({ name, slot }) => !isAwaited(name, slot))
-      .map(({ name, slot }) => describeRefused(cluster, name, slot)),
+    ...online.flatMap(({ name, state: { report } }) =>
+      refusedSlots(report)
+        .filter((slot) => !isAwaited(name, slot))
+        .map((slot) => describeRefused(cluster, name, slot)),
+    ),
   ];
 }
 
-const withFullStore = collectChanged((server: ClusterServer) =>
-  server.isFresh && server.role === 'server' && isStoreFull(server) ? server.name : null,
-);
-
-const refusedOn = searchReported(({ name, isFresh, report }: ReportedServer) =>
-  isFresh ? refusedSlots(report).map((slot) => ({ name, slot })) : [],
-);
-
-const readOnlyIn = searchSubvolumes(({ bricks }) =>
-  bricks.filter(({ server, filesystem }) => server?.isFresh === true && filesystem?.isReadOnly === true),
-);
+function readOnlyIn(volume: ClusterVolume): ClusterBrick[] {
+  return bricksOf(volume).filter(
+    ({ server, filesystem }) => server?.isFresh === true && filesystem?.isReadOnly === true,
+  );
+}
 
 /** If a disk has both problems, the remedy for hanging writes is the more useful one. */
 export function silentDiskFindings(report: Report): Finding[] {
@@ -113,9 +101,9 @@ function findReadOnly(readOnly: readonly ClusterBrick[]): Finding[] {
 
 type RefusedSlot = Slot & { readonly problem: NonNullable<Slot['problem']> };
 
-const refusedSlots = memoize(({ sections }: Report): readonly RefusedSlot[] =>
-  (seen(sections.slots) ?? []).filter((slot): slot is RefusedSlot => slot.problem !== null),
-);
+function refusedSlots({ sections }: Report): readonly RefusedSlot[] {
+  return (seen(sections.slots) ?? []).filter((slot): slot is RefusedSlot => slot.problem !== null);
+}
 
 function describeRefused(cluster: Cluster, server: ServerName, slot: RefusedSlot): Finding {
   const subject = `${server}:${slot.path}`;

@@ -1,9 +1,9 @@
 // Marks the findings that the maintenance of a server explains. They are listed but do not count as problems. Loss of access to files is
 // never expected, because the check before the outage has excluded it.
+
 import type { Finding, FindingCode } from '../../../shared/model/findings/finding.ts';
 import type { Maintenance } from '../../../shared/model/maintenance.ts';
-import { brickSpec, type Cluster } from '../cluster/cluster.ts';
-import { subvolumesOn } from '../cluster/search-subvolumes.ts';
+import { brickSpec, type Cluster, subvolumesOn } from '../cluster/cluster.ts';
 import { findingId } from './follow-findings.ts';
 
 /** About the server itself, while it is down or its services start. */

@@ -27,7 +27,7 @@ export function glusterFindings(state: State, cluster: Cluster): Finding[] {
   ];
 }
 
-const findVersions = memoize((members: readonly Member[]): readonly Finding[] => {
+function findVersions(members: readonly Member[]): readonly Finding[] {
   const known = members.filter(({ role }) => role === 'server');
   const byVersion = Map.groupBy(
     known,
@@ -47,7 +47,7 @@ const findVersions = memoize((members: readonly Member[]): readonly Finding[] =>
     findings.push(makeFinding('rebalance-unsafe', 'servers', sentence));
   }
   return findings;
-});
+}
 
 const findUnsafeQuotas = memoize((members: readonly Member[]): readonly Finding[] => {
   const names = new Set(members.flatMap(({ gluster }) => unsafeQuotasOn(gluster)));
@@ -55,8 +55,8 @@ const findUnsafeQuotas = memoize((members: readonly Member[]): readonly Finding[
   return names.size === 0 ? [] : [makeFinding('quotas-unsafe', 'servers', sentence)];
 });
 
-const findTlsProblems = memoize((members: readonly Member[]): readonly Finding[] =>
-  members.flatMap(({ name, gluster }) => {
+function findTlsProblems(members: readonly Member[]): readonly Finding[] {
+  return members.flatMap(({ name, gluster }) => {
     if (gluster.tlsProblems === undefined) return [];
     const inUse = gluster.tlsProblems.filter((problem) => usersOf(problem, gluster).length > 0);
     return [...Map.groupBy(inUse, ({ isUsable }) => isUsable)].map(([isUsable, alike]) => {
@@ -65,8 +65,8 @@ const findTlsProblems = memoize((members: readonly Member[]): readonly Finding[]
       const sentence = `new TLS connections to ${users} on ${name} ${isUsable ? 'will fail' : 'fail'}: ${reasons}`;
       return makeFinding(isUsable ? 'tls-expires' : 'tls-unusable', name, sentence, { SERVER: name });
     });
-  }),
-);
+  });
+}
 
 /** What needs the files on this server. A volume without a brick there does not. */
 function usersOf(problem: TlsProblem, { uuid, volumes }: Gluster): string[] {
@@ -127,8 +127,8 @@ const withTaskProblems = memoize((volumes: readonly Volume[]) =>
   volumes.filter(({ rebalance }) => taskProblems.some(({ flag }) => rebalance[flag])),
 );
 
-const findStuckTasks = memoize((members: readonly Member[]): readonly Finding[] =>
-  taskProblems.flatMap(({ code, flag, describe }) => {
+function findStuckTasks(members: readonly Member[]): readonly Finding[] {
+  return taskProblems.flatMap(({ code, flag, describe }) => {
     const stuck = members.flatMap(({ name, gluster }) =>
       withTaskProblems(gluster.volumes)
         .filter(({ rebalance }) => rebalance[flag])
@@ -138,8 +138,8 @@ const findStuckTasks = memoize((members: readonly Member[]): readonly Finding[] 
       const sentence = `a rebalance or removal of ${volume} ${describe(listNames(servers))}`;
       return makeFinding(code, volume, sentence, { SERVER: servers[0]?.name });
     });
-  }),
-);
+  });
+}
 
 function findHiddenFiles(cluster: Cluster, members: readonly Member[]): Finding[] {
   const moved = withMovedFiles(members);

@@ -2,19 +2,17 @@
 // They only inform: no change depends on them alone.
 
 import { normalizeAddress } from '../../../shared/lib/ip-address.ts';
-import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
 import { machinesOf } from '../../../shared/model/declared/declared-cluster.ts';
 import type { Finding } from '../../../shared/model/findings/finding.ts';
 import type { FirewallBlock } from '../../../shared/model/report/firewall.ts';
-import type { NameResolution } from '../../../shared/model/report/network.ts';
 import { seen } from '../../../shared/model/report/section.ts';
-import { type Cluster, serverNamed } from '../cluster/cluster.ts';
-import { collectReported, type ReportedServer } from '../cluster/collect-reported.ts';
+import { type Cluster, onlineServers, serverNamed } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { listed } from '../cluster/wording.ts';
 import { describeBlock } from '../pool/mesh/blocking-rules.ts';
 import { concludeMesh } from '../pool/mesh/conclude-mesh.ts';
-import { findNameProblems, type NameProblem } from '../pool/name-problems.ts';
+import { findNameProblems } from '../pool/name-problems.ts';
+import { answersByName } from '../pool/resolved-names.ts';
 import { makeFinding } from './make-finding.ts';
 
 /**
@@ -42,11 +40,8 @@ export function withMesh(findings: readonly Finding[], cluster: Cluster): Findin
 }
 
 export function nameFindings(cluster: Cluster): Finding[] {
-  return findNameProblems(cluster).map(toFinding);
+  return findNameProblems(cluster).map(({ code, name, sentence }) => makeFinding(code, name, sentence));
 }
-
-/** Cached, because one server without DNS has a problem for each name. */
-const toFinding = memoize(({ code, name, sentence }: NameProblem) => makeFinding(code, name, sentence));
 
 /** The maximum number of rules in a sentence; the report has all of them. */
 const mostNamed = 3;
@@ -56,9 +51,12 @@ const mostNamed = 3;
  * connection is blocked.
  */
 export function firewallFindings(state: State, cluster: Cluster): Finding[] {
-  const dropping = withCertainBlocks(cluster.servers);
+  const dropping = onlineServers(cluster).flatMap(({ name, state: { report } }) => {
+    const certain = seen(report.sections.firewall)?.blocks.filter(({ isCertain }) => isCertain) ?? [];
+    return certain.length === 0 ? [] : { name, certain };
+  });
   if (dropping.length === 0) return [];
-  const names = namesByAddress(ownAnswers(cluster.servers), state.declaration);
+  const names = namesByAddress(cluster, state.declaration);
   return dropping.map(({ name, certain }) => {
     const words = certain
       .slice(0, mostNamed)
@@ -68,12 +66,6 @@ export function firewallFindings(state: State, cluster: Cluster): Finding[] {
     return makeFinding('firewall-drops', name, sentence);
   });
 }
-
-const withCertainBlocks = collectReported(({ name, isFresh, report }: ReportedServer) => {
-  const blocks = isFresh ? seen(report.sections.firewall)?.blocks : undefined;
-  const certain = blocks?.filter(({ isCertain }) => isCertain) ?? [];
-  return certain.length === 0 ? null : { name, certain };
-});
 
 function describeTraffic({ way, ports, peers }: FirewallBlock, names: ReadonlyMap<string, string>): string {
   const to = `port${ports.length === 1 ? '' : 's'} ${listed(ports.map(String))}`;
@@ -88,16 +80,16 @@ function describeTraffic({ way, ports, peers }: FirewallBlock, names: ReadonlyMa
   }
 }
 
-const ownAnswers = collectReported(
-  ({ name, report }) => seen(report.sections.names)?.find((answer) => answer.name === name) ?? null,
-);
-
-const namesByAddress = memoizeLast(
-  (own: readonly NameResolution[], declaration: State['declaration']): ReadonlyMap<string, string> => {
-    const resolved = own.flatMap(({ name, addresses }) => addresses.map((address) => ({ name, address })));
-    const declared = declaration === null ? [] : machinesOf(declaration.cluster);
-    return new Map(
-      [...resolved, ...declared].map(({ name, address }) => [normalizeAddress(address) ?? address, name]),
-    );
-  },
-);
+function namesByAddress(
+  { servers }: Cluster,
+  declaration: State['declaration'],
+): ReadonlyMap<string, string> {
+  const own = servers.flatMap(
+    ({ name, state }) => answersByName(seen(state.report.sections.names) ?? []).get(name) ?? [],
+  );
+  const resolved = own.flatMap(({ name, addresses }) => addresses.map((address) => ({ name, address })));
+  const declared = declaration === null ? [] : machinesOf(declaration.cluster);
+  return new Map(
+    [...resolved, ...declared].map(({ name, address }) => [normalizeAddress(address) ?? address, name]),
+  );
+}

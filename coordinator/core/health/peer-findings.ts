@@ -1,7 +1,7 @@
 // Findings about members of a pool: those that other glusterds do not see as connected, those with a wrong or copied identity, those that
 // were removed, and those without an agent.
 import { compareText } from '../../../shared/lib/compare-text.ts';
-import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
+import { memoize } from '../../../shared/lib/memoize.ts';
 import type { Finding } from '../../../shared/model/findings/finding.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import { type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
@@ -40,7 +40,7 @@ export const findDoubtedPeers = memoize(({ servers }: Cluster) =>
   doubtedAmong(allMembersAmong(servers), doubtingMembers(membersAmong(servers)), unclaimedPeers(servers)),
 );
 
-const doubtedAmong = memoizeLast(
+const doubtedAmong = memoize(
   (
     members: readonly Member[],
     doubting: readonly Member[],
@@ -75,16 +75,18 @@ const doubtingMembers = memoize((members: readonly Member[]): readonly Member[] 
 });
 
 /** One finding for each peer, with all observers. This also shows connections that are blocked in one direction. */
-const findDisconnectedPeers = memoizeLast(
-  (peers: ReadonlyMap<string, DoubtedPeer>, mixed: ReadonlySet<string>): readonly Finding[] =>
-    [...peers.values()].map(({ name, observers, states, kind }) => {
-      const sentence = describePeerState(observers, name, listed(states));
-      if (kind === 'disconnected') return makeFinding('peer-disconnected', name, sentence);
-      const as = kind === 'rejected' && mixed.has(name) ? 'mixed-pool' : kind;
-      const details = { as, SERVER: name, PEERS: listed(observers) };
-      return makeFinding('peer-disconnected', name, `${sentence}, although they are connected`, details);
-    }),
-);
+function findDisconnectedPeers(
+  peers: ReadonlyMap<string, DoubtedPeer>,
+  mixed: ReadonlySet<string>,
+): readonly Finding[] {
+  return [...peers.values()].map(({ name, observers, states, kind }) => {
+    const sentence = describePeerState(observers, name, listed(states));
+    if (kind === 'disconnected') return makeFinding('peer-disconnected', name, sentence);
+    const as = kind === 'rejected' && mixed.has(name) ? 'mixed-pool' : kind;
+    const details = { as, SERVER: name, PEERS: listed(observers) };
+    return makeFinding('peer-disconnected', name, `${sentence}, although they are connected`, details);
+  });
+}
 
 /** Its bricks and its membership belong to the previous identity. */
 function findChangedIdentities({ servers }: Cluster): Finding[] {
@@ -123,7 +125,7 @@ function findLostPeers({ name, gluster }: Member, members: readonly Member[]): F
 }
 
 /** Only connected peers; others have a different finding. */
-const findPeersWithoutAgent = memoizeLast(
+const findPeersWithoutAgent = memoize(
   (members: readonly Member[], unclaimed: UnclaimedPeers): readonly Finding[] =>
     [...unclaimed].flatMap(([uuid, server]) => {
       if (server !== null || members.some(({ gluster }) => doubtsOf(gluster).has(uuid))) return [];

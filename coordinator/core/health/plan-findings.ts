@@ -1,5 +1,4 @@
 // Findings about plans: the last plan of a volume failed recently, a plan is stuck, a freeze blocks all plans, or too many proposals wait.
-import { memoize } from '../../../shared/lib/memoize.ts';
 import { atTime, dayMs, minuteMs } from '../../../shared/lib/time.ts';
 import type { Finding } from '../../../shared/model/findings/finding.ts';
 import { includesBrick } from '../../../shared/model/plan/goal.ts';
@@ -117,12 +116,11 @@ function findFailed(
   return [makeFinding('plan-failed', volume.name, sentence, { as, PLAN: last.plan.id })];
 }
 
-const lastFinished = memoize(
-  (records: readonly PlanRecord[]): PlanRecord | undefined =>
-    records
-      .filter(({ status }) => status === 'done' || status === 'failed')
-      .sort((a, b) => (b.endedAt ?? 0) - (a.endedAt ?? 0))[0],
-);
+function lastFinished(records: readonly PlanRecord[]): PlanRecord | undefined {
+  return records
+    .filter(({ status }) => status === 'done' || status === 'failed')
+    .sort((a, b) => (b.endedAt ?? 0) - (a.endedAt ?? 0))[0];
+}
 
 /** Whether the policy has started the plan to add bricks, and `volume` has none of them. */
 function isWithoutEffect({ plan, approvedBy }: PlanRecord, volume: Volume): boolean {

@@ -4,7 +4,6 @@ import type { Finding } from '../../../shared/model/findings/finding.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { isHanging } from '../cluster/brick-port.ts';
 import { brickSpec, type Cluster, type ClusterVolume, type Subvolume } from '../cluster/cluster.ts';
-import { searchSubvolumes } from '../cluster/search-subvolumes.ts';
 import type { State } from '../cluster/state.ts';
 import { listBricks } from '../cluster/wording.ts';
 import { describeUnknownBacklog, healBacklog } from '../gates/heal-backlog.ts';
@@ -82,7 +81,9 @@ function findTogether(volume: Volume, { index, bricks }: Subvolume): Finding[] {
 function findHeals(state: State, cluster: Cluster, whole: ClusterVolume): Finding[] {
   const { volume } = whole;
   if (volume.kind === 'distribute') return [];
-  const waiting = backlogIn(whole);
+  const waiting = whole.subvolumes
+    .filter(({ bricks }) => bricks.every(({ isUp }) => isUp === true))
+    .flatMap(({ bricks }) => healBacklog(volume.kind, bricks));
   if (waiting.length === 0 || (hasAdvancingPlan(state, cluster, volume) && !isHealingOff(volume))) return [];
   const ofKind = volume.kind === 'disperse' ? 'dispersed' : undefined;
   const as = isHealingOff(volume) ? 'disabled' : ofKind;
@@ -92,10 +93,6 @@ function findHeals(state: State, cluster: Cluster, whole: ClusterVolume): Findin
     }),
   ];
 }
-
-const backlogIn = searchSubvolumes(({ bricks }, { kind }) =>
-  bricks.every(({ isUp }) => isUp === true) ? healBacklog(kind, bricks) : [],
-);
 
 /** A brick whose attributes cannot be read either has another problem than its index. */
 function findUnknownHeals({ name, kind }: Volume, { bricks }: Subvolume): Finding[] {

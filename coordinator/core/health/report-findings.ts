@@ -2,7 +2,7 @@
 // almost never any.
 
 import { counted } from '../../../shared/lib/counted.ts';
-import { memoizeLast } from '../../../shared/lib/memoize.ts';
+import { memoize } from '../../../shared/lib/memoize.ts';
 import { atTime } from '../../../shared/lib/time.ts';
 import type { Finding } from '../../../shared/model/findings/finding.ts';
 import type { Dropped } from '../../../shared/model/report/dropped.ts';
@@ -10,7 +10,7 @@ import { type Report, type SectionName, sectionValues } from '../../../shared/mo
 import { isWithoutRoot, seen } from '../../../shared/model/report/section.ts';
 import { servedQuotasOn } from '../../../shared/model/volume/quota-daemon.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import { type ReportedServer, searchReported } from '../cluster/collect-reported.ts';
+import { onlineServers } from '../cluster/cluster.ts';
 import type { Role } from '../cluster/role.ts';
 import { listed } from '../cluster/wording.ts';
 import { freePortsIn } from '../pool/free-ports.ts';
@@ -18,15 +18,11 @@ import { silentDiskFindings } from './disk-findings.ts';
 import { makeFinding } from './make-finding.ts';
 import { mountFindings } from './mount-findings.ts';
 
-export function reportFindings({ servers }: Cluster): Finding[] {
-  return findInReports(servers);
+export function reportFindings(cluster: Cluster): Finding[] {
+  return onlineServers(cluster).flatMap(({ state, role }) => findIn(state.report, role));
 }
 
-const findInReports = searchReported(({ isFresh, report, role }: ReportedServer) =>
-  isFresh ? findIn(report, role) : [],
-);
-
-const findIn = memoizeLast((report: Report, role: Role): readonly Finding[] => [
+const findIn = memoize((report: Report, role: Role): readonly Finding[] => [
   ...findFailedSections(report, role),
   ...silentDiskFindings(report),
   ...mountFindings(report),

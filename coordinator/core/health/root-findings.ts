@@ -1,8 +1,9 @@
 // Findings about the root directory of a volume, whose permissions and quota GlusterFS can lose when bricks are added.
+
 import type { Finding } from '../../../shared/model/findings/finding.ts';
 import type { ClusterVolume } from '../cluster/cluster.ts';
+import { bricksOf } from '../cluster/cluster.ts';
 import { missingAcl, missingQuota } from '../cluster/root-attributes.ts';
-import { collectSubvolumes } from '../cluster/search-subvolumes.ts';
 import { makeFinding } from './make-finding.ts';
 
 export function rootFindings(volume: ClusterVolume): Finding[] {
@@ -10,15 +11,12 @@ export function rootFindings(volume: ClusterVolume): Finding[] {
 }
 
 function findLocked(whole: ClusterVolume): Finding[] {
-  if (lockedSubvolumes(whole).length === 0) return [];
+  if (!bricksOf(whole).some(({ seen, server, isUp }) => seen?.isRootLocked && isUp && server?.isFresh))
+    return [];
   const { name } = whole.volume;
   const sentence = `the root directory of ${name} has mode 000, so only root can use the volume`;
   return [makeFinding('root-locked', name, sentence)];
 }
-
-const lockedSubvolumes = collectSubvolumes(({ index, bricks }) =>
-  bricks.some(({ seen, server, isUp }) => seen?.isRootLocked && isUp && server?.isFresh) ? index : null,
-);
 
 function findMissingAcl(whole: ClusterVolume): Finding[] {
   const missing = missingAcl(whole);

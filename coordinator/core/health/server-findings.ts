@@ -6,8 +6,7 @@ import { version } from '../../../shared/lib/version.ts';
 import type { Finding } from '../../../shared/model/findings/finding.ts';
 import { mostRosterServers } from '../../../shared/model/mesh/roster.ts';
 import type { Cluster, ClusterServer } from '../cluster/cluster.ts';
-import { collectChanged } from '../cluster/collect-changed.ts';
-import { collectReported, type ReportedServer } from '../cluster/collect-reported.ts';
+import { onlineServers } from '../cluster/cluster.ts';
 import { lateBy } from '../cluster/server-clock.ts';
 import { freshBeatMs, freshReportMs, returnWindowMs, type State } from '../cluster/state.ts';
 import { listNames } from '../cluster/wording.ts';
@@ -16,7 +15,9 @@ import { droppedFinding } from './report-findings.ts';
 
 export function serverFindings(state: State, cluster: Cluster): Finding[] {
   return [
-    ...offlineAmong(cluster.servers).flatMap((server) => findSilence(server, cluster.now)),
+    ...cluster.servers
+      .filter(({ isFresh }) => !isFresh)
+      .flatMap((server) => findSilence(server, cluster.now)),
     ...findOtherVersions(cluster),
     ...findWrongClocks(cluster),
     ...findUnwatched(cluster),
@@ -24,8 +25,6 @@ export function serverFindings(state: State, cluster: Cluster): Finding[] {
     ...state.dropped.map((dropped) => droppedFinding(null, dropped)),
   ];
 }
-
-const offlineAmong = collectChanged((server: ClusterServer) => (server.isFresh ? null : server));
 
 function findSilence(server: ClusterServer, now: number): Finding[] {
   const { name, state } = server;
@@ -55,13 +54,10 @@ function findClonedAgents({ returnedRuns }: State, now: number): Finding[] {
   });
 }
 
-const withOtherVersion = collectReported((server: ReportedServer) =>
-  server.isFresh && server.report.agentVersion !== version ? server : null,
-);
-
 /** One finding for each other version, with all its servers: an update proceeds from server to server. */
 function findOtherVersions(cluster: Cluster): Finding[] {
-  const byVersion = Map.groupBy(withOtherVersion(cluster.servers), ({ report }) => report.agentVersion);
+  const others = onlineServers(cluster).filter(({ state }) => state.report.agentVersion !== version);
+  const byVersion = Map.groupBy(others, ({ state }) => state.report.agentVersion);
   return [...byVersion].map(([other, servers]) => {
     const sentence = `Mortar ${other} runs on ${listNames(servers)}, but ${version} on the coordinator host`;
     return makeFinding('versions-differ', other, sentence);
@@ -73,14 +69,8 @@ function findOtherVersions(cluster: Cluster): Finding[] {
  */
 const wrongMs = 1_000;
 
-const withDoubtfulClock = collectChanged((server: ClusterServer) =>
-  server.isFresh && Math.abs(lateBy(server.state)) >= wrongMs / 2 ? server : null,
-);
-
 /** One finding for each machine whose clock differs from most others. No clock is trusted by default, not even the coordinator's. */
 function findWrongClocks({ servers }: Cluster): Finding[] {
-  // Nearly always, all clocks are too close to the coordinator's to differ from each other.
-  if (withDoubtfulClock(servers).length === 0) return [];
   const fresh = servers.filter(({ isFresh }) => isFresh);
   const heard = fresh.map(({ name, state }) => ({ name, where: name, lateMs: lateBy(state) }));
   const clocks = [{ name: 'coordinator', where: 'the coordinator host', lateMs: 0 }, ...heard];
@@ -94,12 +84,8 @@ function findWrongClocks({ servers }: Cluster): Finding[] {
   });
 }
 
-const storageServersAmong = collectReported(({ name, role }: ReportedServer) =>
-  role === 'server' ? name : null,
-);
-
 function findUnwatched({ servers }: Cluster): Finding[] {
-  const { length } = storageServersAmong(servers);
+  const { length } = servers.filter(({ role }) => role === 'server');
   if (length <= mostRosterServers) return [];
   const sentence = `${length} servers are known, and agents monitor at most ${mostRosterServers} of them`;
   return [makeFinding('partly-seen', 'servers', sentence)];

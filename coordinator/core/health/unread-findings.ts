@@ -1,8 +1,7 @@
 // Findings about parts of Gluster's state that could not be read, or only from the fallback source. All other parts stay visible.
-import { memoize } from '../../../shared/lib/memoize.ts';
 import type { Finding } from '../../../shared/model/findings/finding.ts';
 import type { Cluster, ClusterServer } from '../cluster/cluster.ts';
-import { type Member, membersAmong } from '../cluster/members.ts';
+import { membersAmong } from '../cluster/members.ts';
 import { describeUnread, halfAddedOn, type UnreadEntry, unreadOn } from '../cluster/unread.ts';
 import { listed } from '../cluster/wording.ts';
 import { inMixedPools } from '../pool/mixed-versions.ts';
@@ -10,7 +9,6 @@ import { makeFinding } from './make-finding.ts';
 
 export function unreadFindings(cluster: Cluster): Finding[] {
   const { servers } = cluster;
-  if (!isPartlyRead(membersAmong(servers))) return [];
   const halfAdded = Map.groupBy(halfAddedOn(servers), ({ entry }) => entry.id);
   const unread = unreadOn(servers, 'volume').filter(({ entry }) => !halfAdded.has(entry.id));
   return [
@@ -20,10 +18,6 @@ export function unreadFindings(cluster: Cluster): Finding[] {
     ...findFailingGetState(servers.filter(({ isFresh }) => isFresh)),
   ];
 }
-
-const isPartlyRead = memoize((members: readonly Member[]): boolean =>
-  members.some(({ gluster }) => gluster.unread !== undefined || gluster.stateProblem !== undefined),
-);
 
 /** `entries` are about one volume. Its new bricks can only stay if every server lists them. */
 function findHalfAdded(entries: readonly UnreadEntry[], { servers, volumes }: Cluster): Finding[] {

@@ -2,7 +2,7 @@
 
 import { counted } from '../../../shared/lib/counted.ts';
 import { sha256Hex } from '../../../shared/lib/hash.ts';
-import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
+import { memoize } from '../../../shared/lib/memoize.ts';
 import type { Finding } from '../../../shared/model/findings/finding.ts';
 import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
 import { unattendedMoves } from '../../../shared/model/policy/unattended-moves.ts';
@@ -20,7 +20,6 @@ import { type Member, membersAmong } from '../cluster/members.ts';
 import { openPlansFor } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';
 import { findUnread, whyHalfAdded } from '../cluster/unread.ts';
-import { memoizeVolume } from '../cluster/volume-cache.ts';
 import { freshReportsOf } from '../cluster/volume-reports.ts';
 import { listed } from '../cluster/wording.ts';
 import { whyUnsupported } from '../gates/unsupported-volume.ts';
@@ -104,32 +103,30 @@ function findDivergence(state: State, cluster: Cluster, seen: ClusterVolume): re
   );
 }
 
-const describeDivergence = memoizeVolume(
-  (
-    volume: Volume,
-    members: readonly Member[],
-    without: readonly string[],
-    mixed: ReadonlySet<string>,
-  ): readonly Finding[] => {
-    const reports = freshReportsOf(members, volume);
-    if (reports.length === 0) return [];
-    const versions = reports.map(
-      ({ server, volume: { bricks, version, checksum } }) =>
-        `${server.name} has ${counted(bricks.length, 'brick')}, version ${version ?? 'unknown'}, checksum ${checksum ?? 'unknown'}`,
-    );
-    const all = [...versions, ...without.map((name) => `${name} does not have it`)];
-    const sentence = `the servers have different configurations of ${volume.name}: ${listed(all, 8)}`;
-    if (reports.some(({ server }) => mixed.has(server.name)))
-      return [makeFinding('volume-diverged', volume.name, sentence, { as: 'mixed-pool' })];
-    const differing = oddOneOf([
-      ...reports.map((report) => [report.server.name, generationOf(report.volume)] as const),
-      ...without.map((name) => [name, ''] as const),
-    ]);
-    if (differing === null) return [makeFinding('volume-diverged', volume.name, sentence)];
-    const as = without.some((name) => name === differing) ? 'one-lacks-it' : 'one-differs';
-    return [makeFinding('volume-diverged', volume.name, sentence, { as, SERVER: differing })];
-  },
-);
+function describeDivergence(
+  volume: Volume,
+  members: readonly Member[],
+  without: readonly string[],
+  mixed: ReadonlySet<string>,
+): readonly Finding[] {
+  const reports = freshReportsOf(members, volume);
+  if (reports.length === 0) return [];
+  const versions = reports.map(
+    ({ server, volume: { bricks, version, checksum } }) =>
+      `${server.name} has ${counted(bricks.length, 'brick')}, version ${version ?? 'unknown'}, checksum ${checksum ?? 'unknown'}`,
+  );
+  const all = [...versions, ...without.map((name) => `${name} does not have it`)];
+  const sentence = `the servers have different configurations of ${volume.name}: ${listed(all, 8)}`;
+  if (reports.some(({ server }) => mixed.has(server.name)))
+    return [makeFinding('volume-diverged', volume.name, sentence, { as: 'mixed-pool' })];
+  const differing = oddOneOf([
+    ...reports.map((report) => [report.server.name, generationOf(report.volume)] as const),
+    ...without.map((name) => [name, ''] as const),
+  ]);
+  if (differing === null) return [makeFinding('volume-diverged', volume.name, sentence)];
+  const as = without.some((name) => name === differing) ? 'one-lacks-it' : 'one-differs';
+  return [makeFinding('volume-diverged', volume.name, sentence, { as, SERVER: differing })];
+}
 
 /** The online members of the volume's pool whose glusterd does not have the volume. */
 export function serversWithout(cluster: Cluster, volume: ClusterVolume): readonly string[] {
@@ -139,12 +136,10 @@ export function serversWithout(cluster: Cluster, volume: ClusterVolume): readonl
   return without.some(isUnread) ? without.filter((name) => !isUnread(name)) : without;
 }
 
-const onlineExcept = memoizeLast(
-  (members: readonly Member[], names: readonly string[]): readonly string[] => {
-    const excluded = new Set(names);
-    return members.filter(({ name, isFresh }) => isFresh && !excluded.has(name)).map(({ name }) => name);
-  },
-);
+const onlineExcept = memoize((members: readonly Member[], names: readonly string[]): readonly string[] => {
+  const excluded = new Set(names);
+  return members.filter(({ name, isFresh }) => isFresh && !excluded.has(name)).map(({ name }) => name);
+});
 
 /** Cached, because servers share equal volumes. */
 const generationOf = memoize(

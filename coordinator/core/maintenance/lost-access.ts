@@ -12,9 +12,9 @@ import {
   type ClusterServer,
   type ClusterVolume,
   type Subvolume,
+  subvolumesOn,
 } from '../cluster/cluster.ts';
 import { membersAmong } from '../cluster/members.ts';
-import { subvolumesOn } from '../cluster/search-subvolumes.ts';
 import { listBricks, listed, listNames } from '../cluster/wording.ts';
 import { neededBricks } from '../health/volume-condition.ts';
 import { blockedToBrick } from '../pool/mesh/unreachable-pairs.ts';

@@ -1,7 +1,7 @@
 // The candidate slots for arbiters, the smallest first. A growth needs them once or twice for each set, and the verdict on a slot does not
 // change meanwhile, so the slots of the whole cluster are sorted only once.
 import { compareText } from '../../../shared/lib/compare-text.ts';
-import { memoizeLast } from '../../../shared/lib/memoize.ts';
+import { memoize } from '../../../shared/lib/memoize.ts';
 import { bestFirst, type Choice, mayAdd, type PartialSet } from './partial-set.ts';
 import type { PlacementRequest } from './placement-request.ts';
 import { type BrickRole, isUsable, type SlotJudge, type UsableSlot } from './slot-eligibility.ts';
@@ -39,7 +39,7 @@ export function smallestLeft(choice: Choice, partial: PartialSet): UsableSlot | 
   return arbiter.find(isLeft) ?? data.find(isLeft) ?? null;
 }
 
-const offersOf = memoizeLast((judge: SlotJudge, tree: ZoneTree): Offers => {
+const offersOf = memoize((judge: SlotJudge, tree: ZoneTree): Offers => {
   const usable = [...tree.servers.keys()].flatMap(judge).filter(isUsable).sort(bySmallest);
   return { data: [], arbiter: [], ...Object.groupBy(usable, ({ fits }) => fits) };
 });

@@ -56,8 +56,6 @@ const gapsIn = memoize((pool: readonly PoolMember[]): ReadonlyMap<number, Gap> =
     }
   };
   const places = new Map(pool.map(({ uuid }, at) => [uuid, at]));
-  // Most members share one of a few sets.
-  const outside = new Map<ReadonlySet<PeerUuid>, readonly number[]>();
   for (const [observer, { server }] of pool.entries()) {
     if (server?.isFresh !== true || server.gluster === null) continue;
     for (const [uuid, doubted] of doubtsOf(server.gluster)) {
@@ -65,9 +63,7 @@ const gapsIn = memoize((pool: readonly PoolMember[]): ReadonlyMap<number, Gap> =
       if (peer !== undefined && peer !== observer) add({ observer, peer, state: describeDoubt(doubted) });
     }
     const uuids = membersListedBy(server.gluster);
-    const unlisted = outside.get(uuids) ?? pool.flatMap(({ uuid }, at) => (uuids.has(uuid) ? [] : [at]));
-    outside.set(uuids, unlisted);
-    for (const peer of unlisted) add({ observer, peer, state: null });
+    for (const [uuid, peer] of places) if (!uuids.has(uuid)) add({ observer, peer, state: null });
   }
   return found;
 });

@@ -1,17 +1,15 @@
 // Whether new bricks can start on a server. Without a port, add-brick fails on that server alone, and the pool has two configurations.
 
 import { counted } from '../../../shared/lib/counted.ts';
-import { memoize } from '../../../shared/lib/memoize.ts';
 import { restartGlusterd } from '../../../shared/model/findings/glusterd-commands.ts';
 import type { Report } from '../../../shared/model/report/report.ts';
 import { seen } from '../../../shared/model/report/section.ts';
 import { type Cluster, serverNamed } from '../cluster/cluster.ts';
 
 /** Infinite if the server reports no limit. */
-export const freePortsIn = memoize(
-  ({ sections }: Report): number =>
-    seen(sections.ports)?.find((port) => port.freeBrickPorts !== undefined)?.freeBrickPorts ?? Infinity,
-);
+export function freePortsIn({ sections }: Report): number {
+  return seen(sections.ports)?.find((port) => port.freeBrickPorts !== undefined)?.freeBrickPorts ?? Infinity;
+}
 
 /** The same by name. Other checks refuse an unknown server. */
 export function freePortsOn(cluster: Cluster, name: string): number {

@@ -5,7 +5,6 @@ import { followUpgradeGuide } from '../../../shared/model/findings/catalogue/mix
 import { isAtLeast11 } from '../../../shared/model/report/gluster.ts';
 import type { Cluster, ClusterServer, ClusterVolume } from '../cluster/cluster.ts';
 import { allMembersAmong, type Member } from '../cluster/members.ts';
-import { searchSubvolumes } from '../cluster/search-subvolumes.ts';
 import type { PoolServer } from './peer-names.ts';
 
 /** Why `joining` would be left without the volumes of `member`; null if it would not, has volumes already, or a version is unknown. */
@@ -24,10 +23,12 @@ export function whyBrickVersionsDiffer(volume: ClusterVolume): string | null {
     : null;
 }
 
-const mixedSubvolumes = searchSubvolumes(({ index, bricks }) => {
-  const versions = bricks.flatMap(({ server }) => server?.gluster?.version ?? []);
-  return new Set(versions.map(isAtLeast11)).size > 1 ? [index] : [];
-});
+function mixedSubvolumes({ subvolumes }: ClusterVolume): number[] {
+  return subvolumes.flatMap(({ index, bricks }) => {
+    const versions = bricks.flatMap(({ server }) => server?.gluster?.version ?? []);
+    return new Set(versions.map(isAtLeast11)).size > 1 ? [index] : [];
+  });
+}
 
 /** A warning for a maintenance of `server`, which may be the first of an upgrade; null if an upgrade would not harm `volume`. */
 export function upgradeWarning({ volume }: ClusterVolume, { name, gluster }: ClusterServer): string | null {

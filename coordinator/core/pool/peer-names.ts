@@ -1,9 +1,10 @@
 // The names by which the members of a pool know each other.
-import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
+
+import { memoize } from '../../../shared/lib/memoize.ts';
 import type { PeerUuid, ServerName } from '../../../shared/model/names.ts';
 import type { Gluster } from '../../../shared/model/report/gluster.ts';
 import type { ClusterServer } from '../cluster/cluster.ts';
-import { keepEqual } from '../cluster/collect-changed.ts';
+import { stableList } from '../cluster/stable-list.ts';
 
 /** Whether `observer` lists the other server as a peer under its canonical name. */
 export function knowsAs({ gluster }: ClusterServer, other: ClusterServer): boolean {
@@ -21,8 +22,10 @@ export interface Misnamed {
 
 /** Each member that another one does not know by its canonical name, with the first such other one. Both need a glusterd. */
 export function findMisnamed(members: readonly PoolServer[]): Misnamed[] {
-  const identities = sameIdentities(
-    members.flatMap(({ name, gluster }) => (gluster === null ? [] : { name, uuid: gluster.uuid })),
+  const identities = stableList(
+    members.flatMap(({ name, gluster }) =>
+      gluster === null ? [] : identityOf(gluster.peers, name, gluster.uuid),
+    ),
   );
   const observers = new Map<ServerName, PoolServer>();
   for (const observer of members) {
@@ -41,10 +44,12 @@ interface Identity {
   readonly uuid: PeerUuid;
 }
 
-const sameIdentities = keepEqual<Identity>();
+const identityOf = memoize(
+  (_: Gluster['peers'], name: ServerName, uuid: PeerUuid): Identity => ({ name, uuid }),
+);
 
 /** Cached, because a thousand servers each list a thousand peers. */
-const unknownTo = memoizeLast(({ peers }: Gluster, identities: readonly Identity[]): readonly Identity[] => {
+const unknownTo = memoize(({ peers }: Gluster, identities: readonly Identity[]): readonly Identity[] => {
   const places = placesByUuid(identities);
   const unknown: (Identity | null)[] = [...identities];
   for (const { uuid, hostNames } of peers)

@@ -2,7 +2,7 @@
 // even members without a brick of it and those without a reporting agent.
 
 import { compareText } from '../../../shared/lib/compare-text.ts';
-import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
+import { memoize } from '../../../shared/lib/memoize.ts';
 import type { PeerUuid, ServerName } from '../../../shared/model/names.ts';
 import type { Gluster, Peer } from '../../../shared/model/report/gluster.ts';
 import { type Cluster, type ClusterServer, type ClusterVolume, serverNamed } from '../cluster/cluster.ts';
@@ -17,23 +17,15 @@ export interface PoolMember {
 
 /** Every member of the volume's pool, sorted by name: the servers that know the volume, and all their peers. */
 export function poolOf(cluster: Cluster, { knownBy }: ClusterVolume): readonly PoolMember[] {
-  const pools = poolsIn(cluster);
-  const found = pools.get(knownBy);
-  if (found !== undefined) return found;
-  const pool = withServers(cluster, listedFor(knownBy, allMembersAmong(cluster.servers)));
-  pools.set(knownBy, pool);
-  return pool;
+  return withServers(listedFor(knownBy, allMembersAmong(cluster.servers)), cluster);
 }
-
-/** The pools found so far, by the list of servers that know a volume, which the volumes of a pool share. */
-const poolsIn = memoize((_: Cluster) => new Map<readonly ServerName[], readonly PoolMember[]>());
 
 /** A member of a pool without what beats change. `reported` is null if no agent reports its glusterd. */
 interface ListedMember extends Omit<PoolMember, 'server'> {
   readonly reported: Member | null;
 }
 
-const listedFor = memoizeLast((knownBy: readonly ServerName[], members: readonly Member[]) => {
+const listedFor = memoize((knownBy: readonly ServerName[], members: readonly Member[]) => {
   const names = new Set(knownBy);
   return listPool(members, ({ name }) => names.has(name));
 });
@@ -49,14 +41,16 @@ const reportingAmong = memoize((pool: readonly ListedMember[]) =>
 
 /** The members that any of these servers lists, including themselves. */
 export function uuidsListedBy(servers: readonly Pick<ClusterServer, 'gluster'>[]): ReadonlySet<PeerUuid> {
-  const rosters = new Set(servers.map(({ gluster }) => gluster && membersListedBy(gluster)));
-  return new Set([...rosters].flatMap((uuids) => [...(uuids ?? [])]));
+  const uuids = new Set<PeerUuid>();
+  for (const { gluster } of servers)
+    if (gluster !== null) for (const uuid of membersListedBy(gluster)) uuids.add(uuid);
+  return uuids;
 }
 
 /** Every member of the pool that a server is or was in, as online servers see it; sorted by name. */
 export function poolWith(cluster: Cluster, uuid: PeerUuid): readonly PoolMember[] {
   const knows = (member: Member): boolean => member.gluster.uuid === uuid || hasPeer(member, uuid);
-  return withServers(cluster, listPool(allMembersAmong(cluster.servers), knows));
+  return withServers(listPool(allMembersAmong(cluster.servers), knows), cluster);
 }
 
 export function hasPeer({ gluster }: Pick<ClusterServer, 'gluster'>, uuid: PeerUuid): boolean {
@@ -105,13 +99,14 @@ function listPool(members: readonly Member[], knows: (member: Member) => boolean
   return pool.sort((a, b) => compareText(a.name, b.name) || compareText(a.uuid, b.uuid));
 }
 
-function withServers(cluster: Cluster, pool: readonly ListedMember[]): PoolMember[] {
-  return pool.map(({ uuid, name, reported }) => ({
+/** The volumes of a pool share this list, and what is cached with it. */
+const withServers = memoize((pool: readonly ListedMember[], cluster: Cluster): readonly PoolMember[] =>
+  pool.map(({ uuid, name, reported }) => ({
     uuid,
     name,
     server: reported && (serverNamed(cluster, name) ?? null),
-  }));
-}
+  })),
+);
 
 /** For each of `strangers` the smallest name that its peers use, which is independent of their order. */
 function namesByPeers(
@@ -133,16 +128,14 @@ function namesByPeers(
 
 /** The pool as one glusterd lists it. */
 interface Roster {
-  /** The members including itself. Glusterds that list the same members nearly always share one set. */
+  /** The members including itself. */
   readonly uuids: ReadonlySet<PeerUuid>;
   /** The peers that are not connected members. */
   readonly doubts: ReadonlyMap<PeerUuid, Peer>;
 }
 
-let newest: ReadonlySet<PeerUuid> = new Set();
-
 /** Each list is processed once, because a thousand servers each list a thousand peers and report twice a minute. */
-const rosterIn = memoizeLast((peers: Gluster['peers'], own: PeerUuid): Roster => {
+const rosterIn = memoize((peers: Gluster['peers'], own: PeerUuid): Roster => {
   const uuids = new Set([own]);
   const doubts = new Map<PeerUuid, Peer>();
   for (const peer of peers) {
@@ -151,11 +144,10 @@ const rosterIn = memoizeLast((peers: Gluster['peers'], own: PeerUuid): Roster =>
     if (!isConnected || !isMember) doubts.set(uuid, peer);
     else if (doubts.size > 0) doubts.delete(uuid);
   }
-  if (uuids.size !== newest.size || !uuids.isSubsetOf(newest)) newest = uuids;
-  return { uuids: newest, doubts };
+  return { uuids, doubts };
 });
 
-/** The members of its pool that a glusterd lists, including itself. Most glusterds with the same members share one set. */
+/** The members of its pool that a glusterd lists, including itself. */
 export function membersListedBy({ uuid, peers }: Gluster): ReadonlySet<PeerUuid> {
   return rosterIn(peers, uuid).uuids;
 }

@@ -1,12 +1,14 @@
 // How the online servers resolve names. A pool of a thousand servers reports a million answers, and nearly all answers to one name are
 // equal. So decide by the distinct answers, and look up the servers only to name them.
-import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
+
+import { memoize } from '../../../shared/lib/memoize.ts';
 import { isSameJson } from '../../../shared/lib/same-json.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { NameResolution } from '../../../shared/model/report/network.ts';
 import { seen } from '../../../shared/model/report/section.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import { collectReported, type ReportedServer } from '../cluster/collect-reported.ts';
+import { onlineServers } from '../cluster/cluster.ts';
+import { stableList } from '../cluster/stable-list.ts';
 
 type Answers = readonly NameResolution[];
 
@@ -23,18 +25,17 @@ export interface ResolvedNames {
 }
 
 /** Returns the same object until an answer changes, or a server goes online or offline. */
-export function resolvedNames({ servers }: Cluster): ResolvedNames {
-  return combine(answerLists(servers), answeringServers(servers));
-}
-
-const answersOf = ({ isFresh, report }: ReportedServer): Answers | null =>
-  isFresh ? seen(report.sections.names) : null;
-const answerLists = collectReported(answersOf);
-const answeringServers = collectReported((server) => answersOf(server) && server.name);
+export const resolvedNames = memoize((cluster: Cluster): ResolvedNames => {
+  const answering = onlineServers(cluster).flatMap(({ name, state }) => {
+    const answers = seen(state.report.sections.names);
+    return answers === null ? [] : { name, answers };
+  });
+  return combine(stableList(answering.map(({ answers }) => answers)), ...answering.map(({ name }) => name));
+});
 
 /** `lists` has the answers of each of the `servers`. */
-const combine = memoizeLast(
-  (lists: readonly Answers[], servers: readonly ServerName[]): ResolvedNames => ({
+const combine = memoize(
+  (lists: readonly Answers[], ...servers: readonly ServerName[]): ResolvedNames => ({
     distinct: distinctIn(lists),
     answersTo: (name) =>
       servers.flatMap((server, at) => {
@@ -58,7 +59,7 @@ function distinctIn(lists: readonly Answers[]): ReadonlyMap<string, Answers> {
   return distinct;
 }
 
-const differing = memoizeLast(
+const differing = memoize(
   (answers: Answers, usual: ReadonlyMap<string, NameResolution>): Answers =>
     answers.filter((answer) => !isSameJson(answer, usual.get(answer.name))),
 );

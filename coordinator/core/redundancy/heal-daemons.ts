@@ -1,9 +1,10 @@
 // Whether the self-heal daemons of a volume work. Without them, a brick that has missed changes stays incomplete.
+
 import { memoize } from '../../../shared/lib/memoize.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { isSameValue } from '../../../shared/model/volume/volume-options.ts';
-import type { ClusterBrick, ClusterServer } from '../cluster/cluster.ts';
-import { searchSubvolumes } from '../cluster/search-subvolumes.ts';
+import type { ClusterBrick, ClusterServer, ClusterVolume } from '../cluster/cluster.ts';
+import { bricksOf } from '../cluster/cluster.ts';
 import { listNames } from '../cluster/wording.ts';
 
 export function isHealingOff({ kind, options }: Volume): boolean {
@@ -20,7 +21,9 @@ export function lacksHealDaemon({ isUp, seen }: Pick<ClusterBrick, 'isUp' | 'see
   return isUp === true && seen?.isHealDaemonDown === true;
 }
 
-export const bricksWithoutDaemon = searchSubvolumes(({ bricks }) => bricks.filter(lacksHealDaemon));
+export function bricksWithoutDaemon(volume: ClusterVolume): ClusterBrick[] {
+  return bricksOf(volume).filter(lacksHealDaemon);
+}
 
 export function describeDaemonsDown({ name }: Volume, bricks: readonly ClusterBrick[]): string {
   const servers = new Set(bricks.flatMap(({ server }) => server ?? []));

@@ -1,11 +1,10 @@
 // Finds bricks that lack most files of their set. Pending heals do not show them if GlusterFS has forgotten the heal
 // (execution/heal-rule.ts), or if a brick was wiped or added to a stopped volume.
-import { memoize } from '../../../shared/lib/memoize.ts';
+
 import { minuteMs } from '../../../shared/lib/time.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { followBricks, type MissingSince } from '../cluster/brick-up.ts';
-import type { Cluster, ClusterBrick, ClusterVolume } from '../cluster/cluster.ts';
-import { searchSubvolumes } from '../cluster/search-subvolumes.ts';
+import type { Cluster, ClusterBrick, ClusterVolume, Subvolume } from '../cluster/cluster.ts';
 import { listBricks } from '../cluster/wording.ts';
 import { toleratedLosses } from './brick-in-set.ts';
 
@@ -40,15 +39,12 @@ export function lastingUnfilled(since: MissingSince, now: number): string[] {
   return Object.entries(since).flatMap(([key, at]) => (now - at >= unfilledLimitMs ? key : []));
 }
 
-/** The subvolumes that may have an unfilled brick. Nearly all volumes have none, so this check is cheap and cached. */
-export const unevenSets = memoize(
-  searchSubvolumes((set) => {
-    const isUneven = set.bricks.some(
-      (member) => member.staysUnfilled || set.bricks.some((other) => holdsUnderHalf(member, other)),
-    );
-    return isUneven ? [set] : [];
-  }),
-);
+/** The subvolumes that may have an unfilled brick. */
+export function unevenSets({ subvolumes }: ClusterVolume): Subvolume[] {
+  return subvolumes.filter(({ bricks }) =>
+    bricks.some((member) => member.staysUnfilled || bricks.some((other) => holdsUnderHalf(member, other))),
+  );
+}
 
 function behindIn(volume: ClusterVolume): ClusterBrick[] {
   return unevenSets(volume).flatMap(({ bricks }) =>

@@ -1,17 +1,13 @@
-// Matches bricks with the servers that hold them, by peer UUID. The contents of a server are the same object as long as there is no news
-// of it, so everything that is derived from them can be cached.
+// Matches bricks with the servers that hold them, by peer UUID.
 
-import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
+import { memoize } from '../../../shared/lib/memoize.ts';
 import type { PeerUuid, ServerName } from '../../../shared/model/names.ts';
 import { type Brick, mostBricks } from '../../../shared/model/report/brick.ts';
 import type { Filesystem } from '../../../shared/model/report/filesystem.ts';
-import type { Gluster } from '../../../shared/model/report/gluster.ts';
 import type { Volume, VolumeBrick } from '../../../shared/model/volume/volume.ts';
 import { type ClusterBrick, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
-import { collectChanged } from '../cluster/collect-changed.ts';
-import { collectReported, type ReportedServer } from '../cluster/collect-reported.ts';
 import { findUnread } from '../cluster/unread.ts';
-import { type UnclaimedPeers, unclaimedPeers } from '../pool/unclaimed-peers.ts';
+import { unclaimedPeers } from '../pool/unclaimed-peers.ts';
 
 export interface Inventory {
   readonly listed: readonly Brick[];
@@ -26,62 +22,29 @@ export interface Owner extends Inventory {
   readonly isDead: boolean;
 }
 
-/** The contents of all servers with bricks. */
-export interface Owners {
-  /** The place of each peer's server in `contents`, by UUID. */
-  readonly places: ReadonlyMap<PeerUuid, number>;
-  /** Null if the owner is unknown: two servers claim the UUID, or none does. */
-  readonly contents: readonly (Owner | null)[];
-}
+/** The server of each peer; null if it is unknown, because two servers claim the UUID or none does. */
+export type Owners = ReadonlyMap<PeerUuid, Owner | null>;
 
 export function ownersAmong(servers: readonly ClusterServer[], dead: ReadonlySet<ServerName>): Owners {
-  const { places, disputed } = placesByUuid(glustersOf(servers));
-  const contents: (Owner | null)[] = [...ownersWithGluster(servers, dead)];
-  for (const place of disputed) contents[place] = null;
-  const unclaimed = unclaimedPeers(servers);
-  if (unclaimed.size === 0) return { places, contents };
-  const more = withUnclaimed(places, unclaimed, contents.length);
-  for (const name of unclaimed.values()) {
-    const server = name === null ? undefined : serverNamed({ servers }, name);
-    contents.push(server === undefined ? null : toOwner(server, dead.has(server.name)));
+  const toOwner = (server: ClusterServer): Owner => ({
+    server,
+    isDead: dead.has(server.name),
+    ...inventoryOf(server.bricks, server.filesystems),
+  });
+  const owners = new Map<PeerUuid, Owner | null>();
+  for (const server of servers) {
+    const uuid = server.gluster?.uuid;
+    if (uuid !== undefined) owners.set(uuid, owners.has(uuid) ? null : toOwner(server));
   }
-  return { places: more, contents };
+  for (const [uuid, name] of unclaimedPeers(servers)) {
+    const server = name === null ? undefined : serverNamed({ servers }, name);
+    owners.set(uuid, server === undefined ? null : toOwner(server));
+  }
+  return owners;
 }
 
-/** Adds the places from `first` on. */
-const withUnclaimed = memoizeLast(
-  (places: Owners['places'], unclaimed: UnclaimedPeers, first: number): Owners['places'] =>
-    new Map([...places, ...unclaimed.keys().map((uuid, at) => [uuid, first + at] as const)]),
-);
-
-const glustersOf = collectReported(({ gluster }: ReportedServer) => gluster);
-
-const ownersWithGluster = collectChanged((server: ClusterServer, dead: ReadonlySet<ServerName>) =>
-  server.gluster === null ? null : toOwner(server, dead.has(server.name)),
-);
-
-/** The place of the first glusterd with each UUID, and those places whose UUID others have too. */
-const placesByUuid = memoize((glusters: readonly Gluster[]) => {
-  const places = new Map<PeerUuid, number>();
-  const disputed = new Set<number>();
-  for (const [at, { uuid }] of glusters.entries()) {
-    const first = places.get(uuid);
-    if (first === undefined) places.set(uuid, at);
-    else disputed.add(first);
-  }
-  return { places, disputed };
-});
-
-const toOwner = memoizeLast(
-  (server: ClusterServer, isDead: boolean): Owner => ({
-    server,
-    isDead,
-    ...inventoryOf(server.bricks, server.filesystems),
-  }),
-);
-
 /** Cached with these lists, which stay the same while other parts of the server's reports change. */
-export const inventoryOf = memoizeLast(
+export const inventoryOf = memoize(
   (listed: readonly Brick[], filesystems: readonly Filesystem[]): Inventory => {
     const bricks = new Map<string, Brick>();
     for (const brick of listed) if (!bricks.has(brick.path)) bricks.set(brick.path, brick);
@@ -89,21 +52,10 @@ export const inventoryOf = memoizeLast(
   },
 );
 
-/** The contents of the owner of each brick of `volume`, in the order of its bricks. */
-export function ownersOf(volume: Volume, { places, contents }: Owners): (Owner | null)[] {
-  // Testing the place is faster than `?? null`, which reads each owner from memory.
-  return placesOf(volume, places).map((place) => (place < 0 ? null : (contents[place] as Owner | null)));
-}
-
-const placesOf = memoizeLast((volume: Volume, places: ReadonlyMap<PeerUuid, number>): readonly number[] =>
-  volume.bricks.map(({ peer }) => places.get(peer) ?? -1),
-);
-
 /** The first one if two have the same mount point. */
-const filesystemsByMountPoint = memoize(
-  (filesystems: readonly Filesystem[]): ReadonlyMap<string, Filesystem> =>
-    new Map(filesystems.toReversed().map((filesystem) => [filesystem.mountPoint, filesystem])),
-);
+function filesystemsByMountPoint(filesystems: readonly Filesystem[]): ReadonlyMap<string, Filesystem> {
+  return new Map(filesystems.toReversed().map((filesystem) => [filesystem.mountPoint, filesystem]));
+}
 
 /** What the owner of a brick reports about it. */
 export function placeOf(

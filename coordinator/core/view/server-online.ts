@@ -1,6 +1,7 @@
 // Decides whether a server is online or offline: by the age of its last report and its last beat.
+
 import type { ClusterServer } from '../cluster/cluster.ts';
-import { collectChanged } from '../cluster/collect-changed.ts';
+import { onlineServers } from '../cluster/cluster.ts';
 import { freshBeatMs, freshReportMs, type ServerState } from '../cluster/state.ts';
 
 /** Whether report and beat belong to the same run and are both recent. */
@@ -11,12 +12,11 @@ export function isFresh({ report, reportAt, beat, beatAt }: ServerState, now: nu
 
 /** The last time at which all online `servers` are still fresh without a new message; infinite if none is online. */
 export function freshUntil(servers: readonly ClusterServer[]): number {
-  return Math.min(...endsOfFreshness(servers));
+  const ends = onlineServers({ servers }).map(({ state }) =>
+    Math.min(state.reportAt + freshReportMs, (state.beatAt ?? 0) + freshBeatMs),
+  );
+  return Math.min(...ends);
 }
-
-const endsOfFreshness = collectChanged(({ isFresh, state }: ClusterServer) =>
-  isFresh ? Math.min(state.reportAt + freshReportMs, (state.beatAt ?? 0) + freshBeatMs) : null,
-);
 
 /**
  * Whether a message that arrived at `at` is at most `limitMs` old. Times in the future do not count: the clock was set back by an unknown

@@ -1,6 +1,6 @@
 // Combines the reports of all servers into a Cluster (cluster.ts). The last data of an offline server is still shown, so code that makes
 // changes must check `isFresh`.
-import { keepLast } from '../../../shared/lib/memoize.ts';
+import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import { isUnderWay } from '../../../shared/model/plan/plan.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import { openPlans } from '../cluster/plan-index.ts';
@@ -10,8 +10,9 @@ import type { State } from '../cluster/state.ts';
 import { findDead } from '../pool/mesh/find-gone.ts';
 import { lastingUnfilled } from '../redundancy/unfilled-bricks.ts';
 import { ownersAmong } from './brick-places.ts';
+import { isFresh } from './server-online.ts';
 import { findUnknownSlots } from './unknown-slots.ts';
-import { viewServers } from './view-servers.ts';
+import { viewServer } from './view-server.ts';
 import { viewSlots } from './view-slots.ts';
 import { viewVolumes } from './view-volumes.ts';
 
@@ -20,22 +21,31 @@ import { viewVolumes } from './view-volumes.ts';
  * in `state`.
  */
 export function viewCluster(state: State, now: number): Cluster {
-  const servers = viewServers(state, now);
+  const servers = sortedByText(state.servers.values(), ({ name }) => name).map((server) =>
+    viewServer(
+      server,
+      state.declaration?.cluster ?? null,
+      state.views.get(server.name) ?? null,
+      isFresh(server, now),
+    ),
+  );
   const dead = findDead(servers, now);
   const owners = ownersAmong(servers, dead);
   const unfilled = lastingUnfilled(state.unfilledSince ?? {}, now);
   const volumes = viewVolumes(servers, owners, { now, missingSince: state.missingSince, unfilled });
-  const slots = keepLast(() => viewSlots(servers, volumes, owners));
-  const serversWithUnknownSlots = keepLast(() => findUnknownSlots(state, servers));
+  let slots: Cluster['slots'] | undefined;
+  let unknown: Cluster['serversWithUnknownSlots'] | undefined;
   return {
     now,
     servers,
     // Built at the first use, because most activations place no brick.
     get slots() {
-      return slots();
+      slots ??= viewSlots(servers, volumes);
+      return slots;
     },
     get serversWithUnknownSlots() {
-      return serversWithUnknownSlots();
+      unknown ??= findUnknownSlots(state, servers);
+      return unknown;
     },
     retiring: retiringServers(state),
     volumes: state.shares.length === 0 ? volumes : withPromises(volumes, state.shares),

@@ -1,6 +1,6 @@
 // Combines the last report of a server with its newest beat.
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
-import { memoize, memoizeLast } from '../../../shared/lib/memoize.ts';
+import { memoize } from '../../../shared/lib/memoize.ts';
 import type { DeclaredCluster } from '../../../shared/model/declared/declared-cluster.ts';
 import type { ServerName, Zone } from '../../../shared/model/names.ts';
 import type { Brick } from '../../../shared/model/report/brick.ts';
@@ -15,7 +15,7 @@ import { ageOf } from '../cluster/server-clock.ts';
 import type { ServerState } from '../cluster/state.ts';
 
 /** Cached: a server without new messages is the same object in successive clusters. */
-export const viewServer = memoizeLast(
+export const viewServer = memoize(
   (
     state: ServerState,
     declared: DeclaredCluster | null,
@@ -67,14 +67,14 @@ type Reported = Parameters<typeof answering>[0];
 const none: never[] = [];
 
 /** Cached: without news of them, the lists stay the same while other parts of the reports change. */
-const filesystemsAfter = memoizeLast((reported: Reported, news: Beat['filesystems']) =>
+const filesystemsAfter = memoize((reported: Reported, news: Beat['filesystems']) =>
   renew(filesystemsByPlace(reported), news, placeOfFilesystem, (filesystem, { freeBytes, inodesFree }) => {
     const isSame = filesystem.freeBytes === freeBytes && filesystem.inodesFree === inodesFree;
     return isSame ? filesystem : { ...filesystem, freeBytes, inodesFree };
   }),
 );
 
-const bricksAfter = memoizeLast(
+const bricksAfter = memoize(
   (reported: readonly Brick[], news: Beat['bricks'], stalled: readonly number[]) => {
     const bricks = renew(bricksByPlace(reported), news, placeOfBrick, (brick, { isUp }) =>
       isUp === brick.isUp ? brick : { ...brick, isUp },

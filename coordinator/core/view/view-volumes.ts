@@ -1,6 +1,5 @@
 // Builds the volumes of a cluster from the reports of all glusterds. Bricks are matched with servers by peer UUID, not by host name,
 // because a name may resolve to different machines. If no server has the UUID, the names that its peers use are matched instead.
-// Subvolumes without news are the same objects as in the cluster before.
 
 import { compareText, sortedByText } from '../../../shared/lib/compare-text.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
@@ -15,11 +14,10 @@ import {
 import { brickSpace, unknownSpace } from '../cluster/brick-space.ts';
 import { brickKey, isBrickUp, type PoolCondition } from '../cluster/brick-up.ts';
 import type { ClusterBrick, ClusterServer, ClusterVolume } from '../cluster/cluster.ts';
-import { memoizeVolumeGroups, retainVolumes } from '../cluster/volume-cache.ts';
 import { quotaOf } from '../cluster/volume-quota.ts';
 import { type MergedVolume, mergeVolumes } from '../cluster/volume-reports.ts';
 import { fullestOf, mountedSpace, spaceOf, viewSubvolume } from '../cluster/volume-space.ts';
-import { type Owner, type Owners, ownersOf, placeOf } from './brick-places.ts';
+import { type Owner, type Owners, placeOf } from './brick-places.ts';
 
 /** All volumes that the glusterds of `servers` (sorted by name) know; sorted by name, then id. */
 export function viewVolumes(
@@ -28,15 +26,9 @@ export function viewVolumes(
   condition: PoolCondition,
 ): ClusterVolume[] {
   const merged = mergeVolumes(servers);
-  retainVolumes(merged.map(({ volume }) => volume));
   const byName = Map.groupBy(merged, ({ volume }) => volume.name);
-  // Whether missing bricks are down depends on the time too, so those of their volumes are not cached.
-  const unsettled = new Set(Object.keys(condition.missingSince).map((key) => key.slice(0, key.indexOf(' '))));
-  const viewBricks = (volume: Volume): readonly ClusterBrick[] => {
-    const own = ownersOf(volume, owners);
-    if (!unsettled.has(volume.id)) return viewSettledBricks(volume, own);
-    return volume.bricks.map((brick, at) => viewBrick(volume, brick, own[at] ?? null, condition));
-  };
+  const viewBricks = (volume: Volume): ClusterBrick[] =>
+    volume.bricks.map((brick) => viewBrick(volume, brick, owners.get(brick.peer) ?? null, condition));
   return merged
     .map((each) => {
       const bricks = markUnfilled(each.volume, viewBricks(each.volume), condition);
@@ -63,7 +55,9 @@ function viewVolume(
   hasOwnName: boolean,
 ): ClusterVolume {
   const size = subvolumeSize(volume);
-  const subvolumes = size < 1 ? [] : viewSubvolumes(volume, bricks, size);
+  const subvolumes = Array.from({ length: size < 1 ? 0 : Math.floor(bricks.length / size) }, (_, index) =>
+    viewSubvolume(index, bricks.slice(index * size, (index + 1) * size), dataBricksPerSubvolume(volume)),
+  );
   const isWhole = subvolumes.length * size === volume.bricks.length;
   const quota = quotaOf(volume, subvolumes);
   return {
@@ -77,15 +71,6 @@ function viewVolume(
     mounted: mountedSpace(volume, subvolumes, quota),
   };
 }
-
-const viewSubvolumes = memoizeVolumeGroups((volume: Volume, bricks: readonly ClusterBrick[], index) =>
-  viewSubvolume(index, bricks, dataBricksPerSubvolume(volume)),
-);
-
-const viewSettledBricks = memoizeVolumeGroups(
-  (volume: Volume, [owner = null]: readonly (Owner | null)[], at): ClusterBrick =>
-    viewBrick(volume, volume.bricks[at] as VolumeBrick, owner, { now: 0, missingSince: {} }),
-);
 
 function viewBrick(
   volume: Volume,

@@ -1,6 +1,6 @@
 // The shares of a synthetic pool: as operators request them, and as bricks report them.
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
-import { memoizeLast } from '../../../shared/lib/memoize.ts';
+import { memoize } from '../../../shared/lib/memoize.ts';
 import type { VolumeId } from '../../../shared/model/names.ts';
 import type { BrickShare } from '../../../shared/model/report/brick.ts';
 import type { Report } from '../../../shared/model/report/report.ts';
@@ -27,7 +27,7 @@ export function shareUse(pool: SyntheticPool): ShareUse | null {
     : null;
 }
 
-const shareUseAt = memoizeLast(
+const shareUseAt = memoize(
   (pool: SyntheticPool, _revision: number, _shareRevision: number): ShareUse =>
     new Map(pool.volumes.map((volume) => [volume.id, brickShares(volume)])),
 );
@@ -45,7 +45,7 @@ export function withShareUse(report: Report, use: ShareUse | null): Report {
   return use === null ? report : reportWith(report, use);
 }
 
-const reportWith = memoizeLast((report: Report, use: ShareUse): Report => {
+const reportWith = memoize((report: Report, use: ShareUse): Report => {
   const { bricks } = report.sections;
   if (bricks.kind === 'failed') return report;
   const value = bricks.value.map((brick) => ({ ...brick, shares: use.get(brick.volumeId) ?? [] }));

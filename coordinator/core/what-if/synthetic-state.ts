@@ -1,7 +1,7 @@
 // The State that the agents of a synthetic pool would produce: complete, recent and consistent reports of healthy servers, except for lost
 // ones. Reports are rebuilt only after a change; beats contain the rest.
 
-import { memoize, memoizeLast, memoizeList } from '../../../shared/lib/memoize.ts';
+import { memoize } from '../../../shared/lib/memoize.ts';
 import { version } from '../../../shared/lib/version.ts';
 import { mostInFullMesh } from '../../../shared/model/mesh/roster.ts';
 import type {
@@ -22,6 +22,7 @@ import type { Slot } from '../../../shared/model/report/slot.ts';
 import type { Volume, VolumeBrick } from '../../../shared/model/volume/volume.ts';
 import { soundCondition } from '../cluster/own-condition.ts';
 import type { SeenReading, SeenView } from '../cluster/seen-view.ts';
+import { stableList } from '../cluster/stable-list.ts';
 import type { ServerState, State } from '../cluster/state.ts';
 import { glusterVolume } from './gluster-volume.ts';
 import type { SyntheticPool, SyntheticServer, SyntheticVolume } from './synthetic-pool.ts';
@@ -67,7 +68,7 @@ export function stateOf(pool: SyntheticPool, now: number, memory: Memory = noMem
 }
 
 /** Cached, as are the reports: the core reuses its conclusions about a server that has not changed. */
-const serverStateOf = memoizeLast((report: Report, server: SyntheticServer, now: number): ServerState => {
+const serverStateOf = memoize((report: Report, server: SyntheticServer, now: number): ServerState => {
   const beat: Beat = {
     server: server.name,
     run: report.run,
@@ -82,7 +83,7 @@ const serverStateOf = memoizeLast((report: Report, server: SyntheticServer, now:
 const noBricks: Beat['bricks'] = [];
 
 /** Cached, so that conclusions about the disks stay valid while no file is written to them. */
-const movesOf = memoizeLast((server: SyntheticServer, ...freeBytes: readonly number[]) =>
+const movesOf = memoize((server: SyntheticServer, ...freeBytes: readonly number[]) =>
   server.disks.map(({ path }, at) => ({ mountPoint: path, freeBytes: freeBytes[at] ?? 0, inodesFree: 0 })),
 );
 
@@ -97,21 +98,21 @@ interface Shared {
 
 const sharedBy = (pool: SyntheticPool): Shared => sharedAt(pool, pool.revision);
 
-const sharedAt = memoizeLast((pool: SyntheticPool, _revision: number): Shared => {
+const sharedAt = memoize((pool: SyntheticPool, _revision: number): Shared => {
   const volumes = pool.volumes.map((volume) =>
     volumeAt(volume, volume.subvolumes.length, volume.rebalances, volume.movedBytes, volume.options),
   );
   return {
     heard: pool.servers.flatMap(({ name, silent }) => (silent === null ? [name] : [])),
-    peers: samePeers(pool.servers.map((server) => peerOf(server, server.silent === null))),
+    peers: stableList(pool.servers.map((server) => peerOf(server, server.silent === null))),
     volumes,
-    names: sameNames(pool.servers.map((server, index) => resolutionOf(server, index))),
+    names: stableList(pool.servers.map((server, index) => resolutionOf(server, index))),
     bricks: bricksByServer(volumes),
   };
 });
 
 /** Cached: a plan changes one volume. */
-const volumeAt = memoizeLast(
+const volumeAt = memoize(
   (
     { described, id, subvolumes }: SyntheticVolume,
     _subvolumes: number,
@@ -124,10 +125,10 @@ const volumeAt = memoizeLast(
   },
 );
 
-const viewsAt = memoizeLast(({ heard }: Shared, now: number) => viewsOf(heard, now));
+const viewsAt = memoize(({ heard }: Shared, now: number) => viewsOf(heard, now));
 
 /** Cached, so that conclusions about the peers stay valid while only volumes change. */
-const peerOf = memoizeLast(
+const peerOf = memoize(
   ({ uuid, name }: SyntheticServer, isConnected: boolean): Peer => ({
     uuid,
     hostNames: [name],
@@ -137,19 +138,14 @@ const peerOf = memoizeLast(
   }),
 );
 
-const samePeers = memoizeList((peers: readonly Peer[]) => peers);
-
-const othersThan = memoizeLast((server: SyntheticServer, peers: readonly Peer[]) =>
+const othersThan = memoize((server: SyntheticServer, peers: readonly Peer[]) =>
   peers.filter(({ uuid }) => uuid !== server.uuid),
 );
 
-const resolutionOf = memoizeLast(({ name }: SyntheticServer, index: number): NameResolution => {
+const resolutionOf = memoize(({ name }: SyntheticServer, index: number): NameResolution => {
   const address = `10.${(index >> 16) & 255}.${(index >> 8) & 255}.${index & 255}`;
   return { name, addresses: [address], error: null, isLocal: false, isLoopback: false };
 });
-
-/** The same list for all servers, so it is processed only once. */
-const sameNames = memoizeList((names: readonly NameResolution[]) => [...names]);
 
 /** Only disks for bricks can fill up; this filesystem always has space. */
 const rootFilesystem: Filesystem = {
@@ -169,10 +165,10 @@ const rootFilesystem: Filesystem = {
 const reportOf = (server: SyntheticServer, shared: Shared): Report =>
   reportAt(server, shared, server.revision);
 
-const reportAt = memoizeLast((server: SyntheticServer, shared: Shared, revision: number): Report => {
+const reportAt = memoize((server: SyntheticServer, shared: Shared, revision: number): Report => {
   const { volumes, names } = shared;
   const peers = othersThan(server, shared.peers);
-  const bricks = sameBricks(shared.bricks.get(server.name) ?? []);
+  const bricks = stableList(shared.bricks.get(server.name) ?? []);
   const seen = <T>(value: T) => ({ kind: 'seen' as const, seenAt: 0, value });
   const gluster: Gluster = { uuid: server.uuid, version: '11.1', opVersion: 110_000, peers, volumes };
   const { length } = server.disks;
@@ -197,7 +193,7 @@ const reportAt = memoizeLast((server: SyntheticServer, shared: Shared, revision:
 });
 
 /** The parts of a report are cached one by one, as the coordinator keeps repeated ones. The free space is that of the beats. */
-const filesystemsOn = memoizeLast((server: SyntheticServer, _disks: number): Filesystem[] => [
+const filesystemsOn = memoize((server: SyntheticServer, _disks: number): Filesystem[] => [
   rootFilesystem,
   ...server.disks.map(
     (disk, index): Filesystem => ({
@@ -217,7 +213,7 @@ const filesystemsOn = memoizeLast((server: SyntheticServer, _disks: number): Fil
   ),
 ]);
 
-const slotsOn = memoizeLast((server: SyntheticServer, _revision: number, _disks: number): Slot[] =>
+const slotsOn = memoize((server: SyntheticServer, _revision: number, _disks: number): Slot[] =>
   server.disks.map(({ path, tags, directories }) => ({
     path,
     mountPoint: path,
@@ -226,8 +222,6 @@ const slotsOn = memoizeLast((server: SyntheticServer, _revision: number, _disks:
     entries: [...directories],
   })),
 );
-
-const sameBricks = memoizeList((bricks: readonly Brick[]) => [...bricks]);
 
 const portsOf = memoize((bricks: readonly Brick[]) =>
   bricks.map(({ port, pid }) => ({
@@ -251,7 +245,7 @@ function bricksByServer(volumes: readonly Volume[]): Map<HostName, Brick[]> {
   return byServer;
 }
 
-const brickAt = memoizeLast(
+const brickAt = memoize(
   ({ path }: VolumeBrick, volumeId: VolumeId, volume: VolumeName, index: number): Brick => ({
     volume,
     volumeId,

@@ -16,7 +16,7 @@ export const exportIdOf = memoize(
 
 /** `share` with the next free ID if one of `others` has its own. */
 export function withFreeId<T extends Identified>(share: T, others: readonly Identified[]): T {
-  return identify(share, new Set(others.map(exportIdOf)));
+  return identify(share, new Set(others.map((other) => exportIdOf(other))));
 }
 
 function identify<T extends Identified>(share: T, taken: ReadonlySet<number>): T {

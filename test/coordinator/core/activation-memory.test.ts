@@ -4,6 +4,7 @@ import { setImmediate } from 'node:timers/promises';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { expect, test } from 'vitest';
+import { membersAmong } from '../../../coordinator/core/cluster/members.ts';
 import { plansFor } from '../../../coordinator/core/cluster/plan-index.ts';
 import { proposePlan } from '../../../coordinator/core/plans/propose-plan.ts';
 import { reconcile } from '../../../coordinator/core/reconcile.ts';
@@ -75,7 +76,7 @@ test('an old plan keeps no later ones in memory', async () => {
   const later = Array.from({ length: 10 }, (_, at) => {
     const record = proposePlan({ ...plan, id: `later-${at}` as PlanId });
     plans.set(record.plan.id, record);
-    expect(plansFor({ ...state, plans }, volume).length).toBe(2);
+    expect(plansFor({ ...state, plans: new Map(plans) }, volume).length).toBe(2);
     plans.delete([...plans.keys()][0]!);
     return new WeakRef(record);
   });
@@ -85,9 +86,9 @@ test('an old plan keeps no later ones in memory', async () => {
   expect(oldest.plan).toBe(plan);
 });
 
-test('subvolumes without news stay cached', () => {
+test('the list of members stays the same object while no glusterd has news', () => {
   const state = buildState(cluster);
-  const [before, after] = [0, 1].map((ms) => viewCluster(state, morning + ms).volumes[0]!.subvolumes);
+  const [before, after] = [0, 1].map((ms) => membersAmong(viewCluster(state, morning + ms).servers));
   expect(after).toBe(before);
 });
 

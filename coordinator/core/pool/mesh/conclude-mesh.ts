@@ -3,8 +3,7 @@
 import { memoize } from '../../../../shared/lib/memoize.ts';
 import type { FindingCode } from '../../../../shared/model/findings/finding.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
-import type { Cluster, ClusterServer } from '../../cluster/cluster.ts';
-import { collectChanged } from '../../cluster/collect-changed.ts';
+import type { Cluster } from '../../cluster/cluster.ts';
 import { withRules } from './blocking-rules.ts';
 import { type Evidence, gatherEvidence } from './evidence.ts';
 import { findBlocks } from './find-blocks.ts';
@@ -27,14 +26,12 @@ export const concludeMesh = memoize((cluster: Cluster): readonly MeshConclusion[
   return evidence === null ? [] : concludeFrom(cluster, evidence);
 });
 
-/** An agent without readings has just started. After a reboot, the others have not probed its server again yet. */
-const startingAmong = collectChanged(({ name, view }: ClusterServer) =>
-  view?.readings.size === 0 ? name : null,
-);
-
 export function concludeFrom(cluster: Cluster, evidence: Evidence): MeshConclusion[] {
   const gone = findGone(evidence);
-  const starting = new Set(startingAmong(cluster.servers));
+  // An agent without readings has just started. After a reboot, the others have not probed its server again yet.
+  const starting = new Set(
+    cluster.servers.filter(({ view }) => view?.readings.size === 0).map(({ name }) => name),
+  );
   const suspected = findSplit(evidence, starting);
   // Views that were not selected may connect the parts of a suspected split.
   const split = suspected.conclusions.length === 0 ? suspected : findSplit(gatherEvidence(cluster), starting);

@@ -1,13 +1,10 @@
 // Collects the views of all online servers, grouped by the server that they are about. If a name resolves to a different machine on one
 // server, its readings are about that machine and are left out.
 
-import { present } from '../../../../shared/lib/assert.ts';
 import { sortedByText } from '../../../../shared/lib/compare-text.ts';
-import { memoizeLast } from '../../../../shared/lib/memoize.ts';
+import { memoize } from '../../../../shared/lib/memoize.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
 import type { Cluster, ClusterServer } from '../../cluster/cluster.ts';
-import { placesByName } from '../../cluster/cluster-index.ts';
-import { collectChanged, keepSet } from '../../cluster/collect-changed.ts';
 import type { SeenReading, SeenView } from '../../cluster/seen-view.ts';
 import { freshReportMs } from '../../cluster/state.ts';
 import { findMisled, type Misled } from './find-misled.ts';
@@ -39,7 +36,7 @@ export function gatherEvidence({ servers, now }: Pick<Cluster, 'servers' | 'now'
   return gather(servers, now);
 }
 
-const gather = memoizeLast(
+const gather = memoize(
   (servers: readonly ClusterServer[], now: number): Evidence =>
     gatherFrom(servers, now, currentViews(servers, now)),
 );
@@ -50,24 +47,16 @@ export function gatherFrom(
   now: number,
   views: readonly SeenView[],
 ): Evidence {
-  const known = placesByName(servers);
-  const silent = silentAmong(servers, now);
-  const times = heardTimes(servers);
-  return {
-    heard: namesWithout(known, silent),
-    silentSince: new Map([...silent].map((name) => [name, present(times[known.get(name) ?? -1], name)])),
-    ...groupReadings(known, ...views.filter(({ server }) => !silent.has(server))),
-  };
+  const known = new Set(servers.map(({ name }) => name));
+  const silentSince = silentAmong(servers, now);
+  const current = views.filter(({ server }) => !silentSince.has(server));
+  return { heard: known.difference(silentSince), silentSince, ...groupReadings(known, current) };
 }
 
-type Places = ReturnType<typeof placesByName>;
-
-const namesWithout = memoizeLast((known: Places, silent: ReadonlySet<ServerName>) =>
-  new Set(known.keys()).difference(silent),
-);
-
-/** Cached, because beats do not change views. */
-const groupReadings = memoizeLast((known: Places, ...views: readonly SeenView[]) => {
+function groupReadings(
+  known: ReadonlySet<ServerName>,
+  views: readonly SeenView[],
+): Omit<Evidence, 'heard' | 'silentSince'> {
   const testimonies: Witness[] = [];
   for (const { server: observer, readings } of views) {
     for (const reading of readings.values()) {
@@ -92,18 +81,13 @@ const groupReadings = memoizeLast((known: Places, ...views: readonly SeenView[])
     else witnesses.push(witness);
   }
   return { about: new Map(sortedByText(about, ([target]) => target)), unreachable, own, misled };
-});
+}
 
-/** The names of the silent ones of `servers`, in their order. It is the same set while they are the same. */
-export const silentAmong = memoizeLast(
-  (servers: readonly ClusterServer[], now: number): ReadonlySet<ServerName> => {
-    const times = heardTimes(servers);
-    return setOf(servers.filter((_, at) => now - (times[at] ?? 0) >= silenceMs).map(({ name }) => name));
-  },
-);
-
-const setOf = keepSet<ServerName>();
-const heardTimes = collectChanged(heardAt);
+/** When each silent one of `servers` was last heard, in their order. */
+export function silentAmong(servers: readonly ClusterServer[], now: number): Evidence['silentSince'] {
+  const silent = servers.filter((server) => now - heardAt(server) >= silenceMs);
+  return new Map(silent.map((server) => [server.name, heardAt(server)]));
+}
 
 /** When any message of the server last arrived. */
 export function heardAt({ state, view }: ClusterServer): number {
@@ -116,11 +100,5 @@ export function isCurrent(heardAt: number, now: number): boolean {
 }
 
 export function currentViews(servers: readonly ClusterServer[], now: number): readonly SeenView[] {
-  const views = viewsOf(servers);
-  const times = timesOf(views);
-  if (isCurrent(Math.min(...times), now)) return views;
-  return views.filter((_, at) => isCurrent(times[at] ?? 0, now));
+  return servers.flatMap(({ view }) => (view !== null && isCurrent(view.heardAt, now) ? view : []));
 }
-
-const viewsOf = collectChanged(({ view }: ClusterServer) => view);
-const timesOf = collectChanged(({ heardAt }: SeenView) => heardAt);

@@ -2,7 +2,6 @@
 // copy of each file. A port is only checked while the brick listens on it, because it changes at each start.
 import { valuesByKey } from '../../../../shared/lib/compare-text.ts';
 import { counted } from '../../../../shared/lib/counted.ts';
-import { memoize } from '../../../../shared/lib/memoize.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
 import { bricksOf, type Cluster } from '../../cluster/cluster.ts';
 import { listed } from '../../cluster/wording.ts';
@@ -40,11 +39,11 @@ export function closedPorts(cluster: Cluster, evidence: Evidence): ClosedPort[] 
   return valuesByKey(listening).flatMap((brick) => closedPort(brick, evidence));
 }
 
-const withClosedPorts = memoize((about: Evidence['about']): readonly ServerName[] =>
-  [...about]
+function withClosedPorts(about: Evidence['about']): readonly ServerName[] {
+  return [...about]
     .filter(([, witnesses]) => witnesses.some(({ reading }) => reading.closed.length > 0))
-    .map(([host]) => host),
-);
+    .map(([host]) => host);
+}
 
 function closedPort({ host, port }: { host: ServerName; port: number }, evidence: Evidence): ClosedPort[] {
   const own = evidence.own.get(host);

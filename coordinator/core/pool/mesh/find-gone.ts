@@ -4,7 +4,6 @@ import { sortedByText } from '../../../../shared/lib/compare-text.ts';
 import { atTime } from '../../../../shared/lib/time.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
 import type { ClusterServer } from '../../cluster/cluster.ts';
-import { keepSet } from '../../cluster/collect-changed.ts';
 import { listed } from '../../cluster/wording.ts';
 import type { MeshConclusion } from './conclude-mesh.ts';
 import { type Evidence, silentAmong, type Witness } from './evidence.ts';
@@ -20,10 +19,8 @@ const togetherMs = 3_000;
 /** The servers among `servers` that are offline and that no server can reach. */
 export function findDead(servers: readonly ClusterServer[], now: number): ReadonlySet<ServerName> {
   const evidence = silentAmong(servers, now).size === 0 ? null : relevantEvidence({ servers, now });
-  return setOf(evidence === null ? [] : findGone(evidence).dead);
+  return new Set(evidence === null ? [] : findGone(evidence).dead);
 }
-
-const setOf = keepSet<ServerName>();
 
 export function findGone(evidence: Evidence): { conclusions: MeshConclusion[]; dead: Set<ServerName> } {
   const conclusions: MeshConclusion[] = [];

@@ -13,10 +13,3 @@ test('a changed record gives a new map, and the old one keeps its results', () =
   expect([openPlans({ plans: before }), openPlans({ plans: after })]).toEqual([[running], []]);
   expect(plansNaming({ plans: after }, 'vol1')).toEqual([done]);
 });
-
-test('a map that its owner changes is read again', () => {
-  const plans = new Map([[running.plan.id, running]]);
-  expect(openPlans({ plans })).toEqual([running]);
-  plans.set(running.plan.id, done);
-  expect(openPlans({ plans })).toEqual([]);
-});
