@@ -3,7 +3,7 @@
 
 import { glusterdPort, type Roster, type RosterServer } from '../../shared/model/mesh/roster.ts';
 import { hasAnswered, type ProbeResult, type View } from '../../shared/model/mesh/view.ts';
-import type { ServerName } from '../../shared/model/names.ts';
+import type { HostName, ServerName } from '../../shared/model/names.ts';
 import { createChance } from './chance.ts';
 import { createLocalHealth } from './local-health.ts';
 import { chooseNeighbours } from './neighbours.ts';
@@ -31,8 +31,8 @@ export interface Mesh {
   /** Whether only the normal round is left to do. */
   isQuiet(now: number): boolean;
   setRoster(roster: Roster, now: number): void;
-  /** Takes the result of the probe `id`; `address` is what the name resolved to. */
-  probed(id: number, result: ProbeResult, address: string | null, now: number): MeshAction[];
+  /** Takes the result of the probe `id`; `address` is what `host` resolved to, by default the name of the server. */
+  probed(id: number, result: ProbeResult, address: string | null, now: number, host?: HostName): MeshAction[];
   asked(asker: ServerName, target: ServerName, now: number): MeshAction[];
   answered(helper: ServerName, target: ServerName, result: ProbeResult): MeshAction[];
   /**
@@ -243,13 +243,14 @@ export function createMesh({ self, random }: { self: ServerName; random: () => n
       const view = { ...draft, roster: generation, slowness: health.slowness() };
       return [...actions, { kind: 'view', view }];
     },
-    probed(id, result, address, now) {
+    probed(id, result, address, now, host) {
       const done = outstanding.end(id);
       const server = done === undefined ? undefined : roster.get(done.target);
       if (done === undefined || server === undefined || (done.isDoubtful && !hasAnswered(result))) return [];
       const state = stateOf(server);
       const actions: MeshAction[] = [];
       if (done.port === glusterdPort) {
+        state.host = host ?? server.name;
         state.address = address;
         actions.push(...learnReach(state, result, done.startedAt, now));
       } else if (server.ports.includes(done.port) && result !== 'failed') {

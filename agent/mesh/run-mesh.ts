@@ -1,6 +1,7 @@
 // Connects the mesh logic to the clock, the network and the bus. It starts probing when the coordinator has sent a roster, and keeps using
 // the last roster while the coordinator is offline.
 
+import type { RosterServer } from '../../shared/model/mesh/roster.ts';
 import type { View } from '../../shared/model/mesh/view.ts';
 import type { ServerName } from '../../shared/model/names.ts';
 import { encodeMessage, type Message, type MessageKind } from '../../shared/protocol/messages.ts';
@@ -11,6 +12,7 @@ import type { Origin } from '../link/origin.ts';
 import { type LinkEdges, subscribeTo } from '../link/subscribe.ts';
 import { createMesh, type MeshAction } from './mesh.ts';
 import { quietTickMs, tickMs } from './pace.ts';
+import { probeHosts } from './probe-hosts.ts';
 import type { TcpProbe } from './tcp-probe.ts';
 
 export interface MeshEdges extends LinkEdges {
@@ -42,6 +44,7 @@ export function runMesh(edges: MeshEdges): RunningMesh {
   const now = createSteadyTime(clock);
   const ends: Array<() => void> = [];
   const rumours = new Map<ServerName, () => void>();
+  let hosts = new Map<ServerName, RosterServer['hosts']>();
   let epoch = 0;
   let isContested = false;
   let isRunning = false;
@@ -79,8 +82,10 @@ export function runMesh(edges: MeshEdges): RunningMesh {
   }
 
   async function tryPort(action: Extract<MeshAction, { kind: 'probe' }>): Promise<void> {
-    const { result, address } = await probe(action.target, action.port, action.timeoutMs);
-    act(mesh.probed(action.id, result, address, now()));
+    const { id, target, port, timeoutMs } = action;
+    const attempt = { hosts: hosts.get(target) ?? [target], port, timeoutMs, needsAll: hosts.has(server) };
+    const { result, address, host } = await probeHosts(probe, attempt);
+    act(mesh.probed(id, result, address, now(), host));
   }
 
   function say<K extends MessageKind>(kind: K, subject: string, body: Message<K>): void {
@@ -105,6 +110,7 @@ export function runMesh(edges: MeshEdges): RunningMesh {
     isContested = roster.epoch < epoch;
     if (isContested) return;
     epoch = roster.epoch;
+    hosts = new Map(roster.servers.map((each) => [each.name, each.hosts]));
     mesh.setRoster(roster, now());
     const near = new Set(mesh.neighbours());
     for (const [name, end] of rumours) {

@@ -1,13 +1,14 @@
 // The state of one server that this agent probes. PURE: times are passed in as ms since 1970.
 
 import { hasAnswered, type ProbeResult, type Reach, type Reading } from '../../shared/model/mesh/view.ts';
-import type { ServerName } from '../../shared/model/names.ts';
+import type { HostName, ServerName } from '../../shared/model/names.ts';
 import type { Suspicion } from './suspicion.ts';
 
 export interface Watched {
   readonly server: ServerName;
   reach: Reach | 'unknown';
   result: ProbeResult;
+  host: HostName;
   address: string | null;
   probedAt: number;
   answeredAt: number | null;
@@ -26,6 +27,7 @@ export function watch(server: ServerName, turn: number): Watched {
     server,
     reach: 'unknown',
     result: 'failed',
+    host: server,
     address: null,
     probedAt: 0,
     answeredAt: null,
@@ -64,7 +66,7 @@ export function isInTrouble(watched: Watched): boolean {
 
 /** Returns the reading for a view at `now`; null while nothing is known. */
 export function readingOf(watched: Watched, now: number): Reading | null {
-  const { server, address, reach, result, probedAt, answeredAt, suspicion } = watched;
+  const { server, host, address, reach, result, probedAt, answeredAt, suspicion } = watched;
   if (reach === 'unknown') return null;
   const helpers =
     suspicion === null
@@ -72,6 +74,7 @@ export function readingOf(watched: Watched, now: number): Reading | null {
       : { reached: suspicion.reached.size, failed: suspicion.confirmed.size };
   return {
     server,
+    ...(host !== server && { host }),
     address,
     reach,
     result,

@@ -1,7 +1,7 @@
 // The roster lists the servers to watch and their ports, which the coordinator collects from all reports. Agents choose the servers to
 // probe from it. Its generation is the hash of its content.
 import { type Static, Type } from 'typebox';
-import { ServerName } from '../names.ts';
+import { HostName, ServerName } from '../names.ts';
 import { Epoch } from '../plan/order.ts';
 
 /** The port of glusterd. */
@@ -16,6 +16,8 @@ export const mostInFullMesh = 30;
 export const mostRosterServers = 2_000;
 /** Brick ports per server. More than a server has disks. */
 export const mostRosterPorts = 64;
+/** Names and addresses per server. More than it has networks. */
+export const mostRosterHosts = 4;
 /** Replica sets and volumes per server. */
 export const mostRosterShares = 128;
 
@@ -23,6 +25,8 @@ const Shares = Type.Array(Type.Integer({ minimum: 0 }), { maxItems: mostRosterSh
 
 export const RosterServer = Type.Object({
   name: ServerName,
+  /** The names or addresses by which GlusterFS reaches it, the main one first. Missing if that is only `name`. Older agents ignore it. */
+  hosts: Type.Optional(Type.Array(HostName, { minItems: 1, maxItems: mostRosterHosts })),
   /** The current ports of its bricks. */
   ports: Type.Array(Port, { maxItems: mostRosterPorts }),
   /** The subvolumes of its bricks, as numbers that are valid only within this roster. Servers with a common one heal each other. */

@@ -1,7 +1,7 @@
 // The probe results of one agent about other servers. A full view every 30 s replaces all earlier data of the agent; the views in between
 // contain only changes. All times are ages, so clocks need not agree.
 import { type Static, Type } from 'typebox';
-import { ServerName } from '../names.ts';
+import { HostName, ServerName } from '../names.ts';
 import { Origin } from '../report/report.ts';
 import { Nullable, OneOf } from '../schema.ts';
 import { Generation, mostRosterPorts, Port } from './roster.ts';
@@ -30,7 +30,9 @@ const Age = Type.Integer({ minimum: 0 });
 
 export const Reading = Type.Object({
   server: ServerName,
-  /** The address of its name on this host at the last probe. */
+  /** The one of its hosts in the roster that gave this result. Missing if that is its name. */
+  host: Type.Optional(HostName),
+  /** The address of that name on this host at the last probe. */
   address: Nullable(Type.String({ maxLength: 64 })),
   reach: OneOf(reaches),
   /** The result of the last connection to its glusterd. */
