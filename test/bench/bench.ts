@@ -29,7 +29,7 @@ export interface Bench {
   run(say: (line: string) => void, isShort?: boolean): Promise<BenchRow[]>;
 }
 
-/** For a short form with too few runs to judge the goals. Its rows are still compared with the guide. */
+/** For a short form with too few runs to judge the goals. Its rows are still compared with the baseline. */
 export function withoutGoals(rows: readonly BenchRow[]): BenchRow[] {
   return rows.map((row) => ({ ...row, goal: null }));
 }

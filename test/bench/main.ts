@@ -1,15 +1,15 @@
 // npm run bench [-- NAME …] [--json]: runs the named benches, or all but those that take very long. With --json standard output is
-// one JSON object alone, and with --check the list of figures that are worse than in the guide; what is going on is told on standard error.
+// one JSON object alone, and with --check the list of figures that are worse than the baseline; what is going on is told on standard error.
 import { readFile, writeFile } from 'node:fs/promises';
 import { availableParallelism, cpus, loadavg } from 'node:os';
-import { join } from 'node:path';
 import { describeError } from '../../shared/lib/errors.ts';
 import { activation } from './activation.ts';
 import { api } from './api.ts';
 import { balance } from './balance.ts';
+import { baselinePath, formatBaseline, parseBaseline, recordFigures, worseFigures } from './baseline.ts';
 import type { Bench } from './bench.ts';
 import { chaos } from './chaos.ts';
-import { figuresPage, recordFigures, worseFigures } from './figures.ts';
+import { writeFiguresPage } from './figures-page.ts';
 import { footprint } from './footprint.ts';
 import { forecast } from './forecast.ts';
 import { growth } from './growth.ts';
@@ -45,9 +45,9 @@ const benches: Bench[] = [
   throughput,
 ];
 
-const options = ['--json', '--check', '--record'];
+const options = ['--json', '--check', '--record', '--guide'];
 const args = process.argv.slice(2);
-const [isJson, isCheck, isRecording] = options.map((option) => args.includes(option));
+const [isJson, isCheck, isRecording, isGuideOnly] = options.map((option) => args.includes(option));
 const names = args.filter((arg) => !arg.startsWith('-'));
 const unknown = names.filter((name) => !benches.some((bench) => bench.name === name));
 const say = (line: string): void => void process.stderr.write(`${line}\n`);
@@ -57,14 +57,21 @@ if (unknown.length > 0 || args.some((arg) => arg.startsWith('-') && !options.inc
   say('npm run bench [-- NAME …] [--json] runs these, or the named ones:');
   for (const { name, question, isOnlyByName } of benches)
     say(`  ${name.padEnd(10)} ${question}${isOnlyByName === true ? ' (in full only when it is named)' : ''}`);
-  say('  --check    runs a short form and lists the figures that are worse than in the guide');
-  say('  --record   writes the figures into the guide');
+  say('  --check    runs a short form and lists the figures that are worse than the baseline');
+  say('  --record   writes the figures into the baseline and the guide');
+  say('  --guide    measures nothing, and writes the figures of the baseline into the guide');
   process.exit(args.includes('--help') ? 0 : 1);
 }
 
 if (isCheck && isRecording) {
-  say('The guide needs full measurements: use --record without --check.');
+  say('The baseline needs full measurements: use --record without --check.');
   process.exit(1);
+}
+
+const baseline = parseBaseline(await readFile(baselinePath, 'utf8'));
+if (isGuideOnly) {
+  await writeFiguresPage(baseline);
+  process.exit(0);
 }
 
 const isChosen = ({ name, isOnlyByName }: Bench): boolean =>
@@ -88,12 +95,13 @@ for (const bench of benches.filter(isChosen)) {
 }
 if (isJson) process.stdout.write(`${JSON.stringify(jsonOf(results))}\n`);
 
-const pagePath = join(import.meta.dirname, '../..', figuresPage);
 if (isRecording) {
   const hardware = `${availableParallelism()} × ${cpus()[0]?.model.trim()}`;
-  await writeFile(pagePath, recordFigures(await readFile(pagePath, 'utf8'), results, hardware));
+  const recorded = recordFigures(baseline, results, hardware);
+  await writeFile(baselinePath, formatBaseline(recorded));
+  await writeFiguresPage(recorded);
 }
-const worse = isCheck ? worseFigures(await readFile(pagePath, 'utf8'), results) : [];
+const worse = isCheck ? worseFigures(baseline, results) : [];
 for (const sentence of [...worse, ...unmeasured]) process.stdout.write(`${sentence}\n`);
 const isMissed = results.some(({ rows }) => rows.some((row) => row.goal?.isMet === false));
 if (unmeasured.length > 0) process.exitCode = 1;

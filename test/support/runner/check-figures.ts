@@ -1,8 +1,8 @@
-// Compares quickly measured figures with the guide at the end of all tests. They only warn, because a busy machine is slow, not wrong.
+// Compares quickly measured figures with the baseline at the end of all tests. They only warn, because a busy machine is slow, not wrong.
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 
-/** Returns one line for each figure that is worse than in the guide, and for each bench that could not run. Shows the progress. */
+/** Returns one line for each figure that is worse than the baseline, and for each bench that could not run. Shows the progress. */
 export function checkFigures(signal: AbortSignal): Promise<string[]> {
   const program = join(import.meta.dirname, '../../bench/main.ts');
   return new Promise((resolve) => {

@@ -1,18 +1,12 @@
-// Measurements are written into the page of figures, and later ones are compared with it.
+// Measurements are written into the baseline, and later ones are compared with it.
 import { expect, test } from 'vitest';
+import { formatBaseline, parseBaseline, recordFigures, worseFigures } from './baseline.ts';
 import type { BenchRow } from './bench.ts';
-import { recordFigures, worseFigures } from './figures.ts';
 import type { BenchResult } from './print.ts';
 
-const page = `# Figures
-
-| Figure | Value | Measured beside it | Ratio | Command | Hardware |
-| --- | --- | --- | --- | --- | --- |
-| one: time | 9 ms | nothing: 1 ms | 9.00 × | \`npm run bench -- one\` | old |
-| two: time | 5 ms | nothing: 5 ms | 1.00 × | \`npm run bench -- two\` | old |
-
-The end.
-`;
+const head = 'bench\twhat\tvalue\treference\treferenceValue\tratio\thardware\n';
+const other = 'two\ttime\t5 ms\tnothing\t5 ms\t1.00 ×\told\n';
+const baseline = parseBaseline(`${head}one\ttime\t9 ms\tnothing\t1 ms\t9.00 ×\told\n${other}`);
 
 function result(values: number[], row: Partial<BenchRow> = {}): BenchResult {
   const samples = { unit: 'ms', values };
@@ -25,20 +19,19 @@ function result(values: number[], row: Partial<BenchRow> = {}): BenchResult {
 }
 
 test('the lines of a bench that was measured are replaced, and everything else stays', () => {
-  const recorded = recordFigures(page, [result([4])], '2 cores');
-  const lines = recorded.split('\n');
-  expect(lines.slice(4, 6)).toEqual([
-    '| one: time | 4 ms | nothing: 2 ms | 2.00 × | `npm run bench -- one` | 2 cores |',
-    '| two: time | 5 ms | nothing: 5 ms | 1.00 × | `npm run bench -- two` | old |',
-  ]);
-  expect([lines[0], ...lines.slice(6)]).toEqual(['# Figures', '', 'The end.', '']);
-  expect(recordFigures(recorded, [result([4])], '2 cores')).toBe(recorded);
+  const recorded = recordFigures(baseline, [result([4])], '2 cores');
+  expect(formatBaseline(recorded)).toBe(`${head}one\ttime\t4 ms\tnothing\t2 ms\t2.00 ×\t2 cores\n${other}`);
+  expect(recordFigures(recorded, [result([4])], '2 cores')).toEqual(recorded);
+});
+
+test('a line without all columns is named', () => {
+  expect(() => parseBaseline(`${head}${other}three time`)).toThrow('line 3 of the baseline');
 });
 
 test.each<[string, BenchResult, string[]]>([
-  ['as good as on the page', result([4]), []],
+  ['as good as in the baseline', result([4]), []],
   ['worse by less than the noise', result([4.8]), []],
-  ['worse', result([6]), ['one: time is 6 ms: 3.00 × nothing, and 2 × on the page']],
+  ['worse', result([6]), ['one: time is 6 ms: 3.00 × nothing, and 2 × in the baseline']],
   ['worse, but by less than its own spread', result([3, 6, 9]), []],
   [
     'worse, but by less than the spread of its reference',
@@ -50,7 +43,7 @@ test.each<[string, BenchResult, string[]]>([
     result([4], { goal: { sentence: 'at most 3 ms', isMet: false } }),
     ['one: time is 4 ms: the goal is at most 3 ms'],
   ],
-  ['unknown to the page', result([60], { what: 'memory' }), []],
+  ['unknown to the baseline', result([60], { what: 'memory' }), []],
   [
     'known only beside another reference',
     result([60], { besides: { what: 'something', samples: { unit: 'ms', values: [2] } } }),
@@ -60,8 +53,8 @@ test.each<[string, BenchResult, string[]]>([
   [
     'lower, where higher is better',
     result([2], { isHigherBetter: true }),
-    ['one: time is 2 ms: 1.00 × nothing, and 2 × on the page'],
+    ['one: time is 2 ms: 1.00 × nothing, and 2 × in the baseline'],
   ],
 ])('a figure that is %s', (_, measured, sentences) => {
-  expect(worseFigures(recordFigures(page, [result([4])], ''), [measured])).toEqual(sentences);
+  expect(worseFigures(recordFigures(baseline, [result([4])], ''), [measured])).toEqual(sentences);
 });
