@@ -28,7 +28,7 @@ export function decideGrowth(
   volume: ClusterVolume,
   isExplained = true,
 ): GrowthConclusion {
-  return decideEvaluated(askAbout(state, volume, cluster.now), cluster, isExplained);
+  return decideEvaluated(askAbout(state, cluster, volume, cluster.now), cluster, isExplained);
 }
 
 /** The same for a volume whose thresholds are already evaluated. */
@@ -48,9 +48,14 @@ export function decideEvaluated(
   return conclude(own, answer);
 }
 
-/** The same conclusion for `volume` at `now` (ms since 1970); null if it also depends on the rest of the cluster. */
-export function decideAlone(state: State, volume: ClusterVolume, now: number): GrowthConclusion | null {
-  const question = askAbout(state, volume, now);
+/** The same conclusion for `volume` at `now` (ms since 1970); null if it needs a current view of `cluster`. */
+export function decideAlone(
+  state: State,
+  cluster: Cluster,
+  volume: ClusterVolume,
+  now: number,
+): GrowthConclusion | null {
+  const question = askAbout(state, cluster, volume, now);
   const answer = answerAlone(question);
   return answer && conclude(question, answer);
 }

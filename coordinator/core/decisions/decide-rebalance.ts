@@ -106,12 +106,12 @@ function whyNotGrown(question: Question, { kind, sentence, reasons }: Answer): s
  * shares, while space is low, too.
  */
 function reliefOf(question: Question): Question | null {
-  const { state, volume, policy, balancing, headrooms } = question;
+  const { volume, policy, balancing, headrooms } = question;
   if (balancing.whyNot === null) return question;
   const level = crossedLevels(volume, policy).find(({ by }) => by === 'percent' || by === 'bytes');
   if (level === undefined) return null;
   // An operator may request what the policy does not plan.
   const allowing: Policy = { ...policy, balance: { ...policy.balance, mode: 'plan' } };
-  const relief = judgeBalance({ state, volume, policy: allowing }, level, headrooms);
+  const relief = judgeBalance({ ...question, policy: allowing }, level, headrooms);
   return relief.whyNot === null ? { ...question, level, balancing: relief } : null;
 }

@@ -30,7 +30,7 @@ interface DecidedVolumes {
 /** Decides about each volume of `cluster`, which is the view of `state`. */
 export function decideVolumes(state: State, cluster: Cluster): DecidedVolumes {
   const { now, volumes } = cluster;
-  const questions = volumes.map((volume) => askAbout(state, volume, now));
+  const questions = volumes.map((volume) => askAbout(state, cluster, volume, now));
   const earlier = stillStanding(state, now);
   const standingDecisions = new Map<VolumeId, StandingDecision>();
   const conclusions = new Array<GrowthConclusion>(volumes.length);

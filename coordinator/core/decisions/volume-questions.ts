@@ -5,7 +5,7 @@ import { describeGoal } from '../../../shared/model/plan/goal.ts';
 import { isUnderWay, type PlanRecord, stepsOf } from '../../../shared/model/plan/plan.ts';
 import type { Policy } from '../../../shared/model/policy/policy.ts';
 import { waitForReclaim } from '../chores/reclaim-space.ts';
-import type { ClusterVolume } from '../cluster/cluster.ts';
+import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import { openPlansFor } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';
 import { isRetirement } from '../execution/concurrent-plans.ts';
@@ -28,13 +28,13 @@ import { whyLayoutIncomplete } from './decide-layout.ts';
 import { type Answer, type VolumeQuestion, waiting } from './question.ts';
 
 /** Evaluates the thresholds of `volume` at `now` (ms since 1970). */
-export function askAbout(state: State, volume: ClusterVolume, now: number): VolumeQuestion {
+export function askAbout(state: State, cluster: Cluster, volume: ClusterVolume, now: number): VolumeQuestion {
   const { name } = volume.volume;
   const policy = policyOf(state, name);
   const whole = judgeLevel(volume, policy);
   const isWhole = whole.kind !== 'unknown';
   const judged = isWhole ? volume : reportingPartOf(volume, policy);
-  const facts = { state, volume: judged, policy };
+  const facts = { state, cluster, volume: judged, policy };
   const weighed = weighLevels(facts, now);
   const { level, headrooms } = weighed;
   // An old subvolume stays below its thresholds. If that counted, later expansions would skip their hold time, or all be emergencies.

@@ -8,7 +8,7 @@ import type { Subvolume } from '../cluster/cluster.ts';
 import { inPercent } from '../cluster/wording.ts';
 import { whyUnmovable } from '../gates/rebalance-gates.ts';
 import { areInodesEven, describeFill, isEven, spreadEvenly } from '../gates/spread-evenly.ts';
-import type { VolumeFacts } from '../plans/policy-of.ts';
+import type { VolumeContext } from '../plans/policy-of.ts';
 import { fillRateOf, lastsForLeadTime } from './fill-rate.ts';
 import type { Headroom } from './judge-headroom.ts';
 import type { Level } from './level.ts';
@@ -29,7 +29,7 @@ export interface Balancing {
 const leastGainPercent = 1;
 
 /** The effect of a rebalance on `level`, which the volume has crossed. */
-export function judgeBalance(facts: VolumeFacts, level: Level, [first]: readonly Headroom[]): Balancing {
+export function judgeBalance(facts: VolumeContext, level: Level, [first]: readonly Headroom[]): Balancing {
   const hasRoom = first?.isShort === false ? 'the files of each subvolume have room to grow' : null;
   const notCalledFor = whyNotCalledFor(facts, level) ?? hasRoom;
   const isForInodes = level.kind === 'below' && level.by === 'inodes';
@@ -42,7 +42,7 @@ export function judgeBalance(facts: VolumeFacts, level: Level, [first]: readonly
   };
 }
 
-function whyNotCalledFor({ state, volume, policy }: VolumeFacts, level: Level): string | null {
+function whyNotCalledFor({ state, volume, policy }: VolumeContext, level: Level): string | null {
   const { space, subvolumes } = volume;
   const { name } = volume.volume;
   const { balance } = policy;
@@ -78,7 +78,7 @@ function whyInodesEven(subvolumes: readonly Subvolume[]): string | null {
 }
 
 /** A volume that must grow soon is rebalanced after the growth, or the same files would move twice. */
-function whyNotEnough({ state, volume, policy }: VolumeFacts, by: Level): string | null {
+function whyNotEnough({ state, volume, policy }: VolumeContext, by: Level): string | null {
   const { space } = volume;
   const { level, balance } = policy;
   if (space === null) return null;

@@ -28,7 +28,8 @@ export function concludeQuietly(
   const conclusions: GrowthConclusion[] = [];
   for (const [index, volume] of pool.volumes.entries()) {
     const seen = cluster.volumes[index];
-    const conclusion = seen === undefined ? null : decideAlone(current, withSpace(seen, volume), now);
+    const conclusion =
+      seen === undefined ? null : decideAlone(current, cluster, withSpace(seen, volume), now);
     if (conclusion === null) return null;
     conclusions.push(conclusion);
   }
