@@ -40,7 +40,7 @@ export interface PrivilegedClient {
 const lookLimitMs = 30_000;
 /** Most orders take 225 s at most (150 s for the gluster command and three looks of 25 s), and may wait for two others. */
 const orderLimitMs = 660_000;
-/** Above the normal maximum of nine looks and eight orders at a time. */
+/** Above the normal maximum of ten looks and eight orders at a time. */
 const maxInFlight = 20;
 /** In characters; larger than any section that fits in a report. */
 const maxLineLength = 4 * 1024 * 1024;

@@ -58,6 +58,7 @@ const rounds: { readonly [K in SectionName]: 1 | 2 | 3 } = {
   filesystems: 2,
   mounts: 2,
   nfsMounts: 2,
+  unmounted: 2,
   addresses: 2,
   inventory: 2,
   firewall: 3,

@@ -55,6 +55,7 @@ const steadyParts: { [K in SectionName]: (value: SectionValue<K>) => unknown } =
   mounts: (value) => value,
   inventory: (value) => value,
   accounts: (value) => value,
+  unmounted: (value) => value,
   nfsMounts: (value) => value,
 };
 

@@ -43,6 +43,7 @@ export function observeServer(edges: ObserverEdges, look: Look, onSection: OnSec
     ports: { limitMs: rootLimitMs, look: () => look('ports') },
     inventory: { limitMs: rootLimitMs, look: () => look('inventory') },
     mounts: { limitMs: rootLimitMs, look: () => look('mounts') },
+    unmounted: { limitMs: rootLimitMs, look: () => look('unmounted') },
     names: observeNames(poolNames, resolver, oneAtATime),
     addresses: observeAddresses(resolver),
     nfsMounts: observeNfsMounts(mounts),

@@ -78,7 +78,7 @@ export function createWatch(edges: WatchEdges): (beat: Beat) => Promise<Set<Sect
   const readStore = createStoreReader(edges.files);
   const signs: Sign[] = [
     { read: async () => mountsOfInterest(edges), tells: ['filesystems', 'slots', 'bricks'] },
-    { read: async () => clientMounts(edges), tells: ['mounts', 'configuration'] },
+    { read: async () => clientMounts(edges), tells: ['mounts', 'unmounted', 'configuration'] },
     // Changes if a disk is added or grows, or a partition is created.
     { read: async () => edges.files.readKernelText('/proc/partitions'), tells: ['inventory', 'slots'] },
     {

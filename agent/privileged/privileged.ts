@@ -1,5 +1,6 @@
 // Wires the parts of mortar-privileged together. The process has no network access. It only receives requests through its socket, and only
 // performs the actions in the table of verbs.
+
 import { join } from 'node:path';
 import type { ListeningPort } from '../../shared/model/report/network.ts';
 import { withDeclared } from '../../shared/model/report/offered-slot.ts';
@@ -17,6 +18,7 @@ import { createGlusterCli } from './gluster-cli.ts';
 import { startSearcher } from './half-moved/start-searcher.ts';
 import type { HostEdges } from './host-edges.ts';
 import { createKeyring } from './keyring.ts';
+import { findUnmountedLines } from './mounts/fstab-mounts.ts';
 import { createConnectionFinder } from './mounts/mount-connections.ts';
 import { createMountsPart } from './mounts/mounts-part.ts';
 import type { ProbeMount } from './mounts/probe-mount.ts';
@@ -171,8 +173,13 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
       disks: shareLook('disks', () => lookAtDisks(disks, host.oneAtATime), clock),
       epoch: async () => epochs.highest(),
       mounts: shareLook('mounts', () => parts.mounts.watched(), clock),
+      unmounted: shareLook('unmounted', () => findUnmountedLines(host), clock),
       configuration: shareLook('configuration', () => reconciler.look(), clock),
-      firewall: shareLook('firewall', () => lookAtFirewall(runCommand), clock),
+      firewall: shareLook(
+        'firewall',
+        async () => ({ ...(await lookAtFirewall(runCommand)), gateway: reconciler.gatewayNeeds() }),
+        clock,
+      ),
     };
     const answers = {
       looks,

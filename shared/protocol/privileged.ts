@@ -1,5 +1,6 @@
 // The protocol between the unprivileged agent and the privileged process on the unix socket: one JSON object per line, with an ID that
 // matches responses to requests. Looks only read; orders are forwarded with their signature.
+
 import { type Static, Type } from 'typebox';
 import { Generation } from '../model/configuration/bundle.ts';
 import { ConfigurationState } from '../model/configuration/configuration-state.ts';
@@ -7,8 +8,9 @@ import { AbsolutePath } from '../model/names.ts';
 import { Epoch, Outcome, Ticket } from '../model/plan/order.ts';
 import { Brick } from '../model/report/brick.ts';
 import { SeenDisk, SlotDisk } from '../model/report/disk.ts';
+import { GatewayNeed } from '../model/report/firewall.ts';
 import { Gluster } from '../model/report/gluster.ts';
-import { GlusterMount, mostGlusterMounts } from '../model/report/gluster-mount.ts';
+import { GlusterMount, mostGlusterMounts, UnmountedLine } from '../model/report/gluster-mount.ts';
 import { ListeningPort } from '../model/report/network.ts';
 import { mostSlots, OfferedSlot } from '../model/report/offered-slot.ts';
 import { mostNames } from '../model/report/report.ts';
@@ -24,6 +26,7 @@ export const lookValues = {
   disks: Type.Array(Type.Object({ mountPoint: AbsolutePath, ...SlotDisk.properties })),
   /** All mounted Gluster volumes, including those that Mortar did not mount, and whether they respond. */
   mounts: Type.Array(GlusterMount, { maxItems: mostGlusterMounts }),
+  unmounted: Type.Array(UnmountedLine, { maxItems: mostGlusterMounts }),
   /** All disks of the server. */
   inventory: Type.Array(SeenDisk),
   /** The highest epoch accepted so far. 0 before the first order. */
@@ -43,6 +46,8 @@ export const lookValues = {
     json: Type.String(),
     listing: Type.String(),
     problem: Type.Union([Type.String(), Type.Null()]),
+    /** What the pushed configuration needs to pass. Older processes do not return it. */
+    gateway: Type.Optional(Type.Array(GatewayNeed)),
   }),
 } as const;
 export type LookName = keyof typeof lookValues;

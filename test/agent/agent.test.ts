@@ -47,7 +47,7 @@ function run(options: { isBusAway?: boolean } = {}) {
       const values: { [N in LookName]: LookValue<N> } = {
         configuration: { state: { generation: 0, hash: null, parts: {} }, names: ['declared'], slots: [] },
         firewall: { json: '', listing: '', problem: null },
-        ...{ ...root, ports: [], disks: [], mounts: [], inventory: [] },
+        ...{ ...root, ports: [], disks: [], mounts: [], unmounted: [], inventory: [] },
       };
       return structuredClone(values[name]);
     },
@@ -217,7 +217,7 @@ test('while the privileged process is away it reports what it sees itself, and a
     sections: { slots: { kind: 'seen' }, gluster: { kind: 'failed', code: 'privileged-unavailable' } },
   });
   expect(statuses.at(-1)).toBe(
-    'beating; cannot collect gluster, bricks, ports, configuration, firewall, mounts, inventory',
+    'beating; cannot collect gluster, bricks, ports, configuration, firewall, mounts, inventory, unmounted',
   );
   await clock.advance(60_000);
   expect(records.filter((record) => record.level === 'warn')).toHaveLength(7);

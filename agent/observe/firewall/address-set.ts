@@ -8,7 +8,8 @@ interface Span extends Pick<Network, 'family' | 'first'> {
 }
 
 interface AddressSet {
-  has(address: Network): boolean;
+  /** As `isInSpan`. */
+  has(network: Network): boolean | null;
   /** The elements that are not an address, a prefix or a range. */
   readonly others: readonly Json[];
 }
@@ -16,20 +17,34 @@ interface AddressSet {
 export const addressSetOf = memoize((elements: readonly Json[]): AddressSet => {
   const spans = elements.map(spanOf);
   return {
-    has: (address) => spans.some((span) => span !== null && isInSpan(address, span)),
+    has(network) {
+      const wanted = spanOfNetwork(network);
+      const met = spans.filter((span): span is Span => span !== null && overlaps(wanted, span));
+      return met.length > 0 && (met.some((span) => isInSpan(network, span)) || null);
+    },
     others: elements.filter((_, index) => spans[index] === null),
   };
 });
 
-export function isInSpan({ family, first: address }: Network, span: Span): boolean {
-  return span.first <= address && address <= span.last && span.family === family;
+/** Null if only some addresses of `network` are. */
+export function isInSpan(network: Network, span: Span): boolean | null {
+  const inner = spanOfNetwork(network);
+  return overlaps(inner, span) && ((span.first <= inner.first && inner.last <= span.last) || null);
+}
+
+function overlaps(one: Span, other: Span): boolean {
+  return one.first <= other.last && other.first <= one.last && one.family === other.family;
+}
+
+function spanOfNetwork(network: Network): Span {
+  return { family: network.family, first: network.first, last: lastOf(network) };
 }
 
 /** Null if `value` is not an address, a prefix or a range. */
 export function spanOf(value: Json | undefined): Span | null {
   if (typeof value === 'string') {
     const network = parseNetwork(value);
-    return network && { family: network.family, first: network.first, last: lastOf(network) };
+    return network && spanOfNetwork(network);
   }
   if (!isObject(value)) return null;
   if (isObject(value.elem)) return spanOf(value.elem.val);

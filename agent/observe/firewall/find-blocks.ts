@@ -1,17 +1,20 @@
-// Finds the firewall rules that drop connections which Gluster needs on this server. PURE.
+// Finds the firewall rules that drop traffic which Gluster or a gateway needs on this server. PURE.
 
-import { type Network, parseNetwork } from '../../../shared/lib/ip-network.ts';
+import { type Network, networkAround, parseNetwork } from '../../../shared/lib/ip-network.ts';
 import { glusterdPort } from '../../../shared/model/mesh/roster.ts';
 import {
   type FirewallBlock,
+  type GatewayBlock,
+  type GatewayNeed,
   mostBlockedPeers,
   mostBlockedPorts,
   mostBlocks,
+  mostCheckedPeers,
   type Way,
 } from '../../../shared/model/report/firewall.ts';
 import { type Drop, findDrop } from './judge-packet.ts';
 import type { Packet } from './packet.ts';
-import { chainKey, parseRuleset } from './ruleset.ts';
+import { type Ruleset, textKey } from './ruleset.ts';
 
 export interface Needs {
   /** Addresses at which other servers know this one. */
@@ -22,23 +25,34 @@ export interface Needs {
   readonly brickPorts: readonly number[];
 }
 
-/** A sample is enough, because rules usually treat peers alike. More would use too much CPU on the agents of a large pool. */
-const mostPeers = 64;
+/** Finds the blocks of Gluster's connections. */
+export function findBlocks(ruleset: Ruleset, needs: Needs): FirewallBlock[] {
+  return certainFirst(blocksOf(connections(needs), ruleset));
+}
 
-/** Finds the blocks in the rules, given the JSON and the plain-text output of nft. Null if `json` is not a valid ruleset. */
-export function findBlocks(json: string, listing: string, needs: Needs): FirewallBlock[] | null {
-  const ruleset = parseRuleset(json);
-  if (ruleset === null) return null;
-  const textOf = readRuleTexts(listing);
+export function findGatewayBlocks(ruleset: Ruleset, needs: readonly GatewayNeed[]): GatewayBlock[] {
+  return certainFirst(
+    needs.flatMap((need) =>
+      blocksOf(gatewayConnections(need), ruleset).map((block) => ({ ...block, service: need.service })),
+    ),
+  );
+}
+
+/** Within each group, the order of the rules is kept. */
+function certainFirst<T extends FirewallBlock>(blocks: readonly T[]): T[] {
+  return blocks.toSorted((a, b) => Number(b.isCertain) - Number(a.isCertain)).slice(0, mostBlocks);
+}
+
+function blocksOf(needed: readonly Connection[], ruleset: Ruleset): FirewallBlock[] {
   /** The dropped ports by rule, direction and peer. */
   const dropped = new Map<string, { drop: Drop; way: Way; peer: string | null; ports: number[] }>();
-  for (const { way, peer, port, packets } of connections(needs)) {
+  for (const { way, peer, port, packets } of needed) {
     const drops = packets.flatMap((packet) => findDrop(packet, ruleset) ?? []);
     const drop = drops.find(({ isCertain }) => isCertain) ?? drops[0];
     if (drop === undefined) continue;
     const key = `${ruleKey(way, drop)} ${peer}`;
     const entry = dropped.get(key) ?? { drop, way, peer, ports: [] };
-    entry.ports.push(port);
+    if (port !== null) entry.ports.push(port);
     dropped.set(key, entry);
   }
   // Peers with the same dropped ports are reported together.
@@ -46,19 +60,17 @@ export function findBlocks(json: string, listing: string, needs: Needs): Firewal
     dropped.values(),
     ({ drop, way, ports }) => `${ruleKey(way, drop)} ${ports.join()}`,
   );
-  const blocks = [...groups.values()].flatMap((group): FirewallBlock[] => {
+  return [...groups.values()].flatMap((group): FirewallBlock[] => {
     const [first] = group;
     if (first === undefined) return [];
     const { drop, way, ports } = first;
     const where = { table: drop.table.slice(0, 128), chain: drop.chain.slice(0, 128) };
-    const rule = textOf(drop).slice(0, 300);
+    const rule = textOf(drop, ruleset).slice(0, 300);
     const peers = group.flatMap(({ peer }) => peer ?? []).slice(0, mostBlockedPeers);
     return [
       { ...where, rule, isCertain: drop.isCertain, way, ports: ports.slice(0, mostBlockedPorts), peers },
     ];
   });
-  // Certain blocks come first; within each group the order of the rules is kept.
-  return blocks.sort((a, b) => Number(b.isCertain) - Number(a.isCertain)).slice(0, mostBlocks);
 }
 
 function ruleKey(way: Way, { table, chain, handle, isCertain }: Drop): string {
@@ -69,7 +81,8 @@ interface Connection {
   readonly way: Way;
   /** Null for the server's own address. */
   readonly peer: string | null;
-  readonly port: number;
+  /** Null for VRRP. */
+  readonly port: number | null;
   /** The packet as the kernel sees it; over lo it sees the same packet twice. */
   readonly packets: readonly Packet[];
 }
@@ -80,7 +93,7 @@ function connections({ own, peers, brickPorts }: Needs): Connection[] {
   const loopback = ownNetworks.flatMap((network) =>
     ports.map((port) => connection('loopback', null, network, network, port)),
   );
-  const outside = peers.slice(0, mostPeers).flatMap((peer) => {
+  const outside = peers.slice(0, mostCheckedPeers).flatMap((peer) => {
     const other = parseNetwork(peer);
     const self = ownNetworks.find(({ family }) => family === other?.family);
     if (other === null || self === undefined) return [];
@@ -90,37 +103,33 @@ function connections({ own, peers, brickPorts }: Needs): Connection[] {
   return [...loopback, ...outside];
 }
 
+function gatewayConnections({ service, port, own, peers }: GatewayNeed): Connection[] {
+  const known = own === null ? null : parseNetwork(own);
+  return peers.flatMap((peer) => {
+    const other = parseNetwork(peer);
+    if (other === null) return [];
+    const self = known?.family === other.family ? known : networkAround(other, 0);
+    const incoming = connection('in', peer, other, self, port);
+    return service === 'vrrp' ? [incoming, connection('out', peer, self, other, port)] : [incoming];
+  });
+}
+
 function connection(
   way: Way,
   peer: string | null,
   source: Network,
   target: Network,
-  port: number,
+  port: number | null,
 ): Connection {
   const isLoopback = way === 'loopback';
   const directions: Packet['direction'][] = isLoopback ? ['out', 'in'] : [way];
-  const packets = directions.map((direction) => ({ source, target, port, isLoopback, direction }));
+  const protocol = port === null ? 'vrrp' : 'tcp';
+  const packets = directions.map(
+    (direction): Packet => ({ protocol, source, target, port, isLoopback, direction }),
+  );
   return { way, peer, port, packets };
 }
 
-/** Parses `listing`, the output of `nft -a list ruleset`. The result returns the rule of a drop, or the chain's line with its policy. */
-function readRuleTexts(listing: string): (drop: Drop) => string {
-  const texts = new Map<string, string>();
-  let table = '';
-  let chain = '';
-  for (const line of listing.split('\n')) {
-    const [, name] = /^table (\S+ \S+) \{/.exec(line) ?? [];
-    if (name !== undefined) table = name;
-    const [, own] = /^\tchain (\S+) \{/.exec(line) ?? [];
-    if (own !== undefined) chain = own;
-    const key = chainKey(table, chain);
-    const [, rule, handle] = /^\t\t(.*) # handle (\d+)$/.exec(line) ?? [];
-    if (rule !== undefined) texts.set(`${key} ${handle}`, rule);
-    else if (/^\t\ttype .* hook /.test(line)) texts.set(key, line.trim());
-  }
-  return (drop) => {
-    const key = chainKey(drop.table, drop.chain);
-    if (drop.handle === null) return texts.get(key) ?? 'policy drop';
-    return texts.get(`${key} ${drop.handle}`) ?? `handle ${drop.handle}`;
-  };
+function textOf({ table, chain, handle }: Drop, { texts }: Ruleset): string {
+  return texts.get(textKey(table, chain, handle)) ?? (handle === null ? 'policy drop' : `handle ${handle}`);
 }

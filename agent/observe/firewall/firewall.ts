@@ -1,17 +1,20 @@
-// Reports firewall rules that drop connections which Gluster needs. The privileged process only prints the rules. They are parsed here,
+// Reports firewall rules that drop traffic of Gluster or of a gateway. The privileged process only prints the rules. They are parsed here,
 // where a parser bug cannot do damage.
+
+import { isLoopbackAddress } from '../../../shared/lib/ip-address.ts';
 import { keepLast } from '../../../shared/lib/memoize.ts';
-import type { Firewall } from '../../../shared/model/report/firewall.ts';
+import type { Firewall, GatewayNeed } from '../../../shared/model/report/firewall.ts';
 import type { Sections } from '../../../shared/model/report/report.ts';
 import { hasFailed, seen } from '../../../shared/model/report/section.ts';
 import { type Look, type Observer, rootLimitMs } from '../observer.ts';
-import { findBlocks, type Needs } from './find-blocks.ts';
+import { findBlocks, findGatewayBlocks, type Needs } from './find-blocks.ts';
+import { parseRuleset } from './ruleset.ts';
 
 /** Creates the observer. The required connections depend on the other `sections`. */
 export function observeFirewall(look: Look, sections: () => Sections): Observer<'firewall'> {
   /** Follows the packets only if the rules or the required connections (as JSON) have changed. */
   const blocksIn = keepLast((json: string, listing: string, needs: string) =>
-    findBlocks(json, listing, JSON.parse(needs) as Needs),
+    judgeRules(json, listing, JSON.parse(needs) as AllNeeds),
   );
 
   return {
@@ -20,14 +23,35 @@ export function observeFirewall(look: Look, sections: () => Sections): Observer<
       const { gluster } = sections();
       // glusterd is not installed, so no connections are needed.
       if (gluster.kind === 'failed' && !hasFailed(gluster)) return { blocks: [], problem: null };
-      const { json, listing, problem } = await look('firewall');
+      const { json, listing, problem, gateway = [] } = await look('firewall');
       if (problem !== null) return { blocks: [], problem };
       if (json === '') return { blocks: [], problem: null };
-      const blocks = blocksIn(withoutCounts(json), listing, JSON.stringify(needsOf(sections())));
-      if (blocks === null) return { blocks: [], problem: 'nft printed rules in an unknown format' };
-      return { blocks, problem: null };
+      const needs: AllNeeds = { gluster: needsOf(sections()), gateway: fromOutside(gateway, sections()) };
+      return blocksIn(withoutCounts(json), listing, JSON.stringify(needs));
     },
   };
+}
+
+interface AllNeeds {
+  readonly gluster: Needs;
+  readonly gateway: readonly GatewayNeed[];
+}
+
+function judgeRules(json: string, listing: string, { gluster, gateway }: AllNeeds): Firewall {
+  const ruleset = parseRuleset(json, listing);
+  if (ruleset === null) return { blocks: [], problem: 'nft printed rules in an unknown format' };
+  const gatewayBlocks = findGatewayBlocks(ruleset, gateway);
+  return {
+    blocks: findBlocks(ruleset, gluster),
+    ...(gatewayBlocks.length > 0 && { gatewayBlocks }),
+    problem: null,
+  };
+}
+
+/** A gateway can be a client of its own shares, over lo. */
+function fromOutside(needs: readonly GatewayNeed[], { addresses }: Sections): GatewayNeed[] {
+  const isOther = (peer: string): boolean => !isLoopbackAddress(peer) && !seen(addresses)?.includes(peer);
+  return needs.map((need) => ({ ...need, peers: need.peers.filter(isOther) }));
 }
 
 /** Counters and the remaining times of bans differ at each look. In JSON, `--stateless` would keep the times, and hide quotas. */

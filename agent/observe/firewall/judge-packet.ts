@@ -50,10 +50,12 @@ function dropIn(base: Chain, packet: Packet, ruleset: Ruleset): Drop | null {
       found = { table: chain.table, chain: chain.name, handle, isCertain: isSure };
   }
 
-  function walk(chain: Chain, depth: number): End {
+  /** `isReached` is false in a chain that the packet may not enter. */
+  function walk(chain: Chain, depth: number, isReached: boolean): End {
     for (const { handle, statements } of rulesBetween(
       chain,
       ruleset,
+      packet.protocol,
       packet.source,
       packet.target,
       packet.direction,
@@ -70,7 +72,7 @@ function dropIn(base: Chain, packet: Packet, ruleset: Ruleset): Drop | null {
       }
       const isSure = isMatch === true;
       if (verdict.kind === 'drop') {
-        note(chain, handle, isSure && isCertain);
+        note(chain, handle, isSure && isReached && isCertain);
         if (isSure) return 'drop';
       } else if (verdict.kind === 'jump' || verdict.kind === 'goto') {
         const target = ruleset.chains.get(chainKey(chain.table, verdict.target));
@@ -78,16 +80,18 @@ function dropIn(base: Chain, packet: Packet, ruleset: Ruleset): Drop | null {
           isCertain = false;
           continue;
         }
-        if (!isSure) isCertain = false;
-        const end = walk(target, depth + 1);
-        if (isSure && (end !== 'through' || verdict.kind === 'goto')) return end;
+        const end = walk(target, depth + 1, isReached && isSure);
+        const leaves = end !== 'through' || verdict.kind === 'goto';
+        if (isSure && leaves) return end;
+        // If the zone of an interface drops it too, as under firewalld, the interface does not matter.
+        if (leaves && end !== 'drop') isCertain = false;
       } else if (isSure) return verdict.kind === 'accept' ? 'accept' : 'through';
       else isCertain = false;
     }
     return 'through';
   }
 
-  if (walk(base, 0) === 'through' && base.dropsByPolicy) note(base, null, isCertain);
+  if (walk(base, 0, true) === 'through' && base.dropsByPolicy) note(base, null, isCertain);
   return found;
 }
 
@@ -96,12 +100,13 @@ const rulesBetween = memoize(
   (
     chain: Chain,
     ruleset: Ruleset,
+    protocol: Packet['protocol'],
     source: Network,
     target: Network,
     direction: Packet['direction'],
     isLoopback: boolean,
   ) => {
-    const packet = { source, target, direction, isLoopback, port: null };
+    const packet = { protocol, source, target, direction, isLoopback, port: null };
     return chain.rules.filter(
       ({ statements }) => readRule(statements, packet, chain.table, ruleset).isMatch !== false,
     );

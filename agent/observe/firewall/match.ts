@@ -14,6 +14,7 @@ export function holds(match: JsonObject, packet: Packet, table: string, ruleset:
   // nft checks the protocol first, which the listing leaves out. A packet of another protocol matches no condition, not even "!=".
   if (field.kind === 'absent' && isObject(left) && left.payload !== undefined) return false;
   if (isObject(left) && left['&'] !== undefined) {
+    if (packet.protocol !== 'tcp') return false;
     // Of the tested flags, the packet has only SYN set.
     const wanted = flagNames(right);
     const isEqual = field.kind === 'words' ? wanted.join() === 'syn' : wanted.length === 0 || right === 0;
@@ -46,11 +47,12 @@ export function contains(
     if (span !== null) return isInSpan(field.network, span);
   }
   const any = (values: readonly Json[]): Truth => {
-    if (field.kind === 'address' && addressSetOf(values).has(field.network)) return true;
+    const isListed = field.kind === 'address' && addressSetOf(values).has(field.network);
+    if (isListed) return true;
     const open = field.kind === 'address' ? addressSetOf(values).others : values;
     return open.reduce<Truth>(
       (found, each) => either(found, contains(each, field, table, ruleset, depth + 1)),
-      false,
+      isListed,
     );
   };
   if (Array.isArray(value)) return any(value);

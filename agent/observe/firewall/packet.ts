@@ -1,8 +1,12 @@
-// The first packet of a TCP connection as firewall rules see it, and its known fields. PURE.
+// The first packet of a TCP connection, or one of VRRP, as firewall rules see it, and its known fields. PURE.
 import type { Network } from '../../../shared/lib/ip-network.ts';
 import { isObject, type Json } from './ruleset.ts';
 
+const protocolNumbers = { tcp: 6, vrrp: 112 } as const;
+
 export interface Packet {
+  readonly protocol: keyof typeof protocolNumbers;
+  /** A network stands for any of its addresses. */
   readonly source: Network;
   readonly target: Network;
   /** Null stands for any port. */
@@ -29,9 +33,11 @@ const words = (...all: (string | number)[]): Field => ({ kind: 'words', words: a
 /** Returns the left side of a condition for `packet`. */
 export function fieldOf(left: Json | undefined, packet: Packet): Field {
   if (!isObject(left)) return unknown;
-  const { payload, meta, ct } = left;
+  const { payload, meta, ct, fib } = left;
   if (isObject(payload)) return payloadOf(`${payload.protocol}`, `${payload.field}`, packet);
   if (isObject(meta)) return metaOf(`${meta.key}`, packet);
+  if (isObject(fib) && fib.result === 'type' && `${fib.flags}` === 'daddr')
+    return packet.direction === 'in' || packet.isLoopback ? words('local') : unknown;
   if (isObject(ct)) {
     if (ct.key === 'state') return words('new');
     // No NAT applies to the packet, so no status flag is set.
@@ -56,21 +62,27 @@ function payloadOf(protocol: string, field: string, packet: Packet): Field {
     if ((protocol === 'ip' ? 4 : 6) !== family) return absent;
     if (field === 'saddr') return { kind: 'address', network: packet.source };
     if (field === 'daddr') return { kind: 'address', network: packet.target };
-    return field === 'protocol' || field === 'nexthdr' ? words('tcp', 6) : unknown;
+    return field === 'protocol' || field === 'nexthdr' ? protocolOf(packet) : unknown;
   }
   if (protocol !== 'tcp' && protocol !== 'th') {
     return ['udp', 'udplite', 'icmp', 'icmpv6', 'sctp', 'dccp', 'igmp', 'esp', 'ah'].includes(protocol)
       ? absent
       : unknown;
   }
+  if (packet.protocol !== 'tcp') return absent;
   if (field === 'dport') return packet.port === null ? unknown : words(packet.port);
   return field === 'flags' ? words('syn', 2) : unknown;
 }
 
-function metaOf(key: string, { direction, isLoopback, source }: Packet): Field {
+function protocolOf({ protocol }: Packet): Field {
+  return words(protocol, protocolNumbers[protocol]);
+}
+
+function metaOf(key: string, packet: Packet): Field {
+  const { direction, isLoopback, source } = packet;
   switch (key) {
     case 'l4proto':
-      return words('tcp', 6);
+      return protocolOf(packet);
     case 'nfproto':
       return words(source.family === 4 ? 'ipv4' : 'ipv6', source.family === 4 ? 2 : 10);
     case 'protocol':

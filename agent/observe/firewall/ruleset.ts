@@ -1,5 +1,6 @@
 // Parses the kernel's nftables rules from the output of `nft -j list ruleset`. PURE. Unknown statements are kept as they are, and evaluate
 // to unknown.
+import { translateMatch } from './iptables-matches.ts';
 
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
 export type JsonObject = { readonly [key: string]: Json };
@@ -27,14 +28,22 @@ export interface Ruleset {
   readonly chains: ReadonlyMap<string, Chain>;
   /** Elements of sets and pairs of maps, by table and name. */
   readonly sets: ReadonlyMap<string, readonly Json[]>;
+  /** Rules as nft prints them, and the line of each chain with its policy; see `textKey`. */
+  readonly texts: ReadonlyMap<string, string>;
 }
 
 export const chainKey = (table: string, name: string): string => `${table} ${name}`;
 
-/** Parses `text` as an nftables ruleset; null if it is not one. */
-export function parseRuleset(text: string): Ruleset | null {
-  const items = itemsOf(text);
+/** `handle` is null for the policy. */
+export function textKey(table: string, chain: string, handle: number | null): string {
+  return `${chainKey(table, chain)} ${handle}`;
+}
+
+/** Null if `json` is not a ruleset. `listing` is the output of `nft -a list ruleset`. */
+export function parseRuleset(json: string, listing: string): Ruleset | null {
+  const items = itemsOf(json);
   if (items === null) return null;
+  const texts = parseListing(listing);
   const chains = new Map<string, Chain>();
   const sets = new Map<string, readonly Json[]>();
   for (const item of items) {
@@ -56,11 +65,30 @@ export function parseRuleset(text: string): Ruleset | null {
       sets.set(chainKey(ofTable, `${name}`), Array.isArray(value.elem) ? value.elem : []);
     } else if (kind === 'rule') {
       const { handle, expr } = value;
-      const statements = Array.isArray(expr) ? expr.filter(isObject) : [];
+      const text = texts.get(textKey(ofTable, `${value.chain}`, Number(handle))) ?? '';
+      const statements = (Array.isArray(expr) ? expr.filter(isObject) : []).map((statement): JsonObject => {
+        const { xt } = statement;
+        const match = isObject(xt) && xt.type === 'match' ? translateMatch(`${xt.name}`, text) : null;
+        return match === null ? statement : { match };
+      });
       chains.get(chainKey(ofTable, `${value.chain}`))?.rules.push({ handle: Number(handle), statements });
     }
   }
-  return { chains, sets };
+  return { chains, sets, texts };
+}
+
+function parseListing(listing: string): Map<string, string> {
+  const texts = new Map<string, string>();
+  let table = '';
+  let chain = '';
+  for (const line of listing.split('\n')) {
+    table = /^table (\S+ \S+) \{/.exec(line)?.[1] ?? table;
+    chain = /^\tchain (\S+) \{/.exec(line)?.[1] ?? chain;
+    const [, rule, handle] = /^\t\t(.*) # handle (\d+)$/.exec(line) ?? [];
+    if (rule !== undefined) texts.set(textKey(table, chain, Number(handle)), rule);
+    else if (/^\t\ttype .* hook /.test(line)) texts.set(textKey(table, chain, null), line.trim());
+  }
+  return texts;
 }
 
 export function isObject(value: Json | undefined): value is JsonObject {

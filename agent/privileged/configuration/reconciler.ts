@@ -1,12 +1,14 @@
 // Keeps the machine in the state that the newest bundle describes. A bundle is verified, stored, written to the machine, and marked as
 // written, in this order, so the next start can continue after a crash. Each part is checked regularly. Manual edits are reverted, or kept
 // and reported, as the bundle says.
+
 import { canonicalJson } from '../../../shared/lib/canonical-json.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { type Bundle, hashOfContent } from '../../../shared/model/configuration/bundle.ts';
 import type { ConfigurationState } from '../../../shared/model/configuration/configuration-state.ts';
 import { type PartKind, partKinds } from '../../../shared/model/configuration/part-kinds.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
+import type { GatewayNeed } from '../../../shared/model/report/firewall.ts';
 import type { OfferedSlot } from '../../../shared/model/report/offered-slot.ts';
 import { mostNames } from '../../../shared/model/report/report.ts';
 import type { SignedBundle } from '../../../shared/protocol/messages.ts';
@@ -19,6 +21,7 @@ import type { EpochStore } from '../orders/epoch-store.ts';
 import { createTurns } from '../orders/turns.ts';
 import { verifyBundle, whyNotTaken } from './admit-bundle.ts';
 import { openBundleStore, type TakenBundle } from './bundle-store.ts';
+import { gatewayNeeds } from './gateway-needs.ts';
 import type { Part, Wanted } from './part.ts';
 import { createPartReconciler, type PartReconciler } from './part-reconciler.ts';
 
@@ -47,6 +50,8 @@ export interface ConfigurationReconciler {
   take(signed: SignedBundle): Promise<void>;
   /** The slots that the newest bundle offers for bricks. */
   slots(): readonly OfferedSlot[];
+  /** The traffic that the gateways of the newest bundle need. */
+  gatewayNeeds(): GatewayNeed[];
   /** Returns the accepted bundle and whether it is applied. A manual edit starts the next check at once. */
   look(): Promise<LookValue<'configuration'>>;
   /** Stops the checks; resolves when no write is in progress. */
@@ -134,6 +139,7 @@ export async function startConfigurationReconciler(edges: ReconcilerEdges): Prom
     },
     look,
     slots: () => store.newest()?.bundle.content.slots ?? [],
+    gatewayNeeds: () => gatewayNeeds(store.newest()?.bundle.content ?? {}),
     async stop() {
       isStopped = true;
       await periodic.stop();

@@ -3,7 +3,7 @@ import type { Mount } from '../../../shared/lib/parse-mountinfo.ts';
 import { namesDirectory } from '../../../shared/model/declared/mount-rules.ts';
 
 /** The type that the kernel shows for a FUSE mount of Gluster. */
-const glusterType = 'fuse.glusterfs';
+export const glusterType = 'fuse.glusterfs';
 
 /**
  * Temporary mounts of glusterd and of its hook for add-brick. Probing them could prevent them from being unmounted.

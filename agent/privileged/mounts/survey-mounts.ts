@@ -4,20 +4,15 @@ import type { MountTable } from '../../../shared/lib/mount-table.ts';
 import type { Mount } from '../../../shared/lib/parse-mountinfo.ts';
 import type { BundleMount } from '../../../shared/model/configuration/bundle.ts';
 import { describeFailure } from '../../../shared/runtime/failures.ts';
-import { readFirstNames, readTextOrNull, unlessMissing } from '../../../shared/runtime/files.ts';
+import { readFirstNames, unlessMissing } from '../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
 import type { HostEdges } from '../host-edges.ts';
-import { parseFstab } from '../parse-fstab.ts';
 import { type FoundUnit, findOwnUnits, findUnit, type OwnUnit, type UnitEdges } from './find-units.ts';
+import { type FstabEdges, placeLimitMs, readFstab } from './fstab-mounts.ts';
 import { isGlusterMount, isWholeVolume, volumeOfSource } from './gluster-source.ts';
 import { type Judgement, judgeMount, type MountFacts } from './judge-mount.ts';
 
-const maxFstabBytes = 1024 * 1024;
-/** Listing a directory takes milliseconds on a healthy disk. */
-const placeLimitMs = 5_000;
-
-export type SurveyEdges = UnitEdges &
-  Pick<HostEdges, 'oneAtATime' | 'fstabPath' | 'readMounts' | 'systemctl'>;
+export type SurveyEdges = UnitEdges & FstabEdges & Pick<HostEdges, 'systemctl'>;
 
 export interface SurveyedMount {
   readonly mount: BundleMount;
@@ -87,11 +82,11 @@ function whoseMountAt({ at, volume }: OwnUnit, table: MountTable): LeavingMount[
 }
 
 /** Returns one sentence about the line for `at` in fstab; null if there is none. */
-async function whyInFstab(at: string, { filesystem, fstabPath }: SurveyEdges): Promise<string | null> {
-  const text = await readTextOrNull(filesystem, fstabPath, maxFstabBytes);
-  if (text === null) return null;
-  const line = parseFstab(text).find(({ where }) => where === at);
-  return line === undefined ? null : `${fstabPath} has a line for ${at} (${line.spec}): remove it first`;
+async function whyInFstab(at: string, edges: SurveyEdges): Promise<string | null> {
+  const line = (await readFstab(edges)).find(({ where }) => where === at);
+  return line === undefined
+    ? null
+    : `${edges.fstabPath} has a line for ${at} (${line.spec}): remove it first`;
 }
 
 /** Returns one sentence with the problem of the unmounted directory `at`; null if a volume may be mounted there. */

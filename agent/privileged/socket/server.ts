@@ -14,7 +14,7 @@ const maxLineBytes = 512 * 1024;
 /** An agent uses one connection, or two during a restart. The rest is for manual debugging. */
 const maxConnections = 4;
 /**
- * Looks and orders have separate limits, so hanging looks cannot block orders. Looks: nine from the agent, and some from the doctor.
+ * Looks and orders have separate limits, so hanging looks cannot block orders. Looks: ten from the agent, and some from the doctor.
  * Orders: twice the number that may wait, so the excess gets a specific error. Bundles: the number that may wait. Confirmations: one at a
  * time. More requests mean that a caller does not wait for responses.
  */

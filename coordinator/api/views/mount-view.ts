@@ -1,8 +1,9 @@
-// Mounts of volumes as the API returns them, PURE: the declared mounts of a host with their reported state, and its other Gluster mounts.
+// Mounts of volumes as the API returns them, PURE: the declared mounts of a host with their reported state, and its other Gluster mounts,
+// including those of fstab that are missing.
 import { type Static, Type } from 'typebox';
 import type { MountsState } from '../../../shared/model/configuration/configuration-state.ts';
 import { AbsolutePath, ServerName } from '../../../shared/model/names.ts';
-import { GlusterMount } from '../../../shared/model/report/gluster-mount.ts';
+import { GlusterMount, type UnmountedLine } from '../../../shared/model/report/gluster-mount.ts';
 import { mountAnswers, mountStates } from '../../../shared/model/report/mount-words.ts';
 import { seen } from '../../../shared/model/report/section.ts';
 import { Nullable, OneOf } from '../../../shared/model/schema.ts';
@@ -40,17 +41,22 @@ export function viewMounts({ name, isFresh, state }: ClusterServer): MountView[]
   const own = new Map<string, MountsState['mounts'][number]>(
     (seen(sections.configuration)?.parts.mounts?.mounts ?? []).map((mount) => [mount.at, mount]),
   );
-  return [...new Set([...mounted.keys(), ...own.keys()])].sort().map((at) => {
+  const unmounted = new Map<string, UnmountedLine>(
+    (seen(sections.unmounted) ?? []).map((line) => [line.mountPoint, line]),
+  );
+  return [...new Set([...mounted.keys(), ...own.keys(), ...unmounted.keys()])].sort().map((at) => {
     const [found, declared] = [mounted.get(at), own.get(at)];
+    const line = found === undefined ? unmounted.get(at) : undefined;
+    const remark = found?.isSlow ? 'it responds slowly' : line && 'it is in /etc/fstab, but not mounted';
     return {
       machine: name,
       at: at as AbsolutePath,
-      volume: found?.volume ?? declared?.volume ?? null,
+      volume: found?.volume ?? declared?.volume ?? line?.volume ?? null,
       state: declared?.state ?? null,
       answer: found?.answer ?? null,
       since: found?.since ?? null,
-      reason: found?.error ?? declared?.reason ?? (found?.isSlow ? 'it responds slowly' : null),
-      source: found?.source ?? null,
+      reason: found?.error ?? declared?.reason ?? remark ?? null,
+      source: found?.source ?? line?.source ?? null,
       isReadOnly: found?.isReadOnly ?? null,
       mended: found?.mended ?? null,
       isFresh,

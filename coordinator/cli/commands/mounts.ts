@@ -15,7 +15,7 @@ export function addMountsCommand(program: MortarCommand): void {
     );
 }
 
-const stateWords = [...new Set([...mountAnswers, ...mountStates, 'stale'])];
+const stateWords = [...new Set([...mountAnswers, ...mountStates, 'unmounted', 'stale'])];
 
 export const mountList: List<MountView> = {
   fields: [
@@ -32,6 +32,6 @@ export const mountList: List<MountView> = {
 };
 
 function stateOf({ state, answer, isFresh }: MountView): string {
-  const words = state === 'leaving' ? state : (answer ?? state ?? '?');
+  const words = state === 'leaving' ? state : (answer ?? state ?? 'unmounted');
   return isFresh ? words : `${words} (stale)`;
 }

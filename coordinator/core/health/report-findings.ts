@@ -69,6 +69,7 @@ const sectionWords: { readonly [K in SectionName]: string } = {
   mounts: 'its mounts',
   inventory: 'its disks',
   accounts: 'its user accounts',
+  unmounted: 'its fstab',
   nfsMounts: 'its NFS mounts',
 };
 

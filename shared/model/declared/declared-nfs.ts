@@ -17,6 +17,11 @@ export const nfsPort = 2049;
 /** An IPv4 address with the length of its network. */
 export const FloatingAddress = Type.String({ maxLength: 18, pattern: '^[0-9.]+/[0-9]{1,2}$' });
 
+/** Returns `10.0.5.100` for `10.0.5.100/24`. */
+export function floatingHost(address: string): string {
+  return address.replace(/\/.*/, '');
+}
+
 export const DeclaredNfs = Strict(
   {
     gateways: Type.Array(Described(ServerName, 'the canonical name of a declared server'), {
@@ -95,7 +100,7 @@ export function nfsMount(
   { nfs, servers }: Pick<DeclaredCluster, 'servers' | 'nfs'>,
   { name }: Pick<Share, 'name'>,
 ): { readonly protocol: 'nfs'; readonly command: string; readonly fstab: string } | null {
-  const [floating] = nfs?.address?.split('/', 1) ?? [];
+  const floating = nfs?.address && floatingHost(nfs.address);
   const address = floating ?? servers.find((server) => server.name === nfs?.gateways[0])?.address;
   if (address === undefined) return null;
   const [source, place] = [`${hostInUrl(address)}:/${name}`, `/mnt/${name}`];

@@ -1,4 +1,4 @@
-// Firewall rules of any origin on a server that drop connections of Gluster.
+// Firewall rules of any origin on a server that drop traffic of Gluster or of a gateway.
 import { type Static, Type } from 'typebox';
 import { Port } from '../mesh/roster.ts';
 import { Nullable, OneOf, otherwise, unknownProblem } from '../schema.ts';
@@ -12,6 +12,9 @@ export const mostBlocks = 16;
 export const mostBlockedPorts = 8;
 export const mostBlockedPeers = 8;
 
+/** A sample is enough, because rules usually treat peers alike. More would use too much CPU on the agents of a large pool. */
+export const mostCheckedPeers = 64;
+
 export const FirewallBlock = Type.Object({
   /** Family and name: `inet filter`. */
   table: Type.String({ maxLength: 128 }),
@@ -22,13 +25,32 @@ export const FirewallBlock = Type.Object({
   isCertain: Type.Boolean(),
   way: OneOf(ways),
   ports: Type.Array(Port, { maxItems: mostBlockedPorts }),
-  /** Addresses of the other servers, or a selection of them. Empty for the loopback. */
+  /** Addresses or networks of the other hosts, or a selection of them. Empty for the loopback. */
   peers: Type.Array(Type.String({ maxLength: 64 }), { maxItems: mostBlockedPeers }),
 });
 export type FirewallBlock = Static<typeof FirewallBlock>;
 
+/** With VRRP, the NFS gateways agree on which of them has the floating address. */
+const GatewayService = OneOf(['nfs', 's3', 'vrrp'] as const);
+
+export const GatewayNeed = Type.Object({
+  service: GatewayService,
+  /** VRRP has none. */
+  port: Nullable(Port),
+  /** The address by which the others reach the service. Null if it can be any of this host. */
+  own: Nullable(Type.String({ maxLength: 64 })),
+  /** Addresses and networks of the clients, or of the other gateways. */
+  peers: Type.Array(Type.String({ maxLength: 64 }), { maxItems: mostCheckedPeers }),
+});
+export type GatewayNeed = Static<typeof GatewayNeed>;
+
+export const GatewayBlock = Type.Object({ ...FirewallBlock.properties, service: GatewayService });
+export type GatewayBlock = Static<typeof GatewayBlock>;
+
 export const Firewall = Type.Object({
   blocks: Type.Array(FirewallBlock, { maxItems: mostBlocks }),
+  /** Apart from those of Gluster, which explain failed probes. Missing if there are none, and in reports of older agents. */
+  gatewayBlocks: Type.Optional(Type.Array(GatewayBlock, { maxItems: mostBlocks })),
   /** Why the rules are unreadable, in one sentence. Null if they are readable. */
   problem: Nullable(Type.String({ maxLength: 512 }), otherwise(unknownProblem)),
 });

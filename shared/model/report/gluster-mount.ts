@@ -58,3 +58,13 @@ export type GlusterMount = Static<typeof GlusterMount>;
 export function knownOptions({ flags, isReadOnly }: GlusterMount): string[] {
   return flags ?? (isReadOnly ? ['ro'] : []);
 }
+
+/** A line of fstab that mounts a volume at boot, and is not mounted. */
+export const UnmountedLine = Type.Object({
+  mountPoint: AbsolutePath,
+  source: GlusterMount.properties.source,
+  volume: Nullable(VolumeName),
+  /** Whether the local directory has files, which a mount would hide. */
+  hasFiles: Type.Boolean(),
+});
+export type UnmountedLine = Static<typeof UnmountedLine>;

@@ -12,7 +12,7 @@ import { Dropped } from './dropped.ts';
 import { Filesystem, mostFilesystems, SilentFilesystem } from './filesystem.ts';
 import { Firewall } from './firewall.ts';
 import { Gluster } from './gluster.ts';
-import { GlusterMount, mostGlusterMounts } from './gluster-mount.ts';
+import { GlusterMount, mostGlusterMounts, UnmountedLine } from './gluster-mount.ts';
 import { ListeningPort, NameResolution } from './network.ts';
 import { mostNfsMounts, NfsMount } from './nfs-mount.ts';
 import { mostSlots } from './offered-slot.ts';
@@ -40,6 +40,7 @@ export const sectionValues = {
   /** Regular user accounts. Empty on machines without a mounted volume or NFS directory. */
   accounts: Type.Array(Account, { maxItems: mostAccounts }),
   nfsMounts: Type.Array(NfsMount, { maxItems: mostNfsMounts }),
+  unmounted: Type.Array(UnmountedLine, { maxItems: mostGlusterMounts }),
 } as const;
 export type SectionName = keyof typeof sectionValues;
 export type SectionValue<K extends SectionName> = Static<(typeof sectionValues)[K]>;
@@ -62,6 +63,7 @@ export const ReportedSections = Type.Object({
   inventory: Type.Optional(Section(sectionValues.inventory)),
   accounts: Type.Optional(Section(sectionValues.accounts)),
   nfsMounts: Type.Optional(Section(sectionValues.nfsMounts)),
+  unmounted: Type.Optional(Section(sectionValues.unmounted)),
 });
 export type ReportedSections = Static<typeof ReportedSections>;
 

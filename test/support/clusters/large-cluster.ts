@@ -193,6 +193,7 @@ function sectionsOf(
     addresses: seen(names.find(({ isLocal }) => isLocal)?.addresses ?? []),
     inventory: seen([]),
     accounts: seen([]),
+    unmounted: seen([]),
     nfsMounts: seen([]),
   };
 }

@@ -91,6 +91,7 @@ export function sampleSections(values: { [K in SectionName]?: SectionValue<K> })
     mounts: sections.names as FailedSection,
     inventory: sections.names as FailedSection,
     accounts: sections.names as FailedSection,
+    unmounted: sections.names as FailedSection,
     nfsMounts: sections.names as FailedSection,
     ...(Object.fromEntries(seen) as Record<string, Section<never>>),
   };

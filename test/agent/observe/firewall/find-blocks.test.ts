@@ -2,14 +2,16 @@
 // and only said to be possible where a condition cannot be judged.
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { findBlocks, type Needs } from '../../../../agent/observe/firewall/find-blocks.ts';
+import { findBlocks, findGatewayBlocks, type Needs } from '../../../../agent/observe/firewall/find-blocks.ts';
+import { parseRuleset } from '../../../../agent/observe/firewall/ruleset.ts';
+import type { GatewayNeed } from '../../../../shared/model/report/firewall.ts';
 
 const usual: Needs = { own: ['10.0.0.1'], peers: ['10.0.0.2', '10.0.0.3'], brickPorts: [50_000] };
 
 /** A block in one line: way, ports, peers, chain, rule. */
 function lines(json: string, listing: string, needs: Needs): string[] | undefined {
-  const blocks = findBlocks(json, listing, needs);
-  return blocks?.map(({ way, ports, peers, table, chain, rule, isCertain }) =>
+  const blocks = findBlocks(parseRuleset(json, listing)!, needs);
+  return blocks.map(({ way, ports, peers, table, chain, rule, isCertain }) =>
     [
       isCertain ? 'drops' : 'may drop',
       way,
@@ -75,6 +77,37 @@ const cases: [string, string, Needs, string[]][] = [
     { own: ['fd00::1'], peers: ['fd00::2'], brickPorts: [] },
     [],
   ],
+  ['ufw with the ports of Gluster', 'ufw', usual, []],
+  [
+    'ufw without the port of a brick',
+    'ufw',
+    { ...usual, brickPorts: [61_000] },
+    [`drops in 61000 10.0.0.2+10.0.0.3 ip filter INPUT: ${policyDrop}`],
+  ],
+];
+
+const nfs: GatewayNeed = { service: 'nfs', port: 2049, own: null, peers: [] };
+const vrrp: GatewayNeed = { service: 'vrrp', port: null, own: '10.0.0.1', peers: ['10.0.0.2'] };
+/** ufw lets only 10.0.5.7 use NFS, and firewalld trusts 10.0.9.0/24. */
+const gatewayCases: [string, string, GatewayNeed, string[]][] = [
+  ['an allowed client of NFS', 'ufw', { ...nfs, peers: ['10.0.5.7'] }, []],
+  ['other clients', 'ufw', { ...nfs, peers: ['10.0.5.8', '10.1.0.0/16'] }, ['drops in 10.0.5.8,10.1.0.0/16']],
+  [
+    'a network of which a part is allowed',
+    'ufw',
+    { ...nfs, peers: ['10.0.5.0/24'] },
+    ['may drop in 10.0.5.0/24'],
+  ],
+  [
+    'an IPv6 client of an IPv4 gateway',
+    'ufw',
+    { ...nfs, own: '10.0.0.1', peers: ['fd00::7'] },
+    ['drops in fd00::7'],
+  ],
+  ['S3', 'ufw', { ...nfs, service: 's3', port: 7483, peers: ['0.0.0.0/0'] }, ['drops in 0.0.0.0/0']],
+  ['VRRP under ufw', 'ufw', vrrp, ['drops in 10.0.0.2']],
+  ['VRRP under firewalld', 'firewalld', { ...vrrp, peers: ['10.0.0.2', '10.0.9.7'] }, ['drops in 10.0.0.2']],
+  ['VRRP beside rules for TCP', 'one-side', { ...vrrp, peers: ['10.0.0.2', '10.0.0.3'] }, []],
 ];
 
 for (const name of ['bookworm', 'trixie']) {
@@ -85,6 +118,13 @@ for (const name of ['bookworm', 'trixie']) {
     test.each(cases)('%s', (_, key, needs, expected) => {
       const { json, listing } = rulesets[key] ?? { json: '', listing: '' };
       expect(lines(json, listing, needs)?.sort()).toEqual(expected.toSorted());
+    });
+    test.each(gatewayCases)('%s', (_, key, need, expected) => {
+      const { json, listing } = rulesets[key]!;
+      const blocks = findGatewayBlocks(parseRuleset(json, listing)!, [need]);
+      expect(
+        blocks.map(({ isCertain, way, peers }) => `${isCertain ? 'drops' : 'may drop'} ${way} ${peers}`),
+      ).toEqual(expected);
     });
   });
 }
@@ -160,7 +200,7 @@ test('a chain that jumps to itself ends', () => {
 });
 
 test.each(['', '{', '[]', '{"nftables": 3}'])('what is no ruleset (%j) is told as that', (json) => {
-  expect(findBlocks(json, '', usual)).toBeNull();
+  expect(parseRuleset(json, '')).toBeNull();
 });
 
 test('peers are found in a long block list by address, timed address, prefix and range', () => {
@@ -179,7 +219,29 @@ test('peers are found in a long block list by address, timed address, prefix and
     { rule: { ...where, chain: 'input', handle: 3, expr: [{ match }, { drop: null }] } },
   ];
   const peers = Array.from({ length: 10 }, (_, at) => `10.0.0.${at + 2}`);
-  expect(findBlocks(JSON.stringify({ nftables }), '', { ...usual, peers })).toMatchObject([
+  expect(findBlocks(parseRuleset(JSON.stringify({ nftables }), '')!, { ...usual, peers })).toMatchObject([
     { isCertain: true, ports: [24_007, 50_000], peers: [2, 4, 6, 7, 9, 10].map((last) => `10.0.0.${last}`) },
   ]);
 });
+
+test.each([
+  ['drop', true],
+  ['accept', false],
+  ['return', false],
+])(
+  'with %s in the zone of an interface, the drop of all other traffic is certain: %s',
+  (verdict, isCertain) => {
+    const where = { family: 'inet', table: 'zones' };
+    const match = { op: '==', left: { meta: { key: 'iifname' } }, right: 'eth0' };
+    const nftables = [
+      { chain: { ...where, name: 'input', type: 'filter', hook: 'input' } },
+      { chain: { ...where, name: 'zone' } },
+      { rule: { ...where, chain: 'input', handle: 1, expr: [{ match }, { goto: { target: 'zone' } }] } },
+      { rule: { ...where, chain: 'input', handle: 2, expr: [{ drop: null }] } },
+      { rule: { ...where, chain: 'zone', handle: 3, expr: [{ [verdict]: null }] } },
+    ];
+    expect(findGatewayBlocks(parseRuleset(JSON.stringify({ nftables }), '')!, [vrrp])).toMatchObject([
+      { isCertain },
+    ]);
+  },
+);

@@ -14,6 +14,7 @@ const failing = (error: Error): Answers => {
     configuration: fail,
     firewall: fail,
     mounts: fail,
+    unmounted: fail,
     inventory: fail,
   };
   return { looks, ticket: () => 'a ticket', obey: fail, configure: fail, confirm: fail };

@@ -37,6 +37,7 @@ const workingLooks: Answers['looks'] = {
   bricks: async () => [],
   ports: () => Promise.reject(new Error('no such file')),
   disks: async () => [],
+  unmounted: async () => [],
   inventory: async () => [],
   epoch: async () => 7,
   configuration: async () => ({ state: { generation: 0, hash: null, parts: {} }, names: [], slots: [] }),
