@@ -14,6 +14,7 @@ import { type CoordinatorConfig, readCoordinatorConfig } from './config.ts';
 import { createCoordinator } from './coordinator.ts';
 import { openDisks } from './disks/open-disks.ts';
 import { serveJoins } from './link/join-server.ts';
+import { listeningHost } from './link/known-place.ts';
 import { openBus } from './link/open-bus.ts';
 import { createMeters } from './meters.ts';
 import { createTargets } from './notify/create-targets.ts';
@@ -70,7 +71,11 @@ await runDaemon({
 
     const { coordination } = coordinator;
     const { membership } = coordination;
-    const door = { host: config.nats.host, port: authority.door.port, certificate };
+    const door = {
+      host: listeningHost(config.nats.host, authority.door),
+      port: authority.door.port,
+      certificate,
+    };
     stack.defer('joining', await serveJoins({ ...door, membership, clock: systemClock, log }));
 
     const apiUrl = await openApi(config.http, {

@@ -1,6 +1,7 @@
 // The checks of the connection between this server and its coordinator, PURE.
 import { ailing, type Diagnosis, fine } from '../../shared/lib/diagnosis.ts';
 import { formatDuration } from '../../shared/lib/duration.ts';
+import { hostInUrl } from '../../shared/lib/ip-address.ts';
 import { hourMs } from '../../shared/lib/time.ts';
 import { findingCatalogue } from '../../shared/model/findings/finding.ts';
 import type { ProbeResult } from '../../shared/model/mesh/view.ts';
@@ -31,7 +32,7 @@ function unreached(place: string, result: Exclude<ProbeResult, 'open'>): Diagnos
 
 export function checkCoordinator({ joinPort }: Facts): Diagnosis | null {
   if (joinPort === null) return null;
-  const place = `${joinPort.host}:${joinPort.port}`;
+  const place = `${hostInUrl(joinPort.host)}:${joinPort.port}`;
   if (joinPort.result !== 'open') return unreached(place, joinPort.result);
   if (joinPort.problem !== null) {
     return ailing('wrong', joinPort.problem, `If the coordinator is a new one, join again. ${joinRemedy}`);

@@ -2,6 +2,7 @@
 // in the middle does not get the token.
 import type { TLSSocket } from 'node:tls';
 import { MortarError } from '../../shared/lib/errors.ts';
+import { hostInUrl } from '../../shared/lib/ip-address.ts';
 import { Compile } from '../../shared/model/compile.ts';
 import {
   Admission,
@@ -63,7 +64,7 @@ function noCoordinator(door: JoinEndpoint): MortarError {
 }
 
 function placeOf({ host, port }: JoinEndpoint): string {
-  return `${host}:${port}`;
+  return `${hostInUrl(host)}:${port}`;
 }
 
 interface Question {

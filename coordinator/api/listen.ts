@@ -2,6 +2,7 @@
 import { chmod, mkdir } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { describeError, MortarError, systemCodeOf } from '../../shared/lib/errors.ts';
+import { hostInUrl } from '../../shared/lib/ip-address.ts';
 import { removeStaleSocket } from '../../shared/runtime/remove-stale-socket.ts';
 import type { Api } from './typed-instance.ts';
 
@@ -21,7 +22,7 @@ export async function listen(api: Api, { host, port }: { host: string; port: num
     if (reason === undefined) throw error;
     throw new MortarError(
       'conflict',
-      `the API cannot listen on ${host}:${port}: ${reason}; change host or port under [http] in coordinator.toml`,
+      `the API cannot listen on ${hostInUrl(host)}:${port}: ${reason}; change host or port under [http] in coordinator.toml`,
       { cause: error },
     );
   }

@@ -6,6 +6,7 @@ import type { Static, TSchema } from 'typebox';
 import { Compile } from 'typebox/compile';
 import { AssertionError } from '../../shared/lib/assert.ts';
 import { describeError, errorCodeOf, MortarError, systemCodeOf } from '../../shared/lib/errors.ts';
+import { hostInUrl } from '../../shared/lib/ip-address.ts';
 import { callerNetwork } from '../../shared/lib/ip-network.ts';
 import { createMinuteCounts } from '../../shared/lib/minute-counts.ts';
 import { type Admission, type Greeting, JoinRequest, RenewRequest } from '../../shared/protocol/joining.ts';
@@ -23,7 +24,8 @@ const requestLimitMs = 10_000;
 const mostRefusals = 20;
 
 export interface JoinServerOptions {
-  host: string;
+  /** Undefined for all addresses of both families. */
+  host: string | undefined;
   port: number;
   certificate: Pick<Certificate, 'certificatePem' | 'keyPem'>;
   membership: Pick<Membership, 'join' | 'renew'>;
@@ -77,7 +79,7 @@ export async function serveJoins(options: JoinServerOptions): Promise<() => Prom
   );
   keepPortFree(server, mostConnections);
   await new Promise<void>((resolve, reject) => {
-    server.once('error', (cause) => reject(whyNot(cause, `${host}:${port}`)));
+    server.once('error', (cause) => reject(whyNot(cause, `${hostInUrl(host ?? '::')}:${port}`)));
     server.listen(port, host, resolve);
   });
   return () =>

@@ -3,7 +3,7 @@
 import { isIP } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import { type Static, Type } from 'typebox';
-import { normalizeAddress } from '../../shared/lib/ip-address.ts';
+import { isIpv4Address, normalizeAddress, whyUnreachable } from '../../shared/lib/ip-address.ts';
 import { defaultJoinPort, Place } from '../../shared/protocol/joining.ts';
 import type { CoordinatorConfig } from '../config.ts';
 import type { Store } from '../store/open-store.ts';
@@ -45,6 +45,14 @@ export function knownPlace(
   return place;
 }
 
+/**
+ * Returns the host on which the port for joining listens; undefined for both families. nats-server takes 0.0.0.0 for both and Node does
+ * not, which is only enough if servers use an IPv4 address.
+ */
+export function listeningHost(configured: string, { host }: Pick<Place, 'host'>): string | undefined {
+  return configured === '0.0.0.0' && !isIpv4Address(host) ? undefined : configured;
+}
+
 /** Returns the address at which servers look for the coordinator, if this host does not have it. */
 export function missingAddress(store: Pick<Store, 'knownSecret'>): string | null {
   const host = keptPlace(store)?.host ?? null;
@@ -59,6 +67,6 @@ export function isOwnAddress(address: string): boolean {
 /** Addresses at which other hosts can reach this host, IPv4 first. */
 function ownAddresses(): string[] {
   const all = Object.values(networkInterfaces()).flatMap((each) => each ?? []);
-  const others = all.filter(({ internal }) => !internal);
+  const others = all.filter(({ internal, address }) => !internal && whyUnreachable(address) === null);
   return others.sort((a, b) => a.family.localeCompare(b.family)).map(({ address }) => address);
 }

@@ -1,6 +1,7 @@
 // Sends notifications by email (SMTP).
 import { createTransport } from 'nodemailer';
 import { MortarError } from '../../shared/lib/errors.ts';
+import { hostInUrl } from '../../shared/lib/ip-address.ts';
 import { subjectOf, textOf } from '../core/notifications/write-text.ts';
 import type { Target } from './delivery-queue.ts';
 import type { EmailConfig } from './notify-config.ts';
@@ -19,7 +20,7 @@ export function createEmail(
   const port = config.port ?? (tls === 'always' ? 465 : 587);
   return {
     name: 'email',
-    address: `smtp://${host}:${port}`,
+    address: `smtp://${hostInUrl(host)}:${port}`,
     wanted: { severity, events, codes, isForPeople: true },
     async deliver(notification) {
       const pass = password_file === undefined ? password : await readSecret(password_file);

@@ -3,6 +3,15 @@
 const octet = '(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)';
 const ipv4 = new RegExp(`^${octet}(\\.${octet}){3}$`);
 
+export function isIpv4Address(host: string): boolean {
+  return ipv4.test(host);
+}
+
+/** For a valid name or address. */
+export function isIpv6Address(host: string): boolean {
+  return host.includes(':');
+}
+
 /** Whether `address` is a loopback address. glusterd treats all of these as local. */
 export function isLoopbackAddress(address: string): boolean {
   return ipv4.test(address)
@@ -20,7 +29,7 @@ export function normalizeAddress(address: string): string | null {
 
 /** Returns a name or an address for use in a URL. */
 export function hostInUrl(host: string): string {
-  return host.includes(':') ? `[${host}]` : host;
+  return isIpv6Address(host) ? `[${host}]` : host;
 }
 
 /** Removes the brackets of an IPv6 address from the host of a URL. */

@@ -4,6 +4,7 @@ import { isIP } from 'node:net';
 import { connect, getCACertificates, type TLSSocket } from 'node:tls';
 import { describeError, MortarError } from '../lib/errors.ts';
 import { parseFingerprint } from '../lib/fingerprint.ts';
+import { hostInUrl } from '../lib/ip-address.ts';
 
 export interface SecurePlace {
   readonly host: string;
@@ -36,7 +37,7 @@ export function connectSecurely({ host, port, fingerprint, signal }: SecurePlace
     socket.once('secureConnect', () => {
       const problem = fingerprint === null ? whyUntrusted(socket) : whyAnother(socket, fingerprint);
       if (problem === null) return resolve(socket);
-      fail(new MortarError('bad-output', `${host}:${port} ${problem}`));
+      fail(new MortarError('bad-output', `${hostInUrl(host)}:${port} ${problem}`));
     });
   });
 }

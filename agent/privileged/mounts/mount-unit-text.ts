@@ -1,5 +1,6 @@
 // Generates the .mount unit of a volume. PURE. The first line identifies units written by Mortar.
 import type { BundleMount } from '../../../shared/model/configuration/bundle.ts';
+import { ipv6MountOption } from '../../../shared/model/volume/ipv6.ts';
 
 const mark = '# Written by Mortar: a mount that is declared in cluster.toml. See: mortar mounts';
 const isMark = /^# Written by Mortar: a mount that is declared\b/;
@@ -12,9 +13,10 @@ const timeoutSeconds = 180;
  * ordered after glusterd but does not require it, because a mount must not start a stopped service. A lazy unmount releases a hanging
  * client, including at shutdown. If the mount may be in use, it is not unmounted through systemd.
  */
-export function renderMountUnit({ volume, at, servers, options }: BundleMount): string {
+export function renderMountUnit({ volume, at, servers, options, isIpv6 }: BundleMount): string {
   const [first, ...others] = servers;
   const all = ['_netdev', ...(others.length === 0 ? [] : [`backup-volfile-servers=${others.join(':')}`])];
+  if (isIpv6) all.push(ipv6MountOption);
   return `${mark}
 [Unit]
 Description=The volume ${volume} on ${at}

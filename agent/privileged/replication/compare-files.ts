@@ -1,6 +1,7 @@
 // Compares files of a brick with their copies in the other cluster, because GlusterFS can report a working session while files arrive empty.
 // A file has the same GFID in both volumes.
 import { mostDiffering, type ReplicaCheck } from '../../../shared/model/report/replication.ts';
+import { ipv6MountOption } from '../../../shared/model/volume/ipv6.ts';
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';
 import type { Session } from '../gluster/parse-store.ts';
 import { runInUnit } from '../run-in-unit.ts';
@@ -23,8 +24,10 @@ const script = `
 set -e
 here=/run/mortar-compare/here there=/run/mortar-compare/there
 mkdir -p "$here" "$there"
-mount -t glusterfs -o ro,aux-gfid-mount "$1" "$here" && mountpoint -q "$here" || { echo "$1 cannot be mounted" >&2; exit 1; }
-mount -t glusterfs -o ro,aux-gfid-mount "$2" "$there" && mountpoint -q "$there" || { echo "$2 cannot be mounted" >&2; exit 1; }
+attach() { mount -t glusterfs -o "ro,aux-gfid-mount$3" "$1" "$2" && mountpoint -q "$2"; }
+attach "$1" "$here" || { echo "$1 cannot be mounted" >&2; exit 1; }
+# The other cluster may have only IPv6 addresses.
+attach "$2" "$there" >/dev/null 2>&1 || attach "$2" "$there" ,${ipv6MountOption} || { echo "$2 cannot be mounted" >&2; exit 1; }
 cd "$3/.glusterfs"
 until=@$4 newest=$5
 shift 5

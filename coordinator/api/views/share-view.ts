@@ -1,6 +1,8 @@
 // Shares as the API returns them, PURE: with their use, their state and the commands for their clients.
 import { type Static, Type } from 'typebox';
+import { hostInUrl } from '../../../shared/lib/ip-address.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
+import { shellWord } from '../../../shared/lib/shell-word.ts';
 import { mostMissingExports } from '../../../shared/model/configuration/configuration-state.ts';
 import { nfsMount } from '../../../shared/model/declared/declared-nfs.ts';
 import { describeStep } from '../../../shared/model/plan/describe-step.ts';
@@ -8,6 +10,7 @@ import { Risk } from '../../../shared/model/plan/risk.ts';
 import { seen } from '../../../shared/model/report/section.ts';
 import { Nullable, OneOf } from '../../../shared/model/schema.ts';
 import { filesOfShare, Share, type ShareName } from '../../../shared/model/share/share.ts';
+import { familyOptions } from '../../../shared/model/volume/ipv6.ts';
 import { admits } from '../../core/clients/share-access.ts';
 import { bricksOf, type ClusterVolume, serverNamed } from '../../core/cluster/cluster.ts';
 import { shareUseOf } from '../../core/cluster/share-use.ts';
@@ -153,11 +156,13 @@ function whyNoNfs(snapshot: Snapshot, share: ShareName): string | null {
 function glusterMount(real: ClusterVolume, share: Share): ShareView['mounts'][number] {
   const bricks = bricksOf(real).toSorted((a, b) => Number(b.isUp === true) - Number(a.isUp === true));
   const [first = '', ...others] = new Set(bricks.map(({ brick }) => brick.host));
-  const backups = others.slice(0, mostBackups).join(':');
+  // GlusterFS needs brackets around an IPv6 address in this list, and does not accept them in the source.
+  const backups = others.slice(0, mostBackups).map(hostInUrl).join(':');
   const options = backups === '' ? [] : [`backup-volfile-servers=${backups}`];
+  options.push(...familyOptions(real.volume, first));
   const source = `${first}:/${share.volume}${filesOfShare(share)}`;
   const place = `/mnt/${share.name}`;
-  const words = options.length === 0 ? '' : ` -o ${options.join(',')}`;
+  const words = options.length === 0 ? '' : ` -o ${shellWord(options.join(','))}`;
   return {
     protocol: 'glusterfs',
     // mount may succeed without a message although the bricks refuse the client.

@@ -2,6 +2,7 @@
 // privileged process before it writes anything. Options that name a file, another server or Gluster's own configuration are not permitted.
 import { isWithin } from '../../lib/mount-table.ts';
 import { longestUnitName, mountUnitName } from '../../lib/mount-unit-name.ts';
+import { ipv6MountOption } from '../volume/ipv6.ts';
 
 /** System directories. Nothing may be mounted on or below them. */
 const systemDirectories = [
@@ -56,6 +57,11 @@ export function namesDirectory(source: string): boolean {
   return /:\/?[^/:]+\/+[^/]/.test(source);
 }
 
+/** Returns `alpha` for `alpha:/films` and `alpha:films`, and `fd00::1` for `fd00::1:/films`. */
+export function hostOfSource(source: string): string {
+  return /^([^/]*):/.exec(source)?.[1] ?? '';
+}
+
 const seconds = /^\d{1,9}(\.\d{1,3})?$/;
 const count = /^\d{1,9}$/;
 const yesNo = /^(yes|no|on|off|enable|disable|true|false)$/;
@@ -101,7 +107,8 @@ const ownOptions: ReadonlySet<string> = new Set([
 export function whyNotMountOption(option: string): string | null {
   const [name = '', ...rest] = option.split('=');
   const value = rest.length === 0 ? null : rest.join('=');
-  if (ownOptions.has(name)) return 'Mortar sets this option itself; leave it out';
+  if (ownOptions.has(name) || option === ipv6MountOption)
+    return 'Mortar sets this option itself; leave it out';
   if (usualOptions.has(name)) return 'it applies anyway; leave it out';
   if (withoutValue.has(name)) return value === null ? null : `${name} takes no value`;
   const pattern = Object.hasOwn(withValue, name) ? withValue[name] : undefined;
