@@ -1,5 +1,5 @@
 // What Mortar may do for a volume. Unknown fields are refused, because a misspelt limit would have no effect. The description of each field
-// explains its effect and the reason for its default. A test compares them with the guide (packaging/documentation/guide/policy.md).
+// explains its effect and the reason for its default. A test compares them with the guide (packaging/documentation/guide/reference.md).
 import { type Static, Type } from 'typebox';
 import { mergePatch } from '../../lib/merge-patch.ts';
 import { ServerName } from '../names.ts';

@@ -1,4 +1,4 @@
-// On a terminal of 80 columns, every command of the README's table has its answer within the first ten lines, whatever the size of the cluster.
+// On a terminal of 80 columns, every command of the guide's table has its answer within the first ten lines, whatever the size of the cluster.
 import { readFileSync } from 'node:fs';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -63,8 +63,11 @@ afterAll(async () => {
 });
 
 test('every command of the table is tried here', () => {
-  const readme = readFileSync(new URL('../../../README.md', import.meta.url), 'utf8');
-  const rows = readme.match(/^\| `mortar .*/gm)?.map((row) => row.split(' | ')[0] ?? '') ?? [];
+  const guide = readFileSync(
+    new URL('../../../packaging/documentation/guide/reference.md', import.meta.url),
+    'utf8',
+  );
+  const rows = guide.match(/^\| `mortar .*/gm)?.map((row) => row.split(' | ')[0] ?? '') ?? [];
   const commands = rows.flatMap((row) => row.match(/(?<=`)mortar [a-z-]+( show)?/g) ?? []);
   expect(commands.length).toBeGreaterThan(10);
   for (const command of commands)

@@ -59,7 +59,7 @@ describe('the examples', () => {
 });
 
 test('the guide shows what the command really answers', async () => {
-  const path = '../../../packaging/documentation/guide/what-if.md';
+  const path = '../../../packaging/documentation/guide/reference.md';
   const guide = await readFile(new URL(path, import.meta.url), 'utf8');
   const [, text = '', shown = ''] =
     /\n {4}# what-if\.toml\n(.*?)\n {4}\$ mortar what-if -f what-if\.toml\n(.*?)\n\n\S/s

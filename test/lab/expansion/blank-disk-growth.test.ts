@@ -43,7 +43,7 @@ describeLab('growth onto blank disks', () => {
 
   test('the volume grows onto the disks while it is written to, and nothing is lost', async () => {
     const writer = mortar.lab.server(1);
-    await writer.sh(codeUnder('power-failure.md', 'Prevent it'));
+    await writer.sh(codeUnder('risks.md', 'Protect moves against power failures'));
     const { mountPoint } = await makeVolume(mortar.lab.servers, {
       name: 'vol1',
       shape: 'replica 2',

@@ -48,15 +48,13 @@ for (const distribution of triedDistributions()) {
       await expectIntact(async () => expect(await attributesOf('/bricks/b2/films-2')).toBe(before));
       await sh('cd /mnt/films; setpriv --reuid 1000 --regid 1000 --clear-groups touch $(seq 20)');
 
-      await sh(
-        `setfattr -x system.posix_acl_access /mnt/films/7; ${codeUnder('permissions.md', 'Default ACLs')}`,
-      );
+      await sh(`setfattr -x system.posix_acl_access /mnt/films/7; ${codeUnder('risks.md', 'Default ACLs')}`);
       expect(await sh('cat ~/films.list')).toBe('/mnt/films/7\n');
-      await sh(codeUnder('permissions.md', 'Before removing a subvolume'));
+      await sh(codeUnder('repairs.md', 'Before removing a subvolume'));
       const { risks } = await carryOut(mortar, '/v1/volumes/films/plans', { goal: 'shrink', subvolume: 0 });
       expect(JSON.stringify(risks)).toContain('on films, a moved file without an ACL gets the default ACL');
       await expectIntact(async () => expect(await attributesOf('/bricks/b2/films-2')).toBe(before));
-      await sh(codeUnder('permissions.md', 'After removing a subvolume'));
+      await sh(codeUnder('repairs.md', 'After removing a subvolume'));
       await expectIntact(async () =>
         expect(await sh('getfattr --only-values -n security.NTACL /bricks/b2/films-2/d')).toBe('1'),
       );

@@ -63,7 +63,7 @@ for (const distribution of triedDistributions()) {
 
       for (const server of mortar.lab.servers)
         await server.sh(
-          `cat >~/repair <<'END'\n${codeUnder('hanging-volumes.md', 'A rebalance that loops')}\nEND\nsystemd-run sh ~/repair`,
+          `cat >~/repair <<'END'\n${codeUnder('recovery.md', 'A rebalance that loops')}\nEND\nsystemd-run sh ~/repair`,
         );
       await mortar.until(
         'the removal',

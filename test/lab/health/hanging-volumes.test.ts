@@ -44,9 +44,7 @@ for (const distribution of triedDistributions()) {
         );
         expect(lines[0]).toBe(`writes to the filesystem ${disk} hang, which blocks the clients of films`);
         expect((await mortar.get('/v1/findings?code=disk-not-answering')).items).toHaveLength(1);
-        expect(await server.sh(codeUnder('hanging-volumes.md', 'A rebalance that waits'))).toMatch(
-          /^ *\d+ S/m,
-        );
+        expect(await server.sh(codeUnder('recovery.md', 'A rebalance that waits'))).toMatch(/^ *\d+ S/m);
         const pid = await server.sh('cat /run/gluster/vols/films/*b2*.pid');
         expect(lines.join(' ')).toContain(`(PID ${pid.trim()})`);
         await followRemedy(mortar, disk, lines);

@@ -49,7 +49,7 @@ for (const distribution of triedDistributions()) {
       await mortar.until('the old limit', async () => (await sizeOf('/old')) === limitBytes);
       expect(await sizeOf('/shares/photos')).toBeGreaterThan(limitBytes);
 
-      await sh(codeUnder('quotas.md', 'A limit that comes back'));
+      await sh(codeUnder('recovery.md', 'A limit that comes back'));
       await mortar.until('its end', async () => (await sizeOf('/old')) > limitBytes);
     });
 
@@ -68,7 +68,7 @@ for (const distribution of triedDistributions()) {
       await sh('gluster volume quota music enable');
       await mortar.until('the finding', isReported);
       await sh(`gluster --mode=script volume quota music disable
-        ${codeUnder('quotas.md', 'Quotas on several volumes')}`);
+        ${codeUnder('recovery.md', 'Quotas on several volumes')}`);
       await mortar.until('its end', async () => !(await isReported()));
       expect(await create('songs', 'films')).toMatchObject({ code: 0 });
       expect(await sizeOf('/shares/songs')).toBe(limitBytes);

@@ -30,8 +30,7 @@ for (const distribution of triedDistributions()) {
 
     /** Follows the guide for each marked file, which must include those that a mount has listed `twice`. */
     async function repair(volume: string, twice: readonly string[]): Promise<void> {
-      const guide = (heading: string) =>
-        codeUnder('half-moved-files.md', heading).replaceAll('films', volume);
+      const guide = (heading: string) => codeUnder('recovery.md', heading).replaceAll('films', volume);
       const search = guide('Find the files');
       const marked = (await sh(search)).trim().split('\n');
       expect(marked).toEqual(expect.arrayContaining(twice.map((name) => `d/${name}`)));

@@ -25,7 +25,7 @@ describeLab('hard links', () => {
   afterAll(() => mortar?.stop());
 
   async function followGuide(heading: string): Promise<void> {
-    for (const script of scriptsUnder('hard-links.md', heading)) await sh(script);
+    for (const script of scriptsUnder('repairs.md', heading)) await sh(script);
   }
 
   const untilRefused = () =>

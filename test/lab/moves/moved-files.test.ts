@@ -23,7 +23,7 @@ for (const distribution of triedDistributions()) {
       await lab.server(1).formatDisk(1, '/old');
       await lab.server(2).formatDisk(1, '/plain');
       await lab.server(2).formatDisk(2, '/bricks/wsync');
-      await lab.server(2).sh(codeUnder('power-failure.md', 'Prevent it'));
+      await lab.server(2).sh(codeUnder('risks.md', 'Protect moves against power failures'));
       await lab.server(2).sh('systemctl restart bricks-wsync.mount');
       await lab.startGluster();
       await lab.formPool();
@@ -51,7 +51,7 @@ for (const distribution of triedDistributions()) {
         ),
       );
       await expectIntact(() => expect([...lost.difference(atRisk)]).toEqual([]));
-      expect(numbersIn(await first.sh(codeUnder('power-failure.md', 'Find lost files')))).toEqual(lost);
+      expect(numbersIn(await first.sh(codeUnder('recovery.md', 'Files lost in a move')))).toEqual(lost);
       process.stderr.write(
         `${distribution}: ${lost.size} of ${atRisk.size} moved files lost without wsync\n`,
       );

@@ -119,7 +119,7 @@ for (const distribution of triedDistributions()) {
       });
 
       test('are deleted by the commands of the guide', async () => {
-        const guide = (heading: string) => codeUnder('half-moved-files.md', heading);
+        const guide = (heading: string) => codeUnder('recovery.md', heading);
         const output = await sh(`bricks=$(echo /bricks/${name}-*)
           { ${guide('Check a file').replace('2026/harbour.mkv', 'copied')}${guide('Delete the old copy')} } >/dev/null
           find /bricks/${name}-leaving* -name copied

@@ -14,8 +14,8 @@ const distributed = { name: 'dist', words: '', sets: ['/bricks/b1'], left: 2 };
 const replicated = { name: 'rep', words: 'replica 3', sets: ['/bricks/b1', '/bricks/b2'], left: 3 };
 
 const leftCases = [
-  { name: 'late-rep', words: 'replica 3', heading: 'Replicated and distributed volumes' },
-  { name: 'late-ec', words: 'disperse 3 redundancy 1', heading: 'Dispersed volumes' },
+  { name: 'late-rep', words: 'replica 3', heading: 'Bricks with whole files' },
+  { name: 'late-ec', words: 'disperse 3 redundancy 1', heading: 'Bricks with fragments' },
 ];
 
 /** A client with a fixed volfile misses the removal. glusterd runs the hook before each start, stop and commit. */
@@ -107,9 +107,7 @@ for (const distribution of distributions) {
           expect(await first.sh(`umount -l /mnt/stale-${name}; ${compare}`)).toContain(
             `Only in /root/${name}`,
           );
-          const recovery = [heading, 'Copy the files']
-            .map((each) => codeUnder('left-files.md', each))
-            .join('');
+          const recovery = [heading, 'Copy the files'].map((each) => codeUnder('recovery.md', each)).join('');
           await first.sh(recovery.replaceAll('films', name));
           await expectIntact(async () => expect(await first.sh(compare)).toBe(''));
         },

@@ -33,7 +33,7 @@ for (const distribution of triedDistributions()) {
       await two.sh(`printf XX | dd of=${path}/${file} conv=notrunc,fsync`);
       await mortar.until('the scrubber to find it', async () => {
         await one.sh('gluster volume bitrot films scrub ondemand; sleep 5');
-        return (await one.sh(codeUnder('corrupt-files.md', 'List the files'))).includes(file);
+        return (await one.sh(codeUnder('recovery.md', 'List the files'))).includes(file);
       });
 
       await mortar.until('the finding', async () => (await findings()).length > 0);
@@ -42,7 +42,7 @@ for (const distribution of triedDistributions()) {
       const { body } = await mortar.send('POST', '/v1/volumes/films/plans', wanted);
       expect(JSON.stringify(body)).toContain(`files on gluster2:${path} are corrupt`);
 
-      await one.sh(codeUnder('corrupt-files.md', 'Repair a file'));
+      await one.sh(codeUnder('recovery.md', 'Repair a file'));
       await expectIntact(() => two.sh(`seq 10000 | cmp - ${path}/${file}`));
       await mortar.until('the finding to end', async () => (await findings()).length === 0);
     });

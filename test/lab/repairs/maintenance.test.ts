@@ -126,7 +126,7 @@ describeLab('servers in maintenance', () => {
       .poll(consequences, patience)
       .toContain('gluster1 sees 2 of 3 servers, and the server quorum needs 3');
 
-    await one.sh(codeUnder('server-quorum.md', 'If the servers will not return').replace('films', 'vol1'));
+    await one.sh(codeUnder('servers.md', 'Server quorum').replace('films', 'vol1'));
     await mortar.until('a write', async () => (await one.run(['touch', `${mountPoint}/again`])).code === 0);
   });
 });

@@ -72,7 +72,7 @@ for (const distribution of triedDistributions()) {
     test('a full heal restores all changes of a dispersed volume', async () => {
       const versions = 'getfattr -e hex -n trusted.ec.version *';
       await vi.waitFor(async () => {
-        await lab.server(1).sh(codeUnder('missing-copies.md', 'Dispersed volumes'));
+        await lab.server(1).sh(codeUnder('recovery.md', 'Dispersed volumes'));
         const intact = await lab.server(1).sh(`cd ${slot}/archive-1/data; ${versions}`);
         expect(await onFailedBrick('archive', versions)).toBe(intact);
         const logs = lab.servers.map((server) => server.sh('cat /var/log/glusterfs/glustershd.log'));
@@ -84,7 +84,7 @@ for (const distribution of triedDistributions()) {
     });
 
     test('replacing the failed brick of a replicated volume keeps the changes', async () => {
-      await lab.server(1).sh(codeUnder('missing-copies.md', 'Replicated volumes'));
+      await lab.server(1).sh(codeUnder('recovery.md', 'Replicated volumes'));
       const brick = { host: 'gluster3', path: `${slot}/films-1` };
       const plan = await carryOut(mortar, '/v1/volumes/films/plans', { goal: 'replace-brick', brick });
       expect(plan).toMatchObject({ status: 'done' });

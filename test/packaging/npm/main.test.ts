@@ -41,7 +41,7 @@ describe.each([
     const parts = ['LICENSE', 'README.md', 'dist', 'package.json', 'packaging'];
     expect(globSync('*', { cwd: installed, exclude: ['node_modules'] }).sort()).toEqual(parts);
     expect(globSync('**/*.{ts,tsx,map}', { cwd: installed, exclude: ['node_modules'] })).toEqual([]);
-    expect(existsSync(join(installed, 'packaging/documentation/guide/install-by-hand.md'))).toBe(true);
+    expect(existsSync(join(installed, 'packaging/documentation/guide/install.md'))).toBe(true);
   });
 
   test.each([...new Set([process.versions.node, oldest])])(

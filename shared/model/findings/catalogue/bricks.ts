@@ -86,7 +86,7 @@ export const aboutBricks = {
         cause:
           'The volume has cluster.server-quorum-type=server, so a glusterd stops its bricks while it is connected to too few servers.',
         remedy:
-          'Reconnect the servers that gluster peer status on SERVER shows as disconnected or rejected. The brick then starts automatically. If they will not return, see /usr/share/doc/mortar-cli/guide/server-quorum.md on the coordinator host.',
+          'Reconnect the servers that gluster peer status on SERVER shows as disconnected or rejected. The brick then starts automatically. If they will not return, see "Server quorum" in /usr/share/doc/mortar-cli/guide/servers.md on the coordinator host.',
       },
       missing: {
         cause:
@@ -105,7 +105,7 @@ export const aboutBricks = {
     cause:
       'The brick was replaced, wiped, or added to a stopped volume, and nothing marks it for a heal. Its subvolume has one copy less than it seems to have.',
     remedy:
-      'If a server has crashed or lost power, the fuller brick may be the outdated one: follow /usr/share/doc/mortar-cli/guide/missing-copies.md on the coordinator host. Otherwise, restart the heal. If a plan is healing this brick, pause that plan first. The brick stops for a few seconds, which can interrupt the clients of a volume with two copies.',
+      'If a server has crashed or lost power, the fuller brick may be the outdated one: follow "Missing copies" in /usr/share/doc/mortar-cli/guide/recovery.md on the coordinator host. Otherwise, restart the heal. If a plan is healing this brick, pause that plan first. The brick stops for a few seconds, which can interrupt the clients of a volume with two copies.',
     on: 'SERVER',
     command:
       'gluster volume reset-brick VOLUME BRICK start && gluster volume reset-brick VOLUME BRICK BRICK commit force && sleep 10 && gluster volume heal VOLUME',
@@ -136,7 +136,7 @@ export const aboutBricks = {
     // A busy disk can miss the time limit of a few reads.
     graceMs: 5 * minuteMs,
     cause: indexLost,
-    remedy: `If a server has crashed or lost power, first follow /usr/share/doc/mortar-cli/guide/missing-copies.md on the coordinator host: a full heal can then overwrite good copies. ${restoreIndex} The command turns off granular heals, which would miss new files. When /var/log/glusterfs/glustershd.log shows the end of the full sweep, turn them on again: gluster volume heal VOLUME granular-entry-heal enable.`,
+    remedy: `If a server has crashed or lost power, first follow "Missing copies" in /usr/share/doc/mortar-cli/guide/recovery.md on the coordinator host: a full heal can then overwrite good copies. ${restoreIndex} The command turns off granular heals, which would miss new files. When /var/log/glusterfs/glustershd.log shows the end of the full sweep, turn them on again: gluster volume heal VOLUME granular-entry-heal enable.`,
     command: 'gluster volume heal VOLUME granular-entry-heal disable && gluster volume heal VOLUME full',
     cases: {
       dispersed: { cause: indexLost, ...healEachFile, remedy: `${restoreIndex} ${healEachFile.remedy}` },
@@ -181,14 +181,14 @@ export const aboutBricks = {
     cause:
       'A user, a backup or another program wrote directly to the brick directory instead of through a mount. A write that failed on a full disk, or was interrupted by a crash of the brick, can leave the same signs.',
     remedy:
-      'Always write through a mount. To repair the files, follow /usr/share/doc/mortar-cli/guide/tampered-files.md on the coordinator host: compare the copies on all bricks of the subvolume, keep the correct one, delete the wrong one and its hard link in .glusterfs on the same brick, stat the file through a mount, and run: gluster volume heal VOLUME.',
+      'Always write through a mount. To repair the files, follow "Tampered files" in /usr/share/doc/mortar-cli/guide/recovery.md on the coordinator host: compare the copies on all bricks of the subvolume, keep the correct one, delete the wrong one and its hard link in .glusterfs on the same brick, stat the file through a mount, and run: gluster volume heal VOLUME.',
   },
   'files-corrupt': {
     severity: 'critical',
     cause:
       'The bit rot detection of GlusterFS has found files that no longer match their checksums: the disk is failing, or a program wrote directly to the brick. GlusterFS does not heal them. Clients use other copies, or get input/output errors.',
     remedy:
-      'Check the disk on SERVER (dmesg, smartctl -a). Do not disable the detection: clients would read the corrupt copies. To repair the files, follow /usr/share/doc/mortar-cli/guide/corrupt-files.md on the coordinator host. First list them.',
+      'Check the disk on SERVER (dmesg, smartctl -a). Do not disable the detection: clients would read the corrupt copies. To repair the files, follow "Corrupt files" in /usr/share/doc/mortar-cli/guide/recovery.md on the coordinator host. First list them.',
     command: 'gluster volume bitrot VOLUME scrub status',
   },
   'brick-on-root': {
@@ -236,14 +236,14 @@ export const aboutBricks = {
         cause:
           'A backup or snapshot has left the filesystem frozen, or its disk or network storage is overloaded or does not respond. The bricks stay connected, so clients wait without a time limit.',
         remedy:
-          'Check the kernel log on SERVER: dmesg. If the disk has failed, follow /usr/share/doc/mortar-cli/guide/hanging-volumes.md on the coordinator host to stop the processes of its bricks (PID NUMBER). If the disk is healthy and no snapshot is being taken, thaw the filesystem.',
+          'Check the kernel log on SERVER: dmesg. If the disk has failed, follow "A disk whose writes hang" in /usr/share/doc/mortar-cli/guide/recovery.md on the coordinator host to stop the processes of its bricks (PID NUMBER). If the disk is healthy and no snapshot is being taken, thaw the filesystem.',
         on: 'SERVER',
         command: 'fsfreeze --unfreeze MOUNT',
       },
       stopped: {
         cause: 'The bricks on the disk were stopped, and it still does not respond.',
         remedy:
-          'Do not start these bricks or restart glusterd on SERVER until the disk responds. To replace them, follow /usr/share/doc/mortar-cli/guide/hanging-volumes.md on the coordinator host.',
+          'Do not start these bricks or restart glusterd on SERVER until the disk responds. To replace them, follow "A disk whose writes hang" in /usr/share/doc/mortar-cli/guide/recovery.md on the coordinator host.',
       },
     },
   },

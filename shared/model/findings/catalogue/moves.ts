@@ -37,7 +37,7 @@ export const aboutMoves = {
     cause:
       'The process of a rebalance or removal has crashed or was killed, and glusterd has not noticed. The task cannot finish, and the volume cannot be expanded.',
     remedy:
-      'Check /var/log/glusterfs/VOLUME-rebalance.log on SERVER. If files were being moved, repair the half-moved ones first: follow /usr/share/doc/mortar-cli/guide/half-moved-files.md on the coordinator host. Then restart glusterd on SERVER, which continues the task. The bricks on SERVER stop for a moment, which interrupts volumes without replicas. For the others, make sure that all servers are online and no heals are pending.',
+      'Check /var/log/glusterfs/VOLUME-rebalance.log on SERVER. If files were being moved, repair the half-moved ones first: follow "Half-moved files" in /usr/share/doc/mortar-cli/guide/recovery.md on the coordinator host. Then restart glusterd on SERVER, which continues the task. The bricks on SERVER stop for a moment, which interrupts volumes without replicas. For the others, make sure that all servers are online and no heals are pending.',
     on: 'SERVER',
     command: restartGlusterd,
   },
@@ -48,14 +48,14 @@ export const aboutMoves = {
     cause:
       'The process of a rebalance or removal waits for a brick or for the lock of a client, or it was suspended. Until it ends, the volume cannot be expanded.',
     remedy:
-      'Do not kill the process: that can damage the files that it is moving. Follow the other findings about VOLUME, and check /var/log/glusterfs/VOLUME-rebalance.log on SERVER. To find what it waits for, follow /usr/share/doc/mortar-cli/guide/hanging-volumes.md on the coordinator host.',
+      'Do not kill the process: that can damage the files that it is moving. Follow the other findings about VOLUME, and check /var/log/glusterfs/VOLUME-rebalance.log on SERVER. To find what it waits for, follow "A rebalance that waits" in /usr/share/doc/mortar-cli/guide/recovery.md on the coordinator host.',
   },
   'rebalance-looping': {
     severity: 'warning',
     cause:
       'GlusterFS loops forever if the copies of a sparse file have different holes, as they do after a heal. Until the loop ends, the volume cannot be expanded.',
     remedy:
-      'Do not kill the process: that can damage the files that it is moving. Cancelling its plan does not end the loop. To end it, follow /usr/share/doc/mortar-cli/guide/hanging-volumes.md on the coordinator host.',
+      'Do not kill the process: that can damage the files that it is moving. Cancelling its plan does not end the loop. To end it, follow "A rebalance that loops" in /usr/share/doc/mortar-cli/guide/recovery.md on the coordinator host.',
   },
   'rebalance-failed': {
     severity: 'warning',
@@ -70,7 +70,7 @@ export const aboutMoves = {
     cause:
       'The process of a rebalance or removal has crashed, was killed or has lost a brick while it moved these files. They can now be on two subvolumes, and writes may reach only one copy.',
     remedy:
-      'Repair the files before VOLUME grows again: follow /usr/share/doc/mortar-cli/guide/half-moved-files.md on the coordinator host. Until then, Mortar moves no files of VOLUME.',
+      'Repair the files before VOLUME grows again: follow "Half-moved files" in /usr/share/doc/mortar-cli/guide/recovery.md on the coordinator host. Until then, Mortar moves no files of VOLUME.',
   },
   'brick-not-searched': {
     severity: 'warning',

@@ -13,7 +13,8 @@ const writePeer = "printf 'uuid=%s\\nstate=3\\nhostname1=%s\\n' OTHER PEER >/var
 /** The files that make a glusterd a member of its pool. */
 const identity = '/var/lib/glusterd/glusterd.info /var/lib/glusterd/peers /var/lib/glusterd/vols';
 
-const tlsGuide = 'follow /usr/share/doc/mortar-cli/guide/gluster-tls.md on the coordinator host';
+const tlsGuide =
+  'follow "GlusterFS with TLS" in /usr/share/doc/mortar-cli/guide/access.md on the coordinator host';
 
 export const aboutNetwork = {
   'network-split': {

@@ -8,7 +8,7 @@ export const aboutOptions = {
     severity: 'warning',
     cause:
       'GlusterFS also applies storage.force-create-mode to its pointers between subvolumes, which then look like empty files.',
-    remedy: `${undeclare} Reset it. After the reset, if VOLUME has several subvolumes, follow /usr/share/doc/mortar-cli/guide/unsafe-options.md on the coordinator host.`,
+    remedy: `${undeclare} Reset it. After the reset, if VOLUME has several subvolumes, follow "Files that read as empty" in /usr/share/doc/mortar-cli/guide/recovery.md on the coordinator host.`,
     command: 'gluster volume reset VOLUME storage.force-create-mode',
   },
   'reserve-off': {

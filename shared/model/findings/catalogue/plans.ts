@@ -14,7 +14,7 @@ export const aboutPlans = {
       'after-removal': {
         cause: 'The bricks were removed, but files were left on them, or they could not be searched.',
         remedy:
-          'Do not shrink the volume again, and do not wipe the removed bricks. Follow /usr/share/doc/mortar-cli/guide/left-files.md on the coordinator host. This finding ends when a plan for VOLUME succeeds, or after a day.',
+          'Do not shrink the volume again, and do not wipe the removed bricks. Follow "Files on removed bricks" in /usr/share/doc/mortar-cli/guide/recovery.md on the coordinator host. This finding ends when a plan for VOLUME succeeds, or after a day.',
         command: 'mortar plan show PLAN',
         actions: ['show-plan'],
       },

@@ -37,6 +37,6 @@ export const aboutQuotas = {
     cause:
       'The quota daemon of GlusterFS 11 crashes or hangs if several volumes have quotas or shares. Starting it again does not help.',
     remedy:
-      'Keep the quotas of one volume per pool, and turn off the others: follow /usr/share/doc/mortar-cli/guide/quotas.md on the coordinator host.',
+      'Keep the quotas of one volume per pool, and turn off the others: follow "Quotas on several volumes" in /usr/share/doc/mortar-cli/guide/recovery.md on the coordinator host.',
   },
 } as const satisfies Record<string, FindingKind>;

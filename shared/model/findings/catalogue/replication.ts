@@ -44,7 +44,7 @@ export const aboutReplication = {
     cause:
       'The other volume is full, the connection between the clusters is too slow, or a worker has stopped copying although GlusterFS shows it as active.',
     remedy:
-      'Check the other cluster, then restart the session, which copies everything that is missing. If it falls behind again, the bricks must be restarted too: see "Sessions that stop copying" in the guide.',
+      'Check the other cluster, then restart the session, which copies everything that is missing. If it falls behind again, the bricks must be restarted too: see "Sessions that stop copying" in /usr/share/doc/mortar-cli/guide/geo-replication.md on the coordinator host.',
     command: restart,
   },
   'replica-differs': {

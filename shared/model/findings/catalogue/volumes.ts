@@ -24,7 +24,7 @@ const startHealDaemon =
 
 const requestHeal = {
   remedy:
-    'If a server has crashed or lost power, follow /usr/share/doc/mortar-cli/guide/missing-copies.md on the coordinator host. Otherwise, request a heal. If that fails because the self-heal daemon is not running, start it (gluster volume start VOLUME force, which also starts stopped bricks) and try again.',
+    'If a server has crashed or lost power, follow "Missing copies" in /usr/share/doc/mortar-cli/guide/recovery.md on the coordinator host. Otherwise, request a heal. If that fails because the self-heal daemon is not running, start it (gluster volume start VOLUME force, which also starts stopped bricks) and try again.',
   command: 'gluster volume heal VOLUME',
 } as const;
 
@@ -159,7 +159,7 @@ export const aboutVolumes = {
     graceMs: 60_000,
     cause: 'An add-brick failed half-way; GlusterFS does not roll back changes.',
     remedy:
-      'Do not change the volume. The repair depends on which servers list the new bricks, so bring all servers, their glusterd and their agents online. If that is not possible, follow /usr/share/doc/mortar-cli/guide/half-added-bricks.md on the coordinator host.',
+      'Do not change the volume. The repair depends on which servers list the new bricks, so bring all servers, their glusterd and their agents online. If that is not possible, follow "Half-added bricks" in /usr/share/doc/mortar-cli/guide/recovery.md on the coordinator host.',
     cases: {
       'on-all': {
         cause: 'An add-brick failed half-way, after it had reached all servers.',
@@ -170,7 +170,7 @@ export const aboutVolumes = {
       'stored-on-some': {
         cause: 'The volume was started or changed after an add-brick had failed half-way.',
         remedy:
-          'Do not change the volume: clients could get different bricks, and lose writes. Follow /usr/share/doc/mortar-cli/guide/half-added-bricks.md on the coordinator host.',
+          'Do not change the volume: clients could get different bricks, and lose writes. Follow "Half-added bricks" in /usr/share/doc/mortar-cli/guide/recovery.md on the coordinator host.',
       },
       'on-some': {
         cause: 'An add-brick failed half-way, and only some servers have the new bricks in memory.',

@@ -9,7 +9,7 @@ const usualHealMs = 30_000;
 
 /** The script for the replicated volume `films`, to run on the server of an intact brick. */
 export const lookupScript = (brickPath: string): string =>
-  codeUnder('missing-copies.md', 'If clients only create files').replace(/^brick=.*/, `brick=${brickPath}`);
+  codeUnder('recovery.md', 'If clients only create files').replace(/^brick=.*/, `brick=${brickPath}`);
 
 /** Resolves when `films` has `count` bricks, all up and healed. Follows the guide if a heal does not end. */
 export async function healFilms(mortar: MortarLab, count: number): Promise<void> {

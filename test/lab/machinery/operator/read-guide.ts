@@ -15,28 +15,25 @@ export interface GuideBlock {
   readonly commands: readonly { readonly script: string; readonly output: string | null }[];
 }
 
-/** Returns the code blocks of `page`. Throws an Error if the text above one does not say where to run it. */
-export function readGuide(page: string): GuideBlock[] {
+/** Returns the code blocks of `page`, or those under one `heading`. Throws an Error if the text above one does not say where to run it. */
+export function readGuide(page: string, heading?: string): GuideBlock[] {
   const text = readFileSync(join(guide, page), 'utf8');
   const blocks = text.matchAll(/^(.+)\n\n((?: {4}.*\n)+)/gm);
-  return [...blocks].map(({ index, 1: above = '', 2: code = '' }) => {
+  return [...blocks].flatMap(({ index, 1: above = '', 2: code = '' }) => {
+    const headings = text.slice(0, index + above.length).match(/(?<=^##+ ).*/gm);
+    const section = headings?.at(-1) ?? '';
+    if (heading !== undefined && section !== heading) return [];
     const on = [...above.matchAll(/\bon (each server|[a-z]+\d)\b/gi)].at(-1)?.[1];
     if (on === undefined) throw new Error(`${page} does not say where to run:\n${code}`);
-    const section =
-      text
-        .slice(0, index)
-        .match(/^## .*$/gm)
-        ?.at(-1)
-        ?.slice(3) ?? '';
-    return { section, on, commands: commandsIn(code.replaceAll(/^ {4}/gm, '')) };
+    return [{ section, on, commands: commandsIn(code.replaceAll(/^ {4}/gm, '')) }];
   });
 }
 
-/** Returns all scripts under a heading of `page`. */
+/** Returns all scripts under a heading of `page`. Throws an Error if it has none. */
 export function scriptsUnder(page: string, heading: string): string[] {
-  return readGuide(page)
-    .filter(({ section }) => section === heading)
-    .flatMap(({ commands }) => commands.map(({ script }) => script));
+  const scripts = readGuide(page, heading).flatMap(({ commands }) => commands.map(({ script }) => script));
+  if (scripts.length === 0) throw new Error(`${page} has no code under "${heading}"`);
+  return scripts;
 }
 
 /** Returns the first of them. */

@@ -6,7 +6,7 @@ import { policyFields } from '../../../../shared/model/policy/policy-fields.ts';
 import { settingsOf } from '../../../../shared/model/policy/policy-settings.ts';
 
 const guide = readFileSync(
-  new URL('../../../../packaging/documentation/guide/policy.md', import.meta.url),
+  new URL('../../../../packaging/documentation/guide/reference.md', import.meta.url),
   'utf8',
 );
 
