@@ -16,8 +16,7 @@ import type { AgentConfig } from '../../shared/protocol/agent-config.ts';
 import { describeFailure } from '../../shared/runtime/failures.ts';
 import type { OneAtATime } from '../../shared/runtime/one-at-a-time.ts';
 import type { Files } from './files.ts';
-import type { Mounts } from './mounts.ts';
-import type { Observer } from './observer.ts';
+import type { Mounts, Observer } from './observer.ts';
 
 /** Local filesystems with extended attributes, which Gluster requires. */
 export const brickFilesystemTypes: ReadonlySet<string> = new Set(['xfs', 'ext4', 'ext3', 'btrfs', 'zfs']);

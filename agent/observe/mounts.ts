@@ -6,16 +6,9 @@ import { createMountTable, type MountTable } from '../../shared/lib/mount-table.
 import type { Mount } from '../../shared/lib/parse-mountinfo.ts';
 import { mostNfsMounts, type NfsMount } from '../../shared/model/report/nfs-mount.ts';
 import type { Files } from './files.ts';
-import type { Observer } from './observer.ts';
+import type { Mounts, Observer } from './observer.ts';
 
 const mountinfoPath = '/proc/1/mountinfo';
-
-export interface Mounts {
-  /** Returns the current table, or the same object as before if nothing has changed. Throws if it cannot be read or parsed. */
-  read(): MountTable;
-  /** The result of the last read; null before the first one, and after a failure. */
-  newest(): MountTable | null;
-}
 
 export function createMounts(files: Files): Mounts {
   const tableIn = keepLast(createMountTable);

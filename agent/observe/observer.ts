@@ -1,10 +1,11 @@
 // An observer reads one section of the report. It changes nothing and takes no cluster-wide lock.
+
+import type { MountTable } from '../../shared/lib/mount-table.ts';
 import type { SectionName, Sections, SectionValue } from '../../shared/model/report/report.ts';
 import type { AgentConfig } from '../../shared/protocol/agent-config.ts';
 import type { LookName, LookValue } from '../../shared/protocol/privileged.ts';
 import type { OneAtATime } from '../../shared/runtime/one-at-a-time.ts';
 import type { Files } from './files.ts';
-import type { Mounts } from './mounts.ts';
 
 export interface Observer<K extends SectionName> {
   /** Time after which the section counts as failed. The look continues in the background, and no second one starts. */
@@ -30,4 +31,11 @@ export interface Sources {
   slots: () => AgentConfig['slots'];
   /** The newest sections. */
   sections: () => Sections;
+}
+
+export interface Mounts {
+  /** Returns the current table, or the same object as before if nothing has changed. Throws if it cannot be read or parsed. */
+  read(): MountTable;
+  /** The result of the last read; null before the first one, and after a failure. */
+  newest(): MountTable | null;
 }

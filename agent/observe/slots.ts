@@ -10,8 +10,7 @@ import type { OneAtATime } from '../../shared/runtime/one-at-a-time.ts';
 import { askForDisks, judgeUnmounted } from './disks.ts';
 import type { FileStatus, Files } from './files.ts';
 import { brickFilesystemTypes } from './filesystems.ts';
-import type { Mounts } from './mounts.ts';
-import type { Observer } from './observer.ts';
+import type { Mounts, Observer } from './observer.ts';
 
 type SlotConfig = AgentConfig['slots'][number];
 type Problem = NonNullable<Slot['problem']>;

@@ -19,7 +19,7 @@ import { askBus } from '../../shared/runtime/ask-bus.ts';
 import type { BusAccess } from '../../shared/runtime/bus-access.ts';
 import { createNkey, isSignedByNkey, type Nkey, signWithNkey } from '../../shared/runtime/nkey.ts';
 import type { Certificate } from '../certificate.ts';
-import type { Member } from '../core/pool/admit-member.ts';
+import type { BusMember } from '../core/pool/admit-member.ts';
 
 const StoredNkey = Type.Object({ seed: Type.String(), publicKey: Type.String() });
 export const BusKeys = Type.Object({ operator: StoredNkey, system: StoredNkey, account: StoredNkey });
@@ -38,16 +38,16 @@ type OwnUser = NonNullable<BusAccess['user']>;
 
 export interface BusAuthority {
   /** Returns configuration lines that make a nats-server admit only users with a credential. It stores JWTs in `directory`. */
-  serverLines(directory: string, revoked: readonly Member[]): Promise<string[]>;
+  serverLines(directory: string, revoked: readonly BusMember[]): Promise<string[]>;
   /**
    * Sends the complete list `revoked` to the running nats-server at `access`, which closes their connections at once and stores the list. A
    * member that is not on it is admitted again. Rejects with MortarError('bus-unavailable') if the bus is offline or rejects the list.
    */
-  revoke(access: BusAccess, revoked: readonly Member[]): Promise<void>;
+  revoke(access: BusAccess, revoked: readonly BusMember[]): Promise<void>;
   /** Returns the credential for an agent's public key. `until` is in ms since 1970. */
   admit(server: ServerName, publicKey: string, until: number): Promise<string>;
   /** Returns the holder of the JWT if this authority issued it and the holder signed the request, even if it has expired. */
-  holderOf(request: RenewRequest): Pick<Member, 'publicKey' | 'server'> | null;
+  holderOf(request: RenewRequest): Pick<BusMember, 'publicKey' | 'server'> | null;
   /** Creates a user for this process: the coordinator itself, or one that may update accounts on the nats-server. */
   ownUser(account: 'account' | 'system'): Promise<OwnUser>;
 }
@@ -76,7 +76,7 @@ export function createBusAuthority({ operator, system, account }: BusKeys): BusA
   const signer = pairOf(operator);
 
   /** It tells a nats-server which users to reject. */
-  function accountJwt(revoked: readonly Member[]): Promise<string> {
+  function accountJwt(revoked: readonly BusMember[]): Promise<string> {
     const revocations = Object.fromEntries(revoked.map(({ publicKey }) => [publicKey, always]));
     return encodeAccount('mortar', account.publicKey, { limits: unlimited, revocations }, { signer });
   }

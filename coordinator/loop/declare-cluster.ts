@@ -14,7 +14,6 @@ import { whyTooLarge } from '../core/configuration/compile-bundles.ts';
 import { undeclaredAddresses } from '../core/configuration/undeclared-addresses.ts';
 import {
   compareDeclarations,
-  type DeclarationChange,
   leftOut,
   leftOutFirewall,
   leftOutMounts,
@@ -23,6 +22,7 @@ import {
 } from '../core/declared/compare-declarations.ts';
 import { leftOutNfs } from '../core/declared/compare-nfs.ts';
 import { leftOutS3 } from '../core/declared/compare-s3.ts';
+import type { DeclarationChange } from '../core/declared/declaration-change.ts';
 import { declarationRisks, plannedSteps } from '../core/declared/declaration-risks.ts';
 import {
   type DeclaredPolicies,

@@ -18,7 +18,7 @@ import type { Snapshot } from './coordination.ts';
 /** Earlier than notifications report it: the newest entries should not look like current problems for long. */
 const goneMs = minuteMs;
 
-type Place = Pick<JournalEntry, 'server' | 'volume'>;
+type AffectedObjects = Pick<JournalEntry, 'server' | 'volume'>;
 
 /** Returns the function that records what has changed since its last call. */
 export function createFindingJournal({
@@ -34,7 +34,7 @@ export function createFindingJournal({
   const startedAt = clock.now();
   let told: ToldMatters = new Map();
   /** Where each subject was when its finding began. A finding often ends because its brick or server is gone. */
-  const places = new Map<string, Place>();
+  const places = new Map<string, AffectedObjects>();
   return () => {
     const snapshot = look();
     if (snapshot === null) return;
@@ -59,7 +59,7 @@ export function createFindingJournal({
   };
 }
 
-function placeOf(subject: string, { cluster }: Snapshot): Place {
+function placeOf(subject: string, { cluster }: Snapshot): AffectedObjects {
   const name = serverIn(subject);
   const isServer = cluster.servers.some((server) => server.name === name);
   const affected = brickBySpec(cluster, subject)?.volume ?? volumeByName(cluster, name);

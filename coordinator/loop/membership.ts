@@ -17,10 +17,10 @@ import type { Clock, Timer } from '../../shared/runtime/clock.ts';
 import type { Log } from '../../shared/runtime/log.ts';
 import type { State } from '../core/cluster/state.ts';
 import {
+  type BusMember,
   credentialMs,
   isValid,
   type JoinToken,
-  type Member,
   membersOf,
   retiredByPlans,
   revokedAt,
@@ -46,11 +46,11 @@ export interface Authority {
   /** The JWT that identifies the holder of a key as `server` on the bus, until a time in ms since 1970. */
   admit(server: ServerName, publicKey: string, until: number): Promise<string>;
   /** The holder of `jwt`, expired or not, if this authority has issued it and `signature` is valid. */
-  holderOf(request: RenewRequest): Pick<Member, 'publicKey' | 'server'> | null;
+  holderOf(request: RenewRequest): Pick<BusMember, 'publicKey' | 'server'> | null;
   /** The configuration lines that make an external nats-server admit only members. It stores its data in `directory`. */
-  serverLines(directory: string, revoked: readonly Member[]): Promise<string[]>;
+  serverLines(directory: string, revoked: readonly BusMember[]): Promise<string[]>;
   /** Closes the connections of these keys and refuses them from now on. Rejects if the bus does not respond. */
-  revoke(members: readonly Member[]): Promise<void>;
+  revoke(members: readonly BusMember[]): Promise<void>;
 }
 
 const natsConfigHead = [
@@ -90,7 +90,7 @@ export function createMembership(edges: {
   let telling: Promise<string | null> = Promise.resolve(null);
 
   function save(
-    change: { tokens?: readonly JoinToken[]; members?: readonly Member[] },
+    change: { tokens?: readonly JoinToken[]; members?: readonly BusMember[] },
     entry: Pick<JournalEntry, 'event' | 'message' | 'server'>,
   ): void {
     const journal = [{ at: clock.now(), plan: null, ...entry }];
@@ -103,7 +103,7 @@ export function createMembership(edges: {
     for (const member of membership.members) members.set(member.publicKey, member);
   }
 
-  async function admit({ server, publicKey }: Pick<Member, 'publicKey' | 'server'>): Promise<Admission> {
+  async function admit({ server, publicKey }: Pick<BusMember, 'publicKey' | 'server'>): Promise<Admission> {
     const jwt = await authority.admit(server, publicKey, clock.now() + credentialMs);
     return { jwt, validMs: credentialMs, ...authority.bus, orderKey: edges.orderKey() };
   }

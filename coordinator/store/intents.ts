@@ -5,25 +5,22 @@ import type { Database } from 'better-sqlite3';
 import { assert } from '../../shared/lib/assert.ts';
 import { MortarError } from '../../shared/lib/errors.ts';
 import { Declaration } from '../../shared/model/declared/declared-cluster.ts';
-import type { PlanId, ServerName, VolumeName } from '../../shared/model/names.ts';
+import type { PlanId } from '../../shared/model/names.ts';
 import type { Order, Outcome } from '../../shared/model/plan/order.ts';
 import { isUnderWay, type PlanRecord } from '../../shared/model/plan/plan.ts';
 import { ShareIntents } from '../../shared/model/share/share-intents.ts';
+import { prepareStatements, sharingKey } from './intent-statements.ts';
 import type { Journal } from './journal.ts';
 import { loadIntents, readPlan } from './load-intents.ts';
 import { membershipIn } from './membership.ts';
-import { endedPlansInMemory, type JournalEntry, type StoreChange, type StoredIntents } from './store.ts';
+import type { JournalEntry, StoreChange, StoredIntents } from './store.ts';
 import { writerOf } from './stored-json.ts';
 
-/** The number of ended plans that are kept: years of growths, about 100 MB. */
-const keptEndedPlans = 10_000;
 /** More volumes than a pool has, as glusterd itself is slow far below this. Everything that is saved must also be loaded. */
 const maxPolicies = 10_000;
 
 const writeDeclaration = writerOf(Declaration);
 const writeSharing = writerOf(ShareIntents);
-/** Their key in `meta`. Earlier versions ignore it. */
-export const sharingKey = 'shares';
 
 /** The data in `database`; `journal` is written in the same transactions. */
 export function intentsIn(database: Database, journal: Journal) {
@@ -120,65 +117,6 @@ export function intentsIn(database: Database, journal: Journal) {
       sql.putMeta.run(name, value);
       journal.append(entries);
     }).immediate,
-  };
-}
-
-/** The statements that `loadIntents` reads with. */
-export type Statements = ReturnType<typeof prepareStatements>;
-
-function prepareStatements(database: Database) {
-  return {
-    getMeta: database.prepare<[string], { value: string }>('SELECT value FROM meta WHERE key = ?'),
-    putMeta: database.prepare('INSERT OR REPLACE INTO meta (key, value) VALUES (?, ?)'),
-    getPolicies: database.prepare<[], { volume: VolumeName; policy: string }>(
-      'SELECT volume, policy FROM policies ORDER BY volume',
-    ),
-    countPolicies: database.prepare<[], { count: number }>('SELECT count(*) AS count FROM policies'),
-    putPolicy: database.prepare('INSERT OR REPLACE INTO policies (volume, policy) VALUES (?, ?)'),
-    getIntent: database.prepare<[], { intent: string }>('SELECT intent FROM cluster WHERE id = 1'),
-    putIntent: database.prepare('INSERT OR REPLACE INTO cluster (id, intent) VALUES (1, ?)'),
-    getDeclaration: database.prepare<[], { declaration: string }>(
-      'SELECT declaration FROM declaration WHERE id = 1',
-    ),
-    putDeclaration: database.prepare('INSERT OR REPLACE INTO declaration (id, declaration) VALUES (1, ?)'),
-    getConfigurations: database.prepare<[], { server: ServerName; configuration: string }>(
-      'SELECT server, configuration FROM configurations ORDER BY server',
-    ),
-    putConfiguration: database.prepare(
-      'INSERT OR REPLACE INTO configurations (server, configuration) VALUES (?, ?)',
-    ),
-    getDisks: database.prepare<[], { name: string; disk: string }>(
-      'SELECT name, disk FROM provided_disks ORDER BY name',
-    ),
-    putDisk: database.prepare('INSERT OR REPLACE INTO provided_disks (name, disk) VALUES (?, ?)'),
-    getMutes: database.prepare<[], { mute: string }>('SELECT mute FROM mutes ORDER BY id'),
-    dropMutes: database.prepare('DELETE FROM mutes'),
-    putMute: database.prepare('INSERT INTO mutes (mute) VALUES (?)'),
-    getPlan: database.prepare<[PlanId], { record: string }>('SELECT record FROM plans WHERE id = ?'),
-    getPlans: database.prepare<[], { id: PlanId; isOpen: 0 | 1; record: string }>(
-      `SELECT id, is_open AS isOpen, record FROM plans WHERE is_open = 1
-       UNION ALL
-       SELECT id, 0, record FROM (SELECT id, record FROM plans WHERE is_open = 0
-                               ORDER BY written_at DESC, id DESC LIMIT ${endedPlansInMemory})`,
-    ),
-    putPlan: database.prepare(
-      `INSERT INTO plans (id, hash, written_at, is_open, record) VALUES (@id, @hash, @writtenAt, @isOpen, @record)
-       ON CONFLICT (id) DO UPDATE SET is_open = excluded.is_open, record = excluded.record
-       WHERE hash = excluded.hash`,
-    ),
-    prunePlans: database.prepare(
-      `DELETE FROM plans WHERE id IN (SELECT id FROM plans WHERE is_open = 0
-       ORDER BY written_at DESC, id DESC LIMIT -1 OFFSET ${keptEndedPlans})`,
-    ),
-    getOrders: database.prepare<[], { id: string; plan: string; body: string; outcome: string | null }>(
-      'SELECT id, plan, body, outcome FROM orders ORDER BY sequence',
-    ),
-    putOrder: database.prepare(
-      'INSERT INTO orders (id, plan, step_index, body) VALUES (?, ?, ?, ?) ON CONFLICT (id) DO NOTHING',
-    ),
-    dropOrderOfStep: database.prepare('DELETE FROM orders WHERE plan = ? AND step_index = ? AND id <> ?'),
-    dropOrdersOf: database.prepare('DELETE FROM orders WHERE plan = ?'),
-    settleOrder: database.prepare('UPDATE orders SET outcome = ? WHERE id = ?'),
   };
 }
 

@@ -15,7 +15,7 @@ import { Partially } from '../../shared/model/schema.ts';
 import { withKnownIds } from '../../shared/model/share/export-ids.ts';
 import { noShares, ShareIntents } from '../../shared/model/share/share-intents.ts';
 import type { LeftOut } from '../core/cluster/own-condition.ts';
-import { type Statements, sharingKey } from './intents.ts';
+import { type Statements, sharingKey } from './intent-statements.ts';
 import type { StoredIntents } from './store.ts';
 import { type Row, rowReaderOf } from './stored-json.ts';
 

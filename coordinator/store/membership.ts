@@ -1,6 +1,6 @@
 // Join tokens and members in intents.db. Only the hash of a token's secret is stored, so a stolen backup does not allow anyone to join.
 import type { Database } from 'better-sqlite3';
-import type { JoinToken, Member } from '../core/pool/admit-member.ts';
+import type { BusMember, JoinToken } from '../core/pool/admit-member.ts';
 import type { StoredMembership } from './store.ts';
 
 export function membershipIn(database: Database) {
@@ -13,11 +13,11 @@ export function membershipIn(database: Database) {
      VALUES (@hash, @server, @usesLeft, @expiresAt, @madeAt, @madeBy)`,
   );
   const dropToken = database.prepare<[string]>('DELETE FROM join_tokens WHERE hash = ?');
-  const getMembers = database.prepare<[], Member>(
+  const getMembers = database.prepare<[], BusMember>(
     `SELECT public_key AS publicKey, server, joined_at AS joinedAt, retired_at AS retiredAt
      FROM members ORDER BY joined_at, public_key`,
   );
-  const putMember = database.prepare<Member>(
+  const putMember = database.prepare<BusMember>(
     `INSERT OR REPLACE INTO members (public_key, server, joined_at, retired_at)
      VALUES (@publicKey, @server, @joinedAt, @retiredAt)`,
   );

@@ -8,7 +8,7 @@ import { describeError, MortarError, systemCodeOf } from '../../shared/lib/error
 import { hourMs } from '../../shared/lib/time.ts';
 import type { PlanRecord } from '../../shared/model/plan/plan.ts';
 import type { ShareIntents } from '../../shared/model/share/share-intents.ts';
-import type { Member } from '../core/pool/admit-member.ts';
+import type { BusMember } from '../core/pool/admit-member.ts';
 import { intentsIn } from './intents.ts';
 import { journalIn } from './journal.ts';
 import { membershipIn } from './membership.ts';
@@ -118,7 +118,7 @@ function refuseWhileInUse(intents: string): void {
 }
 
 /** The members that were removed from the bus, if the replaced database is still readable. An older backup must not admit them again. */
-function retiredIn(intents: string): Member[] {
+function retiredIn(intents: string): BusMember[] {
   if (!existsSync(intents)) return [];
   try {
     const { members } = closing(new BetterSqlite(intents), (database) => membershipIn(database).load());
@@ -161,7 +161,7 @@ function stageCache(file: string, staged: string, now: number): boolean {
 function stage(
   file: string,
   staged: string,
-  { now, isCurrent, retired }: { now: number; isCurrent: boolean; retired: Member[] },
+  { now, isCurrent, retired }: { now: number; isCurrent: boolean; retired: BusMember[] },
 ): Omit<Restored, 'replaced' | 'isFrozen'> & { hasCertificate: boolean } {
   try {
     copyDatabase(file, staged);

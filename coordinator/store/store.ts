@@ -14,7 +14,7 @@ import type { Report } from '../../shared/model/report/report.ts';
 import { Nullable, OneOf } from '../../shared/model/schema.ts';
 import type { ShareIntents } from '../../shared/model/share/share-intents.ts';
 import type { LeftOut } from '../core/cluster/own-condition.ts';
-import type { JoinToken, Member } from '../core/pool/admit-member.ts';
+import type { BusMember, JoinToken } from '../core/pool/admit-member.ts';
 
 export type JournalEvent = (typeof journalEvents)[number];
 
@@ -94,7 +94,7 @@ export interface StoredIntents {
 /** Join tokens and members. */
 export interface StoredMembership {
   readonly tokens: readonly JoinToken[];
-  readonly members: readonly Member[];
+  readonly members: readonly BusMember[];
 }
 
 /** The changes of one activation or one request. Either all of them are saved or none. */

@@ -4,7 +4,7 @@ import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { type Address, press } from './api/press.ts';
-import type { Place } from './api/tell-parent.ts';
+import type { ApiAddress } from './api/tell-parent.ts';
 import { type Bench, type BenchRow, ratioOf, spreadOf, withoutGoals } from './bench.ts';
 
 const fewServers = 10;
@@ -22,7 +22,7 @@ const mostMs = 5;
 
 interface Served {
   readonly program: ChildProcess;
-  readonly place: Place;
+  readonly place: ApiAddress;
 }
 
 interface Pair {
@@ -66,7 +66,7 @@ async function withServers<T>(servers: number, measure: (pair: Pair) => Promise<
   }
 }
 
-async function warmUp(port: number, token: Place['token']): Promise<void> {
+async function warmUp(port: number, token: ApiAddress['token']): Promise<void> {
   let requests = 0;
   while (requests < warmUpRequests)
     requests += (await press({ port }, { path: '/v1/servers', token, windowMs })).length;
@@ -88,7 +88,7 @@ async function start(name: 'coordinator' | 'bare', order: object): Promise<Serve
 }
 
 /** What the coordinator says to each question, except for what Node's server adds. */
-async function answersOf({ port, token }: Place): Promise<object> {
+async function answersOf({ port, token }: ApiAddress): Promise<object> {
   const answers = paths.map(async (path) => {
     const response = await fetch(`http://127.0.0.1:${port}${path}`, {
       headers: { authorization: `Bearer ${token}` },
@@ -106,10 +106,10 @@ async function compareRates(path: string, { coordinator, bare }: Pair, windows: 
   const ways = [
     {
       name: 'with a token',
-      addressOf: ({ port }: Place): Address => ({ port }),
+      addressOf: ({ port }: ApiAddress): Address => ({ port }),
       token: coordinator.place.token,
     },
-    { name: 'on the socket', addressOf: ({ socketPath }: Place): Address => ({ path: socketPath }) },
+    { name: 'on the socket', addressOf: ({ socketPath }: ApiAddress): Address => ({ path: socketPath }) },
   ];
   const rows: BenchRow[] = [];
   for (const { name, addressOf, token } of ways) {

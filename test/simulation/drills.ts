@@ -5,8 +5,7 @@ import type { HostName, ServerName, VolumeName } from '../../shared/model/names.
 import type { StepKind } from '../../shared/model/plan/step.ts';
 import type { ShareName } from '../../shared/model/share/share.ts';
 import { declare } from '../support/clusters/declare.ts';
-import type { Job } from './jobs.ts';
-import type { Focus, ScenarioServer } from './scenario.ts';
+import type { Focus, Job, ScenarioServer } from './scenario.ts';
 
 const sizeBytes = 10 * 1024 ** 3;
 const volume = 'vol1' as VolumeName;

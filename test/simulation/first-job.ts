@@ -1,9 +1,8 @@
 // Chooses the job with which a random world starts. The last choice is an expansion, which jobs.ts can always make possible.
 import type { PlanRequest } from '../../coordinator/core/plans/plan-request.ts';
 import type { AbsolutePath, ServerName, VolumeName } from '../../shared/model/names.ts';
-import type { Job } from './jobs.ts';
 import type { Random } from './random.ts';
-import type { Scenario, ScenarioVolume } from './scenario.ts';
+import type { Job, Scenario, ScenarioVolume } from './scenario.ts';
 
 export function firstJob(
   wish: Scenario['wish'],

@@ -2,24 +2,10 @@
 // for it. A world with a job that never begins does not come to rest, so no run can pass by doing nothing.
 import type { PlanRequest } from '../../coordinator/core/plans/plan-request.ts';
 import type { Coordination } from '../../coordinator/loop/coordination.ts';
-import type { DeclaredCluster } from '../../shared/model/declared/declared-cluster.ts';
 import { isUnderWay, type PlanRecord } from '../../shared/model/plan/plan.ts';
-import type { StepKind } from '../../shared/model/plan/step.ts';
 import type { FaultEdges } from './fault.ts';
 import type { Happening } from './history.ts';
 import { attempt, type Requests } from './requests.ts';
-
-export type Job =
-  | {
-      readonly kind: 'request';
-      /** The first one that Mortar accepts is approved. */
-      readonly choices: readonly PlanRequest[];
-      /** The time that the policy gets to start a plan itself. */
-      readonly waitMs?: number;
-      /** The plan is cancelled once a step of this kind has started its task. */
-      readonly cancelledAt?: StepKind;
-    }
-  | { readonly kind: 'declare'; readonly cluster: DeclaredCluster };
 
 export interface Jobs {
   start(): void;

@@ -1,6 +1,6 @@
 // Bugs for mutation tests: each changes one place in a function of Mortar to a plausible mistake. The simulation must find all of them.
 
-import type { Mutation } from './plant-mutation.ts';
+import type { Mutation } from './mutation.ts';
 import { unattendedMutations } from './unattended-mutations.ts';
 
 export const mutations: readonly Mutation[] = [

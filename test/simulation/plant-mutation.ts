@@ -3,20 +3,8 @@
 import { registerHooks } from 'node:module';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { FocusName } from './focuses.ts';
+import type { Mutation } from './mutation.ts';
 import { mutations } from './mutations.ts';
-
-export interface Mutation {
-  readonly name: string;
-  readonly file: string;
-  /** The text to replace, which must occur once in the file, and its replacement. */
-  readonly find: string;
-  readonly replace: string;
-  /** The laws that the bug violates; a failure must name one of them. */
-  readonly laws: readonly string[];
-  /** A run that finds the bug. A change of Mortar changes every run, so a rare bug needs a focus in which other seeds find it too. */
-  readonly foundBy: { readonly seed: number; readonly focus?: FocusName };
-}
 
 const root = join(import.meta.dirname, '../..');
 

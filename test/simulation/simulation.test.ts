@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { describeFailure } from './describe-failure.ts';
 import { createRandom } from './random.ts';
-import { writeScenario } from './scenario.ts';
 import { runSimulation } from './simulation.ts';
+import { writeScenario } from './write-scenario.ts';
 
 const isCalm = (seed: number) => writeScenario(createRandom(seed).stream('scenario')).faults.length === 0;
 const seeds = Array.from({ length: 100 }, (_, index) => index + 1);

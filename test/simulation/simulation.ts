@@ -19,11 +19,12 @@ import { createOrderFaults } from './order-faults.ts';
 import { Killed } from './process.ts';
 import { createRandom } from './random.ts';
 import { createRequests } from './requests.ts';
-import { type Scenario, writeScenario } from './scenario.ts';
+import type { Scenario } from './scenario.ts';
 import { createScheduler, settle } from './scheduler.ts';
 import { signingKeys } from './signing-keys.ts';
 import { createSimulatedCluster, type SimulatedCluster } from './simulated-cluster.ts';
 import { publicKeyPath } from './simulated-servers.ts';
+import { writeScenario } from './write-scenario.ts';
 
 export interface Failure {
   /** The law's number in the design, or its word. */

@@ -1,5 +1,5 @@
 // The planted bugs about what Mortar does while no operator watches. They are part of the list in mutations.ts.
-import type { Mutation } from './plant-mutation.ts';
+import type { Mutation } from './mutation.ts';
 
 export const unattendedMutations: readonly Mutation[] = [
   {

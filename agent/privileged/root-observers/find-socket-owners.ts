@@ -11,7 +11,7 @@ export interface SocketOwner {
 export type FindSocketOwners = (inodes: ReadonlySet<number>) => Map<number, SocketOwner>;
 
 /** A process, and the link in its list of open files that leads to the socket. */
-interface Place {
+interface SocketLink {
   readonly pid: number;
   readonly link: string;
 }
@@ -25,7 +25,7 @@ const mostSearches = 3;
 const mostFiles = 1_024;
 
 export function createSocketOwners(procDirectory: string): FindSocketOwners {
-  let places = new Map<number, Place>();
+  let places = new Map<number, SocketLink>();
   /** The number of looks at which a socket had no owner. */
   let misses = new Map<number, number>();
   return (inodes) => {
@@ -43,7 +43,7 @@ export function createSocketOwners(procDirectory: string): FindSocketOwners {
 }
 
 /** Adds the missing ones of `inodes` to `places`. */
-function search(procDirectory: string, inodes: ReadonlySet<number>, places: Map<number, Place>): void {
+function search(procDirectory: string, inodes: ReadonlySet<number>, places: Map<number, SocketLink>): void {
   for (const pid of listProcesses(procDirectory)) {
     if (places.size === inodes.size) break;
     for (const link of listFileLinks(procDirectory, pid).take(mostFiles)) {

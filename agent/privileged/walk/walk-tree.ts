@@ -100,7 +100,7 @@ function passOver(parent: Frame, directory: string): void {
   if (at >= 0) parent.directories.splice(0, at + 1);
 }
 
-export type Place =
+export type PathRole =
   /** A file or directory visible to clients: checked and walked. */
   | 'entry'
   /** Walked, but not checked itself. */
@@ -117,7 +117,7 @@ const storeName = /^[0-9a-f]{2}$/;
  * Returns the kind of the entry `name` in `directory`, which is a path relative to the brick ('' for the brick itself). Of Gluster's internal
  * files only the gfid links are checked.
  */
-export function placeOf(directory: string, name: string): Place {
+export function placeOf(directory: string, name: string): PathRole {
   if (directory === '') {
     if (ignoredAtTop.test(name)) return 'ignored';
     return name === '.glusterfs' ? 'passage' : 'entry';

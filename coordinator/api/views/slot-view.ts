@@ -8,7 +8,8 @@ import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { brickSpace } from '../../core/cluster/brick-space.ts';
 import type { ClusterSlot } from '../../core/cluster/cluster.ts';
 import { openPlans } from '../../core/cluster/plan-index.ts';
-import { plannedPlaces, type Reservation } from '../../core/placement/reservations.ts';
+import type { Reservation } from '../../core/placement/placement-request.ts';
+import { plannedPlaces } from '../../core/placement/reservations.ts';
 import type { Snapshot } from '../../loop/coordination.ts';
 import { Amount, Count } from './page.ts';
 

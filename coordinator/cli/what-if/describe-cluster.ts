@@ -16,14 +16,11 @@ import type { ClusterFile } from './cluster-file.ts';
 import { describeShares } from './describe-shares.ts';
 import { expandNames } from './expand-names.ts';
 import { readPolicy } from './read-policy.ts';
-import { readBytes, readDurationMs, readGrowth, readUse } from './read-units.ts';
+import { type Refuse, readBytes, readDurationMs, readGrowth, readUse } from './read-units.ts';
 import { mostServers } from './size-limits.ts';
 
 /** A fixed Monday instead of today, so the same file always gives the same result. */
 const someMonday = '2024-01-01';
-
-/** Reports a problem with the key at a JSON pointer. */
-export type Refuse = (pointer: string, sentence: string) => void;
 
 /** Returns the cluster in `file` and all problems. The cluster is unusable if there are any. */
 export function describeCluster(file: ClusterFile): {

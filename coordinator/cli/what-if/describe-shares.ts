@@ -3,8 +3,7 @@ import { didYouMean } from '../../../shared/lib/did-you-mean.ts';
 import type { VolumeName } from '../../../shared/model/names.ts';
 import type { DescribedShare } from '../../core/what-if/described-cluster.ts';
 import type { ClusterFile } from './cluster-file.ts';
-import type { Refuse } from './describe-cluster.ts';
-import { readBytes, readGrowth, readUse } from './read-units.ts';
+import { type Refuse, readBytes, readGrowth, readUse } from './read-units.ts';
 
 /** Returns the shares of each volume in `file`. Reports duplicates, unknown volumes, and shares with more data than their size. */
 export function describeShares(

@@ -1,7 +1,7 @@
 // Reads a policy from a table that contains only its differences from another policy.
 import { defaultPolicy, type Policy, policyProblems } from '../../../shared/model/policy/policy.ts';
 import { readPolicyTable } from '../../../shared/model/policy/policy-table.ts';
-import type { Refuse } from './describe-cluster.ts';
+import type { Refuse } from './read-units.ts';
 
 /** Returns `base`, or the default policy, with the settings of `table` at `pointer`. Returns `base` if a setting is invalid. */
 export function readPolicy(

@@ -4,7 +4,6 @@ import { parseDuration } from '../../../shared/lib/duration.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { parsePercent } from '../../../shared/lib/percent.ts';
 import type { GrowthRate } from '../../core/what-if/described-cluster.ts';
-import type { Refuse } from './describe-cluster.ts';
 
 /** Returns the bytes of `10TiB`, or 0 if the text is invalid. */
 export function readBytes(text: string, pointer: string, refuse: Refuse): number {
@@ -62,3 +61,6 @@ function orRefuse<T>(read: () => T, otherwise: T, pointer: string, refuse: Refus
     return otherwise;
   }
 }
+
+/** Reports a problem with the key at a JSON pointer. */
+export type Refuse = (pointer: string, sentence: string) => void;

@@ -3,12 +3,12 @@
 import { memoize } from '../../../shared/lib/memoize.ts';
 import { brickSpec, bricksOf, type Cluster, type ClusterBrick, type ClusterVolume } from './cluster.ts';
 
-export interface PlacedBrick {
+export interface BrickOfVolume {
   readonly volume: ClusterVolume;
   readonly member: ClusterBrick;
 }
 
-export function brickBySpec(cluster: Cluster, spec: string): PlacedBrick | undefined {
+export function brickBySpec(cluster: Cluster, spec: string): BrickOfVolume | undefined {
   return bricksBySpec(cluster).get(spec);
 }
 

@@ -3,20 +3,7 @@
 import { memoize } from '../../../shared/lib/memoize.ts';
 import type { Filesystem } from '../../../shared/model/report/filesystem.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
-import type { ClusterSlot } from './cluster.ts';
-
-export interface BrickSpace {
-  readonly sizeBytes: number;
-  /** What clients can still write. */
-  readonly freeBytes: number;
-  /** The written bytes. Together with `reservedBytes` they are the used space in `df`. */
-  readonly heldBytes: number;
-  /** The part of the rest that storage.reserve keeps free. */
-  readonly reservedBytes: number;
-}
-
-/** The same for a brick or a subvolume whose space may be unknown. */
-export type SpaceIfKnown = { readonly [K in keyof BrickSpace]: number | null };
+import type { BrickSpace, ClusterSlot } from './cluster.ts';
 
 export const unknownSpace = { sizeBytes: null, freeBytes: null, heldBytes: null, reservedBytes: null };
 

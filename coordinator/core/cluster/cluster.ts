@@ -1,6 +1,7 @@
 // The combined view of all reports: the bricks of each server, the fill of each subvolume, the free space of each slot. It is derived again
 // at each activation and never stored; the API shows the same values.
 
+import { memoize } from '../../../shared/lib/memoize.ts';
 import type { ServerName, VolumeId, VolumeName, Zone } from '../../../shared/model/names.ts';
 import type { Space } from '../../../shared/model/plan/plan.ts';
 import type { Brick } from '../../../shared/model/report/brick.ts';
@@ -8,12 +9,9 @@ import type { Filesystem } from '../../../shared/model/report/filesystem.ts';
 import type { Gluster } from '../../../shared/model/report/gluster.ts';
 import type { Slot } from '../../../shared/model/report/slot.ts';
 import type { Volume, VolumeBrick } from '../../../shared/model/volume/volume.ts';
-import type { SpaceIfKnown } from './brick-space.ts';
-import { serversByName, volumesById, volumesByName } from './cluster-index.ts';
 import type { Role } from './role.ts';
 import type { SeenView } from './seen-view.ts';
 import type { ServerState } from './state.ts';
-import type { VolumeQuota } from './volume-quota.ts';
 
 export interface ClusterServer {
   readonly name: ServerName;
@@ -47,6 +45,19 @@ export interface ClusterSlot {
   /** Set if the writes of a brick on its filesystem hang. */
   readonly isHanging?: true;
 }
+
+export interface BrickSpace {
+  readonly sizeBytes: number;
+  /** What clients can still write. */
+  readonly freeBytes: number;
+  /** The written bytes. Together with `reservedBytes` they are the used space in `df`. */
+  readonly heldBytes: number;
+  /** The part of the rest that storage.reserve keeps free. */
+  readonly reservedBytes: number;
+}
+
+/** The same for a brick or a subvolume whose space may be unknown. */
+export type SpaceIfKnown = { readonly [K in keyof BrickSpace]: number | null };
 
 /** Its space is what it reports to clients (brick-space.ts), which is less than its filesystem has. */
 export interface ClusterBrick extends SpaceIfKnown {
@@ -84,6 +95,22 @@ export interface MountedSpace {
   /** The part of the used bytes that is not written but reserved by storage.reserve. */
   readonly reservedBytes: number;
 }
+
+export interface SetQuota {
+  readonly kind: 'set';
+  /** Whether `df` on a mount shows the quota instead of the disks (features.quota-deem-statfs). */
+  readonly isShown: boolean;
+  readonly limitBytes: number;
+  readonly usedBytes: number;
+  readonly freeBytes: number;
+  readonly freePercent: number;
+}
+
+export type VolumeQuota =
+  | { readonly kind: 'none' }
+  /** There may be a quota, but its bricks cannot be read. */
+  | { readonly kind: 'unknown'; readonly isShown: boolean }
+  | SetQuota;
 
 export interface ClusterVolume {
   readonly volume: Volume;
@@ -171,3 +198,18 @@ export function dataFilesystemsOf({ bricks }: { readonly bricks: readonly Cluste
       : [`${server.name} ${filesystem.deviceNumber}`],
   );
 }
+
+const serversByName = memoize(
+  (servers: readonly ClusterServer[]): ReadonlyMap<string, ClusterServer> =>
+    new Map(servers.map((server) => [server.name, server])),
+);
+
+const volumesById = memoize(
+  ({ volumes }: Cluster): ReadonlyMap<VolumeId, ClusterVolume> =>
+    new Map(volumes.map((each) => [each.volume.id, each])),
+);
+
+const volumesByName = memoize(
+  (volumes: readonly ClusterVolume[]): ReadonlyMap<string, readonly ClusterVolume[]> =>
+    Map.groupBy(volumes, ({ volume }) => volume.name),
+);

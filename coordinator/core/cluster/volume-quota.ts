@@ -6,23 +6,7 @@ import {
   isOptionOn,
   type Volume,
 } from '../../../shared/model/volume/volume.ts';
-import type { ClusterBrick, Subvolume } from './cluster.ts';
-
-export interface SetQuota {
-  readonly kind: 'set';
-  /** Whether `df` on a mount shows the quota instead of the disks (features.quota-deem-statfs). */
-  readonly isShown: boolean;
-  readonly limitBytes: number;
-  readonly usedBytes: number;
-  readonly freeBytes: number;
-  readonly freePercent: number;
-}
-
-export type VolumeQuota =
-  | { readonly kind: 'none' }
-  /** There may be a quota, but its bricks cannot be read. */
-  | { readonly kind: 'unknown'; readonly isShown: boolean }
-  | SetQuota;
+import type { ClusterBrick, Subvolume, VolumeQuota } from './cluster.ts';
 
 /** The quota of `volume`. Agents of an earlier version do not report it, which counts as no quota. */
 export function quotaOf(volume: Volume, subvolumes: readonly Pick<Subvolume, 'bricks'>[]): VolumeQuota {

@@ -3,8 +3,7 @@
 import type { Space } from '../../../shared/model/plan/plan.ts';
 import { dataBricksPerSubvolume, type Volume } from '../../../shared/model/volume/volume.ts';
 import { unknownSpace } from './brick-space.ts';
-import type { ClusterBrick, ClusterVolume, MountedSpace, Subvolume } from './cluster.ts';
-import type { VolumeQuota } from './volume-quota.ts';
+import type { ClusterBrick, ClusterVolume, MountedSpace, Subvolume, VolumeQuota } from './cluster.ts';
 
 /** The size is that of the smallest data member, the free space that of the fullest, each times the data bricks. */
 export function viewSubvolume(index: number, bricks: readonly ClusterBrick[], dataBricks: number): Subvolume {

@@ -19,13 +19,7 @@ import { parseVolumeType } from '../../../shared/model/volume/volume-type.ts';
 import { listed } from '../cluster/wording.ts';
 import { compareNfs } from './compare-nfs.ts';
 import { compareS3 } from './compare-s3.ts';
-
-export interface DeclarationChange {
-  readonly kind: 'add' | 'change' | 'remove';
-  /** The name of a machine or a volume, `configuration`, `firewall`, `nfs`, `s3`, or a volume and its mount point. */
-  readonly subject: string;
-  readonly sentence: string;
-}
+import type { DeclarationChange } from './declaration-change.ts';
 
 /** The changes from `before` (null: nothing was declared) to `after`; empty if they are equal. `existing` are the volumes of the cluster. */
 export function compareDeclarations(

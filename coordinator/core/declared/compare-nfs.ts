@@ -1,7 +1,7 @@
 // Compares the NFS gateways of two declarations, for the review before the new one is applied.
 import type { DeclaredCluster } from '../../../shared/model/declared/declared-cluster.ts';
 import { listed } from '../cluster/wording.ts';
-import type { DeclarationChange } from './compare-declarations.ts';
+import type { DeclarationChange } from './declaration-change.ts';
 
 type Declared = Pick<DeclaredCluster, 'nfs'> | null;
 

@@ -1,7 +1,7 @@
 // Compares the S3 gateways of two declarations, for the review before the new one is applied.
 import type { DeclaredCluster } from '../../../shared/model/declared/declared-cluster.ts';
 import { s3Endpoint } from '../../../shared/model/declared/declared-s3.ts';
-import type { DeclarationChange } from './compare-declarations.ts';
+import type { DeclarationChange } from './declaration-change.ts';
 
 type Declared = Pick<DeclaredCluster, 's3' | 'servers'> | null;
 

@@ -13,7 +13,7 @@ import { changedSettings } from '../../../shared/model/policy/policy-settings.ts
 import { readPolicyTable, writePolicyTable } from '../../../shared/model/policy/policy-table.ts';
 import type { State } from '../cluster/state.ts';
 import { policyOf } from '../plans/policy-of.ts';
-import type { DeclarationChange } from './compare-declarations.ts';
+import type { DeclarationChange } from './declaration-change.ts';
 
 export interface DeclaredPolicies {
   /** The policies that differ from the current ones. */

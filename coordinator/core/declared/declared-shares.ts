@@ -12,7 +12,7 @@ import type { ShareIntents } from '../../../shared/model/share/share-intents.ts'
 import type { Cluster } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { changeShares } from './change-shares.ts';
-import type { DeclarationChange } from './compare-declarations.ts';
+import type { DeclarationChange } from './declaration-change.ts';
 
 export interface DeclaredSharing {
   /** Missing if nothing changes. */

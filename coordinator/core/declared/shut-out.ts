@@ -15,7 +15,7 @@ import { type Cluster, type ClusterServer, serverNamed } from '../cluster/cluste
 import { listed, listNames } from '../cluster/wording.ts';
 import { compileFirewall } from '../configuration/firewall-allow-list.ts';
 import { answersByName } from '../pool/resolved-names.ts';
-import type { DeclarationChange } from './compare-declarations.ts';
+import type { DeclarationChange } from './declaration-change.ts';
 
 export interface ShutOut {
   readonly problems: readonly PlacedProblem[];

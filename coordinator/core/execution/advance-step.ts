@@ -2,42 +2,21 @@
 // nothing.
 
 import { atTime } from '../../../shared/lib/time.ts';
-import type { Plan, StepProgress } from '../../../shared/model/plan/plan.ts';
-import type { Step, StepKind, StepOf } from '../../../shared/model/plan/step.ts';
+import type { StepProgress } from '../../../shared/model/plan/plan.ts';
+import type { Step, StepKind } from '../../../shared/model/plan/step.ts';
 import { balanceWindowOf } from '../../../shared/model/policy/policy.ts';
 import { nextOpening } from '../../../shared/model/policy/window.ts';
 import { type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
-import type { State } from '../cluster/state.ts';
 import { listsWholePool } from '../cluster/unknown-volumes.ts';
 import { whyNotConsented } from '../plans/access-risks.ts';
 import { policyOf } from '../plans/policy-of.ts';
 import { afterOrder, sentenceOf } from './after-order.ts';
 import { nextFollowUp } from './follow-up.ts';
+import type { ObservedStep, StepInput } from './observed-step.ts';
 import { whyCheckFails } from './repeat-checks.ts';
 import { afterFailure, longestRestMs } from './retry-and-timeout.ts';
-import { failed, type StepObservation, type StepRule, type Transition } from './step-rule.ts';
+import { failed, type StepObservation, type Transition } from './step-rule.ts';
 import { ruleOf, waitsForWindow } from './step-rules.ts';
-
-interface StepInput<K extends StepKind> {
-  readonly state: State;
-  readonly cluster: Cluster;
-  /** As it is ordered (step-as-ordered.ts). */
-  readonly step: StepOf<K>;
-  readonly progress: StepProgress;
-  /** ms since 1970. */
-  readonly now: number;
-  /** Whether the plan has lowered cluster.min-free-disk, which must not last until the next maintenance window. */
-  readonly isLimitLowered?: boolean;
-  /** Whether the plan removes bricks. The window for rebalances does not apply to that. */
-  readonly isRemoval?: boolean;
-  /** The plan of the step, if its checks are to be repeated. */
-  readonly plan?: Plan;
-}
-
-export interface ObservedStep<K extends StepKind> extends StepInput<K> {
-  readonly rule: StepRule<K>;
-  readonly observed: StepObservation;
-}
 
 /** The transition of a step that was not done at the last look. */
 export function nextTransition<K extends StepKind>(

@@ -1,8 +1,8 @@
 // Repairs a side effect of a step whose own effect was seen. From then on the step cannot fail, whatever the orders and reports say.
 import type { StepKind } from '../../../shared/model/plan/step.ts';
 import { serverNamed } from '../cluster/cluster.ts';
-import type { ObservedStep } from './advance-step.ts';
 import { mayRunUntil, onThisClock } from './latest-possible-end.ts';
+import type { ObservedStep } from './observed-step.ts';
 import type { Transition } from './step-rule.ts';
 
 /** A side effect that remains after this many orders needs an operator. */

@@ -9,13 +9,13 @@ import { bricksOf, type Cluster, serverNamed } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
 import { whyVolumesUnknown } from '../cluster/unknown-volumes.ts';
 
-interface Place {
+interface DiskOnServer {
   readonly server: ServerName;
   readonly mountPoint: AbsolutePath;
 }
 
 /** Why the disk of `mountPoint` must stay, in one sentence; null if it is certainly unused. */
-export function whyDiskNeeded(cluster: Cluster, place: Place): string | null {
+export function whyDiskNeeded(cluster: Cluster, place: DiskOnServer): string | null {
   const why = whyMayHoldData(cluster, place);
   if (why !== null || !isMounted(cluster, place)) return why;
   const unmount = `systemctl disable --now '${mountUnitName(place.mountPoint)}'`;
@@ -23,7 +23,7 @@ export function whyDiskNeeded(cluster: Cluster, place: Place): string | null {
 }
 
 /** Why the disk of `mountPoint` has or may have a brick or foreign data; null if its removal may be advised. */
-export function whyMayHoldData(cluster: Cluster, place: Place): string | null {
+export function whyMayHoldData(cluster: Cluster, place: DiskOnServer): string | null {
   const { server: name, mountPoint } = place;
   const unknown = whyDisksUnknown(cluster, name);
   if (unknown !== null) return unknown;
@@ -51,7 +51,7 @@ export function whyDisksUnknown(cluster: Cluster, name: string): string | null {
   return unknown === null ? null : `a brick may be on the disk: ${unknown}`;
 }
 
-function isMounted(cluster: Cluster, { server, mountPoint }: Place): boolean {
+function isMounted(cluster: Cluster, { server, mountPoint }: DiskOnServer): boolean {
   const filesystems = seen(serverNamed(cluster, server)?.state.report.sections.filesystems);
   // The two sections are read at different times.
   return (

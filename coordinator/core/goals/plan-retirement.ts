@@ -8,7 +8,8 @@ import type { Candidate } from '../../../shared/model/plan/plan.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
 import { type Cluster, type ClusterVolume, type Subvolume, serverNamed } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
-import { type Reservation, sharingSources } from '../placement/reservations.ts';
+import type { Reservation } from '../placement/placement-request.ts';
+import { sharingSources } from '../placement/reservations.ts';
 import { contentOf } from '../placement/slot-eligibility.ts';
 import { lowersLimit, restoresLimit } from '../plans/free-disk-limit.ts';
 import type { PlanFor } from '../plans/goal-rule.ts';
@@ -24,7 +25,7 @@ import { type Move, planReplacement } from './plan-replacement.ts';
 import { planSuccession, resumeSuccession } from './plan-succession.ts';
 import { spaceWith } from './space-with.ts';
 
-export interface PlacedBrick {
+export interface RetiringBrick {
   readonly volume: ClusterVolume;
   readonly found: BrickInSet;
 }
@@ -34,7 +35,7 @@ export function placeMoves(
   state: State,
   cluster: Cluster,
   leaving: ServerName,
-  bricks: readonly PlacedBrick[],
+  bricks: readonly RetiringBrick[],
 ): Move[] {
   const taken: Reservation[] = [];
   const moved = new Set<Subvolume | undefined>();

@@ -24,7 +24,7 @@ import { knownNames } from '../pool/known-names.ts';
 import { deadMembers, poolWith } from '../pool/pool.ts';
 import { findBrick, isNeededWhileAlive } from '../redundancy/brick-in-set.ts';
 import { checkRetirement } from './check-retirement.ts';
-import { candidatesOf, type PlacedBrick, placeMoves, planRetirement } from './plan-retirement.ts';
+import { candidatesOf, placeMoves, planRetirement, type RetiringBrick } from './plan-retirement.ts';
 
 export const retireGoal: GoalRule<'retire'> = {
   preview(state, cluster, { server: name }) {
@@ -83,7 +83,7 @@ function goalOf({ name }: ClusterServer, peer: GoalOf<'retire'>['peer'], cluster
   return { kind: 'retire', server: name, peer, volumes };
 }
 
-function bricksToMove(cluster: Cluster, { peer }: GoalOf<'retire'>): PlacedBrick[] {
+function bricksToMove(cluster: Cluster, { peer }: GoalOf<'retire'>): RetiringBrick[] {
   return cluster.volumes.flatMap((volume) =>
     volume.volume.bricks
       .filter((brick) => brick.peer === peer)

@@ -2,8 +2,7 @@
 // not help clients, unless inodes run out.
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import type { Policy } from '../../../shared/model/policy/policy.ts';
-import type { ClusterVolume } from '../cluster/cluster.ts';
-import type { SetQuota } from '../cluster/volume-quota.ts';
+import type { ClusterVolume, SetQuota } from '../cluster/cluster.ts';
 import { freeInodesPercentOf } from '../cluster/volume-space.ts';
 import { inPercent } from '../cluster/wording.ts';
 

@@ -4,7 +4,7 @@ import { compareText, valuesByKey } from '../../../shared/lib/compare-text.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
 import type { FindingCode, FindingName } from '../../../shared/model/findings/finding.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
-import type { PlacedBrick } from '../cluster/brick-by-spec.ts';
+import type { BrickOfVolume } from '../cluster/brick-by-spec.ts';
 import { type Cluster, serverNamed } from '../cluster/cluster.ts';
 import { concludeMesh } from '../pool/mesh/conclude-mesh.ts';
 import { relevantEvidence } from '../pool/mesh/relevant-evidence.ts';
@@ -102,7 +102,7 @@ const reasonsToReject = memoize(({ volumes }: Cluster): readonly FindingName[] =
 ]);
 
 export function missingForQuorum(
-  { volume, member: { server } }: PlacedBrick,
+  { volume, member: { server } }: BrickOfVolume,
   cluster: Cluster,
 ): readonly string[] {
   if (server === null || lostQuorumFor(volume.volume, server) === null) return [];

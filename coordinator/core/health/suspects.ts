@@ -20,7 +20,8 @@ import {
   volumeByName,
   volumesNamed,
 } from '../cluster/cluster.ts';
-import { concludeMesh, type MeshConclusion } from '../pool/mesh/conclude-mesh.ts';
+import { concludeMesh } from '../pool/mesh/conclude-mesh.ts';
+import type { MeshConclusion } from '../pool/mesh/mesh-conclusion.ts';
 import { bricksWithoutDaemon, volumesWithoutDaemon } from '../redundancy/heal-daemons.ts';
 import { subvolumeSubject } from './make-finding.ts';
 import { findDoubtedPeers } from './peer-findings.ts';

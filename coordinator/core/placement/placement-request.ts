@@ -12,7 +12,6 @@ import {
 } from '../cluster/cluster.ts';
 import { livingMembers, type PoolMember, poolOf } from '../pool/pool.ts';
 import { type Shape, shapeOf } from './brick-set.ts';
-import type { Reservation } from './reservations.ts';
 
 /** The servers and slots that a policy allows; missing settings exclude nothing. */
 export type PlacementRule = Partial<Policy['placement']>;
@@ -207,4 +206,17 @@ export function rulesOf(
 /** What clients could write to a brick of the volume on the slot; 0 if unknown. */
 export function freeFor(request: PlacementRequest, { filesystem }: ClusterSlot): number {
   return (filesystem && brickSpace(request, filesystem)?.freeBytes) ?? 0;
+}
+
+export interface Reservation {
+  readonly server: string;
+  readonly mountPoint: string;
+  /** The volume of the future brick. No other brick of it is placed on the same filesystem. */
+  readonly volume: string;
+  /** The expected content of the brick. */
+  readonly bytes: number;
+  /** Bricks with the same source share these bytes (`sourceOf`). */
+  readonly source?: string | undefined;
+  /** Whether its bytes affect only the ranking, not whether a brick fits. */
+  readonly isProposal: boolean;
 }

@@ -9,20 +9,8 @@ import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { brickSpec, type Cluster, type ClusterVolume, volumeById } from '../cluster/cluster.ts';
 import { type BrickInSet, findBrick, sourceOf } from '../redundancy/brick-in-set.ts';
 import { shapeOf } from './brick-set.ts';
+import type { Reservation } from './placement-request.ts';
 import { contentOf } from './slot-eligibility.ts';
-
-export interface Reservation {
-  readonly server: string;
-  readonly mountPoint: string;
-  /** The volume of the future brick. No other brick of it is placed on the same filesystem. */
-  readonly volume: string;
-  /** The expected content of the brick. */
-  readonly bytes: number;
-  /** Bricks with the same source share these bytes (`sourceOf`). */
-  readonly source?: string | undefined;
-  /** Whether its bytes affect only the ranking, not whether a brick fits. */
-  readonly isProposal: boolean;
-}
 
 /**
  * The reservations of `records` that a placement for `volume` must respect; `own` is its open proposal, if there is one. A running plan

@@ -15,9 +15,9 @@ import {
   type PlacementInput,
   type PlacementRequest,
   type PlacementRule,
+  type Reservation,
   requestGrowth,
 } from './placement-request.ts';
-import type { Reservation } from './reservations.ts';
 import {
   placeOf,
   type TreeLeaf,

@@ -5,8 +5,7 @@ import { memoize } from '../../../shared/lib/memoize.ts';
 import type { Cluster, ClusterServer, ClusterSlot } from '../cluster/cluster.ts';
 import { slotsByServer } from '../cluster/cluster-index.ts';
 import { copysetsOf, scatterWidthOf } from './copysets.ts';
-import type { PlacementGround } from './placement-request.ts';
-import type { Reservation } from './reservations.ts';
+import type { PlacementGround, Reservation } from './placement-request.ts';
 
 /** A zone or a server; the root is a zone of level 0. All servers have the same level, one below the innermost zones. */
 export interface TreeNode {

@@ -18,7 +18,7 @@ export interface JoinToken {
 }
 
 /** One key that a server uses on the bus. */
-export interface Member {
+export interface BusMember {
   readonly publicKey: string;
   readonly server: ServerName;
   readonly joinedAt: number;
@@ -34,7 +34,7 @@ export function isValid(token: JoinToken, now: number): boolean {
 export function whyNotJoined(
   token: JoinToken | undefined,
   server: ServerName,
-  members: Iterable<Member>,
+  members: Iterable<BusMember>,
   now: number,
 ): string | null {
   // One sentence for all three cases, so guessing does not reveal which secrets existed.
@@ -56,7 +56,7 @@ export const credentialMs = 14 * dayMs;
 const mostRevokedForEver = 500;
 
 /** The retired keys among `members` whose last credential might still be accepted at `now`, and the newest of the others. */
-export function revokedAt(members: Iterable<Member>, now: number): Member[] {
+export function revokedAt(members: Iterable<BusMember>, now: number): BusMember[] {
   return [...members]
     .filter(({ retiredAt }) => retiredAt !== null)
     .sort((a, b) => (b.retiredAt ?? 0) - (a.retiredAt ?? 0))
@@ -69,7 +69,7 @@ export function revokedAt(members: Iterable<Member>, now: number): Member[] {
  */
 export function retiredByPlans(
   plans: Iterable<PlanRecord>,
-  members: Iterable<Member>,
+  members: Iterable<BusMember>,
   declared: DeclaredCluster | null,
 ): ServerName[] {
   const endedAt = new Map<ServerName, number>();
@@ -83,6 +83,6 @@ export function retiredByPlans(
 }
 
 /** The active keys of `server`. */
-export function membersOf(server: ServerName, members: Iterable<Member>): Member[] {
+export function membersOf(server: ServerName, members: Iterable<BusMember>): BusMember[] {
   return [...members].filter((member) => member.server === server && member.retiredAt === null);
 }

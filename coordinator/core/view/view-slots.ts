@@ -53,15 +53,15 @@ function slotsOn(
   });
 }
 
-interface PlacedBrick {
+interface BrickOnDevice {
   readonly volume: VolumeName;
   readonly path: string;
   readonly deviceNumber: string | null;
 }
 
 /** These bricks and the others that the server reports: bricks that are down or belong to a deleted volume still exist there. */
-function bricksOn(inventory: Inventory, inVolumes: PeerBricks): PlacedBrick[] {
-  const bricks = new Map<string, PlacedBrick>();
+function bricksOn(inventory: Inventory, inVolumes: PeerBricks): BrickOnDevice[] {
+  const bricks = new Map<string, BrickOnDevice>();
   for (const { volume, brick } of inVolumes) {
     const deviceNumber = filesystemOf(volume, brick, inventory)?.deviceNumber ?? null;
     bricks.set(brick.path, { volume: volume.name, path: brick.path, deviceNumber });
@@ -74,7 +74,7 @@ function bricksOn(inventory: Inventory, inVolumes: PeerBricks): PlacedBrick[] {
   return [...bricks.values()].sort((a, b) => compareText(a.path, b.path));
 }
 
-function isOnSlot(brick: PlacedBrick, slot: Slot, filesystem: Filesystem | null): boolean {
+function isOnSlot(brick: BrickOnDevice, slot: Slot, filesystem: Filesystem | null): boolean {
   if (brick.deviceNumber !== null && filesystem !== null) {
     return brick.deviceNumber === filesystem.deviceNumber;
   }

@@ -4,7 +4,7 @@ import type { Candidate, Space } from '../../../shared/model/plan/plan.ts';
 import type { ShareName } from '../../../shared/model/share/share.ts';
 import type { Balance } from './balance.ts';
 
-export interface PlacedBrick {
+export interface ForeseenBrick {
   /** Null if no zone is set. */
   readonly zone: string | null;
   readonly server: string;
@@ -19,7 +19,7 @@ export interface PlacedSubvolume {
   readonly sizeBytes: number;
   /** The day on which it was added, with the volume or by a growth. */
   readonly sinceDay: number;
-  readonly bricks: readonly PlacedBrick[];
+  readonly bricks: readonly ForeseenBrick[];
 }
 
 export interface Growth {

@@ -6,7 +6,7 @@ import type { VolumeName } from '../../../shared/model/names.ts';
 import type { Candidate } from '../../../shared/model/plan/plan.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { placeLargest, placeVolume, type Sized } from '../placement/place-bricks.ts';
-import type { Reservation } from '../placement/reservations.ts';
+import type { Reservation } from '../placement/placement-request.ts';
 import type { PoolMember } from '../pool/pool.ts';
 import { viewCluster } from '../view/view-cluster.ts';
 import type { DescribedVolume } from './described-cluster.ts';

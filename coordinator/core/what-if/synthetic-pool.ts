@@ -79,7 +79,7 @@ export interface SyntheticPool {
 }
 
 /** The host and path of a brick in Gluster. */
-export interface Place {
+export interface SyntheticBrick {
   readonly host: string;
   readonly path: AbsolutePath;
 }
@@ -128,7 +128,7 @@ export function addHardware(pool: SyntheticPool, day: number): void {
 export function addVolume(
   pool: SyntheticPool,
   described: DescribedVolume,
-  sets: readonly (readonly Place[])[],
+  sets: readonly (readonly SyntheticBrick[])[],
 ): SyntheticVolume {
   const index = pool.described.volumes.indexOf(described);
   const id = `aaaaaaaa-aaaa-4aaa-8aaa-${hexOf(index)}` as VolumeId;
@@ -144,7 +144,11 @@ export function addVolume(
 }
 
 /** Adds one subvolume with these bricks. Existing directories do not use it yet. */
-export function addSubvolume(pool: SyntheticPool, volume: SyntheticVolume, places: readonly Place[]): void {
+export function addSubvolume(
+  pool: SyntheticPool,
+  volume: SyntheticVolume,
+  places: readonly SyntheticBrick[],
+): void {
   const bricks = places.map(({ host, path }, index) => {
     const server = present(
       pool.servers.find(({ name }) => name === host),

@@ -38,13 +38,13 @@ export function isHost(name: string): name is HostName {
   return validHost.Check(name);
 }
 
-type Place = { readonly host: string; readonly path: string };
+type HostAndPath = { readonly host: string; readonly path: string };
 
-export function isSameBrick(a: Place, b: Place): boolean {
+export function isSameBrick(a: HostAndPath, b: HostAndPath): boolean {
   return a.host === b.host && a.path === b.path;
 }
 
-export function includesBrick(bricks: readonly Place[], wanted: Place): boolean {
+export function includesBrick(bricks: readonly HostAndPath[], wanted: HostAndPath): boolean {
   return bricks.some((brick) => isSameBrick(brick, wanted));
 }
 

@@ -1,6 +1,7 @@
 // Which signs make the agent look, and that nothing else does.
 import { expect, test } from 'vitest';
-import { createMounts, type Mounts } from '../../../agent/observe/mounts.ts';
+import { createMounts } from '../../../agent/observe/mounts.ts';
+import type { Mounts } from '../../../agent/observe/observer.ts';
 import { createWatch, sectionsChangedBy } from '../../../agent/observe/watch.ts';
 import type { AbsolutePath } from '../../../shared/model/names.ts';
 import type { Sections } from '../../../shared/model/report/report.ts';

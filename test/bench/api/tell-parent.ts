@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 
 /** Where a server answers; `token` where it asks for one. */
-export interface Place {
+export interface ApiAddress {
   readonly port: number;
   readonly socketPath: string;
   readonly token?: string;
@@ -15,6 +15,6 @@ export async function hearParent<T>(): Promise<T> {
   return order;
 }
 
-export function tellParent(place: Place): void {
+export function tellParent(place: ApiAddress): void {
   process.send?.(place);
 }

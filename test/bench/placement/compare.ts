@@ -6,7 +6,7 @@
 // server brings, and tells what such a rebalance would move: DHT spreads a volume's bytes evenly over its sets, so the new
 // sets take their share of all of them.
 import { type BenchRow, medianOf, type Samples } from '../bench.ts';
-import { mapByCrush, type Place, type Tree } from './crush.ts';
+import { type DiskIndex, mapByCrush, type Tree } from './crush.ts';
 import { placeByMortar } from './place-by-mortar.ts';
 import { sum, totalOf } from './trees.ts';
 
@@ -76,7 +76,13 @@ function emptyResult(): Result {
   return { most: [], deviation: [], failed: [], moved: [], newcomer: [], tookMs: [] };
 }
 
-function judge(result: Result, tree: Tree, sets: readonly Place[][], bytes: number, tookMs: number): void {
+function judge(
+  result: Result,
+  tree: Tree,
+  sets: readonly DiskIndex[][],
+  bytes: number,
+  tookMs: number,
+): void {
   const fills = fillOf(tree, sets, bytes);
   const mean = sum(fills) / fills.length;
   result.most.push(Math.max(...fills));
@@ -86,16 +92,16 @@ function judge(result: Result, tree: Tree, sets: readonly Place[][], bytes: numb
 }
 
 /** The fill of each server in percent. */
-function fillOf(tree: Tree, sets: readonly Place[][], bytes: number): number[] {
+function fillOf(tree: Tree, sets: readonly DiskIndex[][], bytes: number): number[] {
   const used = tree.servers.map(() => 0);
   for (const { server } of sets.flat()) used[server] = (used[server] ?? 0) + bytes;
   return tree.servers.map(({ disks }, server) => (100 * (used[server] ?? 0)) / sum(disks));
 }
 
 /** Sets that are missing, have fewer than three members, or have one on a disk that is full by then. */
-function countFailed(tree: Tree, sets: readonly Place[][], bytes: number): number {
+function countFailed(tree: Tree, sets: readonly DiskIndex[][], bytes: number): number {
   const free = tree.servers.map(({ disks }) => [...disks]);
-  const isPlaced = (set: readonly Place[]): boolean => {
+  const isPlaced = (set: readonly DiskIndex[]): boolean => {
     for (const { server, disk } of set) {
       const disks = free[server] ?? [];
       disks[disk] = (disks[disk] ?? 0) - bytes;
@@ -106,8 +112,8 @@ function countFailed(tree: Tree, sets: readonly Place[][], bytes: number): numbe
 }
 
 /** Replicas that are on another disk than before, as each input's sets differ. */
-function countMoved(before: readonly Place[][], after: readonly Place[][]): number {
-  const keyOf = ({ server, disk }: Place): string => `${server} ${disk}`;
+function countMoved(before: readonly DiskIndex[][], after: readonly DiskIndex[][]): number {
+  const keyOf = ({ server, disk }: DiskIndex): string => `${server} ${disk}`;
   return before.reduce((moved, set, index) => {
     const now = new Set((after[index] ?? []).map(keyOf));
     return moved + set.filter((place) => !now.has(keyOf(place))).length;

@@ -21,14 +21,14 @@ export interface Tree {
 }
 
 /** One disk of a server, both by index. */
-export interface Place {
+export interface DiskIndex {
   readonly server: number;
   readonly disk: number;
 }
 
 export interface Mapping {
   /** The places of each input; fewer than three where crushtool found no more. */
-  readonly sets: readonly Place[][];
+  readonly sets: readonly DiskIndex[][];
   /** Of the mapping alone, the start of the program counted, ms. */
   readonly tookMs: number;
 }
@@ -67,11 +67,11 @@ async function crushEnvironment(): Promise<NodeJS.ProcessEnv> {
   return { ...process.env, LD_LIBRARY_PATH: [...folders].join(':') };
 }
 
-function placesOf({ servers }: Tree): Place[] {
+function placesOf({ servers }: Tree): DiskIndex[] {
   return servers.flatMap(({ disks }, server) => disks.map((_, disk) => ({ server, disk })));
 }
 
-function readMappings(text: string, places: readonly Place[]): Place[][] {
+function readMappings(text: string, places: readonly DiskIndex[]): DiskIndex[][] {
   return [...text.matchAll(/^CRUSH rule 0 x \d+ \[([\d,]*)\]/gm)].map(([, list = '']) =>
     list.split(',').flatMap((id) => places[Number(id)] ?? []),
   );

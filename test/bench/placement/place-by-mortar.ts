@@ -1,12 +1,11 @@
 // Mortar's own placement on a tree of the bench, through the same calls as the coordinator's.
 import { placeVolumes } from '../../../coordinator/core/placement/place-bricks.ts';
-import type { NewVolume } from '../../../coordinator/core/placement/placement-request.ts';
-import type { Reservation } from '../../../coordinator/core/placement/reservations.ts';
+import type { NewVolume, Reservation } from '../../../coordinator/core/placement/placement-request.ts';
 import { viewCluster } from '../../../coordinator/core/view/view-cluster.ts';
 import type { VolumeName } from '../../../shared/model/names.ts';
 import { largeNow, largeState, serverName } from '../../support/clusters/large-cluster.ts';
 import { createPoolMembers } from '../../support/clusters/pool-members.ts';
-import type { Mapping, Place, Tree } from './crush.ts';
+import type { DiskIndex, Mapping, Tree } from './crush.ts';
 
 const shape = { members: 3, data: 3, arbiters: 0, dataBricks: 1 };
 
@@ -15,7 +14,7 @@ export function placeByMortar(
   tree: Tree,
   count: number,
   setBytes: number,
-  existing: readonly Place[][] = [],
+  existing: readonly DiskIndex[][] = [],
 ): Mapping {
   const state = largeState({
     zones: tree.servers.map(({ zone }) => zone),

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type Certificate, ownCertificate } from '../../../coordinator/certificate.ts';
-import type { Member } from '../../../coordinator/core/pool/admit-member.ts';
+import type { BusMember } from '../../../coordinator/core/pool/admit-member.ts';
 import { createBusAuthority, createBusKeys, tlsLine } from '../../../coordinator/link/bus-authority.ts';
 import { type NatsServer, startNatsServer } from '../../../coordinator/link/nats-server.ts';
 import { findNatsServer } from '../../../packaging/nats-server.ts';
@@ -69,7 +69,7 @@ async function agentOf(server: ServerName, until = soon()) {
   const { seed, publicKey } = createNkey('User');
   const user = { seed, jwt: await authority.admit(server, publicKey, until) };
   // By a clock that was an hour ahead when the credential was given, and has been set back since.
-  const member: Member = { publicKey, server, joinedAt: 0, retiredAt: Date.now() - 3_600_000 };
+  const member: BusMember = { publicKey, server, joinedAt: 0, retiredAt: Date.now() - 3_600_000 };
   return { user, member };
 }
 

@@ -13,7 +13,7 @@ import {
 import { basename, join } from 'node:path';
 import Database from 'better-sqlite3';
 import { describe, expect, test } from 'vitest';
-import type { Member } from '../../../coordinator/core/pool/admit-member.ts';
+import type { BusMember } from '../../../coordinator/core/pool/admit-member.ts';
 import { keptCertificate } from '../../../coordinator/link/kept-certificate.ts';
 import { knownPlace } from '../../../coordinator/link/known-place.ts';
 import { openStore } from '../../../coordinator/store/open-store.ts';
@@ -170,7 +170,7 @@ test('a server that was put off the bus since stays off, and no join token comes
     };
     const [gone, stays] = ['UGONE', 'USTAYS'].map((publicKey) => ({
       ...{ publicKey, server, joinedAt: 1, retiredAt: null },
-    })) as [Member, Member];
+    })) as [BusMember, BusMember];
     store.save(change({ membership: { tokens: [token], members: [gone, stays] } }));
     const { file } = await store.backUp(now);
     const retired = { ...gone, retiredAt: 2 };

@@ -1,7 +1,7 @@
 // The examples of the steps that are ordered without a plan.
 import type { AbsolutePath } from '../../../shared/model/names.ts';
 import { self, volumeIn } from './crash-world.ts';
-import type { VerbExample } from './verb-examples.ts';
+import type { VerbExample } from './verb-example.ts';
 
 export const choreExamples: {
   readonly [K in 'reclaim-space' | 'mark-directories']: readonly VerbExample<K>[];

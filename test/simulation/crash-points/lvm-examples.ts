@@ -2,7 +2,7 @@
 import type { AbsolutePath } from '../../../shared/model/names.ts';
 import type { StepOf } from '../../../shared/model/plan/step.ts';
 import { self } from './crash-world.ts';
-import type { VerbExample } from './verb-examples.ts';
+import type { VerbExample } from './verb-example.ts';
 
 const logicalVolume = (sizeBytes: number | null): StepOf<'provide-disk'> => ({
   ...{ kind: 'provide-disk', server: self, name: 'mortar-1', volumeGroup: 'data' },

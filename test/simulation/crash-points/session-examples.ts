@@ -3,7 +3,7 @@ import { present } from '../../../shared/lib/assert.ts';
 import type { HostName, VolumeId, VolumeName } from '../../../shared/model/names.ts';
 import type { SimulatedPool } from '../gluster/pool.ts';
 import { self } from './crash-world.ts';
-import type { VerbExample } from './verb-examples.ts';
+import type { VerbExample } from './verb-example.ts';
 
 const target = { user: 'geo', host: 'backup1' as HostName, volume: 'vol1' as VolumeName };
 

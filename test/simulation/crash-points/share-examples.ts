@@ -5,7 +5,7 @@ import type { StepOf } from '../../../shared/model/plan/step.ts';
 import type { ShareName } from '../../../shared/model/share/share.ts';
 import type { SimulatedPool } from '../gluster/pool.ts';
 import { names, self } from './crash-world.ts';
-import type { VerbExample } from './verb-examples.ts';
+import type { VerbExample } from './verb-example.ts';
 
 const GiB = 1024 ** 3;
 

@@ -2,19 +2,13 @@
 // example, so every verb is tested with crashes.
 import { present } from '../../../shared/lib/assert.ts';
 import type { AbsolutePath, PeerUuid, VolumeId, VolumeName } from '../../../shared/model/names.ts';
-import type { StepKind, StepOf } from '../../../shared/model/plan/step.ts';
+import type { StepKind } from '../../../shared/model/plan/step.ts';
 import { choreExamples } from './chore-examples.ts';
 import { blankDisk, type CrashWorld, names, self, stranger, volumeIn } from './crash-world.ts';
 import { logicalVolumeExamples } from './lvm-examples.ts';
 import { sessionExamples } from './session-examples.ts';
 import { shareExamples } from './share-examples.ts';
-
-export interface VerbExample<K extends StepKind> {
-  /** The action, in the infinitive. */
-  name: string;
-  /** Prepares the requirements of the step and returns the step. */
-  prepare(world: CrashWorld): StepOf<K> | Promise<StepOf<K>>;
-}
+import type { VerbExample } from './verb-example.ts';
 
 const GiB = 1024 ** 3;
 const [b3, b4] = ['/bricks/b3' as AbsolutePath, '/bricks/b4' as AbsolutePath];

@@ -4,7 +4,7 @@
 import { wait } from '../../../shared/runtime/clock.ts';
 import type { Daemon } from './daemon.ts';
 import { shakeHands } from './friend-sync.ts';
-import type { World } from './world.ts';
+import type { Link, World } from './world.ts';
 
 /** The kernel's keepalive: the time until an unresponsive peer counts as disconnected. */
 const noticeMs = 20_000;
@@ -13,14 +13,6 @@ const redialMs = 3_000;
 const pollMs = 500;
 /** Time limit of a call (frame-timeout), which also applies to a connected but frozen peer. */
 const frameTimeoutMs = 600_000;
-
-export interface Link {
-  isUp: boolean;
-  /** Sum of the incarnations of both processes when they connected. */
-  incarnations: number;
-  /** Time since which the connection differs from what it should be. */
-  changedAt: number | null;
-}
 
 /** The called peer or the caller itself has gone. */
 export class Disconnected extends Error {

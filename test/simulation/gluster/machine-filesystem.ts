@@ -13,7 +13,7 @@ import {
   writeText,
 } from './disk.ts';
 import { readKernelText } from './kernel-text.ts';
-import { locate, type Machine, mountOf, mustWrite, type Place } from './machine.ts';
+import { locate, type Machine, mountOf, mustWrite, type ResolvedPath } from './machine.ts';
 import { systemError } from './system-error.ts';
 
 /** Returns the files of `machine`; `randomName` must return a new name for each call. */
@@ -38,7 +38,7 @@ export function createMachineFilesystem(machine: Machine, randomName: () => stri
     });
   }
 
-  function openNode(path: string, node: DiskNode, { mount }: Place): OpenFile {
+  function openNode(path: string, node: DiskNode, { mount }: ResolvedPath): OpenFile {
     const { disk } = mount;
     const append = (text: string) =>
       act(path, () => {
@@ -171,7 +171,7 @@ function openText(text: string): OpenFile {
   };
 }
 
-function mustExist({ node }: Place, path: string): DiskNode {
+function mustExist({ node }: ResolvedPath, path: string): DiskNode {
   if (node === null) throw systemError('ENOENT', path);
   return node;
 }
@@ -185,13 +185,13 @@ function exists(machine: Machine, path: string): boolean {
   }
 }
 
-function addNode<T extends DiskNode>(place: Place, node: T, now: number): T {
+function addNode<T extends DiskNode>(place: ResolvedPath, node: T, now: number): T {
   if (place.parent === null) throw systemError('EEXIST', place.name);
   setEntry(place.mount.disk, place.parent, place.name, node, now);
   return node;
 }
 
-function entryOf({ parent, name }: Place, path: string) {
+function entryOf({ parent, name }: ResolvedPath, path: string) {
   if (parent === null) throw systemError('EBUSY', path);
   return { directory: parent, name };
 }
@@ -201,7 +201,7 @@ function parentOf(path: string): string {
 }
 
 /** All files belong to the current user, as they belong to root on a server. */
-function statsOf(node: DiskNode, { mount }: Place): FileStats {
+function statsOf(node: DiskNode, { mount }: ResolvedPath): FileStats {
   return {
     isDirectory: () => node.kind === 'directory',
     isSymbolicLink: () => false,

@@ -110,7 +110,7 @@ export function startProcess(machine: Machine, words: readonly string[]): Proces
   return process;
 }
 
-export interface Place {
+export interface ResolvedPath {
   mount: MachineMount;
   /** Null for the mount's own root. */
   parent: DirectoryNode | null;
@@ -119,7 +119,7 @@ export interface Place {
 }
 
 /** Resolves `path`. Throws ENOENT if a directory in the path is missing, ENOTDIR, or EIO for a failed disk. */
-export function locate(machine: Machine, path: string): Place {
+export function locate(machine: Machine, path: string): ResolvedPath {
   const mount = mountOf(machine, path);
   if (mount.disk.state === 'failed') throw systemError('EIO', path);
   const parts = path.slice(mount.mountPoint.length).split('/').filter(Boolean);

@@ -1,7 +1,6 @@
 // The state shared by all parts of the simulated pool.
 import type { Clock } from '../../../shared/runtime/clock.ts';
 import type { Daemon } from './daemon.ts';
-import type { Link } from './links.ts';
 
 export interface World {
   readonly clock: Clock;
@@ -26,4 +25,12 @@ export interface World {
 export function daemonOf(world: World, uuid: string): Daemon | null {
   for (const daemon of world.daemons.values()) if (daemon.uuid === uuid) return daemon;
   return null;
+}
+
+export interface Link {
+  isUp: boolean;
+  /** Sum of the incarnations of both processes when they connected. */
+  incarnations: number;
+  /** Time since which the connection differs from what it should be. */
+  changedAt: number | null;
 }

@@ -4,8 +4,9 @@ import { createMesh, type Mesh, type MeshAction } from '../../../agent/mesh/mesh
 import { quietTickMs, tickMs } from '../../../agent/mesh/pace.ts';
 import { mergeView, type SeenView } from '../../../coordinator/core/cluster/seen-view.ts';
 import type { State } from '../../../coordinator/core/cluster/state.ts';
-import { concludeMesh, type MeshConclusion } from '../../../coordinator/core/pool/mesh/conclude-mesh.ts';
+import { concludeMesh } from '../../../coordinator/core/pool/mesh/conclude-mesh.ts';
 import { makeRoster } from '../../../coordinator/core/pool/mesh/make-roster.ts';
+import type { MeshConclusion } from '../../../coordinator/core/pool/mesh/mesh-conclusion.ts';
 import { missedServers } from '../../../coordinator/core/pool/mesh/missed-servers.ts';
 import { viewCluster } from '../../../coordinator/core/view/view-cluster.ts';
 import type { Roster } from '../../../shared/model/mesh/roster.ts';

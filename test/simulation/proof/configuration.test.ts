@@ -14,11 +14,11 @@ import { createWorld } from '../create-world.ts';
 import { disksAtTheEnd, takeDisk, withDisks } from '../declared-disks.ts';
 import { createHistory, type Happening } from '../history.ts';
 import { createRandom } from '../random.ts';
-import { writeScenario } from '../scenario.ts';
 import { createScheduler } from '../scheduler.ts';
 import { signingKeys } from '../signing-keys.ts';
 import { createSimulatedCluster } from '../simulated-cluster.ts';
 import { publicKeyPath } from '../simulated-servers.ts';
+import { writeScenario } from '../write-scenario.ts';
 
 const hosts = '/etc/hosts';
 const outside = '127.0.0.1 localhost\n# another program’s';

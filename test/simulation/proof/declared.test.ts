@@ -10,11 +10,12 @@ import { declare } from '../../support/clusters/declare.ts';
 import { createWorld } from '../create-world.ts';
 import { createHistory, type Happening } from '../history.ts';
 import { createRandom } from '../random.ts';
-import { type Scenario, writeScenario } from '../scenario.ts';
+import type { Scenario } from '../scenario.ts';
 import { createScheduler } from '../scheduler.ts';
 import { signingKeys } from '../signing-keys.ts';
 import { createSimulatedCluster } from '../simulated-cluster.ts';
 import { publicKeyPath } from '../simulated-servers.ts';
+import { writeScenario } from '../write-scenario.ts';
 
 const silent = { debug() {}, info() {}, warn() {}, error() {} };
 const names = ['g1', 'g2', 'g3'];

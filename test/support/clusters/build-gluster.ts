@@ -9,7 +9,7 @@ import type {
 } from '../../../shared/model/names.ts';
 import type { Gluster } from '../../../shared/model/report/gluster.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
-import type { ClusterSpec } from './cluster-builder.ts';
+import type { ClusterSpec } from './cluster-spec.ts';
 
 export function volumeIdOf(name: string): VolumeId {
   const digits = [...name].map((letter) => letter.charCodeAt(0).toString(16)).join('');

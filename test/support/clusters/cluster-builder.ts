@@ -8,54 +8,21 @@ import { version } from '../../../shared/lib/version.ts';
 import type { AbsolutePath, ServerName, VolumeName, Zone } from '../../../shared/model/names.ts';
 import { defaultClusterIntent } from '../../../shared/model/policy/cluster-intent.ts';
 import { defaultPolicy, type Policy } from '../../../shared/model/policy/policy.ts';
-import type { Brick, BrickQuota, BrickShare } from '../../../shared/model/report/brick.ts';
+import type { Brick } from '../../../shared/model/report/brick.ts';
 import type { Filesystem } from '../../../shared/model/report/filesystem.ts';
 import type { Report } from '../../../shared/model/report/report.ts';
 import type { Slot } from '../../../shared/model/report/slot.ts';
-import type { Volume, VolumeKind } from '../../../shared/model/volume/volume.ts';
 import { beatOf } from '../reports/beat-of.ts';
 import { seenAt } from '../reports/seen-at.ts';
 import { glusterOf, uuidOf, volumeOf } from './build-gluster.ts';
+import type { ClusterSpec } from './cluster-spec.ts';
 import { type DiskSpec, slotDiskOf } from './disk-spec.ts';
+
+export type { ClusterSpec, VolumeSpec } from './cluster-spec.ts';
 
 export const GiB = 1024 ** 3;
 /** 2026-11-21 10:00:00 UTC. */
 export const morning = 1_795_255_200_000;
-
-export interface VolumeSpec {
-  kind: VolumeKind;
-  /** Members of a subvolume: the replica or disperse count, including an arbiter. */
-  members?: number;
-  redundancy?: number;
-  /** `server:disk/directory` in Gluster's order. */
-  bricks: string[];
-  /** Host names that Gluster uses for bricks, if they differ from the server names. */
-  hosts?: Record<string, string>;
-  status?: Volume['status'];
-  rebalance?: Partial<Volume['rebalance']>;
-  leaving?: string[];
-  unsupported?: Volume['unsupported'];
-  options?: Record<string, string>;
-  /** storage.reserve: less than a byte by default, so that tests have round numbers; null if it is not set. */
-  reserve?: string | null;
-  /** The quota on the root that each brick reports; if omitted, the agents do not support it. */
-  quota?: BrickQuota | null;
-  /** The shares that each brick reports. */
-  shares?: BrickShare[];
-}
-
-/** Servers by name with their disks by name (mounted at /bricks/<disk>), and volumes by name. */
-export interface ClusterSpec {
-  servers: Record<string, Record<string, DiskSpec>>;
-  volumes: Record<string, VolumeSpec>;
-  /** Zones and own tags of the servers, by name. */
-  zones?: Record<string, string>;
-  tags?: Record<string, string[]>;
-  /** The servers of each pool, if there are several. A server that is not listed is alone. */
-  pools?: string[][];
-  /** Servers whose glusterd is not running. */
-  withoutGlusterd?: string[];
-}
 
 export interface StateSpec {
   now?: number;

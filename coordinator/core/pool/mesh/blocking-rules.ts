@@ -4,7 +4,7 @@ import type { FindingCode } from '../../../../shared/model/findings/finding.ts';
 import type { FirewallBlock, Way } from '../../../../shared/model/report/firewall.ts';
 import { seen } from '../../../../shared/model/report/section.ts';
 import { type Cluster, serverNamed } from '../../cluster/cluster.ts';
-import type { MeshConclusion } from './conclude-mesh.ts';
+import type { MeshConclusion } from './mesh-conclusion.ts';
 
 /** The maximum number of rules in a sentence. */
 const mostNamed = 2;

@@ -1,7 +1,6 @@
 // Draws conclusions from the views of all servers, in sentences. Larger causes come first and include their consequences: a connection is
 // not reported as blocked if a dead server or a split network explains it.
 import { memoize } from '../../../../shared/lib/memoize.ts';
-import type { FindingCode } from '../../../../shared/model/findings/finding.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { withRules } from './blocking-rules.ts';
@@ -11,15 +10,8 @@ import { findClosedBricks } from './find-closed-bricks.ts';
 import { findGone } from './find-gone.ts';
 import type { Misled } from './find-misled.ts';
 import { findSplit } from './find-split.ts';
+import type { MeshConclusion } from './mesh-conclusion.ts';
 import { relevantEvidence } from './relevant-evidence.ts';
-
-export interface MeshConclusion {
-  readonly code: FindingCode;
-  readonly subject: string;
-  /** Every server involved. */
-  readonly servers: readonly ServerName[];
-  readonly sentence: string;
-}
 
 export const concludeMesh = memoize((cluster: Cluster): readonly MeshConclusion[] => {
   const evidence = relevantEvidence(cluster);

@@ -8,14 +8,10 @@ import type { Cluster, ClusterServer } from '../../cluster/cluster.ts';
 import type { SeenReading, SeenView } from '../../cluster/seen-view.ts';
 import { freshReportMs } from '../../cluster/state.ts';
 import { findMisled, type Misled } from './find-misled.ts';
+import type { Witness } from './witness.ts';
 
 /** Four missed beats. The bus may lose one, and two while it reconnects. */
 export const silenceMs = 4_000;
-
-export interface Witness {
-  readonly observer: ServerName;
-  readonly reading: SeenReading;
-}
 
 export interface Evidence {
   /** Servers that were last seen less than `silenceMs` ago. */

@@ -4,8 +4,9 @@ import { counted } from '../../../../shared/lib/counted.ts';
 import { glusterdPort } from '../../../../shared/model/mesh/roster.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
 import { listed } from '../../cluster/wording.ts';
-import type { MeshConclusion } from './conclude-mesh.ts';
-import type { Evidence, Witness } from './evidence.ts';
+import type { Evidence } from './evidence.ts';
+import type { MeshConclusion } from './mesh-conclusion.ts';
+import type { Witness } from './witness.ts';
 
 /** If a server cannot reach this many others, and half of those it tries, the cause is on that server. */
 const manyTargets = 3;

@@ -5,8 +5,9 @@ import { counted } from '../../../../shared/lib/counted.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
 import { bricksOf, type Cluster } from '../../cluster/cluster.ts';
 import { listed } from '../../cluster/wording.ts';
-import type { MeshConclusion } from './conclude-mesh.ts';
-import type { Evidence, Witness } from './evidence.ts';
+import type { Evidence } from './evidence.ts';
+import type { MeshConclusion } from './mesh-conclusion.ts';
+import type { Witness } from './witness.ts';
 
 export interface ClosedPort {
   readonly host: ServerName;

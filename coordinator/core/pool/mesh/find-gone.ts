@@ -5,9 +5,10 @@ import { atTime } from '../../../../shared/lib/time.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
 import type { ClusterServer } from '../../cluster/cluster.ts';
 import { listed } from '../../cluster/wording.ts';
-import type { MeshConclusion } from './conclude-mesh.ts';
-import { type Evidence, silentAmong, type Witness } from './evidence.ts';
+import { type Evidence, silentAmong } from './evidence.ts';
+import type { MeshConclusion } from './mesh-conclusion.ts';
 import { relevantEvidence } from './relevant-evidence.ts';
+import type { Witness } from './witness.ts';
 
 /** The number of servers that must have failed to reach it, because one or two of them may be faulty themselves. */
 const leastWitnesses = 3;

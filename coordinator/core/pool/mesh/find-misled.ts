@@ -1,7 +1,7 @@
 // Finds names that resolve to the wrong machine on one server. Probes may be answered there, so nothing else reveals the error.
 import { sortedByText } from '../../../../shared/lib/compare-text.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
-import type { Witness } from './evidence.ts';
+import type { Witness } from './witness.ts';
 
 export interface Misled {
   readonly observer: ServerName;

@@ -4,8 +4,9 @@ import { compareText } from '../../../../shared/lib/compare-text.ts';
 import { counted } from '../../../../shared/lib/counted.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
 import { listed } from '../../cluster/wording.ts';
-import type { MeshConclusion } from './conclude-mesh.ts';
-import type { Evidence, Witness } from './evidence.ts';
+import type { Evidence } from './evidence.ts';
+import type { MeshConclusion } from './mesh-conclusion.ts';
+import type { Witness } from './witness.ts';
 
 interface Split {
   readonly conclusions: readonly MeshConclusion[];

@@ -14,10 +14,10 @@ import {
   seenValue,
 } from '../../../support/clusters/cluster-builder.ts';
 
-type Place = Partial<Omit<Filesystem, 'mountPoint'>>;
+type FilesystemChange = Partial<Omit<Filesystem, 'mountPoint'>>;
 
 /** What is closed where gluster2 has these filesystems beside that of its brick. */
-function closedWith(places: Record<string, Place>): string[] {
+function closedWith(places: Record<string, FilesystemChange>): string[] {
   const change = onServer('gluster2', ({ filesystems }) => {
     const known = seenValue(filesystems).filter(({ mountPoint }) => mountPoint !== '/');
     const more = Object.entries(places).map(([mountPoint, place]) => ({
@@ -37,7 +37,7 @@ function closedWith(places: Record<string, Place>): string[] {
 
 const full = { freeBytes: 3 * 1024 ** 2 };
 
-test.each<[string, Record<string, Place>, boolean]>([
+test.each<[string, Record<string, FilesystemChange>, boolean]>([
   ['a full root filesystem', { '/': full }, true],
   ['a full /var', { '/': {}, '/var': full }, true],
   ['a /var that can only be read', { '/': {}, '/var': { isReadOnly: true } }, true],

@@ -3,7 +3,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { placeSubvolumes, placeVolume } from '../../../../coordinator/core/placement/place-bricks.ts';
-import type { Reservation } from '../../../../coordinator/core/placement/reservations.ts';
+import type { Reservation } from '../../../../coordinator/core/placement/placement-request.ts';
 import { poolOf } from '../../../../coordinator/core/pool/pool.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { canonicalJson } from '../../../../shared/lib/canonical-json.ts';

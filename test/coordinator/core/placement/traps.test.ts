@@ -6,8 +6,11 @@ import {
   placeVolume,
   placeVolumes,
 } from '../../../../coordinator/core/placement/place-bricks.ts';
-import type { NewVolume, PlacementRule } from '../../../../coordinator/core/placement/placement-request.ts';
-import type { Reservation } from '../../../../coordinator/core/placement/reservations.ts';
+import type {
+  NewVolume,
+  PlacementRule,
+  Reservation,
+} from '../../../../coordinator/core/placement/placement-request.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { ServerName, VolumeName } from '../../../../shared/model/names.ts';
 import {

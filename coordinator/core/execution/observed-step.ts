@@ -1,0 +1,28 @@
+// What is known of a step when it is advanced.
+
+import type { Plan, StepProgress } from '../../../shared/model/plan/plan.ts';
+import type { StepKind, StepOf } from '../../../shared/model/plan/step.ts';
+import type { Cluster } from '../cluster/cluster.ts';
+import type { State } from '../cluster/state.ts';
+import type { StepObservation, StepRule } from './step-rule.ts';
+
+export interface StepInput<K extends StepKind> {
+  readonly state: State;
+  readonly cluster: Cluster;
+  /** As it is ordered (step-as-ordered.ts). */
+  readonly step: StepOf<K>;
+  readonly progress: StepProgress;
+  /** ms since 1970. */
+  readonly now: number;
+  /** Whether the plan has lowered cluster.min-free-disk, which must not last until the next maintenance window. */
+  readonly isLimitLowered?: boolean;
+  /** Whether the plan removes bricks. The window for rebalances does not apply to that. */
+  readonly isRemoval?: boolean;
+  /** The plan of the step, if its checks are to be repeated. */
+  readonly plan?: Plan;
+}
+
+export interface ObservedStep<K extends StepKind> extends StepInput<K> {
+  readonly rule: StepRule<K>;
+  readonly observed: StepObservation;
+}
