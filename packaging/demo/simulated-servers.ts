@@ -1,5 +1,5 @@
-// The demo without root: six simulated servers with a real coordinator and a real bus. A volume fills up and is expanded. A server fails
-// and is distinguished from servers with network problems. Another volume needs an approval for its expansion.
+// The demo without root: six simulated servers with a real coordinator and a real bus. The forecast of one volume leads to a plan for the
+// visitor to approve. Another fills up and is expanded automatically. A server fails and is distinguished from servers with network problems.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { formatBytes } from '../../shared/lib/bytes.ts';
 import { MortarError } from '../../shared/lib/errors.ts';
@@ -19,6 +19,9 @@ const sayEachPercent = 5;
 const betweenLooksMs = 3_000;
 const mostLooks = 10;
 
+/** It lets the forecast of archive ask for an expansion while the volume is still above its threshold. */
+const archivePolicy = { level: { freePercent: 20 }, forecast: { leadTimeHours: 720, minHistoryHours: 24 } };
+
 const planLimitMs = 180_000;
 const tokenSeconds = 7 * 86_400;
 
@@ -27,18 +30,43 @@ export const showSimulatedServers: Show = async ({ say, stack }) => {
     'Starting a coordinator and six servers, gluster1 to gluster6, in three racks, each with eight disks of 1 TiB.',
   );
   const fleet = await startFleet({ httpPort: usualPort }, stack);
+  await preparePast(fleet);
   say(`Dashboard: ${fleet.url}`);
   say(`For commands in another terminal: export MORTAR_URL=${fleet.socketUrl}`);
+  const invitation = await showForecast(fleet, say);
+  say(invitation);
   await showGrowth(fleet, say);
   await showTroubles(fleet, say);
-  await showProposal(fleet, say);
   const writing = setInterval(() => fleet.write('films', trickle.share), trickle.everyMs);
   stack.defer('the clients', () => clearInterval(writing));
+  if ((await fleet.get('/v1/volumes/archive')).subvolumes.length === 1) say(invitation);
   say('In the other terminal:');
-  for (const command of ['status', 'volumes films', 'grow films --dry-run', 'mesh']) {
+  for (const command of ['status', 'top', 'volumes archive', 'grow films --dry-run', 'mesh']) {
     say(`  npm run -s mortar -- ${command}`);
   }
 };
+
+/** Fills archive to three quarters, and gives both volumes their history. */
+async function preparePast(fleet: Fleet): Promise<void> {
+  await fleet.send('PATCH', '/v1/volumes/archive/policy', archivePolicy);
+  for (let file = 0; file < 48; file += 1) fleet.write('archive', burst.share);
+  await fleet.until(
+    'archive to fill',
+    async () => (await fleet.get('/v1/volumes/archive')).fullest.freePercent < 30,
+  );
+  await fleet.inventHistory();
+}
+
+/** Returns the sentence that tells the visitor how to approve the plan. */
+async function showForecast(fleet: Fleet, say: Say): Promise<string> {
+  say('Both volumes have four weeks of simulated history. archive needs an approval before it grows.');
+  const plan = await fleet.until('a plan for archive', () => findExpansion(fleet, 'archive'));
+  say(`Mortar: ${(await fleet.get(`/v1/plans/${plan}`)).reasons[0]}`);
+  say(`Mortar: plan ${plan} is pending approval.`);
+  const wanted = { name: 'demo', role: 'operator', lifeSeconds: tokenSeconds };
+  const { body } = await fleet.send('POST', '/v1/tokens', wanted);
+  return `To see the forecast and approve the plan, open ${fleet.url}/#/volumes/archive and sign in with ${body.text}`;
+}
 
 async function showGrowth(fleet: Fleet, say: Say): Promise<void> {
   say('films keeps three copies of each file and grows automatically below 30% free. Clients start writing.');
@@ -92,15 +120,6 @@ async function conclusionAbout(fleet: Fleet, server: string): Promise<string | n
   return conclusions.find(({ subject }) => subject === server)?.sentence ?? null;
 }
 
-async function showProposal(fleet: Fleet, say: Say): Promise<void> {
-  say('archive needs an approval before it grows. Clients fill it as well.');
-  const plan = await fillUntilPlan(fleet, 'archive', say);
-  const wanted = { name: 'demo', role: 'operator', lifeSeconds: tokenSeconds };
-  const { body } = await fleet.send('POST', '/v1/tokens', wanted);
-  say(`Mortar: plan ${plan} is pending approval.`);
-  say(`To approve it, sign in on the page with ${body.text}`);
-}
-
 /** Clients write to `volume` until there is a plan for it. Returns the plan's ID. */
 async function fillUntilPlan(fleet: Fleet, volume: string, say: Say): Promise<string> {
   const deadline = Date.now() + planLimitMs;
@@ -108,9 +127,8 @@ async function fillUntilPlan(fleet: Fleet, volume: string, say: Say): Promise<st
   while (Date.now() < deadline) {
     fleet.write(volume, burst.share);
     await sleep(burst.everyMs);
-    const { items } = await fleet.get(`/v1/plans?volume=${volume}`);
-    const plan = items.find(({ goal }: { goal: string }) => goal === 'grow');
-    if (plan !== undefined) return plan.id;
+    const plan = await findExpansion(fleet, volume);
+    if (plan !== null) return plan;
     const { freePercent } = (await fleet.get(`/v1/volumes/${volume}`)).fullest;
     if (freePercent > told - sayEachPercent) continue;
     told = freePercent;
@@ -120,4 +138,10 @@ async function fillUntilPlan(fleet: Fleet, volume: string, say: Say): Promise<st
     'command-timed-out',
     `Mortar wrote no plan for ${volume} in ${planLimitMs / 1_000} s`,
   );
+}
+
+/** Returns the ID of the newest plan that expands `volume`, or null. */
+async function findExpansion(fleet: Fleet, volume: string): Promise<string | null> {
+  const { items } = await fleet.get(`/v1/plans?volume=${volume}`);
+  return items.find(({ goal }: { goal: string }) => goal === 'grow')?.id ?? null;
 }

@@ -4,6 +4,7 @@ import { mkdtempSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { openStore } from '../../coordinator/store/open-store.ts';
 import { present } from '../../shared/lib/assert.ts';
 import { MortarError } from '../../shared/lib/errors.ts';
 import { connectNatsBus } from '../../shared/runtime/nats-bus.ts';
@@ -17,6 +18,7 @@ import { freePort } from '../support/bus/nats-server-process.ts';
 import { type Api, createCoordinatorProcess } from '../support/runtime/coordinator-process.ts';
 import { type Cable, createCable } from './cable.ts';
 import { type FleetSpec, scenarioOf } from './fleet-scenario.ts';
+import { inventHistory } from './invent-history.ts';
 import { joinFleet } from './join-fleet.ts';
 
 export interface Fleet extends Api {
@@ -28,6 +30,8 @@ export interface Fleet extends Api {
   readonly volumes: readonly string[];
   /** Clients write: each subvolume gets `share` (0 to 1) of its smallest disk, or what is left. */
   write(volume: string, share: number): void;
+  /** Restarts the coordinator with four weeks of history, which end at the fill that it shows now. */
+  inventHistory(): Promise<void>;
   /** Data outside of the bricks takes `share` (0 to 1) of what `disk` (`d1`) of `server` has free; 0 takes it away. */
   fillDisk(server: string, disk: string, share: number): void;
   /** Pulls the plug of a server. */
@@ -144,6 +148,15 @@ async function start(options: FleetOptions, stack: ReleaseStack): Promise<Fleet>
     servers: names,
     volumes,
     write: world.write,
+    async inventHistory() {
+      const views = await Promise.all(volumes.map((name) => coordinator.get(`/v1/volumes/${name}`)));
+      await coordinator.stop();
+      if (isOver) return;
+      const store = openStore({ directory: join(directory, 'state'), log: quiet });
+      for (const view of views) inventHistory(store, view, time.now());
+      store.close();
+      await coordinator.start();
+    },
     fillDisk: world.troubles.fillDisk,
     killServer(server) {
       for (const program of programsOf(server)) program.stop('by a power cut');
