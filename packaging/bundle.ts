@@ -24,16 +24,17 @@ export const commandParts = 'mortar-parts';
 
 /**
  * Writes NAME.mjs and its source map for each program to `outDirectory`, which is created if it is missing, and `commandParts` for `mortar`.
- * Returns the directories of the npm packages in them.
+ * `suffix` is appended to their version. Returns the directories of the npm packages in them.
  */
-export async function bundlePrograms(names: readonly ProgramName[], outDirectory: string): Promise<string[]> {
+export async function bundlePrograms(
+  names: readonly ProgramName[],
+  outDirectory: string,
+  suffix = '',
+): Promise<string[]> {
+  const daemons = names.filter((name) => name !== 'mortar');
   const packages = [
-    ...(await bundle(
-      names.filter((name) => name !== 'mortar'),
-      outDirectory,
-      false,
-    )),
-    ...(names.includes('mortar') ? await bundle(['mortar'], outDirectory, true) : []),
+    ...(await bundle(daemons, outDirectory, suffix)),
+    ...(names.includes('mortar') ? await bundle(['mortar'], outDirectory, suffix) : []),
   ];
   return [...new Set(packages)].sort();
 }
@@ -41,8 +42,9 @@ export async function bundlePrograms(names: readonly ProgramName[], outDirectory
 async function bundle(
   names: readonly ProgramName[],
   outDirectory: string,
-  hasParts: boolean,
+  suffix: string,
 ): Promise<string[]> {
+  const hasParts = names.includes('mortar');
   const { metafile } = await build({
     absWorkingDir: root,
     entryPoints: Object.fromEntries(names.map((name) => [name, entryPoints[name]])),
@@ -53,6 +55,7 @@ async function bundle(
     platform: 'node',
     target: 'node24',
     format: 'esm',
+    define: { buildSuffix: JSON.stringify(suffix) },
     external: ['better-sqlite3'],
     // pino and nats load parts of themselves with require.
     banner: {

@@ -8,11 +8,15 @@ import { bundleDashboard } from '../bundle-dashboard.ts';
 import { findingsPage } from '../documentation/findings-page.ts';
 import { manPage } from '../documentation/man-page.ts';
 
-/** Writes the programs `names`, and everything that belongs to them, to `directory`. */
-export async function buildFiles(names: readonly ProgramName[], directory: string): Promise<void> {
+/** Writes the programs `names`, and everything that belongs to them, to `directory`. `suffix` is appended to their version. */
+export async function buildFiles(
+  names: readonly ProgramName[],
+  directory: string,
+  suffix = '',
+): Promise<void> {
   await mkdir(directory, { recursive: true });
   const inside = [
-    ...(await bundlePrograms(names, directory)),
+    ...(await bundlePrograms(names, directory, suffix)),
     ...(await bundleDashboard(join(directory, 'dashboard/dist'))),
   ];
   await writeFile(join(directory, 'third-party.license'), await licensesOf(inside));

@@ -31,7 +31,7 @@ export function buildPrograms(
   return build('mortar', { architecture: ownArchitecture, outDirectory, compression }, async (tree) => {
     const changelog = join(tree, 'debian/changelog');
     await writeFile(changelog, (await readFile(changelog, 'utf8')).replace(')', `${suffix})`));
-    await stagePrograms(tree);
+    await stagePrograms(tree, suffix);
   });
 }
 

@@ -21,8 +21,8 @@ const commands = { 'bin/mortar': 'mortar', 'sbin/mortar-agent': 'agent' };
 const pages = ['mortar-agent.8', 'mortar-agent.toml.5', 'mortar-coordinator.8', 'mortar-coordinator.toml.5'];
 
 /** Creates the files of the three packages in `tree`, next to its debian/. */
-export async function stagePrograms(tree: string): Promise<void> {
-  await buildFiles(programNames, tree);
+export async function stagePrograms(tree: string, suffix: string): Promise<void> {
+  await buildFiles(programNames, tree, suffix);
   for (const name of programNames) {
     const path = join(tree, `${name}.mjs`);
     // Node is called by its path, so a first line with another interpreter would be misleading.

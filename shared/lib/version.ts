@@ -1,2 +1,6 @@
 // The version in package.json. It is repeated here because a bundled program has no package.json.
-export const version = '0.1.0';
+
+/** Defined in bundled programs. In the Debian packages, it names their commit. */
+declare const buildSuffix: string | undefined;
+
+export const version: string = `0.2.0${typeof buildSuffix === 'undefined' ? '' : buildSuffix}`;

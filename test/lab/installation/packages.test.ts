@@ -1,14 +1,15 @@
 // Tests the packages on a server with only Debian: install, use, upgrade, downgrade, remove, install again and purge.
-import { globSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { chmodSync, globSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+import { writeAptIndex } from '../../../packaging/packages/apt-index.ts';
 import { buildPrograms, buildRuntime } from '../../../packaging/packages/build-packages.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { installPackages } from '../machinery/host/install-packages.ts';
 import { distributions } from '../machinery/host/lab-record.ts';
 import { hasTool } from '../machinery/host/requirements.ts';
-import { runCommand } from '../machinery/host/run-command.ts';
+import { mustRun, runCommand } from '../machinery/host/run-command.ts';
 import { createLab, type Lab } from '../machinery/lab.ts';
 import type { Server } from '../machinery/servers/server.ts';
 import { waitFor } from '../machinery/wait.ts';
@@ -20,14 +21,36 @@ const units = ['mortar-coordinator', 'mortar-agent', 'mortar-privileged'];
 /** Maximum scores of systemd-analyze per unit, in tenths: 0 is completely isolated, 100 is unrestricted root. */
 const mostExposed = { 'mortar-coordinator': 15, 'mortar-agent': 15, 'mortar-privileged': 41 };
 
+async function writeSignedIndex(packages: string) {
+  if (!hasTool('gpg') || !hasTool('gpg-agent')) await installPackages(['gpg', 'gpg-agent']);
+  const home = mkdtempSync(join(packages, 'keys-'));
+  vi.stubEnv('GNUPGHOME', home);
+  await mustRun([
+    'gpg',
+    '--homedir',
+    home,
+    '--batch',
+    '--passphrase=',
+    '--quick-generate-key',
+    'test',
+    'ed25519',
+  ]);
+  await writeAptIndex(packages, 'test');
+  // Its agent ends with its directory.
+  rmSync(home, { recursive: true });
+  vi.unstubAllEnvs();
+}
+
 describeLab('the packages', () => {
   let packages: string;
   beforeAll(async () => {
     packages = mkdtempSync(join(tmpdir(), 'mortar-packages-'));
+    chmodSync(packages, 0o755);
     const compression = 'none';
     await buildPrograms(join(packages, 'old'), { compression });
     await buildPrograms(join(packages, 'new'), { compression, suffix: '+next' });
     await buildRuntime(packages, { compression });
+    await writeSignedIndex(packages);
   });
   afterAll(() => rmSync(packages, { recursive: true, force: true }));
 
@@ -143,6 +166,17 @@ describeLab('the packages', () => {
       await server.sh(`dpkg --purge ${programs.join(' ')} mortar-runtime`);
       expect(await files()).toBe(filesBefore);
       expect(await server.sh('nft list tables')).not.toContain('inet mortar');
+    });
+
+    test('apt installs the newest build from a web server, and only with the key of the index', async () => {
+      await server.sh(`rm -f /etc/apt/sources.list.d/*; systemd-run --quiet python3 -m http.server -b 127.0.0.1 -d /packages 8000
+        curl -sf --retry 60 --retry-delay 1 --retry-connrefused -o /etc/apt/keyrings/mortar.asc 127.0.0.1:8000/mortar.asc`);
+      const update = (options: string) =>
+        server.sh(`echo 'deb ${options} http://127.0.0.1:8000 ./' >/etc/apt/sources.list; apt-get update`);
+      await expect(update('')).rejects.toThrow('not signed');
+      await update('[signed-by=/etc/apt/keyrings/mortar.asc]');
+      await server.sh('apt-get install -y mortar-agent');
+      expect(await server.sh('mortar-agent --version')).toContain('+next');
     });
   });
 });

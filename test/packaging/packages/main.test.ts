@@ -18,6 +18,22 @@ test('a processor that there are no packages for is named, and nothing is built'
   expect([status, stderr]).toEqual([1, 'There are packages for amd64 and arm64, and none for sparc.\n']);
 });
 
+test('a key that cannot sign is refused before the build', () => {
+  const { status, stderr } = spawnSync(
+    process.execPath,
+    [join(root, 'packaging/packages/main.ts'), '--sign', 'none'],
+    {
+      encoding: 'utf8',
+      env: { ...process.env, GNUPGHOME: '/dev/null' },
+    },
+  );
+  expect([status, stderr]).toEqual([
+    1,
+    expect.stringContaining(missingForBuild() ?? 'cannot sign with "none"'),
+  ]);
+  expect(stderr).not.toContain('building');
+});
+
 test('missing programs are named with the command that installs them', () => {
   expect(missingForBuild(import.meta.dirname)).toMatch(/: apt install dpkg-dev make man-db$/);
 });

@@ -142,7 +142,7 @@ export const configurationCases: [string, () => [string, string, string][], [str
       [
         'configuration-behind',
         'gluster2',
-        'gluster2 has not applied generation 1 of its configuration: its agent, 0.1.0, does not support configuration',
+        'gluster2 has not applied generation 1 of its configuration: its agent, 0.2.0, does not support configuration',
       ],
     ],
   ],
@@ -201,7 +201,7 @@ export const configurationCases: [string, () => [string, string, string][], [str
     names.map((name) => [
       'configuration-refused',
       name,
-      `Mortar’s table of nftables on ${name} cannot be written: its agent, 0.1.0, does not support this part`,
+      `Mortar’s table of nftables on ${name} cannot be written: its agent, 0.2.0, does not support this part`,
     ]),
   ],
   [
