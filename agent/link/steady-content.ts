@@ -10,7 +10,7 @@ const steadyParts: { [K in SectionName]: (value: SectionValue<K>) => unknown } =
   filesystems: (value) =>
     value.map((filesystem) => {
       if (isSilent(filesystem)) return { ...filesystem, error: 'silent' };
-      const { freeBytes, rootFreeBytes, inodesFree, inodes, ...steady } = filesystem;
+      const { freeBytes, rootFreeBytes, inodesFree, inodes, usage, ...steady } = filesystem;
       return steady;
     }),
   slots: (value) => value,

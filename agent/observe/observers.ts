@@ -1,5 +1,6 @@
 // Creates the observation of this server: the sources that its observers share, and the table of observers, one for each section of a
 // report. The compiler reports missing ones.
+
 import { withDeclared } from '../../shared/model/report/offered-slot.ts';
 import { seen } from '../../shared/model/report/section.ts';
 import type { AgentConfig } from '../../shared/protocol/agent-config.ts';
@@ -13,6 +14,7 @@ import { createMounts, observeNfsMounts } from './mounts.ts';
 import { namesOfPool, observeAddresses, observeNames, type Resolver } from './names.ts';
 import { createObservation, type Observation, type OnSection } from './observation.ts';
 import { type Look, type Observers, rootLimitMs, type Sources } from './observer.ts';
+import { withRootUsage } from './root-usage.ts';
 import { observeSlots } from './slots.ts';
 
 export interface ObserverEdges {
@@ -33,10 +35,11 @@ export function observeServer(edges: ObserverEdges, look: Look, onSection: OnSec
   const sections = () => observation.sections();
   const poolNames = () => namesOfPool(config.name, seen(sections().gluster), declared.names);
 
+  const filesystems = observeFilesystems(files, mounts, oneAtATime, (table) =>
+    holdersOf(table, slots(), seen(sections().bricks)),
+  );
   const observers: Observers = {
-    filesystems: observeFilesystems(files, mounts, oneAtATime, (table) =>
-      holdersOf(table, slots(), seen(sections().bricks)),
-    ),
+    filesystems: withRootUsage(filesystems, look, oneAtATime, sections),
     slots: observeSlots(slots, files, mounts, oneAtATime, () => look('disks')),
     gluster: { limitMs: rootLimitMs, look: () => look('gluster') },
     bricks: { limitMs: rootLimitMs, look: () => look('bricks') },

@@ -39,6 +39,7 @@ import { lookAtDisks } from './root-observers/look-at-disks.ts';
 import { lookAtFirewall } from './root-observers/look-at-firewall.ts';
 import { lookAtGluster } from './root-observers/look-at-gluster.ts';
 import { createInventory } from './root-observers/look-at-inventory.ts';
+import { createRootMeter } from './root-observers/root-usage.ts';
 import { shareLook } from './root-observers/share-look.ts';
 import { createBrickSync } from './root-observers/sync-new-bricks.ts';
 import { watchTaskProcesses } from './root-observers/task-processes.ts';
@@ -109,14 +110,15 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
     if (journal.dropped > 0) log.warn({ lines: journal.dropped }, 'skipped invalid lines of the journal');
 
     const gluster = createGlusterCli({ ...host, command: edges.glusterCommand, workDirectory: scratch });
-    const declared = () => disksOf(withDeclared(config.slots, reconciler.slots()));
+    const slots = () => withDeclared(config.slots, reconciler.slots());
+    const declared = () => disksOf(slots());
     const disks = { ...edges.disks, ...host, declared };
     const readPublicKey = createKeyring(filesystem, config.publicKeyPath, stateDirectory);
     const tickets = createTickets(clock, filesystem.randomName);
     const directories = createDirectoryGuard(host, gluster);
     await directories.resume();
     stack.defer('the work on directories', () => directories.stop());
-    const step = { ...host, gluster, disks, directories };
+    const step = { ...host, gluster, disks, slots, directories };
     const obeyer = createObeyer({ server, readPublicKey, epochs, journal, tickets, clock, log, step });
     stack.defer('the order under way', () => obeyer.idle(), lastOrderLimitMs);
 
@@ -152,6 +154,8 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
     const markHanging = watchHangingDisks(host);
     const markProcesses = watchTaskProcesses(host);
     const checkTls = watchTls(host);
+    const rootMeter = createRootMeter(host);
+    stack.defer('the measuring of the root filesystem', () => rootMeter.stop());
     const looks = {
       gluster: shareLook(
         'gluster',
@@ -165,12 +169,13 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
       ),
       bricks: shareLook(
         'bricks',
-        () => lookAtBricks(brickEdges).then(markHanging).then(syncNewBricks),
+        () => lookAtBricks(brickEdges).then(markHanging).then(syncNewBricks).then(rootMeter.noteBricks),
         clock,
       ),
       ports: shareLook('ports', () => edges.lookAtPorts(), clock),
       inventory: shareLook('inventory', createInventory(disks, host.oneAtATime), clock),
       disks: shareLook('disks', () => lookAtDisks(disks, host.oneAtATime), clock),
+      rootUsage: rootMeter.look,
       epoch: async () => epochs.highest(),
       mounts: shareLook('mounts', () => parts.mounts.watched(), clock),
       unmounted: shareLook('unmounted', () => findUnmountedLines(host), clock),

@@ -1,11 +1,13 @@
 // The configuration of a server, /etc/mortar/agent.toml. Both processes of the agent read it. They must not import each other, so the
 // schema and the defaults are here.
+
 import { type Static, Type } from 'typebox';
 import { Compile } from '../model/compile.ts';
+import { RootSlot, rootSlotsOf } from '../model/declared/root-slot.ts';
 import { AbsolutePath, ServerName, Zone } from '../model/names.ts';
 import type { DiskDeclaration } from '../model/report/disk.ts';
 import { mostSlots, type OfferedSlot, whyNotOffered } from '../model/report/offered-slot.ts';
-import { mostTags, Tag } from '../model/report/slot.ts';
+import { isRootSlot, mostTags, Tag } from '../model/report/slot.ts';
 import { OneOf } from '../model/schema.ts';
 
 export const agentConfigPath = '/etc/mortar/agent.toml';
@@ -97,6 +99,7 @@ export const AgentConfigFile = Type.Object(
         description: 'one [[slots]] with path = "/bricks/b1" for each place for bricks',
       }),
     ),
+    root_slot: Type.Optional(RootSlot),
     coordinator_public_key: Type.Optional(Path),
     state_directory: Type.Optional(Path),
     socket: Type.Optional(Path),
@@ -139,12 +142,15 @@ export function resolveAgentConfig(file: AgentConfigFile, hostName: string): Age
     zone: file.zone ?? null,
     tags: file.tags ?? [],
     natsServers: file.nats?.servers ?? null,
-    slots: (file.slots ?? []).map((slot) => ({
-      path: slot.path,
-      mountPoint: slot.mount ?? slot.path,
-      tags: slot.tags ?? [],
-      ...(slot.disk === undefined ? {} : { disk: declarationOf(slot.disk) }),
-    })),
+    slots: [
+      ...(file.slots ?? []).map((slot) => ({
+        path: slot.path,
+        mountPoint: slot.mount ?? slot.path,
+        tags: slot.tags ?? [],
+        ...(slot.disk === undefined ? {} : { disk: declarationOf(slot.disk) }),
+      })),
+      ...rootSlotsOf(file.root_slot).map((slot) => ({ ...slot, tags: [] })),
+    ],
     coordinatorPublicKey: file.coordinator_public_key ?? ('/etc/mortar/coordinator.pub' as AbsolutePath),
     stateDirectory: file.state_directory ?? ('/var/lib/mortar' as AbsolutePath),
     socket: file.socket ?? ('/run/mortar/privileged.sock' as AbsolutePath),
@@ -183,9 +189,10 @@ export function findAgentProblems({
     const sentence = `the host name "${name}" cannot be a server's name; set name to the name that its peers know it by`;
     return [{ pointer: '/name', sentence }];
   }
-  for (const at of slots.keys()) {
+  for (const [at, slot] of slots.entries()) {
     const sentence = whyNotOffered(slots.slice(0, at + 1));
-    if (sentence !== null) return [{ pointer: `/slots/${at}`, sentence }];
+    if (sentence !== null)
+      return [{ pointer: isRootSlot(slot) ? '/root_slot/path' : `/slots/${at}`, sentence }];
   }
   return [];
 }

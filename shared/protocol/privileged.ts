@@ -8,6 +8,7 @@ import { AbsolutePath } from '../model/names.ts';
 import { Epoch, Outcome, Ticket } from '../model/plan/order.ts';
 import { Brick } from '../model/report/brick.ts';
 import { SeenDisk, SlotDisk } from '../model/report/disk.ts';
+import { RootUsage } from '../model/report/filesystem.ts';
 import { GatewayNeed } from '../model/report/firewall.ts';
 import { Gluster } from '../model/report/gluster.ts';
 import { GlusterMount, mostGlusterMounts, UnmountedLine } from '../model/report/gluster-mount.ts';
@@ -29,6 +30,7 @@ export const lookValues = {
   unmounted: Type.Array(UnmountedLine, { maxItems: mostGlusterMounts }),
   /** All disks of the server. */
   inventory: Type.Array(SeenDisk),
+  rootUsage: RootUsage,
   /** The highest epoch accepted so far. 0 before the first order. */
   epoch: Epoch,
   /** The state of the pushed configuration, with the names and slots declared in it. */

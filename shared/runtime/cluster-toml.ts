@@ -73,8 +73,9 @@ function parseExported(path: string, text: string): ParsedFile {
 export function writeClusterToml(cluster: DeclaredCluster, remarks: readonly string[]): string {
   const comments = remarks.map((remark) => `# ${remark.replace(/\p{Cc}/gu, '?')}\n`).join('');
   const tables = [
-    ...cluster.servers.flatMap(({ disks = [], ...server }) => [
+    ...cluster.servers.flatMap(({ disks = [], root_slot: root, ...server }) => [
       table('[[servers]]', server),
+      ...(root === undefined ? [] : [table('[servers.root_slot]', root)]),
       ...disks.map((disk) => table('[[servers.disks]]', disk)),
     ]),
     ...cluster.clients.map((client) => table('[[clients]]', client)),

@@ -47,7 +47,15 @@ function run(options: { isBusAway?: boolean } = {}) {
       const values: { [N in LookName]: LookValue<N> } = {
         configuration: { state: { generation: 0, hash: null, parts: {} }, names: ['declared'], slots: [] },
         firewall: { json: '', listing: '', problem: null },
-        ...{ ...root, ports: [], disks: [], mounts: [], unmounted: [], inventory: [] },
+        ...{
+          ...root,
+          ports: [],
+          disks: [],
+          mounts: [],
+          unmounted: [],
+          inventory: [],
+          rootUsage: { logBytes: null, bricks: null },
+        },
       };
       return structuredClone(values[name]);
     },

@@ -17,6 +17,7 @@ const needs: Readonly<Record<string, readonly string[]>> = {
   chrt: [],
   find: ['DAC_READ_SEARCH'],
   stat: [],
+  du: ['DAC_READ_SEARCH'],
   tail: ['DAC_READ_SEARCH'],
   nft: ['NET_ADMIN'],
   wipefs: [],

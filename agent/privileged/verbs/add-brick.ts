@@ -1,5 +1,6 @@
 // Adds whole subvolumes to a volume. Gluster does not validate enough (it accepted two bricks for a replica 3 volume), so structure,
-// identity and brick count are checked here first. `force` is never used.
+// identity and brick count are checked here first. `force` is only used for a root slot (root-brick.ts).
+
 import { counted } from '../../../shared/lib/counted.ts';
 import type { StepOf } from '../../../shared/model/plan/step.ts';
 import { describeDirectoryJob } from '../../../shared/model/report/directory-job.ts';
@@ -9,6 +10,7 @@ import { readBrickAttributes } from '../root-observers/read-brick-attributes.ts'
 import { readDeletedFiles } from '../root-observers/read-deleted-files.ts';
 import { nameOf, specOf, whyNoSets } from './brick-sets.ts';
 import { copyRootAttributes } from './copy-root-attributes.ts';
+import { forceWords, problemOfReserve } from './root-brick.ts';
 import { type Applied, refused, type StepEdges, type Verb } from './verb.ts';
 import { type FoundVolume, volumeToRearrange, volumeToReconnect } from './volume-of-step.ts';
 import { brickPaths } from './volume-script.ts';
@@ -38,9 +40,18 @@ export const addBrick: Verb<'add-brick'> = {
   },
 };
 
-async function add(step: AddBrick, volume: VolumeInfo, { gluster, runCommand }: StepEdges): Promise<Applied> {
+async function add(step: AddBrick, volume: VolumeInfo, edges: StepEdges): Promise<Applied> {
+  const { gluster, runCommand } = edges;
+  const noReserve = await problemOfReserve(step, volume, edges);
+  if (noReserve !== null) return noReserve;
   const bricks = step.bricks.map(specOf);
-  const { kind, message } = await gluster.change(['volume', 'add-brick', step.volume, ...bricks]);
+  const { kind, message } = await gluster.change([
+    'volume',
+    'add-brick',
+    step.volume,
+    ...bricks,
+    ...forceWords(step),
+  ]);
   if (kind !== 'accepted' && kind !== 'unknown') return { kind, message };
   const problem = await copyRootAttributes(volume, runCommand);
   const risk =

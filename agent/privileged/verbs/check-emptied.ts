@@ -3,6 +3,7 @@
 
 import { isWithin } from '../../../shared/lib/mount-table.ts';
 import type { StepOf } from '../../../shared/model/plan/step.ts';
+import { unlessMissing } from '../../../shared/runtime/files.ts';
 import { readBrickAttributes } from '../root-observers/read-brick-attributes.ts';
 import { allMoved, findUnmoved } from './find-unmoved.ts';
 import { type Applied, refused, type StepEdges, type Verb } from './verb.ts';
@@ -59,14 +60,14 @@ async function checkOldCopies(
 function describeLeft({ server, volume, isRemoved }: StepOf<'check-emptied'>, path: string): string {
   const file = path.slice(0, maxPathChars);
   return isRemoved
-    ? `the bricks were removed, but still have files that ${volume} lacks, such as ${server}:${file}. Do not wipe them. To copy the files back, follow /usr/share/doc/mortar-cli/guide/left-files.md on the coordinator host`
+    ? `the bricks were removed, but still have files that ${volume} lacks, such as ${server}:${file}. Do not wipe them. To copy the files back, follow "Files on removed bricks" in /usr/share/doc/mortar-cli/guide/recovery.md on the coordinator host`
     : `a file has not moved: ${file}`;
 }
 
 /** An unmounted disk looks empty too. A removed brick keeps the ID of its volume. */
 async function whyNotLook(
   { volume, volumeId, path, isRemoved }: StepOf<'check-emptied'>,
-  { gluster, readMounts, runCommand }: StepEdges,
+  { gluster, readMounts, runCommand, filesystem }: StepEdges,
 ): Promise<string | null> {
   if (!isRemoved) {
     const found = await gluster.readVolume(volume);
@@ -78,6 +79,9 @@ async function whyNotLook(
   // The mount may be that of a directory above the mount point.
   const attributes = await readBrickAttributes(path, runCommand);
   if (attributes.kind !== 'read') return `the volume ID of ${path} cannot be read`;
-  const isThere = mount !== undefined && attributes.volumeId === volumeId;
+  // `start force` also writes the ID below an unmounted disk, but only a brick that has run has indices.
+  const isThere =
+    attributes.volumeId === volumeId &&
+    (mount !== undefined || (await unlessMissing(filesystem.lstat(`${path}/.glusterfs/indices`))) !== null);
   return isThere ? null : `the disk of ${path} is not mounted`;
 }

@@ -1,11 +1,12 @@
 // Creates a volume. Gluster accepts brick counts that do not form complete subvolumes, and leaves marks behind when it then fails, so
-// structure and servers are checked here first. `force` is never used: Gluster itself refuses bricks on the root filesystem, on a mount
-// point or in another volume.
+// structure and servers are checked here first. `force` is only used for a root slot (root-brick.ts).
+
 import { counted } from '../../../shared/lib/counted.ts';
 import type { StepOf } from '../../../shared/model/plan/step.ts';
 import { subvolumeSize } from '../../../shared/model/volume/volume.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
 import { nameOf, specOf, whyNoSets } from './brick-sets.ts';
+import { forceWords } from './root-brick.ts';
 import { type Applied, applyChange, refused, type Verb } from './verb.ts';
 
 type CreateVolume = StepOf<'create-volume'>;
@@ -24,7 +25,7 @@ export const createVolume: Verb<'create-volume'> = {
         : `the volume ${step.volume} already exists, with other bricks or another type`;
     if (sentence !== null) return refused(sentence);
     const bricks = step.bricks.map(specOf);
-    const words = ['volume', 'create', step.volume, ...shapeWords(step), ...bricks];
+    const words = ['volume', 'create', step.volume, ...shapeWords(step), ...bricks, ...forceWords(step)];
     return applyChange(words, `created ${step.volume} with ${counted(bricks.length, 'brick')}`, edges);
   },
 };

@@ -43,9 +43,6 @@ async function whyNotGrow(
   const table = await edges.readMounts();
   const mount = table.mountAt(mountPoint);
   if (!mount) return `nothing is mounted on ${mountPoint}`;
-  if (mount.deviceNumber === table.mountAt('/')?.deviceNumber) {
-    return `${mountPoint} is on the root filesystem, which never holds bricks`;
-  }
   if (mount.source !== device || mount.type !== type) {
     return `${mountPoint} is ${mount.type} on ${mount.source}, and the step was written for ${type} on ${device}`;
   }

@@ -1,10 +1,12 @@
 // Starts the heal of a volume, which can be repeated safely. Its progress is only visible in the reports of all servers. The index heal
 // covers files written before clients had connected to a new brick; otherwise the index is only read every ten minutes.
+
 import type { StepOf } from '../../../shared/model/plan/step.ts';
 import { wait } from '../../../shared/runtime/clock.ts';
 import { readBrickAttributes } from '../root-observers/read-brick-attributes.ts';
 import { readHealIndex } from '../root-observers/read-heal-index.ts';
 import { positionOf, specOf } from './brick-sets.ts';
+import { isOfferedOnRoot } from './root-brick.ts';
 import { startDaemons } from './start-daemons.ts';
 import { type Applied, problemOfChange, refused, type StepEdges, type Verb } from './verb.ts';
 import { volumeToRearrange } from './volume-of-step.ts';
@@ -77,5 +79,5 @@ async function whyNotThere(step: StepOf<'heal'>, edges: StepEdges): Promise<stri
     return `${path} is not a known brick of ${step.volume}`;
   }
   const { mountPoint } = (await edges.readMounts()).mountOf(path);
-  return mountPoint === '/' ? `${path} lies on the root filesystem` : null;
+  return mountPoint === '/' && !isOfferedOnRoot(path, edges) ? `${path} lies on the root filesystem` : null;
 }

@@ -1,12 +1,14 @@
 // Creates the directory of a new brick, always below its mount point. If the disk is not mounted, the brick is then missing instead of
-// filling the root filesystem. Other users may have changed the path, so every part of it must be a real directory that only root can
-// change.
+// filling the root filesystem, which needs a root slot. Other users may have changed the path, so every part of it must be a real directory
+// that only root can change.
+
 import { dirname } from 'node:path';
 import { isReadOnly, isWithin, type MountTable } from '../../../shared/lib/mount-table.ts';
 import type { StepOf } from '../../../shared/model/plan/step.ts';
 import { syncPath, unlessMissing } from '../../../shared/runtime/files.ts';
 import type { FileStats, Filesystem } from '../../../shared/runtime/filesystem.ts';
 import { lookAtLeaf, removeMarked } from './brick-leaf.ts';
+import { isOfferedOnRoot } from './root-brick.ts';
 import { type Applied, refused, type StepEdges, type Verb } from './verb.ts';
 
 type MakeBrickDirectory = StepOf<'make-brick-directory'>;
@@ -42,16 +44,17 @@ interface Walk {
 
 async function walkTo(step: MakeBrickDirectory, edges: StepEdges): Promise<Walk> {
   const mounts = await edges.readMounts();
-  const reason = mountProblem(step, mounts);
+  const reason = mountProblem(step, mounts, edges);
   return reason === null ? walkFrom(step, edges.filesystem) : { reason, missing: [] };
 }
 
-function mountProblem(step: MakeBrickDirectory, mounts: MountTable): string | null {
+function mountProblem(step: MakeBrickDirectory, mounts: MountTable, edges: StepEdges): string | null {
   const { mountPoint, path } = step;
   const mount = mounts.mountAt(mountPoint);
   if (!mount) return `nothing is mounted on ${mountPoint}`;
-  if (mount.deviceNumber === mounts.mountAt('/')?.deviceNumber) {
-    return `${mountPoint} is on the root filesystem, which never holds bricks`;
+  const isOffered = mountPoint === '/' && isOfferedOnRoot(path, edges);
+  if (mount.deviceNumber === mounts.mountAt('/')?.deviceNumber && !isOffered) {
+    return `${path} is on the root filesystem, and not in the root_slot of this server`;
   }
   if (isReadOnly(mount)) return `${mountPoint} is mounted read-only`;
   if (path === mountPoint || !isWithin(path, mountPoint)) return `${path} is not below ${mountPoint}`;
@@ -66,7 +69,7 @@ async function walkFrom(step: MakeBrickDirectory, filesystem: Filesystem): Promi
   const missing: string[] = [];
   // Not compared with the device number in the mount table: on btrfs each subvolume has its own number, which the table does not show.
   const { dev } = await filesystem.lstat(step.mountPoint);
-  if (dev === (await filesystem.lstat('/')).dev) {
+  if (step.mountPoint !== '/' && dev === (await filesystem.lstat('/')).dev) {
     return {
       reason: `${step.mountPoint} leads to the root filesystem, although a mount is listed there`,
       missing,

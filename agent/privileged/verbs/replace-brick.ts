@@ -1,11 +1,13 @@
 // Replaces a brick with a new one. The command only exists with `commit force`, which skips Gluster's checks of a new directory. They are
 // therefore made here, on the new brick's server, right before the command.
+
 import { counted } from '../../../shared/lib/counted.ts';
 import type { StepOf } from '../../../shared/model/plan/step.ts';
 import { subvolumeSize } from '../../../shared/model/volume/volume.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
 import { positionOf, specOf } from './brick-sets.ts';
 import { makeBrickDirectory } from './make-brick-directory.ts';
+import { problemOfReserve } from './root-brick.ts';
 import { type Applied, applyChange, refused, type Verb } from './verb.ts';
 import { volumeToReconnect } from './volume-of-step.ts';
 
@@ -27,6 +29,8 @@ export const replaceBrick: Verb<'replace-brick'> = {
     const directory = { kind: 'make-brick-directory', server, mountPoint, path: step.new.path } as const;
     if (!(await makeBrickDirectory.isDone(directory, edges)))
       return refused(`${step.new.path} is not an empty directory below the mount point ${mountPoint}`);
+    const noReserve = await problemOfReserve(step, found.volume, edges);
+    if (noReserve !== null) return noReserve;
     const specs = [step.old, step.new].map(specOf);
     const words = ['volume', 'replace-brick', step.volume, ...specs, 'commit', 'force'];
     return applyChange(words, `replaced ${specs[0]} by ${specs[1]}`, edges);

@@ -1,6 +1,8 @@
 // A verb implements one kind of step with a check and an action. The check runs before and after the action, so an interrupted verb can
 // simply run again.
+
 import type { StepKind, StepOf } from '../../../shared/model/plan/step.ts';
+import type { OfferedSlot } from '../../../shared/model/report/offered-slot.ts';
 import type { DirectoryGuard } from '../directories/directory-guard.ts';
 import type { DiskEdges } from '../disks/disk-edges.ts';
 import type { GlusterCli } from '../gluster-cli.ts';
@@ -12,6 +14,8 @@ export interface StepEdges
   gluster: GlusterCli;
   /** The disks that may be formatted, and access to the machine's disks. */
   disks: DiskEdges;
+  /** The slots of agent.toml and of the newest bundle. */
+  slots(): readonly OfferedSlot[];
   directories: DirectoryGuard;
 }
 

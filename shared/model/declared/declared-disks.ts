@@ -1,13 +1,15 @@
 // The declared disks and directories of a server, and the resulting slots, PURE. Declaring a disk is the permission to format it once, and
 // only while it is blank.
+
 import { type Static, Type } from 'typebox';
 import { formatBytes } from '../../lib/bytes.ts';
 import type { PlacedProblem } from '../../lib/json-pointer.ts';
 import { isWithin } from '../../lib/mount-table.ts';
 import { AbsolutePath } from '../names.ts';
-import { mostSlots, type OfferedSlot, whyNotOffered } from '../report/offered-slot.ts';
+import { mostSlots, type OfferedSlot, whyNoRootSlot, whyNotOffered } from '../report/offered-slot.ts';
 import { Described, Strict } from '../schema.ts';
 import { whyNoBrickPath, whyNoPlaceForBricks } from './mount-rules.ts';
+import { RootSlot, rootSlotsOf } from './root-slot.ts';
 
 const PlainPath = (description: string) =>
   Type.Unsafe<AbsolutePath>(
@@ -59,6 +61,7 @@ export const declaredSlots = {
         'mount points of filesystems that are there already and are offered for bricks, such as ["/bricks/b1"]',
     }),
   ),
+  root_slot: Type.Optional(RootSlot),
   disks: Type.Optional(
     Type.Array(DeclaredDisk, {
       maxItems: mostSlots,
@@ -70,20 +73,24 @@ export const declaredSlots = {
 
 export interface WithSlots {
   readonly slots?: readonly AbsolutePath[];
+  readonly root_slot?: RootSlot;
   readonly disks?: readonly DeclaredDisk[];
 }
 
 /** Returns the declared slots of a server: its directories, and its disks by their mount points. */
-export function slotsOf({ slots = [], disks = [] }: WithSlots): OfferedSlot[] {
+export function slotsOf({ slots = [], disks = [], root_slot: root }: WithSlots): OfferedSlot[] {
   const whole = disks.map(({ mount, device, serial, size, partition }) => {
     const marks = { device: device ?? null, serial: serial ?? null, sizeBytes: size ?? null };
     return { path: mount, mountPoint: mount, disk: { ...marks, hasPartition: partition ?? false } };
   });
-  return [...slots.map((path) => ({ path, mountPoint: path })), ...whole];
+  return [...slots.map((path) => ({ path, mountPoint: path })), ...whole, ...rootSlotsOf(root)];
 }
 
 /** Returns the problems of the disks and slots of the server at `pointer` that a schema cannot detect. */
-export function slotProblems({ slots = [], disks = [] }: WithSlots, pointer: string): PlacedProblem[] {
+export function slotProblems(
+  { slots = [], disks = [], root_slot: root }: WithSlots,
+  pointer: string,
+): PlacedProblem[] {
   const problems: PlacedProblem[] = [];
   const add = (where: string, sentence: string): void =>
     void problems.push({ pointer: `${pointer}/${where}`, sentence });
@@ -114,6 +121,8 @@ export function slotProblems({ slots = [], disks = [] }: WithSlots, pointer: str
     else if (around !== undefined) add(where, `${path} lies below ${around}, another slot`);
     else if (disk !== undefined) add(where, `${path} is offered already, by the disk that is mounted there`);
   }
+  const noRoot = root === undefined ? null : whyNoRootSlot(root.path, slotsOf({ slots, disks }));
+  if (noRoot !== null) add('root_slot/path', noRoot);
   return problems;
 }
 

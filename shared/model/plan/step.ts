@@ -1,5 +1,6 @@
 // A step is one idempotent change on one server. The compiler ensures that every table over StepKind is complete: the rules in the
 // coordinator, and the verbs in the privileged process.
+
 import { type Static, Type } from 'typebox';
 import {
   AbsolutePath,
@@ -10,6 +11,7 @@ import {
   VolumeId,
   VolumeName,
 } from '../names.ts';
+import { KeepFreePercent } from '../report/slot.ts';
 import { Nullable, OneOf } from '../schema.ts';
 import { throttles } from '../volume/throttles.ts';
 import { longestOptionValue, optionValue } from '../volume/volume-options.ts';
@@ -42,6 +44,12 @@ const removal = {
   bricks: Type.Array(BrickName, { minItems: 1, maxItems: 1000 }),
 };
 
+/** Set if a new brick is in a root slot. Older agents ignore it, and GlusterFS then refuses the brick. */
+const isForced = Type.Optional(Type.Literal(true));
+
+/** The storage.reserve that a volume without one gets first, for a new brick in a root slot. */
+const reservePercent = Type.Optional(KeepFreePercent);
+
 export const MakeBrickDirectory = Type.Object({
   kind: Type.Literal('make-brick-directory'),
   /** The server of the new brick, on which the step runs. */
@@ -60,6 +68,8 @@ export const AddBrick = Type.Object({
   bricks: Type.Array(NewBrick, { minItems: 1, maxItems: 1000 }),
   /** Set when the step is ordered. No bricks are added while the volume has deleted files that are still open. Older agents ignore it. */
   sparesOpenFiles: Type.Optional(Type.Boolean()),
+  isForced,
+  reservePercent,
 });
 
 export const FixLayout = Type.Object({ kind: Type.Literal('fix-layout'), ...task });
@@ -98,6 +108,7 @@ export const ReplaceBrick = Type.Object({
   mountPoint: AbsolutePath,
   /** The amount of data that the heal will copy to the new brick, which other placements must leave free. */
   expectedBytes: Type.Integer({ minimum: 0 }),
+  reservePercent,
 });
 
 /** Heals a brick from the others of its set. Done when there are no pending heals and it holds as much as the others. */
@@ -209,6 +220,7 @@ export const CreateVolume = Type.Object({
   bricks: Type.Array(Type.Object({ host: ServerName, path: AbsolutePath }), { minItems: 1, maxItems: 1000 }),
   /** The future amount of data on each data brick, which other placements must leave free. */
   expectedBytes: Type.Integer({ minimum: 0 }),
+  isForced,
 });
 
 /** The ID is null in a plan that also creates the volume. The order then contains the new ID. */

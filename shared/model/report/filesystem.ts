@@ -7,6 +7,16 @@ import { Nullable } from '../schema.ts';
 /** The maximum in a report. */
 export const mostFilesystems = 1000;
 
+const Bytes = Type.Integer({ minimum: 0 });
+
+/** What takes the space of a root filesystem. Each part is null until it is measured, which is repeated less often the longer it takes. */
+export const RootUsage = Type.Object({
+  logBytes: Nullable(Bytes),
+  /** All its bricks together, and everything else at the same time, including the logs. */
+  bricks: Nullable(Type.Object({ bytes: Bytes, otherBytes: Bytes })),
+});
+export type RootUsage = Static<typeof RootUsage>;
+
 export const Filesystem = Type.Object({
   mountPoint: AbsolutePath,
   device: Type.String({ maxLength: 4096 }),
@@ -15,8 +25,10 @@ export const Filesystem = Type.Object({
   type: Type.String({ maxLength: 64 }),
   options: Type.Array(Type.String({ maxLength: 256 }), { maxItems: 128 }),
   isReadOnly: Type.Boolean(),
-  /** Whether this is the root filesystem, which is never used for bricks. */
+  /** Whether this is the root filesystem. */
   isRoot: Type.Boolean(),
+  /** Only for a root filesystem that holds bricks or is getting full. Missing in reports of older agents. */
+  usage: Type.Optional(RootUsage),
   sizeBytes: Type.Integer({ minimum: 0 }),
   /** The size of the underlying block device. Null if there is no single one (btrfs, zfs). Missing in reports of older agents. */
   deviceBytes: Type.Optional(Nullable(Type.Integer({ minimum: 0 }))),

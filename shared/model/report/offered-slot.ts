@@ -1,17 +1,21 @@
 // A slot for bricks as configured in the server's agent.toml, or declared in the cluster and sent in a signed bundle. Both processes of an
 // agent merge these sources here, and the privileged process applies the same checks to both. PURE.
+
 import { type Static, Type } from 'typebox';
 import { isWithin } from '../../lib/mount-table.ts';
 import { Compile } from '../compile.ts';
-import { whyNoPlaceForBricks } from '../declared/mount-rules.ts';
+import { whyNoBrickPath, whyNoPlaceForBricks } from '../declared/mount-rules.ts';
 import { AbsolutePath } from '../names.ts';
 import { DiskDeclaration, PlainPath } from './disk.ts';
+import { isRootSlot, KeepFreePercent } from './slot.ts';
 
 export const OfferedSlot = Type.Object({
   path: AbsolutePath,
   /** The mount that is required to use the slot. */
   mountPoint: AbsolutePath,
   disk: Type.Optional(DiskDeclaration),
+  /** Permits bricks on the root filesystem. Older agents refuse such a slot for its mount point, which is /. */
+  keepFreePercent: Type.Optional(KeepFreePercent),
 });
 export type OfferedSlot = Static<typeof OfferedSlot>;
 
@@ -34,10 +38,18 @@ export function withDeclared<S extends OfferedSlot>(own: readonly S[], declared:
 export function whyNotOffered(slots: readonly OfferedSlot[]): string | null {
   const paths = new Set<string>();
   const devices = new Set<string>();
-  for (const { path, mountPoint, disk } of slots) {
+  for (const slot of slots) {
+    const { path, mountPoint, disk } = slot;
     if (paths.has(path)) return `the slot ${path} is listed twice`;
     paths.add(path);
     if (!isWithin(path, mountPoint)) return `the slot ${path} is not below its mount ${mountPoint}`;
+    const noRoot = isRootSlot(slot)
+      ? whyNoRootSlot(
+          path,
+          slots.filter((other) => other !== slot),
+        )
+      : null;
+    if (noRoot !== null) return noRoot;
     if (disk === undefined) continue;
     if (disk.device !== null) {
       if (devices.has(disk.device)) return `the disk ${disk.device} is declared for two slots`;
@@ -51,13 +63,23 @@ export function whyNotOffered(slots: readonly OfferedSlot[]): string | null {
 
 /** The same with additional checks for declared slots. They do not apply to a server's own file, whose author can see the server. */
 export function whyNotPushed(slots: readonly OfferedSlot[]): string | null {
-  for (const { path, mountPoint } of slots) {
+  for (const { path, mountPoint } of slots.filter((slot) => !isRootSlot(slot))) {
     const why = whyNoPlaceForBricks(mountPoint) ?? whyNoPlaceForBricks(path);
     if (why !== null) return `no bricks can be on ${path}: ${why}`;
     const around = slots.find((other) => other.path !== path && isWithin(path, other.path));
     if (around !== undefined) return `the slot ${path} lies below ${around.path}, another slot`;
   }
   return whyNotOffered(slots);
+}
+
+/** Returns why `path` cannot be offered on the root filesystem beside the `others`, in one sentence; null if it can. */
+export function whyNoRootSlot(path: string, others: readonly OfferedSlot[]): string | null {
+  const why = whyNoPlaceForBricks(path) ?? whyNoBrickPath(path);
+  if (why !== null) return `no bricks can be on ${path}: ${why}; choose a directory such as /srv/bricks`;
+  const nested = others.find((other) => isWithin(path, other.mountPoint) || isWithin(other.path, path));
+  return nested === undefined
+    ? null
+    : `the root slot ${path} overlaps the slot ${nested.path}; choose another directory, or remove that slot`;
 }
 
 function whyNoDisk(path: string, mountPoint: string, disk: DiskDeclaration): string | null {

@@ -22,6 +22,9 @@ export type SlotProblem = (typeof slotProblems)[number];
 export const Tag = Type.String({ minLength: 1, maxLength: 64, pattern: '^[^,\\s]+$', 'x-kind': 'tag' });
 export const mostTags = 32;
 
+/** The share of a root filesystem that bricks leave to the system. */
+export const KeepFreePercent = Type.Integer({ minimum: 1, maximum: 90, 'x-kind': 'percent' });
+
 export const Slot = Type.Object({
   /** The directory for brick directories. */
   path: AbsolutePath,
@@ -39,8 +42,15 @@ export const Slot = Type.Object({
   entries: Nullable(Type.Array(Type.String({ maxLength: 255 }), { maxItems: 1000 })),
   /** The declared disk of the slot. Null or missing if there is none, or if the privileged process did not respond. */
   disk: Type.Optional(Nullable(SlotDisk)),
+  /** Only for a slot that is offered on the root filesystem. */
+  keepFreePercent: Type.Optional(KeepFreePercent),
 });
 export type Slot = Static<typeof Slot>;
+
+/** Whether an operator has offered the slot on the root filesystem. Any other slot there has lost its disk. */
+export function isRootSlot({ keepFreePercent }: Pick<Slot, 'keepFreePercent'>): boolean {
+  return keepFreePercent !== undefined;
+}
 
 /** Whether the slot is a disk that must be formatted before it can hold a brick. */
 export function isBlankDisk({ disk, problem }: Slot): boolean {

@@ -57,16 +57,18 @@ export function prepareBricks(
   daemon: Daemon,
   bricks: readonly BrickConfig[],
   volumeId: string,
+  isForced: boolean,
 ): string | null {
   for (const brick of bricks) {
-    const text = whyAway(world, daemon, brick) ?? (brick.uuid === daemon.uuid ? whyNot(daemon, brick) : null);
+    const text =
+      whyAway(world, daemon, brick) ?? (brick.uuid === daemon.uuid ? whyNot(daemon, brick, isForced) : null);
     if (text !== null) return text;
     if (brick.uuid === daemon.uuid) mark(daemon, brick, volumeId);
   }
   return null;
 }
 
-function whyNot(daemon: Daemon, { host, path }: BrickConfig): string | null {
+function whyNot(daemon: Daemon, { host, path }: BrickConfig, isForced: boolean): string | null {
   if (isOccupied(daemon, path)) {
     return `Brick: ${host}:${path} not available. Brick may be containing or be contained by an existing brick.`;
   }
@@ -75,9 +77,9 @@ function whyNot(daemon: Daemon, { host, path }: BrickConfig): string | null {
   try {
     const { mount, node } = locate(daemon.machine, path);
     if (node === null) mustWrite(mount, path);
-    if (mount.mountPoint === path)
+    if (mount.mountPoint === path && !isForced)
       return `The brick ${host}:${path} is a mount point. Please create a sub-directory under the mount point and use that as the brick directory. ${useForce}`;
-    if (mount.mountPoint === '/') {
+    if (mount.mountPoint === '/' && !isForced) {
       return `The brick ${host}:${path} is being created in the root partition. It is recommended that you don't use the system's root partition for storage backend. ${useForce}`;
     }
     if (mount.disk.state !== 'healthy') return create('Read-only file system');
@@ -86,6 +88,7 @@ function whyNot(daemon: Daemon, { host, path }: BrickConfig): string | null {
       reasons[error instanceof Error && 'code' in error ? `${error.code}` : ''] ?? 'Input/output error',
     );
   }
+  if (isForced) return null;
   for (let at = path; at !== '/'; at = at.slice(0, at.lastIndexOf('/')) || '/') {
     if (directoryAt(daemon.machine, at)?.node.xattrs.has(volumeIdAttribute)) {
       return at === path

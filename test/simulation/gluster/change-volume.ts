@@ -37,6 +37,7 @@ function shapeIn(words: readonly string[]) {
 export async function createVolume(world: World, origin: Daemon, words: readonly string[]): Promise<Answer> {
   const [name = '', ...rest] = words;
   const { bricks: names, ...shape } = shapeIn(rest);
+  const isForced = words.at(-1) === 'force';
   const id = world.newUuid();
   if (origin.volumes.has(name)) return reply({ text: `Volume ${name} already exists`, errno: 0 });
   const resolved = resolveBricks(world, origin, names);
@@ -55,8 +56,8 @@ export async function createVolume(world: World, origin: Daemon, words: readonly
     volume: name,
     style: 'Staging failed on',
     validate: (daemon) =>
-      (daemon === origin ? judgeSets(bricks, setSizeOf(config), kindWord(config)) : null) ??
-      prepareBricks(world, daemon, bricks, id),
+      (daemon === origin && !isForced ? judgeSets(bricks, setSizeOf(config), kindWord(config)) : null) ??
+      prepareBricks(world, daemon, bricks, id, isForced),
     commit(daemon) {
       storeVolume(daemon, config);
       return null;
@@ -185,7 +186,8 @@ export async function setOption(world: World, origin: Daemon, words: readonly st
 }
 
 export async function addBrick(world: World, origin: Daemon, words: readonly string[]): Promise<Answer> {
-  const [name = '', ...names] = words;
+  const isForced = words.at(-1) === 'force';
+  const [name = '', ...names] = isForced ? words.slice(0, -1) : words;
   const answer = (failure: Failure | null) => operationReply(failure, 'volAddBrick', 'Add Brick successful');
   const refuse = (text: string, errno = 30_800) => answer({ text, errno });
   const config = origin.volumes.get(name);
@@ -205,8 +207,8 @@ export async function addBrick(world: World, origin: Daemon, words: readonly str
       withVolume(daemon, name, (own) => {
         if (isTaskRunning(daemon, name))
           return `Volume name ${name} rebalance is in progress. Please retry after completion`;
-        const sets = daemon === origin ? judgeSets(added, size, kindWord(own)) : null;
-        return sets ?? prepareBricks(world, daemon, added, own.id);
+        const sets = daemon === origin && !isForced ? judgeSets(added, size, kindWord(own)) : null;
+        return sets ?? prepareBricks(world, daemon, added, own.id, isForced);
       }),
     commit: (daemon) =>
       withVolume(daemon, name, (own) => {

@@ -36,7 +36,8 @@ export async function replaceBrick(world: World, origin: Daemon, words: readonly
   const failure = await runTransaction(world, origin, {
     volume: name,
     style: 'Pre Validation failed on',
-    validate: (daemon) => withVolume(daemon, name, (own) => prepareBricks(world, daemon, [added], own.id)),
+    validate: (daemon) =>
+      withVolume(daemon, name, (own) => prepareBricks(world, daemon, [added], own.id, true)),
     commit: (daemon) =>
       withVolume(daemon, name, (own) => {
         const bricks = own.bricks.map((brick) => (brickName(brick) === from ? added : brick));

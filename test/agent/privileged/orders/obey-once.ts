@@ -43,6 +43,7 @@ const obeyer = createObeyer({
     storeDirectory: directory,
     disks: noDisks,
     directories: noDirectories,
+    slots: () => [],
     clock: systemClock,
   },
 });

@@ -91,6 +91,7 @@ export async function createObeyerWorld(): Promise<ObeyerWorld> {
           storeDirectory: directory,
           disks: noDisks,
           directories: noDirectories,
+          slots: () => [],
           clock: systemClock,
         },
       });

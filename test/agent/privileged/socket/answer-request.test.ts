@@ -16,6 +16,7 @@ const failing = (error: Error): Answers => {
     mounts: fail,
     unmounted: fail,
     inventory: fail,
+    rootUsage: fail,
   };
   return { looks, ticket: () => 'a ticket', obey: fail, configure: fail, confirm: fail };
 };

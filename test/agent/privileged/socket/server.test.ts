@@ -39,6 +39,7 @@ const workingLooks: Answers['looks'] = {
   disks: async () => [],
   unmounted: async () => [],
   inventory: async () => [],
+  rootUsage: async () => ({ logBytes: null, bricks: null }),
   epoch: async () => 7,
   configuration: async () => ({ state: { generation: 0, hash: null, parts: {} }, names: [], slots: [] }),
   firewall: async () => ({ json: '', listing: '', problem: null }),

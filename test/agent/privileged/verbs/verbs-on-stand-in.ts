@@ -40,6 +40,7 @@ export async function openVerbs(
       storeDirectory: workDirectory,
       disks: noDisks,
       directories: noDirectories,
+      slots: () => [],
       clock: systemClock,
       ...others,
     },
