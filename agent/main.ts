@@ -34,6 +34,8 @@ const name = 'mortar-agent';
 const usage = `usage: mortar-agent join TOKEN | doctor [TOKEN] | [--config FILE] | --help | --version
 
 join      joins this server to a cluster. 'mortar join-token create' on the coordinator host prints the TOKEN
+            --slot DIRECTORY       offers a directory on a mounted filesystem for bricks; can be repeated
+            --root-slot DIRECTORY  offers one on the root filesystem, and keeps 10% of that for the system
 doctor    checks everything that joining and reporting need
 With - as TOKEN, it is read from standard input. Without a command, the agent runs until it is stopped.
 Default FILE: ${agentConfigPath}. For details: man 8 mortar-agent

@@ -1,5 +1,7 @@
 // `mortar-agent join TOKEN`: creates this server's key, sends the token to the coordinator named in it, and stores the response. Runs as
 // root, because only root may install the key that verifies orders.
+
+import { existsSync } from 'node:fs';
 import { lstat, mkdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -12,6 +14,7 @@ import { createNkey } from '../../shared/runtime/nkey.ts';
 import { readAgentConfig } from '../../shared/runtime/read-agent-config.ts';
 import { type AskCoordinator, askCoordinator } from './ask-coordinator.ts';
 import { identityOf, identityPathOf, writeIdentity } from './identity.ts';
+import { configWithOffers, replaceConfig } from './offer-slots.ts';
 import { readToken } from './read-token.ts';
 
 /** More than the identity and the key take. */
@@ -20,14 +23,30 @@ const neededBytes = 16 * 1024;
 /** Runs the command with `args` and prints the result. Returns the exit code. */
 export async function runJoin(args: string[]): Promise<number> {
   try {
-    const options = { config: { type: 'string', default: agentConfigPath } } as const;
+    const options = {
+      config: { type: 'string', default: agentConfigPath },
+      slot: { type: 'string', multiple: true },
+      'root-slot': { type: 'string' },
+    } as const;
     const { positionals, values } = parseArgs({ args, allowPositionals: true, options });
     const [token] = positionals;
     if (token === undefined || positionals.length > 1)
-      throw new MortarError('bad-input', 'usage: mortar-agent join TOKEN | - [--config FILE]');
+      throw new MortarError(
+        'bad-input',
+        'usage: mortar-agent join TOKEN | - [--slot DIRECTORY]... [--root-slot DIRECTORY] [--config FILE]',
+      );
     const config = await readAgentConfig(values.config);
-    await joinCluster(config, await readToken(token));
+    const text = await configWithOffers(values.config, config, {
+      slots: values.slot ?? [],
+      rootSlot: values['root-slot'],
+    });
+    const isRunning = existsSync(config.socket);
+    await joinCluster(config, await readToken(token), askCoordinator, async () => {
+      if (text !== null) await replaceConfig(values.config, text);
+    });
     process.stdout.write(`${config.name} has joined. Its agent connects within a second.\n`);
+    if (text !== null && isRunning)
+      process.stdout.write('To use the new slots: systemctl restart mortar-privileged mortar-agent\n');
     return 0;
   } catch (error) {
     process.stderr.write(`mortar-agent: ${describeError(error)}\n`);
@@ -37,11 +56,13 @@ export async function runJoin(args: string[]): Promise<number> {
 
 /**
  * Joins the server of `config` to the cluster of `token`. On failure it throws MortarError with the reason and leaves the server unchanged.
+ * `configure` runs after the admission, and before systemd starts the agent because the key has appeared.
  */
 export async function joinCluster(
   config: AgentConfig,
   token: string,
   ask: AskCoordinator = askCoordinator,
+  configure?: () => Promise<void>,
 ): Promise<void> {
   const parsed = parseJoinToken(token);
   if (parsed === null)
@@ -52,6 +73,7 @@ export async function joinCluster(
 
   const { seed, publicKey } = createNkey('User');
   const admission = await ask(door, '/join', { server: config.name, publicKey, secret });
+  await configure?.();
   // The identity is written last: the agent accepts orders once it exists, and needs the key to verify them.
   await writeFileDurably(systemFilesystem, config.coordinatorPublicKey, admission.orderKey, { mode: 0o644 });
   const identity = identityOf(admission, { server: config.name, seed, door }, Date.now());

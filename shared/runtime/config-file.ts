@@ -12,7 +12,7 @@ import { howToWrite, whyTwice } from './toml-mistakes.ts';
 import { type TomlPlace, tomlPlaces } from './toml-places.ts';
 
 /** Ten times the size of a file with a thousand slots. */
-const maxConfigBytes = 1024 * 1024;
+export const maxConfigBytes = 1024 * 1024;
 /** Further ones are usually repetitions of the same mistake. */
 const maxProblems = 5;
 

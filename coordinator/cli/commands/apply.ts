@@ -63,9 +63,12 @@ Volumes that are missing in the file are never deleted. Example:
   [[servers]]
   name = "beta"
   address = "10.0.0.12"
+  [[servers]]
+  name = "gamma"
+  address = "10.0.0.13"
   [[volumes]]
   name = "vol1"
-  type = "replica 2"
+  type = "replica 3"
   size = "100GiB"
   [volumes.options]
   "performance.cache-size" = "512MB"

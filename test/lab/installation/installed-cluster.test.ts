@@ -5,17 +5,19 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { writeAptIndex } from '../../../packaging/packages/apt-index.ts';
 import { buildPrograms, buildRuntime } from '../../../packaging/packages/build-packages.ts';
+import { version } from '../../../shared/lib/version.ts';
 import { expectVerified } from '../machinery/clients/expect-intact.ts';
-import { makeVolume } from '../machinery/cluster/volume.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { createLab, type Lab } from '../machinery/lab.ts';
+import { readQuickStart } from '../machinery/operator/read-guide.ts';
 import type { Server } from '../machinery/servers/server.ts';
 import { waitFor } from '../machinery/wait.ts';
 import { planLimitMs } from '../mortar.ts';
 
 const mebibyte = 1024 ** 2;
-const slots = ['/bricks/b1', '/bricks/b2', '/bricks/b3'];
+const slots = ['/bricks/b1', '/bricks/b2'];
 const policy = {
   ...{ mode: 'auto', 'level.freePercent': 50, 'target.freePercent': 60, forecast: 'none' },
   ...{ holdSeconds: 0, cooldownSeconds: 0, 'limits.maxBricks': 6, 'limits.maxGrowthsPerDay': 10 },
@@ -32,13 +34,18 @@ describeLab('three servers with the packages', () => {
   let first: Server;
   beforeAll(async () => {
     packages = mkdtempSync(join(tmpdir(), 'mortar-installed-'));
+    const dist = join(packages, 'dist');
     const compression = 'none';
-    await buildPrograms(join(packages, 'old'), { compression });
+    await buildPrograms(dist, { compression });
     await buildPrograms(join(packages, 'new'), { compression, suffix: '+next' });
-    await buildRuntime(packages, { compression });
+    await buildRuntime(dist, { compression });
+    await writeAptIndex(dist);
     lab = createLab({
       ...{ name: 'installed', servers: 3, disks: slots.length, diskSizeBytes: 400 * mebibyte },
+      // As after an installation of Debian: no server resolves the name of another.
+      layout: { hosts: 'addresses' },
       binds: [
+        { host: dist, server: '/opt/dist', readOnly: true },
         { host: packages, server: '/packages', readOnly: true },
         {
           host: join(import.meta.dirname, '../machinery/clients/writer.ts'),
@@ -52,10 +59,10 @@ describeLab('three servers with the packages', () => {
     await Promise.all(
       lab.servers.map(async (server) => {
         for (const [index, mountPoint] of slots.entries()) await server.formatDisk(index + 1, mountPoint);
+        // Servers cannot reach a mirror, and already have Debian's packages.
+        await server.sh('rm -f /etc/apt/sources.list /etc/apt/sources.list.d/*');
       }),
     );
-    await lab.startGluster();
-    await lab.formPool();
   });
   afterAll(async () => {
     await lab?.stop();
@@ -69,28 +76,29 @@ describeLab('three servers with the packages', () => {
     return (await ask('plans')).items;
   };
 
-  test('are a protected cluster after the commands of the README', async () => {
-    await first.sh(
-      'dpkg --install /packages/mortar-runtime_*.deb /packages/old/mortar-cli_*.deb /packages/old/mortar-coordinator_*.deb',
-    );
-    const line = await first.sh('mortar join-token create --uses 3');
-    for (const server of lab.servers) {
-      await server.sh('dpkg --install /packages/mortar-runtime_*.deb /packages/old/mortar-agent_*.deb');
-      await server.sh(`printf '[[slots]]\\npath = "%s"\\n' ${slots.join(' ')} >>/etc/mortar/agent.toml`);
-      await server.sh(line);
+  test('are healthy and have a mounted volume after the quick start of the README', async () => {
+    let token = '';
+    let output = '';
+    for (const { on, commands } of readQuickStart()) {
+      const script = commands[0]!.script
+        .replace('TOKEN', token)
+        .replaceAll(/10\.0\.0\.1(\d)/g, (_, number) => lab.server(Number(number)).address);
+      const servers = lab.servers.filter(({ name }) => on === 'each server' || on === name);
+      output = (
+        await Promise.all(servers.map((server) => server.sh(script, { timeoutMs: planLimitMs })))
+      ).join('');
+      token = /^mortar-agent join (\S+)/m.exec(output)?.[1] ?? token;
     }
-    await waitFor('three servers to be heard', 60_000, async () => {
-      const { items } = await ask('servers');
-      return items.length === 3 && items.every(({ isFresh }: { isFresh: boolean }) => isFresh);
-    });
+    expect(output).toMatch(/:\/?films .* \/mnt\/films\nOK /);
     expect((await first.run(['mortar', 'doctor'])).stdout).not.toContain('wrong');
   });
 
   test('miss no order and lose no file while they are upgraded under load', async () => {
-    const { mountPoint } = await makeVolume(lab.servers, {
-      ...{ name: 'films', shape: 'replica 3', slot: '/bricks/b3' },
-    });
-    await waitFor('the volume to be known', 60_000, async () => (await ask('volumes')).items.length === 1);
+    const mountPoint = '/mnt/films';
+    for (const server of lab.servers)
+      await server.sh(
+        `printf '[[slots]]\\npath = "${slots[1]}"\\n' >>/etc/mortar/agent.toml; systemctl restart mortar-privileged mortar-agent`,
+      );
     const settings = Object.entries(policy).map(([key, value]) => `--set ${key}=${value}`);
     await first.sh(`mortar policy films ${settings.join(' ')}`);
     const program = '/usr/lib/mortar/bin/node /usr/local/lib/writer.ts';
@@ -117,6 +125,6 @@ describeLab('three servers with the packages', () => {
     const versions = (await ask('servers')).items.map(
       ({ agentVersion }: { agentVersion: string }) => agentVersion,
     );
-    expect(new Set(versions).size).toBe(1);
+    expect(new Set(versions)).toEqual(new Set([`${version}+next`]));
   });
 });

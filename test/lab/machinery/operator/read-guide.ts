@@ -29,6 +29,10 @@ export function readGuide(page: string, heading?: string): GuideBlock[] {
   });
 }
 
+export function readQuickStart(): GuideBlock[] {
+  return readGuide('../../../README.md', 'Quick start');
+}
+
 /** Returns all scripts under a heading of `page`. Throws an Error if it has none. */
 export function scriptsUnder(page: string, heading: string): string[] {
   const scripts = readGuide(page, heading).flatMap(({ commands }) => commands.map(({ script }) => script));
