@@ -122,6 +122,7 @@ export const slowTests = {
     ['coordinator/store/open-store', 3, 'main'],
     ['coordinator/store/restore-backup', 3, 'main'],
     ['packaging/bundle', 3, 'main'],
+    ['packaging/packages/printed-paths', 30, 'main'],
     ['shared/lib/mount-unit-name', 3, 'main'],
     ['shared/runtime/daemon-arguments', 3, 'main'],
     ['shared/runtime/lifecycle', 4, 'main'],

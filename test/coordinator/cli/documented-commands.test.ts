@@ -1,43 +1,64 @@
-// Every `mortar` command in the README and the guide exists, with its options.
-import { readdirSync, readFileSync } from 'node:fs';
+// The real parser accepts every `mortar` command in the README and the guide. None of them is carried out.
+import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { arrangeWords, refuseUnknownCommand } from '../../../coordinator/cli/arrange-words.ts';
 import { createProgram } from '../../../coordinator/cli/program.ts';
 import { ownTerminal } from '../../../coordinator/cli/terminal.ts';
 
 const root = join(import.meta.dirname, '../../..');
-const guide = 'packaging/documentation/guide';
-const pages = readdirSync(join(root, guide)).filter((name) => name.endsWith('.md'));
+const pages = globSync(['README.md', 'packaging/documentation/guide/*.md'], { cwd: root });
 
-/** The commands in code: at the start of an indented line, after a prompt or a pipe, or in backticks. */
-function commandsIn(text: string): string[] {
-  const found = text.matchAll(/(?:^ {4,}(?:\$ )?|\| |`)mortar (?!-)((?:[^`\n#|]|"[^"]*")+)/gm);
-  return [...found].map(([, command = '']) => command.trim());
+const codeBlock = /^```.*?^```|^ {4}[^\n]*/gms;
+const codeInSentence = /(?<=`)mortar [^`\n]+/g;
+/** From the start of a line, a prompt, an operator or a quote, to a comment, an operator or the end of the line. */
+const command = /(?<=(?:^|[$|&;:('"]) *)mortar +((?:"[^"\n]*"|'[^'\n]*'|[^\n#|&;<>)'"])+)/gm;
+const accepted = new Error('accepted');
+
+/** Returns one line for each command in the Markdown `text` that the parser refuses. */
+function refusedCommands(text: string): string[] {
+  const refusedIn = (code: string, isInSentence: boolean): string[] =>
+    [...code.replaceAll('\\\n', ' ').matchAll(command)].flatMap(([line, rest = '']) => {
+      const words = rest.match(/(?:"[^"]*"|'[^']*'|\S)+/g)?.map((word) => word.replaceAll(/["']/g, '')) ?? [];
+      const why = whyRefused(words);
+      // A sentence may name a command without its arguments.
+      const isOnlyNamed =
+        isInSentence && !words.some((word) => word.startsWith('-')) && why?.includes('required');
+      return why === null || isOnlyNamed ? [] : [`${line.trim()}: ${why}`];
+    });
+  return [
+    ...refusedIn(text.match(codeBlock)?.join('\n') ?? '', false),
+    ...refusedIn(text.match(codeInSentence)?.join('\n') ?? '', true),
+  ];
 }
 
-type Program = ReturnType<typeof createProgram>;
-
-/** Why `line` is not a command of `program`; null if it is one. */
-function whyUnknown(program: Program, line: string): string | null {
-  const words = line.replace(/"[^"]*"|'[^']*'/g, 'TEXT').split(/\s+/);
-  let command: Program = program;
-  while (command.commands.length > 0) {
-    // Without a subcommand, groups list what they manage.
-    const name = words[0] === undefined || words[0].startsWith('-') ? 'list' : words.shift();
-    const next = command.commands.find((each) => each.name() === name);
-    if (next === undefined) return `unknown command ${name}`;
-    command = next;
-  }
-  const known = new Set(command.options.flatMap(({ long, short }) => [long, short]));
-  const unknown = words.find((word) => /^--?[a-z]/.test(word) && !known.has(word));
-  return unknown === undefined ? null : `unknown option ${unknown}`;
-}
-
-test.each(['README.md', ...pages.map((name) => `${guide}/${name}`)])('the commands in %s exist', (path) => {
-  const program = createProgram(ownTerminal());
-  const problems = commandsIn(readFileSync(join(root, path), 'utf8')).flatMap((line) => {
-    const why = whyUnknown(program, line);
-    return why === null ? [] : [`mortar ${line}: ${why}`];
+function whyRefused(args: readonly string[]): string | null {
+  const program = createProgram({ ...ownTerminal(), write() {}, complain() {} }).hook('preAction', () => {
+    throw accepted;
   });
-  expect(problems).toEqual([]);
+  try {
+    const words = arrangeWords(program, args);
+    refuseUnknownCommand(program, words);
+    program.parse(words, { from: 'user' });
+    return 'it has no action';
+  } catch (error) {
+    // Help and version end with the exit code 0.
+    const { exitCode, message } = error as Error & { exitCode?: number };
+    return error === accepted || exitCode === 0 ? null : message;
+  }
+}
+
+test.each(pages)('the commands in %s parse', (path) => {
+  expect(refusedCommands(readFileSync(join(root, path), 'utf8'))).toEqual([]);
+});
+
+test.each([
+  ['Run `mortar helth`.', 'unknown command'],
+  ['    mortar plan aprove ID', 'unknown command'],
+  ['    $ mortar status \\\n      --jsn', 'unknown option'],
+  ['```sh\nmortar grow # films\n```', 'missing required argument'],
+  ["    ssh old 'mortar thaw now' | cat", 'too many arguments'],
+  ['    mortar status && mortar volumes -o xml', 'is invalid'],
+])('the mistake in %j is found', (text, reason) => {
+  expect(refusedCommands(text)).toEqual([expect.stringContaining(reason)]);
 });

@@ -3,7 +3,7 @@ import { posix } from 'node:path';
 import type { SourceTree } from './source-tree.ts';
 
 /** Returns the broken links of all Markdown files, one line each. URLs are not checked. */
-export function findBrokenLinks({ texts }: SourceTree): string[] {
+export function findBrokenLinks({ texts }: Pick<SourceTree, 'texts'>): string[] {
   const folders = new Set(
     [...texts.keys()].flatMap((path) => path.split('/').map((_, at, all) => all.slice(0, at).join('/'))),
   );
@@ -23,7 +23,7 @@ export function findBrokenLinks({ texts }: SourceTree): string[] {
 }
 
 /** Returns the anchors that GitHub generates from the headings of a Markdown text. */
-function headingsOf(text: string): Set<string> {
+export function headingsOf(text: string): Set<string> {
   const headings = text.match(/^#+ .*$/gm) ?? [];
   return new Set(
     headings.map((line) =>
