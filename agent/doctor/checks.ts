@@ -4,6 +4,7 @@ import { ailing, type Diagnosis, fine } from '../../shared/lib/diagnosis.ts';
 import { shellWord } from '../../shared/lib/shell-word.ts';
 import { findingCatalogue } from '../../shared/model/findings/finding.ts';
 import { writeRemedy } from '../../shared/model/findings/remedy.ts';
+import { whyIpv6Missing } from '../../shared/model/report/missing-ipv6.ts';
 import type { SectionName } from '../../shared/model/report/report.ts';
 import { type FailedSection, hasFailed, seen } from '../../shared/model/report/section.ts';
 import { judgeUnit, runs } from '../../shared/runtime/unit-state.ts';
@@ -16,6 +17,7 @@ export const checks: Readonly<Record<string, (facts: Facts) => Diagnosis | null>
   slots: checkSlots,
   glusterd: checkGlusterd,
   firewall: checkFirewall,
+  fstab: checkFstab,
   coordinator: checkCoordinator,
   clock: checkClock,
   membership: checkMembership,
@@ -55,7 +57,7 @@ function checkSlots({ config, sections }: Facts): Diagnosis {
   return ailing('warning', problems.join('; '), `Mount it, or correct the slot ${where}.`);
 }
 
-function checkGlusterd({ units, sections: { gluster: section } }: Facts): Diagnosis {
+function checkGlusterd({ config, units, sections }: Facts): Diagnosis {
   const unit = units.glusterd;
   if ('problem' in unit) return ailing('unknown', unit.problem, null);
   if (!unit.value.isInstalled) return fine('not installed: this host can mount volumes, but not hold bricks');
@@ -65,7 +67,14 @@ function checkGlusterd({ units, sections: { gluster: section } }: Facts): Diagno
       `glusterd is ${unit.value.active}`,
       writeRemedy({ ...findingCatalogue['glusterd-down'], on: 'this host' }).remedy,
     );
-  const gluster = seen(section);
+  const noIpv6 = whyIpv6Missing(config.name, sections);
+  if (noIpv6 !== null)
+    return ailing(
+      'wrong',
+      noIpv6,
+      writeRemedy({ ...findingCatalogue['glusterd-without-ipv6'], on: 'this host' }).remedy,
+    );
+  const gluster = seen(sections.gluster);
   // Before this server joins, no privileged process runs that could query glusterd.
   if (gluster === null) return fine('runs');
   const away = gluster.peers.filter(({ isConnected }) => !isConnected).map(({ hostNames }) => hostNames[0]);
@@ -86,14 +95,31 @@ function checkFirewall({ ownPorts, sections }: Facts): Diagnosis {
     const ports = dropped.map(({ port }) => port).join(', ');
     return ailing('wrong', `traffic of this server to its own address is dropped (port ${ports})`, remedy);
   }
-  const [block] = seen(sections.firewall)?.blocks ?? [];
+  const { blocks = [], gatewayBlocks = [] } = seen(sections.firewall) ?? {};
+  const all = [
+    ...blocks.map((each) => ({ ...each, service: 'Gluster' })),
+    ...gatewayBlocks.map((each) => ({ ...each, service: each.service.toUpperCase() })),
+  ];
+  const block = all.find(({ isCertain }) => isCertain) ?? all[0];
   if (block === undefined) return fine('no rule blocks traffic of Gluster');
-  const { table, chain, rule, ports, isCertain } = block;
+  const { table, chain, rule, ports, isCertain, service } = block;
+  const where = ports.length === 0 ? '' : ` (port ${ports.join(', ')})`;
   const does = isCertain ? 'drops' : 'may drop';
   return ailing(
     isCertain ? 'wrong' : 'warning',
-    `"${rule}" in ${table} ${chain} ${does} traffic of Gluster (port ${ports.join(', ')})`,
+    `"${rule}" in ${table} ${chain} ${does} traffic of ${service}${where}`,
     `Change that rule: nft list chain ${[...table.split(' '), chain].map(shellWord).join(' ')}`,
+  );
+}
+
+function checkFstab({ sections }: Facts): Diagnosis | null {
+  const places = seen(sections.unmounted)?.map(({ mountPoint }) => mountPoint);
+  if (places === undefined) return null;
+  if (places.length === 0) return fine('no mount of a volume is missing');
+  return ailing(
+    'warning',
+    `in /etc/fstab, but not mounted: ${places.join(', ')}`,
+    `Move local files out of these directories, then: ${places.map((place) => `mount --mkdir ${shellWord(place)}`).join('; ')}`,
   );
 }
 

@@ -4,6 +4,7 @@
 import { compareText } from '../../../shared/lib/compare-text.ts';
 import { counted } from '../../../shared/lib/counted.ts';
 import { misspeltFor } from '../../../shared/lib/did-you-mean.ts';
+import { isIpv4Address } from '../../../shared/lib/ip-address.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
 import { type BundleMount, mostVolfileServers } from '../../../shared/model/configuration/bundle.ts';
 import { mountPointForS3 } from '../../../shared/model/configuration/s3-content.ts';
@@ -13,6 +14,7 @@ import {
   namesOf,
 } from '../../../shared/model/declared/declared-cluster.ts';
 import { isServerName, type ServerName } from '../../../shared/model/names.ts';
+import { usesIpv6 } from '../../../shared/model/volume/ipv6.ts';
 import { hasQuota, subvolumesOf, type Volume } from '../../../shared/model/volume/volume.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import { bricksOf } from '../cluster/cluster.ts';
@@ -33,6 +35,7 @@ export interface MountableVolume {
   readonly allow?: string | undefined;
   /** Set until the first share has turned quotas on. */
   readonly lacksQuota?: boolean;
+  readonly isIpv6?: boolean;
 }
 
 export interface MountableVolumes {
@@ -61,7 +64,7 @@ const toMountable = memoize((entries: readonly Entry[], areKnown: boolean) => ({
   areKnown,
 }));
 
-/** The list of servers of a mount is separated by colons, so it cannot contain IPv6 addresses. The names of their servers replace them. */
+/** Clients of GlusterFS 10 and 11 have no common notation for IPv6 addresses. The names of their servers replace them. */
 function replacedHosts(volume: ClusterVolume): ServerName[] {
   return bricksOf(volume).flatMap(({ brick, server }) =>
     isServerName(brick.host) ? [] : (server?.name ?? []),
@@ -75,10 +78,9 @@ const entryOf = memoize((volume: Volume, count: number, ...replaced: readonly Se
     return [name, { servers: [], waits: `there are ${counted(count, 'volume')} called ${name}` }];
   const hosts = subvolumesOf(volume).flatMap((bricks) => bricks.map(({ host }) => host));
   const servers = [...new Set([...hosts.filter(isServerName), ...replaced])].sort(compareText);
-  const allow = volume.options['auth.allow'];
-  if (volume.status === 'started')
-    return [name, { servers, waits: null, allow, lacksQuota: !hasQuota(volume) }];
-  return [name, { servers, waits: `the volume ${name} is not started`, allow }];
+  const known = { servers, allow: volume.options['auth.allow'], isIpv6: usesIpv6(volume) };
+  if (volume.status === 'started') return [name, { ...known, waits: null, lacksQuota: !hasQuota(volume) }];
+  return [name, { ...known, waits: `the volume ${name} is not started` }];
 });
 
 /** The mounts of `machine`, sorted by mount point; undefined if none is declared for it. */
@@ -93,14 +95,20 @@ export function compileMounts(
   return declared
     .map(({ volume, at, options }): BundleMount => {
       const lookUp = at === mountPointForS3(volume) ? volumeForGateway : volumeNamed;
-      const { servers, waits } = lookUp(volume, volumes);
+      const { servers, waits, isIpv6 } = lookUp(volume, volumes);
       // The machine itself comes first: it is reachable as long as its own mounts are in use.
       const inOrder = [...servers].sort(
         (a, b) => Number(own.has(b)) - Number(own.has(a)) || compareText(a, b),
       );
-      return { volume, at, servers: inOrder.slice(0, mostVolfileServers), options, waits };
+      const mount = { volume, at, servers: inOrder.slice(0, mostVolfileServers), options, waits };
+      return isIpv6 && !isDeclaredAsIpv4(inOrder[0], cluster) ? { ...mount, isIpv6 } : mount;
     })
     .sort((a, b) => compareText(a.at, b.at));
+}
+
+/** The name of a server can belong to a management network on IPv4, where glusterd listens too. */
+function isDeclaredAsIpv4(name: ServerName | undefined, { servers }: DeclaredCluster): boolean {
+  return servers.some((server) => server.name === name && isIpv4Address(server.address));
 }
 
 const setOf = memoize((names: readonly string[]) => new Set(names));

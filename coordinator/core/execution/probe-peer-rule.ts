@@ -3,11 +3,12 @@
 
 import type { StepOf } from '../../../shared/model/plan/step.ts';
 import type { Gluster, Peer } from '../../../shared/model/report/gluster.ts';
-import { type ClusterServer, serverNamed } from '../cluster/cluster.ts';
+import { type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
 import { describeUnread, unreadOn } from '../cluster/unread.ts';
 import { closedPoolGates } from '../gates/pool-gates.ts';
 import { describePeerState } from '../pool/disconnected.ts';
 import { findClones } from '../pool/find-clones.ts';
+import { whyNoIpv6Probe } from '../pool/ipv6.ts';
 import { whyTooNewToJoin } from '../pool/mixed-versions.ts';
 import { knowsAs } from '../pool/peer-names.ts';
 import {
@@ -32,8 +33,9 @@ export const probePeerRule: StepRule<'probe-peer'> = {
     return lookBetween(step, told, other);
   },
 
-  witnesses: (step, cluster) =>
-    [serverNamed(cluster, step.server), serverNamed(cluster, step.name)].flatMap((server) => server ?? []),
+  witnesses: bothServers,
+
+  awaitsOperator: (step, cluster) => whyNoIpv6Probe(bothServers(step, cluster), step.name),
 
   whyNotYet(step, cluster) {
     const names = [step.server, step.name];
@@ -51,6 +53,12 @@ export const probePeerRule: StepRule<'probe-peer'> = {
     return closedPoolGates(question, ['names-agree', 'ports-reachable'])[0] ?? null;
   },
 };
+
+function bothServers(step: ProbePeer, cluster: Cluster): ClusterServer[] {
+  return [serverNamed(cluster, step.server), serverNamed(cluster, step.name)].flatMap(
+    (server) => server ?? [],
+  );
+}
 
 type GlusterServer = ClusterServer & { readonly gluster: Gluster };
 

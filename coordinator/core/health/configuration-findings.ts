@@ -34,6 +34,7 @@ import { mountableVolumes } from '../configuration/compile-mounts.ts';
 import { unservedVolumes } from '../configuration/compile-s3.ts';
 import { undeclaredAddresses } from '../configuration/undeclared-addresses.ts';
 import { findShutOutMounts, findUnspecifiedClients } from './access-findings.ts';
+import { floatingAddressFindings } from './gateway-findings.ts';
 import { makeFinding } from './make-finding.ts';
 
 /** A bundle is applied within seconds, and sent again after 2, 4, 8 and 16 s. */
@@ -60,6 +61,7 @@ export function configurationFindings(state: State, cluster: Cluster): Finding[]
     : new Map();
   return [
     ...strange,
+    ...floatingAddressFindings(declared.nfs, state.shares, cluster),
     ...findUnspecifiedClients(state.shares),
     ...configured(state.behindSince.keys()).flatMap((server) => findBehind(state, server, cluster.now)),
     ...reported.flatMap((host) => {

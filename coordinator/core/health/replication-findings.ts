@@ -2,6 +2,8 @@
 import { formatDuration } from '../../../shared/lib/duration.ts';
 import type { Finding, FindingCode } from '../../../shared/model/findings/finding.ts';
 import { parseTarget } from '../../../shared/model/report/replication.ts';
+import type { Volume } from '../../../shared/model/volume/volume.ts';
+import { mountOptions } from '../clients/mount-options.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import {
   type ReplicaState,
@@ -26,18 +28,19 @@ export function replicaSubject(volume: string, target: string): string {
 
 export function replicationFindings({ volumes, now }: Cluster): Finding[] {
   return volumes.flatMap((volume) => {
-    const { name, status } = volume.volume;
-    if (status !== 'started') return [];
-    return replicasOf(volume).flatMap((replica) => findingsAbout(name, replica, now));
+    if (volume.volume.status !== 'started') return [];
+    return replicasOf(volume).flatMap((replica) => findingsAbout(volume.volume, replica, now));
   });
 }
 
-function findingsAbout(volume: string, replica: VolumeReplica, now: number): Finding[] {
+function findingsAbout(primary: Volume, replica: VolumeReplica, now: number): Finding[] {
+  const volume = primary.name;
   const { target, state, servers, behindSince, check } = replica;
   const what = `the geo-replication of ${volume} to ${target}`;
   const other = parseTarget(target);
   const source = other === null ? undefined : `${other.host}:/${other.volume}`;
-  const details = { VOLUME: volume, TARGET: target, SERVER: servers[0], SOURCE: source };
+  const OPTIONS = mountOptions([], primary, source ?? '');
+  const details = { VOLUME: volume, TARGET: target, SERVER: servers[0], SOURCE: source, OPTIONS };
   const findings: Finding[] = [];
   const add = (code: FindingCode, sentence: string, as?: string) =>
     findings.push(makeFinding(code, replicaSubject(volume, target), sentence, { ...details, as }));

@@ -27,7 +27,12 @@ export type FindSuspects = (
 const mostPeers = 8;
 
 const ofMesh: readonly FindingCode[] = ['server-dead', 'network-split'];
-const ofGlusterd: readonly FindingCode[] = ['peer-identity-changed', 'peer-outside', 'glusterd-down'];
+const ofGlusterd: readonly FindingCode[] = [
+  'peer-identity-changed',
+  'peer-outside',
+  'glusterd-down',
+  'glusterd-without-ipv6',
+];
 /** Must list every code of `troublesOfPeer`, and the next one those of `troublesOfNetwork`. */
 const ofPeer: readonly FindingCode[] = [...ofMesh, 'server-silent', ...ofGlusterd];
 const ofNetwork: readonly FindingCode[] = ['path-blocked', 'name-disagrees'];

@@ -20,6 +20,7 @@ import {
   volumeByName,
   volumesNamed,
 } from '../cluster/cluster.ts';
+import { needsHostName } from '../pool/ipv6.ts';
 import { concludeMesh } from '../pool/mesh/conclude-mesh.ts';
 import type { MeshConclusion } from '../pool/mesh/mesh-conclusion.ts';
 import { bricksWithoutDaemon, volumesWithoutDaemon } from '../redundancy/heal-daemons.ts';
@@ -61,6 +62,9 @@ export const suspectsOf: Partial<Record<FindingCode, FindSuspects>> = {
         ...(isRejected ? named('peer-disconnected', server) : []),
         ...(found.member.isMissing ? named('volume-diverged', found.volume.volume.name) : []),
         ...named('no-free-port', server),
+        ...(needsHostName(found.member.brick.host, found.member.server)
+          ? named('bricks-need-names', found.volume.volume.name)
+          : []),
         ...named('bricks-half-added', found.volume.volume.name),
       ],
       ...missingForQuorum(found, cluster).map((name) => named('peer-disconnected', name)),
@@ -165,6 +169,15 @@ export const suspectsOf: Partial<Record<FindingCode, FindSuspects>> = {
     );
     return lists.every((list) => list.length > 0) ? lists : [];
   },
+
+  'nfs-address-duplicate': (_, { servers }) => [
+    servers.flatMap(({ name }) => named('gateway-blocked', `${name}/vrrp`)),
+  ],
+  'nfs-address-missing': (_, { servers }) => [
+    servers
+      .filter(({ state }) => seen(state.report.sections.configuration)?.parts.nfs?.state === 'refused')
+      .flatMap(({ name }) => named('configuration-refused', name)),
+  ],
 
   'mount-not-answering': bricksBehindMount,
   'mount-missing': bricksBehindMount,

@@ -8,6 +8,8 @@ import { aboutBricks } from './catalogue/bricks.ts';
 import { aboutConfiguration } from './catalogue/configuration.ts';
 import { aboutCoordinator } from './catalogue/coordinator.ts';
 import { aboutDisks } from './catalogue/disks.ts';
+import { aboutGateways } from './catalogue/gateways.ts';
+import { aboutIpv6 } from './catalogue/ipv6.ts';
 import { aboutMounts } from './catalogue/mounts.ts';
 import { aboutNetwork } from './catalogue/network.ts';
 import { aboutReplication } from './catalogue/replication.ts';
@@ -18,12 +20,14 @@ import { severities } from './severity.ts';
 export const findingCatalogue = {
   ...aboutServers,
   ...aboutNetwork,
+  ...aboutIpv6,
   ...aboutBricks,
   ...aboutDisks,
   ...aboutVolumes,
   ...aboutReplication,
   ...aboutConfiguration,
   ...aboutMounts,
+  ...aboutGateways,
   ...aboutCoordinator,
 };
 

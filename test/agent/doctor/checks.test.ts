@@ -273,7 +273,14 @@ test('before a server has joined only that is said, and what does not matter yet
     },
     checks,
   );
-  expect(examined.map(({ check }) => check)).toEqual(['name', 'slots', 'glusterd', 'firewall', 'membership']);
+  expect(examined.map(({ check }) => check)).toEqual([
+    'name',
+    'slots',
+    'glusterd',
+    'firewall',
+    'fstab',
+    'membership',
+  ]);
   expect(examined.filter(({ condition }) => condition !== 'ok')).toMatchObject([
     {
       check: 'membership',

@@ -78,12 +78,12 @@ test.each<[string, (server: FakeServer) => void, string[]]>([
   [
     'the mounts cannot be read',
     (server) => server.fail('/proc/1/mountinfo', 'EACCES'),
-    ['bricks', 'configuration', 'filesystems', 'mounts', 'slots'],
+    ['bricks', 'configuration', 'filesystems', 'mounts', 'slots', 'unmounted'],
   ],
   [
     'a volume is mounted',
     (server) => server.mount({ mountPoint: '/mnt/films', type: 'fuse.glusterfs' }),
-    ['configuration', 'mounts'],
+    ['configuration', 'mounts', 'unmounted'],
   ],
   [
     'a disk is plugged in',

@@ -52,6 +52,17 @@ export const aboutMounts = {
       'Fix the problem named in the finding. Mortar tries again automatically. To see the declared mounts: mortar config SERVER.',
     actions: ['show-configuration'],
   },
+  'fstab-unmounted': {
+    severity: 'warning',
+    // After a boot, the agent can report before systemd has mounted the volume.
+    graceMs: 60_000,
+    cause:
+      'systemd tries the mount once at boot, often before enough bricks are up. Programs then write to the local disk.',
+    remedy:
+      'To let Mortar retry after each boot, replace the line with [[mounts]] in cluster.toml. If the mount is not needed, add noauto. To mount it now, first move local files out of the directory, and restart its programs afterwards.',
+    on: 'SERVER',
+    command: 'mkdir -p MOUNT && mount MOUNT && mountpoint MOUNT',
+  },
   'mount-hides-files': {
     severity: 'warning',
     cause: 'A program wrote to the mount point while the volume was not mounted.',

@@ -53,7 +53,7 @@ export const aboutReplication = {
       'The other cluster lost power before the copies were on its disks, GlusterFS gave up copying them, or they were changed there. With sync-method rsync, some versions of rsync leave copies empty.',
     remedy: `Copy all files again that differ in size or time, not only those named in the finding. If copies are empty because of rsync, first stop the session, and run: ${commands} config sync-method tarssh. The next command needs rsync.`,
     on: 'SERVER',
-    command: `cd "$(mktemp -d)" && mkdir here there && mount -t glusterfs localhost:/VOLUME here && mount -t glusterfs SOURCE there && ${noteDiffering}; umount here there && ${restart}`,
+    command: `cd "$(mktemp -d)" && mkdir here there && mount -t glusterfs localhost:/VOLUME here && mount -t glusterfs -o OPTIONS SOURCE there && ${noteDiffering}; umount here there && ${restart}`,
   },
   'replica-unchecked': {
     severity: 'info',

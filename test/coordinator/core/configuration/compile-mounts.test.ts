@@ -55,6 +55,7 @@ describe('a machine mounts', () => {
       const value = seenValue(report.sections.gluster);
       const volumes = value.volumes.map((volume) => ({
         ...volume,
+        options: { 'transport.address-family': 'inet6' },
         bricks: volume.bricks.map((brick, at) => ({ ...brick, host: `fd00::${at + 1}` as HostName })),
       }));
       const gluster = { kind: 'seen' as const, seenAt: morning, value: { ...value, volumes } };
@@ -63,6 +64,9 @@ describe('a machine mounts', () => {
     expect(mountsOf('web', films, cluster)).toMatchObject([
       { servers: ['gluster1', 'gluster2', 'gluster3'], waits: null },
     ]);
+    const { servers } = declare({ gluster1: 'fd00::1', gluster2: 'fd00::2', gluster3: 'fd00::3' });
+    expect(mountsOf('web', { ...films, servers }, cluster)).toMatchObject([{ isIpv6: true }]);
+    expect(mountsOf('web', films, cluster)?.[0], 'with names on IPv4').not.toHaveProperty('isIpv6');
   });
 
   test('from all servers that have bricks, itself first', () => {

@@ -25,7 +25,9 @@ import { diskSupplyCases } from './disk-supply-cases.ts';
 import { expansionCases } from './expansion-cases.ts';
 import { clusterWith, findingCases, found, named, off, seen, withChange } from './finding-cases.ts';
 import { firewallCases } from './firewall-cases.ts';
+import { gatewayCases } from './gateway-cases.ts';
 import { glusterCases } from './gluster-cases.ts';
+import { ipv6Cases } from './ipv6-cases.ts';
 import { limitCases } from './limit-cases.ts';
 import { meshCases, noTrouble } from './mesh-cases.ts';
 import { messageCases } from './message-cases.ts';
@@ -59,6 +61,8 @@ const allCases = [
   ...declaredCases,
   ...tamperCases,
   ...mountCases,
+  ...gatewayCases,
+  ...ipv6Cases,
   ...limitCases,
   ...policyCases,
   ...diskCases,

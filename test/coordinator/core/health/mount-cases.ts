@@ -53,6 +53,17 @@ export const mountCases: [string, () => [string, string, string][], [string, str
     ],
   ],
   [
+    'a line of fstab that is not mounted',
+    () => found(withChange('gluster2', () => ({ unmounted: seen([{ ...sampleMount(), hasFiles: true }]) }))),
+    [
+      [
+        'fstab-unmounted',
+        subject,
+        `films on ${subject} is in /etc/fstab, but not mounted, and the directory has local files`,
+      ],
+    ],
+  ],
+  [
     'a mount over local files',
     () => found(mounted({ isOwn: true, hidesFiles: true })),
     [
