@@ -16,7 +16,7 @@ import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import { whyUnsupported } from '../gates/unsupported-volume.ts';
 
 /** Options that Gluster itself sets when it creates a volume. */
-const ownOptions = new Set([
+const ownOptions: ReadonlySet<string> = new Set([
   'nfs.disable',
   'transport.address-family',
   'storage.fips-mode-rchecksum',

@@ -102,6 +102,13 @@ const breaks: [rule: string, change: Record<string, string | null>, found: strin
     'agent/left.ts',
   ],
   ['no file is dead', { 'test/support/left.ts': '// Left.\n' }, 'test/support/left.ts'],
+  ['no mutable state', { [core]: 'let last = 0;' }, 'let last'],
+  ['no mutable state', { [core]: 'const known = new Map();' }, 'const known = new Map'],
+  ['no mutable state', { [core]: 'const all = [];\nconst add = () => all.push(1);' }, 'all.push('],
+  ['no mutable state', { [core]: 'const own = {};\nconst add = () => (own.sum ??= 1);' }, 'own.sum ??='],
+  ['only with memoize', { [core]: 'const add = keepLast(() => 1);' }, 'keepLast'],
+  ['only with memoize', { [core]: 'const create = () => new WeakMap();' }, 'WeakMap'],
+  ['only with memoize', { [core]: 'const add = (() => () => 1)();' }, 'const add'],
   ['has a test', { 'test/coordinator/main.test.ts': null }, 'coordinator/main.ts'],
   ['has a test', { 'test/support/start.ts': '// Starts nothing.\n' }, alive],
 ];

@@ -1,7 +1,9 @@
 // The house rules besides the import law: format, names, locations, purity, and no unused or untested code. Each rule returns the
 // violations in the tree, one line each.
+
 import { findBrokenLinks } from './broken-links.ts';
 import { findForbiddenImports } from './import-law.ts';
+import { findModuleState, findOtherCaches } from './module-state.ts';
 import { findUnplainWording } from './plain-wording.ts';
 import { isPackage, reach, type Source, type SourceTree } from './source-tree.ts';
 
@@ -39,6 +41,8 @@ export const rules: Rule[] = [
     name: 'the core is pure: no clock, no chance, no await, no output',
     find: (tree) => findUses(tree, ['coordinator/core'], ['await', ...impure]),
   },
+  { name: 'the modules of the core have no mutable state', find: findModuleState },
+  { name: 'the core caches only with memoize', find: findOtherCaches },
   {
     name: 'model, protocol and lib are pure too',
     find: (tree) => findUses(tree, ['shared/model', 'shared/protocol', 'shared/lib'], impure),
