@@ -21,7 +21,10 @@ import type { LiveState } from './live-state.ts';
 const restFactor = 4;
 const leastRestMs = 5;
 
-/** The longest time without an activation. It limits how late time-dependent changes, such as a server going offline, are noticed. */
+/**
+ * The longest pause, also after a slow activation: only activations notify the watchdog of systemd. It also limits how late time-dependent
+ * changes, such as a server going offline, are noticed.
+ */
 const longestRestMs = 5_000;
 
 export interface Activation {
@@ -63,7 +66,6 @@ export function createActivation(edges: {
   let timer: Timer | null = null;
   let dueAt = Number.POSITIVE_INFINITY;
   let earliestAt = 0;
-  let restMs = leastRestMs;
   let latest: Reconciliation | null = null;
   /** The newest decisions whose journal entries are saved. */
   let recorded: readonly Decision[] = [];
@@ -76,8 +78,7 @@ export function createActivation(edges: {
     timer?.cancel();
     dueAt = due;
     // Limited in case the clock was set back, because all times calculated before are then far ahead.
-    const mostMs = Math.max(longestRestMs, restMs);
-    timer = clock.after(Math.min(mostMs, Math.max(0, due - clock.now())), run);
+    timer = clock.after(Math.min(longestRestMs, Math.max(0, due - clock.now())), run);
   }
 
   function run(): void {
@@ -137,7 +138,7 @@ export function createActivation(edges: {
 
     const tookMs = clock.elapsed() - beganAt;
     edges.onActivated(tookMs);
-    restMs = Math.max(leastRestMs, tookMs * restFactor);
+    const restMs = Math.min(longestRestMs, Math.max(leastRestMs, tookMs * restFactor));
     earliestAt = clock.now() + restMs;
     const hasChanged = isSaved && (plans.length > 0 || orders.length > 0);
     scheduleAt(

@@ -1,4 +1,6 @@
 // When the loop turns, and that it saves before it acts. What it concludes is shown by the tests of the core, of the API and of the simulation.
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { createActivation } from '../../../coordinator/loop/activate.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
@@ -42,6 +44,29 @@ test.each([
   await clock.advance(1_000);
   expect(times).toEqual([beganAt, beganAt + waitMs]);
   activation.stop();
+});
+
+test('activations of 15 s each stay within the watchdog of the unit', async () => {
+  const unit = readFileSync(
+    join(import.meta.dirname, '../../../packaging/systemd/mortar-coordinator.service'),
+    'utf8',
+  );
+  const limitMs = 1_000 * Number(/^WatchdogSec=(\d+)$/m.exec(unit)?.[1]);
+  const clock = createManualClock();
+  let busyMs = 0;
+  const elapsed = () => clock.elapsed() + busyMs;
+  const ends: number[] = [];
+  const work = () => {
+    busyMs += 15_000;
+  };
+  const activation = loopWith({ ...clock, elapsed }, work, { onActivated: () => ends.push(elapsed()) });
+  activation.activate();
+  await clock.advance(2 * limitMs);
+  activation.stop();
+  const gaps = ends.slice(1).map((end, at) => end - ends[at]!);
+  expect(gaps.length).toBeGreaterThan(1);
+  // systemd is told only every third of its limit.
+  expect(Math.max(...gaps) + limitMs / 3).toBeLessThan(limitMs);
 });
 
 test.each([
