@@ -1,6 +1,6 @@
 // The coordinator's whole decision logic as one pure function: it builds the view, advances running plans, starts pending work of the
 // declaration, decides for each volume, and lists the findings. It never acts; the loop saves the result and then sends the orders. Applied
-// to its own result it changes nothing, so a quiet cluster stays quiet.
+// to its own result it changes nothing once all volumes have had their turn, so a quiet cluster stays quiet.
 
 import { sortedByText } from '../../shared/lib/compare-text.ts';
 import type { VolumeName } from '../../shared/model/names.ts';
@@ -35,7 +35,10 @@ import { viewCluster } from './view/view-cluster.ts';
 
 /** The part of an activation that changes the pool. */
 interface Decided
-  extends Pick<Reconciliation, 'plans' | 'orders' | 'crossedSince' | 'emergencySince' | 'standingDecisions'> {
+  extends Pick<
+    Reconciliation,
+    'plans' | 'orders' | 'crossedSince' | 'emergencySince' | 'volumeTurns' | 'declaredTurns'
+  > {
   /** `state` with these plans and orders. */
   readonly current: State;
   /** One for each volume. */
@@ -74,9 +77,9 @@ export function reconcile(state: State, now: number): Reconciliation {
 
 /**
  * Only the decisions, plans and orders of `reconcile`, for simulations: findings and configurations take most of its time. `cluster` is the view
- * of `state`.
+ * of `state`, and `mostTurns` the number of volumes that may be planned.
  */
-export function decide(state: State, cluster: Cluster): Decided {
+export function decide(state: State, cluster: Cluster, mostTurns?: number): Decided {
   const { now } = cluster;
   const { plans } = state;
   const known = new Map(state.orders);
@@ -117,9 +120,9 @@ export function decide(state: State, cluster: Cluster): Decided {
     advance();
   }
   const runningBefore = runningPlans(current).length;
-  const { conclusions, standingDecisions, plans: decided } = decideVolumes(current, cluster);
-  current = { ...current, plans: decided };
-  wakes.push(...conclusions.map((conclusion) => conclusion.wakeAt));
+  const { conclusions, ...decided } = decideVolumes(current, cluster, mostTurns);
+  current = { ...current, plans: decided.plans };
+  wakes.push(decided.wakeAt, ...conclusions.map((conclusion) => conclusion.wakeAt));
   if (runningPlans(current).length > runningBefore) advance();
 
   const changed =
@@ -129,7 +132,8 @@ export function decide(state: State, cluster: Cluster): Decided {
   return {
     current,
     conclusions,
-    standingDecisions,
+    volumeTurns: decided.turns,
+    declaredTurns: declared.turns,
     waiting: declared.waiting,
     message,
     wakes,

@@ -17,6 +17,8 @@ export interface GrowthConclusion extends Crossings {
   readonly isAuto: boolean;
   /** Why the volume's open proposal no longer holds; null if it does, if there is none, or if it was not checked. */
   readonly changed: string | null;
+  /** Why its open proposal cannot be approved now, if the decision is to wait or that expansions are off. */
+  readonly whyProposalWaits?: string | undefined;
   /** The limits that prevent a growth; one sentence each. */
   readonly limits: readonly string[];
   /** Whether a rebalance that an operator requests would free space, although the decision plans none. */
@@ -32,13 +34,4 @@ export interface GrowthConclusion extends Crossings {
   };
   /** When the decision may change without a new report; null if it cannot. */
   readonly wakeAt: number | null;
-}
-
-/** A conclusion that later activations repeat (decisions/standing-decision.ts). */
-export interface StandingDecision {
-  /** Its `wakeAt` is when the volume is decided again. */
-  readonly conclusion: GrowthConclusion & { readonly wakeAt: number };
-  readonly decidedAt: number;
-  /** The crossed thresholds, and what operators have requested. A change of these values ends it at once. */
-  readonly inputs: readonly unknown[];
 }

@@ -1,11 +1,12 @@
 // The input of the core (everything the coordinator knows, as plain values) and the result of one activation. All times are ms since 1970
 // on the coordinator's clock, so a wrong clock on a server cannot make old data look recent.
+
 import type { Bundle } from '../../../shared/model/configuration/bundle.ts';
 import type { ServerConfiguration } from '../../../shared/model/configuration/server-configuration.ts';
 import type { Declaration } from '../../../shared/model/declared/declared-cluster.ts';
 import type { Finding } from '../../../shared/model/findings/finding.ts';
 import type { Notified } from '../../../shared/model/findings/notification.ts';
-import type { PlanId, ServerName, VolumeId, VolumeName } from '../../../shared/model/names.ts';
+import type { PlanId, ServerName, VolumeName } from '../../../shared/model/names.ts';
 import type { Order, Outcome } from '../../../shared/model/plan/order.ts';
 import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
 import type { ProvidedDisk } from '../../../shared/model/plan/provided-disk.ts';
@@ -19,11 +20,12 @@ import type { ShareChanges, ShareIntents } from '../../../shared/model/share/sha
 import type { History } from '../forecast/fold-history.ts';
 import type { MissingSince } from './brick-up.ts';
 import type { Chores } from './chore.ts';
-import type { StandingDecision } from './conclusion.ts';
+import type { GrowthConclusion } from './conclusion.ts';
 import type { DiskSupply } from './disk-supply.ts';
 import type { OwnCondition } from './own-condition.ts';
 import type { SeenView } from './seen-view.ts';
 import type { SubvolumeKey } from './subvolume-key.ts';
+import type { LastTurns } from './take-turns.ts';
 
 export interface ServerState {
   readonly name: ServerName;
@@ -66,8 +68,10 @@ export interface State {
   readonly crossedSince: ReadonlyMap<VolumeName, number>;
   /** The same for the emergency threshold. */
   readonly emergencySince: ReadonlyMap<VolumeName, number>;
-  /** The decisions of the last activation that the next ones may repeat. */
-  readonly standingDecisions?: ReadonlyMap<VolumeId, StandingDecision>;
+  /** The last conclusion about each volume that needs planning, by its id. */
+  readonly volumeTurns?: LastTurns<GrowthConclusion>;
+  /** The same for the pieces of the declaration: why each had to wait. */
+  readonly declaredTurns?: LastTurns<string | null>;
   /** The recent orders without a plan. */
   readonly chores?: Chores;
   /** Since when bricks are missing on online servers. */
@@ -101,7 +105,8 @@ export type CarriedOver = Pick<
   | 'behindSince'
   | 'crossedSince'
   | 'emergencySince'
-  | 'standingDecisions'
+  | 'volumeTurns'
+  | 'declaredTurns'
   | 'chores'
   | 'missingSince'
   | 'unfilledSince'

@@ -60,7 +60,7 @@ export function decideAlone(
   return answer && conclude(question, answer);
 }
 
-function conclude(question: VolumeQuestion, answer: Answer): GrowthConclusion {
+export function conclude(question: VolumeQuestion, answer: Answer): GrowthConclusion {
   const { state, volume, policy, crossings } = question;
   const [first] = question.headrooms;
   return {

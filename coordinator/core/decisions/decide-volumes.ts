@@ -1,22 +1,29 @@
 // Decides about the space of all volumes, and adopts the plans. A pool makes one change at a time and may have too few slots for all, so the
 // most urgent volume is decided first.
 
-import type { VolumeId } from '../../../shared/model/names.ts';
 import { volumeOf } from '../../../shared/model/plan/goal.ts';
 import type { Plan, PlanRecord } from '../../../shared/model/plan/plan.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import type { GrowthConclusion, StandingDecision } from '../cluster/conclusion.ts';
-import { openPlansFor, withRecords } from '../cluster/plan-index.ts';
+import type { GrowthConclusion } from '../cluster/conclusion.ts';
+import { openPlansFor, plansFor, withRecords } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';
+import {
+  type LastTurns,
+  type Task,
+  type Turns,
+  takeTurns,
+  turnsPerActivation,
+} from '../cluster/take-turns.ts';
 import { endPlan } from '../execution/cancel-plan.ts';
 import { leastFreePercent } from '../growth/level.ts';
 import { policyOf } from '../plans/policy-of.ts';
 import { proposePlan } from '../plans/propose-plan.ts';
-import { startPlan } from './approve-plan.ts';
-import { decideGrowth } from './decide-growth.ts';
+import { runningPlans } from '../plans/stored-plans.ts';
+import { startPlan, whyNotStarted } from './approve-plan.ts';
+import { conclude, decideEvaluated, decideGrowth } from './decide-growth.ts';
 import type { VolumeQuestion } from './question.ts';
-import { decideUnlessStanding, stillStanding } from './standing-decision.ts';
-import { askAbout } from './volume-questions.ts';
+import { describeCrossing } from './question.ts';
+import { answerAlone, askAbout } from './volume-questions.ts';
 import { withdrawProposals } from './withdraw-proposals.ts';
 
 interface DecidedVolumes {
@@ -24,34 +31,99 @@ interface DecidedVolumes {
   readonly plans: State['plans'];
   /** In the order of the cluster's volumes. */
   readonly conclusions: readonly GrowthConclusion[];
-  readonly standingDecisions: ReadonlyMap<VolumeId, StandingDecision>;
+  readonly turns: LastTurns<GrowthConclusion>;
+  /** Null unless a volume is due for a turn. */
+  readonly wakeAt: number | null;
 }
 
-/** Decides about each volume of `cluster`, which is the view of `state`. */
-export function decideVolumes(state: State, cluster: Cluster): DecidedVolumes {
-  const { now, volumes } = cluster;
-  const questions = volumes.map((volume) => askAbout(state, cluster, volume, now));
-  const earlier = stillStanding(state, now);
-  const standingDecisions = new Map<VolumeId, StandingDecision>();
-  const conclusions = new Array<GrowthConclusion>(volumes.length);
+interface VolumeTask extends Task {
+  readonly question: VolumeQuestion;
+  /** Null if the rest of the cluster decides. */
+  readonly alone: GrowthConclusion | null;
+}
+
+/** Decides about each volume of `cluster`, which is the view of `state`. At most `mostTurns` of them are planned. */
+export function decideVolumes(state: State, cluster: Cluster, mostTurns?: number): DecidedVolumes {
+  const common = [
+    state.intent,
+    state.declaration,
+    state.shares,
+    runningPlans(state).map(({ plan }) => plan.id),
+  ];
+  const tasks = cluster.volumes.map((volume) =>
+    taskOf(askAbout(state, cluster, volume, cluster.now), common),
+  );
+  const byUrgency = [...tasks.entries()].sort(([, a], [, b]) => rankOf(a.question) - rankOf(b.question));
+  const costly = byUrgency
+    .map(([, task]) => task)
+    .filter(({ alone }) => alone === null || uncheckedProposal(state, alone) !== undefined);
+  const turns = takeTurns(costly, state.volumeTurns, cluster.now, mostTurns);
+  const conclusions = new Array<GrowthConclusion>(tasks.length);
   let current = state;
-  let isAnySkipped = false;
-  for (const [at, asked] of [...questions.entries()].sort(([, a], [, b]) => rankOf(a) - rankOf(b))) {
-    const { id } = asked.volume.volume;
-    const question = current === state ? asked : { ...asked, state: current };
-    const { conclusion, standing } = decideUnlessStanding(question, cluster, earlier.get(id));
-    // The obstacle of a more urgent volume may have ended too.
-    if (isAnySkipped && startsPlan(conclusion))
-      return decideVolumes({ ...state, standingDecisions: new Map() }, cluster);
-    if (standing !== undefined) {
-      standingDecisions.set(id, standing);
-      isAnySkipped ||= standing === earlier.get(id);
-    }
+  for (const [at, task] of byUrgency) {
+    const question = current === state ? task.question : { ...task.question, state: current };
+    const conclusion = decideInTurn(task, question, cluster, turns) ?? repeatLast(task);
     conclusions[at] = conclusion;
     const records = adoptPlan(question, conclusion);
     if (records.length > 0) current = { ...current, plans: withRecords(current.plans, records) };
   }
-  return { plans: current.plans, conclusions, standingDecisions };
+  return { plans: current.plans, conclusions, ...turns.end() };
+}
+
+function taskOf(question: VolumeQuestion, common: Task['inputs']): VolumeTask {
+  const {
+    state,
+    volume: { volume },
+    policy,
+    crossings,
+  } = question;
+  const answer = answerAlone(question);
+  const ended = plansFor(state, volume).length - openPlansFor(state, volume).length;
+  return {
+    key: volume.id,
+    inputs: [common, policy, crossings, ended, answer === null],
+    emergencyRank: crossings.emergencySince === null ? undefined : Number(policy.mode !== 'auto'),
+    question,
+    alone: answer && conclude(question, answer),
+  };
+}
+
+/** Null if it is not the turn of the volume, or if more urgent ones must have theirs before its plan starts. */
+function decideInTurn(
+  task: VolumeTask,
+  question: VolumeQuestion,
+  cluster: Cluster,
+  turns: Turns<GrowthConclusion>,
+): GrowthConclusion | null {
+  if (!turns.has(task)) return null;
+  const decided = task.alone ?? decideEvaluated(question, cluster, false);
+  if (startsPlan(decided) && !turns.claimStart(task)) return null;
+  const proposal = uncheckedProposal(question.state, decided);
+  const whyProposalWaits = (proposal && whyNotStarted(question.state, cluster, proposal)) ?? undefined;
+  const conclusion = whyProposalWaits === undefined ? decided : { ...decided, whyProposalWaits };
+  turns.finish(task, conclusion, conclusion.wakeAt);
+  return conclusion;
+}
+
+/** The open proposal of a volume whose decision has not checked it. */
+function uncheckedProposal(
+  { plans }: State,
+  { decision: { kind, plan } }: GrowthConclusion,
+): PlanRecord | undefined {
+  const record = (kind === 'off' || kind === 'waiting') && plan !== null ? plans.get(plan) : undefined;
+  return record?.status === 'proposed' ? record : undefined;
+}
+
+/** The conclusion about a volume between its turns. It changes no plan, and names none that has ended or was not saved. */
+function repeatLast({ key, question, alone }: VolumeTask): GrowthConclusion {
+  const last = question.state.volumeTurns?.get(key)?.result;
+  if (alone !== null)
+    return last === undefined ? alone : { ...alone, whyProposalWaits: last.whyProposalWaits };
+  const sentence = `${describeCrossing(question)}; it is planned after other volumes`;
+  const queued = conclude(question, { kind: 'waiting', sentence });
+  if (last?.decision.plan !== queued.decision.plan) return queued;
+  const { decision, limits, isRebalanceUseful, whyProposalWaits, wakeAt } = last;
+  return { ...queued, decision, limits, isRebalanceUseful, whyProposalWaits, wakeAt };
 }
 
 /**
@@ -64,6 +136,8 @@ export function yieldsToEmergency(state: State, cluster: Cluster, { goal }: Plan
   return cluster.volumes
     .filter(({ volume: { name } }) => name !== subject && state.emergencySince.has(name))
     .filter(({ volume: { name } }) => policyOf(state, name).mode === 'auto')
+    .sort((a, b) => (a.fullest?.freePercent ?? 100) - (b.fullest?.freePercent ?? 100))
+    .slice(0, turnsPerActivation)
     .some((volume) => startsPlan(decideGrowth(state, cluster, volume, false)));
 }
 

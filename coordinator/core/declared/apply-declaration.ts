@@ -8,11 +8,13 @@ import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { openPlans } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';
+import { type LastTurns, takeTurns } from '../cluster/take-turns.ts';
 import { approvePlan, startPlan } from '../decisions/approve-plan.ts';
 import { ongoing } from '../execution/concurrent-plans.ts';
 import { previewIn } from '../goals/goal-rules.ts';
 import { bytesOf } from '../growth/disks-to-be.ts';
 import { whyNotConsented } from '../plans/access-risks.ts';
+import type { PlanRequest } from '../plans/plan-request.ts';
 import { proposePlan } from '../plans/propose-plan.ts';
 import { runningPlans } from '../plans/stored-plans.ts';
 import { type DeclaredWork, declaredWork } from './declared-work.ts';
@@ -26,40 +28,61 @@ export interface AppliedDeclaration {
   readonly waiting: readonly { readonly subject: string; readonly sentence: string }[];
   /** When this may change without a new report; null if it cannot. */
   readonly wakeAt: number | null;
+  readonly turns: LastTurns<string | null>;
 }
 
 /** The next step towards the declaration in `state`, whose view is `cluster`; nothing while a plan is changing the pool. */
 export function applyDeclaration(state: State, cluster: Cluster): AppliedDeclaration {
   const waiting: { subject: string; sentence: string }[] = [];
   let wakeAt: number | null = null;
-  if (ongoing(state, cluster, null).running.length > 0) return { record: null, waiting, wakeAt };
-  // A plan may need other options than the declared ones for a while.
-  const changing = runningPlans(state).map(({ plan }) => volumeOf(plan.goal));
-  for (const work of declaredWork(state, cluster)) {
-    if (changing.some((volume) => volume === work.subject)) continue;
-    const action = actionFor(state, cluster, work);
-    if (action.kind === 'start') return { record: action.record, waiting, wakeAt };
-    if (action.until !== undefined) wakeAt = Math.min(wakeAt ?? action.until, action.until);
-    if (action.kind === 'wait') {
+  const pieces = openWork(state, cluster).map((work) => ({
+    ...work,
+    key: `${work.subject} ${work.request?.kind}`,
+    inputs: [state.declaration, state.intent, state.shares],
+    held: work.request && whyHeldBack(state, cluster, work.request, work.subject),
+  }));
+  const costly = pieces.filter(({ request, held }) => request !== null && held === null);
+  const turns = takeTurns(costly, state.declaredTurns, cluster.now);
+  const actionInTurn = (piece: (typeof pieces)[number]): Action | null => {
+    if (piece.request === null) return { kind: 'wait', sentence: null };
+    if (turns.has(piece)) {
+      const action = actionFor(state, cluster, piece.request, piece.subject);
+      if (action.kind !== 'start')
+        turns.finish(piece, action.kind === 'wait' ? action.sentence : null, action.until ?? null);
+      if (action.kind !== 'start' || turns.claimStart(piece)) return action;
+    }
+    const sentence = state.declaredTurns?.get(piece.key)?.result ?? null;
+    return sentence === null ? null : { kind: 'wait', sentence };
+  };
+  for (const piece of pieces) {
+    const action = piece.held ?? actionInTurn(piece);
+    if (action?.kind === 'start') return { record: action.record, waiting, wakeAt, turns: turns.end().turns };
+    if (action?.until !== undefined) wakeAt = Math.min(wakeAt ?? action.until, action.until);
+    if (action?.kind === 'wait') {
       const why = action.sentence === null ? '' : `; ${action.sentence}`;
-      waiting.push({ subject: work.subject, sentence: `${work.sentence}${why}` });
+      waiting.push({ subject: piece.subject, sentence: `${piece.sentence}${why}` });
     }
   }
-  return { record: null, waiting, wakeAt };
+  const ended = turns.end();
+  return { record: null, waiting, wakeAt: ended.wakeAt ?? wakeAt, turns: ended.turns };
+}
+
+function openWork(state: State, cluster: Cluster): DeclaredWork[] {
+  if (ongoing(state, cluster, null).running.length > 0) return [];
+  // A plan may need other options than the declared ones for a while.
+  const changing = runningPlans(state).map(({ plan }): string | null => volumeOf(plan.goal));
+  return declaredWork(state, cluster).filter(({ subject }) => !changing.includes(subject));
 }
 
 type Action = { readonly kind: 'start'; readonly record: PlanRecord } | Held;
 
-function actionFor(state: State, cluster: Cluster, { request, subject }: DeclaredWork): Action {
-  if (request === null) return { kind: 'wait', sentence: null };
-  const held = whyHeldBack(state, cluster, request, subject);
-  if (held !== null) return held;
+function actionFor(state: State, cluster: Cluster, request: PlanRequest, subject: string): Action {
   const consents = state.declaration?.consents;
   if (consents === undefined && request.kind !== 'set-shares') return { kind: 'wait', sentence: namesAlone };
   const consent = consents?.find((each) => each.subject === subject);
   if (request.kind === 'create-volume') {
     if (consent === undefined) return { kind: 'wait', sentence: notShown };
-    if (consent.hash !== null) return actionForShown(state, request.volume, consent.hash, cluster.now);
+    if (consent.hash !== null) return actionForShown(state, cluster, request.volume, consent.hash);
   }
   const preview = previewIn(state, cluster, request);
   if ('notFound' in preview) return { kind: 'wait', sentence: preview.notFound };
@@ -106,13 +129,13 @@ function actionForDisks(
 }
 
 /** The placement of a new volume is a choice: only the previewed plan may run, otherwise it must be previewed again. */
-function actionForShown(state: State, volume: VolumeName, hash: string, now: number): Action {
+function actionForShown(state: State, cluster: Cluster, volume: VolumeName, hash: string): Action {
   const again = 'to choose other slots, apply the declaration again';
   const shown = openPlans(state).find(
     ({ plan, status }) => status === 'proposed' && plan.hash === hash && volumeOf(plan.goal) === volume,
   );
   if (shown === undefined) return { kind: 'wait', sentence: `the plan shown before has ended; ${again}` };
-  const change = approvePlan(state, { id: shown.plan.id, hash, who: 'declaration' }, now);
+  const change = approvePlan(state, { id: shown.plan.id, hash, who: 'declaration' }, cluster.now, cluster);
   return change.ok
     ? { kind: 'start', record: change.record }
     : { kind: 'wait', sentence: `${change.sentence}; if this persists, ${again}` };

@@ -47,7 +47,7 @@ export function settle(
   const ended: PlanRecord[] = [];
   for (let turn = 0; turn < mostTurns; turn += 1) {
     const { state, cluster } = look(memory);
-    const result = decide(state, cluster);
+    const result = decide(state, cluster, Infinity);
     decisions = result.conclusions.map(({ decision }) => decision);
     const plans = new Map(memory.plans);
     for (const record of result.plans) {

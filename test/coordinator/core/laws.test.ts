@@ -66,7 +66,8 @@ test('the same state in any order gives the same conclusion, byte for byte', () 
           crossedSince,
           emergencySince,
           behindSince,
-          standingDecisions = [],
+          volumeTurns = [],
+          declaredTurns = [],
           chores = [],
           ...rest
         } = reconcile(of, morning);
@@ -75,7 +76,7 @@ test('the same state in any order gives the same conclusion, byte for byte', () 
           crossedSince: [...crossedSince],
           emergencySince: [...emergencySince],
           behindSince: [...behindSince],
-          standingDecisions: [...standingDecisions],
+          turns: [...volumeTurns, ...declaredTurns],
           chores: [...chores],
           preview: previewGrowthAt(of, vol1, morning),
         });

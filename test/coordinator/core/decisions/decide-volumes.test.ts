@@ -1,14 +1,17 @@
 // Several volumes need space at once, but a pool makes one change at a time.
+
 import { expect, test } from 'vitest';
 import { withRecords } from '../../../../coordinator/core/cluster/plan-index.ts';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
 import { describeGoal } from '../../../../shared/model/plan/goal.ts';
+import { defaultClusterIntent } from '../../../../shared/model/policy/cluster-intent.ts';
 import {
   autoPolicy,
   buildState,
   morning,
+  policyWith,
   type StateSpec,
 } from '../../../support/clusters/cluster-builder.ts';
 import { declare } from '../../../support/clusters/declare.ts';
@@ -31,15 +34,17 @@ function createLoop(disks: Record<string, DiskSpec>, policies: StateSpec['polici
   return (afterMs: number, spec: StateSpec = {}) => {
     const now = morning + afterMs;
     const state = buildState(cluster, { ...spec, now, policies: all, rest: { ...memory, ...spec.rest } });
-    const { crossedSince, emergencySince, standingDecisions = new Map(), ...result } = reconcile(state, now);
+    const result = reconcile(state, now);
+    const { crossedSince, emergencySince, volumeTurns = new Map(), declaredTurns = new Map() } = result;
     memory = {
       crossedSince,
       emergencySince,
-      standingDecisions,
+      volumeTurns,
+      declaredTurns,
       plans: withRecords(state.plans, result.plans),
     };
     const started = result.plans.filter(({ status }) => status === 'running');
-    return { ...result, started: started.map(({ plan }) => describeGoal(plan.goal)) };
+    return { ...result, state, started: started.map(({ plan }) => describeGoal(plan.goal)) };
   };
 }
 
@@ -78,21 +83,77 @@ test.each([
 
 const many = Object.fromEntries(Array.from({ length: 25 }, (_, at) => [`v${10 + at}`, free(19 - at / 2)]));
 
-test('many waiting volumes are decided again in turns of ten', () => {
-  const activate = createLoop(
-    many,
-    Object.fromEntries(Object.keys(many).map((name) => [name, { mode: 'plan' }])),
-  );
-  activate(0, bricksDown);
-  activate(0, bricksDown);
-  const blocked = [4_999, 5_000, 5_001, 5_002].map(
-    (afterMs) => activate(afterMs).decisions.filter(({ kind }) => kind === 'blocked').length,
-  );
-  expect(blocked).toEqual([25, 15, 5, 0]);
+const inMode = (mode: 'plan' | 'off') =>
+  Object.fromEntries(Object.keys(many).map((name) => [name, { mode }]));
+const times = <T>(length: number, make: (at: number) => T): T[] =>
+  Array.from({ length }, (_, at) => make(at));
+
+test('an activation plans ten volumes, emergencies first, and asks for the next one until all are planned', () => {
+  const activate = createLoop({ ...many, z: free(1) }, { ...inMode('plan'), z: { mode: 'plan' } });
+  const results = times(4, () => activate(0));
+  expect(results.map(({ plans }) => plans.length)).toEqual([10, 9, 7, 0]);
+  expect(results.map(({ wakeAt }) => wakeAt === morning)).toEqual([true, true, false, false]);
+  expect(results[0]?.decisions.slice(-2)).toMatchObject([
+    { kind: 'waiting', sentence: expect.stringMatching(/; it is planned after other volumes$/) },
+    { volume: 'z', kind: 'proposed' },
+  ]);
 });
 
-test('the fullest of many grows first, whichever is the first to see that the obstacle has ended', () => {
-  const activate = createLoop(many);
-  for (const afterMs of [0, 0, 5_000]) activate(afterMs, bricksDown);
-  expect(activate(5_001).started).toEqual(['expand v34']);
+test('many waiting volumes are decided again in turns of ten', () => {
+  const activate = createLoop(many, inMode('plan'));
+  times(3, () => activate(0, bricksDown));
+  const blocked = times(3, (at) => activate(at).decisions.filter(({ kind }) => kind === 'blocked').length);
+  expect(blocked).toEqual([15, 5, 0]);
+});
+
+test('an emergency is expanded at the first activation after its obstacle has ended', () => {
+  const activate = createLoop({ ...many, z: free(1) }, inMode('plan'));
+  times(4, () => activate(0, bricksDown));
+  expect(activate(1).started).toEqual(['expand z']);
+});
+
+test.each([3, 4, 5])(
+  'after %i activations with an obstacle, the fullest of many still grows first',
+  (count) => {
+    const activate = createLoop(many);
+    times(count, () => activate(0, bricksDown));
+    expect([...activate(1).started, ...activate(2).started]).toEqual(['expand v34']);
+  },
+);
+
+test('a volume whose policy has changed does not wait for its turn', () => {
+  const activate = createLoop(many, inMode('plan'));
+  times(3, () => activate(0));
+  const policies = new Map(activate(0).state.policies).set('v20' as VolumeName, policyWith(autoPolicy));
+  expect(activate(1, { rest: { policies } }).started).toEqual(['expand v20']);
+});
+
+test('no decision names a proposal that could not be saved', () => {
+  const activate = createLoop(many, inMode('plan'));
+  activate(0);
+  const { decisions, plans } = activate(1, { rest: { plans: new Map() } });
+  expect(decisions.flatMap(({ plan }) => plan ?? [])).toEqual(plans.map(({ plan }) => plan.id));
+});
+
+test('declared changes are checked in turns, and the first one starts first', () => {
+  const options = { 'performance.readdir-ahead': 'on' };
+  const volumes = Object.keys(many).map((name) => ({
+    name: name as VolumeName,
+    type: 'distribute',
+    subvolumes: 1,
+    tags: [],
+    options,
+  }));
+  const declared = declaring({ ...declare({ gluster1: '10.0.0.1' }), volumes });
+  const frozen = {
+    ...declared,
+    rest: { ...declared.rest, intent: { ...defaultClusterIntent, isFrozen: true } },
+  };
+  const activate = createLoop(many, inMode('off'));
+  const waiting = times(
+    3,
+    () => activate(0, frozen).findings.filter(({ code }) => code === 'not-as-declared').length,
+  );
+  expect(waiting).toEqual([10, 20, 25]);
+  expect(times(2, (at) => activate(at, declared).started).flat()).toEqual([expect.stringContaining('v10')]);
 });
