@@ -1,6 +1,5 @@
 // Lasting conditions of real pools, as changes to the reports of a healthy one (fleet-of.ts).
 
-import { answering } from '../../../shared/model/report/filesystem.ts';
 import type { Gluster } from '../../../shared/model/report/gluster.ts';
 import type { Report } from '../../../shared/model/report/report.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
@@ -13,7 +12,7 @@ type Change = (report: Report) => Report;
 const affected = serverName(1);
 const seen = seenAt(largeNow);
 
-function withGluster(change: (gluster: Gluster, server: string) => Partial<Gluster>): Change {
+export function withGluster(change: (gluster: Gluster, server: string) => Partial<Gluster>): Change {
   return (report) => {
     const gluster = seenValue(report.sections.gluster);
     const changed = seen({ ...gluster, ...change(gluster, report.server) });
@@ -41,18 +40,6 @@ export function withClients(report: Report, count = report.server === affected ?
   }));
   return { ...report, sections: { ...report.sections, bricks: seen(bricks), ports: seen(ports) } };
 }
-
-/** The disks of vol0 are nearly full, and nothing prevents its expansion. */
-export const withFullVolume: Change = (report) => {
-  const { sections } = withClients(report);
-  const own = seenValue(sections.bricks).filter(({ volume }) => volume === 'vol0');
-  const filesystems = answering(seenValue(sections.filesystems)).map((each) =>
-    own.some(({ mountPoint }) => mountPoint === each.mountPoint)
-      ? { ...each, freeBytes: Math.floor(0.04 * each.sizeBytes) }
-      : each,
-  );
-  return { ...report, sections: { ...sections, filesystems: seen(filesystems) } };
-};
 
 export const poolConditions = {
   'one closed to clients': (report) => withClients(report),
