@@ -1,7 +1,7 @@
 // Records in the journal when findings begin and end, so that an operator can see later what has happened. As for notifications,
 // consequences are left out.
 
-import { atTime, minuteMs } from '../../shared/lib/time.ts';
+import { minuteMs } from '../../shared/lib/time.ts';
 import type { FindingCode } from '../../shared/model/findings/finding.ts';
 import type { News } from '../../shared/model/findings/notification.ts';
 import type { ServerName } from '../../shared/model/names.ts';
@@ -10,7 +10,9 @@ import { brickBySpec } from '../core/cluster/brick-by-spec.ts';
 import { volumeByName } from '../core/cluster/cluster.ts';
 import { hasLasted } from '../core/health/follow-findings.ts';
 import { serverIn } from '../core/health/trouble-by-server.ts';
+import { matterId } from '../core/notifications/find-matters.ts';
 import { concludedIn, newNotifications, type ToldMatters } from '../core/notifications/new-notifications.ts';
+import { writeFindingEntry } from '../store/finding-entries.ts';
 import type { Store } from '../store/open-store.ts';
 import type { JournalEntry } from '../store/store.ts';
 import type { Snapshot } from './coordination.ts';
@@ -43,6 +45,7 @@ export function createFindingJournal({
       finding.expected === undefined ? { ...finding, mutedUntil: null } : finding,
     );
     const telling = newNotifications(told, concludedIn({ ...snapshot, findings }), clock.now(), goneMs);
+    const before = told;
     told = telling.told;
     if (telling.news.length === 0) return;
     for (const { event, subject } of telling.news)
@@ -52,7 +55,7 @@ export function createFindingJournal({
     const journal = telling.news
       .filter((news) => news.event === 'finding-over' || (news.event === 'finding' && isNew(news)))
       .filter(({ severity, isImplied }) => severity !== 'info' && isImplied !== true)
-      .map((news) => ({ ...entryOf(news, clock.now()), ...places.get(news.subject) }));
+      .map((news) => ({ ...entryOf(news, before, clock.now()), ...places.get(news.subject) }));
     const open = new Set([...told.values()].map(({ news }) => news.subject));
     for (const subject of places.keys()) if (!open.has(subject)) places.delete(subject);
     if (journal.length > 0) store.save({ journal });
@@ -69,12 +72,9 @@ function placeOf(subject: string, { cluster }: Snapshot): AffectedObjects {
   };
 }
 
-function entryOf({ event, sentence, at }: News, now: number): JournalEntry {
-  return {
-    at: now,
-    plan: null,
-    ...(event === 'finding'
-      ? { event: 'finding-began', message: `new finding: ${sentence}` }
-      : { event: 'finding-ended', message: `${sentence} (ended at ${atTime(at)})` }),
-  };
+/** The end of a finding has the sentence that was `told` at its beginning. */
+function entryOf({ event, code, subject, sentence, at }: News, told: ToldMatters, now: number): JournalEntry {
+  const began = told.get(matterId({ code: code as FindingCode, subject }))?.news.sentence ?? sentence;
+  const finding = event === 'finding' ? { sentence, endedAt: null } : { sentence: began, endedAt: at };
+  return { at: now, plan: null, ...writeFindingEntry(finding) };
 }

@@ -1,5 +1,6 @@
 // The journal in intents.db, which is appended to and read by page.
 import type { Database } from 'better-sqlite3';
+import { withFinding } from './finding-entries.ts';
 import { pruningOf } from './pruning.ts';
 import { searchOf } from './search-log.ts';
 import { JournalEntry, type JournalPage, type JournalQuery } from './store.ts';
@@ -49,5 +50,5 @@ interface JournalRow {
 /** Empty for entries that only another version of Mortar writes. */
 function entryOf({ sequence: _, ...row }: JournalRow): JournalEntry[] {
   const entry = readEntry(JSON.stringify(row));
-  return 'value' in entry ? [entry.value] : [];
+  return 'value' in entry ? [withFinding(entry.value)] : [];
 }

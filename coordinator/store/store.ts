@@ -29,6 +29,10 @@ export const JournalEntry = Type.Object({
   stepIndex: Type.Optional(Nullable(Type.Integer({ minimum: 0 }))),
   /** One sentence. */
   message: Type.String(),
+  /** For the beginning and the end of a finding. The store sets it when it reads them. */
+  finding: Type.Optional(
+    Type.Object({ sentence: Type.String(), endedAt: Nullable(Type.Integer({ minimum: 0 })) }),
+  ),
 });
 export type JournalEntry = Static<typeof JournalEntry>;
 

@@ -5,13 +5,17 @@ const fewNames = 5;
 
 /** Returns the end of an error about the unknown `name`: `; did you mean films?`, `; available: a, b`, or nothing. */
 export function didYouMean(name: string, names: readonly string[]): string {
+  const isListed = names.length > 0 && names.length <= fewNames;
+  return suggestion(name, names) || (isListed ? `; available: ${names.join(', ')}` : '');
+}
+
+/** The same for an error that lists the names itself. */
+export function suggestion(name: string, names: readonly string[]): string {
   const meant = nearest(name, names);
   if (meant !== null) return `; did you mean ${meant}?`;
-  if (names.length > fewNames) {
-    const alike = name === '' ? [] : names.filter((other) => wordsOf(other).includes(name.toLowerCase()));
-    return alike.length === 0 || alike.length > fewNames ? '' : `; did you mean ${alike.join(' or ')}?`;
-  }
-  return names.length === 0 ? '' : `; available: ${names.join(', ')}`;
+  if (names.length <= fewNames || name === '') return '';
+  const alike = names.filter((other) => wordsOf(other).includes(name.toLowerCase()));
+  return alike.length === 0 || alike.length > fewNames ? '' : `; did you mean ${alike.join(' or ')}?`;
 }
 
 /** Returns `firewall` and `drops` for `firewall-drops`. */

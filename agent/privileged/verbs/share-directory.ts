@@ -9,6 +9,8 @@ type SetShare = StepOf<'set-share'>;
 const objectOwner = 65_530;
 /** Only the unit has a mount there, so it is certain that a mount point is the volume. */
 const place = '/run/mortar-share';
+/** Ends the output of a script that has met a symbolic link. */
+const linked = '/linked';
 /**
  * Mounts the volume and enters the directory of all shares. The arguments are the volume, the name of the share and the mount point. `mount`
  * also succeeds if the bricks refuse the client.
@@ -20,7 +22,7 @@ const entered = [
   'set -e; mkdir -p "$3"; mount -t glusterfs "localhost:/$1" "$3"; mountpoint -q "$3"',
   'volume="$1"; top="$3"; at=; cd -P "$3"',
   'enter() { mkdir -p "$1"; cd -P "./$1"; at="$at/$1"; if [ "$(pwd -P)" != "$top$at" ]',
-  'then echo "$at of $volume is a symbolic link: delete it" >&2; exit 1; fi; }',
+  `then echo "$at of $volume is a symbolic link: delete it" >&2; printf ${linked}; exit 1; fi; }`,
   'enter shares',
 ].join('; ');
 /** Ends the output of each script. No output is not enough to give a directory to new clients. */
@@ -69,7 +71,7 @@ export async function changeShareDirectory(
     runCommand,
   );
   if (ok && stdout.endsWith(finished)) return { ok, output: stdout.slice(0, -finished.length).trim() };
-  const isFinal = /is a symbolic link: delete it$|: File exists|: Not a directory/.test(said);
+  const isFinal = stdout.endsWith(linked) || /: File exists|: Not a directory/.test(said);
   return {
     ok: false,
     kind: isFinal ? 'failed' : 'busy',

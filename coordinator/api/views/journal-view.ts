@@ -3,7 +3,9 @@ import { type Static, Type } from 'typebox';
 import { JournalEntry, type JournalPage } from '../../store/store.ts';
 import { Page, writeCursor } from './page.ts';
 
-export const JournalView = Page(Type.Required(JournalEntry));
+export const JournalView = Page(
+  Type.Object({ ...Type.Required(JournalEntry).properties, finding: JournalEntry.properties.finding }),
+);
 export type JournalView = Static<typeof JournalView>;
 
 /** Returns one page of the journal in the requested order. */

@@ -1,5 +1,5 @@
 // `--sort`, `--filter` and `--columns`, PURE: which items and columns of a list are shown, and in which order.
-import { didYouMean, nearest } from '../../../shared/lib/did-you-mean.ts';
+import { nearest, suggestion } from '../../../shared/lib/did-you-mean.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { kinds, readAge, readMoment, type Value } from './kinds.ts';
 import { type Field, keyOf, type List, type NamedThing, textOf } from './list.ts';
@@ -232,9 +232,5 @@ function fieldCalled<Item>(fields: readonly Field<Item>[], name: string): Field<
   if (key === 'name' && first !== undefined && first.kind === undefined) return first;
   const known = fields.map(keyOf);
   const all = `columns: ${known.join(', ')}`;
-  const hint = didYouMean(key, known);
-  throw new MortarError(
-    'bad-input',
-    `unknown column "${name.trim()}"${hint.startsWith('; did') ? hint : ''}\n${all}`,
-  );
+  throw new MortarError('bad-input', `unknown column "${name.trim()}"${suggestion(key, known)}\n${all}`);
 }

@@ -3,17 +3,15 @@
 
 interface Entry {
   readonly at: number;
-  readonly event: string;
-  readonly message: string;
+  readonly finding?: { readonly sentence: string; readonly endedAt: number | null };
 }
 
 /**
  * When the finding that `entry` reports has ended, in ms since 1970. Null for other entries, and if `ends`, the entries `finding-ended`
  * with the newest first, do not show it.
  */
-export function endOfFinding({ at, event, message }: Entry, ends: readonly Entry[]): number | null {
-  if (event !== 'finding-began') return null;
-  const start = `${message.replace(/^new finding: /, 'resolved: ')} (ended at `;
-  const end = ends.findLast((each) => each.at >= at && each.message.startsWith(start));
-  return end === undefined ? null : Date.parse(end.message.slice(start.length, -1));
+export function endOfFinding({ at, finding }: Entry, ends: readonly Entry[]): number | null {
+  if (finding?.endedAt !== null) return null;
+  const end = ends.findLast((each) => each.at >= at && each.finding?.sentence === finding.sentence);
+  return end?.finding?.endedAt ?? null;
 }

@@ -6,6 +6,7 @@ import { makeFinding } from '../../../coordinator/core/health/make-finding.ts';
 import { viewCluster } from '../../../coordinator/core/view/view-cluster.ts';
 import type { Snapshot } from '../../../coordinator/loop/coordination.ts';
 import { createFindingJournal } from '../../../coordinator/loop/finding-journal.ts';
+import { withFinding } from '../../../coordinator/store/finding-entries.ts';
 import type { JournalEntry } from '../../../coordinator/store/store.ts';
 import { endOfFinding } from '../../../shared/model/findings/end-of-finding.ts';
 import type { Finding } from '../../../shared/model/findings/finding.ts';
@@ -60,7 +61,7 @@ test('new findings and their ends are recorded once, with the server or volume',
       message: expect.stringMatching(/^resolved: a brick is down \(ended at /),
     },
   ]);
-  const [began, ...ends] = entries;
+  const [began, ...ends] = entries.map(withFinding);
   if (began === undefined) throw new Error('no entries');
   expect(endOfFinding(began, [])).toBeNull();
   // In its first minute, it was too new for an entry.

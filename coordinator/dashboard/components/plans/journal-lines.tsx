@@ -52,9 +52,7 @@ export function JournalLines({ entries, isBrief, isOfPlan = false }: Props) {
           {isBrief ? <Ago at={entry.at} /> : <Moment at={entry.at} />}
           <span title={isBrief ? wordsOf(entry, isOfPlan) : undefined}>
             <End at={endOfFinding(entry, ended)} isBrief={isBrief === true} />
-            <Linked
-              text={isBrief ? (wordsOf(entry, isOfPlan).split('; ')[0] ?? '') : wordsOf(entry, isOfPlan)}
-            />
+            <Linked text={wordsOf(entry, isOfPlan)} />
           </span>
         </li>
       ))}
