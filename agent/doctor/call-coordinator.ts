@@ -29,7 +29,7 @@ export interface BusCall {
    * The coordinator's response: the age of this server's last report in ms, or null without a report. Null as a whole if there was no
    * response.
    */
-  readonly answer: { readonly reportAgeMs: number | null | undefined } | null;
+  readonly answer: { readonly reportAgeMs: number | null } | null;
 }
 
 const connectLimitMs = 5_000;

@@ -98,8 +98,7 @@ export function checkBus({ bus, units }: Facts): Diagnosis | null {
     return ailing('wrong', `connected to ${place}, but the coordinator does not respond`, remedy);
   }
   const { reportAgeMs } = answer;
-  if (reportAgeMs === undefined || !runs(units['mortar-agent']))
-    return fine(`${place}: the coordinator responds`);
+  if (!runs(units['mortar-agent'])) return fine(`${place}: the coordinator responds`);
   if (reportAgeMs !== null && reportAgeMs <= lateReportMs)
     return fine(`${place}: last report received ${formatDuration(reportAgeMs)} ago`);
   const sentence =

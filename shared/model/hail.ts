@@ -13,7 +13,7 @@ export type Hail = Static<typeof Hail>;
 
 export const Hailed = Type.Object({
   ...Hail.properties,
-  /** Age of the server's last report in ms. Null if there is none. Missing in responses of older coordinators. */
-  reportAgeMs: Type.Optional(Nullable(Type.Integer({ minimum: 0 }))),
+  /** Age of the server's last report in ms. Null if there is none. */
+  reportAgeMs: Nullable(Type.Integer({ minimum: 0 })),
 });
 export type Hailed = Static<typeof Hailed>;

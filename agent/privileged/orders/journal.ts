@@ -17,8 +17,8 @@ const maxLines = 4 * maxOutcomes;
 /** All lines at maximum length: an outcome has 4,096 characters of up to 6 bytes each in JSON. */
 const maxBytes = maxLines * 32 * 1024;
 
-/** Hash of the order's exact text; missing in journals of earlier versions. */
-const PayloadHash = Type.Optional(Type.String({ maxLength: 64 }));
+/** Hash of the order's exact text. */
+const PayloadHash = Type.String({ maxLength: 64 });
 const Line = Type.Union([
   Type.Object({
     kind: Type.Literal('begin'),
@@ -33,8 +33,8 @@ const validLine = Compile(Line);
 
 export type Recorded =
   | { kind: 'new' }
-  | { kind: 'begun'; at: number; payloadHash?: string }
-  | { kind: 'ended'; outcome: Outcome; payloadHash?: string };
+  | { kind: 'begun'; at: number; payloadHash: string }
+  | { kind: 'ended'; outcome: Outcome; payloadHash: string };
 
 export interface Journal {
   find(orderId: string): Recorded;

@@ -85,8 +85,8 @@ function textOf({ isWithdrawn, ...order }: Order, { payload }: SignedOrder): str
 }
 
 /** Refuses an order whose ID is known with a different text, so it does not get the other order's outcome. */
-function refuseOther({ id }: Order, known: string | undefined, payloadHash: string): void {
-  if (known === undefined || known === payloadHash) return;
+function refuseOther({ id }: Order, known: string, payloadHash: string): void {
+  if (known === payloadHash) return;
   throw new MortarError('order-refused', `this server has received another order with the id ${id}`);
 }
 

@@ -175,7 +175,7 @@ function lookAtSet(
 }
 
 /**
- * Whether the brick holds less than `other`, by the last part that was counted on both. Agents of an earlier version count nothing. This
+ * Whether the brick holds less than `other`, by the last part that was counted on both. This
  * check is necessary because the index of a set with a new, still empty brick was seen without entries for most of a minute, and forever if
  * the heal was forgotten (isForgotten).
  */

@@ -135,7 +135,6 @@ function healsOf(member: ClusterBrick): number {
   return member.seen?.pendingHeals ?? 0;
 }
 
-/** Agents of an earlier version do not report this. Then only the difference of all marks counts. */
 function lingeringOf(member: ClusterBrick): number {
   return member.seen?.lingeringHeals ?? 0;
 }

@@ -72,13 +72,7 @@ export const observations = {
 
   poolPorts: ({ members }) => unseen('ports', 'the open ports of', serversOf(members)),
 
-  /** Agents of the first release do not report them. */
-  addresses: ({ members }) =>
-    unseen(
-      'addresses',
-      'the addresses of',
-      serversOf(members).filter(({ state }) => state.report.sections.addresses !== undefined),
-    ),
+  addresses: ({ members }) => unseen('addresses', 'the addresses of', serversOf(members)),
 
   targetPorts: (asked) => unseen('ports', 'the open ports of', targetsOf(asked)),
 
@@ -113,7 +107,7 @@ function targetsOf({ cluster, adding = [] }: Asked): ClusterServer[] {
 
 function unseen(section: SectionName, what: string, servers: readonly ClusterServer[]): string | null {
   const failed = servers.filter(
-    ({ isFresh, state }) => isFresh && state.report.sections[section]?.kind !== 'seen',
+    ({ isFresh, state }) => isFresh && state.report.sections[section]?.kind === 'failed',
   );
   const [first] = failed;
   return first === undefined

@@ -10,8 +10,8 @@ import { BrickReplica, mostSessions } from './replication.ts';
 export const mostBricks = 1000;
 
 /**
- * Agents have these words in the error of the section `bricks` if the server is new, and the coordinator relies on them. Agents of the first
- * release also use them if glusterd has lost its UUID.
+ * What releases without the code `never-started` send, and look for, in a failed section of bricks. Agents of the first release also send it
+ * if glusterd has lost its UUID.
  */
 export const glusterdNeverRan = 'glusterd has never run';
 
@@ -63,7 +63,6 @@ export const Brick = Type.Object({
   pendingHeals: Nullable(Type.Integer({ minimum: 0 })),
   /**
    * The part of them that is at least a minute old (`lingeringMs`), which excludes files that are written briefly. Null if unknown.
-   * Missing in reports of older agents.
    */
   lingeringHeals: Type.Optional(Nullable(Type.Integer({ minimum: 0 }))),
   /**
@@ -76,7 +75,7 @@ export const Brick = Type.Object({
   /**
    * The number of files and directories whose GFID begins with one of the first 1, 4, 16, 64 and 256 byte values. The list ends at the
    * first number that is large enough for a comparison. All bricks of a set have equal numbers, so a brick that is not healed yet has lower
-   * ones. Null if unknown. Missing in reports of older agents.
+   * ones. Null if unknown.
    */
   held: Type.Optional(Nullable(Type.Array(Type.Integer({ minimum: 0 }), { maxItems: 5, ...inPlace }))),
   /** Whether the directory exists without .glusterfs, as on a new disk. Missing if not. */
@@ -97,14 +96,14 @@ export const Brick = Type.Object({
   deletedFiles: Type.Optional(Nullable(DeletedFiles)),
   /** The number by which the brick divides its space in `df` (shared-brick-count). Missing if it is 1. */
   sharers: Type.Optional(Type.Integer({ minimum: 2 })),
-  /** Files that were written to the brick outside GlusterFS. Null before the first walk. Missing in reports of older agents. */
+  /** Files that were written to the brick outside GlusterFS. Null before the first walk. */
   walk: Type.Optional(Nullable(BrickWalk)),
   /**
    * Whether the root directory is dirty (trusted.afr.dirty). On a new brick this lasts until it has been compared with the others; on any
-   * brick it is true for moments while a client creates something there. Null if unknown. Missing in reports of older agents.
+   * brick it is true for moments while a client creates something there. Null if unknown.
    */
   isRootDirty: Type.Optional(Nullable(Type.Boolean())),
-  /** Whether the heal index shows that another brick lacks a part of the root directory. Null and missing as above. */
+  /** Whether the heal index shows that another brick lacks a part of the root directory. Null if unknown. */
   isRootMarked: Type.Optional(Nullable(Type.Boolean())),
   /** The quota data on the root directory. Null if unknown. Missing in reports of older agents. */
   quota: Type.Optional(Nullable(BrickQuota)),

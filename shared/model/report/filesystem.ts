@@ -30,7 +30,7 @@ export const Filesystem = Type.Object({
   /** Only for a root filesystem that holds bricks or is getting full. Missing in reports of older agents. */
   usage: Type.Optional(RootUsage),
   sizeBytes: Type.Integer({ minimum: 0 }),
-  /** The size of the underlying block device. Null if there is no single one (btrfs, zfs). Missing in reports of older agents. */
+  /** The size of the underlying block device. Null if there is no single one (btrfs, zfs). */
   deviceBytes: Type.Optional(Nullable(Type.Integer({ minimum: 0 }))),
   freeBytes: Type.Integer({ minimum: 0 }),
   /** Additional free space that only root can use. Missing in reports of older agents. */

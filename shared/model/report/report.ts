@@ -80,9 +80,9 @@ export const Origin = {
 export const Report = Type.Object({
   ...Origin,
   agentVersion: Type.String({ maxLength: 64 }),
-  /** The location of the server. Null if it is not configured. Missing in reports of older agents. */
+  /** The location of the server. Null if it is not configured. */
   zone: Type.Optional(Nullable(Zone)),
-  /** Tags of the server. Missing in reports of older agents. */
+  /** Tags of the server. */
   tags: Type.Optional(Type.Array(Type.String({ maxLength: 64 }), { maxItems: mostTags })),
   /** The highest epoch that the privileged process has accepted. 0 before the first order, null if that process did not respond. */
   epoch: Nullable(Epoch),
@@ -92,7 +92,7 @@ export const Report = Type.Object({
   avoidsFullHeal: Type.Optional(Type.Boolean()),
   /** Whether it knows the steps of chore-steps.ts. Missing in reports of older agents. */
   doesChores: Type.Optional(Type.Boolean()),
-  /** Messages that the agent dropped within the last hour, newest first. Missing in reports of older agents. */
+  /** Messages that the agent dropped within the last hour, newest first. */
   dropped: Type.Optional(Type.Array(Dropped, { maxItems: 16 })),
   /** Where the agent looks for a coordinator that has moved, as `host:port`. Missing if it has not moved. */
   coordinator: Type.Optional(Type.String({ maxLength: 300 })),

@@ -31,7 +31,7 @@ export const VolumeBrick = Type.Object({
   path: AbsolutePath,
   peer: PeerUuid,
   isArbiter: Type.Boolean(),
-  /** Whether the removal of the brick has started and is neither committed nor stopped. Missing in reports of older agents. */
+  /** Whether the removal of the brick has started and is neither committed nor stopped. */
   isLeaving: Type.Optional(Type.Boolean()),
 });
 export type VolumeBrick = Static<typeof VolumeBrick>;
@@ -66,7 +66,7 @@ export const Volume = Type.Object({
     status: OneOf(rebalanceStatuses),
     failures: Type.Integer({ minimum: 0 }),
     skipped: Type.Integer({ minimum: 0 }),
-    /** Files and bytes that this server has moved so far. Missing in reports of older agents, and if glusterd does not provide them. */
+    /** Files and bytes that this server has moved so far. Missing if glusterd does not provide them. */
     files: Type.Optional(Type.Integer({ minimum: 0 })),
     bytes: Type.Optional(Type.Integer({ minimum: 0 })),
     /** Whether Gluster reset the status because a brick was replaced or reset, which means that the task is over. Missing if not. */

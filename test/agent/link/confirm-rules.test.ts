@@ -28,7 +28,7 @@ function setUp({ isCoordinatorThere = true, finds = {}, confirm }: World) {
   rest.subscribe(everyServer.hail, ({ data }) => {
     const hail = decodeMessage('hail', data);
     if (hail.ok && isCoordinatorThere)
-      rest.publish(subjects.hailed(self), encodeMessage('hailed', hail.body));
+      rest.publish(subjects.hailed(self), encodeMessage('hailed', { ...hail.body, reportAgeMs: null }));
   });
   for (const server of others) {
     rest.subscribe(subjects.probe(server, self), ({ data }) => {
@@ -124,7 +124,10 @@ test('while root is away it is asked again', async () => {
 test('an answer to an earlier call, or about another server, is none', async () => {
   const { confirmer, clock, confirmed, rest } = setUp({ isCoordinatorThere: false });
   confirmer.consider(trial);
-  rest.publish(subjects.hailed(self), encodeMessage('hailed', { server: self, nonce: '00000000' }));
+  rest.publish(
+    subjects.hailed(self),
+    encodeMessage('hailed', { server: self, nonce: '00000000', reportAgeMs: null }),
+  );
   const target = others[0] as ServerName;
   rest.publish(
     subjects.probed(self, target),

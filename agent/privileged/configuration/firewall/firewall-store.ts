@@ -26,8 +26,8 @@ export const FirewallRecord = Type.Object({
   reverted: Nullable(
     Type.Object({
       ...Reverted.properties,
-      /** Hash of the text, to recognise it; missing in records of earlier versions. */
-      hash: Type.Optional(Type.String({ maxLength: 64 })),
+      /** Hash of the text, to recognise it. */
+      hash: Type.String({ maxLength: 64 }),
     }),
   ),
 });

@@ -37,13 +37,6 @@ test('an order is new, then begun, then ended, and stays so over a restart', asy
   await again.close();
 });
 
-test('a line of an earlier version has no hash, and counts', async () => {
-  await writeFile(path, '{"kind":"begin","orderId":"a","at":5}\n');
-  const journal = await openJournal(systemFilesystem, directory);
-  expect(journal.find('a')).toEqual({ kind: 'begun', at: 5 });
-  await journal.close();
-});
-
 test('a file that was cut at any byte keeps every line that is whole', async () => {
   const journal = await openJournal(systemFilesystem, directory);
   await journal.begin('a', 5, hash);
@@ -116,10 +109,13 @@ test('the last 1,000 outcomes are kept, and the file does not grow beyond four t
 });
 
 test('what is not a journal is counted and left out, and the rest stays', async () => {
-  await writeFile(path, `garbage\n{"kind":"begin","orderId":"a","at":1}\n{"kind":"end"}\n[]\nnull\n`);
+  await writeFile(
+    path,
+    `garbage\n{"kind":"begin","orderId":"a","at":1,"payloadHash":"${hash}"}\n{"kind":"end"}\n[]\nnull\n`,
+  );
   const journal = await openJournal(systemFilesystem, directory);
   expect(journal.dropped).toBe(4);
-  expect(journal.find('a')).toEqual({ kind: 'begun', at: 1 });
+  expect(journal.find('a')).toEqual({ kind: 'begun', at: 1, payloadHash: hash });
   await journal.close();
 });
 
