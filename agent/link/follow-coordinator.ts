@@ -2,7 +2,7 @@
 // both.
 import { describeError } from '../../shared/lib/errors.ts';
 import { hostInUrl } from '../../shared/lib/ip-address.ts';
-import type { Place } from '../../shared/protocol/joining.ts';
+import type { CoordinatorAddress } from '../../shared/protocol/joining.ts';
 import type { Log } from '../../shared/runtime/log.ts';
 import type { Identity } from './identity.ts';
 
@@ -13,7 +13,7 @@ export interface Following {
   /** The announced new address of the coordinator as `host:port`; null if it is not moving. */
   place(): string | null;
   /** Resolves when `place` is stored durably. */
-  follow(place: Place): Promise<void>;
+  follow(place: CoordinatorAddress): Promise<void>;
 }
 
 /** Stores it in the identity that is `read` and written. */
@@ -27,7 +27,7 @@ export function createFollowing(edges: {
   const { read, write, log } = edges;
   let known: string | null = null;
 
-  async function note({ host, joinPort, natsPort }: Place): Promise<void> {
+  async function note({ host, joinPort, natsPort }: CoordinatorAddress): Promise<void> {
     const identity = await read();
     if (identity === null) return;
     const { door, natsServers: before, natsCertificate } = identity;

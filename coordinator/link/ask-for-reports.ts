@@ -1,7 +1,7 @@
 // Asks all agents for a report: at the start, when the bus reconnects, and when a server without a report sends beats. The interval of the
 // last case grows, because an agent with unreadable reports never stops sending beats.
 import { minuteMs } from '../../shared/lib/time.ts';
-import type { Place } from '../../shared/protocol/joining.ts';
+import type { CoordinatorAddress } from '../../shared/protocol/joining.ts';
 import { encodeMessage } from '../../shared/protocol/messages.ts';
 import { subjects } from '../../shared/protocol/subjects.ts';
 import type { Bus } from '../../shared/runtime/bus.ts';
@@ -24,7 +24,7 @@ export function createReportAsker({
   bus: Bus;
   clock: Clock;
   epoch: () => number;
-  place: () => Place | null;
+  place: () => CoordinatorAddress | null;
 }) {
   let askedAt = Number.NEGATIVE_INFINITY;
   let missedAt = Number.NEGATIVE_INFINITY;

@@ -4,7 +4,7 @@ import { isIP } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import { type Static, Type } from 'typebox';
 import { isIpv4Address, normalizeAddress, whyUnreachable } from '../../shared/lib/ip-address.ts';
-import { defaultJoinPort, Place } from '../../shared/protocol/joining.ts';
+import { CoordinatorAddress, defaultJoinPort } from '../../shared/protocol/joining.ts';
 import type { CoordinatorConfig } from '../config.ts';
 import type { Store } from '../store/open-store.ts';
 import { rowReaderOf } from '../store/stored-json.ts';
@@ -13,7 +13,7 @@ import { rowReaderOf } from '../store/stored-json.ts';
 const defaultNatsPort = 7482;
 
 /** `isMoved`: the coordinator has moved before, so agents may need its new address. */
-const KeptPlace = Type.Object({ ...Place.properties, isMoved: Type.Optional(Type.Boolean()) });
+const KeptPlace = Type.Object({ ...CoordinatorAddress.properties, isMoved: Type.Optional(Type.Boolean()) });
 type KeptPlace = Static<typeof KeptPlace>;
 
 const readRow = rowReaderOf(KeptPlace);
@@ -49,7 +49,10 @@ export function knownPlace(
  * Returns the host on which the port for joining listens; undefined for both families. nats-server takes 0.0.0.0 for both and Node does
  * not, which is only enough if servers use an IPv4 address.
  */
-export function listeningHost(configured: string, { host }: Pick<Place, 'host'>): string | undefined {
+export function listeningHost(
+  configured: string,
+  { host }: Pick<CoordinatorAddress, 'host'>,
+): string | undefined {
   return configured === '0.0.0.0' && !isIpv4Address(host) ? undefined : configured;
 }
 

@@ -6,10 +6,10 @@ import { sha256Hex } from '../../shared/lib/hash.ts';
 import type { ServerName } from '../../shared/model/names.ts';
 import {
   type Admission,
+  type CoordinatorAddress,
   formatJoinToken,
   type JoinEndpoint,
   type JoinRequest,
-  type Place,
   type RenewRequest,
 } from '../../shared/protocol/joining.ts';
 import { maxMessageBytes } from '../../shared/protocol/messages.ts';
@@ -37,7 +37,7 @@ const tellAgainMs = 2_000;
 /** Issues credentials for the bus and revokes them. */
 export interface Authority {
   readonly door: JoinEndpoint;
-  readonly place: Place;
+  readonly place: CoordinatorAddress;
   /** Whether the coordinator has ever moved. Servers may then look for it elsewhere. */
   readonly isMoved: boolean;
   /** Whether `host` is an address of the coordinator host. */

@@ -1,6 +1,6 @@
 // Tells all servers the new address of the coordinator before it moves. A server that does not know it has to join again.
 import type { ServerName } from '../../shared/model/names.ts';
-import type { Place } from '../../shared/protocol/joining.ts';
+import type { CoordinatorAddress } from '../../shared/protocol/joining.ts';
 import { type Clock, wait } from '../../shared/runtime/clock.ts';
 import { viewCluster } from '../core/view/view-cluster.ts';
 import type { Store } from '../store/open-store.ts';
@@ -31,7 +31,7 @@ export function createMoving(edges: {
   const { authority, live, store, clock, ask } = edges;
   let place = authority.isMoved ? authority.place : null;
 
-  function untold({ host, joinPort }: Place): ServerName[] {
+  function untold({ host, joinPort }: CoordinatorAddress): ServerName[] {
     return viewCluster(live.view(), clock.now())
       .servers.filter(({ isFresh, state }) => !isFresh || state.report.coordinator !== `${host}:${joinPort}`)
       .map(({ name }) => name);
@@ -39,7 +39,7 @@ export function createMoving(edges: {
 
   return {
     /** The place that agents receive with each request; null while the coordinator stays where it is. */
-    place: (): Place | null => place,
+    place: (): CoordinatorAddress | null => place,
     /** Tells the agents that the coordinator will be at `host`. */
     async moveTo(host: string): Promise<Moved> {
       const next = { ...authority.place, host };

@@ -14,12 +14,12 @@ export interface JoinEndpoint {
 }
 
 /** Where servers reach the coordinator. */
-export const Place = Type.Object({
+export const CoordinatorAddress = Type.Object({
   host: Type.String({ minLength: 1, maxLength: 253 }),
   joinPort: Type.Integer({ minimum: 1, maximum: 65_535 }),
   natsPort: Type.Integer({ minimum: 1, maximum: 65_535 }),
 });
-export type Place = Static<typeof Place>;
+export type CoordinatorAddress = Static<typeof CoordinatorAddress>;
 
 const UserKey = Type.String({ pattern: '^U[A-Z2-7]{55}$' });
 const Jwt = Type.String({ minLength: 1, maxLength: 8192 });

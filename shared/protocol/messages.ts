@@ -10,7 +10,7 @@ import { View } from '../model/mesh/view.ts';
 import { Epoch, Outcome } from '../model/plan/order.ts';
 import { keepFittingReport } from '../model/report/keep-report.ts';
 import { Beat, Report } from '../model/report/report.ts';
-import { Place } from './joining.ts';
+import { CoordinatorAddress } from './joining.ts';
 import { pack, unpack } from './packing.ts';
 
 /**
@@ -61,7 +61,7 @@ export type SignedBundle = SignedOrder;
 export const Ask = Type.Object({
   epoch: Epoch,
   /** The current or imminent address of the coordinator. Missing if it has never moved. */
-  place: Type.Optional(Place),
+  place: Type.Optional(CoordinatorAddress),
 });
 
 export const messageSchemas = {

@@ -10,7 +10,7 @@ import {
 import { valueKinds } from '../../../shared/lib/value-kinds.ts';
 import { ServerName } from '../../../shared/model/names.ts';
 import { Strict } from '../../../shared/model/schema.ts';
-import { Place } from '../../../shared/protocol/joining.ts';
+import { CoordinatorAddress } from '../../../shared/protocol/joining.ts';
 import type { Coordination } from '../../loop/coordination.ts';
 import { type Api, routesOf } from '../typed-instance.ts';
 
@@ -40,7 +40,7 @@ export function addMoveRoutes(api: Api, coordination: Coordination): void {
     operationId: 'moveCoordinator',
     summary:
       'Tell all servers the new address of the coordinator. `untold` lists servers that do not know it. `isHere` is true if the coordinator already has that address, which cancels an earlier move',
-    body: Strict({ address: Place.properties.host }),
+    body: Strict({ address: CoordinatorAddress.properties.host }),
     response: {
       200: Strict({ address: Type.String(), isHere: Type.Boolean(), untold: Type.Array(ServerName) }),
     },

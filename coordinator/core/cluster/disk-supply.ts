@@ -1,6 +1,5 @@
 // The disk provider as the core sees it: what it may create, and what it has reported last.
 import type { ProvidedDisk } from '../../../shared/model/plan/provided-disk.ts';
-import type { State } from './state.ts';
 
 /** The highest value of disks.per_server. */
 export const mostDisksPerServer = 64;
@@ -38,12 +37,14 @@ export interface ListedDisk {
   readonly device: string | null;
 }
 
+type WithDisks = { readonly providedDisks?: ReadonlyMap<string, ProvidedDisk> | undefined };
+
 /** The disks that exist or may exist, in the order of their creation. */
-export function existingDisks({ providedDisks }: State): ProvidedDisk[] {
+export function existingDisks({ providedDisks }: WithDisks): ProvidedDisk[] {
   return [...(providedDisks?.values() ?? [])].filter(({ state }) => state !== 'removed');
 }
 
 /** The disks that their servers may format. */
-export function offeredDisks(state: State): ProvidedDisk[] {
+export function offeredDisks(state: WithDisks): ProvidedDisk[] {
   return existingDisks(state).filter(({ state: own }) => own === 'attached');
 }

@@ -4,7 +4,8 @@ import { compareText } from '../../../shared/lib/compare-text.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
 import { bestFirst, type Choice, mayAdd, type PartialSet } from './partial-set.ts';
 import type { PlacementRequest } from './placement-request.ts';
-import { type BrickRole, isUsable, type SlotJudge, type UsableSlot } from './slot-eligibility.ts';
+import { isUsable, type SlotJudge, type UsableSlot } from './slot-eligibility.ts';
+import type { BrickRole } from './slot-verdict.ts';
 import { fillWith, placeOf, type TreeNode, type ZoneTree } from './zone-tree.ts';
 
 /** By what fits on them, each list from the smallest slot to the largest. */

@@ -12,7 +12,8 @@ import {
   startSet,
 } from './partial-set.ts';
 import type { PlacementRequest } from './placement-request.ts';
-import { type BrickRole, isUsable, type UsableSlot } from './slot-eligibility.ts';
+import { isUsable, type UsableSlot } from './slot-eligibility.ts';
+import type { BrickRole } from './slot-verdict.ts';
 import { fillWith, type TreeNode } from './zone-tree.ts';
 
 /** 2 percentage points: less than the usual distance between thresholds and targets, and enough for sets to be reused. */

@@ -7,7 +7,8 @@ import { chooseSet, type SlotSet } from './choose-set.ts';
 import { addCopyset } from './copysets.ts';
 import { type Budget, expectedOn, type Search } from './partial-set.ts';
 import { freeFor, type PlacementRequest } from './placement-request.ts';
-import type { BrickRole, UsableSlot } from './slot-eligibility.ts';
+import type { UsableSlot } from './slot-eligibility.ts';
+import type { BrickRole } from './slot-verdict.ts';
 import { placeOf, reserve, rollBack, type TreeLeaf, type TreeNode } from './zone-tree.ts';
 
 /** How many sets to choose. */

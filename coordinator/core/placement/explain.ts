@@ -9,13 +9,8 @@ import { awaitedServers, describeAwaited } from './awaited-servers.ts';
 import type { Chosen } from './choose-sets.ts';
 import { expectedOn, type Search } from './partial-set.ts';
 import { freeFor, type PlacementGround, type PlacementRequest } from './placement-request.ts';
-import {
-  type BrickRole,
-  isUsable,
-  type SlotJudge,
-  type SlotVerdict,
-  whyNotAllowed,
-} from './slot-eligibility.ts';
+import { isUsable, type SlotJudge, whyNotAllowed } from './slot-eligibility.ts';
+import type { BrickRole, SlotVerdict } from './slot-verdict.ts';
 import { fillWith, placeOf, type TreeNode } from './zone-tree.ts';
 
 /** A finished search. */

@@ -1,6 +1,6 @@
 // Leaves a server only as many usable slots as it has free ports, so that all bricks of a plan can start.
 import { describePortShortage } from '../pool/free-ports.ts';
-import type { SlotVerdict } from './slot-eligibility.ts';
+import type { SlotVerdict } from './slot-verdict.ts';
 
 /** `verdicts` about the slots of a server with `free` ports. Free space does not decide which stay usable: it changes with every beat. */
 export function limitToPorts(verdicts: SlotVerdict[], free: number): SlotVerdict[] {

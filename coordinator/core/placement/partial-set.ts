@@ -1,7 +1,8 @@
 // A set while it is being chosen: the places of its members, including remaining ones, and whether another member may be added by law 3 and
 // by the needs of later sets.
 import type { PlacementRequest } from './placement-request.ts';
-import { type BrickRole, contentOf, type SlotJudge, type UsableSlot } from './slot-eligibility.ts';
+import { contentOf, type SlotJudge, type UsableSlot } from './slot-eligibility.ts';
+import type { BrickRole } from './slot-verdict.ts';
 import { placeOf, type TreeLeaf, type TreeNode, type ZoneTree } from './zone-tree.ts';
 
 /** What stays the same while the sets of one request are chosen. */

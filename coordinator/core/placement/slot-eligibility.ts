@@ -18,6 +18,7 @@ import {
   type Reservation,
   requestGrowth,
 } from './placement-request.ts';
+import type { BrickRole, SlotVerdict } from './slot-verdict.ts';
 import {
   placeOf,
   type TreeLeaf,
@@ -37,17 +38,6 @@ export function contentOf(bytes: number, isArbiter: boolean): number {
 
 /** A report lists at most this many entries of a slot. With that many, a name may be taken without being listed. */
 const mostEntries = 1000;
-
-export type BrickRole = 'data' | 'arbiter';
-
-export interface SlotVerdict extends TreeSlot {
-  /** What fits on the slot. A slot for data also fits an arbiter. */
-  readonly fits: BrickRole | 'nothing';
-  /** Why nothing fits, or only an arbiter. */
-  readonly reason: string;
-  /** Whether a free port is all that it lacks. */
-  readonly lacksPort?: true;
-}
 
 export interface UsableSlot extends SlotVerdict {
   readonly leaf: TreeLeaf;
