@@ -2,7 +2,7 @@
 // visible in the reports, because each server has its own part of the task.
 
 import type { StepOf } from '../../../shared/model/plan/step.ts';
-import { losesDataInRebalance } from '../../../shared/model/report/gluster.ts';
+import { losesDataInRebalance } from '../../../shared/model/report/gluster-version.ts';
 import { isTaskActive, type RebalanceStatus } from '../../../shared/model/volume/volume.ts';
 import type { StateRebalance } from '../gluster/parse-get-state.ts';
 import { requireRead } from '../gluster/read-each.ts';

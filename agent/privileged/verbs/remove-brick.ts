@@ -2,7 +2,7 @@
 // removed. Gluster's status shows whether the files have moved. It covers all servers, because each has its own part of the task.
 import { counted } from '../../../shared/lib/counted.ts';
 import type { StepOf } from '../../../shared/model/plan/step.ts';
-import { losesDataInRebalance } from '../../../shared/model/report/gluster.ts';
+import { losesDataInRebalance } from '../../../shared/model/report/gluster-version.ts';
 import { subvolumeSize } from '../../../shared/model/volume/volume.ts';
 import type { TaskReport } from '../gluster/parse-task-status.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';

@@ -5,17 +5,15 @@ import { canonicalJson } from '../../../shared/lib/canonical-json.ts';
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
 import { quotedWord } from '../../../shared/lib/shell-word.ts';
-import { restartGlusterd } from '../../../shared/model/findings/glusterd-commands.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import type { Member } from '../cluster/members.ts';
-import { freshReportsOf, variantsOf } from '../cluster/volume-reports.ts';
-import { listed } from '../cluster/wording.ts';
+import { variantsOf } from '../cluster/volume-reports.ts';
 import { reportingMembersOf } from '../pool/pool.ts';
 
 /** The option, and the key under which glusterd keeps its value from before the peers were added, in memory only. */
 export const allowOption = 'auth.allow';
-const oldOption = 'old.auth.allow';
+export const oldOption = 'old.auth.allow';
 
 /** `value` plus all names by which members of the volume's pool know each other; unchanged if it contains them. */
 export function withPeerNames(cluster: Cluster, volume: ClusterVolume, value: string): string {
@@ -65,29 +63,6 @@ export function differInAllowListAlone(cluster: Cluster, { volume, isConsistent 
 function withoutAllowList({ version, status, bricks, options }: Volume) {
   const { [allowOption]: _, [oldOption]: __, ...others } = options;
   return { version, status, bricks, options: others };
-}
-
-/**
- * Why no brick may be added, in one sentence; null if one may. After an add-brick each glusterd restores the older value from its memory,
- * but one that was restarted since has none.
- */
-export function whyAddDiverges({ servers }: Cluster, { volume }: ClusterVolume): string | null {
-  if (volume.options[allowOption] === undefined) return null;
-  const reports = freshReportsOf(servers, volume);
-  if (new Set(reports.map((report) => report.volume.options[oldOption])).size < 2) return null;
-  const holders = reports.filter((report) => report.volume.options[oldOption] !== undefined);
-  const names = listed(holders.map(({ server }) => server.name));
-  return `glusterd on ${names} has an older ${allowOption} of ${volume.name} in memory, which is not the same on all servers, and adding bricks would bring it back: restart glusterd there first, one server at a time (${restartGlusterd}). Its bricks stop for a moment`;
-}
-
-/** Why an add-brick would crash the bricks; null if it would not. They cannot read the plain names that glusterd appends to `/dir(…)`. */
-export function whyAddCrashes(cluster: Cluster, volume: ClusterVolume): string | null {
-  const { name, options } = volume.volume;
-  const value = options[allowOption] ?? '';
-  const complete = value.includes('(') ? withPeerNames(cluster, volume, value) : value;
-  return complete === value
-    ? null
-    : `${allowOption} of ${name} has directories and does not list all servers, so an expansion would crash its bricks. To list them: ${allowCommand(name, complete)}`;
 }
 
 /** `gluster volume set films auth.allow '10.0.0.1,gluster1'`, for a shell. */

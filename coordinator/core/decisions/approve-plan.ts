@@ -12,6 +12,7 @@ import { goalRuleOf, whyObsolete } from '../goals/goal-rules.ts';
 import { changePlan, type PlanChange } from '../plans/change-plan.ts';
 import { findRisks } from '../plans/find-risks.ts';
 import { type PolicyOf, policiesOf } from '../plans/policy-of.ts';
+import { assessSteps } from '../plans/step-hazards.ts';
 import { describeViolation, type Violation } from '../plans/violation.ts';
 import { viewCluster } from '../view/view-cluster.ts';
 
@@ -38,9 +39,13 @@ export function approvePlan(
 /** Why the proposal `record` cannot start now, in one sentence; null if it can. `cluster` is the view of `state`. */
 export function whyNotStarted(state: State, cluster: Cluster, record: PlanRecord): string | null {
   const [violation] = checkPlan(record.plan, cluster, policiesOf(state));
+  const hazards = assessSteps(record.plan.steps, { state, cluster });
   return (
     goalRuleOf(record.plan.goal).whyNotNow(state, cluster, record) ??
-    (violation === undefined ? null : describeViolation(violation))
+    (violation && describeViolation(violation)) ??
+    hazards.refusals()[0] ??
+    hazards.waits()[0] ??
+    null
   );
 }
 

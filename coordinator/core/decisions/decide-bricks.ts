@@ -2,12 +2,12 @@
 // the policy allows it.
 
 import type { Space } from '../../../shared/model/plan/plan.ts';
-import { whyOpenFilesLost } from '../cluster/deleted-files.ts';
 import { mayLoseOpenFiles } from '../execution/protect-clients.ts';
 import { type Wait, waitAfterLast, waitForWindow } from '../growth/hold-and-cooldown.ts';
 import { plansOfKind, refusalsAmong } from '../growth/past-growths.ts';
 import { type NoGrowth, type PlannedGrowth, planGrowth, planInPlace } from '../growth/plan-growth.ts';
 import type { Growth } from '../growth/size-growth.ts';
+import { whyOpenFilesLost } from '../hazards/deleted-open-files.ts';
 import { awaitedServers, describeAwaited, isSlotAwaited } from '../placement/awaited-servers.ts';
 import type { RecordFor } from '../plans/goal-rule.ts';
 import { bricksToAdd } from '../plans/plan-validity.ts';

@@ -2,14 +2,14 @@
 
 import { balanceWindowOf, type Policy } from '../../../shared/model/policy/policy.ts';
 import { isRetirement } from '../execution/concurrent-plans.ts';
-import { whyHalfMoved } from '../gates/half-moved.ts';
-import { whyRepairFirst } from '../gates/volume-gates.ts';
+import { closedHealGate } from '../gates/volume-gates.ts';
 import { planRebalance } from '../goals/plan-rebalance.ts';
 import { checkRebalance } from '../goals/rebalance-goal.ts';
 import { waitAfterLast, waitAfterRefusal, waitForWindow } from '../growth/hold-and-cooldown.ts';
 import { judgeBalance } from '../growth/judge-balance.ts';
 import { crossedLevels } from '../growth/level.ts';
 import { hasGrownSinceRebalance, openRebalance } from '../growth/past-rebalances.ts';
+import { assess } from '../hazards/assess.ts';
 import { runningPlans } from '../plans/stored-plans.ts';
 import { describeViolation } from '../plans/violation.ts';
 import { type Answer, blocked, describeCrossing, type Question, waiting } from './question.ts';
@@ -36,13 +36,14 @@ export function decideRebalance(question: Question, alternatives: readonly strin
     policy.balance.mode === 'off'
       ? { kind: 'off', sentence: `${crossing}; its policy plans no rebalance (balance.mode=off)` }
       : waiting(question, wait);
-  // With half-moved files, the suggested command would be refused.
-  if (held !== null && whyHalfMoved(volume) === null) {
+  const waits = assess(question).waits('move');
+  // While a move has to wait, the suggested command would be refused.
+  if (held !== null && waits.length === 0) {
     const sentence = `${held.sentence}. To propose it now: mortar rebalance ${name}`;
     return { ...held, sentence, isRebalanceUseful: true };
   }
-  const repair = whyRepairFirst(cluster, volume);
-  if (repair !== null) return blocked(question, 'its files cannot be moved now', [repair]);
+  const [repair] = [...closedHealGate({ cluster, volume }), ...waits];
+  if (repair !== undefined) return blocked(question, 'its files cannot be moved now', [repair]);
   // Several volumes at once would load the same disks and networks. A retirement takes days, which a full subvolume cannot wait.
   const other = runningPlans(state).find((record) => !isRetirement(record));
   if (isAuto && crossings.emergencySince === null && other !== undefined) {

@@ -10,6 +10,7 @@ import { type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
 import { listsWholePool } from '../cluster/unknown-volumes.ts';
 import { whyNotConsented } from '../plans/access-risks.ts';
 import { policyOf } from '../plans/policy-of.ts';
+import { assessSteps } from '../plans/step-hazards.ts';
 import { afterOrder, sentenceOf } from './after-order.ts';
 import { nextFollowUp } from './follow-up.ts';
 import type { ObservedStep, StepInput } from './observed-step.ts';
@@ -102,17 +103,31 @@ function beforeOrder<K extends StepKind>(seen: ObservedStep<K>): Transition {
   }
   const awaited = rule.awaitsOperator?.(step, cluster, progress) ?? null;
   if (awaited !== null) return { kind: 'watch', message: `waiting: ${awaited}` };
-  const why =
-    serverNamed(cluster, step.server)?.isFresh === true
-      ? (rule.whyNotYet(step, cluster, state.declaration?.cluster) ??
-        (plan === undefined ? null : whyCheckFails(step, plan, cluster, state)))
-      : `${step.server} is offline`;
+  const why = whyNotOrdered(seen);
   if (why !== null) return { kind: 'wait', message: `waiting: ${why}`, until: null };
   // A plan that waited instead would hold back the change that corrects the access list.
   const unconsented = whyNotConsented([step], cluster, state);
   if (unconsented !== null && plan?.goal.kind !== 'create-volume')
     return { kind: 'fail', sentence: unconsented };
   return waitForWindow(seen) ?? { kind: 'order' };
+}
+
+/** Asks what the approval has asked, which can be days old: hazards, gates and checks. */
+function whyNotOrdered<K extends StepKind>({
+  state,
+  cluster,
+  plan,
+  rule,
+  step,
+}: ObservedStep<K>): string | null {
+  if (serverNamed(cluster, step.server)?.isFresh !== true) return `${step.server} is offline`;
+  const hazards = assessSteps([step], { state, cluster, isOrdering: true });
+  return (
+    hazards.refusals()[0] ??
+    rule.whyNotYet(step, cluster) ??
+    hazards.waits()[0] ??
+    (plan === undefined ? null : whyCheckFails(step, plan, cluster, state))
+  );
 }
 
 /**

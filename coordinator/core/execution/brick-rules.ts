@@ -4,7 +4,6 @@ import { type BrickName, includesBrick } from '../../../shared/model/plan/goal.t
 import type { StepOf } from '../../../shared/model/plan/step.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { brickSpec, type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
-import { whyNoNewBricks } from '../gates/new-bricks.ts';
 import { whyBrickOutdated } from '../gates/outdated-brick.ts';
 import { closedCreationGates } from '../gates/pool-gates.ts';
 import { closedReplacementGates } from '../gates/replacement-gates.ts';
@@ -34,14 +33,10 @@ export const addBrickRule: StepRule<'add-brick'> = {
   },
 
   witnesses: poolServers,
-  whyNotYet({ server, volume: name, volumeId, bricks }, cluster, declared = null) {
+  whyNotYet({ server, volume: name, volumeId, bricks }, cluster) {
     const volume = volumeById(cluster, volumeId);
     if (volume === undefined) return `no server knows ${name}`;
-    return (
-      closedGrowthGates({ cluster, volume, adding: bricks })[0] ??
-      whyNoNewBricks(cluster, volume, declared) ??
-      whyBrickOutdated(volume, server)
-    );
+    return closedGrowthGates({ cluster, volume, adding: bricks })[0] ?? whyBrickOutdated(volume, server);
   },
   awaitsOperator: whyFilesAwaited,
 };

@@ -3,7 +3,7 @@ import type { StepProgress } from '../../../shared/model/plan/plan.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
 import { type Cluster, volumeById } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
-import { describeHalfMoved, whyHalfMoved } from '../gates/half-moved.ts';
+import { describeHalfMoved, whyHalfMoved } from '../hazards/files-half-moved.ts';
 import { movesFiles } from '../plans/check-move.ts';
 import { policyOf } from '../plans/policy-of.ts';
 import type { Transition } from './step-rule.ts';

@@ -4,10 +4,10 @@ import type { Plan, PlanRecord, StepProgress } from '../../../shared/model/plan/
 import type { StepOf } from '../../../shared/model/plan/step.ts';
 import { describeDirectoryJob } from '../../../shared/model/report/directory-job.ts';
 import { type Cluster, type ClusterVolume, volumeById } from '../cluster/cluster.ts';
-import { whyOpenFilesLost } from '../cluster/deleted-files.ts';
 import { directoryJobsIn } from '../cluster/directory-jobs.ts';
 import { emergencyHoldMs, type State } from '../cluster/state.ts';
 import { freeInodesPercentOf } from '../cluster/volume-space.ts';
+import { whyOpenFilesLost } from '../hazards/deleted-open-files.ts';
 import { policyOf } from '../plans/policy-of.ts';
 import { running, type StepObservation } from './step-rule.ts';
 

@@ -10,10 +10,9 @@ import { brickSpec, bricksOf, type Cluster, type ClusterServer, volumeById } fro
 import { changesSeenAt } from '../cluster/server-clock.ts';
 import { freshReportsOf, type VolumeReport } from '../cluster/volume-reports.ts';
 import { listed, listNames } from '../cluster/wording.ts';
-import { noteRestart } from '../gates/half-moved.ts';
-import { closedRebalanceGates, whyFilesHidden, whyOlderFilesHidden } from '../gates/rebalance-gates.ts';
-import { whyOptionBreaksLayout } from '../gates/unsafe-options.ts';
+import { closedRebalanceGates } from '../gates/rebalance-gates.ts';
 import { closedLayoutGates } from '../gates/volume-gates.ts';
+import { noteRestart } from '../hazards/files-half-moved.ts';
 import { serversOf } from '../view/view-volumes.ts';
 import { filesMoved } from './files-moved.ts';
 import { outcomeWayMs } from './latest-possible-end.ts';
@@ -47,29 +46,20 @@ const common = {
 
 export const fixLayoutRule: StepRule<'fix-layout'> = {
   ...common,
-  whyNotYet(step, cluster, declared = null) {
+  whyNotYet(step, cluster) {
     const volume = volumeById(cluster, step.volumeId);
     if (volume === undefined) return `no server knows ${step.volume}`;
     // Pending heals do not prevent a new layout, and under load there may always be some.
-    return (
-      whyOptionBreaksLayout(volume.volume, declared) ??
-      closedLayoutGates({ cluster, volume }, ['heals-done'])[0] ??
-      whyOlderFilesHidden(cluster, volume.volume, declared)
-    );
+    return closedLayoutGates({ cluster, volume }, ['heals-done'])[0] ?? null;
   },
 };
 
 export const rebalanceRule: StepRule<'rebalance'> = {
   ...common,
-  whyNotYet(step, cluster, declared = null) {
+  whyNotYet(step, cluster) {
     const volume = volumeById(cluster, step.volumeId);
     if (volume === undefined) return `no server knows ${step.volume}`;
-    return (
-      closedRebalanceGates({ cluster, volume }, { declared, isLayoutOnly: false })[0] ??
-      whyFilesHidden(volume.volume) ??
-      closedLayoutGates({ cluster, volume })[0] ??
-      null
-    );
+    return closedRebalanceGates({ cluster, volume })[0] ?? closedLayoutGates({ cluster, volume })[0] ?? null;
   },
 };
 

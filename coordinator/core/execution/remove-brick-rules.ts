@@ -9,9 +9,9 @@ import { isTaskActive, type Volume } from '../../../shared/model/volume/volume.t
 import { bricksOf, type ClusterVolume, volumeById } from '../cluster/cluster.ts';
 import { freshReportsOf, type VolumeReport } from '../cluster/volume-reports.ts';
 import { listed, listNames } from '../cluster/wording.ts';
-import { describeSearch, noteRestart } from '../gates/half-moved.ts';
-import { whyFilesHidden } from '../gates/rebalance-gates.ts';
 import { closedShrinkGates } from '../gates/shrink-gates.ts';
+import { closedLayoutGates } from '../gates/volume-gates.ts';
+import { describeSearch, noteRestart } from '../hazards/files-half-moved.ts';
 import { offlineMembers, poolOf } from '../pool/pool.ts';
 import { filesMoved } from './files-moved.ts';
 import { listServers, observeAbsent, observeAgreement, observeVolume } from './observe-change.ts';
@@ -42,17 +42,14 @@ export const removeBrickStartRule: StepRule<'remove-brick-start'> = {
   startsInWindow: true,
   observe: (step, cluster, progress) =>
     observePool(step, cluster, (volume, reports) => lookAtTask(step, volume, reports, progress)),
-  whyNotYet(step, cluster, declared = null) {
+  whyNotYet(step, cluster) {
     const volume = volumeById(cluster, step.volumeId);
     if (volume === undefined) return `no server knows ${step.volume}`;
     const isRestart = freshReportsOf(cluster.servers, volume.volume).some((report) =>
       hasFailedRemoval(report.volume, step),
     );
     const except = isRestart ? (['no-removal-open'] as const) : [];
-    return (
-      closedShrinkGates({ cluster, volume }, step.bricks, { declared, except })[0] ??
-      whyFilesHidden(volume.volume)
-    );
+    return closedShrinkGates({ cluster, volume }, step.bricks, { except })[0] ?? null;
   },
   stop({ server, volume, volumeId, brickCountBefore, bricks }, _, done) {
     const isCommitted = done.some(
@@ -80,11 +77,8 @@ export const removeBrickCommitRule: StepRule<'remove-brick-commit'> = {
   whyNotYet(step, cluster) {
     const volume = volumeById(cluster, step.volumeId);
     if (volume === undefined) return `no server knows ${step.volume}`;
-    const except = ['heals-done', 'no-removal-open'] as const;
-    // The other gates of a shrink are about the move, which has ended.
-    return (
-      closedShrinkGates({ cluster, volume }, step.bricks, { except }, ['root-attributes-copied'])[0] ?? null
-    );
+    // The gates of a shrink are about the move, which has ended.
+    return closedLayoutGates({ cluster, volume }, ['heals-done', 'no-removal-open'])[0] ?? null;
   },
   awaitsOperator: (step, cluster) => whySessionRuns(step, cluster, true),
 };

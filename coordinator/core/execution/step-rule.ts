@@ -1,7 +1,6 @@
 // What each kind of step defines: how its effect is detected, when it may be ordered, what its outcome proves and how it is stopped. All
 // other code asks here, so a new kind needs only one file.
 
-import type { DeclaredCluster } from '../../../shared/model/declared/declared-cluster.ts';
 import type { VolumeId } from '../../../shared/model/names.ts';
 import type { StepProgress } from '../../../shared/model/plan/plan.ts';
 import type { Step, StepKind, StepOf } from '../../../shared/model/plan/step.ts';
@@ -68,7 +67,7 @@ export interface StepRule<K extends StepKind> {
   /** Servers whose reports show whether a lost order had an effect, once they are newer than the order. */
   witnesses(step: StepOf<K>, cluster: Cluster): readonly ClusterServer[];
   /** Why the step must not be ordered yet, in one sentence; null if it may be. Asks the same gates as the approval, which can be days old. */
-  whyNotYet(step: StepOf<K>, cluster: Cluster, declared?: DeclaredCluster | null): string | null;
+  whyNotYet(step: StepOf<K>, cluster: Cluster): string | null;
   /**
    * What an operator must do first, in one sentence with the command; null if nothing. The plan waits for it without a time limit, and
    * meanwhile holds back no plans of other volumes.

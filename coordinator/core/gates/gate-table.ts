@@ -1,7 +1,6 @@
 // Lists every gate with the observations that it needs. A missing observation closes the gate, because Mortar does not act on unknown
 // state. The checks of each gate are in the file of its kind, those for missing observations in observations.ts.
-import type { Asked, ObservationName } from './observations.ts';
-import { observations } from './observations.ts';
+import { type Asked, type ObservationName, observations } from './observations.ts';
 
 /** The gates of one kind, by name, with the observations that each needs. */
 type Needs<Name extends string> = { readonly [K in Name]: readonly ObservationName[] };
@@ -43,12 +42,10 @@ export const gateTable = {
     'heals-done': ['gluster', 'bricks'],
   },
   layout: {
-    'same-major-version': ['gluster'],
     'clients-follow': ['gluster', 'poolPorts', 'addresses'],
   },
   replacement: {
     'has-copies': ['gluster'],
-    'peers-allowed': ['gluster'],
     'liveness-known': ['gluster'],
     'copies-left': ['gluster', 'bricks', 'filesystems'],
     'others-alive': ['gluster'],
@@ -60,17 +57,10 @@ export const gateTable = {
   },
   shrink: {
     'something-stays': ['gluster'],
-    'data-move-is-safe': ['gluster', 'bricks'],
-    'not-sharded': ['gluster'],
-    'links-listed': ['gluster', 'bricks'],
-    'root-attributes-copied': ['gluster', 'bricks'],
     'rest-has-room': ['gluster', 'bricks', 'filesystems'],
   },
   rebalance: {
     'several-subvolumes': ['gluster'],
-    'layout-may-change': ['gluster'],
-    'files-may-move': ['gluster', 'bricks'],
-    'not-sharded': ['gluster'],
     'space-known': ['gluster', 'bricks', 'filesystems'],
     'inodes-suffice': ['gluster', 'bricks', 'filesystems'],
   },

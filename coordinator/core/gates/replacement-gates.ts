@@ -1,6 +1,5 @@
 // The gates of a brick replacement, in addition to those of every change. A replacement removes a copy before it creates the new one.
 
-import { allowCommand, allowOption, withPeerNames } from '../clients/allow-list.ts';
 import {
   brickSpec,
   bricksOf,
@@ -43,19 +42,6 @@ const replacementGates: Gates<GateName<'replacement'>, Question> = {
     volume.kind === 'distribute'
       ? `no other brick has the files of ${brickSpec(found.member.brick)}, because ${volume.name} is a distribute volume. To move them to other bricks: mortar shrink ${volume.name} --subvolume ${found.index + 1}. If these lack space, first: mortar grow ${volume.name}`
       : null,
-
-  /**
-   * Otherwise the servers would have different lists of hosts that may mount the volume, and a glusterd would lose its membership at its
-   * next restart.
-   */
-  'peers-allowed': ({ cluster, volume }) => {
-    const { name, options } = volume.volume;
-    const value = options[allowOption];
-    const complete = value === undefined ? undefined : withPeerNames(cluster, volume, value);
-    return complete === undefined || complete === value
-      ? null
-      : `${allowOption} of ${name} does not list all servers, so it would differ between them after the replacement. To list them: ${allowCommand(name, complete)}`;
-  },
 
   'liveness-known': ({ cluster, volume, found }) => {
     const liveness = livenessOf(cluster, volume, found.member);

@@ -1,20 +1,12 @@
-// The gates of shrinking a volume, in addition to those of every change: the moved files must fit elsewhere, and Gluster must not damage
-// them.
+// The gates of shrinking a volume, in addition to those of every change: the moved files must fit elsewhere.
 import { formatBytes } from '../../../shared/lib/bytes.ts';
-import type { DeclaredCluster } from '../../../shared/model/declared/declared-cluster.ts';
 import type { BrickName } from '../../../shared/model/plan/goal.ts';
 import type { Policy } from '../../../shared/model/policy/policy.ts';
-import { isSharded } from '../../../shared/model/volume/volume.ts';
 import { brickSpec, type Subvolume } from '../cluster/cluster.ts';
-import { missingAcl, missingQuota } from '../cluster/root-attributes.ts';
 import { inPercent } from '../cluster/wording.ts';
+import type { Spread } from '../hazards/hazard.ts';
 import { closedOf, type GateName, type Gates, gateTable } from './gate-table.ts';
-import { whyHalfMoved } from './half-moved.ts';
-import { whyLinksAtRisk, whyLinksUnknown } from './hard-links.ts';
 import { type Receiver, whyNoInodesToDrain } from './inode-room.ts';
-import { whyNoNewBricks } from './new-bricks.ts';
-import { whyFilesStay } from './rebalance-gates.ts';
-import type { Spread } from './spread-evenly.ts';
 import { whyUnsupported } from './unsupported-volume.ts';
 import { closedLayoutGates, type GateInput, questionOf, type VolumeQuestion } from './volume-gates.ts';
 
@@ -25,31 +17,11 @@ interface Question extends VolumeQuestion {
   readonly rest: readonly Subvolume[];
   /** What each subvolume must keep free; the policy's thresholds if known. Otherwise the volume would grow again at once. */
   readonly level: FreeLevel;
-  /** The declaration. Its options are set again if they are changed. */
-  readonly declared: DeclaredCluster | null;
 }
 
 const shrinkGates: Gates<GateName<'shrink'>, Question> = {
   'something-stays': ({ volume, rest }) =>
     rest.length === 0 ? `${volume.volume.name} has only this subvolume` : null,
-
-  'data-move-is-safe': ({ volume, declared }) => whyFilesStay(volume, declared) ?? whyHalfMoved(volume),
-
-  /** A removal may have to be stopped, and a later rebalance was seen to corrupt sharded files after that. */
-  'not-sharded': ({ volume: { volume } }) =>
-    isSharded(volume) ? `${volume.name} is sharded, and stopping a removal can corrupt its files` : null,
-
-  /** A step does not wait for the scan, because its plan may have just added bricks. */
-  'links-listed': ({ volume, running }) =>
-    whyLinksAtRisk(volume) ?? (running === undefined ? null : whyLinksUnknown(volume)),
-
-  /** An attribute would be lost with the last subvolume that has it. */
-  'root-attributes-copied': ({ volume, rest }) => {
-    const missing = [missingAcl(volume), missingQuota(volume)].find((each) =>
-      rest.some(({ index }) => each?.lacking.includes(index)),
-    );
-    return missing ? `${missing.sentence}; mortar health shows how to copy it` : null;
-  },
 
   'rest-has-room': ({ volume, leaving, rest, level }) => whyNoRoom(volume.volume.name, leaving, rest, level),
 };
@@ -97,26 +69,7 @@ export function spreadOver(leaving: readonly Subvolume[], rest: readonly Room[])
   return { movingBytes, subvolumes };
 }
 
-/** Whether the files fit elsewhere is checked when the new subvolume is placed. */
-const askedOfSuccession = [
-  'data-move-is-safe',
-  'not-sharded',
-  'links-listed',
-  'root-attributes-copied',
-] as const;
-
-/** The same for moving the subvolumes of `bricks` to new bricks. */
-export function closedSuccessionGates(
-  input: GateInput,
-  bricks: readonly BrickName[],
-  declared: DeclaredCluster | null,
-): string[] {
-  const refusal = whyNoNewBricks(input.cluster, input.volume, declared);
-  const closed = closedShrinkGates(input, bricks, { declared }, askedOfSuccession);
-  return refusal === null ? closed : [...new Set([refusal, ...closed])];
-}
-
-interface ShrinkOptions extends Partial<Pick<Question, 'level' | 'declared'>> {
+interface ShrinkOptions extends Partial<Pick<Question, 'level'>> {
   /** The gates of the volume that are skipped. */
   readonly except?: readonly GateName<'volume'>[];
 }
@@ -125,8 +78,7 @@ interface ShrinkOptions extends Partial<Pick<Question, 'level' | 'declared'>> {
 export function closedShrinkGates(
   input: GateInput,
   bricks: readonly BrickName[],
-  { level = anyLevel, declared = null, except }: ShrinkOptions,
-  names?: readonly GateName<'shrink'>[],
+  { level = anyLevel, except }: ShrinkOptions,
 ): string[] {
   const { subvolumes, volume } = input.volume;
   const never = whyUnsupported(volume);
@@ -139,8 +91,7 @@ export function closedShrinkGates(
     leaving: subvolumes.filter(isLeaving),
     rest: subvolumes.filter((subvolume) => !isLeaving(subvolume)),
     level,
-    declared,
   };
-  const own = closedOf(gateTable.shrink, shrinkGates, question, names);
+  const own = closedOf(gateTable.shrink, shrinkGates, question);
   return [...new Set([...own, ...closedLayoutGates(input, except)])];
 }

@@ -1,11 +1,9 @@
 // Estimates how full the subvolumes of a volume are after a rebalance. Gluster gives each subvolume a share of the files by its size, and
 // moves a file only to a subvolume with a larger free share. At best all have the same free share.
-import type { Balance } from '../../../shared/model/plan/plan.ts';
 import type { Subvolume } from '../cluster/cluster.ts';
 import { freeInodesPercentOf, sumSpace } from '../cluster/volume-space.ts';
 import { inPercent } from '../cluster/wording.ts';
-
-export type Spread = Omit<Balance, 'expectedMs'>;
+import type { Spread } from '../hazards/hazard.ts';
 
 /** The fill of `subvolumes` before and after; null if the space of one is unknown. */
 export function spreadEvenly(subvolumes: readonly Subvolume[]): Spread | null {

@@ -3,12 +3,13 @@
 // volume look busy.
 
 import { placeOf, slotPathOf } from '../../../shared/model/plan/goal.ts';
+import { versionNumbers } from '../../../shared/model/report/gluster-version.ts';
 import { seen } from '../../../shared/model/report/section.ts';
 import { isBlankDisk } from '../../../shared/model/report/slot.ts';
 import { isTaskActive, type Volume } from '../../../shared/model/volume/volume.ts';
 import { describeVolumeType } from '../../../shared/model/volume/volume-type.ts';
 import { differInAllowListAlone } from '../clients/allow-list.ts';
-import { areClientsChecked, whyStranded } from '../clients/stranded-clients.ts';
+import { areClientsChecked } from '../clients/stranded-clients.ts';
 import {
   brickSpec,
   bricksOf,
@@ -21,12 +22,10 @@ import { slotAt } from '../cluster/cluster-index.ts';
 import { describeUnread, findUnread } from '../cluster/unread.ts';
 import { freshReportsOf } from '../cluster/volume-reports.ts';
 import { listBricks, listed } from '../cluster/wording.ts';
-import { whyPoolVersionsDiffer } from '../pool/mixed-versions.ts';
 import { type PoolMember, poolOf } from '../pool/pool.ts';
 import { canRepairTls, whyTlsFails } from '../pool/tls.ts';
 import { serversOf } from '../view/view-volumes.ts';
 import { closedOf, type GateName, type Gates, gateTable } from './gate-table.ts';
-import { whyHalfMoved } from './half-moved.ts';
 import { isEvenlyMarked, isSettled, whyHealsPending } from './heal-backlog.ts';
 import { closedPoolGates, type PoolQuestion } from './pool-gates.ts';
 import { whyUnsupported } from './unsupported-volume.ts';
@@ -160,22 +159,13 @@ export const volumeGates: Gates<GateName<'volume'>, VolumeQuestion> = {
 };
 
 export const layoutGates: Gates<GateName<'layout'>, VolumeQuestion> = {
-  'same-major-version': ({ cluster, volume }) => whyPoolVersionsDiffer(cluster, volume),
-
-  'clients-follow': ({ cluster, volume }) => whyStranded(cluster, volume),
+  /** Without the observations of this gate, stranded clients would go unnoticed (hazards/clients-stranded.ts). */
+  'clients-follow': () => null,
 };
 
-function layoutGatesOf(volume: ClusterVolume): GateName<'layout'>[] {
-  const all = Object.keys(layoutGates) as GateName<'layout'>[];
-  return all.filter((name) => name !== 'clients-follow' || areClientsChecked(volume));
-}
-
-/** Why files of the volume must not move between its subvolumes yet: pending heals or half-moved files. Null if there are none. */
-export function whyRepairFirst(cluster: Cluster, volume: ClusterVolume): string | null {
-  return (
-    closedOf(gateTable.volume, volumeGates, questionOf({ cluster, volume }), ['heals-done'])[0] ??
-    whyHalfMoved(volume)
-  );
+/** The sentences of the gate of pending heals alone. */
+export function closedHealGate({ cluster, volume }: GateInput): string[] {
+  return closedOf(gateTable.volume, volumeGates, questionOf({ cluster, volume }), ['heals-done']);
 }
 
 export type VolumeGateName = GateName<'volume'>;
@@ -223,9 +213,8 @@ function findClosed(input: GateInput, except: readonly VolumeGateName[], changes
   const question = questionOf(input);
   const asked = names.filter((name) => !except.includes(name));
   const ofVolume = closedOf(gateTable.volume, volumeGates, question, asked);
-  const ofLayout = changesLayout
-    ? closedOf(gateTable.layout, layoutGates, question, layoutGatesOf(input.volume))
-    : [];
+  const ofLayout =
+    changesLayout && areClientsChecked(input.volume) ? closedOf(gateTable.layout, layoutGates, question) : [];
   return [...new Set([...closedPoolGates(question), ...ofVolume, ...ofLayout])];
 }
 
@@ -233,10 +222,10 @@ function findClosed(input: GateInput, except: readonly VolumeGateName[], changes
  * The major versions of GlusterFS on which volumes of a type were expanded with hundreds of pending heals of files and directories. All
  * were healed completely afterwards.
  */
-const triedWhileHealing: Readonly<Record<string, readonly string[]>> = {
-  'replica 3': ['10', '11'],
-  'replica 3 arbiter 1': ['10'],
-  'disperse 3 redundancy 1': ['10'],
+const triedWhileHealing: Readonly<Record<string, readonly number[]>> = {
+  'replica 3': [10, 11],
+  'replica 3 arbiter 1': [10],
+  'disperse 3 redundancy 1': [10],
 };
 
 /**
@@ -247,7 +236,7 @@ export function closedGrowthGates(input: GateInput, { isInPlace = false } = {}):
   const { volume } = input;
   const versions = triedWhileHealing[describeVolumeType(volume.volume)] ?? [];
   const isTried = serversOf(volume).every(({ gluster }) =>
-    versions.includes(gluster?.version.split('.')[0] ?? ''),
+    versions.includes(versionNumbers(gluster?.version ?? '').major),
   );
   // A full volume must not wait for single files that are marked on all bricks: their heal may need the new space.
   const ignoresHeals = isEvenlyMarked(volume) || (isTried && !mayBeInSplitBrain(volume));

@@ -17,7 +17,7 @@ import { withShareAccess } from '../clients/share-access.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import { declaredOptions, type WantedOption } from '../cluster/declared-options.ts';
 import { variantsOf } from '../cluster/volume-reports.ts';
-import { whyBrickVersionsDiffer } from '../pool/mixed-versions.ts';
+import { whyBrickVersionsDiffer } from '../hazards/mixed-versions.ts';
 
 export interface VolumeDifferences {
   readonly options: readonly WantedOption[];

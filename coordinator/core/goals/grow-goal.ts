@@ -12,8 +12,8 @@ import { previewGrowth } from '../growth/preview-growth.ts';
 import { describeTarget, freePercentOf, hasTarget } from '../growth/size-growth.ts';
 import { checkGrowth } from '../plans/check-growth.ts';
 import type { GoalRule, PlanFor } from '../plans/goal-rule.ts';
-import { whyEndingUnsafe } from '../plans/layout-steps.ts';
 import { contextOf, type VolumeContext } from '../plans/policy-of.ts';
+import { assessSteps } from '../plans/step-hazards.ts';
 import { checkOfVolume, obstacleOfVolume, volumeOfPlan } from './rule-parts.ts';
 
 export const growGoal: GoalRule<'grow'> = {
@@ -32,7 +32,7 @@ export const growGoal: GoalRule<'grow'> = {
     if (unwanted !== null) return unwanted;
     const growth = planGrowth({ ...context, before: volume.space, trigger: '', proposal: record });
     if (growth.kind !== 'planned')
-      return whyEndingUnsafe(record.plan.steps, context) ?? growth.reasons[0] ?? growth.changed;
+      return assessSteps(record.plan.steps, context).refusals()[0] ?? growth.reasons[0] ?? growth.changed;
     return growth.changed === null
       ? null
       : `${growth.changed}; look at the volume's new plan: mortar grow ${name}`;

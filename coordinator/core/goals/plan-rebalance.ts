@@ -10,11 +10,10 @@ import type { State } from '../cluster/state.ts';
 import { inPercent } from '../cluster/wording.ts';
 import { describeFill, spreadEvenly } from '../gates/spread-evenly.ts';
 import { expectedMoveMs } from '../growth/past-rebalances.ts';
-import { isLimitReached, noteOnLimit, withLowerLimit } from '../plans/free-disk-limit.ts';
 import type { PlanFor } from '../plans/goal-rule.ts';
-import { layoutNote, stepsBeforeLayout } from '../plans/layout-steps.ts';
-import { moveSteps, optionNote } from '../plans/move-steps.ts';
+import { moveSteps } from '../plans/move-steps.ts';
 import type { VolumeContext } from '../plans/policy-of.ts';
+import { settingNotes, withSettings } from '../plans/step-hazards.ts';
 import { layoutStep, serverFor, spaceNow, writePlan } from '../plans/write-plan.ts';
 
 /** The plan for `goal`, dated `cluster.now`; `reasons` precede its own. */
@@ -28,8 +27,8 @@ export function planRebalance(
   const steps = stepsFor(context, goal, balance);
   const own =
     balance === null
-      ? [whyLayout, ...layoutNote(steps, context)]
-      : [...describeBalance(balance), ...optionNote(volume.volume), ...noteOnLimit(steps)];
+      ? [whyLayout, ...settingNotes(steps, 'layout')]
+      : [...describeBalance(balance), ...settingNotes(steps, 'move')];
   const notes = { reasons: [...reasons, ...own], before: spaceNow(volume) };
   const plan = writePlan(state, cluster, goal, steps, notes);
   return balance === null ? plan : { ...plan, balance };
@@ -41,9 +40,12 @@ function stepsFor(context: VolumeContext, goal: GoalOf<'rebalance'>, balance: Ba
   const { volume } = context.volume;
   const server = serverFor(context.volume);
   if (server === undefined) return [];
-  if (goal.isLayoutOnly) return [...stepsBeforeLayout(context, server), layoutStep(volume, server)];
-  const steps = moveSteps(volume, goal.throttle ?? context.policy.longWork.throttle, server);
-  return balance !== null && isLimitReached(volume, balance) ? withLowerLimit(steps, volume, server) : steps;
+  if (goal.isLayoutOnly) return withSettings([layoutStep(volume, server)], context, server);
+  return moveSteps(
+    { ...context, spread: balance },
+    goal.throttle ?? context.policy.longWork.throttle,
+    server,
+  );
 }
 
 /** How full each subvolume is and will be, and how long the rebalance takes; null if unknown. */

@@ -12,11 +12,11 @@ import { plansOfKind } from '../growth/past-growths.ts';
 import type { BrickSet } from '../placement/brick-set.ts';
 import { placeBricks } from '../placement/place-bricks.ts';
 import { requestCopy } from '../placement/placement-request.ts';
-import { withoutOptionOff } from '../plans/check-move.ts';
+import { turnsLookupOptimizeOff, withoutOptionOff } from '../plans/check-move.ts';
 import { type Exchange, exchangesOf } from '../plans/exchanges.ts';
-import { noteOnLimit } from '../plans/free-disk-limit.ts';
-import { optionNote, removalSteps, stepsToFindFiles } from '../plans/move-steps.ts';
+import { removalSteps } from '../plans/move-steps.ts';
 import { sessionNote } from '../plans/session-steps.ts';
+import { settingNotes } from '../plans/step-hazards.ts';
 import { addSteps, layoutStep } from '../plans/write-plan.ts';
 import { serversOf } from '../view/view-volumes.ts';
 import { groundOf, type Move, type Replacement, type ReplacementInput } from './plan-replacement.ts';
@@ -74,7 +74,11 @@ export function resumeSuccession(input: ReplacementInput, fresh: Replacement): M
 
 /** A removal always turns cluster.lookup-optimize off. Clients that mount a directory need that before the fix-layout. */
 function withLayoutFirst(removal: readonly Step[], volume: Volume, server: ServerName): Step[] {
-  return [...stepsToFindFiles(volume, server), layoutStep(volume, server), ...withoutOptionOff(removal)];
+  return [
+    ...removal.filter(turnsLookupOptimizeOff),
+    layoutStep(volume, server),
+    ...withoutOptionOff(removal),
+  ];
 }
 
 function earlierAttempt({ state, volume: { volume }, found }: ReplacementInput): PlanId | undefined {
@@ -95,8 +99,7 @@ function reasonsFor({ volume, found }: ReplacementInput, why: string, steps: rea
   return [
     `${brickSpec(found.member.brick)} moves to another server or slot`,
     why,
-    ...optionNote(volume.volume),
-    ...noteOnLimit(steps),
+    ...settingNotes(steps, 'remove'),
     ...sessionNote(volume),
   ];
 }

@@ -7,6 +7,7 @@ import { type Subvolume, volumeById } from '../cluster/cluster.ts';
 import { closedRebalanceGates } from '../gates/rebalance-gates.ts';
 import { areInodesEven, describeFill, isEven, spreadEvenly } from '../gates/spread-evenly.ts';
 import { closedLayoutGates } from '../gates/volume-gates.ts';
+import { assess } from '../hazards/assess.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
 import {
   checkLimit,
@@ -19,7 +20,6 @@ import {
 import { checkSpace } from '../plans/check-space.ts';
 import { checkSteps } from '../plans/check-steps.ts';
 import type { GoalRule, PlanFor } from '../plans/goal-rule.ts';
-import { whyLayoutHidesFiles } from '../plans/layout-steps.ts';
 import type { VolumeContext, VolumeInCluster } from '../plans/policy-of.ts';
 import { proposedBefore } from '../plans/stored-plans.ts';
 import { brokenIf, type Violation } from '../plans/violation.ts';
@@ -54,7 +54,7 @@ export const rebalanceGoal: GoalRule<'rebalance'> = {
 
   whyNotNow: obstacleOfVolume((context, { plan }) => {
     const { never, notYet } = gatesNow(context, plan.goal);
-    return never[0] ?? notYet[0] ?? whyLayoutHidesFiles(plan.steps, context) ?? undefined;
+    return never[0] ?? notYet[0];
   }),
 
   check: checkOfVolume(checkRebalance),
@@ -73,17 +73,18 @@ function describeEvenFill(subvolumes: readonly Subvolume[]): string | null {
   return spread !== null && isEven(spread) && areInodesEven(subvolumes) ? describeFill(spread) : null;
 }
 
-/** The closed gates: obstacles that do not go away by waiting, and the others. */
+/** The obstacles that do not go away by waiting, and the others. */
 function gatesNow(
   context: VolumeContext,
   { isLayoutOnly }: GoalOf<'rebalance'>,
 ): Record<'never' | 'notYet', string[]> {
   const input = gateInputOf(context, true);
-  const declared = context.state.declaration?.cluster ?? null;
+  const hazards = assess(context);
+  const operation = isLayoutOnly ? 'layout' : 'move';
   return {
-    never: closedRebalanceGates(input, { declared, isLayoutOnly }),
+    never: [...closedRebalanceGates(input, { isLayoutOnly }), ...hazards.refusals(operation)],
     // Pending heals do not prevent a fix-layout.
-    notYet: closedLayoutGates(input, isLayoutOnly ? ['heals-done'] : []),
+    notYet: hazards.obstacles([operation], closedLayoutGates(input, isLayoutOnly ? ['heals-done'] : [])),
   };
 }
 

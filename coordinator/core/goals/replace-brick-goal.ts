@@ -5,13 +5,14 @@ import type { Plan } from '../../../shared/model/plan/plan.ts';
 import { brickSpec, bricksOf, volumeById } from '../cluster/cluster.ts';
 import { noSuchServer } from '../cluster/unknown-names.ts';
 import { closedReplacementGates } from '../gates/replacement-gates.ts';
+import { assess } from '../hazards/assess.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
 import type { GoalRule, PlanFor } from '../plans/goal-rule.ts';
 import type { Target } from '../plans/plan-request.ts';
-import { contextOf } from '../plans/policy-of.ts';
+import { contextOf, type VolumeContext } from '../plans/policy-of.ts';
 import { validProposal } from '../plans/stored-plans.ts';
 import { writePlan } from '../plans/write-plan.ts';
-import { findBrick } from '../redundancy/brick-in-set.ts';
+import { type BrickInSet, findBrick } from '../redundancy/brick-in-set.ts';
 import { checkReplacement } from './check-replace-step.ts';
 import { planReplacement, type ReplacementInput } from './plan-replacement.ts';
 import { checkOfVolume, gateInputOf, previewOfVolume } from './rule-parts.ts';
@@ -33,7 +34,7 @@ export const replaceBrickGoal: GoalRule<'replace-brick'> = {
       return { notFound: noSuchServer({ cluster, state }, onto.server) };
     const { name, id } = volume.volume;
     const { steps, missing, reasons, risks, placement } = planReplacement({ ...context, found, onto });
-    const gates = closedReplacementGates(gateInputOf(context), found);
+    const gates = gatesNow(context, found);
     if (steps === null) {
       const what = `${spec} cannot be replaced`;
       const why = [missing ?? 'no slot can take it', ...gates];
@@ -67,12 +68,16 @@ export const replaceBrickGoal: GoalRule<'replace-brick'> = {
       return `${brickSpec(plan.goal.brick)} is no longer a brick of ${plan.goal.volume}`;
     }
     const context = contextOf(state, cluster, volume);
-    const [gate] = closedReplacementGates(gateInputOf(context), found);
+    const [gate] = gatesNow(context, found);
     return gate ?? whyPlaceLost(plan, { ...context, found });
   },
 
   check: checkOfVolume(checkReplacement),
 };
+
+function gatesNow(context: VolumeContext, found: BrickInSet): string[] {
+  return assess(context).obstacles(['replace'], closedReplacementGates(gateInputOf(context), found));
+}
 
 /** Whether the plan puts the new brick where the operator has asked for, if anywhere. */
 function isOnto({ steps }: Plan, onto: Target | null): boolean {

@@ -13,8 +13,9 @@ import { ongoing } from '../execution/concurrent-plans.ts';
 import { whyNotDetachable } from '../gates/detach-gate.ts';
 import { closedGatesOfPoolItself, hiddenFrom } from '../gates/pool-gates.ts';
 import { closedReplacementGates } from '../gates/replacement-gates.ts';
-import { closedSuccessionGates } from '../gates/shrink-gates.ts';
 import { whyUnsupported } from '../gates/unsupported-volume.ts';
+import { closedLayoutGates } from '../gates/volume-gates.ts';
+import { assess } from '../hazards/assess.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
 import { leavingBricks } from '../plans/exchanges.ts';
 import type { GoalRule, PlanFor } from '../plans/goal-rule.ts';
@@ -137,9 +138,11 @@ function gatesNow(state: State, cluster: Cluster, goal: GoalOf<'retire'>): strin
   }
   const all = bricks.flatMap(({ volume, found }) => {
     const input = { cluster, volume, ...ongoing(state, cluster) };
+    const hazards = assess({ state, cluster, volume, leaving: [found.member.brick] });
+    // Whether the files fit elsewhere is checked when the new subvolume is placed.
     return isNeededWhileAlive(cluster, volume, found)
-      ? closedSuccessionGates(input, [found.member.brick], state.declaration?.cluster ?? null)
-      : closedReplacementGates(input, found);
+      ? hazards.obstacles(['add', 'layout', 'remove', 'commit'], closedLayoutGates(input))
+      : hazards.obstacles(['replace'], closedReplacementGates(input, found));
   });
   return [...new Set([...all, ...hiddenFrom({ cluster, members })])];
 }

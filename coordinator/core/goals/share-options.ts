@@ -3,8 +3,8 @@ import type { ServerName } from '../../../shared/model/names.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
 import type { State } from '../cluster/state.ts';
-import { lookupOption } from '../gates/rebalance-gates.ts';
-import { stepsToFindFiles } from '../plans/move-steps.ts';
+import { areFilesHidden, lookupOption } from '../hazards/files-hidden.ts';
+import { optionStep } from '../plans/step-hazards.ts';
 
 export const aggregateOption = 'performance.aggregate-size';
 
@@ -14,13 +14,13 @@ export const aggregateOption = 'performance.aggregate-size';
  */
 export function stepsToStopMerging(state: State, volume: Volume, server: ServerName): Step[] {
   if (volume.options[aggregateOption] === '0' || isDeclared(state, volume, aggregateOption)) return [];
-  const of = { server, volume: volume.name, volumeId: volume.id };
-  return [{ kind: 'set-option', ...of, option: aggregateOption, value: '0' }];
+  return [optionStep(volume, server, aggregateOption, '0')];
 }
 
 /** Clients mount the directory of a share, and would miss files after an expansion (directory-mounts.ts). */
 export function lookupSteps(state: State, volume: Volume, server: ServerName): Step[] {
-  return isDeclared(state, volume, lookupOption) ? [] : stepsToFindFiles(volume, server);
+  if (!areFilesHidden(volume) || isDeclared(state, volume, lookupOption)) return [];
+  return [optionStep(volume, server, lookupOption, 'off')];
 }
 
 function isDeclared({ declaration }: State, volume: Volume, option: string): boolean {

@@ -7,12 +7,13 @@ import type { Space } from '../../../shared/model/plan/plan.ts';
 import type { ClusterVolume, Subvolume } from '../cluster/cluster.ts';
 import { closedShrinkGates } from '../gates/shrink-gates.ts';
 import { coversShares, describePromised } from '../growth/promised-space.ts';
+import { assess } from '../hazards/assess.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
-import { noteOnLimit } from '../plans/free-disk-limit.ts';
 import type { GoalRule, PlanFor } from '../plans/goal-rule.ts';
-import { optionNote, removalSteps } from '../plans/move-steps.ts';
+import { removalSteps } from '../plans/move-steps.ts';
 import type { VolumeContext } from '../plans/policy-of.ts';
 import { sessionNote } from '../plans/session-steps.ts';
+import { settingNotes } from '../plans/step-hazards.ts';
 import { validProposal } from '../plans/stored-plans.ts';
 import { serverFor, writePlan } from '../plans/write-plan.ts';
 import { checkShrink } from './check-shrink.ts';
@@ -57,8 +58,7 @@ function planShrink(context: VolumeContext, goal: GoalOf<'shrink'>, leaving: Sub
     reasons: [
       `the files of subvolume ${leaving.index + 1} first move to ${counted(rest.length, 'other subvolume')}`,
       'its bricks are removed only when no file is left on them; their disks are not wiped',
-      ...optionNote(volume),
-      ...noteOnLimit(steps),
+      ...settingNotes(steps, 'remove'),
       ...sessionNote(context.volume),
     ],
     before: spaceOf(subvolumes),
@@ -90,8 +90,8 @@ function goalOf({ volume }: ClusterVolume, { bricks }: Subvolume): GoalOf<'shrin
 }
 
 function gatesNow(context: VolumeContext, bricks: readonly BrickName[]): string[] {
-  const declared = context.state.declaration?.cluster ?? null;
-  const closed = closedShrinkGates(gateInputOf(context), bricks, { level: context.policy.level, declared });
+  const gates = closedShrinkGates(gateInputOf(context), bricks, { level: context.policy.level });
+  const closed = assess({ ...context, leaving: bricks }).obstacles(['remove', 'commit'], gates);
   const promised = whyPromised(context, bricks);
   return promised === null ? closed : [promised, ...closed];
 }

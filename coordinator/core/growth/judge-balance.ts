@@ -6,8 +6,9 @@ import type { Space } from '../../../shared/model/plan/plan.ts';
 import type { Policy } from '../../../shared/model/policy/policy.ts';
 import type { Subvolume } from '../cluster/cluster.ts';
 import { inPercent } from '../cluster/wording.ts';
-import { whyUnmovable } from '../gates/rebalance-gates.ts';
+import { whyNoInodesToBalance } from '../gates/inode-room.ts';
 import { areInodesEven, describeFill, isEven, spreadEvenly } from '../gates/spread-evenly.ts';
+import { assess } from '../hazards/assess.ts';
 import type { VolumeContext } from '../plans/policy-of.ts';
 import { fillRateOf, lastsForLeadTime } from './fill-rate.ts';
 import type { Headroom } from './judge-headroom.ts';
@@ -42,7 +43,7 @@ export function judgeBalance(facts: VolumeContext, level: Level, [first]: readon
   };
 }
 
-function whyNotCalledFor({ state, volume, policy }: VolumeContext, level: Level): string | null {
+function whyNotCalledFor({ state, cluster, volume, policy }: VolumeContext, level: Level): string | null {
   const { space, subvolumes } = volume;
   const { name } = volume.volume;
   const { balance } = policy;
@@ -54,7 +55,7 @@ function whyNotCalledFor({ state, volume, policy }: VolumeContext, level: Level)
     level.by === 'inodes'
       ? whyInodesEven(subvolumes)
       : (whySpaceEven(subvolumes) ?? whyLittleGain(level.fullest, space, policy));
-  return even ?? whyUnmovable(volume, state.declaration?.cluster ?? null);
+  return even ?? assess({ state, cluster, volume }).refusals('move')[0] ?? whyNoInodesToBalance(subvolumes);
 }
 
 /** Why moving files would not relieve `fullest` enough in a volume with this space, in one sentence; null if it would. */

@@ -7,7 +7,7 @@ import type { Subvolume } from '../cluster/cluster.ts';
 import { subvolumeKeyAt } from '../cluster/subvolume-key.ts';
 import { type History, noHistory } from '../forecast/fold-history.ts';
 import type { Sample } from '../forecast/sample.ts';
-import { freeDiskLimit } from '../plans/free-disk-limit.ts';
+import { freeDiskLimit } from '../hazards/moves-limited.ts';
 import type { VolumeFacts } from '../plans/policy-of.ts';
 import { endedGrowths } from './past-growths.ts';
 

@@ -10,18 +10,17 @@ import { openPlans } from '../cluster/plan-index.ts';
 import { inPercent } from '../cluster/wording.ts';
 import { ongoing } from '../execution/concurrent-plans.ts';
 import { whyNoInodesToBalance } from '../gates/inode-room.ts';
-import { whyNoNewBricks } from '../gates/new-bricks.ts';
-import { whyNeverMoved } from '../gates/rebalance-gates.ts';
-import { closedGrowthGates, whyRepairFirst } from '../gates/volume-gates.ts';
+import { closedGrowthGates, closedHealGate } from '../gates/volume-gates.ts';
+import { assess } from '../hazards/assess.ts';
 import { addSpace, shapeOf } from '../placement/brick-set.ts';
 import { type PlacementInput, rulesOf } from '../placement/placement-request.ts';
 import { reservationsFor } from '../placement/reservations.ts';
 import { checkGrowth } from '../plans/check-growth.ts';
 import type { PlanFor } from '../plans/goal-rule.ts';
-import { layoutNote, whyEndingUnsafe } from '../plans/layout-steps.ts';
 import { whyNoLongerHolds } from '../plans/plan-validity.ts';
 import type { VolumeContext } from '../plans/policy-of.ts';
 import { mostNotChosen } from '../plans/propose-plan.ts';
+import { assessSteps, settingNotes } from '../plans/step-hazards.ts';
 import { describeViolation } from '../plans/violation.ts';
 import { growthSteps, writePlan } from '../plans/write-plan.ts';
 import { brickHost } from '../pool/brick-host.ts';
@@ -63,7 +62,7 @@ export function planGrowth(wanted: Growth): GrowthPlan {
   const noGain = whyNoGain(volume) ?? whyBricksAddNothing(volume, policy);
   const inPlace = noGain === null ? planInPlace(growth) : null;
   if (inPlace !== null) return inPlace;
-  const refusal = noGain ?? whyNoNewBricks(cluster, volume, state.declaration?.cluster ?? null);
+  const refusal = noGain ?? assess(growth).refusals('add')[0] ?? null;
   if (refusal !== null) {
     return {
       kind: 'refused',
@@ -80,7 +79,9 @@ export function planGrowth(wanted: Growth): GrowthPlan {
   const { placement, limits } = sizeGrowth(growth, input);
   const changed =
     whyNoLongerHolds(proposal, input, policy, placement.sets.length) ??
-    (proposal.status === 'cancelled' ? null : whyEndingUnsafe(proposal.plan.steps, growth));
+    (proposal.status === 'cancelled'
+      ? null
+      : (assessSteps(proposal.plan.steps, { state, cluster }).refusals()[0] ?? null));
   if (changed === null && placement.sets.length > 0)
     return { kind: 'planned', plan: proposal.plan, limits, changed };
   // A cancelled plan has no precedence over other proposals, and nothing replaces it.
@@ -89,12 +90,16 @@ export function planGrowth(wanted: Growth): GrowthPlan {
     : planBricks(growth, changed);
 }
 
-/** The sentences of all closed gates for a growth that would start now. */
+/** What a growth that would start now has to wait for: closed gates and hazards. */
 export function gatesOfGrowth(
   { state, cluster, volume }: VolumeContext,
   { isInPlace = false } = {},
 ): string[] {
-  return closedGrowthGates({ cluster, volume, ...ongoing(state, cluster, volume, true) }, { isInPlace });
+  const gates = closedGrowthGates(
+    { cluster, volume, ...ongoing(state, cluster, volume, true) },
+    { isInPlace },
+  );
+  return isInPlace ? gates : [...new Set([...gates, ...assess({ state, cluster, volume }).waits('add')])];
 }
 
 function inputOf({ state, cluster, volume, policy, proposal, isExplained }: Growth): PlacementInput {
@@ -130,7 +135,7 @@ function planBricks(growth: Growth, changed: string | null): GrowthPlan {
     ...limits,
     missing && `no more than that is possible: ${missing}`,
     ending.note,
-    ...layoutNote(steps, growth),
+    ...settingNotes(steps, 'layout'),
     ...(growth.others ?? []),
     ...servers.map((server) => brickHost(cluster, volume, server).note),
   ].filter((reason) => reason !== null);
@@ -189,8 +194,7 @@ function endingOf({ state, cluster, volume, policy }: Growth, added: Space, afte
   const stays = crossed.find(({ by }) => by !== 'promised');
   if (!isAsked && stays === undefined) return { kind: 'fix-layout', note: null };
   const why =
-    whyRepairFirst(cluster, volume) ??
-    whyNeverMoved(volume, state.declaration?.cluster ?? null) ??
+    assess({ state, cluster, volume }).obstacles(['move'], closedHealGate({ cluster, volume }))[0] ??
     whyNoInodesToBalance(volume.subvolumes, [{ ...added, bricks: [] }]) ??
     (isAsked || stays?.by === 'inodes' ? null : whyLittleGain(volume.fullest, after, policy));
   if (why !== null) return { kind: 'fix-layout', note: `only the layout is fixed: ${why}` };

@@ -6,7 +6,7 @@ import { isUnbalanced } from '../../../shared/model/policy/is-unbalanced.ts';
 import { policyObstacles } from '../../../shared/model/policy/policy.ts';
 import { type Cluster, volumeByName } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
-import { whyNeverMoved } from '../gates/rebalance-gates.ts';
+import { assess } from '../hazards/assess.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
 import type { Preview } from '../plans/goal-rule.ts';
 import { contextOf, type VolumeContext } from '../plans/policy-of.ts';
@@ -31,7 +31,7 @@ export function previewGrowth(state: State, cluster: Cluster, name: VolumeName):
 }
 
 function preview(context: VolumeContext): Preview {
-  const { state, volume, policy } = context;
+  const { volume, policy } = context;
   const { name } = volume.volume;
   const level = judgeLevel(volume, policy);
   if (level.kind === 'unknown' || volume.space === null) {
@@ -50,7 +50,7 @@ function preview(context: VolumeContext): Preview {
     const { plan } = growth;
     const isLow = crossedLevels(volume, policy).some(({ by }) => by === 'percent' || by === 'bytes');
     const isRelieved = plan.steps.some(({ kind }) => kind === 'rebalance' || kind === 'grow-filesystem');
-    const whyStaying = whyNeverMoved(volume, state.declaration?.cluster ?? null);
+    const [whyStaying = null] = assess(context).refusals('move');
     const advice =
       whyStaying === null
         ? `: mortar rebalance ${name} does`

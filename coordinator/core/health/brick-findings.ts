@@ -9,12 +9,15 @@ import type { BrickWalk, TamperKind } from '../../../shared/model/report/brick-w
 import { seen as seenIn } from '../../../shared/model/report/section.ts';
 import type { Slot } from '../../../shared/model/report/slot.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
-import type { ClusterVolume } from '../cluster/cluster.ts';
-import { brickSpec, type ClusterBrick, type ClusterServer, type Subvolume } from '../cluster/cluster.ts';
-import { halfMovedOn, interruptedMoveOf } from '../gates/half-moved.ts';
+import {
+  brickSpec,
+  type ClusterBrick,
+  type ClusterServer,
+  type ClusterVolume,
+  type Subvolume,
+} from '../cluster/cluster.ts';
 import { lostQuorumFor } from '../pool/server-quorum.ts';
 import { makeFinding } from './make-finding.ts';
-import { findDivertedShards } from './option-findings.ts';
 import { setFindings } from './redundancy-findings.ts';
 
 export function subvolumeFindings({ volume, subvolumes }: ClusterVolume): Finding[] {
@@ -26,10 +29,7 @@ export function subvolumeFindings({ volume, subvolumes }: ClusterVolume): Findin
       ...findHiddenSpace(volume, member),
       ...findTampering(volume, subvolume, member),
       ...findCorruption(volume, member),
-      ...findFailedSearch(volume, member),
     ]),
-    ...findHalfMoved(volume, subvolume),
-    ...findDivertedShards(volume, subvolume),
     ...setFindings(volume, subvolume),
   ]);
 }
@@ -137,28 +137,6 @@ function findHiddenSpace({ name }: Volume, { brick, seen, server, isUp, sharedBy
   const spec = brickSpec(brick);
   const sentence = `df on clients shows too little space for ${name}: GlusterFS divides the space of the brick ${spec} by ${sharers}, but its filesystem holds only ${counted(sharedBy, 'brick')} of the volume`;
   return [makeFinding('df-too-small', spec, sentence, { SERVER: server.name })];
-}
-
-function findHalfMoved(volume: Volume, subvolume: Subvolume): Finding[] {
-  return halfMovedOn(subvolume, volume).map(({ spec, sentence }) => {
-    const effect = `clients of ${volume.name} may read outdated copies`;
-    return makeFinding('files-half-moved', spec, `${sentence}: ${effect}`, { VOLUME: volume.name });
-  });
-}
-
-function findFailedSearch(volume: Volume, member: ClusterBrick): Finding[] {
-  const { server, brick } = member;
-  const move = interruptedMoveOf(member, volume);
-  if (server?.isFresh !== true || move?.problem == null) return [];
-  const spec = brickSpec(brick);
-  const sentence = `the brick ${spec} of ${volume.name} cannot be searched for half-moved files: ${move.problem}`;
-  return [
-    makeFinding('brick-not-searched', spec, sentence, {
-      VOLUME: volume.name,
-      SERVER: server.name,
-      BRICK: spec,
-    }),
-  ];
 }
 
 function findCorruption({ name }: Volume, { brick, server, seen }: ClusterBrick): Finding[] {

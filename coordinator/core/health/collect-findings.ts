@@ -10,9 +10,9 @@ import { subvolumeFindings } from './brick-findings.ts';
 import { configurationFindings } from './configuration-findings.ts';
 import { diskFindings } from './disk-findings.ts';
 import { diskSupplyFindings } from './disk-supply-findings.ts';
-import { expansionFindings } from './expansion-findings.ts';
 import { markExpected } from './expected-findings.ts';
 import { glusterFindings } from './gluster-findings.ts';
+import { hazardFindings } from './hazard-findings.ts';
 import { holdRemovals } from './hold-removals.ts';
 import { makeFinding, sortFindings } from './make-finding.ts';
 import { clientFindings } from './mount-findings.ts';
@@ -24,7 +24,6 @@ import { planFindings } from './plan-findings.ts';
 import { redundancyFindings } from './redundancy-findings.ts';
 import { replicationFindings } from './replication-findings.ts';
 import { reportFindings } from './report-findings.ts';
-import { rootFindings } from './root-findings.ts';
 import { serverFindings } from './server-findings.ts';
 import { traceCauses } from './trace-causes.ts';
 import { unreadFindings } from './unread-findings.ts';
@@ -49,9 +48,8 @@ export function collectFindings(
     ...diskFindings(state, cluster),
     ...diskSupplyFindings(state, cluster),
     ...cluster.volumes.flatMap(subvolumeFindings),
-    ...cluster.volumes.flatMap(rootFindings),
     ...cluster.volumes.flatMap(optionFindings),
-    ...expansionFindings(cluster),
+    ...hazardFindings(state, cluster),
     ...redundancyFindings(state, cluster),
     ...volumeFindings(state, cluster, conclusions),
     ...clientFindings(state, cluster),

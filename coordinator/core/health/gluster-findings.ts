@@ -1,17 +1,14 @@
-// Findings about GlusterFS itself: incompatible or faulty versions, TLS files, and rebalances that have failed, are stuck or were started in an unsafe way.
+// Findings about GlusterFS itself: different versions, TLS files, and rebalances that have failed or are stuck.
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import { counted } from '../../../shared/lib/counted.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
 import type { Finding } from '../../../shared/model/findings/finding.ts';
-import { type Gluster, losesDataInRebalance, type TlsProblem } from '../../../shared/model/report/gluster.ts';
-import { unsafeQuotasOn } from '../../../shared/model/volume/quota-daemon.ts';
+import type { Gluster, TlsProblem } from '../../../shared/model/report/gluster.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
-import { hasDirectoryMounts } from '../clients/directory-mounts.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { type Member, membersAmong } from '../cluster/members.ts';
 import type { State } from '../cluster/state.ts';
 import { listed, listNames } from '../cluster/wording.ts';
-import { areFilesHidden } from '../gates/rebalance-gates.ts';
 import { makeFinding } from './make-finding.ts';
 import { isBeingChanged } from './plan-findings.ts';
 
@@ -19,11 +16,9 @@ export function glusterFindings(state: State, cluster: Cluster): Finding[] {
   const members = membersAmong(cluster.servers);
   return [
     ...findVersions(members),
-    ...findUnsafeQuotas(members),
     ...findTlsProblems(members),
     ...findFailedRebalances(state, cluster, members),
     ...findStuckTasks(members),
-    ...findHiddenFiles(cluster, members),
   ];
 }
 
@@ -41,19 +36,8 @@ function findVersions(members: readonly Member[]): readonly Finding[] {
     const sentence = `the servers run different versions of GlusterFS: ${groups.join('; ')}`;
     findings.push(makeFinding('gluster-versions-differ', 'servers', sentence));
   }
-  const unsafe = known.filter(({ gluster }) => losesDataInRebalance(gluster.version));
-  if (unsafe.length > 0) {
-    const sentence = `a rebalance may lose files: GlusterFS 11.0 runs on ${listNames(unsafe)}`;
-    findings.push(makeFinding('rebalance-unsafe', 'servers', sentence));
-  }
   return findings;
 }
-
-const findUnsafeQuotas = memoize((members: readonly Member[]): readonly Finding[] => {
-  const names = new Set(members.flatMap(({ gluster }) => unsafeQuotasOn(gluster)));
-  const sentence = `${listed([...names].sort())} have quotas, but GlusterFS 11 can only serve those of one volume per pool: their clients can hang`;
-  return names.size === 0 ? [] : [makeFinding('quotas-unsafe', 'servers', sentence)];
-});
 
 function findTlsProblems(members: readonly Member[]): readonly Finding[] {
   return members.flatMap(({ name, gluster }) => {
@@ -139,33 +123,4 @@ function findStuckTasks(members: readonly Member[]): readonly Finding[] {
       return makeFinding(code, volume, sentence, { SERVER: servers[0]?.name });
     });
   });
-}
-
-function findHiddenFiles(cluster: Cluster, members: readonly Member[]): Finding[] {
-  const moved = withMovedFiles(members);
-  return cluster.volumes.flatMap(({ volume, subvolumes }) => {
-    if (subvolumes.length < 2 || !areFilesHidden(volume)) return [];
-    if (moved.has(volume.id)) {
-      const sentence = `files of ${volume.name} were moved, and cluster.lookup-optimize is on: clients may not find some of them`;
-      return [makeFinding('files-hidden', volume.name, sentence)];
-    }
-    if (volume.rebalance.taskId === null || !hasDirectoryMounts(cluster, volume)) return [];
-    const sentence = `the layout of ${volume.name} has changed, and cluster.lookup-optimize is on: clients that mount one of its directories may not find older files`;
-    return [makeFinding('files-hidden', volume.name, sentence, { as: 'in-directory' })];
-  });
-}
-
-/** The volumes whose last rebalance or removal has moved files. */
-const withMovedFiles = memoize(
-  (members: readonly Member[]) =>
-    new Set(
-      members.flatMap(({ gluster }) =>
-        gluster.volumes.flatMap(({ id, rebalance }) => (hasMovedFiles(rebalance) ? [id] : [])),
-      ),
-    ),
-);
-
-/** The replacement of a brick erases the number of moved files, but they stay hidden. */
-function hasMovedFiles({ files, isReset = false }: Volume['rebalance']): boolean {
-  return files === undefined ? isReset : files > 0;
 }

@@ -7,7 +7,6 @@ import { type GlusterMount, knownOptions } from '../../../shared/model/report/gl
 import type { Report } from '../../../shared/model/report/report.ts';
 import { seen } from '../../../shared/model/report/section.ts';
 import { lastingMissed } from '../clients/cut-off-clients.ts';
-import { whyStranded } from '../clients/stranded-clients.ts';
 import { brickSpec, type Cluster, type ClusterVolume } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { listed } from '../cluster/wording.ts';
@@ -24,16 +23,7 @@ export function mountFindings({ server, sections }: Report): Finding[] {
 }
 
 export function clientFindings(state: State, cluster: Cluster): Finding[] {
-  return cluster.volumes.flatMap((volume) => [
-    ...findCutOff(state, cluster, volume),
-    ...findStranded(cluster, volume),
-  ]);
-}
-
-function findStranded(cluster: Cluster, volume: ClusterVolume): Finding[] {
-  const { name } = volume.volume;
-  const sentence = whyStranded(cluster, volume);
-  return sentence === null ? [] : [makeFinding('client-stranded', name, sentence, { VOLUME: name })];
+  return cluster.volumes.flatMap((volume) => findCutOff(state, cluster, volume));
 }
 
 /** Clients that miss the same bricks share a clause. */

@@ -8,7 +8,6 @@ import type { State } from '../cluster/state.ts';
 import { listBricks } from '../cluster/wording.ts';
 import { describeUnknownBacklog, healBacklog } from '../gates/heal-backlog.ts';
 import { whyUnsupported } from '../gates/unsupported-volume.ts';
-import { whyBrickVersionsDiffer } from '../pool/mixed-versions.ts';
 import {
   bricksWithoutDaemon,
   describeDaemonsDown,
@@ -29,7 +28,6 @@ export function redundancyFindings(state: State, cluster: Cluster): Finding[] {
       ...findDaemonsDown(volume),
       ...findUnfilled(state, volume, cluster.now),
       ...findPairs(volume),
-      ...findMixedVersions(volume),
     ]);
 }
 
@@ -150,9 +148,4 @@ function findPairs({ volume }: ClusterVolume): Finding[] {
   if (!isPair || volume.unsupported?.length !== 0) return [];
   const sentence = `${volume.name} has two copies of each file and no arbiter`;
   return [makeFinding('two-copies', volume.name, sentence)];
-}
-
-function findMixedVersions(volume: ClusterVolume): Finding[] {
-  const sentence = whyBrickVersionsDiffer(volume);
-  return sentence === null ? [] : [makeFinding('brick-versions-differ', volume.volume.name, sentence)];
 }

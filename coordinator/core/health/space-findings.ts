@@ -5,21 +5,23 @@ import type { Finding } from '../../../shared/model/findings/finding.ts';
 import type { PlanId } from '../../../shared/model/names.ts';
 import { isUnbalanced } from '../../../shared/model/policy/is-unbalanced.ts';
 import type { Share } from '../../../shared/model/share/share.ts';
+import { isSharded } from '../../../shared/model/volume/volume.ts';
 import { type Cluster, type ClusterVolume, volumeByName } from '../cluster/cluster.ts';
 import type { GrowthConclusion } from '../cluster/conclusion.ts';
-import { describeDeletedFiles } from '../cluster/deleted-files.ts';
 import { shareUseOf } from '../cluster/share-use.ts';
 import type { State } from '../cluster/state.ts';
 import { freeInodesPercentOf, knownPartOf } from '../cluster/volume-space.ts';
 import { inPercent } from '../cluster/wording.ts';
 import { whyNotStarted } from '../decisions/approve-plan.ts';
 import { isHeldUp } from '../execution/concurrent-plans.ts';
-import { whySharded, whyUnmovable } from '../gates/rebalance-gates.ts';
+import { whyNoInodesToBalance } from '../gates/inode-room.ts';
 import { areInodesEven } from '../gates/spread-evenly.ts';
 import { whyUnsupported } from '../gates/unsupported-volume.ts';
 import { crossedLevels, describeFullest, fullPercent, type Trigger } from '../growth/level.ts';
 import { lastRefusedRebalance, whyUseless } from '../growth/past-rebalances.ts';
 import { describeLowQuota } from '../growth/weigh-quota.ts';
+import { assess } from '../hazards/assess.ts';
+import { describeDeletedFiles } from '../hazards/deleted-open-files.ts';
 import { recordedRisks } from '../plans/find-risks.ts';
 import { policyOf } from '../plans/policy-of.ts';
 import { makeFinding } from './make-finding.ts';
@@ -60,8 +62,12 @@ function findFull(
   const planned = detailsOfPlan(state, cluster.now, decision?.plan);
   const obstacle = conclusion && whyHeldBack(state, cluster, conclusion);
   // The version of an offline server is unknown, which is no lasting obstacle.
-  const whyStaying = () => (isSeen ? whyUnmovable(whole, state.declaration?.cluster ?? null) : null);
-  const stayingAs = whySharded(whole.volume) === null ? 'unmovable' : 'sharded';
+  const whyStaying = () =>
+    isSeen
+      ? (assess({ state, cluster, volume: whole }).refusals('move')[0] ??
+        whyNoInodesToBalance(whole.subvolumes))
+      : null;
+  const stayingAs = isSharded(whole.volume) ? 'sharded' : 'unmovable';
   /** A rebalance adds no space for shares. */
   const detailsFor = (by: Trigger) => {
     // An obstacle also prevents the approval of a proposal.

@@ -1,7 +1,6 @@
 // Findings about parts of Gluster's state that could not be read, or only from the fallback source. All other parts stay visible.
 import type { Finding } from '../../../shared/model/findings/finding.ts';
 import type { Cluster, ClusterServer } from '../cluster/cluster.ts';
-import { membersAmong } from '../cluster/members.ts';
 import { describeUnread, halfAddedOn, type UnreadEntry, unreadOn } from '../cluster/unread.ts';
 import { listed } from '../cluster/wording.ts';
 import { inMixedPools } from '../pool/mixed-versions.ts';
@@ -9,38 +8,13 @@ import { makeFinding } from './make-finding.ts';
 
 export function unreadFindings(cluster: Cluster): Finding[] {
   const { servers } = cluster;
-  const halfAdded = Map.groupBy(halfAddedOn(servers), ({ entry }) => entry.id);
+  const halfAdded = new Set(halfAddedOn(servers).map(({ entry }) => entry.id));
   const unread = unreadOn(servers, 'volume').filter(({ entry }) => !halfAdded.has(entry.id));
   return [
-    ...[...halfAdded.values()].flatMap((entries) => findHalfAdded(entries, cluster)),
     ...findUnreadEntries('volume-unreadable', unread, servers),
     ...findUnreadEntries('peer-unreadable', unreadOn(servers, 'peer'), []),
     ...findFailingGetState(servers.filter(({ isFresh }) => isFresh)),
   ];
-}
-
-/** `entries` are about one volume. Its new bricks can only stay if every server lists them. */
-function findHalfAdded(entries: readonly UnreadEntry[], { servers, volumes }: Cluster): Finding[] {
-  const most = Math.max(...entries.map(({ entry }) => entry.listedBrickCount ?? 0));
-  const first = entries.find(({ entry }) => entry.listedBrickCount === most);
-  if (first === undefined) return [];
-  const { server, entry } = first;
-  const counts = new Map(entries.map(({ server, entry }) => [server.name, entry.listedBrickCount]));
-  const byUuid = new Map(
-    membersAmong(servers).map(({ name, gluster }) => [
-      gluster.uuid,
-      counts.get(name) ?? gluster.volumes.find(({ id }) => id === entry.id)?.bricks.length,
-    ]),
-  );
-  const ofPeers = (server.gluster?.peers ?? []).map(({ uuid }) => byUuid.get(uuid));
-  const isStored = volumes.some(
-    ({ volume, isConsistent }) => volume.id === entry.id && isConsistent === false,
-  );
-  const onSome = isStored ? 'stored-on-some' : 'on-some';
-  const where = ofPeers.every((count) => count === most) ? 'on-all' : onSome;
-  const details = ofPeers.includes(undefined) ? {} : { as: where, SERVER: server.name };
-  const sentence = describeUnread(listed([...counts.keys()]), entry);
-  return [makeFinding('bricks-half-added', entry.name ?? server.name, sentence, details)];
 }
 
 /** One finding for each volume or peer, with the reason from the first server that reports it. */

@@ -7,19 +7,13 @@ import type { Finding } from '../../../shared/model/findings/finding.ts';
 import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
 import { unattendedMoves } from '../../../shared/model/policy/unattended-moves.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
-import {
-  allowCommand,
-  allowListToSet,
-  allowOption,
-  differInAllowListAlone,
-  whyAddCrashes,
-} from '../clients/allow-list.ts';
+import { differInAllowListAlone } from '../clients/allow-list.ts';
 import { brickSpec, type Cluster, type ClusterVolume, serverNamed } from '../cluster/cluster.ts';
 import type { GrowthConclusion } from '../cluster/conclusion.ts';
 import { type Member, membersAmong } from '../cluster/members.ts';
 import { openPlansFor } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';
-import { findUnread, whyHalfAdded } from '../cluster/unread.ts';
+import { findUnread } from '../cluster/unread.ts';
 import { freshReportsOf } from '../cluster/volume-reports.ts';
 import { listed } from '../cluster/wording.ts';
 import { whyUnsupported } from '../gates/unsupported-volume.ts';
@@ -42,7 +36,6 @@ export function volumeFindings(
       ...findUnattendedMoves(state, volume),
       ...findRemoval(state, volume),
       ...findUnsupported(volume),
-      ...findAllowLists(cluster, volume),
     ]),
     ...spaceFindings(state, cluster, conclusions),
   ];
@@ -75,19 +68,6 @@ function findRemoval(state: State, { volume }: ClusterVolume): Finding[] {
 function findUnsupported({ volume }: ClusterVolume): Finding[] {
   const sentence = whyUnsupported(volume);
   return sentence === null ? [] : [makeFinding('volume-unsupported', volume.name, sentence)];
-}
-
-function findAllowLists(cluster: Cluster, clusterVolume: ClusterVolume): Finding[] {
-  const { name, id, options } = clusterVolume.volume;
-  // With half-added bricks, setting the option would split the configuration.
-  if (options[allowOption] === undefined || whyHalfAdded(cluster.servers, id) !== null) return [];
-  const value = allowListToSet(cluster, clusterVolume);
-  if (value === null) {
-    const why = whyAddCrashes(cluster, clusterVolume);
-    return why === null ? [] : [makeFinding('allow-list-incomplete', name, why)];
-  }
-  const sentence = `${allowOption} of ${name} differs between the servers: the peers will reject the next server on which glusterd restarts. Run first: ${allowCommand(name, value)}`;
-  return [makeFinding('allow-lists-differ', name, sentence)];
 }
 
 function findDivergence(state: State, cluster: Cluster, seen: ClusterVolume): readonly Finding[] {

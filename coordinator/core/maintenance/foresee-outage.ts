@@ -17,11 +17,11 @@ import {
   unknownBacklog,
   whyNotCompared,
 } from '../gates/heal-backlog.ts';
+import { upgradeWarning, whyBrickVersionsDiffer } from '../hazards/mixed-versions.ts';
 import { neededBricks } from '../health/volume-condition.ts';
 import { runningPlans } from '../plans/stored-plans.ts';
 import { knownNames } from '../pool/known-names.ts';
 import { whyReachUnknown } from '../pool/mesh/unreachable-pairs.ts';
-import { upgradeWarning, whyBrickVersionsDiffer } from '../pool/mixed-versions.ts';
 import { toleratedLosses } from '../redundancy/brick-in-set.ts';
 import { describeUnfilled, unfilledBricks } from '../redundancy/unfilled-bricks.ts';
 import {

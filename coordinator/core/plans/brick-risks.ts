@@ -1,44 +1,20 @@
-// The risks of plans that change the bricks of a volume or its pool.
+// The risks of detaching a server, and of bricks on different types of filesystems.
 import { compareText } from '../../../shared/lib/compare-text.ts';
 import { includesBrick, placeOf, slotPathOf } from '../../../shared/model/plan/goal.ts';
 import { type Risk, riskOf } from '../../../shared/model/plan/risk.ts';
 import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
 import { seen } from '../../../shared/model/report/section.ts';
-import { whyStranded } from '../clients/stranded-clients.ts';
 import { bricksOf, type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
-import { whyOpenFilesLost } from '../cluster/deleted-files.ts';
 import { listed } from '../cluster/wording.ts';
-import { linkWarning, mayLoseLinks } from '../gates/hard-links.ts';
-import { whyPoolVersionsDiffer } from '../pool/mixed-versions.ts';
 
 type BrickStep = StepOf<'add-brick' | 'replace-brick' | 'remove-brick-start'>;
-
-const lockWarning =
-  'a new brick does not get the locks that clients hold: restart programs that keep files locked before the next brick of the same subvolume is replaced';
 
 export function brickRisks(steps: readonly Step[], cluster: Cluster): Risk[] {
   return steps.flatMap((step) => {
     if (step.kind === 'detach-peer') return detachRisks(step, cluster);
-    if (!isBrickStep(step)) return [];
-    return [
-      ...riskOf('deleted-open-files', warnOfDeletedFiles(step, cluster)),
-      ...riskOf('mixed-filesystems', warnOfMixedTypes(step, cluster)),
-      ...riskOf('locks-lost', step.kind === 'replace-brick' ? lockWarning : null),
-      ...riskOf('hard-links-lost', needsLinkWarning(step, cluster) ? linkWarning : null),
-      ...risksOfSkippedGates(step, cluster),
-    ];
+    return isBrickStep(step) ? riskOf('mixed-filesystems', warnOfMixedTypes(step, cluster)) : [];
   });
-}
-
-/** Other changes wait for these, but a missing copy must not. */
-function risksOfSkippedGates({ kind, volumeId }: BrickStep, cluster: Cluster): Risk[] {
-  const volume = volumeById(cluster, volumeId);
-  if (kind !== 'replace-brick' || volume === undefined) return [];
-  return [
-    ...riskOf('mixed-versions', whyPoolVersionsDiffer(cluster, volume)),
-    ...riskOf('clients-stranded', whyStranded(cluster, volume)),
-  ];
 }
 
 function isBrickStep(step: Step): step is BrickStep {
@@ -56,16 +32,6 @@ function detachRisks({ name }: StepOf<'detach-peer'>, cluster: Cluster): Risk[] 
   ];
 }
 
-function warnOfDeletedFiles({ volumeId }: BrickStep, cluster: Cluster): string | null {
-  const volume = volumeById(cluster, volumeId);
-  return volume === undefined ? null : whyOpenFilesLost(volume);
-}
-
-function needsLinkWarning({ kind, volumeId }: BrickStep, cluster: Cluster): boolean {
-  const volume = volumeById(cluster, volumeId);
-  return kind === 'remove-brick-start' && volume !== undefined && mayLoseLinks(volume);
-}
-
 /** A heal never ends if a file does not fit, and a removal drops attributes of directories that do not fit. Arbiters store attributes too. */
 function warnOfMixedTypes(step: BrickStep, cluster: Cluster): string | null {
   const volume = volumeById(cluster, step.volumeId);
@@ -79,5 +45,5 @@ function warnOfMixedTypes(step: BrickStep, cluster: Cluster): string | null {
   const types = [...new Set(places.flatMap((place) => place?.filesystem?.type ?? []))].sort(compareText);
   return types.length < 2
     ? null
-    : `${step.volume} uses ${listed(types)} during this plan, which have different limits for files and attributes: first read /usr/share/doc/mortar-cli/guide/filesystems.md on the coordinator host`;
+    : `${step.volume} uses ${listed(types)} during this plan, which have different limits for files and attributes: first read "Filesystems" in /usr/share/doc/mortar-cli/guide/risks.md on the coordinator host`;
 }

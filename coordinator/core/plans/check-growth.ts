@@ -8,8 +8,9 @@ import type { Step } from '../../../shared/model/plan/step.ts';
 import { subvolumeSize } from '../../../shared/model/volume/volume.ts';
 import { brickSpec, bricksOf, type Cluster, type ClusterVolume, serverNamed } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
-import { areFilesHidden, whyUnmovable } from '../gates/rebalance-gates.ts';
-import { whyRepairFirst } from '../gates/volume-gates.ts';
+import { whyNoInodesToBalance } from '../gates/inode-room.ts';
+import { closedHealGate } from '../gates/volume-gates.ts';
+import { assess } from '../hazards/assess.ts';
 import { poolOf } from '../pool/pool.ts';
 import { checkAllowed, checkHostNames, checkZones, offeringServers } from './check-allowed.ts';
 import { checkDisks } from './check-disks.ts';
@@ -75,13 +76,17 @@ function checkEnding(
   const kinds = withoutOptionOff(steps).map(({ kind }) => kind);
   const isAsked = policy.rebalance === 'data';
   const mayMove = isAsked || (policy.rebalance === 'layout' && policy.balance.mode === 'auto');
-  const repair = whyRepairFirst(cluster, volume);
+  // A check does not know the declaration. If that rules out a move, the approval refuses it.
+  const hazards = assess({ state: { declaration: null, shares: [] }, cluster, volume });
+  const [repair = null] = [...closedHealGate({ cluster, volume }), ...hazards.waits('move')];
   if (mayMove && kinds.at(-1) === 'rebalance' && !kinds.includes('fix-layout')) {
     if (isCancelled) return [];
     const sentence = `files of ${volume.volume.name} cannot be moved now: ${repair}`;
     return [...brokenIf(repair !== null, 'form', sentence), ...checkMove(steps, volume)];
   }
-  const isReady = repair === null && whyUnmovable(volume, null) === null && !areFilesHidden(volume.volume);
+  const isReady =
+    (repair ?? hazards.refusals('move')[0] ?? whyNoInodesToBalance(volume.subvolumes)) === null &&
+    hazards.settings('move').length === 0;
   const isLayout = kinds.join() === 'fix-layout' && (isCancelled || !(isAsked && isReady));
   if (policy.rebalance === 'none' ? kinds.length === 0 : isLayout) return [];
   const end = kinds.join(' and ') || 'add-brick';

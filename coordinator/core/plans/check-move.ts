@@ -5,7 +5,7 @@ import type { VolumeName } from '../../../shared/model/names.ts';
 import { type BrickName, isSameBrick } from '../../../shared/model/plan/goal.ts';
 import type { Plan } from '../../../shared/model/plan/plan.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
-import { losesDataInRebalance } from '../../../shared/model/report/gluster.ts';
+import { losesDataInRebalance } from '../../../shared/model/report/gluster-version.ts';
 import type { Throttle } from '../../../shared/model/volume/throttles.ts';
 import { isOptionOn, type Volume } from '../../../shared/model/volume/volume.ts';
 import { bricksOf, type ClusterVolume } from '../cluster/cluster.ts';

@@ -4,21 +4,21 @@ import type { Risk } from '../../../shared/model/plan/risk.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
+import { effectsOf } from '../hazards/assess.ts';
+import { hazardTable } from '../hazards/hazard-table.ts';
 import { accessRisks } from './access-risks.ts';
 import { brickRisks } from './brick-risks.ts';
 import { movesFiles } from './check-move.ts';
 import { diskRisks } from './disk-risks.ts';
-import { layoutRisks } from './layout-risks.ts';
-import { moveRisks, risksOfEveryMove } from './move-risks.ts';
 import { replacementRisks } from './replacement-risks.ts';
+import { assessSteps } from './step-hazards.ts';
 
 type RiskFinder = (steps: readonly Step[], cluster: Cluster, state: State) => Risk[];
 
 /** In the order in which risks are shown. */
 const finders: readonly RiskFinder[] = [
-  moveRisks,
   replacementRisks,
-  layoutRisks,
+  (steps, cluster, state) => assessSteps(steps, { state, cluster }).risks(),
   accessRisks,
   brickRisks,
   diskRisks,
@@ -43,3 +43,7 @@ export function withCurrentRisks<P extends Plan>(plan: P, cluster: Cluster, stat
 export function recordedRisks({ steps, risks }: Plan): Risk[] {
   return risks ?? (steps.some(movesFiles) ? [...risksOfEveryMove] : []);
 }
+
+const risksOfEveryMove: readonly Risk[] = hazardTable
+  .flatMap((hazard) => effectsOf(hazard, 'warn', ['move']))
+  .flatMap(({ code, detect }) => (typeof detect === 'string' ? { code, sentence: detect } : []));

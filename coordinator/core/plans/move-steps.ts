@@ -5,36 +5,26 @@ import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
 import type { Throttle } from '../../../shared/model/volume/throttles.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
 import type { Subvolume } from '../cluster/cluster.ts';
-import { areFilesHidden, lookupOption } from '../gates/rebalance-gates.ts';
 import { type Room, spreadOver } from '../gates/shrink-gates.ts';
-import { isLimitInTheWay, withLowerLimit } from './free-disk-limit.ts';
-import type { VolumeInCluster } from './policy-of.ts';
+import type { Situation } from '../hazards/hazard.ts';
+import type { VolumeContext } from './policy-of.ts';
+import { withSettings } from './step-hazards.ts';
 
-/** The plan's note about the option that is turned off before files of `volume` move. */
-export function optionNote(volume: Volume): string[] {
-  const note =
-    'cluster.lookup-optimize is turned off first and stays off: while it is on, clients do not find some of the files that have moved';
-  return areFilesHidden(volume) ? [note] : [];
+/** A full rebalance of the volume. */
+export function moveSteps(situation: Situation, throttle: Throttle | null, server: ServerName): Step[] {
+  const { volume } = situation.volume;
+  const move: Step = {
+    kind: 'rebalance',
+    server,
+    volume: volume.name,
+    volumeId: volume.id,
+    taskIdBefore: null,
+  };
+  return withSettings([...throttleSteps(volume, throttle, server), move], situation, server);
 }
 
-/** The step that turns off cluster.lookup-optimize of `volume`; empty if it is off. */
-export function stepsToFindFiles(volume: Volume, server: ServerName): Step[] {
-  const of = { server, volume: volume.name, volumeId: volume.id };
-  return areFilesHidden(volume) ? [{ kind: 'set-option', ...of, option: lookupOption, value: 'off' }] : [];
-}
-
-/** The steps before any move of files of `volume`: clients must find the moved files. */
-function stepsBeforeMove(volume: Volume, throttle: Throttle | null, server: ServerName): Step[] {
-  const of = { server, volume: volume.name, volumeId: volume.id };
-  const steps = stepsToFindFiles(volume, server);
-  if (throttle !== null) steps.push({ kind: 'set-throttle', ...of, throttle });
-  return steps;
-}
-
-/** A full rebalance of `volume`. */
-export function moveSteps(volume: Volume, throttle: Throttle | null, server: ServerName): Step[] {
-  const of = { server, volume: volume.name, volumeId: volume.id };
-  return [...stepsBeforeMove(volume, throttle, server), { kind: 'rebalance', ...of, taskIdBefore: null }];
+function throttleSteps({ name, id }: Volume, throttle: Throttle | null, server: ServerName): Step[] {
+  return throttle === null ? [] : [{ kind: 'set-throttle', server, volume: name, volumeId: id, throttle }];
 }
 
 /**
@@ -45,10 +35,11 @@ export function moveSteps(volume: Volume, throttle: Throttle | null, server: Ser
 export function removalSteps(
   leaving: Subvolume,
   rest: readonly Room[],
-  { volume: { volume }, policy }: VolumeInCluster,
+  { state, cluster, volume: whole, policy }: VolumeContext,
   brickCountBefore: number,
   server: ServerName,
 ): Step[] | null {
+  const { volume } = whole;
   const of = { server, volume: volume.name, volumeId: volume.id };
   const looks = leaving.bricks.flatMap((member): StepOf<'check-emptied'>[] =>
     member.server === null
@@ -59,12 +50,11 @@ export function removalSteps(
   const bricks = leaving.bricks.map(({ brick: { host, path } }) => ({ host, path }));
   const removal = { brickCountBefore, bricks };
   const steps: Step[] = [
-    ...stepsBeforeMove(volume, policy.longWork.throttle, server),
+    ...throttleSteps(volume, policy.longWork.throttle, server),
     { kind: 'remove-brick-start', ...of, ...removal, taskIdBefore: null },
     ...looks,
     { kind: 'remove-brick-commit', ...of, ...removal },
     ...looks.map((look): Step => ({ ...look, isRemoved: true })),
   ];
-  const after = spreadOver([leaving], rest);
-  return after !== null && isLimitInTheWay(volume, after) ? withLowerLimit(steps, volume, server) : steps;
+  return withSettings(steps, { state, cluster, volume: whole, spread: spreadOver([leaving], rest) }, server);
 }

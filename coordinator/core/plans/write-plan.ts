@@ -21,10 +21,10 @@ import { serversOf } from '../view/view-volumes.ts';
 import { findRisks } from './find-risks.ts';
 import type { PlanWith } from './goal-rule.ts';
 import { hashPlan } from './hash-plan.ts';
-import { stepsBeforeLayout } from './layout-steps.ts';
 import { moveSteps } from './move-steps.ts';
 import type { VolumeContext, VolumeInCluster } from './policy-of.ts';
 import { stepsForNewServers } from './session-steps.ts';
+import { withSettings } from './step-hazards.ts';
 
 /** What a plan states besides its goal and its steps. */
 export interface PlanNotes {
@@ -117,10 +117,8 @@ export function growthSteps(
   if (server === undefined) return [];
   return [
     ...addSteps(context, bricks, server),
-    ...(ending === 'fix-layout'
-      ? [...stepsBeforeLayout(context, server), layoutStep(volume.volume, server)]
-      : []),
-    ...(ending === 'rebalance' ? moveSteps(volume.volume, policy.longWork.throttle, server) : []),
+    ...(ending === 'fix-layout' ? withSettings([layoutStep(volume.volume, server)], context, server) : []),
+    ...(ending === 'rebalance' ? moveSteps(context, policy.longWork.throttle, server) : []),
     // At the end, because the other cluster may be unreachable.
     ...stepsForNewServers(cluster, volume, servers),
   ];

@@ -92,15 +92,3 @@ export const Gluster = Type.Object({
   stateProblem: Type.Optional(Type.String({ maxLength: 1024 })),
 });
 export type Gluster = Static<typeof Gluster>;
-
-/**
- * Whether a full rebalance can lose files in this version of Gluster. Version 11.0 may delete a data file instead of its link file
- * (gluster/glusterfs#4148, fixed in 11.1).
- */
-export function losesDataInRebalance(version: string): boolean {
-  return /^11\.0($|[^0-9])/.test(version);
-}
-
-export function isAtLeast11(version: string): boolean {
-  return Number.parseInt(version, 10) >= 11;
-}

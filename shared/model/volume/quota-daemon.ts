@@ -2,11 +2,12 @@
 // room for one volume. A request for another one corrupts its memory, and clients that wait for the answer hang.
 import { memoize } from '../../lib/memoize.ts';
 import type { Gluster } from '../report/gluster.ts';
+import { versionNumbers } from '../report/gluster-version.ts';
 import { hasQuota } from './volume.ts';
 
 /** Whether only one volume of a pool may have quotas with this version. */
 export function servesOneQuota(version: string): boolean {
-  return version.startsWith('11.');
+  return versionNumbers(version).major === 11;
 }
 
 /** The names of the volumes that the daemon of a server serves. */
@@ -23,5 +24,5 @@ export const unsafeQuotasOn = memoize((gluster: Gluster): readonly string[] => {
 
 /** Why `volume` gets no share beside those of `other`, and what to do. */
 export function describeSecondQuota(volume: string, other: string): string {
-  return `${volume} cannot have shares while ${other} has shares or quotas: with quotas on two volumes, clients of GlusterFS 11 hang. Keep all shares on one volume: see /usr/share/doc/mortar-cli/guide/quotas.md on the coordinator host`;
+  return `${volume} cannot have shares while ${other} has shares or quotas: with quotas on two volumes, clients of GlusterFS 11 hang. Keep all shares on one volume: see "Quotas on several volumes" in /usr/share/doc/mortar-cli/guide/recovery.md on the coordinator host`;
 }

@@ -1,16 +1,13 @@
 // auth.allow: all servers are named in it before a brick is replaced, and values that glusterd has made differ are made alike.
 import { describe, expect, test } from 'vitest';
-import {
-  allowListToSet,
-  whyAddDiverges,
-  withPeerNames,
-} from '../../../../coordinator/core/clients/allow-list.ts';
+import { allowListToSet, withPeerNames } from '../../../../coordinator/core/clients/allow-list.ts';
 import type { Cluster, ClusterVolume } from '../../../../coordinator/core/cluster/cluster.ts';
 import { exportCluster } from '../../../../coordinator/core/declared/export-cluster.ts';
-import { addBrickRule } from '../../../../coordinator/core/execution/brick-rules.ts';
 import { stepAsOrdered } from '../../../../coordinator/core/execution/step-as-ordered.ts';
 import { compareVolume } from '../../../../coordinator/core/goals/compare-volume.ts';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
+import { assess } from '../../../../coordinator/core/hazards/assess.ts';
+import { assessSteps } from '../../../../coordinator/core/plans/step-hazards.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { present } from '../../../../shared/lib/assert.ts';
@@ -146,11 +143,11 @@ describe('after a replacement', () => {
       sections: { ...report.sections, ...change(report.sections) },
     });
     expect(allowListToSet(...look(addresses, { change: repaired }))).toBeNull();
-    expect(whyAddDiverges(...look(addresses, { change: repaired }))).toBeNull();
+    expect(whyNotAdded(...look(addresses, { change: repaired }))).toBeNull();
   });
 
   test('a volume does not grow while some glusterds remember the old value and others do not', () => {
-    expect(whyAddDiverges(...look(addresses, { change: afterReplacement(['gluster2']) }))).toBe(
+    expect(whyNotAdded(...look(addresses, { change: afterReplacement(['gluster2']) }))).toBe(
       'glusterd on gluster2 has an older auth.allow of vol1 in memory, which is not the same on all servers, and adding bricks would bring it back: restart glusterd there first, one server at a time (systemctl reset-failed glusterd; systemctl restart glusterd). Its bricks stop for a moment',
     );
   });
@@ -206,7 +203,8 @@ test.each([
   ['10.0.0.0/24', false],
 ])('with %s, an add-brick is refused in a preview and in a running plan: %s', (value, isRefused) => {
   const [cluster, { volume }] = look(value);
-  const preview = previewRequest(buildState(spec(value)), { kind: 'grow', volume: volume.name }, morning);
+  const state = buildState(spec(value));
+  const preview = previewRequest(state, { kind: 'grow', volume: volume.name }, morning);
   const step = {
     kind: 'add-brick',
     server: 'gluster1',
@@ -214,7 +212,7 @@ test.each([
     volumeId: volume.id,
     bricks: [],
   };
-  for (const answer of [preview, addBrickRule.whyNotYet(step as never, cluster)])
+  for (const answer of [preview, assessSteps([step as never], { state, cluster }).refusals()])
     expect(JSON.stringify(answer).includes('would crash')).toBe(isRefused);
 });
 
@@ -228,3 +226,7 @@ test('the value that was set for a share counts, although a server has joined si
   expect(after('sent')).toMatchObject({ value });
   expect(after(null)).toMatchObject({ value: expect.stringContaining('gluster3') });
 });
+
+function whyNotAdded(cluster: Cluster, volume: ClusterVolume): string | null {
+  return assess({ state: { declaration: null, shares: [] }, cluster, volume }).refusals('add')[0] ?? null;
+}

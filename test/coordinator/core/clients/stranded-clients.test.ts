@@ -1,8 +1,8 @@
 // Clients without a glusterd of the pool, connections that merely look like that, and what plans do about them.
 import { expect, test } from 'vitest';
 import { whyStranded } from '../../../../coordinator/core/clients/stranded-clients.ts';
-import { ruleOf } from '../../../../coordinator/core/execution/step-rules.ts';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
+import { assessSteps } from '../../../../coordinator/core/plans/step-hazards.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { mostConnected } from '../../../../shared/model/report/network.ts';
@@ -128,9 +128,8 @@ test.each([{ kind: 'grow' }, { kind: 'rebalance', isLayoutOnly: true }, { kind: 
 
 test.each([addBrick, fixLayout])('so does step %i of an approved expansion', (index) => {
   const { step } = poolAt(index).order;
-  expect(
-    ruleOf(step).whyNotYet(step, viewCluster(buildState(fillingCluster, { change: stranded }), morning)),
-  ).toContain(one);
+  const state = buildState(fillingCluster, { change: stranded });
+  expect(assessSteps([step], { state, cluster: viewCluster(state, morning) }).waits()[0]).toContain(one);
 });
 
 test('a retirement by replacement only warns of the client, and of the server that it detaches', () => {

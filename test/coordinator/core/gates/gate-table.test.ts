@@ -187,9 +187,7 @@ test.each(gateTable.rebalance['space-known'])(
   (observation) => {
     const cluster = viewCluster(without(observation, ['gluster2']), morning);
     const input = { cluster, volume: cluster.volumes[0] as ClusterVolume, running: [] };
-    expect(closedRebalanceGates(input, { declared: null, isLayoutOnly: false })).toContainEqual(
-      expect.stringMatching(removals[observation].says),
-    );
+    expect(closedRebalanceGates(input)).toContainEqual(expect.stringMatching(removals[observation].says));
   },
 );
 

@@ -47,8 +47,8 @@ test.each([
     const cluster = viewCluster(buildState(clusterWith(inodes, space), { change }), morning);
     const input = { cluster, volume: cluster.volumes[0]! };
     expect(closedShrinkGates(input, input.volume.volume.bricks.slice(2), {})).toEqual(ofShrink);
-    expect(closedRebalanceGates(input, { declared: null, isLayoutOnly: false })).toEqual(ofRebalance);
-    expect(closedRebalanceGates(input, { declared: null, isLayoutOnly: true })).toEqual([]);
+    expect(closedRebalanceGates(input)).toEqual(ofRebalance);
+    expect(closedRebalanceGates(input, { isLayoutOnly: true })).toEqual([]);
   },
 );
 

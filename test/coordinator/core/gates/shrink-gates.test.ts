@@ -1,22 +1,8 @@
-// No subvolume leaves with an attribute of the root that the others lack, or with files that do not fit on them.
+// No subvolume leaves with files that do not fit on the others.
 import { expect, test } from 'vitest';
-import { closedShrinkGates, closedSuccessionGates } from '../../../../coordinator/core/gates/shrink-gates.ts';
+import { closedShrinkGates } from '../../../../coordinator/core/gates/shrink-gates.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { alikeServers, buildState, morning } from '../../../support/clusters/cluster-builder.ts';
-import { limited, unlimited, withRoots } from '../health/root-cases.ts';
-
-test.each([
-  ['the ACL', { rootAclCount: 2 }, { rootAclCount: 0 }],
-  ['the quota', limited, unlimited],
-])('only the subvolume without %s may be removed', (what, first, second) => {
-  const cluster = viewCluster(withRoots(first, second), morning);
-  const input = { cluster, volume: cluster.volumes[0]! };
-  const { bricks } = input.volume.volume;
-  const closed = [expect.stringMatching(`^${what} .* is missing on subvolume 2`)];
-  expect(closedShrinkGates(input, bricks.slice(0, 2), {})).toEqual(closed);
-  expect(closedSuccessionGates(input, bricks.slice(0, 2), null)).toEqual(closed);
-  expect(closedShrinkGates(input, bricks.slice(2), {})).toEqual([]);
-});
 
 // Of 100 GiB, the small subvolume gets 10 and the large one 90. Equal parts would give the opposite answers.
 test.each([

@@ -2,11 +2,10 @@
 import { expect, test } from 'vitest';
 import { createVolumeRule } from '../../../../coordinator/core/execution/brick-rules.ts';
 import { probePeerRule } from '../../../../coordinator/core/execution/probe-peer-rule.ts';
-import { closedLayoutGates } from '../../../../coordinator/core/gates/volume-gates.ts';
 import { compareVolume } from '../../../../coordinator/core/goals/compare-volume.ts';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
+import { assess } from '../../../../coordinator/core/hazards/assess.ts';
 import { foreseeOutage } from '../../../../coordinator/core/maintenance/foresee-outage.ts';
-import { brickRisks } from '../../../../coordinator/core/plans/brick-risks.ts';
 import { inMixedPools } from '../../../../coordinator/core/pool/mixed-versions.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { ServerName, VolumeName } from '../../../../shared/model/names.ts';
@@ -76,11 +75,10 @@ test.each([
     );
     const cluster = viewCluster(state, morning);
     const volume = cluster.volumes[0]!;
-    const [brick] = volume.volume.bricks;
-    const replacement = { kind: 'replace-brick', volumeId: volume.volume.id, old: brick, new: brick };
+    const hazards = assess({ state, cluster, volume });
     const warns = (sentences: readonly string[]) => sentences.join().includes('both GlusterFS 10 and 11');
-    expect(warns(closedLayoutGates({ cluster, volume }))).toBe(isHeld);
-    expect(warns(brickRisks([replacement as never], cluster).map((risk) => risk.sentence))).toBe(isHeld);
+    expect(warns(hazards.waits('layout'))).toBe(isHeld);
+    expect(warns(hazards.risks('replace').map((risk) => risk.sentence))).toBe(isHeld);
     const { effects } = foreseeOutage(state, cluster, cluster.servers[0]!);
     expect(warns(effects)).toBe(failsNow);
     expect(effects.join().includes('must be stopped first')).toBe(kind === 'disperse' && !failsNow);

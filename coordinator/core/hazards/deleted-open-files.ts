@@ -5,7 +5,27 @@ import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { counted } from '../../../shared/lib/counted.ts';
 import { type DeletedFiles, mostDeletedFiles } from '../../../shared/model/report/brick.ts';
 import { dataBricksPerSubvolume } from '../../../shared/model/volume/volume.ts';
-import type { ClusterVolume, Subvolume } from './cluster.ts';
+import type { ClusterVolume, Subvolume } from '../cluster/cluster.ts';
+import { type Hazard, warn } from './hazard.ts';
+
+/** An add-brick also waits unless this risk was approved (execution/protect-clients.ts). */
+const risk = warn('deleted-open-files', ({ volume }) => whyOpenFilesLost(volume));
+
+export const deletedOpenFiles: Hazard = {
+  id: 'deleted-open-files',
+  trigger: 'Bricks change while a deleted file is open.',
+  harm: 'Its program loses the file.',
+  response: 'Warns. Automatic expansions wait, except in an emergency.',
+  advice: 'Close such files first.',
+  effects: { add: [risk], layout: [], move: [], remove: [risk], commit: [], replace: [risk] },
+  findings({ volume }) {
+    const { name } = volume.volume;
+    const files = describeDeletedFiles(volume);
+    return files === null
+      ? []
+      : [{ code: 'deleted-open-files', subject: name, sentence: `${name} has ${files}` }];
+  },
+};
 
 /** `2 deleted files (1.5 GiB) that clients still have open`; null if none is reported. */
 export function describeDeletedFiles(volume: ClusterVolume): string | null {

@@ -1,7 +1,7 @@
 // An unsafe option counts when it is declared, and when it is set after the approval of a plan.
 import { expect, test } from 'vitest';
-import { ruleOf } from '../../../../coordinator/core/execution/step-rules.ts';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
+import { assessSteps } from '../../../../coordinator/core/plans/step-hazards.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
 import { buildState, morning } from '../../../support/clusters/cluster-builder.ts';
@@ -35,7 +35,8 @@ test.each([addBrick, fixLayout])('step %i of an expansion waits while a mode is 
   const { step } = poolAt(index).order;
   const whyNotWith = (mode: string) => {
     const volumes = { vol1: { ...fillingCluster.volumes.vol1!, options: { [forcedMode]: mode } } };
-    return ruleOf(step).whyNotYet(step, viewCluster(buildState({ ...fillingCluster, volumes }), morning));
+    const state = buildState({ ...fillingCluster, volumes });
+    return assessSteps([step], { state, cluster: viewCluster(state, morning) }).refusals()[0] ?? null;
   };
   expect([whyNotWith('0000'), whyNotWith('0660')]).toEqual([null, expect.stringContaining(forcedMode)]);
 });

@@ -1,6 +1,6 @@
 // When hard links prevent the removal of a subvolume.
 import { expect, test } from 'vitest';
-import { closedShrinkGates, closedSuccessionGates } from '../../../../coordinator/core/gates/shrink-gates.ts';
+import { assess } from '../../../../coordinator/core/hazards/assess.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { buildState, morning, onServer } from '../../../support/clusters/cluster-builder.ts';
 import { wide } from '../../../support/plans/removal-in-flight.ts';
@@ -14,8 +14,8 @@ const scans = {
   ended: { ...begun, passedFrom: 1 },
   found: { ...begun, hasHardLinks: true },
 };
-const found = [expect.stringMatching(/^vol1 has hard links, .*hard-links.md/)];
-const unknown = [expect.stringMatching(/^the first scan of vol1 .*hard-links.md/)];
+const found = [expect.stringMatching(/^vol1 has hard links, .*"Hard links" in .*repairs.md/)];
+const unknown = [expect.stringMatching(/^the first scan of vol1 .*"Hard links" in .*repairs.md/)];
 
 test.each([
   ['11.1', 'found', {}, found, found],
@@ -32,10 +32,9 @@ test.each([
     ...bricks({ walk: scans[scan] })(sections),
   }));
   const volumes = { vol1: { ...wide.volumes.vol1!, options } };
-  const cluster = viewCluster(buildState({ ...wide, volumes }, { change }), morning);
-  const input = { cluster, volume: cluster.volumes[0]! };
-  const leaving = input.volume.volume.bricks.slice(-1);
-  expect(closedShrinkGates({ ...input, running: [] }, leaving, {})).toEqual(forPlan);
-  expect(closedSuccessionGates({ ...input, running: [] }, leaving, null)).toEqual(forPlan);
-  expect(closedShrinkGates(input, leaving, {})).toEqual(forStep);
+  const state = buildState({ ...wide, volumes }, { change });
+  const cluster = viewCluster(state, morning);
+  const situation = { state, cluster, volume: cluster.volumes[0]! };
+  expect(assess(situation).obstacles(['remove'])).toEqual(forPlan);
+  expect(assess({ ...situation, isOrdering: true }).obstacles(['remove'])).toEqual(forStep);
 });

@@ -1,0 +1,22 @@
+// GlusterFS does not create the existing directories on new bricks, but a client that mounts a directory needs it on every brick.
+
+import { hasDirectoryMounts } from '../clients/directory-mounts.ts';
+import { sharesIn } from '../cluster/share-use.ts';
+import { type Hazard, warn } from './hazard.ts';
+
+const risk = warn('directories-missing', ({ state, cluster, volume: { volume }, steps }) => {
+  const lacksLayout = steps?.every(({ kind }) => kind !== 'fix-layout' && kind !== 'rebalance');
+  return lacksLayout &&
+    (hasDirectoryMounts(cluster, volume) || sharesIn(state.shares, volume.name).length > 0)
+    ? `the new bricks will lack the existing directories, so clients may be unable to mount these until you run: mortar rebalance ${volume.name} --layout-only`
+    : null;
+});
+
+export const directoriesMissing: Hazard = {
+  id: 'directories-missing',
+  trigger: 'Bricks are added without a fix-layout.',
+  harm: 'Clients may be unable to mount directories and shares.',
+  response: 'Fixes the layout, or warns.',
+  advice: 'Avoid the policy rebalance=none.',
+  effects: { add: [risk], layout: [], move: [], remove: [], commit: [], replace: [] },
+};

@@ -1,0 +1,58 @@
+// All hazards. Their order is that of refusals, of the risks of a plan, and of the guide.
+
+import { aclsInherited } from './acls-inherited.ts';
+import { allowListIncomplete } from './allow-list-incomplete.ts';
+import { allowListOutdated } from './allow-list-outdated.ts';
+import { appendsRepeated } from './appends-repeated.ts';
+import { bricksHalfAdded } from './bricks-half-added.ts';
+import { clientsStranded } from './clients-stranded.ts';
+import { deletedOpenFiles } from './deleted-open-files.ts';
+import { directoriesMissing } from './directories-missing.ts';
+import { directoriesReset } from './directories-reset.ts';
+import { filesDuplicatedInCrash } from './files-duplicated-in-crash.ts';
+import { filesHalfMoved } from './files-half-moved.ts';
+import { filesHidden } from './files-hidden.ts';
+import { filesLostInCrash } from './files-lost-in-crash.ts';
+import { hardLinksLost } from './hard-links-lost.ts';
+import type { Hazard } from './hazard.ts';
+import { locksLost } from './locks-lost.ts';
+import { mixedVersions } from './mixed-versions.ts';
+import { modeForced } from './mode-forced.ts';
+import { movesLimited } from './moves-limited.ts';
+import { quotasUnsafe } from './quotas-unsafe.ts';
+import { rebalanceDeletesFiles } from './rebalance-deletes-files.ts';
+import { rootAttributesLost } from './root-attributes-lost.ts';
+import { shardsCorrupted } from './shards-corrupted.ts';
+import { shardsDiverted } from './shards-diverted.ts';
+import { thinArbiter } from './thin-arbiter.ts';
+import { unsafeOptions } from './unsafe-options.ts';
+import { writesLostAfterChmod } from './writes-lost-after-chmod.ts';
+
+export const hazardTable: readonly Hazard[] = [
+  writesLostAfterChmod,
+  appendsRepeated,
+  filesLostInCrash,
+  filesDuplicatedInCrash,
+  aclsInherited,
+  rebalanceDeletesFiles,
+  modeForced,
+  unsafeOptions,
+  thinArbiter,
+  directoriesMissing,
+  filesHidden,
+  shardsCorrupted,
+  shardsDiverted,
+  movesLimited,
+  allowListIncomplete,
+  allowListOutdated,
+  deletedOpenFiles,
+  locksLost,
+  hardLinksLost,
+  rootAttributesLost,
+  directoriesReset,
+  filesHalfMoved,
+  bricksHalfAdded,
+  mixedVersions,
+  clientsStranded,
+  quotasUnsafe,
+];

@@ -1,0 +1,65 @@
+// The hazards that hold back no plan: how each appears, and which plans must warn of it.
+import { bricks, gluster } from '../../../support/reports/section-changes.ts';
+import { all } from '../health/cause-states.ts';
+import {
+  everywhere,
+  type HazardCase,
+  moves,
+  peers,
+  placements,
+  removals,
+  replacements,
+  runs,
+  set,
+} from './case-parts.ts';
+
+export const passingCases: Record<string, HazardCase> = {
+  ...Object.fromEntries(
+    (
+      [
+        'writes-lost-after-chmod',
+        'appends-repeated',
+        'files-lost-in-crash',
+        'files-duplicated-in-crash',
+      ] as const
+    ).map((of): [string, HazardCase] => [of, { of, appears: {}, warns: [of, moves] }]),
+  ),
+  'an ACL of the root': {
+    of: 'acls-inherited',
+    appears: { change: everywhere(bricks({ rootAclCount: 2 })) },
+    warns: ['acls-inherited', moves],
+  },
+  'agents that cannot see a thin arbiter': {
+    of: 'thin-arbiter',
+    appears: {
+      change: everywhere(
+        gluster(({ volumes }) => ({ volumes: volumes.map(({ unsupported: _, ...volume }) => volume) })),
+      ),
+    },
+    warns: ['thin-arbiter-unknown', { retirement: ['add-brick'] }],
+  },
+  'a mounted directory': {
+    of: 'directories-missing',
+    appears: set({ 'auth.allow': `/web(10.0.0.9),/(${peers.replaceAll(',', '|')})` }),
+    warns: ['directories-missing', { 'expansion without layout': ['add-brick'] }],
+  },
+  'a deleted open file': {
+    of: 'deleted-open-files',
+    appears: { change: everywhere(bricks({ deletedFiles: { count: 1, bytes: 1 } })) },
+    warns: ['deleted-open-files', { ...placements, ...removals }],
+  },
+  locks: { of: 'locks-lost', appears: {}, warns: ['locks-lost', replacements] },
+  'GlusterFS 11.1': {
+    of: 'hard-links-lost',
+    appears: { change: everywhere(runs('11.1')) },
+    warns: ['hard-links-lost', removals],
+  },
+  'a root with mode 000': {
+    of: 'directories-reset',
+    appears: { change: everywhere(bricks({ isRootLocked: true })) },
+  },
+  'a quota on GlusterFS 11': {
+    of: 'quotas-unsafe',
+    appears: { change: all(everywhere(runs('11.1')), set({ 'features.quota': 'on' }).change) },
+  },
+};
