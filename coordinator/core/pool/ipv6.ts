@@ -2,7 +2,7 @@
 import { isIpv6Address } from '../../../shared/lib/ip-address.ts';
 import { aboutIpv6 } from '../../../shared/model/findings/catalogue/ipv6.ts';
 import { writeRemedy } from '../../../shared/model/findings/remedy.ts';
-import { isAtLeast11 } from '../../../shared/model/report/gluster.ts';
+import { isAtLeast11 } from '../../../shared/model/report/gluster-version.ts';
 import { whyIpv6Missing } from '../../../shared/model/report/missing-ipv6.ts';
 import type { ClusterServer } from '../cluster/cluster.ts';
 
